@@ -51,20 +51,40 @@ class Recipe:
 
 _HELPERS = (
     Recipe("etcd", "3.6.13", "go.etcd.io/etcd/server/v3", "go.etcd.io/etcd/server/v3"),
-    Recipe("kwok", "0.7.0", "sigs.k8s.io/kwok", "sigs.k8s.io/kwok/cmd/kwok", "sigs.k8s.io/kwok/pkg/consts.Version"),
+    Recipe(
+        "kwok",
+        "0.7.0",
+        "sigs.k8s.io/kwok",
+        "sigs.k8s.io/kwok/cmd/kwok",
+        "sigs.k8s.io/kwok/pkg/consts.Version",
+    ),
     Recipe("kind", "0.33.0", "sigs.k8s.io/kind", "sigs.k8s.io/kind"),
     Recipe("crane", "0.22.1", CRANE, f"{CRANE}/cmd/crane", f"{CRANE}/cmd/crane/cmd.Version"),
     Recipe("rclone", "1.73.3", "github.com/rclone/rclone", "github.com/rclone/rclone"),
-    Recipe("provider-shelf", tools.PROVIDERS["provider-shelf"], "example.test/acme/shelf", ".", source=SHELF),
+    Recipe(
+        "provider-shelf",
+        tools.PROVIDERS["provider-shelf"],
+        "example.test/acme/shelf",
+        ".",
+        source=SHELF,
+    ),
     Recipe("provider-time", tools.PROVIDERS["provider-time"], TIME, TIME),
 )
-_YAML_HOST = Recipe("pulumi-language-yaml", "1.36.0", f"{PULUMI}-yaml", f"{PULUMI}-yaml/cmd/pulumi-language-yaml")
+_YAML_HOST = Recipe(
+    "pulumi-language-yaml", "1.36.0", f"{PULUMI}-yaml", f"{PULUMI}-yaml/cmd/pulumi-language-yaml"
+)
 
 
 def recipe_for(tool: str, wanted: str) -> Recipe | None:
     """Return the recipe of a ``tool`` in the version ``wanted`` (as for ``tools.find``), None when there is none."""
     if wanted and tool in ("kubectl", *tools.CONTROL_PLANE):
-        return Recipe(tool, wanted, KUBERNETES, f"{KUBERNETES}/cmd/{tool}", "k8s.io/component-base/version.gitVersion")
+        return Recipe(
+            tool,
+            wanted,
+            KUBERNETES,
+            f"{KUBERNETES}/cmd/{tool}",
+            "k8s.io/component-base/version.gitVersion",
+        )
     if wanted and tool in ("opentofu", "tofu"):
         return Recipe(tool, wanted, OPENTOFU, "./cmd/tofu")
     if wanted and tool == "pulumi":
@@ -72,8 +92,13 @@ def recipe_for(tool: str, wanted: str) -> Recipe | None:
         return Recipe(tool, wanted, module, f"{module}/cmd/pulumi", variable, beside=(_YAML_HOST,))
     if wanted and tool == "helm":
         module = f"helm.sh/helm/v{tools.numbers(wanted)[0]}"
-        return Recipe(tool, wanted, module, f"{module}/cmd/helm", f"{module}/internal/version.version")
-    return next((each for each in _HELPERS if each.tool == tool and tools.satisfies(each.version, wanted)), None)
+        return Recipe(
+            tool, wanted, module, f"{module}/cmd/helm", f"{module}/internal/version.version"
+        )
+    return next(
+        (each for each in _HELPERS if each.tool == tool and tools.satisfies(each.version, wanted)),
+        None,
+    )
 
 
 def build(recipe: Recipe, environment: Mapping[str, str] = os.environ) -> Found:
@@ -86,7 +111,9 @@ def build(recipe: Recipe, environment: Mapping[str, str] = os.environ) -> Found:
         _Go(recipe, Path(directory), environment).build(made)
         said = tools.version_of(recipe.tool, made, environment)
         if said is None or not tools.satisfies(said, recipe.version):
-            raise BuildError(f"{recipe.tool} v{recipe.version} was built, but says it is {said or 'nothing'}")
+            raise BuildError(
+                f"{recipe.tool} v{recipe.version} was built, but says it is {said or 'nothing'}"
+            )
         target = folder / f"v{said}" / tools.TOOLS[recipe.tool].program
         if recipe.tool in tools.PROVIDERS:
             target = tools.provider_path(recipe.tool, environment)
@@ -111,7 +138,9 @@ class _Go:
         self._environment = {**environment, "GOWORK": "off"}
         found = shutil.which("go", path=environment.get("PATH", ""))
         if found is None:
-            raise BuildError(f"{recipe.tool} can't be built: go is not on PATH. Get it from https://go.dev/doc/install")
+            raise BuildError(
+                f"{recipe.tool} can't be built: go is not on PATH. Get it from https://go.dev/doc/install"
+            )
         self._go = found
 
     def build(self, target: Path) -> None:
@@ -121,7 +150,9 @@ class _Go:
             self._build_in_place(recipe.source, "-s -w", target)
             return
         self._run("mod", "init", "build.invalid/build")
-        module = json.loads(self._run("mod", "download", "-json", f"{recipe.module}@v{recipe.version}"))
+        module = json.loads(
+            self._run("mod", "download", "-json", f"{recipe.module}@v{recipe.version}")
+        )
         if recipe.module == OPENTOFU:
             self._build_in_place(Path(module["Dir"]), f"-s -w -X {OPENTOFU}/version.dev=no", target)
             return
@@ -159,7 +190,9 @@ class _Go:
                 timeout=BUILD_SECONDS,
             )
         except subprocess.TimeoutExpired:
-            raise BuildError(self._failed(arguments, f"not within {BUILD_SECONDS:g} seconds")) from None
+            raise BuildError(
+                self._failed(arguments, f"not within {BUILD_SECONDS:g} seconds")
+            ) from None
         if result.returncode:
             raise BuildError(self._failed(arguments, f"exit code {result.returncode}"))
         return result.stdout

@@ -26,7 +26,9 @@ app = typer.Typer(
     pretty_exceptions_enable=False,
     help="Make recordings, on clusters made for them.",
 )
-cluster_app = typer.Typer(no_args_is_help=True, help="Clusters of the recorder's own, which stand until 'down'.")
+cluster_app = typer.Typer(
+    no_args_is_help=True, help="Clusters of the recorder's own, which stand until 'down'."
+)
 app.add_typer(cluster_app, name="cluster")
 scenarios.add_to(app)
 app.command()(review)
@@ -37,16 +39,26 @@ app.command()(pin)
 
 @app.command("tools")
 def list_tools(
-    names: Annotated[list[str] | None, typer.Argument(help="Tools, as helm or helm=4.2.0; all by default.")] = None,
+    names: Annotated[
+        list[str] | None, typer.Argument(help="Tools, as helm or helm=4.2.0; all by default.")
+    ] = None,
     form: Annotated[Format, typer.Option("--format", help="How to print it.")] = Format.text,
-    install: Annotated[bool, typer.Option("--install", help="Get what is missing from conda-forge, or build.")] = False,
-    build: Annotated[bool, typer.Option("--build", help="Build what is missing, with Go; may take an hour.")] = False,
+    install: Annotated[
+        bool, typer.Option("--install", help="Get what is missing from conda-forge, or build.")
+    ] = False,
+    build: Annotated[
+        bool, typer.Option("--build", help="Build what is missing, with Go; may take an hour.")
+    ] = False,
     home: scenarios.Home = Path(),
 ) -> None:
     """Show the tools that scenarios/versions.yaml calls for: where each is, or the command that installs it."""
     with scenarios.mistakes():
         needed = required_tools.named(home, names) if names else required_tools.everything(home)
-    fine = installing.install(needed, only_build=not install, guess=bool(names)) if install or build else True
+    fine = (
+        installing.install(needed, only_build=not install, guess=bool(names))
+        if install or build
+        else True
+    )
     results = [(wanted, tools.find(name, wanted)) for name, wanted in needed]
     if form is Format.json:
         typer.echo(json.dumps([_as_json(*result) for result in results], indent=2))
@@ -57,13 +69,21 @@ def list_tools(
 
 @cluster_app.command()
 def up(
-    minor: Annotated[list[str] | None, typer.Option(help="Kubernetes minor, may be repeated; all by default.")] = None,
-    nodes: Annotated[int, typer.Option(min=0, help="Nodes that stand in, so that pods become ready (local).")] = 0,
-    cluster: Annotated[ClusterKind, typer.Option(help="Containers by kind, or plain local processes.")] = "local",
+    minor: Annotated[
+        list[str] | None, typer.Option(help="Kubernetes minor, may be repeated; all by default.")
+    ] = None,
+    nodes: Annotated[
+        int, typer.Option(min=0, help="Nodes that stand in, so that pods become ready (local).")
+    ] = 0,
+    cluster: Annotated[
+        ClusterKind, typer.Option(help="Containers by kind, or plain local processes.")
+    ] = "local",
 ) -> None:
     """Make clusters that stand until 'down', and print how to use each."""
     with _errors(), scenarios.mistakes():
-        minors = minor or versions.minors(versions.applying(Path())) or versions.minors(versions.OURS)
+        minors = (
+            minor or versions.minors(versions.applying(Path())) or versions.minors(versions.OURS)
+        )
         made = standing.up(cluster, minors, nodes=nodes)
     for each in made:
         typer.echo(f"# {each.context} ({each.server_version})")
@@ -77,7 +97,9 @@ def status() -> None:
         for each in standing.all_standing():
             missing = standing.missing(each)
             state = f"not running: {', '.join(missing)}" if missing else "running"
-            typer.echo(f"{each.name}  {each.server_version or 'not finished'}  {state}  {each.kubeconfig}")
+            typer.echo(
+                f"{each.name}  {each.server_version or 'not finished'}  {state}  {each.kubeconfig}"
+            )
 
 
 @cluster_app.command()
@@ -105,7 +127,16 @@ def _as_text(wanted: str, result: Found | Missing) -> str:
 
 
 def _as_json(wanted: str, result: Found | Missing) -> dict[str, object]:
-    common: dict[str, object] = {"tool": result.tool, "wanted": wanted, "found": isinstance(result, Found)}
+    common: dict[str, object] = {
+        "tool": result.tool,
+        "wanted": wanted,
+        "found": isinstance(result, Found),
+    }
     if isinstance(result, Found):
-        return {**common, "version": result.version, "path": str(result.path), "place": result.place}
+        return {
+            **common,
+            "version": result.version,
+            "path": str(result.path),
+            "place": result.place,
+        }
     return {**common, "looked": list(result.looked), "home": result.home, "command": result.command}

@@ -29,7 +29,14 @@ DIRECTORY = "scenarios"
 REPLAYS: pytest.StashKey[Replays] = pytest.StashKey()
 SCHEDULER: pytest.StashKey[Scheduler] = pytest.StashKey()
 
-READABLE: Final = (ScenarioError, RecordingError, TakeError, AdminError, ClusterError, MissingToolError)
+READABLE: Final = (
+    ScenarioError,
+    RecordingError,
+    TakeError,
+    AdminError,
+    ClusterError,
+    MissingToolError,
+)
 """Errors that say what is wrong and what to do."""
 
 
@@ -58,7 +65,8 @@ def pytest_collect_file(file_path: Path, parent: pytest.Collector) -> pytest.Col
 @pytest.hookimpl(trylast=True)
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
     """Check the selected scenarios. A file with a mistake is one failing test, and runs before all others."""
-    if hasattr(config, "workerinput"):  # of several processes, only the one that plays a scenario checks it
+    # of several processes, only the one that plays a scenario checks it
+    if hasattr(config, "workerinput"):
         return
     wrong: dict[Path, pytest.Item] = {}
     for item in items:
@@ -69,7 +77,11 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
 
 def pytest_report_collectionfinish(config: pytest.Config, items: list[pytest.Item]) -> list[str]:
     """Tell the mistakes at once when recording: pytest's own report may be many minutes away."""
-    mistakes = (str(item.file.mistake) for item in items if isinstance(item, ScenarioTest) and item.file.mistake)
+    mistakes = (
+        str(item.file.mistake)
+        for item in items
+        if isinstance(item, ScenarioTest) and item.file.mistake
+    )
     return list(dict.fromkeys(mistakes)) if _records(config) else []
 
 
@@ -93,7 +105,9 @@ def pytest_sessionfinish(session: pytest.Session, exitstatus: int) -> None:
     scheduler.close()
 
 
-def pytest_terminal_summary(terminalreporter: "pytest.TerminalReporter", config: pytest.Config) -> None:
+def pytest_terminal_summary(
+    terminalreporter: "pytest.TerminalReporter", config: pytest.Config
+) -> None:
     """Say how many recordings are new, changed and unchanged."""
     scheduler = config.stash.get(SCHEDULER, None)
     if scheduler and (summary := scheduler.summary()):
@@ -112,7 +126,11 @@ class VersionsFile(pytest.File):
         """Look for orphans. A run that records, updates snapshots or selects looks only for misplaced scenarios."""
         scenarios = self.path.parent
         found = [*orphans.misplaced(scenarios)]
-        if not (_records(self.config) or self.config.option.keyword or self.config.option.update_snapshots):
+        if not (
+            _records(self.config)
+            or self.config.option.keyword
+            or self.config.option.update_snapshots
+        ):
             found += [*orphans.recordings(scenarios), *orphans.snapshots(scenarios)]
         if found:
             test = OrphansTest.from_parent(self, name="orphans")
@@ -127,7 +145,10 @@ class OrphansTest(pytest.Item):
 
     def runtest(self) -> None:
         """Fail with the list."""
-        pytest.fail("\n  ".join(["No test plays these files. Delete or rename them:", *self.lines]), pytrace=False)
+        pytest.fail(
+            "\n  ".join(["No test plays these files. Delete or rename them:", *self.lines]),
+            pytrace=False,
+        )
 
     def reportinfo(self) -> tuple[Path, int, str]:
         """Give the failure its heading."""
@@ -159,7 +180,8 @@ class ScenarioFile(pytest.Module):
         try:
             for version in self._versions:
                 tools_of(self.config.stash[REPLAYS].checked(self.path), version)
-        except Exception as error:  # noqa: BLE001 # an adapter's bug too fails this file's test, and no other
+        # an adapter's bug too fails this file's test, and no other
+        except Exception as error:  # noqa: BLE001
             return error
         return None
 
@@ -181,7 +203,9 @@ class ScenarioTest(pytest.Function):
         test = cls.from_parent(parent, name=version, callobj=plays)
         test.file, test.version = parent, version
         # A replay reaches no network, whatever else is asked for; recording reaches its own cluster on loopback.
-        test.add_marker(pytest.mark.block_network(allowed_hosts=[r"127\.0\.0\.1", "::1", "localhost"]))
+        test.add_marker(
+            pytest.mark.block_network(allowed_hosts=[r"127\.0\.0\.1", "::1", "localhost"])
+        )
         return test
 
     def reportinfo(self) -> tuple[Path, int, str]:
@@ -235,6 +259,10 @@ def plays(request: pytest.FixtureRequest, snapshot: SnapshotAssertion, record_mo
 
 def _matches(snapshot: SnapshotAssertion, shown: snapshots.Steps, *, old_format: bool) -> bool:
     """Compare both snapshots. With ``--snapshot-update``, syrupy writes them instead."""
-    has_data = snapshot.use_extension(DataSnapshots) == snapshots.data_document(shown, old_format=old_format)
-    has_wording = old_format or snapshot.use_extension(WordingSnapshots) == snapshots.wording_document(shown)
+    has_data = snapshot.use_extension(DataSnapshots) == snapshots.data_document(
+        shown, old_format=old_format
+    )
+    has_wording = old_format or snapshot.use_extension(
+        WordingSnapshots
+    ) == snapshots.wording_document(shown)
     return has_data and has_wording

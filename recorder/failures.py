@@ -22,7 +22,9 @@ def snapshot_failure(name: str, expected: Steps, actual: Steps) -> str:
     """Return why the replay ``name`` does not match its snapshots."""
     if not expected:
         return f"{name} has no snapshot, or it can't be read.\nTo write it, run again with --snapshot-update."
-    lines = list(differences(name, expected, actual)) or [f"{name}: only the layout of a snapshot file differs"]
+    lines = list(differences(name, expected, actual)) or [
+        f"{name}: only the layout of a snapshot file differs"
+    ]
     return "\n".join([_LEGEND, *lines, "", _UPDATE])
 
 
@@ -31,7 +33,9 @@ def commands_failure(name: str, expected: Steps, error: CommandsDifferError, adv
     actual = {step: stacks for step, stacks in error.replayed.shown.items() if step in expected}
     expected = {step: expected[step] for step in actual}
     if not error.is_complete and error.step in actual:
-        expected[error.step], actual[error.step] = _previews(expected[error.step], actual[error.step])
+        expected[error.step], actual[error.step] = _previews(
+            expected[error.step], actual[error.step]
+        )
     lines = list(differences(name, expected, actual))
     if not lines or not _has_other_data(expected, actual):
         return f"{name}: {error}\nIf the adapter is meant to run other commands now:{advice}"
@@ -50,16 +54,26 @@ def commands_failure(name: str, expected: Steps, error: CommandsDifferError, adv
 
 def _has_other_data(expected: Steps, actual: Steps) -> bool:
     """Tell whether more than the wording differs: that alone changes no command."""
-    return any([stack.data for stack in expected[step]] != [stack.data for stack in actual[step]] for step in actual)
+    return any(
+        [stack.data for stack in expected[step]] != [stack.data for stack in actual[step]]
+        for step in actual
+    )
 
 
-def _previews(expected: Sequence[Shown], actual: Sequence[Shown]) -> tuple[list[Shown], list[Shown]]:
+def _previews(
+    expected: Sequence[Shown], actual: Sequence[Shown]
+) -> tuple[list[Shown], list[Shown]]:
     """Return both sides of an unfinished step, reduced to the previews that it did finish."""
     snapshot = {stack.stack: stack.data for stack in expected}
     before, after = [], []
     for stack in actual:
         if stack.stack in snapshot and stack.data.get("state") not in (None, "preview-failed"):
-            keys = ("stack", "changes", "shape", *(() if "driftReason" in stack.data else ("drift", "hash")))
+            keys = (
+                "stack",
+                "changes",
+                "shape",
+                *(() if "driftReason" in stack.data else ("drift", "hash")),
+            )
             before.append(Shown({key: snapshot[stack.stack].get(key) for key in keys}, []))
             after.append(Shown({key: stack.data.get(key) for key in keys}, []))
     return before, after
@@ -68,7 +82,9 @@ def _previews(expected: Sequence[Shown], actual: Sequence[Shown]) -> tuple[list[
 def differences(name: str, expected: Steps, actual: Steps) -> Iterator[str]:
     """Yield a heading for each step and stack that differs, with its changed text and data below."""
     for step in dict.fromkeys([*actual, *expected]):
-        before, after = ({stack.stack: stack for stack in steps.get(step, ())} for steps in (expected, actual))
+        before, after = (
+            {stack.stack: stack for stack in steps.get(step, ())} for steps in (expected, actual)
+        )
         for stack in dict.fromkeys([*after, *before]):
             old, new = (side.get(stack, Shown({}, [])) for side in (before, after))
             if old != new:
@@ -104,20 +120,32 @@ def _data_lines(path: Path, old: Any, new: Any) -> Iterator[str]:
     if isinstance(old, dict) and isinstance(new, dict):
         for key in sorted(old.keys() | new.keys()):
             yield from _data_lines((*path, key), old.get(key, MISSING), new.get(key, MISSING))
-    elif all(isinstance(side, list) or side is MISSING for side in (old, new)) and any(map(_items, (old, new))):
+    elif all(isinstance(side, list) or side is MISSING for side in (old, new)) and any(
+        map(_items, (old, new))
+    ):
         yield f"  {write_path(path)}:"
-        yield from (f"{line[0]}  {line[1:]}" for line in _line_diff(_items(old), _items(new), context=1))
+        yield from (
+            f"{line[0]}  {line[1:]}" for line in _line_diff(_items(old), _items(new), context=1)
+        )
     else:
         sides = (("-", old), ("+", new))
-        yield from (f"{sign} {write_path(path)}: {_json(side)}" for sign, side in sides if side is not MISSING)
+        yield from (
+            f"{sign} {write_path(path)}: {_json(side)}"
+            for sign, side in sides
+            if side is not MISSING
+        )
 
 
 def _are_objects(node: Any) -> bool:
-    return isinstance(node, list) and all(isinstance(item, dict) and "address" in item for item in node)
+    return isinstance(node, list) and all(
+        isinstance(item, dict) and "address" in item for item in node
+    )
 
 
 def _items(node: Any) -> list[str]:
-    return [] if node is MISSING else [item if isinstance(item, str) else _json(item) for item in node]
+    return (
+        [] if node is MISSING else [item if isinstance(item, str) else _json(item) for item in node]
+    )
 
 
 def _json(node: Any) -> str:

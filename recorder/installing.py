@@ -35,7 +35,9 @@ _PIP_LOCKS = {
 """The lock file of each tool that is a virtual environment."""
 
 
-def install(needed: Iterable[tuple[str, str]], *, only_build: bool = False, guess: bool = False) -> bool:
+def install(
+    needed: Iterable[tuple[str, str]], *, only_build: bool = False, guess: bool = False
+) -> bool:
     """Install each missing tool that can be installed. Return False if one failed; stderr says why.
 
     With ``guess``, a tool that the recorder does not know is taken from conda-forge's package of the same name.
@@ -62,7 +64,9 @@ def _ways(name: str, wanted: str, *, only_build: bool, guess: bool) -> Iterator[
             yield partial(_with_helm, wanted)
         elif name in _PIP_LOCKS:
             yield partial(_with_pip, name, wanted)
-        elif tools.described(name).program in _CONDA_PACKAGES or (guess and name not in tools.TOOLS):
+        elif tools.described(name).program in _CONDA_PACKAGES or (
+            guess and name not in tools.TOOLS
+        ):
             yield partial(_from_conda_forge, name, wanted)
     if recipe := building.recipe_for(name, wanted):
         yield partial(_with_go, recipe)
@@ -76,7 +80,19 @@ def _from_conda_forge(name: str, wanted: str) -> None:
         f"={wanted}" if wanted[:1].isdigit() else wanted
     )
     prefix = _place(name, wanted, "conda-forge")
-    _run([conda, "create", "-y", "-p", str(prefix), "--override-channels", "-c", "conda-forge", package])
+    _run(
+        [
+            conda,
+            "create",
+            "-y",
+            "-p",
+            str(prefix),
+            "--override-channels",
+            "-c",
+            "conda-forge",
+            package,
+        ]
+    )
 
 
 def _with_helm(wanted: str) -> None:
@@ -92,9 +108,20 @@ def _with_pip(name: str, wanted: str) -> None:
     place, lock = _place(name, wanted, "pypi"), _PIP_LOCKS[name]
     _run([sys.executable, "-m", "venv", "--clear", str(place)])
     try:
-        _run([str(place / "bin" / "pip"), "install", "--quiet", "--no-deps", "--require-hashes", "-r", str(lock)])
+        _run(
+            [
+                str(place / "bin" / "pip"),
+                "install",
+                "--quiet",
+                "--no-deps",
+                "--require-hashes",
+                "-r",
+                str(lock),
+            ]
+        )
     except BaseException:
-        shutil.rmtree(place)  # with some of its packages it would say its version, and count as installed
+        # with some of its packages it would say its version, and count as installed
+        shutil.rmtree(place)
         raise
 
 
@@ -104,7 +131,11 @@ def _with_go(recipe: building.Recipe) -> None:
 
 
 def _place(name: str, wanted: str, source: str) -> Path:
-    return tools.cache_directory() / tools.described(name).folder / f"v{wanted.removeprefix('>=') or 0}-{source}"
+    return (
+        tools.cache_directory()
+        / tools.described(name).folder
+        / f"v{wanted.removeprefix('>=') or 0}-{source}"
+    )
 
 
 def _run(argv: Sequence[str], **variables: str) -> None:
@@ -112,7 +143,11 @@ def _run(argv: Sequence[str], **variables: str) -> None:
     try:
         # Its stdout goes to stderr: ours may be JSON.
         done = sigterm.run(
-            argv, env=os.environ | variables, stdin=subprocess.DEVNULL, stdout=2, timeout=INSTALL_SECONDS
+            argv,
+            env=os.environ | variables,
+            stdin=subprocess.DEVNULL,
+            stdout=2,
+            timeout=INSTALL_SECONDS,
         )
     except subprocess.TimeoutExpired:
         raise BuildError(f"{argv[0]} did not finish within {INSTALL_SECONDS:g} seconds") from None

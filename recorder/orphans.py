@@ -49,7 +49,9 @@ def snapshots(scenarios: Path) -> Iterator[Orphan]:
     for directory in sorted(scenarios.glob(f"*/{SNAPSHOTS}")):
         played = Played(directory.parent)
         for path in sorted(directory.glob("*/[!.]*")):
-            if path.suffix in (".json", WORDING) and (why := played.why_not(path.parent.name, path.stem)):
+            if path.suffix in (".json", WORDING) and (
+                why := played.why_not(path.parent.name, path.stem)
+            ):
                 yield path, why
 
 

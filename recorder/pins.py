@@ -42,5 +42,9 @@ def _key(recording: Recording) -> tuple[str, str]:
 
 @lru_cache(maxsize=1)
 def _parsed(text: str) -> dict[tuple[str, str], str]:
-    entries = (line.split(" ", 2) for line in text.splitlines() if line.count(" ") > 1 and not line.startswith("#"))
+    entries = (
+        line.split(" ", 2)
+        for line in text.splitlines()
+        if line.count(" ") > 1 and not line.startswith("#")
+    )
     return {(name, content): scenario for content, scenario, name in entries}

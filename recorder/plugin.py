@@ -25,5 +25,7 @@ def pytest_configure(config: pytest.Config) -> None:
     """Refuse to run without the plugins that this one builds on; with them, load the hooks that need them."""
     for option, package in (("record_mode", "pytest-recording"), ("update_snapshots", "syrupy")):
         if not hasattr(config.option, option):
-            raise pytest.UsageError(f"the plugin recorder needs {package}: pip install 'sluiceway[recorder]'")
+            raise pytest.UsageError(
+                f"the plugin recorder needs {package}: pip install 'sluiceway[recorder]'"
+            )
     config.pluginmanager.import_plugin("recorder.collection")

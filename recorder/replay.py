@@ -72,12 +72,18 @@ class Replays:
             scenario = self.checked(file)
             recording = kept(scenario, version)
             refuse_copied(scenario, version, recording)
-            self._replayed[key] = replay(scenario, recording, self._checked[file][1], old_format=old_format)
+            self._replayed[key] = replay(
+                scenario, recording, self._checked[file][1], old_format=old_format
+            )
         return self._replayed[key]
 
 
 def replay(
-    scenario: Scenario, recording: Recording, files: Files | None = None, *, old_format: bool = False
+    scenario: Scenario,
+    recording: Recording,
+    files: Files | None = None,
+    *,
+    old_format: bool = False,
 ) -> Replayed:
     """Play ``scenario`` from ``recording``. ``files`` are what ``check`` gave, if it has run already.
 
@@ -92,7 +98,9 @@ def replay(
     return result
 
 
-def replay_step(scenario: Scenario, recording: Recording, name: str, *, old_format: bool = False) -> list[Shown]:
+def replay_step(
+    scenario: Scenario, recording: Recording, name: str, *, old_format: bool = False
+) -> list[Shown]:
     """Play one step, with the files that ``recording`` holds for it, and return what it showed."""
     ask = next(ask for ask in scenario.recorded if ask.name == name)
     result = Replayed(recording)
@@ -112,7 +120,12 @@ class _StepReplay:
         self._concealed = Concealed()
         self._private_paths = re.compile(rf"{re.escape(str(scratch))}(?:/private-\w+)?")
         self.player = Player(
-            self.replay.root, self.replay.repository, self._open_runner, scratch, self._concealed, relay=self._relay
+            self.replay.root,
+            self.replay.repository,
+            self._open_runner,
+            scratch,
+            self._concealed,
+            relay=self._relay,
         )
 
     def play(self) -> None:
@@ -136,16 +149,24 @@ class _StepReplay:
             yield runner
 
     def _relay(self, stack: Stack, text: str, *, is_masked: bool) -> None:
-        self._keep(self.printed[stack.id].messages, without_logins(self._concealed.clean(text)) if is_masked else text)
+        self._keep(
+            self.printed[stack.id].messages,
+            without_logins(self._concealed.clean(text)) if is_masked else text,
+        )
 
     def _keep(self, lines: list[str], text: str) -> None:
         text = self._private_paths.sub(TMP, text.replace(str(self.replay.root), ROOT))
-        new_lines = [without_escapes(line).rstrip() for line in re.split(r"\r\n|\n|\r", writable(text, "utf-8"))]
+        new_lines = [
+            without_escapes(line).rstrip()
+            for line in re.split(r"\r\n|\n|\r", writable(text, "utf-8"))
+        ]
         lines += new_lines
         self.lines += new_lines
 
 
-def _play_step(scenario: Scenario, ask: Ask, scratch: Path, result: Replayed, *, old_format: bool) -> None:
+def _play_step(
+    scenario: Scenario, ask: Ask, scratch: Path, result: Replayed, *, old_format: bool
+) -> None:
     step = _StepReplay(result.recording, ask, scratch)
     player = step.player
     player.show_values, player.old_format = scenario.show_values, old_format
@@ -158,18 +179,32 @@ def _play_step(scenario: Scenario, ask: Ask, scratch: Path, result: Replayed, *,
     result.relayed += step.lines
     result.seen[ask.name] = player.seen
     if old_format:
-        older = ({key: value for key, value in seen.items() if key not in _NEWER_KEYS} for seen in player.seen)
+        older = (
+            {key: value for key, value in seen.items() if key not in _NEWER_KEYS}
+            for seen in player.seen
+        )
         result.shown[ask.name] = [Shown(json.loads(json.dumps(seen)), []) for seen in older]
     else:
         rows = {row.stack: row for row in player.rows}
-        is_worth_repeating = player.has_hidden_values and ask.does != "deploy" and not step.replay.missing
-        full_rows = _rows_with_all_values(result.recording, ask, scratch) if is_worth_repeating else {}
+        is_worth_repeating = (
+            player.has_hidden_values and ask.does != "deploy" and not step.replay.missing
+        )
+        full_rows = (
+            _rows_with_all_values(result.recording, ask, scratch) if is_worth_repeating else {}
+        )
         result.shown[ask.name] = [
-            shown(seen, rows.get(seen["stack"]), step.printed[seen["stack"]], full_rows.get(seen["stack"]))
+            shown(
+                seen,
+                rows.get(seen["stack"]),
+                step.printed[seen["stack"]],
+                full_rows.get(seen["stack"]),
+            )
             for seen in player.seen
         ]
     if step.replay.missing:
-        raise CommandsDifferError("\n".join(step.replay.missing), result, ask.name, is_complete=False)
+        raise CommandsDifferError(
+            "\n".join(step.replay.missing), result, ask.name, is_complete=False
+        )
     if left := step.replay.leftovers():
         stacks = ", ".join(seen["stack"] for seen in player.seen)
         heading = f"Recorded and not asked for (step {ask.name} of {result.recording.path}, stack {stacks}):"

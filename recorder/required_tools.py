@@ -48,11 +48,17 @@ def to_record(scenario: Scenario, version: str, cluster: str) -> list[Need]:
     needed = [(tool, its[1:]) for tool, its in tools_of(scenario, version).values()]
     needed += _helpers(tools.PLUGIN) if "helm" in dict(needed) else []
     needed += _helpers(*providers_of(scenario))
-    needed += _helpers(*sorted({SERVICES[name].process[0] for name in scenario.services} - {"python"}))
-    if scenario.needs_cluster and (minor := versions.server_minor(scenario.home / "scenarios", scenario.tool, version)):
+    needed += _helpers(
+        *sorted({SERVICES[name].process[0] for name in scenario.services} - {"python"})
+    )
+    if scenario.needs_cluster and (
+        minor := versions.server_minor(scenario.home / "scenarios", scenario.tool, version)
+    ):
         needed += _of_cluster(cluster, [minor])
         if cluster == "kind":  # a kubectl asks whether the node is ready
-            kubectl = versions.outside_tool(scenario.home / "scenarios", "kubectl", scenario.tool, version)
+            kubectl = versions.outside_tool(
+                scenario.home / "scenarios", "kubectl", scenario.tool, version
+            )
             needed.append(("kubectl", kubectl[1][1:] if kubectl else minor))
     return needed
 
@@ -62,15 +68,21 @@ def job(scenarios: Sequence[Scenario], version: str) -> dict[str, str]:
 
     It has the version of each program under the name that the scenarios use, and under ``needs`` all the tools.
     """
-    programs = {name: its for each in scenarios for name, (_, its) in tools_of(each, version).items()}
-    needed = dict.fromkeys(tools.spelled(*need) for each in scenarios for need in to_record(each, version, "kind"))
+    programs = {
+        name: its for each in scenarios for name, (_, its) in tools_of(each, version).items()
+    }
+    needed = dict.fromkeys(
+        tools.spelled(*need) for each in scenarios for need in to_record(each, version, "kind")
+    )
     return {**programs, "tool": scenarios[0].tool, "version": version, "needs": " ".join(needed)}
 
 
 def _of_cluster(cluster: str, minors: Sequence[str]) -> list[Need]:
     if cluster == "kind":
         return _helpers("docker", "kind")
-    return [(name, minor) for name in tools.CONTROL_PLANE for minor in minors] + _helpers("etcd", "kwok")
+    return [(name, minor) for name in tools.CONTROL_PLANE for minor in minors] + _helpers(
+        "etcd", "kwok"
+    )
 
 
 def _helpers(*names: str) -> list[Need]:

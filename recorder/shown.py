@@ -46,7 +46,9 @@ class Shown:
         return str(self.data["stack"])
 
 
-def shown(seen: Seen, row: Row | None, printed: Printed, row_with_all_values: Row | None = None) -> Shown:
+def shown(
+    seen: Seen, row: Row | None, printed: Printed, row_with_all_values: Row | None = None
+) -> Shown:
     """Split a stack's result. ``row_with_all_values`` is its row if ``showValues`` matched every path."""
     known_names = set(_known_names(row)) if row else set()
     data = _with_values_unmarked(seen)
@@ -71,7 +73,10 @@ def shown(seen: Seen, row: Row | None, printed: Printed, row_with_all_values: Ro
 
 def _reason_data(reason: dict[str, Any], known_names: set[str]) -> dict[str, Any]:
     data = {key: value for key, value in reason.items() if key != "text"}
-    data["names"] = {key: "<text>" if key in _NAMES_WITH_WORDING else name for key, name in reason["names"].items()}
+    data["names"] = {
+        key: "<text>" if key in _NAMES_WITH_WORDING else name
+        for key, name in reason["names"].items()
+    }
     mentions = _mentions(reason["text"], known_names)
     return data | {"mentions": mentions} if mentions else data
 
@@ -81,7 +86,12 @@ def _known_names(row: Row) -> Iterator[str]:
     yield from row.footprint.addresses
     yield from (address.partition("/")[2] for address in row.footprint.addresses)
     for change in (*row.changes, *(row.drift or ())):
-        yield from (change.address, change.name, *change.changed_keys, *(edit.path for edit in change.edits))
+        yield from (
+            change.address,
+            change.name,
+            *change.changed_keys,
+            *(edit.path for edit in change.edits),
+        )
         yield from (holder.manager for holder in change.holders)
 
 
@@ -97,19 +107,28 @@ def _all_values(row: Row) -> dict[str, dict[str, list[str]]]:
         values = _value_lines(change.values)
         edits = _value_lines(value for edit in change.edits for value in edit.values)
         if values or edits:
-            by_address[change.address] = {"values": values} if edits == values else {"values": values, "edits": edits}
+            by_address[change.address] = (
+                {"values": values} if edits == values else {"values": values, "edits": edits}
+            )
     return by_address
 
 
 def _value_lines(values: Iterable[ShownValue]) -> list[str]:
-    return [f"{value.path}: {_unmarked(repr(value.old))} -> {_unmarked(repr(value.new))}" for value in values]
+    return [
+        f"{value.path}: {_unmarked(repr(value.old))} -> {_unmarked(repr(value.new))}"
+        for value in values
+    ]
 
 
 def _with_values_unmarked(seen: Seen) -> dict[str, Any]:
     """Return a copy of ``seen``. A marker stays wherever no value may be, so that a search for markers finds it."""
 
     def unmark(node: dict[str, Any]) -> dict[str, Any]:
-        return node | {side: _unmarked(node[side]) for side in ("old", "new") if side in node and "path" in node}
+        return node | {
+            side: _unmarked(node[side])
+            for side in ("old", "new")
+            if side in node and "path" in node
+        }
 
     return dict(json.loads(json.dumps(seen), object_hook=unmark))
 
@@ -117,7 +136,11 @@ def _with_values_unmarked(seen: Seen) -> dict[str, Any]:
 def _row_unmarked(row: Row) -> Row:
     def unmark(values: Iterable[ShownValue]) -> tuple[ShownValue, ...]:
         return tuple(
-            replace(value, old=value.old and _unmarked(value.old), new=value.new and _unmarked(value.new))
+            replace(
+                value,
+                old=value.old and _unmarked(value.old),
+                new=value.new and _unmarked(value.new),
+            )
             for value in values
         )
 

@@ -70,14 +70,22 @@ class WordingSnapshots(_BesideScenario):
 
 def data_document(steps: Steps, *, old_format: bool = False) -> Any:
     """Return the content of a data snapshot."""
-    listed = [{"step": name, "stacks": [stack.data for stack in stacks]} for name, stacks in steps.items()]
+    listed = [
+        {"step": name, "stacks": [stack.data for stack in stacks]} for name, stacks in steps.items()
+    ]
     return listed if old_format else {"format": FORMAT, "steps": listed}
 
 
 def wording_document(steps: Steps) -> str:
     """Return the content of a wording snapshot. Text is indented, so no line of it can pass for a heading."""
     blocks = (
-        "\n".join([f"=== step {name}: stack {stack.stack}", *(f"  {line}".rstrip() for line in stack.text)]) + "\n"
+        "\n".join(
+            [
+                f"=== step {name}: stack {stack.stack}",
+                *(f"  {line}".rstrip() for line in stack.text),
+            ]
+        )
+        + "\n"
         for name, stacks in steps.items()
         for stack in stacks
     )
@@ -95,7 +103,10 @@ def read(file: Path) -> dict[str, list[Shown]]:
         document = json.loads(file.read_bytes())
         wording = _read_wording(file.with_suffix(WORDING))
         return {
-            step["step"]: [Shown(data, wording.get((step["step"], data["stack"]), [])) for data in step["stacks"]]
+            step["step"]: [
+                Shown(data, wording.get((step["step"], data["stack"]), []))
+                for data in step["stacks"]
+            ]
             for step in (document if isinstance(document, list) else document["steps"])
         }
     except (OSError, ValueError, LookupError, TypeError):

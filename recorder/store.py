@@ -57,9 +57,15 @@ def how_to_record(scenario: Scenario, version: str) -> str:
 
 def added_files(directory: Path) -> list[Path]:
     """Return the files in a recording of format 1 that are no part of it."""
-    named = {f"files/{step.name}/{file}" for step in load_recording(directory).steps for file in step.files}
+    named = {
+        f"files/{step.name}/{file}"
+        for step in load_recording(directory).steps
+        for file in step.files
+    }
     for step in yaml.safe_load((directory / MANIFEST).read_bytes())["steps"]:
-        named |= {command.get(stream) for command in step["commands"] for stream in ("stdout", "stderr")}
+        named |= {
+            command.get(stream) for command in step["commands"] for stream in ("stdout", "stderr")
+        }
     return [directory / name for name in sorted(files_in(directory).keys() - named - {MANIFEST})]
 
 
@@ -70,16 +76,28 @@ def holds(recording: Recording) -> bool:
     except RecordingError:
         return False
     alike = there.path == recording.path and _heading(there) == _heading(recording)
-    return alike and there.steps in (recording.steps, _steps_on(there.versions.get("server", ""), recording))
+    return alike and there.steps in (
+        recording.steps,
+        _steps_on(there.versions.get("server", ""), recording),
+    )
 
 
 def is_up_to_date(recording: Recording) -> bool:
     """Tell whether ``recording``'s file :func:`holds` the same, and is known to be of the same scenario."""
-    return holds(recording) and recording.scenario_digest in ("", pins.scenario_digest(load_recording(recording.path)))
+    return holds(recording) and recording.scenario_digest in (
+        "",
+        pins.scenario_digest(load_recording(recording.path)),
+    )
 
 
 def _heading(recording: Recording) -> Recording:
-    return replace(recording, cluster="", versions={**recording.versions, "server": ""}, steps=(), scenario_digest="")
+    return replace(
+        recording,
+        cluster="",
+        versions={**recording.versions, "server": ""},
+        steps=(),
+        scenario_digest="",
+    )
 
 
 def _steps_on(server: str, recording: Recording) -> tuple[RecordedStep, ...]:
@@ -87,10 +105,16 @@ def _steps_on(server: str, recording: Recording) -> tuple[RecordedStep, ...]:
     own = recording.versions.get("server", server)
 
     def moved(command: RecordedCommand) -> RecordedCommand:
-        asked = replace(command.asked, argv=tuple(word.replace(own, server) for word in command.asked.argv))
-        return replace(command, asked=asked, stdout=command.stdout.replace(own.encode(), server.encode()))
+        asked = replace(
+            command.asked, argv=tuple(word.replace(own, server) for word in command.asked.argv)
+        )
+        return replace(
+            command, asked=asked, stdout=command.stdout.replace(own.encode(), server.encode())
+        )
 
-    return tuple(replace(step, commands=tuple(map(moved, step.commands))) for step in recording.steps)
+    return tuple(
+        replace(step, commands=tuple(map(moved, step.commands))) for step in recording.steps
+    )
 
 
 def save(recording: Recording) -> None:

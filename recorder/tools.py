@@ -73,7 +73,9 @@ class Missing:
         looked = f"looked in {'; '.join(self.looked)}."
         if self.tool not in TOOLS:
             return f"{looked} Put it on PATH, or if conda-forge has it under that name, run: {self.command}"
-        return f"{looked} Run: {self.command}" if self.command else f"{looked} Get it from {self.home}"
+        return (
+            f"{looked} Run: {self.command}" if self.command else f"{looked} Get it from {self.home}"
+        )
 
     def __str__(self) -> str:
         name = f"{self.tool} {self.wanted}".rstrip()
@@ -113,7 +115,9 @@ MOTO = "moto"
 _MOTO_VERSION = ("-I", "-c", "from importlib.metadata import version; print(version('moto'))")
 _MOTO = Tool("python", MOTO, _MOTO_VERSION, "PyPI: the package moto, in a virtual environment")
 _SDK_VERSION = ("-I", "-c", "from importlib.metadata import version; print(version('pulumi'))")
-_SDK = Tool("python", PULUMI_SDK, _SDK_VERSION, "PyPI: the package pulumi, in a virtual environment")
+_SDK = Tool(
+    "python", PULUMI_SDK, _SDK_VERSION, "PyPI: the package pulumi, in a virtual environment"
+)
 _TOFU = Tool("tofu", "opentofu", ("version",), "https://opentofu.org/docs/intro/install/")
 
 TOOLS: dict[str, Tool] = {
@@ -121,26 +125,60 @@ TOOLS: dict[str, Tool] = {
     for tool in (
         Tool("kubectl", "kubectl", ("version", "--client", "--output=json"), _RELEASES),
         Tool("helm", "helm", ("version", "--short"), "https://helm.sh/docs/intro/install/"),
-        Tool(PLUGIN, "helm-plugins", ("version",), "https://github.com/databus23/helm-diff#install"),
+        Tool(
+            PLUGIN, "helm-plugins", ("version",), "https://github.com/databus23/helm-diff#install"
+        ),
         *(Tool(name, "kubernetes", ("--version",), _RELEASES) for name in CONTROL_PLANE),
         Tool("etcd", "etcd", ("--version",), "https://etcd.io/docs/latest/install/"),
         Tool("kwok", "kwok", ("--version",), "https://kwok.sigs.k8s.io/docs/user/installation/"),
         # Asked for its engine's version: a client alone is of no use.
-        Tool("docker", "docker", ("info", "--format={{.ServerVersion}}"), "https://docs.docker.com/engine/install/"),
-        Tool("kind", "kind", ("version",), "https://kind.sigs.k8s.io/docs/user/quick-start/#installation"),
-        Tool("crane", "crane", ("version",), "https://github.com/google/go-containerregistry#crane"),
+        Tool(
+            "docker",
+            "docker",
+            ("info", "--format={{.ServerVersion}}"),
+            "https://docs.docker.com/engine/install/",
+        ),
+        Tool(
+            "kind",
+            "kind",
+            ("version",),
+            "https://kind.sigs.k8s.io/docs/user/quick-start/#installation",
+        ),
+        Tool(
+            "crane", "crane", ("version",), "https://github.com/google/go-containerregistry#crane"
+        ),
         Tool("rclone", "rclone", ("version",), "https://rclone.org/install/"),
-        Tool("terraform", "terraform", ("version",), "https://developer.hashicorp.com/terraform/install"),
+        Tool(
+            "terraform",
+            "terraform",
+            ("version",),
+            "https://developer.hashicorp.com/terraform/install",
+        ),
         _TOFU,
         Tool("pulumi", "pulumi", ("version",), "https://www.pulumi.com/docs/install/"),
         Tool(AWS_PROVIDER, AWS_PROVIDER, (), "conda-forge: the package terraform-provider-aws"),
-        *(Tool(name, MIRROR, (), "its source, with Go: https://go.dev/doc/install") for name in PROVIDERS),
+        *(
+            Tool(name, MIRROR, (), "its source, with Go: https://go.dev/doc/install")
+            for name in PROVIDERS
+        ),
     )
 } | {"opentofu": _TOFU, PULUMI_SDK: _SDK, MOTO: _MOTO}
 """The tools that the recorder knows, by name."""
 
-FLOORS = {PLUGIN: PLUGIN_WANTED, "etcd": ">=3.5.0", "kwok": ">=0.7.0", "kind": ">=0.33.0", "crane": ">=0.20.0"}
-FLOORS |= {"rclone": ">=1.65.0", PULUMI_SDK: "3.272.0", AWS_PROVIDER: "6.46.0", MOTO: "5.2.7", **PROVIDERS}
+FLOORS = {
+    PLUGIN: PLUGIN_WANTED,
+    "etcd": ">=3.5.0",
+    "kwok": ">=0.7.0",
+    "kind": ">=0.33.0",
+    "crane": ">=0.20.0",
+}
+FLOORS |= {
+    "rclone": ">=1.65.0",
+    PULUMI_SDK: "3.272.0",
+    AWS_PROVIDER: "6.46.0",
+    MOTO: "5.2.7",
+    **PROVIDERS,
+}
 """What is wanted of the tools that help to record, whose versions ``versions.yaml`` does not list."""
 
 
@@ -149,7 +187,9 @@ def spelled(name: str, wanted: str) -> str:
     return f"{name}={wanted}" if wanted[:1].isdigit() else name
 
 
-def find(name: str, wanted: str = "", environment: Mapping[str, str] = os.environ) -> Found | Missing:
+def find(
+    name: str, wanted: str = "", environment: Mapping[str, str] = os.environ
+) -> Found | Missing:
     """Look for the tool ``name`` and return where it is, or where it was looked for.
 
     ``wanted`` is a whole version (``1.34.0``), the start of one (``1.34``: any patch of it), a floor (``>=3.15.11``)
@@ -220,16 +260,21 @@ def _ask_other_tool(name: str, executable: Path, environment: Mapping[str, str])
     """Ask a tool of another package in the two usual ways, with the variables that its adapter declares."""
     with private_directory() as state:
         variables = {**environment, **declared_variables(rules_of(name), state)}
-        return _ask_version(executable, ["--version"], variables) or _ask_version(executable, ["version"], variables)
+        return _ask_version(executable, ["--version"], variables) or _ask_version(
+            executable, ["version"], variables
+        )
 
 
-def _ask_version(executable: Path, arguments: Sequence[str], environment: Mapping[str, str]) -> str | None:
+def _ask_version(
+    executable: Path, arguments: Sequence[str], environment: Mapping[str, str]
+) -> str | None:
     try:
         result = subprocess.run(
             [str(executable), *arguments],
             stdin=subprocess.DEVNULL,
             capture_output=True,
-            env={name: value for name, value in environment.items() if name != "KUBECONFIG"} | _NO_UPDATE_CHECK,
+            env={name: value for name, value in environment.items() if name != "KUBECONFIG"}
+            | _NO_UPDATE_CHECK,
             timeout=VERSION_SECONDS,
             check=False,
         )
@@ -264,7 +309,14 @@ def _places(tool: Tool, environment: Mapping[str, str]) -> Iterator[tuple[str, l
         yield str(folder), _existing([provider_path(tool.program, environment)])
         return
     if tool.program == AWS_PROVIDER:
-        yield str(folder), sorted(folder.glob("*/plugins/registry.terraform.io/hashicorp/aws/*/*/terraform-provider-*"))
+        yield (
+            str(folder),
+            sorted(
+                folder.glob(
+                    "*/plugins/registry.terraform.io/hashicorp/aws/*/*/terraform-provider-*"
+                )
+            ),
+        )
         return
     if tool.program == PLUGIN:
         yield "HELM_PLUGINS", _plugins(environment.get("HELM_PLUGINS", ""))
@@ -273,7 +325,10 @@ def _places(tool: Tool, environment: Mapping[str, str]) -> Iterator[tuple[str, l
     yield str(folder), _in_versions(folder, tool.program, f"bin/{tool.program}")
     assets = environment.get("KUBEBUILDER_ASSETS")
     yield "KUBEBUILDER_ASSETS", _existing([Path(assets, tool.program)] if assets else [])
-    on_path = (shutil.which(tool.program, path=entry) for entry in environment.get("PATH", "").split(os.pathsep))
+    on_path = (
+        shutil.which(tool.program, path=entry)
+        for entry in environment.get("PATH", "").split(os.pathsep)
+    )
     yield "PATH", [Path(path).absolute() for path in dict.fromkeys(on_path) if path]
 
 
@@ -286,7 +341,12 @@ def _in_versions(folder: Path, *leaves: str) -> list[Path]:
 
 def _plugins(paths: str) -> list[Path]:
     """Return where the plugin may lie: `helm plugin install` names its directory after the repository."""
-    return _existing(Path(path, name) for path in paths.split(os.pathsep) if path for name in (PLUGIN_FOLDER, PLUGIN))
+    return _existing(
+        Path(path, name)
+        for path in paths.split(os.pathsep)
+        if path
+        for name in (PLUGIN_FOLDER, PLUGIN)
+    )
 
 
 def _existing(paths: Iterable[Path]) -> list[Path]:

@@ -31,19 +31,29 @@ def applying(home: Path) -> Path:
 
 def all_versions(scenarios: Path) -> dict[str, tuple[str, ...]]:
     """Return the versions of each tool that is listed, oldest first."""
-    return {tool: _versions(tool, listed) for tool, listed in _read(scenarios).items() if tool not in _SETTINGS}
+    return {
+        tool: _versions(tool, listed)
+        for tool, listed in _read(scenarios).items()
+        if tool not in _SETTINGS
+    }
 
 
 def versions(scenarios: Path, tool: str) -> tuple[str, ...]:
     """Return the versions of ``tool``, oldest first."""
     listed = _read(scenarios).get(tool)
-    return (listed and _versions(tool, listed)) or _document(scenarios).fail(f"the versions of {tool} are missing")
+    return (listed and _versions(tool, listed)) or _document(scenarios).fail(
+        f"the versions of {tool} are missing"
+    )
 
 
 def newest(scenarios: Path, tool: str, start: str = "") -> str:
     """Return the newest version of ``tool``, among those that begin with ``start`` (``v3``)."""
     fitting = [version for version in versions(scenarios, tool) if satisfies(version, start)]
-    return fitting[-1] if fitting else _document(scenarios).fail(f"no version of {tool} begins with {start}")
+    return (
+        fitting[-1]
+        if fitting
+        else _document(scenarios).fail(f"no version of {tool} begins with {start}")
+    )
 
 
 def server_minor(scenarios: Path, tool: str, version: str) -> str | None:
@@ -67,14 +77,24 @@ def server_minor(scenarios: Path, tool: str, version: str) -> str | None:
         if not re.fullmatch(r"v\d+(\.\d+){0,2}", start):
             minor.fail("a version or its beginning is expected as the key (v4, v4.2.0)")
         minor.matching(r"\d+\.\d+", "a minor of Kubernetes is expected (1.34)")
-    best = max(servers, key=lambda it: (satisfies(version, it), numbers(it)[0] == numbers(version)[0], numbers(it)))
+    best = max(
+        servers,
+        key=lambda it: (satisfies(version, it), numbers(it)[0] == numbers(version)[0], numbers(it)),
+    )
     return servers[best].text()
 
 
 def minors(scenarios: Path) -> list[str]:
     """Return the Kubernetes minors that something is recorded on, oldest first."""
-    listed, served = all_versions(scenarios), [OWN_SERVER, *_entries(_read(scenarios).get("servers"))]
-    found = {server_minor(scenarios, tool, version) for tool in served for version in listed.get(tool, ())}
+    listed, served = (
+        all_versions(scenarios),
+        [OWN_SERVER, *_entries(_read(scenarios).get("servers"))],
+    )
+    found = {
+        server_minor(scenarios, tool, version)
+        for tool in served
+        for version in listed.get(tool, ())
+    }
     return sorted(filter(None, found), key=numbers)
 
 
@@ -82,8 +102,15 @@ def all_tools(scenarios: Path) -> list[tuple[str, str]]:
     """Return every tool and version that the file names, those pinned under ``outside`` first, then the newest."""
     pinned = _read(scenarios).get("outside")
     expected = "a tool with its whole version is expected (helm-3.18.0)"
-    names = [item.matching(f".+-{_WHOLE}", expected).rpartition("-") for item in (pinned.items() if pinned else ())]
-    listed = [(tool, version) for tool, each in all_versions(scenarios).items() for version in reversed(each)]
+    names = [
+        item.matching(f".+-{_WHOLE}", expected).rpartition("-")
+        for item in (pinned.items() if pinned else ())
+    ]
+    listed = [
+        (tool, version)
+        for tool, each in all_versions(scenarios).items()
+        for version in reversed(each)
+    ]
     return [(tool, f"v{version}") for tool, _, version in names] + listed
 
 
@@ -98,16 +125,24 @@ def outside_tool(scenarios: Path, name: str, tool: str, version: str) -> tuple[s
     known = all_tools(scenarios)
     if name in dict(known):
         minor = server_minor(scenarios, tool, version)
-        return next((it for it in known if it[0] == name and server_minor(scenarios, *it) in (minor, None)), None)
+        return next(
+            (it for it in known if it[0] == name and server_minor(scenarios, *it) in (minor, None)),
+            None,
+        )
     named = re.fullmatch(r"(.+)-(\d[\d.]*)", name)
-    return next((it for it in known if named and it[0] == named[1] and satisfies(it[1], named[2])), None)
+    return next(
+        (it for it in known if named and it[0] == named[1] and satisfies(it[1], named[2])), None
+    )
 
 
 def images(scenarios: Path) -> dict[str, str]:
     """Return kind's node image for each minor: Sluiceway's own, unless the file states another."""
     stated = _entries(_read(OURS).get("images")) | _entries(_read(scenarios).get("images"))
     expected = "an image with its digest is expected (kindest/node:v1.34.0@sha256:…)"
-    return {minor: image.matching(r"[^\s@]+@sha256:[0-9a-f]{64}", expected) for minor, image in stated.items()}
+    return {
+        minor: image.matching(r"[^\s@]+@sha256:[0-9a-f]{64}", expected)
+        for minor, image in stated.items()
+    }
 
 
 def afterwards(scenarios: Path) -> str | None:
@@ -130,5 +165,8 @@ def _entries(mapping: Located | None) -> dict[str, Located]:
 
 def _versions(tool: str, listed: Located) -> tuple[str, ...]:
     form = _WHOLE if tool in TOOLS else r"\d+\.\d+(\.\d+)?"  # jq and make count with two numbers
-    found = {item.matching(f"v{form}", "a whole version is expected (v1.34.0)") for item in listed.items()}
+    found = {
+        item.matching(f"v{form}", "a whole version is expected (v1.34.0)")
+        for item in listed.items()
+    }
     return tuple(sorted(found, key=numbers))

@@ -21,7 +21,15 @@ _NO_UTF8 = re.compile("[\udc80-\udcff]")
 _UNPRINTABLE = "\x00-\x08\x0b-\x1f\x7f-\x9f\u2028\u2029\ufeff\ufffe\uffff"
 _ONLY_IN_QUOTES = re.compile(f"[{_UNPRINTABLE}]")
 _TO_ESCAPE = re.compile(f'[{_UNPRINTABLE}\t\n"\\\\]|^ ')
-_ESCAPES = {"\n": r"\n", "\r": r"\r", "\t": r"\t", "\x1b": r"\e", '"': r"\"", "\\": r"\\", " ": r"\ "}
+_ESCAPES = {
+    "\n": r"\n",
+    "\r": r"\r",
+    "\t": r"\t",
+    "\x1b": r"\e",
+    '"': r"\"",
+    "\\": r"\\",
+    " ": r"\ ",
+}
 _NOT_PLAIN = re.compile(r"(?i)^(?!<?[a-z_/])|: | #|[: ]$|^(?:y|n|yes|no|on|off|true|false|null)$")
 _NOT_PLAIN_IN_BRACES = re.compile(r"[][{},:?]")
 
@@ -45,10 +53,19 @@ def block(data: bytes, indent: int) -> str:
     if not text.strip():
         return inline(text)
     if _ONLY_IN_QUOTES.search(text):
-        return '"' + "".join(f"\\\n{margin}{_escaped(line)}" for line in re.findall(r".+\n?|\n", text)) + '"'
+        return (
+            '"'
+            + "".join(f"\\\n{margin}{_escaped(line)}" for line in re.findall(r".+\n?|\n", text))
+            + '"'
+        )
     start = "2" if text[0].isspace() else ""
     end = "+" if text.endswith("\n\n") else "" if text.endswith("\n") else "-"
-    return "\n".join([f"|{start}{end}", *(line and margin + line for line in text.removesuffix("\n").split("\n"))])
+    return "\n".join(
+        [
+            f"|{start}{end}",
+            *(line and margin + line for line in text.removesuffix("\n").split("\n")),
+        ]
+    )
 
 
 def _escaped(text: str) -> str:
@@ -104,7 +121,10 @@ def _command(command: RecordedCommand, outputs: "_Outputs") -> Iterator[str]:
 
 
 def _in_braces(texts: Mapping[str, str]) -> str:
-    pairs = (f"{inline(name, in_braces=True)}: {inline(text, in_braces=True)}" for name, text in texts.items())
+    pairs = (
+        f"{inline(name, in_braces=True)}: {inline(text, in_braces=True)}"
+        for name, text in texts.items()
+    )
     return "{" + ", ".join(pairs) + "}"
 
 

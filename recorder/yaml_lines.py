@@ -21,7 +21,10 @@ class ScenarioError(Exception):
 
 def told(problems: Iterable[Problem]) -> str:
     """Return a line for each problem: ``file:line: key: problem``."""
-    return "\n".join(": ".join(filter(None, (f"{it.file}:{it.line or 1}", it.key, it.problem))) for it in problems)
+    return "\n".join(
+        ": ".join(filter(None, (f"{it.file}:{it.line or 1}", it.key, it.problem)))
+        for it in problems
+    )
 
 
 @dataclass(frozen=True, slots=True)
@@ -40,7 +43,9 @@ class Located:
             raise ScenarioError(f"{file}: can't be read ({error.strerror})") from None
         # The reader of sluiceway.yaml explains bad YAML. It refuses every tag; here YAML's own (!!str) are fine.
         findings = parse(text, "is empty")[1] if isinstance(text, str) else [text]
-        wrong = problems_of([it for it in findings if "`tag:yaml.org," not in it.problem], str(file))
+        wrong = problems_of(
+            [it for it in findings if "`tag:yaml.org," not in it.problem], str(file)
+        )
         if wrong or not isinstance(text, str):
             raise ScenarioError(told(wrong))
         try:
@@ -55,7 +60,9 @@ class Located:
         for segment in path:
             if isinstance(node, yaml.SequenceNode) and segment in range(len(node.value)):
                 start = node = node.value[segment]
-            elif isinstance(node, yaml.MappingNode) and (pairs := [it for it in node.value if it[0].value == segment]):
+            elif isinstance(node, yaml.MappingNode) and (
+                pairs := [it for it in node.value if it[0].value == segment]
+            ):
                 start, node = pairs[0]
             else:
                 break
@@ -65,7 +72,9 @@ class Located:
         """Raise ``problem`` at this node."""
         raise ScenarioError(f"{self.where()}: {problem}")
 
-    def mapping(self, known: Collection[str], *, required: Collection[str] = ()) -> dict[str, "Located"]:
+    def mapping(
+        self, known: Collection[str], *, required: Collection[str] = ()
+    ) -> dict[str, "Located"]:
         """Return the node's keys and values; a key that is not ``known`` is an error."""
         if not isinstance(self.node, yaml.MappingNode):
             self.fail("a mapping is expected")
@@ -117,7 +126,10 @@ class Located:
     def as_texts(self) -> Any:
         """Return the node as plain data, with every scalar as it is written."""
         if isinstance(self.node, yaml.MappingNode):
-            return {str(key.value): Located(value, self.file).as_texts() for key, value in self.node.value}
+            return {
+                str(key.value): Located(value, self.file).as_texts()
+                for key, value in self.node.value
+            }
         if isinstance(self.node, yaml.SequenceNode):
             return [item.as_texts() for item in self.items()]
         return self.node.value
@@ -128,6 +140,8 @@ class Located:
         try:
             return loader.construct_document(self.node)
         except (yaml.YAMLError, AttributeError, LookupError, ValueError):
-            self.fail("a value here looks like a date or another YAML type, but is none: put it in quotes")
+            self.fail(
+                "a value here looks like a date or another YAML type, but is none: put it in quotes"
+            )
         finally:
             loader.dispose()

@@ -33,27 +33,43 @@ def _stack_ids(context: typer.Context, incomplete: str) -> list[str]:
     return [stack.id for stack in stacks if stack.id.startswith(incomplete)]
 
 
-Stack = Annotated[str, typer.Argument(metavar="STACK", help="A stack's id.", autocompletion=_stack_ids)]
+Stack = Annotated[
+    str, typer.Argument(metavar="STACK", help="A stack's id.", autocompletion=_stack_ids)
+]
 Stacks = Annotated[
     list[str] | None,
-    typer.Argument(metavar="STACK...", help="Ids of stacks. [default: all]", autocompletion=_stack_ids),
+    typer.Argument(
+        metavar="STACK...", help="Ids of stacks. [default: all]", autocompletion=_stack_ids
+    ),
 ]
-SomeStacks = Annotated[list[str], typer.Argument(metavar="STACK...", help="Ids of stacks.", autocompletion=_stack_ids)]
+SomeStacks = Annotated[
+    list[str], typer.Argument(metavar="STACK...", help="Ids of stacks.", autocompletion=_stack_ids)
+]
 ExitCode = Annotated[
-    bool, typer.Option("--exit-code", help="Exit with 3 when there is something to deploy and nothing failed.")
+    bool,
+    typer.Option(
+        "--exit-code", help="Exit with 3 when there is something to deploy and nothing failed."
+    ),
 ]
 
 
 @app.callback()
 def _main(
-    *, version: Annotated[bool, typer.Option("--version", is_eager=True, help="Show the version and exit.")] = False
+    *,
+    version: Annotated[
+        bool, typer.Option("--version", is_eager=True, help="Show the version and exit.")
+    ] = False,
 ) -> None:
     if version:
         typer.echo(f"sluiceway {__version__}")
         raise typer.Exit
 
 
-@command("sluiceway check", "sluiceway check --format json | jq -r '.problems[].problem'", without=["no_summary"])
+@command(
+    "sluiceway check",
+    "sluiceway check --format json | jq -r '.problems[].problem'",
+    without=["no_summary"],
+)
 def check(args: Arguments, output: "Output") -> int:
     """Validate sluiceway.yaml and the files of all stacks.
 
@@ -64,7 +80,11 @@ def check(args: Arguments, output: "Output") -> int:
     return check.run(args, output)
 
 
-@command("sluiceway stacks", "sluiceway stacks --format json | jq -r '.stacks[].stack'", without=["no_summary"])
+@command(
+    "sluiceway stacks",
+    "sluiceway stacks --format json | jq -r '.stacks[].stack'",
+    without=["no_summary"],
+)
 def stacks(args: Arguments, output: "Output") -> int:
     """Show the stacks, declared and found, with their tools and options.
 
@@ -81,7 +101,9 @@ def stacks(args: Arguments, output: "Output") -> int:
     "sluiceway preview --output html=preview.html --output junit=preview.xml",
     "sluiceway preview --exit-code --quiet",
 )
-def preview(args: Arguments, output: "Output", stacks: Stacks = None, *, exit_code: ExitCode = False) -> int:
+def preview(
+    args: Arguments, output: "Output", stacks: Stacks = None, *, exit_code: ExitCode = False
+) -> int:
     """Show what a deploy would change now.
 
     Each stack with changes gets a hash. Pass it to deploy to approve exactly those changes.
@@ -92,7 +114,9 @@ def preview(args: Arguments, output: "Output", stacks: Stacks = None, *, exit_co
 
 
 @command("sluiceway drift", "sluiceway drift web --format json | jq '.stacks[].drift'")
-def drift(args: Arguments, output: "Output", stacks: Stacks = None, *, exit_code: ExitCode = False) -> int:
+def drift(
+    args: Arguments, output: "Output", stacks: Stacks = None, *, exit_code: ExitCode = False
+) -> int:
     """Show what changed outside the code, and who did it.
 
     The preview is included, and one hash covers both. Deploy that hash with --repair-drift.
@@ -131,19 +155,25 @@ def deploy(  # noqa: PLR0913 - each an option of the command line
     hash: Annotated[  # noqa: A002 - the option's name
         list[str] | None,
         typer.Option(
-            metavar="[ID=]HASH", help="The approved hash, one per stack. Without it, you are asked on a terminal."
+            metavar="[ID=]HASH",
+            help="The approved hash, one per stack. Without it, you are asked on a terminal.",
         ),
     ] = None,
     repair_drift: Annotated[
-        bool, typer.Option("--repair-drift", help="Also repair drift, with the hash that `drift` showed.")
+        bool,
+        typer.Option(
+            "--repair-drift", help="Also repair drift, with the hash that `drift` showed."
+        ),
     ] = False,
     timeout: Annotated[
-        float | None, typer.Option(min=0.01, metavar="MINUTES", help="Time limit of each stack's deploy.")
+        float | None,
+        typer.Option(min=0.01, metavar="MINUTES", help="Time limit of each stack's deploy."),
     ] = None,
     wait: Annotated[
         bool | None,
         typer.Option(
-            "--wait/--no-wait", help="Wait until the workloads run, or don't, whatever the stack's options say."
+            "--wait/--no-wait",
+            help="Wait until the workloads run, or don't, whatever the stack's options say.",
         ),
     ] = None,
 ) -> int:
@@ -169,7 +199,8 @@ def schema(
     which: Annotated[
         SchemaName,
         typer.Argument(
-            metavar="|".join(SchemaName), help="The schema of sluiceway.yaml, of --format json, or of a --result file."
+            metavar="|".join(SchemaName),
+            help="The schema of sluiceway.yaml, of --format json, or of a --result file.",
         ),
     ] = SchemaName.CONFIG,
 ) -> int:
@@ -188,7 +219,10 @@ def demo(
     args: Arguments,
     output: "Output",
     act: Annotated[
-        DemoCommand | None, typer.Argument(metavar="COMMAND", help="Only this command: preview, drift, diff or deploy.")
+        DemoCommand | None,
+        typer.Argument(
+            metavar="COMMAND", help="Only this command: preview, drift, diff or deploy."
+        ),
     ] = None,
 ) -> int:
     """Take a tour of an example, without tools or a cluster.
@@ -202,10 +236,13 @@ def demo(
 
 ResultFile = Annotated[
     Path | None,
-    typer.Option(metavar="FILE", help="Write the result to a JSON file (`sluiceway schema result`)."),
+    typer.Option(
+        metavar="FILE", help="Write the result to a JSON file (`sluiceway schema result`)."
+    ),
 ]
 Drift = Annotated[
-    bool | None, typer.Option("--drift/--no-drift", help="Whether to check for drift. [default: drift.enabled]")
+    bool | None,
+    typer.Option("--drift/--no-drift", help="Whether to check for drift. [default: drift.enabled]"),
 ]
 _QUIET_END: Final = ("format", "output", "no_summary", "replay")
 
@@ -222,11 +259,17 @@ def scan(  # noqa: PLR0913 - each an option of the command line
     *,
     drift: Drift = None,
     shard: Annotated[
-        str | None, typer.Option(metavar="I/N", help="Preview part I of N without writing the issue. Needs --rows.")
+        str | None,
+        typer.Option(
+            metavar="I/N", help="Preview part I of N without writing the issue. Needs --rows."
+        ),
     ] = None,
-    rows: Annotated[Path | None, typer.Option(metavar="FILE", help="The file to write a shard's rows to.")] = None,
+    rows: Annotated[
+        Path | None, typer.Option(metavar="FILE", help="The file to write a shard's rows to.")
+    ] = None,
     merge: Annotated[
-        list[str] | None, typer.Option(metavar="FILE", help="Write the issue from the rows of a shard. Repeatable.")
+        list[str] | None,
+        typer.Option(metavar="FILE", help="Write the issue from the rows of a shard. Repeatable."),
     ] = None,
     result: ResultFile = None,
 ) -> int:
@@ -236,7 +279,9 @@ def scan(  # noqa: PLR0913 - each an option of the command line
     """
     from sluiceway.dashboard import entry
 
-    return entry.Invocation("scan", result, drift=drift, shard=shard, rows=rows, merge=merge or ()).run(args, output)
+    return entry.Invocation(
+        "scan", result, drift=drift, shard=shard, rows=rows, merge=merge or ()
+    ).run(args, output)
 
 
 @command("sluiceway resolve --result result.json", without=[*_QUIET_END, "concurrency"])
@@ -298,12 +343,18 @@ def pr_preview(  # noqa: PLR0913 - each an option of the command line
     args: Arguments,
     output: "Output",
     *,
-    rows: Annotated[Path, typer.Option(metavar="FILE", help="The file to write the rows to, for pr-comment.")],
+    rows: Annotated[
+        Path, typer.Option(metavar="FILE", help="The file to write the rows to, for pr-comment.")
+    ],
     tool: Annotated[
-        list[str] | None, typer.Option(metavar="NAME", help="Preview this tool's stacks; others are named. Repeatable.")
+        list[str] | None,
+        typer.Option(
+            metavar="NAME", help="Preview this tool's stacks; others are named. Repeatable."
+        ),
     ] = None,
     skip: Annotated[
-        list[str] | None, typer.Option(metavar="GLOB", help="Only name the stacks with such an id. Repeatable.")
+        list[str] | None,
+        typer.Option(metavar="GLOB", help="Only name the stacks with such an id. Repeatable."),
     ] = None,
     result: ResultFile = None,
 ) -> int:
@@ -313,7 +364,9 @@ def pr_preview(  # noqa: PLR0913 - each an option of the command line
     """
     from sluiceway.dashboard import entry
 
-    return entry.Invocation("pr-preview", result, rows=rows, tools=tool or (), skip=skip or ()).run(args, output)
+    return entry.Invocation("pr-preview", result, rows=rows, tools=tool or (), skip=skip or ()).run(
+        args, output
+    )
 
 
 @command("sluiceway pr-comment --rows rows.json", without=[*_QUIET_END, "concurrency"])
@@ -333,13 +386,20 @@ def pr_comment(
     return entry.Invocation("pr-comment", result, rows=rows).run(args, output)
 
 
-@command("sluiceway check-github", "sluiceway check-github --wait 5", without=[*_QUIET_END, "concurrency"])
+@command(
+    "sluiceway check-github",
+    "sluiceway check-github --wait 5",
+    without=[*_QUIET_END, "concurrency"],
+)
 def check_github(
     args: Arguments,
     output: "Output",
     *,
     wait: Annotated[
-        int, typer.Option(min=0, max=60, metavar="MINUTES", help="How long to wait for a person's click on a box.")
+        int,
+        typer.Option(
+            min=0, max=60, metavar="MINUTES", help="How long to wait for a person's click on a box."
+        ),
     ] = 0,
     result: ResultFile = None,
 ) -> int:
@@ -364,7 +424,10 @@ def init(
     force: Annotated[bool, typer.Option("--force", help="Overwrite existing files.")] = False,
     action: Annotated[
         str | None,
-        typer.Option(metavar="OWNER/NAME@REF", help="The repository that holds Sluiceway's action.yml, and its ref."),
+        typer.Option(
+            metavar="OWNER/NAME@REF",
+            help="The repository that holds Sluiceway's action.yml, and its ref.",
+        ),
     ] = None,
 ) -> int:
     """Write a workflow and a first sluiceway.yaml.
@@ -388,7 +451,9 @@ def run(arguments: Sequence[str]) -> int:
     except Exception as error:  # noqa: BLE001 - in typer or in a completion: a command has caught its own
         from sluiceway.commands.errors import bug_report
 
-        sys.stderr.write(bug_report(error, verbose="--verbose" in arguments or "-v" in arguments) + "\n")
+        sys.stderr.write(
+            bug_report(error, verbose="--verbose" in arguments or "-v" in arguments) + "\n"
+        )
         return Exit.FAILED
     except BaseException as ended:
         from sluiceway.processes.signals import Interrupted
@@ -405,7 +470,9 @@ def _program(first: str) -> Callable[..., object]:
     """Return the parser of the command that the ``first`` word names, else of all: each takes a millisecond or two."""
     chosen = copy(app)
     chosen.registered_commands = [
-        each for each in app.registered_commands if each.callback and each.callback.__name__ == first
+        each
+        for each in app.registered_commands
+        if each.callback and each.callback.__name__ == first
     ] or app.registered_commands
     return typer.main.get_command(chosen)
 
@@ -414,7 +481,12 @@ def _open_closed_streams() -> None:
     """Give the program streams where it was started with closed ones: Python has None there."""
     for name in ("stdin", "stdout", "stderr"):
         if getattr(sys, name) is None:
-            setattr(sys, name, Path(os.devnull).open("r" if name == "stdin" else "w", encoding="utf-8"))  # noqa: SIM115 - open for good
+            # open for good
+            setattr(
+                sys,
+                name,
+                Path(os.devnull).open("r" if name == "stdin" else "w", encoding="utf-8"),  # noqa: SIM115
+            )
 
 
 def _flushed(code: int) -> int:
@@ -426,8 +498,11 @@ def _flushed(code: int) -> int:
 
 
 def _lost(error: OSError) -> int:
-    with Path(os.devnull).open("wb") as nowhere:  # else Python complains at its end of what stdout still holds
+    # else Python complains at its end of what stdout still holds
+    with Path(os.devnull).open("wb") as nowhere:
         os.dup2(nowhere.fileno(), sys.stdout.fileno())
     if error.errno != errno.EPIPE:
-        sys.stderr.write(f"sluiceway: stdout can't be written: {os.strerror(error.errno or errno.EIO)}\n")
+        sys.stderr.write(
+            f"sluiceway: stdout can't be written: {os.strerror(error.errno or errno.EIO)}\n"
+        )
     return Exit.FAILED

@@ -11,7 +11,9 @@ _ORIGIN = re.compile(r"ref: refs/remotes/origin/(\S+)\s*\Z")
 _PACKED = re.compile(r"^[0-9a-f]+ refs/heads/(\S+)$", re.MULTILINE)
 _SPARSE = re.compile(r"^[ \t]*sparseCheckout\b[ \t=]*(\w*)", re.MULTILINE | re.IGNORECASE)
 _SUBMODULE = re.compile(r"^[ \t]*path[ \t]*=(.+)", re.MULTILINE)
-_ORIGIN_URL = re.compile(r'^\[remote "origin"\][^\[]*?^[ \t]*+url[ \t]*=[ \t"]*([^\s"]+)', re.MULTILINE)
+_ORIGIN_URL = re.compile(
+    r'^\[remote "origin"\][^\[]*?^[ \t]*+url[ \t]*=[ \t"]*([^\s"]+)', re.MULTILINE
+)
 _HOSTED = re.compile(r"(?:(?:https?|ssh|git)://[^/]+/|[^/:]{2,}:)(\w[\w./-]*)", re.ASCII)
 """The path behind a host. It holds no ``@``, so no part of a user or a password can be taken for it."""
 _INVALID = ".invalid"
@@ -68,7 +70,9 @@ def is_sparse(path: Path) -> bool:
     if top is None:
         return False
     private = _private(top / ".git")
-    values = _SPARSE.findall(f"{_text(_shared(private) / 'config')}\n{_text(private / 'config.worktree')}")
+    values = _SPARSE.findall(
+        f"{_text(_shared(private) / 'config')}\n{_text(private / 'config.worktree')}"
+    )
     return bool(values) and values[-1].lower() not in {"false", "no", "off", "0"}
 
 
@@ -80,7 +84,10 @@ def lacks_submodule(path: Path) -> bool:
         for place in here.parents
         for name in _SUBMODULE.findall(_text(place / ".gitmodules"))
     )
-    return any((here.is_relative_to(one) or one.is_relative_to(here)) and not any(one.glob("*")) for one in modules)
+    return any(
+        (here.is_relative_to(one) or one.is_relative_to(here)) and not any(one.glob("*"))
+        for one in modules
+    )
 
 
 def _private(git: Path) -> Path:

@@ -11,7 +11,8 @@ import yaml
 
 try:
     from yaml import CSafeLoader as _Loader
-except ImportError:  # pragma: no cover - a PyYAML built without libyaml reads the same, ten times slower
+# pragma: no cover - a PyYAML built without libyaml reads the same, ten times slower
+except ImportError:
     from yaml import SafeLoader as _Loader  # type: ignore[assignment]
 
 _HINTS = {
@@ -68,12 +69,25 @@ class Cause(NamedTuple):
 def cause_of(text: str, error: yaml.YAMLError) -> Cause:
     """Return why the parser refused ``text``. What was pasted or saved into it counts more than where it gave up."""
     if isinstance(error, yaml.reader.ReaderError):
-        before = text.encode("utf-8", "replace")[: max(error.position, 0)]  # libyaml counts bytes here
-        return Cause(before.count(b"\n") + 1, 1, "a control character, as in the colours of a terminal: take it out")
+        # libyaml counts bytes here
+        before = text.encode("utf-8", "replace")[: max(error.position, 0)]
+        return Cause(
+            before.count(b"\n") + 1,
+            1,
+            "a control character, as in the colours of a terminal: take it out",
+        )
     said = getattr(error, "problem", None) or "can't be read"
-    names = ("context_mark", "problem_mark") if said in _OPENED_EARLIER else ("problem_mark", "context_mark")
-    places = [(mark.line + 1, mark.column + 1) for name in names if (mark := getattr(error, name, None))] or [(1, 1)]
-    words = "a tab in the indentation: indent with spaces" if said in _TABS else _HINTS.get(said, said)
+    names = (
+        ("context_mark", "problem_mark")
+        if said in _OPENED_EARLIER
+        else ("problem_mark", "context_mark")
+    )
+    places = [
+        (mark.line + 1, mark.column + 1) for name in names if (mark := getattr(error, name, None))
+    ] or [(1, 1)]
+    words = (
+        "a tab in the indentation: indent with spaces" if said in _TABS else _HINTS.get(said, said)
+    )
     suspects = [line for line, _ in places]
     if said in _BEGUN_ABOVE and suspects[0] > 1:
         suspects.append(suspects[0] - 1)
@@ -118,12 +132,18 @@ def _in_line(number: int, line: str) -> Cause | None:
     if found := _AS_A_SPACE.match(line):
         return _no_space(number, found)
     if found := _TEMPLATE.match(line):
-        return Cause(number, found.end() - 1, "a placeholder of a template: fill it in first, or put it in quotes")
+        return Cause(
+            number,
+            found.end() - 1,
+            "a placeholder of a template: fill it in first, or put it in quotes",
+        )
     return None
 
 
 def _no_space(line: int, found: re.Match[str]) -> Cause:
-    name = {"\xa0": "a no-break space", "\ufeff": "a byte order mark"}.get(found[2], "an invisible character")
+    name = {"\xa0": "a no-break space", "\ufeff": "a byte order mark"}.get(
+        found[2], "an invisible character"
+    )
     words = f"{name} (U+{ord(found[2]):04X}), which is no space to YAML: type a space in its place, or take it out"
     return Cause(line, found.end(), words)
 
@@ -131,7 +151,11 @@ def _no_space(line: int, found: re.Match[str]) -> Cause:
 def _title(lines: list[str]) -> Cause | None:
     for number, line in enumerate(lines, start=1):
         if _TITLE.match(line):
-            return Cause(number, 1, "a title, or other text that is no `key: value`: take it out, or put `#` before it")
+            return Cause(
+                number,
+                1,
+                "a title, or other text that is no `key: value`: take it out, or put `#` before it",
+            )
         if line.strip() and not line.lstrip().startswith(("#", "---")):
             break
     return None

@@ -46,7 +46,9 @@ class Requests(Protocol):
         """Return the answer to a GET; raise ``AdminError`` when it is no success."""
         ...
 
-    def send(self, method: str, path: str, body: object = None, *, form: str = "application/json") -> int:
+    def send(
+        self, method: str, path: str, body: object = None, *, form: str = "application/json"
+    ) -> int:
         """Make a request that writes, and return its status."""
         ...
 
@@ -61,7 +63,11 @@ class Kind:
 
     def path(self, namespace: str, item: Object | None = None) -> str:
         """Return the path of all objects of the kind in ``namespace`` (empty for none), or of ``item``."""
-        place = f"{self.api}/namespaces/{namespace}/{self.plural}" if namespace else f"{self.api}/{self.plural}"
+        place = (
+            f"{self.api}/namespaces/{namespace}/{self.plural}"
+            if namespace
+            else f"{self.api}/{self.plural}"
+        )
         return place if item is None else f"{place}/{quote(item['metadata']['name'])}"
 
 
@@ -76,14 +82,20 @@ class Admin:
         """Remove all that earlier takes left, and make ``namespaces`` the only ones besides the system's, empty."""
         wanted = list(namespaces)
         self._sweep()
-        found = {item["metadata"]["name"]: item["metadata"] for item in self.kube.get(_NAMESPACES)["items"]}
+        found = {
+            item["metadata"]["name"]: item["metadata"]
+            for item in self.kube.get(_NAMESPACES)["items"]
+        }
         there = [name for name in found if name not in SYSTEM]
         kept = [name for name in there if name in wanted and _is_plain(found[name])]
         crds = self._names(_CRDS)
         kinds = self._kinds() if crds else self.kinds
         for name in there:
             _wait_until_empty(f"namespace {name}", partial(self._empty, name, kinds))
-        for place, name in [*((_CRDS, name) for name in crds), *((_NAMESPACES, name) for name in there)]:
+        for place, name in [
+            *((_CRDS, name) for name in crds),
+            *((_NAMESPACES, name) for name in there),
+        ]:
             if place == _CRDS or name not in kept:
                 self._remove(place, name)
         for name in wanted:
@@ -94,7 +106,10 @@ class Admin:
         """Uncordon the nodes, or cordon them: then workloads look as they do in a cluster without nodes."""
         wait_until(
             f"the nodes are {'uncordoned' if allowed else 'cordoned'}",
-            lambda: all(self._allow_pods_on(node, allowed=allowed) for node in self.kube.get(_NODES)["items"]),
+            lambda: all(
+                self._allow_pods_on(node, allowed=allowed)
+                for node in self.kube.get(_NODES)["items"]
+            ),
         )
 
     def objects(self) -> dict[str, Object]:
@@ -106,12 +121,17 @@ class Admin:
         for namespace in self.kube.get(_NAMESPACES)["items"]:
             if (name := namespace["metadata"]["name"]) not in SYSTEM:
                 found[f"{_NAMESPACES}/{name}"] = {**namespace, "kind": "Namespace"}
-                found |= {kind.path(name, item): item for kind, item in self._objects(name, self.kinds)}
+                found |= {
+                    kind.path(name, item): item for kind, item in self._objects(name, self.kinds)
+                }
         return found
 
     def patch(self, path: str, change: Object) -> bool:
         """Merge ``change`` into the object at ``path``; return whether the server took it."""
-        return self.kube.send("PATCH", path, change, form="application/merge-patch+json") == http.client.OK
+        return (
+            self.kube.send("PATCH", path, change, form="application/merge-patch+json")
+            == http.client.OK
+        )
 
     @cached_property
     def kinds(self) -> list[Kind]:
@@ -144,7 +164,10 @@ class Admin:
         if spec.get("unschedulable", False) != allowed:
             return True
         others = [taint for taint in spec.get("taints", []) if taint["key"] != _NO_PODS["key"]]
-        wanted = {"unschedulable": not allowed, "taints": others if allowed else [*others, _NO_PODS]}
+        wanted = {
+            "unschedulable": not allowed,
+            "taints": others if allowed else [*others, _NO_PODS],
+        }
         change = {"metadata": {"resourceVersion": metadata["resourceVersion"]}, "spec": wanted}
         return self.patch(f"{_NODES}/{metadata['name']}", change)
 
@@ -153,7 +176,10 @@ class Admin:
 
     def _kinds(self, *, namespaced: bool = True) -> list[Kind]:
         groups = self.kube.get("/apis")["groups"]
-        apis = ["/api/v1", *(f"/apis/{group['preferredVersion']['groupVersion']}" for group in groups)]
+        apis = [
+            "/api/v1",
+            *(f"/apis/{group['preferredVersion']['groupVersion']}" for group in groups),
+        ]
         return [
             Kind(api, found["name"], found["kind"])
             for api in apis
@@ -170,7 +196,9 @@ class Admin:
 
     def _empty(self, namespace: str, kinds: list[Kind]) -> bool:
         """Delete what is in ``namespace``; return whether nothing was."""
-        left = [(kind, item) for kind, item in self._objects(namespace, kinds) if not _is_given(item)]
+        left = [
+            (kind, item) for kind, item in self._objects(namespace, kinds) if not _is_given(item)
+        ]
         for kind, item in left:
             self._delete(kind.path(namespace, item), item)
         return not left
@@ -221,7 +249,10 @@ def _wait_until_empty(what: str, empty: Callable[[], bool]) -> None:
 
 def _is_plain(namespace: Object) -> bool:
     """Tell whether a namespace's metadata is that of a new one, whose only label is its name."""
-    return len(namespace.get("labels", {})) <= 1 and not {"annotations", "deletionTimestamp"} & namespace.keys()
+    return (
+        len(namespace.get("labels", {})) <= 1
+        and not {"annotations", "deletionTimestamp"} & namespace.keys()
+    )
 
 
 def _is_given(item: Object) -> bool:

@@ -59,13 +59,17 @@ class Api:
         try:
             return self._answer(method, path, body)
         except (OSError, http.client.HTTPException) as error:
-            raise ClusterError(f"the API server did not answer a {method} of {path} ({type(error).__name__})") from None
+            raise ClusterError(
+                f"the API server did not answer a {method} of {path} ({type(error).__name__})"
+            ) from None
 
     def _answer(self, method: str, path: str, body: object) -> tuple[int, Any]:
         context = ssl.create_default_context(cafile=str(self.ca_file))
         headers = {"Authorization": f"Bearer {self._token}", "Content-Type": "application/json"}
         # Straight to loopback: a proxy of the environment is not asked.
-        connection = http.client.HTTPSConnection("127.0.0.1", self.port, timeout=REQUEST_SECONDS, context=context)
+        connection = http.client.HTTPSConnection(
+            "127.0.0.1", self.port, timeout=REQUEST_SECONDS, context=context
+        )
         with contextlib.closing(connection):
             connection.request(method, path, None if body is None else json.dumps(body), headers)
             response = connection.getresponse()
@@ -74,7 +78,9 @@ class Api:
 
 def _json(response: http.client.HTTPResponse) -> Any:
     content = response.read()
-    return json.loads(content) if response.headers.get_content_type() == "application/json" else None
+    return (
+        json.loads(content) if response.headers.get_content_type() == "application/json" else None
+    )
 
 
 def wait_until(

@@ -38,7 +38,9 @@ class Kube:
             raise AdminError(f"the API server answered {status} to a GET of {path}")
         return answer
 
-    def send(self, method: str, path: str, body: object = None, *, form: str = "application/json") -> int:
+    def send(
+        self, method: str, path: str, body: object = None, *, form: str = "application/json"
+    ) -> int:
         """Make a request that writes, and return its status; raise :class:`AdminError` when the server fails."""
         status, _ = self._asked(method, path, body, form)
         if status >= http.client.INTERNAL_SERVER_ERROR:
@@ -63,7 +65,9 @@ class Kube:
         except (OSError, http.client.HTTPException, ValueError) as error:
             self.close()
             if fresh:
-                raise AdminError(f"no answer to a {method} of {path} ({type(error).__name__})") from None
+                raise AdminError(
+                    f"no answer to a {method} of {path} ({type(error).__name__})"
+                ) from None
         # A server may close a connection that was idle.
         return self._asked(method, path, body, form)
 
@@ -85,7 +89,9 @@ def _access(kubeconfig: Path, scratch: Path) -> tuple[str, ssl.SSLContext | None
         return cluster["server"], None, headers
     tls = ssl.create_default_context(cafile=_file(cluster, "certificate-authority", scratch))
     if "client-certificate" in user or "client-certificate-data" in user:
-        tls.load_cert_chain(_file(user, "client-certificate", scratch), _file(user, "client-key", scratch))
+        tls.load_cert_chain(
+            _file(user, "client-certificate", scratch), _file(user, "client-key", scratch)
+        )
     return cluster["server"], tls, headers
 
 

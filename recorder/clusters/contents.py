@@ -58,7 +58,9 @@ def node_ready(api: Api, name: str) -> bool:
     status, node = api.get(f"/api/v1/nodes/{name}")
     if status != http.client.OK or node["spec"].get("taints"):
         return False
-    conditions = {condition["type"]: condition["status"] for condition in node["status"].get("conditions", ())}
+    conditions = {
+        condition["type"]: condition["status"] for condition in node["status"].get("conditions", ())
+    }
     return conditions.get("Ready") == "True"
 
 
@@ -76,7 +78,9 @@ def create_user(api: Api, name: str, rules: Sequence[Mapping[str, Any]]) -> str:
     )
     if rules:
         # The server's authorizer learns of a role a moment after it was created.
-        wait_until(f"the rights of {name}", lambda: _allowed(api, name, rules[0]), seconds=RIGHTS_SECONDS)
+        wait_until(
+            f"the rights of {name}", lambda: _allowed(api, name, rules[0]), seconds=RIGHTS_SECONDS
+        )
     answer = api.post(f"/api/v1/namespaces/{_USERS}/serviceaccounts/{name}/token", {"spec": {}})
     token: str = answer["status"]["token"]
     return token
@@ -89,6 +93,8 @@ def _allowed(api: Api, name: str, rule: Mapping[str, Any]) -> bool:
         "verb": rule["verbs"][0],
         "name": next(iter(rule.get("resourceNames", ())), ""),
     }
-    review = {"spec": {"user": f"system:serviceaccount:{_USERS}:{name}", "resourceAttributes": asked}}
+    review = {
+        "spec": {"user": f"system:serviceaccount:{_USERS}:{name}", "resourceAttributes": asked}
+    }
     answer = api.post("/apis/authorization.k8s.io/v1/subjectaccessreviews", review)
     return bool(answer["status"]["allowed"])

@@ -53,7 +53,9 @@ class Layout:
 
     def kubeconfig(self, user: str) -> Path:
         """Return where the kubeconfig of ``user`` is; the admin's is the one to be used."""
-        return self.directory / ("kubeconfig" if user == ADMIN else f"{user.replace(':', '-')}.kubeconfig")
+        return self.directory / (
+            "kubeconfig" if user == ADMIN else f"{user.replace(':', '-')}.kubeconfig"
+        )
 
 
 def write_secrets(layout: Layout) -> dict[str, str]:

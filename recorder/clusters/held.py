@@ -149,5 +149,7 @@ def _new_directory(directory: Path | None) -> Path:
     try:
         directory.mkdir(mode=0o700)
     except FileExistsError:
-        raise ClusterError(f"{directory} is there already: end that cluster first ('cluster down')") from None
+        raise ClusterError(
+            f"{directory} is there already: end that cluster first ('cluster down')"
+        ) from None
     return directory

@@ -31,7 +31,9 @@ class Identity:
 
 def write(path: Path, processes: Mapping[str, Identity]) -> None:
     """Write who ``processes`` are to ``path``, whole or not at all."""
-    content = json.dumps({name: asdict(process) for name, process in processes.items()}, indent=2) + "\n"
+    content = (
+        json.dumps({name: asdict(process) for name, process in processes.items()}, indent=2) + "\n"
+    )
     replace_private(path, content)
 
 

@@ -108,7 +108,9 @@ class KindCluster:
             try:
                 held.close()
             except ClusterError as error:
-                raise ClusterError(f"{error}: delete it with 'kind delete cluster --name {self.name}'") from None
+                raise ClusterError(
+                    f"{error}: delete it with 'kind delete cluster --name {self.name}'"
+                ) from None
 
     def detach(self) -> None:
         """Let the cluster outlive this process."""
@@ -128,7 +130,9 @@ class KindCluster:
         held.afterwards([str(kind), "delete", "cluster", name, kubeconfig], _environment())
         argv = [str(kind), "create", "cluster", name, f"--image={image}", kubeconfig, "--wait=120s"]
         held.start(_CREATE, argv, _environment())
-        wait_until(f"the kind cluster {self.name}", lambda: bool(held.ended()), seconds=CREATE_SECONDS)
+        wait_until(
+            f"the kind cluster {self.name}", lambda: bool(held.ended()), seconds=CREATE_SECONDS
+        )
         code = held.ended()[_CREATE]
         if code:
             # Nothing of a stack was in this cluster yet that its log could quote.
@@ -136,13 +140,22 @@ class KindCluster:
             # kind says what failed first, and then all that the failed command printed.
             errors = [line for line in lines[:-TAIL_LINES] if line.startswith("ERROR: ")]
             tail = "\n".join(errors[:1] + lines[-TAIL_LINES:])
-            raise ClusterError(f"kind could not make the cluster {self.name} (exit code {code}); its log ends:\n{tail}")
+            raise ClusterError(
+                f"kind could not make the cluster {self.name} (exit code {code}); its log ends:\n{tail}"
+            )
         self._server = server_of(self.kubeconfig, context=self.context)
 
     def _need_ready_node(self, kubectl: Path) -> None:
         # When its --wait runs out, kind warns and exits with 0.
         try:
-            self._ask(kubectl, "wait", "nodes", "--all", "--for=condition=Ready", f"--timeout={READY_SECONDS}s")
+            self._ask(
+                kubectl,
+                "wait",
+                "nodes",
+                "--all",
+                "--for=condition=Ready",
+                f"--timeout={READY_SECONDS}s",
+            )
         except ClusterError:
             raise ClusterError(
                 f"kind made the cluster {self.name}, but its node is not ready: "
@@ -163,7 +176,9 @@ def kind_programs(minor: str) -> tuple[Path, Path]:
 def need_docker() -> None:
     """Raise ``ClusterError`` unless a Docker engine answers: an installed client alone makes no cluster."""
     if isinstance(tools.find("docker"), Missing):
-        raise ClusterError("kind needs Docker, and no Docker engine answers: start it, or use --cluster=local")
+        raise ClusterError(
+            "kind needs Docker, and no Docker engine answers: start it, or use --cluster=local"
+        )
 
 
 def name_of(context: str) -> str:
@@ -209,7 +224,9 @@ def _need(name: str, wanted: str) -> Path:
     try:
         return tools.need(name, wanted).path
     except MissingToolError as error:
-        raise ClusterError(f"a kind cluster can't be made: {error}\nOr use --cluster=local") from None
+        raise ClusterError(
+            f"a kind cluster can't be made: {error}\nOr use --cluster=local"
+        ) from None
 
 
 def _environment() -> dict[str, str]:

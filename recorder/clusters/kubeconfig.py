@@ -33,7 +33,9 @@ def server_of(kubeconfig: Path, *, context: str) -> str:
     content = _read(kubeconfig)
     current = content.get("current-context")
     if current != context:
-        raise ClusterError(f"refused: the current context of {kubeconfig.name} is not {context}, which was made here")
+        raise ClusterError(
+            f"refused: the current context of {kubeconfig.name} is not {context}, which was made here"
+        )
     cluster = _named(content, "contexts", context).get("context", {}).get("cluster")
     server = _named(content, "clusters", cluster).get("cluster", {}).get("server")
     if not isinstance(server, str):
@@ -44,7 +46,9 @@ def server_of(kubeconfig: Path, *, context: str) -> str:
 def refuse_foreign(kubeconfig: Path, *, context: str, server: str) -> None:
     """Raise ``ClusterError`` unless ``kubeconfig`` leads to ``server`` by ``context``."""
     if server_of(kubeconfig, context=context) != server:
-        raise ClusterError(f"refused: {kubeconfig.name} leads {context} to a server that was not made here")
+        raise ClusterError(
+            f"refused: {kubeconfig.name} leads {context} to a server that was not made here"
+        )
 
 
 def _read(kubeconfig: Path) -> dict[str, Any]:
@@ -57,7 +61,10 @@ def _read(kubeconfig: Path) -> dict[str, Any]:
 
 def _named(content: dict[str, Any], field: str, name: object) -> dict[str, Any]:
     entries = content.get(field)
-    return next((entry for entry in entries or () if isinstance(entry, dict) and entry.get("name") == name), {})
+    return next(
+        (entry for entry in entries or () if isinstance(entry, dict) and entry.get("name") == name),
+        {},
+    )
 
 
 def write(path: Path, *, context: str, server: str, ca_file: Path, token: str) -> None:
@@ -68,9 +75,16 @@ def write(path: Path, *, context: str, server: str, ca_file: Path, token: str) -
     content = {
         "apiVersion": "v1",
         "kind": "Config",
-        "clusters": [{"name": context, "cluster": {"server": server, "certificate-authority": str(ca_file)}}],
+        "clusters": [
+            {"name": context, "cluster": {"server": server, "certificate-authority": str(ca_file)}}
+        ],
         "users": [{"name": context, "user": {"token": token}}],
-        "contexts": [{"name": context, "context": {"cluster": context, "user": context, "namespace": "default"}}],
+        "contexts": [
+            {
+                "name": context,
+                "context": {"cluster": context, "user": context, "namespace": "default"},
+            }
+        ],
         "current-context": context,
     }
     write_private(path, json.dumps(content, indent=2) + "\n")

@@ -128,7 +128,9 @@ class LocalCluster:
 
     def start_apiserver(self) -> None:
         """Start kube-apiserver, after ``stop_apiserver`` on the same port, and wait until it is ready."""
-        argv = control_plane.apiserver(self._binaries[APISERVER], _made(self._layout), port=self.api.port)
+        argv = control_plane.apiserver(
+            self._binaries[APISERVER], _made(self._layout), port=self.api.port
+        )
         self._run(APISERVER, argv)
         self._wait(APISERVER, "/readyz")
 
@@ -140,7 +142,9 @@ class LocalCluster:
         token = contents.create_user(self.api, name, [dict(rule) for rule in rules])
         layout = _made(self._layout)
         path = layout.kubeconfig(f"user-{name}")
-        kubeconfig.write(path, context=self.context, server=self.api.address, ca_file=layout.ca_file, token=token)
+        kubeconfig.write(
+            path, context=self.context, server=self.api.address, ca_file=layout.ca_file, token=token
+        )
         return path
 
     def _start(self) -> None:
@@ -150,7 +154,9 @@ class LocalCluster:
         self._run(ETCD, control_plane.etcd(self._binaries[ETCD]))
         self._start_apiserver_on_free_port(tokens[ADMIN])
         self.server_version = self.api.get("/version")[1]["gitVersion"]
-        control_plane.write_kubeconfigs(self._layout, context=self.context, server=self.api.address, tokens=tokens)
+        control_plane.write_kubeconfigs(
+            self._layout, context=self.context, server=self.api.address, tokens=tokens
+        )
         self._start_controllers(self._layout)
         self._fill()
         self.check()
@@ -169,7 +175,10 @@ class LocalCluster:
                 self.stop_apiserver()
 
     def _start_controllers(self, layout: Layout) -> None:
-        self._run(CONTROLLER_MANAGER, control_plane.controller_manager(self._binaries[CONTROLLER_MANAGER], layout))
+        self._run(
+            CONTROLLER_MANAGER,
+            control_plane.controller_manager(self._binaries[CONTROLLER_MANAGER], layout),
+        )
         self._run(SCHEDULER, control_plane.scheduler(self._binaries[SCHEDULER], layout))
         if self.nodes:
             self._run(KWOK, control_plane.kwok(self._binaries[KWOK], layout))
@@ -181,7 +190,10 @@ class LocalCluster:
 
     def _fill(self) -> None:
         contents.create_storage_class(self.api)
-        names = [contents.create_node(self.api, f"{self.context}-node-{number + 1}") for number in range(self.nodes)]
+        names = [
+            contents.create_node(self.api, f"{self.context}-node-{number + 1}")
+            for number in range(self.nodes)
+        ]
         # A recording that begins before the controllers have made these would race their start.
         for path in contents.DEFAULT_NAMESPACE:
             self._wait(path, path)
@@ -212,7 +224,9 @@ def local_programs(minor: str, nodes: int) -> dict[str, Path]:
     """Return the programs of a control plane by name; raise ``ClusterError`` when one is missing."""
     names = [ETCD, APISERVER, CONTROLLER_MANAGER, SCHEDULER, *([KWOK] if nodes else [])]
     try:
-        return {name: tools.need(name, minor if name.startswith("kube-") else "").path for name in names}
+        return {
+            name: tools.need(name, minor if name.startswith("kube-") else "").path for name in names
+        }
     except MissingToolError as error:
         raise ClusterError(f"a local cluster of {minor} can't be made: {error}") from None
 

@@ -18,11 +18,16 @@ def settle(admin: Admin, *, ready: bool = False) -> dict[str, Object]:
 
     def at_rest() -> bool:
         readings.append(objects := admin.objects())
-        return readings.count(objects) == READINGS and not unsettled(list(objects.values()), ready=ready)
+        return readings.count(objects) == READINGS and not unsettled(
+            list(objects.values()), ready=ready
+        )
 
     try:
         wait_until(
-            "waiting for the controllers and for ready pods" if ready else "waiting for the controllers", at_rest
+            "waiting for the controllers and for ready pods"
+            if ready
+            else "waiting for the controllers",
+            at_rest,
         )
     except AdminError as error:
         if not readings:
@@ -46,7 +51,11 @@ def unsettled(objects: list[Object], *, ready: bool = False) -> list[Object]:
     return [
         item
         for item in objects
-        if not (_is_seen(item, objects) and _has_replicas(item, given) and (not ready or _has_ready_replicas(item)))
+        if not (
+            _is_seen(item, objects)
+            and _has_replicas(item, given)
+            and (not ready or _has_ready_replicas(item))
+        )
     ]
 
 
@@ -75,7 +84,9 @@ def _given(objects: list[Object]) -> dict[str, int]:
     """Return how many replicas the ReplicaSets of each owner are given together, by the owner's uid."""
     given: dict[str, int] = {}
     for item in objects:
-        for owner in item["metadata"].get("ownerReferences", []) if item["kind"] == "ReplicaSet" else []:
+        for owner in (
+            item["metadata"].get("ownerReferences", []) if item["kind"] == "ReplicaSet" else []
+        ):
             given[owner["uid"]] = given.get(owner["uid"], 0) + item["spec"].get("replicas", 1)
     return given
 
@@ -95,5 +106,9 @@ def _has_ready_replicas(item: Object) -> bool:
     if item["kind"] not in _REPLICATED:
         return True
     wanted, status = item["spec"].get("replicas", 1), item["status"]
-    counts = ["replicas", "readyReplicas", *(["updatedReplicas"] if item["kind"] == "Deployment" else [])]
+    counts = [
+        "replicas",
+        "readyReplicas",
+        *(["updatedReplicas"] if item["kind"] == "Deployment" else []),
+    ]
     return all(status.get(count, 0) == wanted for count in counts)

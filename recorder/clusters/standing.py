@@ -76,7 +76,9 @@ def missing(standing: Standing) -> list[str]:
 def down(standing: Standing) -> None:
     """End ``standing`` and remove its directory. ``ClusterError`` when that fails."""
     left = [
-        name for name, process in standing.processes.items() if not identity.end(process, seconds=held.CLOSE_SECONDS)
+        name
+        for name, process in standing.processes.items()
+        if not identity.end(process, seconds=held.CLOSE_SECONDS)
     ]
     if left:
         raise ClusterError(f"could not end {', '.join(left)} of {standing.name}")
@@ -86,7 +88,11 @@ def down(standing: Standing) -> None:
 
 
 def _write(cluster: StandingCluster) -> None:
-    state = {"kind": cluster.kind, "context": cluster.context, "server_version": cluster.server_version}
+    state = {
+        "kind": cluster.kind,
+        "context": cluster.context,
+        "server_version": cluster.server_version,
+    }
     replace_private(cluster.directory / STATE, json.dumps(state, indent=2) + "\n")
 
 

@@ -45,7 +45,8 @@ def open_clusters(
     """
     places = [None if directory is None else directory / f"{kind}-{minor}" for minor in minors]
     made = [
-        open_cluster(kind, minor, nodes=nodes, directory=place) for minor, place in zip(minors, places, strict=True)
+        open_cluster(kind, minor, nodes=nodes, directory=place)
+        for minor, place in zip(minors, places, strict=True)
     ]
     with ExitStack() as stack:
         with ThreadPoolExecutor(max(len(made), 1)) as pool:

@@ -17,7 +17,10 @@ def compare(scenario: Scenario, one: str, other: str) -> list[str]:
     Raises ``RecordingError`` if one of them has no recording of it, or its replay fails.
     """
     before, after = (_tree(scenario, version) for version in (one, other))
-    return [f"{scenario.name}: {changed_line(before, after, path)}" for path in changed_paths(before, after)]
+    return [
+        f"{scenario.name}: {changed_line(before, after, path)}"
+        for path in changed_paths(before, after)
+    ]
 
 
 def _tree(scenario: Scenario, version: str) -> dict[str, dict[str, Any]]:

@@ -15,7 +15,11 @@ from sluiceway.recordings.reading import load_recording
 
 Places = Annotated[
     list[Path] | None,
-    typer.Argument(exists=True, file_okay=False, help="Recordings, or directories above them. Default: recordings."),
+    typer.Argument(
+        exists=True,
+        file_okay=False,
+        help="Recordings, or directories above them. Default: recordings.",
+    ),
 ]
 
 
@@ -25,8 +29,12 @@ def convert(places: Places = None) -> None:
     Example: sluiceway-recorder convert recordings
     """
     if not places and not Path("recordings").is_dir():
-        raise typer.BadParameter("there is no directory recordings here: name the one that holds them")
-    found = sorted({each for place in places or [Path("recordings")] for each in _directories(place.resolve())})
+        raise typer.BadParameter(
+            "there is no directory recordings here: name the one that holds them"
+        )
+    found = sorted(
+        {each for place in places or [Path("recordings")] for each in _directories(place.resolve())}
+    )
     converted = 0
     for directory in found:
         try:
@@ -34,7 +42,11 @@ def convert(places: Places = None) -> None:
             converted += 1
         except (RecordingError, OSError) as error:
             typer.echo(f"recorder: not converted: {visible(str(error))}", err=True)
-    typer.echo(f"Converted {number(converted, 'recording')}." if found else "No recording of format 1 is there.")
+    typer.echo(
+        f"Converted {number(converted, 'recording')}."
+        if found
+        else "No recording of format 1 is there."
+    )
     raise typer.Exit(0 if converted == len(found) else 1)
 
 
@@ -50,9 +62,15 @@ def _directories(place: Path) -> Iterator[Path]:
 
 
 def _convert(directory: Path) -> None:
-    recording = replace(load_recording(directory), path=directory.with_name(directory.name + SUFFIX))
+    recording = replace(
+        load_recording(directory), path=directory.with_name(directory.name + SUFFIX)
+    )
     if recording.path.exists() and not store.holds(recording):
-        raise RecordingError(f"{recording.path} is there already, and differs from {directory}: remove one of them")
+        raise RecordingError(
+            f"{recording.path} is there already, and differs from {directory}: remove one of them"
+        )
     if added := store.added_files(directory):
-        raise RecordingError(f"{added[0]} is no part of the recording, and would be lost: move it away")
+        raise RecordingError(
+            f"{added[0]} is no part of the recording, and would be lost: move it away"
+        )
     store.save(recording)

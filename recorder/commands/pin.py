@@ -39,7 +39,11 @@ def pin(home: Home = Path()) -> None:
             else:
                 pinned.append((recording, scenario.digest))
     pins.write(home / "recordings", pinned)
-    typer.echo("\n".join([*left_over, f"{number(len(pinned), 'recording')} pinned, {len(left_over)} left over."]))
+    typer.echo(
+        "\n".join(
+            [*left_over, f"{number(len(pinned), 'recording')} pinned, {len(left_over)} left over."]
+        )
+    )
     raise typer.Exit(1 if left_over else 0)
 
 
@@ -64,7 +68,9 @@ class _History:
         try:
             self._index = Index(home)
             if self._index.is_shallow():
-                raise ScenarioError("this clone lacks older commits: run git fetch --unshallow first")
+                raise ScenarioError(
+                    "this clone lacks older commits: run git fetch --unshallow first"
+                )
             self._uncommitted = by_name(self._index.changed() | self._index.staged())
             self._commits = self._last_recorded()
         except ReviewError as error:
@@ -84,7 +90,9 @@ class _History:
         """Return the last commit that changed each recording. Converting it from format 1 is no change."""
         commits: dict[Name, str] = {}
         for commit, files in self._index.history("recordings"):
-            converted = by_name(path for status, path in files if status == "D" and path.endswith(f"/{MANIFEST}"))
+            converted = by_name(
+                path for status, path in files if status == "D" and path.endswith(f"/{MANIFEST}")
+            )
             for name in by_name(path for _, path in files).keys() - converted.keys():
                 commits.setdefault(name, commit)
         return commits

@@ -18,8 +18,12 @@ from recorder.scenarios.model import Scenario
 from recorder.yaml_lines import ScenarioError
 from sluiceway.recordings import RecordingError
 
-Names = Annotated[list[str] | None, typer.Argument(help="Scenarios, as prune or kubectl/prune; all by default.")]
-Home = Annotated[Path, typer.Option(help="The directory that holds scenarios, examples and recordings.")]
+Names = Annotated[
+    list[str] | None, typer.Argument(help="Scenarios, as prune or kubectl/prune; all by default.")
+]
+Home = Annotated[
+    Path, typer.Option(help="The directory that holds scenarios, examples and recordings.")
+]
 
 MISTAKE = 2
 """The exit code for a mistake in the command or in a file."""
@@ -42,9 +46,15 @@ def add_to(app: typer.Typer) -> None:
 
 def record(
     names: Names = None,
-    cluster: Annotated[ClusterKind | None, typer.Option(help="Default: as each was recorded, new ones kind.")] = None,
-    version: Annotated[str | None, typer.Option(help="Only this version, as v1.34.0, of the tool that has it.")] = None,
-    snapshots: Annotated[bool, typer.Option("--snapshots", help="Take the snapshots over too.")] = False,
+    cluster: Annotated[
+        ClusterKind | None, typer.Option(help="Default: as each was recorded, new ones kind.")
+    ] = None,
+    version: Annotated[
+        str | None, typer.Option(help="Only this version, as v1.34.0, of the tool that has it.")
+    ] = None,
+    snapshots: Annotated[
+        bool, typer.Option("--snapshots", help="Take the snapshots over too.")
+    ] = False,
     home: Home = Path(),
 ) -> None:
     """Record scenarios anew, as pytest --record-mode=rewrite does.
@@ -55,11 +65,15 @@ def record(
     options = ["--record-mode=rewrite"]
     options += [f"--cluster={cluster}"] if cluster else []
     options += ["--snapshot-update"] if snapshots else []
-    raise typer.Exit(_pytest(home, [(scenario, version) for scenario in scenarios], options) or code)
+    raise typer.Exit(
+        _pytest(home, [(scenario, version) for scenario in scenarios], options) or code
+    )
 
 
 def sync(
-    cluster: Annotated[ClusterKind | None, typer.Option(help="Default: kind where Docker runs, else local.")] = None,
+    cluster: Annotated[
+        ClusterKind | None, typer.Option(help="Default: kind where Docker runs, else local.")
+    ] = None,
     home: Home = Path(),
 ) -> None:
     """Bring the recordings in line with scenarios/versions.yaml.
@@ -70,7 +84,9 @@ def sync(
     cluster = cluster or ("kind" if isinstance(tools.find("docker"), tools.Found) else "local")
     with mistakes():
         due = unrecorded(scenarios)
-        needed = dict.fromkeys(need for pair in due for need in required_tools.to_record(*pair, cluster))
+        needed = dict.fromkeys(
+            need for pair in due for need in required_tools.to_record(*pair, cluster)
+        )
         script = versions.afterwards(home / "scenarios")
     typer.echo(f"{len(due)} to record")
     if not installing.install(needed):
@@ -78,7 +94,12 @@ def sync(
     with mistakes():
         for need in needed:
             tools.need(*need)
-    if failed := _pytest(home, due, ["--record-mode=once", f"--cluster={cluster}", "--snapshot-update"]) or code:
+    if (
+        failed := _pytest(
+            home, due, ["--record-mode=once", f"--cluster={cluster}", "--snapshot-update"]
+        )
+        or code
+    ):
         raise typer.Exit(failed)
     for version in remove_unlisted(scenarios):
         typer.echo(f"removed the recordings and snapshots of {version}")
@@ -86,7 +107,9 @@ def sync(
 
 
 def compare_versions(
-    one: Annotated[str, typer.Argument(metavar="A", help="A version that is recorded, as v1.34.0.")],
+    one: Annotated[
+        str, typer.Argument(metavar="A", help="A version that is recorded, as v1.34.0.")
+    ],
     other: Annotated[str, typer.Argument(metavar="B", help="Another one of the same tool.")],
     names: Names = None,
     home: Home = Path(),
@@ -95,7 +118,8 @@ def compare_versions(
 
     Example: sluiceway-recorder compare v1.34.0 v1.37.1
     """
-    from recorder.commands.compare import compare  # noqa: PLC0415 # the other commands need none of it
+    # the other commands need none of it
+    from recorder.commands.compare import compare  # noqa: PLC0415
 
     scenarios, code = _chosen(home, names or (), [one, other], unlisted=True)
     compared = []
@@ -110,7 +134,9 @@ def compare_versions(
     for difference in differences:
         typer.echo(difference)
     summary = f"{len(differences)} differences" if len(differences) != 1 else "1 difference"
-    typer.echo(f"{summary} in {len(compared)} scenario{'' if len(compared) == 1 else 's'}", err=True)
+    typer.echo(
+        f"{summary} in {len(compared)} scenario{'' if len(compared) == 1 else 's'}", err=True
+    )
     raise typer.Exit(code or (1 if differences else 0))
 
 
@@ -143,7 +169,9 @@ def _chosen(
     return scenarios, max(map(_tell, wrong), default=0)
 
 
-def _pytest(home: Path, tests: Sequence[tuple[Scenario, str | None]], options: Sequence[str]) -> int:
+def _pytest(
+    home: Path, tests: Sequence[tuple[Scenario, str | None]], options: Sequence[str]
+) -> int:
     ids = [f"{each.file}::{version}" if version else str(each.file) for each, version in tests]
     argv = [sys.executable, "-m", "pytest", "-p", "recorder", *options, *ids]
     return sigterm.run(argv, grace=60, cwd=home).returncode if tests else 0

@@ -30,24 +30,32 @@ def choose(
 
 def named_files(home: Path, names: Sequence[str]) -> list[Path]:
     """Return the files of the scenarios of these ``names``, or of all."""
-    found = sorted(file for file in home.glob("scenarios/*/[!.]*") if file.suffix in (".yaml", ".yml"))
+    found = sorted(
+        file for file in home.glob("scenarios/*/[!.]*") if file.suffix in (".yaml", ".yml")
+    )
     if not found:
         raise ScenarioError(f"there are no scenarios in {home}")
     chosen: list[Path] = []
     for name in names:
-        matching = [file for file in found if name in (file.stem, f"{file.parent.name}/{file.stem}")]
+        matching = [
+            file for file in found if name in (file.stem, f"{file.parent.name}/{file.stem}")
+        ]
         if not matching:
             raise ScenarioError(f"there is no scenario {name}")
         chosen += matching
     return list(dict.fromkeys(chosen)) or found
 
 
-def _with_versions(home: Path, files: list[Path], wanted: Sequence[str], *, unlisted: bool) -> list[Path]:
+def _with_versions(
+    home: Path, files: list[Path], wanted: Sequence[str], *, unlisted: bool
+) -> list[Path]:
     listed = all_versions(home / "scenarios")
     has = {file.parent.name: listed.get(file.parent.name, ()) for file in files}
     there = {(tool, version) for tool in has for version in has[tool]}
     there |= {(path.parent.name, path.name) for path in home.glob("recordings/*/*") if unlisted}
-    fitting = [file for file in files if all((file.parent.name, version) in there for version in wanted)]
+    fitting = [
+        file for file in files if all((file.parent.name, version) in there for version in wanted)
+    ]
     if not fitting:
         known = "; ".join(f"{tool} {', '.join(each) or 'not at all'}" for tool, each in has.items())
         raise ScenarioError(

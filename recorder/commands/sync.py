@@ -12,12 +12,19 @@ from sluiceway.recordings.reading import find
 
 def unrecorded(scenarios: Iterable[Scenario]) -> list[tuple[Scenario, str]]:
     """Return each scenario with each listed version for which it lacks its recording or its snapshot."""
-    listed = ((each, version) for each in scenarios for version in versions(each.home / "scenarios", each.tool))
+    listed = (
+        (each, version)
+        for each in scenarios
+        for version in versions(each.home / "scenarios", each.tool)
+    )
     return [pair for pair in listed if not _is_recorded(*pair)]
 
 
 def _is_recorded(scenario: Scenario, version: str) -> bool:
-    return store.snapshot(scenario, version).is_file() and find(store.place(scenario, version)) is not None
+    return (
+        store.snapshot(scenario, version).is_file()
+        and find(store.place(scenario, version)) is not None
+    )
 
 
 def remove_unlisted(scenarios: Iterable[Scenario]) -> list[str]:

@@ -22,8 +22,25 @@ _METHODS: Final = {
     "startswith": "endswith", "endswith": "startswith", "partition": "rpartition", "rpartition": "partition",
     "fullmatch": "match",
 }  # fmt: skip
-_FORGETTABLE_METHODS: Final = {"strip", "lstrip", "rstrip", "lower", "upper", "removeprefix", "removesuffix", "replace"}
-_NOT_BEHAVIOUR: Final = {"annotation", "returns", "decorator_list", "type_params", "pattern", "type", "bases"}
+_FORGETTABLE_METHODS: Final = {
+    "strip",
+    "lstrip",
+    "rstrip",
+    "lower",
+    "upper",
+    "removeprefix",
+    "removesuffix",
+    "replace",
+}
+_NOT_BEHAVIOUR: Final = {
+    "annotation",
+    "returns",
+    "decorator_list",
+    "type_params",
+    "pattern",
+    "type",
+    "bases",
+}
 """Fields of nodes that are left alone."""
 _IDLE_KEYWORDS: Final = {"repr", "strict", "compare", "maxsize", "description"}
 _FEW_ITEMS: Final = 4
@@ -99,7 +116,10 @@ def converters(sources: Iterable[Source]) -> set[str]:
         classes = (node.body for node in source.tree.body if isinstance(node, ast.ClassDef))
         for node in (node for body in (source.tree.body, *classes) for node in body):
             if isinstance(node, ast.FunctionDef) and node.returns:
-                first = next((arg.annotation for arg in node.args.args if arg.arg not in ("self", "cls")), None)
+                first = next(
+                    (arg.annotation for arg in node.args.args if arg.arg not in ("self", "cls")),
+                    None,
+                )
                 if first and ast.dump(first) == ast.dump(node.returns):
                     names.add(node.name)
     return names
@@ -112,10 +132,16 @@ def bugs_in(source: Source, converter_names: Collection[str]) -> Iterator[Bug]:
         for field, node in _children(parent):
             place = _place_of(parent, field, node, outer)
             if isinstance(node, ast.expr | ast.stmt):
-                changes = [*_changes(node), *_changes_by_place(parent, field, node), *_uncalled(node, converter_names)]
+                changes = [
+                    *_changes(node),
+                    *_changes_by_place(parent, field, node),
+                    *_uncalled(node, converter_names),
+                ]
                 for new in changes:
                     gate = _gate_of(field, node, new, is_tested=place.is_tested) or place.gate
-                    yield Bug(source, parent, node, new, place.statement_line, place.is_in_function, gate)
+                    yield Bug(
+                        source, parent, node, new, place.statement_line, place.is_in_function, gate
+                    )
             yield from below(node, place)
 
     return below(source.tree, _Place())
@@ -123,12 +149,19 @@ def bugs_in(source: Source, converter_names: Collection[str]) -> Iterator[Bug]:
 
 def is_condition(parent: ast.AST, field: str) -> bool:
     """Tell whether the expressions in this ``field`` of ``parent`` decide what runs next."""
-    return field == "ifs" or isinstance(parent, ast.BoolOp) or (field == "test" and not isinstance(parent, ast.Assert))
+    return (
+        field == "ifs"
+        or isinstance(parent, ast.BoolOp)
+        or (field == "test" and not isinstance(parent, ast.Assert))
+    )
 
 
 def _place_of(parent: ast.AST, field: str, node: ast.AST, outer: _Place) -> _Place:
     if isinstance(node, ast.stmt):
-        return _Place(node.lineno, outer.is_in_function or isinstance(parent, ast.FunctionDef | ast.AsyncFunctionDef))
+        return _Place(
+            node.lineno,
+            outer.is_in_function or isinstance(parent, ast.FunctionDef | ast.AsyncFunctionDef),
+        )
     gate = outer.gate
     if isinstance(node, ast.expr) and is_condition(parent, field):
         gate = Gate(node, None)
@@ -158,13 +191,19 @@ def _children(parent: ast.AST) -> Iterator[tuple[str, ast.AST]]:
     for field, value in ast.iter_fields(parent):
         if field not in _NOT_BEHAVIOUR:
             nodes = value if isinstance(value, list) else [value]
-            yield from ((field, node) for node in nodes if isinstance(node, ast.AST) and not is_idle(node))
+            yield from (
+                (field, node) for node in nodes if isinstance(node, ast.AST) and not is_idle(node)
+            )
 
 
 def is_idle(node: ast.AST) -> bool:
     """Tell whether ``node`` is there for readers or tools, and has no effect on a result."""
     match node:
-        case ast.Assert() | ast.Expr(value=ast.Constant()) | ast.If(test=ast.Name(id="TYPE_CHECKING")):
+        case (
+            ast.Assert()
+            | ast.Expr(value=ast.Constant())
+            | ast.If(test=ast.Name(id="TYPE_CHECKING"))
+        ):
             return True
         case ast.Assign(targets=[ast.Name(id="__all__" | "__slots__")]):
             return True
@@ -205,7 +244,9 @@ def _changes(_node: ast.AST) -> Iterator[ast.AST]:
 @_changes.register
 def _comparison(node: ast.Compare) -> Iterator[ast.AST]:
     for index, operator in enumerate(node.ops):
-        yield _changed(node, ops=[*node.ops[:index], _COMPARISONS[type(operator)](), *node.ops[index + 1 :]])
+        yield _changed(
+            node, ops=[*node.ops[:index], _COMPARISONS[type(operator)](), *node.ops[index + 1 :]]
+        )
 
 
 @_changes.register
@@ -249,8 +290,15 @@ def _arithmetic(node: ast.BinOp) -> Iterator[ast.AST]:
 def _collection(node: ast.Tuple | ast.List | ast.Set) -> Iterator[ast.AST]:
     items = node.elts
     is_open_ended = any(isinstance(item, ast.Starred) for item in items)
-    is_words = all(isinstance(item, ast.Constant) and isinstance(item.value, str) and item.value for item in items)
-    if len(items) > 1 and (is_open_ended or is_words) and not isinstance(getattr(node, "ctx", None), ast.Store):
+    is_words = all(
+        isinstance(item, ast.Constant) and isinstance(item.value, str) and item.value
+        for item in items
+    )
+    if (
+        len(items) > 1
+        and (is_open_ended or is_words)
+        and not isinstance(getattr(node, "ctx", None), ast.Store)
+    ):
         for dropped in items if len(items) <= _FEW_ITEMS else (items[0], items[-1]):
             yield _changed(node, elts=[item for item in items if item is not dropped])
 
@@ -264,7 +312,9 @@ def _call(node: ast.Call) -> Iterator[ast.AST]:
             yield _changed(node, func=_changed(node.func, id="list"), keywords=[])
         case ast.Name(id="replace"):
             for dropped in node.keywords:
-                yield _changed(node, keywords=[keyword for keyword in node.keywords if keyword is not dropped])
+                yield _changed(
+                    node, keywords=[keyword for keyword in node.keywords if keyword is not dropped]
+                )
         case ast.Attribute(attr=name) if name in _METHODS:
             yield _changed(node, func=_changed(node.func, attr=_METHODS[name]))
         case ast.Attribute(attr=name, value=receiver) if name in _FORGETTABLE_METHODS:

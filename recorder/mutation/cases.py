@@ -15,7 +15,12 @@ def load(file: Path, version: str) -> tuple[bytes, list[str]]:
     """Return the case of a scenario and version, and the names of its recorded steps."""
     scenario = replace(Scenario.load(file), document=None)
     snapshot = store.snapshot(scenario, version)
-    case = scenario, store.kept(scenario, version), snapshots.read(snapshot), snapshots.has_old_format(snapshot)
+    case = (
+        scenario,
+        store.kept(scenario, version),
+        snapshots.read(snapshot),
+        snapshots.has_old_format(snapshot),
+    )
     return pickle.dumps(case), [ask.name for ask in scenario.recorded]
 
 

@@ -29,7 +29,16 @@ _CHANGED_PATHS: Final = {
 }  # fmt: skip
 """Python's audit events that change files, with the positions of the paths."""
 _REFUSED_EVENTS: Final = frozenset(
-    {"os.exec", "os.fork", "os.kill", "os.killpg", "os.posix_spawn", "os.system", "socket.__new__", "subprocess.Popen"}
+    {
+        "os.exec",
+        "os.fork",
+        "os.kill",
+        "os.killpg",
+        "os.posix_spawn",
+        "os.system",
+        "socket.__new__",
+        "subprocess.Popen",
+    }
 )
 
 
@@ -40,7 +49,9 @@ class Died:
     is_timeout: bool
 
 
-def run_in_children(tasks: Sequence[Callable[[], _Result]], jobs: int) -> Iterator[tuple[int, _Result | Died]]:
+def run_in_children(
+    tasks: Sequence[Callable[[], _Result]], jobs: int
+) -> Iterator[tuple[int, _Result | Died]]:
     """Run each task in a child of its own, ``jobs`` at a time. Yield each task's index and result as it ends."""
     context = multiprocessing.get_context("fork")
     waiting = list(enumerate(tasks))[::-1]
@@ -118,7 +129,10 @@ def _confine(directory: Path) -> None:
         is_write = event == "open" and arguments[2] & _WRITE_FLAGS
         for position in (0,) if is_write else _CHANGED_PATHS.get(event, ()):
             path = arguments[position]
-            if not isinstance(path, int) and not f"{os.path.abspath(os.fsdecode(path))}/".startswith(inside):  # noqa: PTH100 - it drops ".." too
+            # it drops ".." too
+            if not isinstance(
+                path, int
+            ) and not f"{os.path.abspath(os.fsdecode(path))}/".startswith(inside):  # noqa: PTH100
                 raise PermissionError(f"a replay may not change {os.fsdecode(path)}")
 
     sys.addaudithook(audit)

@@ -18,7 +18,9 @@ def compiled(source: Source, tree: ast.Module) -> CodeType:
     return compile(tree, str(source.path), "exec", dont_inherit=True)
 
 
-def import_afresh(packages: frozenset[str], replacements: Mapping[Path, Callable[[], CodeType]]) -> ModuleType:
+def import_afresh(
+    packages: frozenset[str], replacements: Mapping[Path, Callable[[], CodeType]]
+) -> ModuleType:
     """Forget ``packages``, use ``replacements`` for those files from now on, and return the module ``cases`` anew."""
     original = SourceFileLoader.get_code
 

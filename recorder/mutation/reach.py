@@ -58,7 +58,10 @@ class Reach:
 
     def has(self, source: Source, line: int) -> bool:
         """Tell whether any replay runs the statement that starts at ``line``."""
-        return (source.module, line) in self.steps_by_line or (source.module, line) in self.at_import
+        return (source.module, line) in self.steps_by_line or (
+            source.module,
+            line,
+        ) in self.at_import
 
     def steps_where(self, source: Source, condition: ast.expr, *, truth: bool) -> list[Step]:
         """Return the steps in which ``condition`` had this ``truth`` at least once."""
@@ -70,22 +73,31 @@ class Reach:
             for statement in statements:
                 if is_idle(statement) or isinstance(statement, ast.Import | ast.ImportFrom):
                     continue
-                if self.has(source, statement.lineno) or isinstance(statement, ast.FunctionDef | ast.ClassDef):
+                if self.has(source, statement.lineno) or isinstance(
+                    statement, ast.FunctionDef | ast.ClassDef
+                ):
                     yield from self.unreached(source, statement)
                 else:
                     yield statement
 
 
 def measure(
-    played: Sequence[tuple[Path, str]], sources: Collection[Source], packages: frozenset[str], jobs: int
+    played: Sequence[tuple[Path, str]],
+    sources: Collection[Source],
+    packages: frozenset[str],
+    jobs: int,
 ) -> Reach:
     """Replay each scenario's file and version in ``played``. Raises ``ScenarioError`` if one fails without a bug."""
     reach = Reach()
     failures: list[str] = []
-    tasks = [partial(_measure_share, played[start::jobs], sources, packages) for start in range(jobs)]
+    tasks = [
+        partial(_measure_share, played[start::jobs], sources, packages) for start in range(jobs)
+    ]
     for _, result in run_in_children(tasks, jobs):
         if isinstance(result, Died):
-            raise ScenarioError("the replays hang or crash without a planted bug. Run pytest to see where")
+            raise ScenarioError(
+                "the replays hang or crash without a planted bug. Run pytest to see where"
+            )
         steps, at_import, modules, failed = result
         for fields, lines, truths in steps:
             step = Step(*fields)
@@ -103,7 +115,9 @@ def measure(
     return reach
 
 
-def _measure_share(played: Sequence[tuple[Path, str]], sources: Collection[Source], packages: frozenset[str]) -> Any:
+def _measure_share(
+    played: Sequence[tuple[Path, str]], sources: Collection[Source], packages: frozenset[str]
+) -> Any:
     """Run in a child. Return plain values only: its classes are not the parent's."""
     lines: set[Line] = set()
     truths: set[str] = set()
@@ -118,7 +132,9 @@ def _measure_share(played: Sequence[tuple[Path, str]], sources: Collection[Sourc
     setattr(builtins, _PROBE, lines.add)
     setattr(builtins, _CONDITION_PROBE, note_truth)
     at_import = _divert_imports()
-    cases = import_afresh(packages, {source.path: cache(partial(_with_probes, source)) for source in sources})
+    cases = import_afresh(
+        packages, {source.path: cache(partial(_with_probes, source)) for source in sources}
+    )
     caches = _Caches({source.module for source in sources})
     steps, failed = [], []
     for file, version in played:
@@ -137,7 +153,14 @@ def _measure_share(played: Sequence[tuple[Path, str]], sources: Collection[Sourc
             if not cases.passes(case, name):
                 failed.append(f"{label}, step {name}")
                 break
-            fields = (file.parent.name, file.stem, version, name, time.process_time() - started, case)
+            fields = (
+                file.parent.name,
+                file.stem,
+                version,
+                name,
+                time.process_time() - started,
+                case,
+            )
             steps.append((fields, list(lines), list(truths)))
     return steps, at_import, set(sys.modules), failed
 
@@ -155,7 +178,9 @@ class _Caches:
         """Empty them."""
         if self._module_count != len(sys.modules):
             self._module_count = len(sys.modules)
-            caches = (candidate for candidate in gc.get_objects() if type(candidate) is _lru_cache_wrapper)
+            caches = (
+                candidate for candidate in gc.get_objects() if type(candidate) is _lru_cache_wrapper
+            )
             self._caches += [cached for cached in caches if cached.__module__ in self._modules]
             gc.freeze()
         for cached in self._caches:
@@ -199,7 +224,11 @@ def _add_condition_probes(source: Source) -> None:
     for parent in [node for node in ast.walk(source.tree) if not is_idle(node)]:
         for name in ("test", "ifs", "values"):
             if (value := getattr(parent, name, None)) and is_condition(parent, name):
-                setattr(parent, name, list(map(probed, value)) if isinstance(value, list) else probed(value))
+                setattr(
+                    parent,
+                    name,
+                    list(map(probed, value)) if isinstance(value, list) else probed(value),
+                )
 
 
 def _with_probes(source: Source) -> CodeType:
@@ -211,7 +240,9 @@ def _with_probes(source: Source) -> CodeType:
                 if not is_idle(statement) and getattr(statement, "module", "") != "__future__":
                     line = ast.Constant((source.module, statement.lineno))  # type: ignore[arg-type]
                     probe = ast.Expr(ast.Call(ast.Name(_PROBE, ast.Load()), [line], []))
-                    statements.insert(index, ast.fix_missing_locations(ast.copy_location(probe, statement)))
+                    statements.insert(
+                        index, ast.fix_missing_locations(ast.copy_location(probe, statement))
+                    )
 
     _add_condition_probes(source)
     add_probes(source.tree)

@@ -56,19 +56,28 @@ def unreached_lines(statements: Mapping[Source, Sequence[ast.stmt]]) -> Iterator
     """Yield the unreached lines of each file, the file with the most first."""
     files = unreached_document(statements)["files"]
     for file in files:
-        spans = ", ".join(f"{first}-{last}" if last > first else str(first) for first, last in file["spans"])
+        spans = ", ".join(
+            f"{first}-{last}" if last > first else str(first) for first, last in file["spans"]
+        )
         yield f"{file['lines']:>6}  {file['file']}: {spans}"
     yield f"{sum(file['lines'] for file in files):>6}  lines that no replay reaches"
 
 
 def unreached_document(statements: Mapping[Source, Sequence[ast.stmt]]) -> dict[str, Any]:
     """Return the same, for ``--format json``."""
-    spans_by_file = {source.label: _spans(unreached) for source, unreached in statements.items() if unreached}
-    sizes = {file: sum(last - first + 1 for first, last in spans) for file, spans in spans_by_file.items()}
+    spans_by_file = {
+        source.label: _spans(unreached) for source, unreached in statements.items() if unreached
+    }
+    sizes = {
+        file: sum(last - first + 1 for first, last in spans)
+        for file, spans in spans_by_file.items()
+    }
     ordered = sorted(sizes, key=lambda file: (-sizes[file], file))
     return {
         "version": 1,
-        "files": [{"file": file, "lines": sizes[file], "spans": spans_by_file[file]} for file in ordered],
+        "files": [
+            {"file": file, "lines": sizes[file], "spans": spans_by_file[file]} for file in ordered
+        ],
     }
 
 
@@ -84,7 +93,9 @@ def _spans(statements: Iterable[ast.stmt]) -> list[list[int]]:
 
 
 def _in_order(trials: Iterable[Trial]) -> list[Trial]:
-    return sorted(trials, key=lambda trial: (trial.bug.source.label, trial.bug.line, trial.bug.texts))
+    return sorted(
+        trials, key=lambda trial: (trial.bug.source.label, trial.bug.line, trial.bug.texts)
+    )
 
 
 def _change(old: str, new: str) -> str:
@@ -92,5 +103,7 @@ def _change(old: str, new: str) -> str:
     start = max(0, len(os.path.commonprefix([old, new])) - _CONTEXT)  # noqa: RUF071 - texts, not paths
     old, new = old[start:], new[start:]
     end = max(0, len(os.path.commonprefix([old[::-1], new[::-1]])) - _CONTEXT)  # noqa: RUF071 - as above
-    old, new = (f"{'…' * bool(start)}{text[: len(text) - end]}{'…' * bool(end)}" for text in (old, new))
+    old, new = (
+        f"{'…' * bool(start)}{text[: len(text) - end]}{'…' * bool(end)}" for text in (old, new)
+    )
     return f"{old}  →  {new}"

@@ -51,7 +51,9 @@ class Source:
     @cached_property
     def label(self) -> str:
         """The path as a report prints it."""
-        return os.path.relpath(self.path) if self.path.is_relative_to(Path.cwd()) else str(self.path)
+        return (
+            os.path.relpath(self.path) if self.path.is_relative_to(Path.cwd()) else str(self.path)
+        )
 
 
 class Sources:
@@ -59,14 +61,18 @@ class Sources:
 
     def __init__(self, adapters_by_tool: Mapping[str, Adapter]) -> None:
         self._by_path: dict[Path, Source] = {}
-        self.roots = sorted({self._root_of(tool, adapter) for tool, adapter in adapters_by_tool.items()})
+        self.roots = sorted(
+            {self._root_of(tool, adapter) for tool, adapter in adapters_by_tool.items()}
+        )
         """The directories that hold the adapters."""
         self.of_adapters = [source for root in self.roots for source in self._below(root)]
 
     def select(self, paths: Sequence[str], excluded: Sequence[str]) -> dict[Source, list[range]]:
         """Return the modules at ``paths``, by default the adapters', each with its chosen lines."""
         every_line = range(sys.maxsize)
-        selected: dict[Source, list[range]] = {} if paths else {source: [every_line] for source in self.of_adapters}
+        selected: dict[Source, list[range]] = (
+            {} if paths else {source: [every_line] for source in self.of_adapters}
+        )
         for text in paths:
             match = _PATH_WITH_LINES.fullmatch(text)
             lines = range(int(match[2]), int(match[3] or match[2]) + 1) if match else every_line
@@ -77,7 +83,10 @@ class Sources:
 
     def group_of(self, source: Source) -> str:
         """Return the heading that ``source`` is counted under: its directory, at most one below the adapters' own."""
-        root = next((root for root in self.roots if source.path.parent.is_relative_to(root)), source.path.parent)
+        root = next(
+            (root for root in self.roots if source.path.parent.is_relative_to(root)),
+            source.path.parent,
+        )
         directory = root.joinpath(*source.path.parent.relative_to(root).parts[:1])
         return Source(directory).label
 
@@ -97,4 +106,6 @@ class Sources:
     def _root_of(tool: str, adapter: Adapter) -> Path:
         if tool in BUILT_IN:
             return Path(adapters.__file__).resolve().parent
-        return Source(Path(str(sys.modules[type(adapter).__module__].__file__)).resolve()).package_root
+        return Source(
+            Path(str(sys.modules[type(adapter).__module__].__file__)).resolve()
+        ).package_root

@@ -22,7 +22,13 @@ class Survey:
     """Replays ``scenarios`` once, as far as their tools use the code at ``paths``. Raises ``ScenarioError``."""
 
     def __init__(
-        self, scenarios: Sequence[Path], paths: Sequence[str], excluded: Sequence[str], *, jobs: int, newest: bool
+        self,
+        scenarios: Sequence[Path],
+        paths: Sequence[str],
+        excluded: Sequence[str],
+        *,
+        jobs: int,
+        newest: bool,
     ) -> None:
         self._jobs = jobs
         adapters = {tool: _adapter(tool) for tool in {file.parent.name for file in scenarios}}
@@ -44,12 +50,21 @@ class Survey:
     def bugs(self) -> list[Bug]:
         """Return every bug that can be planted in the chosen code."""
         names = converters({*self.sources.of_adapters, *self._selected})
-        return [bug for source in self._selected for bug in bugs_in(source, names) if self._counts(source, bug.line)]
+        return [
+            bug
+            for source in self._selected
+            for bug in bugs_in(source, names)
+            if self._counts(source, bug.line)
+        ]
 
     def unreached(self) -> dict[Source, list[ast.stmt]]:
         """Return the statements of the chosen code that no replay runs."""
         return {
-            source: [node for node in self._reach.unreached(source, source.tree) if self._counts(source, node.lineno)]
+            source: [
+                node
+                for node in self._reach.unreached(source, source.tree)
+                if self._counts(source, node.lineno)
+            ]
             for source in self._selected
         }
 
@@ -58,7 +73,9 @@ class Survey:
         return Trials(self._reach, self._packages, self._usage.tools_that_use).run(bugs, self._jobs)
 
     def _counts(self, source: Source, line: int) -> bool:
-        return line not in self._setup_lines[source] and any(line in lines for lines in self._selected[source])
+        return line not in self._setup_lines[source] and any(
+            line in lines for lines in self._selected[source]
+        )
 
     def _lines_only_for_setup(self) -> dict[Source, set[int]]:
         """Return the lines that only ``init`` and ``check`` use. A replay that runs one refutes that."""
@@ -78,5 +95,7 @@ def _versions(scenario: Path, *, newest: bool) -> Sequence[str]:
 def _adapter(tool: str) -> Adapter:
     adapter = find_adapter(tool)
     if adapter is None:
-        raise ScenarioError(f"no adapter for {tool} is installed: install its package, as with pip install -e .")
+        raise ScenarioError(
+            f"no adapter for {tool} is installed: install its package, as with pip install -e ."
+        )
     return adapter

@@ -39,7 +39,9 @@ class Trial:
 class Trials:
     """Tries bugs. This process imports all that the replays need, and replays nothing, so its caches stay empty."""
 
-    def __init__(self, reach: Reach, packages: frozenset[str], tools_that_use: Callable[[Source], set[str]]) -> None:
+    def __init__(
+        self, reach: Reach, packages: frozenset[str], tools_that_use: Callable[[Source], set[str]]
+    ) -> None:
         self._reach = reach
         self._packages = packages
         self._tools_that_use = tools_that_use
@@ -51,14 +53,20 @@ class Trials:
 
     def run(self, bugs: Sequence[Bug], jobs: int) -> Iterator[Trial]:
         """Yield the trial of each bug as it ends."""
-        yield from (Trial(bug, "unreached") for bug in bugs if not self._reach.has(bug.source, bug.statement_line))
+        yield from (
+            Trial(bug, "unreached")
+            for bug in bugs
+            if not self._reach.has(bug.source, bug.statement_line)
+        )
         reached = [bug for bug in bugs if self._reach.has(bug.source, bug.statement_line)]
         for index, result in run_in_children([partial(self._try, bug) for bug in reached], jobs):
             bug = reached[index]
             if isinstance(result, Died):
                 yield Trial(bug, "caught", "a hang" if result.is_timeout else "a crash")
             elif isinstance(result, Exception):
-                raise ScenarioError(f"{bug.source.label}:{bug.line}: {bug.texts[1]} can't be planted: {result}")
+                raise ScenarioError(
+                    f"{bug.source.label}:{bug.line}: {bug.texts[1]} can't be planted: {result}"
+                )
             else:
                 yield Trial(bug, "caught" if result else "missed", result)
 
@@ -68,7 +76,10 @@ class Trials:
             code = compiled(bug.source, bug.planted_tree())
         except (SyntaxError, TypeError, ValueError) as error:
             return error
-        runs_at_import = not bug.is_in_function or (bug.source.module, bug.statement_line) in self._reach.at_import
+        runs_at_import = (
+            not bug.is_in_function
+            or (bug.source.module, bug.statement_line) in self._reach.at_import
+        )
         steps = self._steps_for(bug, runs_at_import=runs_at_import)
         passes = cases.passes
         if runs_at_import or not _swap_code(self._functions[bug.source.path], code):
@@ -88,7 +99,12 @@ class Trials:
             return self._steps_through_gate(bug)
         # Any step of the tool may read what an import made. Those that run the module are the likeliest to.
         by_line = self._reach.steps_by_line
-        likely = {step for (module, _), steps in by_line.items() if module == bug.source.module for step in steps}
+        likely = {
+            step
+            for (module, _), steps in by_line.items()
+            if module == bug.source.module
+            for step in steps
+        }
         tools = self._tools_that_use(bug.source)
         others = [step for step in self._reach.steps if step.tool in tools and step not in likely]
         return [*_cheapest_first(list(likely)), *_cheapest_first(others)]
@@ -99,7 +115,9 @@ class Trials:
             return reaching
         truths = (True, False) if bug.gate.truth is None else (bug.gate.truth,)
         open_in = {
-            step for truth in truths for step in self._reach.steps_where(bug.source, bug.gate.condition, truth=truth)
+            step
+            for truth in truths
+            for step in self._reach.steps_where(bug.source, bug.gate.condition, truth=truth)
         }
         others = [step for step in reaching if step not in open_in]
         return [*(step for step in reaching if step in open_in), *others[:_BEHIND_GATE]]

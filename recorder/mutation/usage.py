@@ -9,7 +9,9 @@ from typing import Final, NamedTuple
 from recorder.mutation.sources import Source
 from sluiceway.adapters.base import Adapter
 
-SETUP_METHODS: Final = frozenset({"propose", "embedded_files", "job_steps", "usual_values", "check_job", "warnings"})
+SETUP_METHODS: Final = frozenset(
+    {"propose", "embedded_files", "job_steps", "usual_values", "check_job", "warnings"}
+)
 """The methods of an adapter that only ``init`` and ``check`` call."""
 
 _FUNCTIONS: Final = (ast.FunctionDef, ast.AsyncFunctionDef)
@@ -42,13 +44,17 @@ class Usage:
             new_users = self._imported_by[pending.pop()] - users
             users |= new_users
             pending += new_users
-        tools = {tool for tool, adapter in self._adapters.items() if type(adapter).__module__ in users}
+        tools = {
+            tool for tool, adapter in self._adapters.items() if type(adapter).__module__ in users
+        }
         return tools if tools and source.module in self._modules else set(self._adapters)
 
     def setup_only(self) -> set[Definition]:
         """Return the definitions that :data:`SETUP_METHODS` use, and no other method of an adapter does."""
         bases = (base for adapter in self._adapters.values() for base in type(adapter).__mro__)
-        classes = {found for base in bases for found in self._resolve(f"{base.__module__}.{base.__name__}")}
+        classes = {
+            found for base in bases for found in self._resolve(f"{base.__module__}.{base.__name__}")
+        }
         methods = [method for definition in classes for method in _methods(definition)]
         setup = {method for name, method in methods if name in SETUP_METHODS}
         others = {method for name, method in methods if name not in SETUP_METHODS}
@@ -57,7 +63,8 @@ class Usage:
             definition
             for definitions in self._definitions.values()
             for definition in definitions
-            if isinstance(definition.node, ast.Assign | ast.AnnAssign) and classes & set(self._named_in(definition))
+            if isinstance(definition.node, ast.Assign | ast.AnnAssign)
+            and classes & set(self._named_in(definition))
         }
         return self._used_by(setup, set()) - self._used_by(others | classes | instances, setup)
 
@@ -71,8 +78,12 @@ class Usage:
             named = {target for definition in pending for target in self._named_in(definition)}
             for definition in pending:
                 methods += _methods(definition)
-                attributes |= {node.attr for node in _own_nodes(definition) if isinstance(node, ast.Attribute)}
-            named |= {method for name, method in methods if name in attributes or name.startswith("__")}
+                attributes |= {
+                    node.attr for node in _own_nodes(definition) if isinstance(node, ast.Attribute)
+                }
+            named |= {
+                method for name, method in methods if name in attributes or name.startswith("__")
+            }
             pending = named - used - never
         return used
 
@@ -102,13 +113,17 @@ class Usage:
 
 
 def _imports(source: Source) -> Iterator[tuple[str, str]]:
-    package = source.module if source.path.name == "__init__.py" else source.module.rpartition(".")[0]
+    package = (
+        source.module if source.path.name == "__init__.py" else source.module.rpartition(".")[0]
+    )
     for node in ast.walk(source.tree):
         if isinstance(node, ast.Import):
             yield from ((alias.asname or alias.name, alias.name) for alias in node.names)
         elif isinstance(node, ast.ImportFrom) and (package or not node.level):
             module = resolve_name("." * node.level + (node.module or ""), package)
-            yield from ((alias.asname or alias.name, f"{module}.{alias.name}") for alias in node.names)
+            yield from (
+                (alias.asname or alias.name, f"{module}.{alias.name}") for alias in node.names
+            )
 
 
 def _defined_names(statement: ast.stmt) -> list[str]:
@@ -116,12 +131,20 @@ def _defined_names(statement: ast.stmt) -> list[str]:
         return [statement.name]
     if not isinstance(statement, ast.Assign | ast.AnnAssign):
         return []
-    return [node.id for node in ast.walk(statement) if isinstance(node, ast.Name) and isinstance(node.ctx, ast.Store)]
+    return [
+        node.id
+        for node in ast.walk(statement)
+        if isinstance(node, ast.Name) and isinstance(node.ctx, ast.Store)
+    ]
 
 
 def _methods(definition: Definition) -> list[tuple[str, Definition]]:
     body = definition.node.body if isinstance(definition.node, ast.ClassDef) else []
-    return [(node.name, Definition(definition.source, node)) for node in body if isinstance(node, _FUNCTIONS)]
+    return [
+        (node.name, Definition(definition.source, node))
+        for node in body
+        if isinstance(node, _FUNCTIONS)
+    ]
 
 
 def _own_nodes(definition: Definition) -> Iterator[ast.AST]:

@@ -27,5 +27,11 @@ def variables(directory: Path, environment: Mapping[str, str] = os.environ) -> d
         mirror.symlink_to(cached)
     path = json.dumps(str(mirror), ensure_ascii=False)
     config = directory / "cli.tfrc"
-    config.write_text(f"provider_installation {{\n  filesystem_mirror {{\n    path = {path}\n  }}\n}}\n", "utf-8")
-    return {"TF_CLI_CONFIG_FILE": str(config), "SHELF_DIR": str(directory / "shelf"), "CHECKPOINT_DISABLE": "1"}
+    config.write_text(
+        f"provider_installation {{\n  filesystem_mirror {{\n    path = {path}\n  }}\n}}\n", "utf-8"
+    )
+    return {
+        "TF_CLI_CONFIG_FILE": str(config),
+        "SHELF_DIR": str(directory / "shelf"),
+        "CHECKPOINT_DISABLE": "1",
+    }

@@ -34,7 +34,8 @@ def variables(directory: Path, python: Path) -> dict[str, str]:
             plugin.write_text(f'#!/bin/sh\nexec {command} "$@"\n', "utf-8")
             plugin.chmod(0o755)
     return {
-        "GOGC": "off",  # these runs are short and small, and a third of their time would go into collecting garbage
+        # these runs are short and small, and a third of their time would go into collecting garbage
+        "GOGC": "off",
         "PULUMI_BACKEND_URL": backend.as_uri(),
         "PULUMI_CONFIG_PASSPHRASE": PASSPHRASE,
         "PULUMI_DISABLE_AUTOMATIC_PLUGIN_ACQUISITION": "true",

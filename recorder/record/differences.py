@@ -50,7 +50,9 @@ def difference_from_kept(finished: Finished) -> str:
 
 def checked_replay(scenario: Scenario, finished: Finished) -> Replayed:
     """Replay a new recording; raise :class:`RecordingError` when the adapter makes something else of it than live."""
-    told = f"{finished.recording.path}: its replay does not show what was seen while it was recorded"
+    told = (
+        f"{finished.recording.path}: its replay does not show what was seen while it was recorded"
+    )
     try:
         # A take shows no values: a shortened one could hold half of an id, which has no stand-in.
         replayed = replay(replace(scenario, show_values=()), finished.recording)
@@ -96,7 +98,9 @@ def _in_text(one: str, other: str) -> str:
             return f"{position(one, start)}: the items of the JSON come in another order.\n{DECLARE} {ITEMS}."
     advice = [f"{DECLARE} {STAND_IN}, and an AnyOrder if lines or JSON items come in any order."]
     if re.search(r"[\w.-]<[\w-]+>|<[\w-]+>[\w.-]", line):
-        advice.append("A stand-in replaces only the first group of its pattern: write other groups as (?:...).")
+        advice.append(
+            "A stand-in replaces only the first group of its pattern: write other groups as (?:...)."
+        )
     if line.endswith("\r"):
         advice.append(r"This line ends with CRLF: in a pattern, write \r?$ for $.")
     return "\n".join([f"{position(one, start)}.", *advice])
@@ -126,6 +130,10 @@ def _outline(seen: Mapping[str, list[Seen]]) -> Any:
 
     def outline(row: Seen) -> list[object]:
         kinds = ((row.get(key) or {}).get("kind") for key in ("reason", "driftReason"))
-        return [*map(row.get, ("state", "outcome", "counts", "differs")), len(row.get("drift", ())), *kinds]
+        return [
+            *map(row.get, ("state", "outcome", "counts", "differs")),
+            len(row.get("drift", ())),
+            *kinds,
+        ]
 
     return {step: list(map(outline, rows)) for step, rows in seen.items()}

@@ -82,7 +82,13 @@ class Pace:
             metadata = item["metadata"]
             if entries := _backdated(metadata.get("managedFields", []), began):
                 admin.patch(
-                    path, {"metadata": {"resourceVersion": metadata["resourceVersion"], "managedFields": entries}}
+                    path,
+                    {
+                        "metadata": {
+                            "resourceVersion": metadata["resourceVersion"],
+                            "managedFields": entries,
+                        }
+                    },
                 )
 
 
@@ -93,8 +99,14 @@ def _backdated(entries: list[Object], second: int) -> list[Object]:
     within the same second. Another take is no cure: a machine that is slow enough misses the second every time.
     """
     latest = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(second))
-    dated = [{**entry, "time": latest} if entry.get("time", "") > latest else entry for entry in entries]
+    dated = [
+        {**entry, "time": latest} if entry.get("time", "") > latest else entry for entry in entries
+    ]
     order = [
-        [entry.get(key, "") for key in ("operation", "time", "manager", "apiVersion", "subresource")] for entry in dated
+        [
+            entry.get(key, "")
+            for key in ("operation", "time", "manager", "apiVersion", "subresource")
+        ]
+        for entry in dated
     ]
     return [] if order == sorted(order) else dated

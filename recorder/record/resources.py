@@ -74,7 +74,10 @@ class Resources:
         return self
 
     def __exit__(
-        self, kind: type[BaseException] | None, error: BaseException | None, trace: TracebackType | None
+        self,
+        kind: type[BaseException] | None,
+        error: BaseException | None,
+        trace: TracebackType | None,
     ) -> None:
         self._held.close()
 
@@ -148,7 +151,9 @@ class Resources:
 
     def _stand(self, wanted: _Wanted) -> Standing:
         since = time.time()
-        cluster = self._held.enter_context(self.open_cluster(wanted.kind, wanted.minor, nodes=wanted.nodes))
+        cluster = self._held.enter_context(
+            self.open_cluster(wanted.kind, wanted.minor, nodes=wanted.nodes)
+        )
         private = self.directory / f"{wanted.kind}-{wanted.minor}-{wanted.nodes}"
         private.mkdir(mode=0o700)
         kube = Kube(cluster.kubeconfig, private)

@@ -66,7 +66,9 @@ class RecordingRunner:
         if self.tape is None:
             return self.inner.start(command)
         return self.tape.start(
-            command, Places(self.root, self.private, command.placeholders, command.originals), self.inner
+            command,
+            Places(self.root, self.private, command.placeholders, command.originals),
+            self.inner,
         )
 
     def run(self, command: Command) -> Outcome:

@@ -140,7 +140,11 @@ class Scheduler:
         if lost := len(self._orders) - sum(self._saved.values()):
             counts += f", {lost} not saved"
         differs = self._saved["new"] or self._saved["changed"]
-        return f"{counts}. Go through them with: sluiceway-recorder review" if differs else f"{counts}."
+        return (
+            f"{counts}. Go through them with: sluiceway-recorder review"
+            if differs
+            else f"{counts}."
+        )
 
     def interrupt(self) -> None:
         """End the tools that run, so that :meth:`close` need not wait for them."""
@@ -169,7 +173,8 @@ class Scheduler:
             # A scenario's commands depend on each other through the cluster: what is new is recorded with all the rest.
             try:
                 self._replays.of(*test)
-            except Exception as error:  # noqa: BLE001 # any other error is raised again by its own test
+            # any other error is raised again by its own test
+            except Exception as error:  # noqa: BLE001
                 return isinstance(error, RecordingError)
         return record_mode in ("all", "rewrite")
 
@@ -178,13 +183,23 @@ class Scheduler:
         if threading.current_thread() is threading.main_thread():
             self._config.add_cleanup(partial(_on_interrupt, signal.getsignal(signal.SIGINT)))
             _on_interrupt(_interrupt_once)
-        resources = self._held.enter_context(Resources(partial(open_cluster, home=self._scenario(self._tests[0]).home)))
+        resources = self._held.enter_context(
+            Resources(partial(open_cluster, home=self._scenario(self._tests[0]).home))
+        )
         ready: list[tuple[_Order, Setup, ThreadPoolExecutor]] = []
         missing: list[str] = []
         for test in self._due or ():
             order = self._orders[test] = _Order()
             kind, stopped = self._kind(test), self._stopped.is_set
-            setup = Setup(self._scenario(test), test[1], resources, kind, order.stderr.append, stopped, order.taking)
+            setup = Setup(
+                self._scenario(test),
+                test[1],
+                resources,
+                kind,
+                order.stderr.append,
+                stopped,
+                order.taking,
+            )
             try:
                 find_tools(setup)
                 ready.append((order, setup, self._worker(setup)))

@@ -19,7 +19,9 @@ _CHOSEN_PORTS = range(30086, 32768)
 _UUID = r"[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}"
 _UID = re.compile(rf"\buid\\?[\"']?: ?\\?[\"']?({_UUID})\b")
 _CLUSTER_ADDRESS = re.compile(r'\bclusterIP"?: ?"?(\d+(?:\.\d+){3})\b')
-_RESOURCE_VERSION = re.compile(r"(?P<before>\bresourceVersion\\?[\"']?: ?\\?[\"'])(?P<value>\d+)(?=\\?[\"'])")
+_RESOURCE_VERSION = re.compile(
+    r"(?P<before>\bresourceVersion\\?[\"']?: ?\\?[\"'])(?P<value>\d+)(?=\\?[\"'])"
+)
 _TEMPORARY = re.compile(
     r"(?P<before><tmp>/(?:LIVE-|MERGED-|existing-values|new-values)|\btmpcharts-)(?P<value>\d+)",
 )
@@ -30,9 +32,13 @@ _NODE_PORT = re.compile(r'(?P<before>\b(?:n|healthCheckN)odePort\\?"?: ?)(?P<val
 _TIME = re.compile(r"\b\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d+)?(?:Z|[-+]\d\d:\d\d)")
 _FILE_TIME = re.compile(rf'(modtime":"){_TIME.pattern}')
 """Of each file of the chart, in a release that Helm 4 prints as JSON."""
-_HELM_TIME = re.compile(r"\b(?:Mon|Tue|Wed|Thu|Fri|Sat|Sun) [A-Z][a-z]{2} [ \d]\d \d\d:\d\d:\d\d \d{4}\b")
+_HELM_TIME = re.compile(
+    r"\b(?:Mon|Tue|Wed|Thu|Fri|Sat|Sun) [A-Z][a-z]{2} [ \d]\d \d\d:\d\d:\d\d \d{4}\b"
+)
 _EPOCH = re.compile(r"(?P<before>\bmodifiedAt\\?[\"']?: ?\\?[\"'])(?P<value>\d+)(?=\\?[\"'])")
-_HEADER_TIME = re.compile(r"(?m)^((?:---|\+\+\+) [^\t\n]+)\t\d{4}-\d\d-\d\d \d\d:\d\d:\d\d(?:\.\d+)? [-+]\d{4}$")
+_HEADER_TIME = re.compile(
+    r"(?m)^((?:---|\+\+\+) [^\t\n]+)\t\d{4}-\d\d-\d\d \d\d:\d\d:\d\d(?:\.\d+)? [-+]\d{4}$"
+)
 _LOG_PREFIX = re.compile(r"(?m)^([IWEF])\d{4} \d\d:\d\d:\d\d\.\d+ +\d+ (?=\S+:\d+\])")
 _PLUGIN_PREFIX = re.compile(r"(?m)^\d{4}/\d\d/\d\d \d\d:\d\d:\d\d (?=\S)")
 
@@ -51,7 +57,9 @@ class StandIns:
         self._by_value = {value: name for text in texts for name, value in _found(text)}
         values = "|".join(map(re.escape, self._by_value))
         # A name may hold a uid (job-<uid>); an address is one only where no digit or dot goes on.
-        self._values = re.compile(rf"(?<![0-9a-f.])(?:{values})(?![0-9a-f]|\.\d)") if values else None
+        self._values = (
+            re.compile(rf"(?<![0-9a-f.])(?:{values})(?![0-9a-f]|\.\d)") if values else None
+        )
 
     def replace(self, text: str) -> str:
         """Return ``text`` with stand-ins. Call it for the texts of a recording in their order."""
@@ -60,14 +68,22 @@ class StandIns:
         text = _TIME.sub(lambda found: self._time(found[0], datetime.fromisoformat(found[0])), text)
         # The zone of recorded processes is UTC.
         text = _HELM_TIME.sub(lambda found: self._time(found[0], _helm_time(found[0])), text)
-        text = _EPOCH.sub(lambda found: found["before"] + self._time(found["value"], _epoch(found["value"])), text)
+        text = _EPOCH.sub(
+            lambda found: found["before"] + self._time(found["value"], _epoch(found["value"])), text
+        )
         if self._values is not None:
-            text = self._values.sub(lambda found: self._named(self._by_value[found[0]], found[0]), text)
+            text = self._values.sub(
+                lambda found: self._named(self._by_value[found[0]], found[0]), text
+            )
         text = _RESOURCE_VERSION.sub(
             lambda found: found["before"] + self._named("resource-version", found["value"]), text
         )
-        text = _CERTIFICATE.sub(lambda found: found["before"] + self._named("certificate", found["value"]), text)
-        text = _TEMPORARY.sub(lambda found: f"{found['before']}{self._number('temporary', found['value'])}", text)
+        text = _CERTIFICATE.sub(
+            lambda found: found["before"] + self._named("certificate", found["value"]), text
+        )
+        text = _TEMPORARY.sub(
+            lambda found: f"{found['before']}{self._number('temporary', found['value'])}", text
+        )
         text = _NODE_PORT.sub(lambda found: found["before"] + self._node_port(found["value"]), text)
         return _PORT.sub(lambda found: found["before"] + self._named("port", found["value"]), text)
 
@@ -99,4 +115,8 @@ def _epoch(text: str) -> datetime:
 
 def _found(text: str) -> Iterable[tuple[str, str]]:
     yield from (("uid", value) for value in _UID.findall(text))
-    yield from (("cluster-ip", value) for value in _CLUSTER_ADDRESS.findall(text) if value != DRY_RUN_ADDRESS)
+    yield from (
+        ("cluster-ip", value)
+        for value in _CLUSTER_ADDRESS.findall(text)
+        if value != DRY_RUN_ADDRESS
+    )

@@ -80,7 +80,10 @@ def finish(take: Take) -> Finished:
     built_in: Callable[[str], str] = str
     if take.rules.kubernetes:
         built_in = StandIns(take.timeline, [*_texts(declared), shown], stated).replace
-    steps = tuple(_recorded(step, commands, built_in) for step, commands in zip(take.steps, declared, strict=True))
+    steps = tuple(
+        _recorded(step, commands, built_in)
+        for step, commands in zip(take.steps, declared, strict=True)
+    )
     for step, commands, written in zip(take.steps, raw, declared, strict=True):
         for trouble in _troubles(commands, values, built_in, stated):
             raise TakeError(f"step {step.ask.name}, {trouble}")
@@ -109,7 +112,9 @@ def _check(step: TakenStep, command: Taken) -> None:
     if command.outcome is None:
         raise TakeError(f"{place}: nobody waited for it")
     if command.outcome.ended not in ("exited", "not-started"):
-        raise TakeError(f"{place}: ended as {command.outcome.ended}, which is no behaviour of the tool")
+        raise TakeError(
+            f"{place}: ended as {command.outcome.ended}, which is no behaviour of the tool"
+        )
     if _RACED.search(command.outcome.stdout):
         raise UnsteadyError(f"{place}: someone wrote an object while it was read")
     if any(command.places.holds_placeholder(text) for text in _printed(command.outcome)):
@@ -122,26 +127,41 @@ def _printed(outcome: Outcome) -> tuple[str, str]:
 
 def _command(take: Take, command: Taken) -> RecordedCommand:
     assert command.outcome is not None  # noqa: S101 - finish checked it
-    stdout, stderr = (as_bytes(take.own.hide(command.places.hide(text))) for text in _printed(command.outcome))
-    return RecordedCommand(reworded(command.asked, take.own.hide), command.outcome.exit_code, stdout, stderr)
+    stdout, stderr = (
+        as_bytes(take.own.hide(command.places.hide(text))) for text in _printed(command.outcome)
+    )
+    return RecordedCommand(
+        reworded(command.asked, take.own.hide), command.outcome.exit_code, stdout, stderr
+    )
 
 
 def _texts(steps: list[list[RecordedCommand]]) -> list[str]:
-    return [text for commands in steps for command in commands for text in outputs(command).values()]
+    return [
+        text for commands in steps for command in commands for text in outputs(command).values()
+    ]
 
 
 def _stated(take: Take) -> str:
     """Return all that the scenario states itself, also where only an arranged step saw it."""
     scenario = take.scenario
-    trees = (files_in(scenario.home / "examples" / scenario.example), *(step.files for step in take.steps))
-    return "\n".join({repr(scenario.steps), *(as_text(data) for files in trees for data in files.values())})
+    trees = (
+        files_in(scenario.home / "examples" / scenario.example),
+        *(step.files for step in take.steps),
+    )
+    return "\n".join(
+        {repr(scenario.steps), *(as_text(data) for files in trees for data in files.values())}
+    )
 
 
-def _recorded(step: TakenStep, commands: list[RecordedCommand], built_in: Callable[[str], str]) -> RecordedStep:
+def _recorded(
+    step: TakenStep, commands: list[RecordedCommand], built_in: Callable[[str], str]
+) -> RecordedStep:
     def stable(text: bytes) -> bytes:
         return as_bytes(built_in(as_text(text)))
 
-    written = (replace(each, stdout=stable(each.stdout), stderr=stable(each.stderr)) for each in commands)
+    written = (
+        replace(each, stdout=stable(each.stdout), stderr=stable(each.stderr)) for each in commands
+    )
     return RecordedStep(step.ask.name, step.ask.does, tuple(written), step.files)
 
 
@@ -153,7 +173,9 @@ def _troubles(
         for stream, text in outputs(command).items():
             place = f"command {number} ({command.asked}), {stream}"
             # What is declared is blanked, and ends as a placeholder does.
-            undeclared = built_in(joined(values.in_output(text), lambda value: re.sub(r".", ">", value.text)))
+            undeclared = built_in(
+                joined(values.in_output(text), lambda value: re.sub(r".", ">", value.text))
+            )
             for offset, what in sorted(volatile.find(undeclared, stated=stated, now=time.time())):
                 yield (
                     f"{place}, {volatile.position(undeclared, offset)}: {what} has no stand-in.\n"

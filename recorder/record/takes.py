@@ -82,14 +82,20 @@ def find_tools(setup: Setup) -> None:
     scenario = setup.scenario
     for provider in providers_of(scenario):
         setup.resources.need(provider, FLOORS[provider])
-    if missing := setup.resources.missing(setup.kind, _minor(setup), NODES.get(scenario.tool, 0), scenario.services):
+    if missing := setup.resources.missing(
+        setup.kind, _minor(setup), NODES.get(scenario.tool, 0), scenario.services
+    ):
         raise MissingToolError(missing)
 
 
 def _minor(setup: Setup) -> str | None:
     """Return the Kubernetes minor to record on; None where no cluster is needed."""
     scenario = setup.scenario
-    return server_minor(scenario.home / "scenarios", scenario.tool, setup.version) if scenario.needs_cluster else None
+    return (
+        server_minor(scenario.home / "scenarios", scenario.tool, setup.version)
+        if scenario.needs_cluster
+        else None
+    )
 
 
 def record(setup: Setup) -> Finished:
@@ -121,14 +127,18 @@ def record(setup: Setup) -> Finished:
             why = f"takes {number - 1} and {number} differ in {found.splitlines()[0].removesuffix('.')}"
             setup.say(f"taken again: {trouble.splitlines()[0]}")
         before = finished
-    raise TakeError(f"{setup.scenario.name} {setup.version}: no two of {TAKES} takes in a row were alike; {trouble}")
+    raise TakeError(
+        f"{setup.scenario.name} {setup.version}: no two of {TAKES} takes in a row were alike; {trouble}"
+    )
 
 
 def take(setup: Setup) -> Take:
     """Play the scenario once, from a fresh copy of its example and empty namespaces."""
     with (
         tempfile.TemporaryDirectory(prefix="take-", dir=setup.resources.directory) as directory,
-        open_services(setup.scenario.services, Path(directory, "services"), setup.stopped) as variables,
+        open_services(
+            setup.scenario.services, Path(directory, "services"), setup.stopped
+        ) as variables,
         ExitStack() as running,
     ):
         return _Taking(setup, Path(directory), variables, running).play()
@@ -137,7 +147,13 @@ def take(setup: Setup) -> Take:
 class _Taking:
     """One take in the making, in a private directory of its own."""
 
-    def __init__(self, setup: Setup, directory: Path, service_variables: Mapping[str, str], running: ExitStack) -> None:
+    def __init__(
+        self,
+        setup: Setup,
+        directory: Path,
+        service_variables: Mapping[str, str],
+        running: ExitStack,
+    ) -> None:
         self.running = running
         self.service_variables = service_variables
         self.setup = setup
@@ -151,7 +167,9 @@ class _Taking:
         self.standing = self._standing()
         self.timeline = Timeline(self.standing.since if self.standing else 0)
         self.steps: list[TakenStep] = []
-        self.pace = Pace(self.standing.admin if self.standing else None, self.timeline, pods=self.nodes > 0)
+        self.pace = Pace(
+            self.standing.admin if self.standing else None, self.timeline, pods=self.nodes > 0
+        )
 
     def play(self) -> Take:
         """Do every step in order."""
@@ -188,11 +206,15 @@ class _Taking:
         if (minor := _minor(self.setup)) is None:
             return None
         if self.setup.kind == "none":
-            raise TakeError(f"{self.scenario.name} needs a cluster: --cluster=kind or --cluster=local says which")
+            raise TakeError(
+                f"{self.scenario.name} needs a cluster: --cluster=kind or --cluster=local says which"
+            )
         return self.setup.resources.standing(self.setup.kind, minor, nodes=self.nodes)
 
     def _versions(self) -> dict[str, str]:
-        plugin = {PLUGIN: self.setup.resources.plugin().version} if self.scenario.tool == "helm" else {}
+        plugin = (
+            {PLUGIN: self.setup.resources.plugin().version} if self.scenario.tool == "helm" else {}
+        )
         server = {"server": self.standing.cluster.server_version} if self.standing else {}
         return {self.scenario.tool: self.setup.version, **plugin, **server}
 
@@ -214,7 +236,9 @@ class _Taking:
         workdir.check_out(self.source, self.root, self.rules.state_files)
         tape = Tape() if ask.recorded else None
         files = files_in(self.source)
-        environment = self._environment(self.scenario.tool, self.setup.version, number) | dict(ask.environment)
+        environment = self._environment(self.scenario.tool, self.setup.version, number) | dict(
+            ask.environment
+        )
         meanwhile = list(ask.meanwhile)
 
         def before(command: Command) -> None:
@@ -237,16 +261,24 @@ class _Taking:
                 if tape is not None:
                     tape.finish()
 
-        seen = Player(self.root, self.scenario.repository, open_runner, self.directory, show_values=()).play(ask)
+        seen = Player(
+            self.root, self.scenario.repository, open_runner, self.directory, show_values=()
+        ).play(ask)
         if meanwhile:
             raise ScenarioError("meanwhile was not run: the deploy ended before it wrote anything")
         if tape is not None:
             for each in tape.commands:
                 if each.outcome and each.outcome.ended == "timed-out":
-                    raise AdminError(f"{each.asked} timed out: a step has at most {STEP_MINUTES:g} minutes")
+                    raise AdminError(
+                        f"{each.asked} timed out: a step has at most {STEP_MINUTES:g} minutes"
+                    )
             self.steps.append(TakenStep(ask, tape, files, seen))
-        elif not ask.may_fail and (failed := [f"{it['stack']}: {why}" for it in seen if (why := failure_of(it))]):
-            raise ScenarioError("\n  ".join([f"the arranged {ask.does} failed", *failed]) + _MAY_FAIL)
+        elif not ask.may_fail and (
+            failed := [f"{it['stack']}: {why}" for it in seen if (why := failure_of(it))]
+        ):
+            raise ScenarioError(
+                "\n  ".join([f"the arranged {ask.does} failed", *failed]) + _MAY_FAIL
+            )
 
     def _outside(self, step: Outside, number: int, advice: str = _MAY_FAIL) -> None:
         if step.argv[0] == shelf.PROGRAM:
@@ -283,20 +315,33 @@ class _Taking:
         state = self.directory / "state"
         for each in (home, temporary, state):
             each.mkdir(mode=0o700, exist_ok=True)
-        variables = {**self.setup.resources.variables(tool, version, home, temporary), **self.service_variables}
+        variables = {
+            **self.setup.resources.variables(tool, version, home, temporary),
+            **self.service_variables,
+        }
         variables |= declared_variables(self.rules, state)
         if tool in mirror.USERS:
             variables |= mirror.variables(state, self.setup.resources.environment)
         elif tool == pulumi_home.USER:
-            variables |= pulumi_home.variables(state, self.setup.resources.need(PULUMI_SDK, FLOORS[PULUMI_SDK]).path)
+            variables |= pulumi_home.variables(
+                state, self.setup.resources.need(PULUMI_SDK, FLOORS[PULUMI_SDK]).path
+            )
         return variables | (self.standing.cluster.environment() if self.standing else {})
 
 
 def _run_outside(
-    step: Outside, program: str, directory: Path, environment: Mapping[str, str], admin: Admin | None
+    step: Outside,
+    program: str,
+    directory: Path,
+    environment: Mapping[str, str],
+    admin: Admin | None,
 ) -> subprocess.CompletedProcess[bytes] | None:
     """Run ``step``; return how it ended, None when it was killed as it says."""
-    argv, seconds, pipe = [program, *step.argv[1:]], step.killed_after or OUTSIDE_SECONDS, subprocess.PIPE
+    argv, seconds, pipe = (
+        [program, *step.argv[1:]],
+        step.killed_after or OUTSIDE_SECONDS,
+        subprocess.PIPE,
+    )
     with subprocess.Popen(
         argv, cwd=directory, env=environment, stdin=subprocess.DEVNULL, stdout=pipe, stderr=pipe
     ) as it:
@@ -307,7 +352,9 @@ def _run_outside(
                 raise ScenarioError(f"{step.argv[0]}: not within {seconds:g} seconds") from None
             if step.not_before and admin:
                 wait_until(
-                    f"waiting for {step.not_before}", lambda: step.not_before in _names(admin), seconds=OUTSIDE_SECONDS
+                    f"waiting for {step.not_before}",
+                    lambda: step.not_before in _names(admin),
+                    seconds=OUTSIDE_SECONDS,
                 )
             return None
         finally:
@@ -321,10 +368,14 @@ def _names(admin: Admin) -> set[str]:
     return {f"{item['kind']}/{item['metadata']['name']}" for item in admin.objects().values()}
 
 
-def _leave_running(step: Outside, program: str, directory: Path, environment: Mapping[str, str], held: Held) -> None:
+def _leave_running(
+    step: Outside, program: str, directory: Path, environment: Mapping[str, str], held: Held
+) -> None:
     """Start ``step`` as a process of ``held``, and return once it has printed what it is waited for."""
     held.start(
-        "outside", ["/bin/sh", "-c", 'cd "$0" && exec "$@"', str(directory), program, *step.argv[1:]], environment
+        "outside",
+        ["/bin/sh", "-c", 'cd "$0" && exec "$@"', str(directory), program, *step.argv[1:]],
+        environment,
     )
 
     def printed() -> bool:

@@ -51,4 +51,6 @@ def position(text: str, offset: int) -> str:
     """Return the line of ``offset``, with the JSON key before it or else its column."""
     lines = text[:offset].split("\n")
     keys = _KEY.findall(lines[-1])
-    return f"line {len(lines)}, " + (f"after {keys[-1]}" if keys else f"column {len(lines[-1]) + 1}")
+    return f"line {len(lines)}, " + (
+        f"after {keys[-1]}" if keys else f"column {len(lines[-1]) + 1}"
+    )

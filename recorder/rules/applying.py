@@ -17,16 +17,31 @@ def apply(
     rules: RecordingRules, values: Values, steps: Sequence[Sequence[RecordedCommand]]
 ) -> list[list[RecordedCommand]]:
     """Return the commands of each step as every take has them."""
-    batches = [(step, batch) for step, commands in enumerate(steps) for batch in _batches(rules, values, commands)]
-    key = sort_key([it for at, (_, batch) in enumerate(batches) for command in batch for it in command.messages(at)])
+    batches = [
+        (step, batch)
+        for step, commands in enumerate(steps)
+        for batch in _batches(rules, values, commands)
+    ]
+    key = sort_key(
+        [
+            it
+            for at, (_, batch) in enumerate(batches)
+            for command in batch
+            for it in command.messages(at)
+        ]
+    )
     written: list[list[RecordedCommand]] = [[] for _ in steps]
     for step, batch in batches:
         # Equal commands keep their order, which is the one that a replay answers them in.
-        written[step] += [command.written(key) for command in sorted(batch, key=lambda command: key(command.line))]
+        written[step] += [
+            command.written(key) for command in sorted(batch, key=lambda command: key(command.line))
+        ]
     return written
 
 
-def _batches(rules: RecordingRules, values: Values, commands: Sequence[RecordedCommand]) -> Iterator[list["_Command"]]:
+def _batches(
+    rules: RecordingRules, values: Values, commands: Sequence[RecordedCommand]
+) -> Iterator[list["_Command"]]:
     """Yield the commands of a step in batches. Those of one batch may change places."""
 
     def is_unordered(command: RecordedCommand) -> bool:
@@ -44,7 +59,9 @@ def _batches(rules: RecordingRules, values: Values, commands: Sequence[RecordedC
 class _Command:
     """A command whose words and messages are cut at their values."""
 
-    def __init__(self, command: RecordedCommand, rules: RecordingRules, values: Values, earlier: Known) -> None:
+    def __init__(
+        self, command: RecordedCommand, rules: RecordingRules, values: Values, earlier: Known
+    ) -> None:
         self._command, self._values = command, values
         asked = command.asked
         words = (*asked.argv, asked.cwd, *asked.env.values())
@@ -52,13 +69,19 @@ class _Command:
         self.line: Pieces = [piece for word in words for piece in (*self._words[word], " ")]
         self._runs: dict[str, Message] = {}
         for stream, text in outputs(command).items():
-            order = [it for it in rules.order if it.stream in (None, stream) and re.search(it.command, str(asked))]
+            order = [
+                it
+                for it in rules.order
+                if it.stream in (None, stream) and re.search(it.command, str(asked))
+            ]
             self._runs[stream] = runs(text.removesuffix("\n") + "\n", order, values)
 
     def to_pass_on(self) -> Iterator[Value]:
         """Yield the values that a later command may take. Not a short duration: its ``30s`` is another one."""
         for piece in chain.from_iterable(in_order(message, len) for message in self._runs.values()):
-            if isinstance(piece, Value) and (isinstance(piece.rule, Numbered) or len(piece.text) >= DISTINCT):
+            if isinstance(piece, Value) and (
+                isinstance(piece.rule, Numbered) or len(piece.text) >= DISTINCT
+            ):
                 yield piece
 
     def messages(self, place: int) -> Iterator[tuple[tuple[int, ...], Pieces]]:
@@ -67,12 +90,16 @@ class _Command:
 
     def written(self, key: Callable[[Pieces], Any]) -> RecordedCommand:
         """Return the command with its messages sorted by ``key``, and with stand-ins."""
-        words = {word: joined(pieces, self._values.stand_in) for word, pieces in self._words.items()}
+        words = {
+            word: joined(pieces, self._values.stand_in) for word, pieces in self._words.items()
+        }
         texts = []
         for stream, before in outputs(self._command).items():
             text = joined(in_order(self._runs[stream], key), self._values.stand_in)
             texts.append(as_bytes(text if before.endswith("\n") else text.removesuffix("\n")))
-        return RecordedCommand(reworded(self._command.asked, words.__getitem__), self._command.exit_code, *texts)
+        return RecordedCommand(
+            reworded(self._command.asked, words.__getitem__), self._command.exit_code, *texts
+        )
 
 
 def outputs(command: RecordedCommand) -> dict[str, str]:
@@ -83,5 +110,7 @@ def outputs(command: RecordedCommand) -> dict[str, str]:
 def reworded(asked: Asked, change: Callable[[str], str]) -> Asked:
     """Return ``asked`` with ``change`` done to its arguments, its directory and the values of its variables."""
     return Asked(
-        tuple(map(change, asked.argv)), change(asked.cwd), {name: change(it) for name, it in asked.env.items()}
+        tuple(map(change, asked.argv)),
+        change(asked.cwd),
+        {name: change(it) for name, it in asked.env.items()},
     )

@@ -6,7 +6,13 @@ from itertools import chain
 from pathlib import Path
 
 from recorder.yaml_lines import ScenarioError
-from sluiceway.adapters.recording import AnyOrder, Fixed, HasRecordingRules, Numbered, RecordingRules
+from sluiceway.adapters.recording import (
+    AnyOrder,
+    Fixed,
+    HasRecordingRules,
+    Numbered,
+    RecordingRules,
+)
 from sluiceway.adapters.registry import find_adapter
 from sluiceway.recordings.paths import ROOT, TMP
 
@@ -27,7 +33,9 @@ def rules_of(tool: str) -> RecordingRules:
         return UNDECLARED
     rules = adapter.recording_rules() if callable(adapter.recording_rules) else None
     if not isinstance(rules, RecordingRules):
-        raise ScenarioError(f"recording_rules() of {tool} must be a method that returns RecordingRules")
+        raise ScenarioError(
+            f"recording_rules() of {tool} must be a method that returns RecordingRules"
+        )
     for mistake in chain(_mistakes(rules), _start_mistakes(rules)):
         raise ScenarioError(f"recording_rules() of {tool}: {mistake}")
     return rules
@@ -41,7 +49,9 @@ def declared_variables(rules: RecordingRules, state: Path) -> dict[str, str]:
 def _mistakes(rules: RecordingRules) -> Iterator[str]:
     for name, kinds in _LISTS.items():
         given = getattr(rules, name)
-        if not isinstance(given, list | tuple) or not all(isinstance(each, kinds) for each in given):
+        if not isinstance(given, list | tuple) or not all(
+            isinstance(each, kinds) for each in given
+        ):
             yield f"{name} must be a list of {' or '.join(kind.__name__ for kind in kinds)}"
     for place, pattern in _patterns(rules):
         try:
@@ -59,24 +69,35 @@ def _mistakes(rules: RecordingRules) -> Iterator[str]:
 
 
 def _start_mistakes(rules: RecordingRules) -> Iterator[str]:
-    if rules.program is not None and (not isinstance(rules.program, str) or re.search(r"[/\s]", rules.program)):
+    if rules.program is not None and (
+        not isinstance(rules.program, str) or re.search(r"[/\s]", rules.program)
+    ):
         yield "program must be a name on PATH, without a directory or arguments"
     variables = rules.environment
-    if not isinstance(variables, Mapping) or not all(isinstance(it, str) for it in chain(*variables.items())):
+    if not isinstance(variables, Mapping) or not all(
+        isinstance(it, str) for it in chain(*variables.items())
+    ):
         yield "environment must be a dict of str to str"
     if any("**" in part and part != "**" for glob in rules.state_files for part in glob.split("/")):
         yield "in state_files, ** must stand alone between slashes: **/*.state"
-    if any(not glob.parts or glob.is_absolute() or ".." in glob.parts for glob in map(Path, rules.state_files)):
+    if any(
+        not glob.parts or glob.is_absolute() or ".." in glob.parts
+        for glob in map(Path, rules.state_files)
+    ):
         yield "state_files must be globs inside the repo"
 
 
 def _patterns(rules: RecordingRules) -> Iterator[tuple[str, str]]:
-    yield from ((f"the pattern of the stand-in {rule.name}", rule.pattern) for rule in rules.stand_ins)
+    yield from (
+        (f"the pattern of the stand-in {rule.name}", rule.pattern) for rule in rules.stand_ins
+    )
     for index, rule in enumerate(rules.order):
         for name in ("command", "lines", "group", "items"):
             yield f"order[{index}].{name}", getattr(rule, name) or ""
     for name in ("unordered_commands", "constants"):
-        yield from ((f"{name}[{index}]", pattern) for index, pattern in enumerate(getattr(rules, name)))
+        yield from (
+            (f"{name}[{index}]", pattern) for index, pattern in enumerate(getattr(rules, name))
+        )
 
 
 def _stand_in_mistakes(rule: Numbered | Fixed) -> Iterator[str]:

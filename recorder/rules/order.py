@@ -15,7 +15,9 @@ _DEPTH = 6
 """Through how many other ids two ids are told apart. Without a limit, a long chain would take quadratic time."""
 
 
-def placed(message: Message, place: tuple[int, ...], whose: Pieces) -> Iterator[tuple[tuple[int, ...], Pieces]]:
+def placed(
+    message: Message, place: tuple[int, ...], whose: Pieces
+) -> Iterator[tuple[tuple[int, ...], Pieces]]:
     """Yield all messages inside ``message`` with the place of their run, each behind what tells ``whose`` it is."""
     for index, run in enumerate(piece for piece in message if isinstance(piece, Run)):
         for inner in run.messages:
@@ -37,12 +39,16 @@ def in_order(message: Message, key: Callable[[Pieces], Any]) -> Pieces:
     return pieces
 
 
-def sort_key(messages: Sequence[tuple[tuple[int, ...], Pieces]]) -> Callable[[Pieces], tuple[str, list[int]]]:
+def sort_key(
+    messages: Sequence[tuple[tuple[int, ...], Pieces]],
+) -> Callable[[Pieces], tuple[str, list[int]]]:
     """Return what to sort messages by, given all messages of a take, each with the place of its run.
 
     Messages that differ only by an id are told apart by what the rest of the take says of that id.
     """
-    ranks = _ranks([(place, _masked(it)) for place, it in messages], [_ids(it) for _, it in messages])
+    ranks = _ranks(
+        [(place, _masked(it)) for place, it in messages], [_ids(it) for _, it in messages]
+    )
     return lambda pieces: (_masked(pieces), [ranks.get(each, 0) for each in _ids(pieces)])
 
 
@@ -51,7 +57,11 @@ def _masked(pieces: Pieces) -> str:
 
 
 def _ids(pieces: Pieces) -> list[_Id]:
-    return [(it.rule.name, it.text) for it in pieces if isinstance(it, Value) and isinstance(it.rule, Numbered)]
+    return [
+        (it.rule.name, it.text)
+        for it in pieces
+        if isinstance(it, Value) and isinstance(it.rule, Numbered)
+    ]
 
 
 def _ranks(contexts: list[Any], mentions: list[list[_Id]]) -> dict[_Id, int]:
@@ -65,8 +75,18 @@ def _ranks(contexts: list[Any], mentions: list[list[_Id]]) -> dict[_Id, int]:
             uses[each].append((message, position))
     kinds = _ranked(dict(enumerate(contexts)))
     for _ in range(_DEPTH):
-        roles = _ranked({each: sorted((kinds[message], at) for message, at in its) for each, its in uses.items()})
-        kinds = _ranked({message: (kind, [roles[it] for it in mentions[message]]) for message, kind in kinds.items()})
+        roles = _ranked(
+            {
+                each: sorted((kinds[message], at) for message, at in its)
+                for each, its in uses.items()
+            }
+        )
+        kinds = _ranked(
+            {
+                message: (kind, [roles[it] for it in mentions[message]])
+                for message, kind in kinds.items()
+            }
+        )
     # Ids of one role can change places, as long as those that stand beside them go along: these are ranked next.
     alike, unread = Counter(roles.values()), dict(enumerate(mentions))
     waiting = sorted(roles, key=lambda each: (alike[roles[each]], roles[each]), reverse=True)
@@ -74,7 +94,9 @@ def _ranks(contexts: list[Any], mentions: list[list[_Id]]) -> dict[_Id, int]:
     while waiting:
         if (each := waiting.pop()) not in ranks:
             ranks[each] = len(ranks)
-            for message, _ in sorted(uses[each], key=lambda use: (kinds[use[0]], use[1]), reverse=True):
+            for message, _ in sorted(
+                uses[each], key=lambda use: (kinds[use[0]], use[1]), reverse=True
+            ):
                 waiting += reversed(unread.pop(message, []))
     return ranks
 

@@ -34,7 +34,9 @@ def runs(text: str, rules: Sequence[AnyOrder], values: Values) -> Message:
         ends = [each[len(each.rstrip("\r\n")) :] for each in texts]
         # Often only the last message lacks its blank line or line break, whichever message that is.
         gaps = ends if len(set(ends[:-1])) == 1 else [""] * len(texts)
-        messages = [_message(each, gap, items, values) for each, gap in zip(texts, gaps, strict=True)]
+        messages = [
+            _message(each, gap, items, values) for each, gap in zip(texts, gaps, strict=True)
+        ]
         found.append(Run(messages, [[gap] for gap in gaps]))
     return found
 
@@ -84,7 +86,10 @@ def _message(text: str, gap: str, items: Sequence[str], values: Values) -> Messa
     for bracket in sorted(set(_brackets(text, items)), reverse=True):
         if cuts := _item_bounds(text, bracket):
             parts = [_compact(cells[start:end]) for start, end in pairwise(cuts)]
-            cells[cuts[0] : cuts[-1]] = [Run(parts[::2], [*parts[1::2], []]), *[""] * (cuts[-1] - cuts[0] - 1)]
+            cells[cuts[0] : cuts[-1]] = [
+                Run(parts[::2], [*parts[1::2], []]),
+                *[""] * (cuts[-1] - cuts[0] - 1),
+            ]
     return _compact(cells)
 
 
@@ -114,4 +119,8 @@ def _item_bounds(text: str, bracket: int) -> list[int]:
 
 def _compact(cells: Message) -> Message:
     groups = groupby(cells, type)
-    return [piece for kind, alike in groups for piece in (["".join(map(str, alike))] if kind is str else alike)]
+    return [
+        piece
+        for kind, alike in groups
+        for piece in (["".join(map(str, alike))] if kind is str else alike)
+    ]

@@ -29,7 +29,9 @@ Pieces = list[str | Value]
 def spans(pattern: str, text: str) -> Iterator[tuple[int, int]]:
     """Yield the start and end of each value that ``pattern`` finds: its first group that matched, or the match."""
     for found in re.finditer(pattern, text, re.MULTILINE):
-        group = next((number for number, part in enumerate(found.groups(), 1) if part is not None), 0)
+        group = next(
+            (number for number, part in enumerate(found.groups(), 1) if part is not None), 0
+        )
         # A line's end is no part of a value, although ``.*`` takes the CR of a CRLF.
         if value := found[group].rstrip("\r\n"):
             yield found.start(group), found.start(group) + len(value)
@@ -67,11 +69,15 @@ class Values:
     """The values in the ``outputs`` of one take. What the scenario ``stated`` itself is constant."""
 
     def __init__(self, rules: RecordingRules, outputs: Iterable[str], stated: str) -> None:
-        self._patterns: list[tuple[str, Numbered | Fixed | None]] = [(pattern, None) for pattern in rules.constants]
+        self._patterns: list[tuple[str, Numbered | Fixed | None]] = [
+            (pattern, None) for pattern in rules.constants
+        ]
         self._patterns += [(rule.pattern, rule) for rule in rules.stand_ins]
         self._numbers: Mapping[str, dict[str, int]] = defaultdict(dict)
         pieces = (piece for text in outputs for piece in _cut(text, self._matches(text)))
-        distinct = [piece for piece in pieces if isinstance(piece, Value) and len(piece.text) >= DISTINCT]
+        distinct = [
+            piece for piece in pieces if isinstance(piece, Value) and len(piece.text) >= DISTINCT
+        ]
         printed, self._ids = Known(), Known()
         printed.add(distinct)
         self._stated = {value.text for _, value in printed.find(stated)}
@@ -80,11 +86,18 @@ class Values:
     def in_output(self, text: str) -> Pieces:
         """Cut an output at what a pattern finds, and at the ids that a pattern found elsewhere."""
         found = (*self._matches(text), *self._ids.find(text))
-        return _cut(text, ((at, Value(it.text, None) if it.text in self._stated else it) for at, it in found))
+        return _cut(
+            text,
+            ((at, Value(it.text, None) if it.text in self._stated else it) for at, it in found),
+        )
 
     def in_argument(self, text: str, printed: Known) -> Pieces:
         """Cut an argument at what was ``printed`` before: only there does a replayed adapter pass on a stand-in."""
-        matches = ((at, value) for at, value in self._matches(text) if value.rule is None or value in printed)
+        matches = (
+            (at, value)
+            for at, value in self._matches(text)
+            if value.rule is None or value in printed
+        )
         return _cut(text, (*matches, *printed.find(text)))
 
     def stand_in(self, value: Value) -> str:
@@ -95,21 +108,29 @@ class Values:
         if isinstance(rule, Fixed):
             return f"<{rule.name}>" if rule.text is None else rule.text
         numbers = self._numbers[rule.name]
-        return (rule.text or f"<{rule.name}-{{n}}>").format(n=numbers.setdefault(value.text, len(numbers) + 1))
+        return (rule.text or f"<{rule.name}-{{n}}>").format(
+            n=numbers.setdefault(value.text, len(numbers) + 1)
+        )
 
     def breaks_json(self, text: str) -> str | None:
         """Return the name of a stand-in with which ``text``, or a line of it, is no longer JSON."""
         for document in [text] if is_json(text) else filter(is_json, text.split("\n")):
             pieces = self.in_output(document)
-            for rule in dict.fromkeys(piece.rule for piece in pieces if isinstance(piece, Value) and piece.rule):
-                alone = [it.text if isinstance(it, Value) and it.rule != rule else it for it in pieces]
+            for rule in dict.fromkeys(
+                piece.rule for piece in pieces if isinstance(piece, Value) and piece.rule
+            ):
+                alone = [
+                    it.text if isinstance(it, Value) and it.rule != rule else it for it in pieces
+                ]
                 if not is_json(joined(alone, self.stand_in)):
                     return rule.name
         return None
 
     def _matches(self, text: str) -> Iterator[tuple[int, Value]]:
         for pattern, rule in self._patterns:
-            yield from ((start, Value(text[start:end], rule)) for start, end in spans(pattern, text))
+            yield from (
+                (start, Value(text[start:end], rule)) for start, end in spans(pattern, text)
+            )
 
 
 def is_json(text: str) -> bool:

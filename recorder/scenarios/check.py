@@ -37,7 +37,9 @@ def check(scenario: Scenario, versions: Iterable[str] = ()) -> Files:
                     files[step.name] = files_in(root)
             elif isinstance(step, Publish):
                 if not (root / step.chart / "Chart.yaml").is_file():
-                    raise ScenarioError(f"{scenario.where('steps', index)}: {step.chart} holds no Chart.yaml")
+                    raise ScenarioError(
+                        f"{scenario.where('steps', index)}: {step.chart} holds no Chart.yaml"
+                    )
             elif not isinstance(step, Outside):
                 with scenario.at("steps", index):
                     workdir.change(step, root)
@@ -51,9 +53,15 @@ def _check_services(scenario: Scenario) -> None:
     for key, entries in (("stacks", scenario.stacks), ("steps", scenario.steps)):
         for index, entry in enumerate(entries):
             for name, service in SERVICES.items():
-                used = entry.to == name if isinstance(entry, Publish) else f"://{service.address}" in str(entry)
+                used = (
+                    entry.to == name
+                    if isinstance(entry, Publish)
+                    else f"://{service.address}" in str(entry)
+                )
                 if used and name not in scenario.services:
-                    raise ScenarioError(f"{scenario.where(key, index)}: {name} is not started: add it to services")
+                    raise ScenarioError(
+                        f"{scenario.where(key, index)}: {name} is not started: add it to services"
+                    )
 
 
 def _check_stacks(scenario: Scenario, index: int, ask: Ask, root: Path) -> None:
@@ -61,7 +69,9 @@ def _check_stacks(scenario: Scenario, index: int, ask: Ask, root: Path) -> None:
         stacks = stacks_in(root)
     except WrongStacks as wrong:
         # After a step has changed sluiceway.yaml, its keys are no longer those of the scenario's own stacks.
-        changed = any(getattr(step, "file", "") == workdir.CONFIG for step in scenario.steps[:index])
+        changed = any(
+            getattr(step, "file", "") == workdir.CONFIG for step in scenario.steps[:index]
+        )
         lines = [
             f"{scenario.where(*key_path(it.key))}: at step {index + 1}, {it.key}: {it.problem}"
             if scenario.stacks and not changed and it.file == workdir.CONFIG
@@ -72,7 +82,10 @@ def _check_stacks(scenario: Scenario, index: int, ask: Ask, root: Path) -> None:
     with scenario.at("steps", index, "stack"):
         for stack in chosen(ask, stacks):
             # Only the scenario's tool is on PATH. Another package's adapter may well run it under another name.
-            if stack.tool != scenario.tool and stack.tool in {*BUILT_IN, *all_versions(scenario.home / "scenarios")}:
+            if stack.tool != scenario.tool and stack.tool in {
+                *BUILT_IN,
+                *all_versions(scenario.home / "scenarios"),
+            }:
                 raise ScenarioError(
                     f"the stack {stack.id} needs {stack.tool}, but scenarios/{scenario.tool}/ is for {scenario.tool}"
                 )
@@ -80,7 +93,9 @@ def _check_stacks(scenario: Scenario, index: int, ask: Ask, root: Path) -> None:
 
 def tools_of(scenario: Scenario, version: str) -> dict[str, tuple[str, str]]:
     """Return the tool and version behind each name that ``scenario`` runs when it is recorded with ``version``."""
-    found = dict.fromkeys((scenario.tool, described(scenario.tool).program), (scenario.tool, version))
+    found = dict.fromkeys(
+        (scenario.tool, described(scenario.tool).program), (scenario.tool, version)
+    )
     for index, name in _programs(scenario):
         if name not in found:
             tool = outside_tool(scenario.home / "scenarios", name, scenario.tool, version)
@@ -110,4 +125,6 @@ def providers_of(scenario: Scenario) -> list[str]:
     if scenario.tool not in mirror.USERS:
         return []
     files = files_in(scenario.home / "examples" / scenario.example).values()
-    return mirror.named_in([repr(scenario.steps), *(data.decode(errors="replace") for data in files)])
+    return mirror.named_in(
+        [repr(scenario.steps), *(data.decode(errors="replace") for data in files)]
+    )

@@ -145,7 +145,8 @@ class Scenario:
     def needs_cluster(self) -> bool:
         """Whether a step reaches a cluster; a version check does not."""
         return any(
-            isinstance(step, Outside) or (isinstance(step, Ask) and step.does not in _FILES) for step in self.steps
+            isinstance(step, Outside) or (isinstance(step, Ask) and step.does not in _FILES)
+            for step in self.steps
         )
 
     @property
@@ -169,7 +170,9 @@ class Scenario:
     def load(cls, file: Path) -> "Scenario":
         """Read ``file``; raise :class:`ScenarioError` with its line for whatever is not as it must be."""
         if file.suffix != ".yaml":
-            raise ScenarioError(f"{file}:1: a scenario's file ends in .yaml: rename it to {file.stem}.yaml")
+            raise ScenarioError(
+                f"{file}:1: a scenario's file ends in .yaml: rename it to {file.stem}.yaml"
+            )
         keys = (
             "description",
             "example",
@@ -192,7 +195,9 @@ class Scenario:
             description=" ".join(parts["description"].text().split()),
             example=_inside(parts["example"]),
             repository=parts["repository"].text(),
-            stacks=tuple(_stack(item, tool) for item in parts["stacks"].items()) if "stacks" in parts else (),
+            stacks=tuple(_stack(item, tool) for item in parts["stacks"].items())
+            if "stacks" in parts
+            else (),
             namespaces=_namespaces(parts["namespaces"]) if "namespaces" in parts else (NAMESPACE,),
             steps=steps,
             services=_services(parts["services"]) if "services" in parts else (),
@@ -237,7 +242,9 @@ def _remove(node: Located) -> Remove:
 
 
 def _outside(node: Located) -> Outside:
-    parts = node.mapping(("outside", "killed_after", "not_before", "may_fail", "running", "killed", "environment"))
+    parts = node.mapping(
+        ("outside", "killed_after", "not_before", "may_fail", "running", "killed", "environment")
+    )
     argv = parts["outside"].texts() or parts["outside"].fail("a command is expected")
     if argv[0] == shelf.PROGRAM:
         node.mapping(("outside",))
@@ -248,7 +255,9 @@ def _outside(node: Located) -> Outside:
     if "running" in parts:
         node.mapping(("outside", "running", "killed", "environment"))
         printed = parts["running"].matching(r".+", "a text that the command prints is expected")
-        return Outside(argv, running=printed, killed=_flag(parts, "killed"), environment=_variables(parts))
+        return Outside(
+            argv, running=printed, killed=_flag(parts, "killed"), environment=_variables(parts)
+        )
     if "killed" in parts:
         parts["killed"].fail("killed needs running")
     seconds = _seconds(parts["killed_after"]) if "killed_after" in parts else None
@@ -257,12 +266,18 @@ def _outside(node: Located) -> Outside:
         awaited = parts["not_before"].matching(r"\w+/\S+", "an object is expected, as Job/migrate")
         if seconds is None:
             parts["not_before"].fail("not_before needs killed_after")
-    return Outside(argv, seconds, _flag(parts, "may_fail"), not_before=awaited, environment=_variables(parts))
+    return Outside(
+        argv, seconds, _flag(parts, "may_fail"), not_before=awaited, environment=_variables(parts)
+    )
 
 
 def _for_tool(step: Step, tool: str) -> Step:
     def own(outside: Outside) -> Outside:
-        return replace(outside, argv=(tool, *outside.argv[1:])) if outside.argv[0] == OWN_TOOL else outside
+        return (
+            replace(outside, argv=(tool, *outside.argv[1:]))
+            if outside.argv[0] == OWN_TOOL
+            else outside
+        )
 
     if isinstance(step, Ask):
         return replace(step, meanwhile=tuple(map(own, step.meanwhile)))
@@ -290,7 +305,9 @@ def _seconds(node: Located) -> float:
 
 def _name(node: Located) -> str:
     # It follows the colon of --replay, and is a directory in a recording of format 1.
-    return node.matching(r"\w[^/\\:\x00-\x1f]*", "a name is expected: a letter or digit first, and no slash or colon")
+    return node.matching(
+        r"\w[^/\\:\x00-\x1f]*", "a name is expected: a letter or digit first, and no slash or colon"
+    )
 
 
 def _flag(parts: dict[str, Located], key: str) -> bool:
@@ -311,7 +328,9 @@ def _ask(does: Does, node: Located) -> Ask:
     parts = node.mapping((does, "name", "stack", "may_fail", "environment", *only_deploys))
     recorded = parts[does].one_of(("recorded", "arranged")) == "recorded"
     if recorded and "may_fail" in parts:
-        parts["may_fail"].fail("may_fail is for arranged steps: the failure of a recorded step goes into the snapshot")
+        parts["may_fail"].fail(
+            "may_fail is for arranged steps: the failure of a recorded step goes into the snapshot"
+        )
     return Ask(
         name=_name(parts["name"]) if "name" in parts else "",
         does=does,
@@ -320,7 +339,9 @@ def _ask(does: Does, node: Located) -> Ask:
         hash=parts["hash"].text() if "hash" in parts else "",
         repair_drift=_flag(parts, "repair_drift"),
         may_fail=_flag(parts, "may_fail"),
-        meanwhile=tuple(map(_meanwhile, parts["meanwhile"].items())) if "meanwhile" in parts else (),
+        meanwhile=tuple(map(_meanwhile, parts["meanwhile"].items()))
+        if "meanwhile" in parts
+        else (),
         environment=_variables(parts),
     )
 
@@ -338,11 +359,15 @@ _STEPS: Final[dict[str, Callable[[Located], Step]]] = {
 def _namespaces(node: Located) -> tuple[str, ...]:
     names: list[str] = []
     for item in node.items():
-        name = item.matching(_DNS_LABEL, "a namespace is expected: at most 63 lower-case letters, digits and -")
+        name = item.matching(
+            _DNS_LABEL, "a namespace is expected: at most 63 lower-case letters, digits and -"
+        )
         if name in names:
             item.fail(f"the namespace {name} is listed twice")
         if name in SYSTEM:
-            item.fail(f"the namespace {name} counts as the cluster's own and is never emptied: choose another name")
+            item.fail(
+                f"the namespace {name} counts as the cluster's own and is never emptied: choose another name"
+            )
         names.append(name)
     return tuple(names)
 
@@ -375,7 +400,9 @@ def _named(nodes: list[Located]) -> tuple[Step, ...]:
             taken[name] += step.recorded
             if step.recorded and taken[name] > 1:
                 name = f"{name}-{taken[name]}"
-            if step.recorded and any(isinstance(it, Ask) and it.recorded and it.name == name for it in result):
+            if step.recorded and any(
+                isinstance(it, Ask) and it.recorded and it.name == name for it in result
+            ):
                 node.fail(f"an earlier step is named {name} too: give one of them another name")
             step = replace(step, name=name)
         result.append(step)

@@ -141,7 +141,9 @@ class Player:
             mask_secrets=self.concealed.mask_secrets,
             spare=self.concealed.spare,
             warn=warn,
-            tell=lambda stack, lines: self.relay(stack, "\n".join(lines), is_masked=False) if lines else None,
+            tell=lambda stack, lines: (
+                self.relay(stack, "\n".join(lines), is_masked=False) if lines else None
+            ),
             environment=lambda _stack: environment,
             seal_key=environment.get(SEAL_KEY, ""),
         )
@@ -151,7 +153,9 @@ class Player:
         with tempfile.TemporaryDirectory(prefix="private-", dir=self.scratch) as private:
             yield Path(private)
 
-    def _seen(self, job: Job, ask: Ask, stacks: tuple[Stack, ...], shapes: dict[str, tuple[str, ...]]) -> list[Seen]:
+    def _seen(
+        self, job: Job, ask: Ask, stacks: tuple[Stack, ...], shapes: dict[str, tuple[str, ...]]
+    ) -> list[Seen]:
         if ask.does == "check_version":
             # A version is asked once a job.
             return [{"stack": stacks[0].id, **_reason(_version(job, stacks[0]))}]
@@ -162,14 +166,20 @@ class Player:
         if ask.does == "diff":
             return [{"stack": stack.id, **self._tool_diff(job, stack)} for stack in stacks]
         return [
-            _document(self._row(job, ask, stack), shapes.get(stack.id)) | self._reads(job, ask, stack)
+            _document(self._row(job, ask, stack), shapes.get(stack.id))
+            | self._reads(job, ask, stack)
             for stack in stacks
         ]
 
     def _reads(self, job: Job, ask: Ask, stack: Stack) -> Seen:
         """Return the files elsewhere whose change makes the dashboard preview ``stack``."""
         adapter = job.find_adapter(stack.tool)
-        if self.old_format or self.shows_all_values or ask.does != "preview" or not isinstance(adapter, ReadsElsewhere):
+        if (
+            self.old_format
+            or self.shows_all_values
+            or ask.does != "preview"
+            or not isinstance(adapter, ReadsElsewhere)
+        ):
             return {}
         globs = adapter.reads(stack, job.root)
         return {"reads": list(globs)} if globs else {}
@@ -185,7 +195,11 @@ class Player:
     def _row(self, job: Job, ask: Ask, stack: Stack) -> Row:
         if ask.does == "deploy":
             row = deploy_stack(
-                job, stack, approve=_approval(ask), repair_drift=ask.repair_drift, approved=ask.hash or ""
+                job,
+                stack,
+                approve=_approval(ask),
+                repair_drift=ask.repair_drift,
+                approved=ask.hash or "",
             )
         else:
             row = preview_stack(job, stack, drift=ask.does == "drift")
@@ -193,7 +207,9 @@ class Player:
         return row
 
 
-def stacks_in(root: Path, find: Callable[[str], Adapter | None] = find_adapter) -> tuple[Stack, ...]:
+def stacks_in(
+    root: Path, find: Callable[[str], Adapter | None] = find_adapter
+) -> tuple[Stack, ...]:
     """Return the stacks of the repo in ``root``; raise :class:`WrongStacks` when Sluiceway would refuse them."""
     return _discovered(root, find).stacks
 
@@ -208,10 +224,14 @@ def _discovered(root: Path, find: Callable[[str], Adapter | None]) -> Discovered
 def chosen(ask: Ask, stacks: tuple[Stack, ...]) -> tuple[Stack, ...]:
     """Return the stacks that ``ask`` is for: at least one."""
     if not stacks:
-        raise ScenarioError("there is no stack: list one under stacks, here or in the example's sluiceway.yaml")
+        raise ScenarioError(
+            "there is no stack: list one under stacks, here or in the example's sluiceway.yaml"
+        )
     found = tuple(stack for stack in stacks if ask.stack in ("", stack.id))
     if not found:
-        raise ScenarioError(f"there is no stack {ask.stack!r}; known: {', '.join(stack.id for stack in stacks)}")
+        raise ScenarioError(
+            f"there is no stack {ask.stack!r}; known: {', '.join(stack.id for stack in stacks)}"
+        )
     return found
 
 
@@ -235,13 +255,19 @@ def _approval(ask: Ask) -> Callable[[Row], Decision]:
 
 
 def _version(job: Job, stack: Stack) -> Reason | None:
-    with job.open_private() as private, job.open_runner(stack, stack.preview_timeout, private) as runner:
+    with (
+        job.open_private() as private,
+        job.open_runner(stack, stack.preview_timeout, private) as runner,
+    ):
         return job.adapter(stack).check_version(runner, job.root)
 
 
 def _prepared(job: Job, stacks: tuple[Stack, ...]) -> dict[str, Reason]:
     first = stacks[0]
-    with job.open_private() as private, job.open_runner(first, first.preview_timeout, private) as runner:
+    with (
+        job.open_private() as private,
+        job.open_runner(first, first.preview_timeout, private) as runner,
+    ):
         failures = job.prepare(stacks, runner)
     return {stack_id: failure.reason for stack_id, failure in failures.items()}
 
@@ -249,4 +275,11 @@ def _prepared(job: Job, stacks: tuple[Stack, ...]) -> dict[str, Reason]:
 def _reason(reason: Reason | None) -> Seen:
     if reason is None:
         return {"reason": None}
-    return {"reason": {"kind": reason.kind, "detail": reason.detail, "names": dict(reason.names), "text": reason.text}}
+    return {
+        "reason": {
+            "kind": reason.kind,
+            "detail": reason.detail,
+            "names": dict(reason.names),
+            "text": reason.text,
+        }
+    }

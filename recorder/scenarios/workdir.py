@@ -20,10 +20,14 @@ def start(scenario: Scenario, root: Path) -> None:
     """Copy the scenario's example to ``root``, which must not exist, and write its stacks to ``sluiceway.yaml``."""
     example = scenario.home / "examples" / scenario.example
     if not example.is_dir():
-        raise ScenarioError(f"{scenario.where('example')}: there is no example {scenario.example} in {example.parent}")
+        raise ScenarioError(
+            f"{scenario.where('example')}: there is no example {scenario.example} in {example.parent}"
+        )
     shutil.copytree(example, root, symlinks=True, ignore=shutil.ignore_patterns(*_LEFT_OUT))
     if scenario.stacks:
-        text = yaml.safe_dump({"stacks": list(scenario.stacks)}, sort_keys=False, allow_unicode=True)
+        text = yaml.safe_dump(
+            {"stacks": list(scenario.stacks)}, sort_keys=False, allow_unicode=True
+        )
         (root / CONFIG).write_text(text, "utf-8")
 
 
@@ -74,7 +78,9 @@ def _write(step: Write, path: Path) -> None:
         path.parent.mkdir(parents=True, exist_ok=True)
         path.write_text(step.text, "utf-8")
     except OSError as error:
-        raise ScenarioError(f"write {step.file}: no file can be made there ({error.strerror})") from None
+        raise ScenarioError(
+            f"write {step.file}: no file can be made there ({error.strerror})"
+        ) from None
 
 
 def _remove(step: Remove, path: Path) -> None:

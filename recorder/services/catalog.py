@@ -30,6 +30,11 @@ class Service:
 
 
 SERVICES = {
-    name: Service(name, int(entry["ports"][0].rpartition(":")[2]), entry["x-process"], entry.get("x-environment", {}))
+    name: Service(
+        name,
+        int(entry["ports"][0].rpartition(":")[2]),
+        entry["x-process"],
+        entry.get("x-environment", {}),
+    )
     for name, entry in yaml.safe_load(COMPOSE_FILE.read_bytes())["services"].items()
 }

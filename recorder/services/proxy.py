@@ -36,7 +36,11 @@ def open_proxy(ports: Mapping[str, int], directory: Path) -> Iterator[dict[str, 
     with listening(partial(_Proxy, routes=routes, tls=tls)) as port:
         url = f"http://127.0.0.1:{port}"
         variables = {"http_proxy": url, "https_proxy": url, "no_proxy": "127.0.0.1,localhost"}
-        yield {**variables, **{name.upper(): value for name, value in variables.items()}, "SSL_CERT_FILE": str(trusted)}
+        yield {
+            **variables,
+            **{name.upper(): value for name, value in variables.items()},
+            "SSL_CERT_FILE": str(trusted),
+        }
 
 
 @contextmanager
@@ -68,7 +72,13 @@ class Forwarding(BaseHTTPRequestHandler):
         """Let the server at ``port`` answer this request. The next may be for another, so the connection ends."""
         del self.headers["Connection"]
         headers = (f"{name}: {value}" for name, value in self.headers.items())
-        lines = (f"{self.command} {path} {self.request_version}", *headers, "Connection: close", "", "")
+        lines = (
+            f"{self.command} {path} {self.request_version}",
+            *headers,
+            "Connection: close",
+            "",
+            "",
+        )
         _relay(self.connection, port, "\r\n".join(lines).encode("latin-1"))
 
 
@@ -89,11 +99,14 @@ class _Proxy(Forwarding):
         if port := self._route(url.netloc):
             self.forward(port, self.path.partition(url.netloc)[2] or "/")
 
-    do_DELETE = do_HEAD = do_PATCH = do_POST = do_PUT = do_GET  # noqa: N815 # the names that http.server calls
+    # the names that http.server calls
+    do_DELETE = do_HEAD = do_PATCH = do_POST = do_PUT = do_GET  # noqa: N815
 
     def _route(self, address: str) -> int | None:
         if address not in self._routes:
-            self.send_error(HTTPStatus.BAD_GATEWAY, f"this scenario's services are {', '.join(self._routes)}")
+            self.send_error(
+                HTTPStatus.BAD_GATEWAY, f"this scenario's services are {', '.join(self._routes)}"
+            )
         return self._routes.get(address)
 
 
@@ -102,7 +115,8 @@ def _relay(client: socket.socket, port: int, first: bytes = b"") -> None:
     with socket.create_connection(("127.0.0.1", port), IDLE_SECONDS) as server:
         server.sendall(first)
         if isinstance(client, ssl.SSLSocket):
-            server.sendall(client.recv(client.pending()))  # decrypted already: select does not see it
+            # decrypted already: select does not see it
+            server.sendall(client.recv(client.pending()))
         while ready := select.select([client, server], [], [], IDLE_SECONDS)[0]:
             data = ready[0].recv(1 << 16)
             if not data:

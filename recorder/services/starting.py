@@ -46,7 +46,11 @@ def open_services(
             ports = _start_containers(names, held, docker, stopped)
         else:
             ports = {name: start_process(name, held) for name in names}
-        own = {key: it.format(directory=directory) for name in names for key, it in SERVICES[name].environment.items()}
+        own = {
+            key: it.format(directory=directory)
+            for name in names
+            for key, it in SERVICES[name].environment.items()
+        }
         with open_proxy(ports, directory) as variables:
             yield variables | own
 
@@ -54,7 +58,9 @@ def open_services(
 def start_process(name: str, held: Held) -> int:
     """Start the service ``name`` as a process of ``held``; return its port once it answers."""
     port = free_port()
-    held.start(name, [_program(name), *(word.format(port=port) for word in SERVICES[name].process[1:])], {})
+    held.start(
+        name, [_program(name), *(word.format(port=port) for word in SERVICES[name].process[1:])], {}
+    )
     _wait_for(name, port, held)
     return port
 
@@ -77,20 +83,29 @@ def _docker() -> Path | None:
     return docker.path if isinstance(docker, tools.Found) else None
 
 
-def _start_containers(names: Sequence[str], held: Held, docker: Path, stopped: Callable[[], bool]) -> dict[str, int]:
-    file, project = str(shutil.copy(COMPOSE_FILE, held.directory)), f"sluiceway-{secrets.token_hex(4)}"
+def _start_containers(
+    names: Sequence[str], held: Held, docker: Path, stopped: Callable[[], bool]
+) -> dict[str, int]:
+    file, project = (
+        str(shutil.copy(COMPOSE_FILE, held.directory)),
+        f"sluiceway-{secrets.token_hex(4)}",
+    )
     compose = [str(docker), "compose"]
     ours = [*compose, "-f", file, "-p", project]
     # pytest-docker cleans up neither after an `up` that failed nor after a kill.
     held.afterwards([*ours, "down", "--volumes", "--timeout=0"], os.environ)
     # Nor can it limit or end a command, so the slow part comes first. If that fails, `up` says why.
     held.start("pull", [*ours, "pull", "--policy=missing", *names], os.environ)
-    wait_until("the images of the services", lambda: stopped() or bool(held.ended()), seconds=PULL_SECONDS)
+    wait_until(
+        "the images of the services", lambda: stopped() or bool(held.ended()), seconds=PULL_SECONDS
+    )
     if stopped():
         raise ClusterError("stopped before the services started")
     up = shlex.join(["up", "--wait", f"--wait-timeout={START_SECONDS}", *names])
     try:
-        with get_docker_services(shlex.join(compose), file, project, up, docker_cleanup=[]) as started:
+        with get_docker_services(
+            shlex.join(compose), file, project, up, docker_cleanup=[]
+        ) as started:
             ports = {name: started.port_for(name, SERVICES[name].port) for name in names}
     except Exception as error:  # noqa: BLE001 # pytest-docker raises no narrower class
         with suppress(ClusterError):  # without Compose `down` fails too, and would hide the cause

@@ -121,7 +121,10 @@ class Plan(Protocol):
     def __enter__(self) -> Self: ...
 
     def __exit__(
-        self, kind: type[BaseException] | None, error: BaseException | None, trace: TracebackType | None
+        self,
+        kind: type[BaseException] | None,
+        error: BaseException | None,
+        trace: TracebackType | None,
     ) -> None: ...
 
 
@@ -298,7 +301,9 @@ class ChecksJobs(Protocol):
 class Warns(Protocol):
     """An adapter that tells what may keep a valid stack from working: warnings of ``sluiceway check``. Optional."""
 
-    def warnings(self, stack: Stack, root: Path, environment: Mapping[str, str]) -> list[FileProblem]:
+    def warnings(
+        self, stack: Stack, root: Path, environment: Mapping[str, str]
+    ) -> list[FileProblem]:
         """Return what the stack lacks in ``environment``, which includes its ``envFile``. Starts no tool."""
         ...
 
@@ -307,7 +312,9 @@ class Warns(Protocol):
 class NamesDestination(Protocol):
     """An adapter whose rows say where they go."""
 
-    def destination(self, stack: Stack, root: Path, environment: Mapping[str, str]) -> Destination | None:
+    def destination(
+        self, stack: Stack, root: Path, environment: Mapping[str, str]
+    ) -> Destination | None:
         """Return the context or workspace that the stack's tools use in ``environment``. Starts no tool."""
         ...
 
@@ -346,7 +353,9 @@ class ChecksNeighbours(Protocol):
 class Builds(Protocol):
     """An adapter whose stacks need generated files, which must stay out of the checkout."""
 
-    def build(self, stacks: Sequence[Stack], root: Path, runner: Runner, private: Path) -> dict[str, Path | Failure]:
+    def build(
+        self, stacks: Sequence[Stack], root: Path, runner: Runner, private: Path
+    ) -> dict[str, Path | Failure]:
         """Make them in ``private``, which lasts as long as the job; called after ``prepare``.
 
         Return, by the id of each stack that needs any, its ``Workplace.built``, or why it can't go on.
@@ -429,6 +438,8 @@ class Adapter(Protocol):
         """Show the tool's own diff to a person, with the job's own diff program."""
         ...
 
-    def deploy(self, place: Workplace, plan: Plan, *, repair_drift: bool = False) -> Deployed | Failure:
+    def deploy(
+        self, place: Workplace, plan: Plan, *, repair_drift: bool = False
+    ) -> Deployed | Failure:
         """Apply exactly ``plan``; ``repair_drift`` when the preview's drift check found drift to be repaired."""
         ...

@@ -16,7 +16,9 @@ _LARGEST = 64 << 20
 def content_with_ciphertext(path: Path, root: Path) -> str:
     """Return the text of a regular file inside ``root`` if it holds ciphertext, else an empty string."""
     try:
-        if not path.is_file() or not Path(os.path.realpath(path)).is_relative_to(os.path.realpath(root)):
+        if not path.is_file() or not Path(os.path.realpath(path)).is_relative_to(
+            os.path.realpath(root)
+        ):
             return ""
         with path.open("rb") as file:
             data = file.read(min(_LARGEST, path.stat().st_size))
@@ -41,7 +43,9 @@ def encrypted_among(paths: Iterable[Path], root: Path) -> Iterator[Reason]:
 def left_out_for(reasons: Iterable[Reason]) -> str:
     """Return why ``init`` leaves out a stack with such refusals; an empty string if there are none."""
     reason = next(iter(reasons), None)
-    return f"{reason.names.get('file', 'a value')} {sops.ENCRYPTED}: {DECRYPT_FIRST}" if reason else ""
+    return (
+        f"{reason.names.get('file', 'a value')} {sops.ENCRYPTED}: {DECRYPT_FIRST}" if reason else ""
+    )
 
 
 def as_problems(reasons: Iterable[Reason]) -> list[FileProblem]:

@@ -38,5 +38,8 @@ def unexplained(outcome: Outcome, doing: str) -> Reason:
     code = outcome.exit_code or 0
     ended = f"by signal {-code}" if code < 0 else f"with code {code}"
     return Reason(
-        "tool-error", f"{doing} exited {ended}", "Its own words are in the job log.", exit_code=outcome.exit_code
+        "tool-error",
+        f"{doing} exited {ended}",
+        "Its own words are in the job log.",
+        exit_code=outcome.exit_code,
     )

@@ -51,25 +51,39 @@ def tracked_files(place: Workplace, directories: Iterable[Path]) -> set[Path] | 
 
 def _list_index(place: Workplace, top: Path, directories: set[Path]) -> list[Path] | None:
     options = ("-c", f"safe.directory={top}", "-c", "core.fsmonitor=false", "--literal-pathspecs")
-    outermost = (directory for directory in directories if directories.isdisjoint(directory.parents))
+    outermost = (
+        directory for directory in directories if directories.isdisjoint(directory.parents)
+    )
     pathspecs = sorted(directory.relative_to(top).as_posix() for directory in outermost)
-    pathspecs = pathspecs if len(pathspecs) <= _MOST_PATHSPECS else [os.path.commonpath(pathspecs) or "."]
+    pathspecs = (
+        pathspecs if len(pathspecs) <= _MOST_PATHSPECS else [os.path.commonpath(pathspecs) or "."]
+    )
     argv = ("git", *options, "ls-files", "-z", "--recurse-submodules", "--", *pathspecs)
-    outcome = place.runner.run(Command(argv, top, without=_OTHER_REPOSITORY, tried=True, newer=argv))
+    outcome = place.runner.run(
+        Command(argv, top, without=_OTHER_REPOSITORY, tried=True, newer=argv)
+    )
     if not succeeded(outcome) or outcome.replayed:
         return None
     paths = (top / os.fsdecode(name) for name in outcome.stdout.split(b"\0") if name)
-    return [path for path in paths if path in directories or not directories.isdisjoint(path.parents)]
+    return [
+        path for path in paths if path in directories or not directories.isdisjoint(path.parents)
+    ]
 
 
-def walk_files(top: Path, skips: Callable[[Path], bool] = lambda _directory: False) -> Iterator[Path]:
+def walk_files(
+    top: Path, skips: Callable[[Path], bool] = lambda _directory: False
+) -> Iterator[Path]:
     """Yield every file below ``top``, except in directories that ``skips`` rejects. Links are followed, each once."""
     visited = {real_path(top)}
     for parent, subdirectories, names in os.walk(top, followlinks=True):
         entered = []
         for name in sorted(subdirectories):
             directory = Path(parent, name)
-            if name != ".git" and not skips(directory) and (target := real_path(directory)) not in visited:
+            if (
+                name != ".git"
+                and not skips(directory)
+                and (target := real_path(directory)) not in visited
+            ):
                 visited.add(target)
                 entered.append(name)
         subdirectories[:] = entered

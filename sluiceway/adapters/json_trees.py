@@ -26,7 +26,12 @@ def loaded(printed: bytes | str, place: str) -> Tree:
         raise Unreadable(place, "one JSON object")
     level: list[Any] = [tree]
     for _ in range(DEEPEST):
-        level = [it for node in level for it in (node.values() if type(node) is dict else node) if type(it) in _NESTED]
+        level = [
+            it
+            for node in level
+            for it in (node.values() if type(node) is dict else node)
+            if type(it) in _NESTED
+        ]
     if level:
         raise too_deep
     return tree
@@ -59,7 +64,9 @@ def child(node: Any, key: str | int) -> Any:
 
 def keys(node: Any) -> Iterator[str | int]:
     """Yield the keys of a map or the indexes of a list."""
-    return iter(node if isinstance(node, dict) else range(len(node)) if isinstance(node, list) else ())
+    return iter(
+        node if isinstance(node, dict) else range(len(node)) if isinstance(node, list) else ()
+    )
 
 
 def holds_true(node: Any) -> bool:
@@ -74,7 +81,11 @@ def canonical(node: Any, *, keep_null: bool = False) -> str:
     """
     if isinstance(node, dict):
         names = [key for key in sorted(node) if keep_null or node[key] is not None]
-        return "{" + ",".join(f"{key!a}:{canonical(node[key], keep_null=keep_null)}" for key in names) + "}"
+        return (
+            "{"
+            + ",".join(f"{key!a}:{canonical(node[key], keep_null=keep_null)}" for key in names)
+            + "}"
+        )
     if isinstance(node, list | tuple):
         return "[" + ",".join(canonical(element, keep_null=keep_null) for element in node) + "]"
     return str(node) if isinstance(node, Float) else ascii(node)

@@ -31,17 +31,29 @@ class KnownError:
     names: Mapping[str, str] = field(default_factory=dict)
     """Names that its reason always has."""
 
-    def failure(self, said: str, command: str, names: Mapping[str, str], words: Mapping[str, str]) -> Failure | None:
+    def failure(
+        self, said: str, command: str, names: Mapping[str, str], words: Mapping[str, str]
+    ) -> Failure | None:
         """Return the failure if this is what a command ``said``.
 
         The reason has ``names`` and those that the pattern finds. Its placeholders stand for these, or for ``words``.
         """
-        found = re.match(self.pattern, said, re.DOTALL) if command in (self.commands or (command,)) else None
+        found = (
+            re.match(self.pattern, said, re.DOTALL)
+            if command in (self.commands or (command,))
+            else None
+        )
         if found is None:
             return None
-        names = {**self.names, **names, **{key: name for key, name in found.groupdict().items() if name}}
+        names = {
+            **self.names,
+            **names,
+            **{key: name for key, name in found.groupdict().items() if name},
+        }
         what, step = (text.format_map({**words, **names}) for text in (self.what, self.next))
-        return Failure(Reason(self.kind, what, step, detail=self.detail, names=names), moved=self.moved)
+        return Failure(
+            Reason(self.kind, what, step, detail=self.detail, names=names), moved=self.moved
+        )
 
 
 @cache

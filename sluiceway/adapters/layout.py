@@ -8,16 +8,26 @@ SAMPLES = "tests, docs, examples or tooling"
 
 UNINSTALLERS = "named like something that uninstalls or cleans up"
 
-_UNINSTALLER = re.compile(r"(?:.*[-_.])?(?:uninstall(?:er|ation)?|tear-?down|destroy)(?:[-_.].*)?|[0-9_-]*clean[-_]?up")
+_UNINSTALLER = re.compile(
+    r"(?:.*[-_.])?(?:uninstall(?:er|ation)?|tear-?down|destroy)(?:[-_.].*)?|[0-9_-]*clean[-_]?up"
+)
 _SAMPLE = re.compile(
     r"(?:.*[-_.]|unit|system)?test(?:s|ing)?|test-?data\d*|fixtures|(?:.*-)?e2e|conformance|bench(?:marks?)?"
     r"|docs?|documentation|.*(?:ex|s)amples|example|sample|(?:ex|s)ample-manifests|demos|tutorials?"
     r"|hack|scripts|contrib|third[-_]party|dev-?env|(?:.*-)?tilt"
 )
-_STAGES = frozenset({"prod", "production", "prd", "preprod", "staging", "stage", "stg", "qa", "uat"})
+_STAGES = frozenset(
+    {"prod", "production", "prd", "preprod", "staging", "stage", "stg", "qa", "uat"}
+)
 _REGIONS = frozenset({"eu", "us"})
-_ENVIRONMENTS = _STAGES | _REGIONS | {"dev", "develop", "development", "test", "testing", "sandbox", "int", "live"}
-_HOLD_ENVIRONMENTS = frozenset({"overlays", "overlay", "envs", "env", "environments", "clusters", "regions", "tenants"})
+_ENVIRONMENTS = (
+    _STAGES
+    | _REGIONS
+    | {"dev", "develop", "development", "test", "testing", "sandbox", "int", "live"}
+)
+_HOLD_ENVIRONMENTS = frozenset(
+    {"overlays", "overlay", "envs", "env", "environments", "clusters", "regions", "tenants"}
+)
 _HOLD_APPLICATIONS = frozenset({"apps", "applications", "services", "charts", "namespaces"})
 _VARIANT = re.compile(r"-(?:ha|with|without)\b.*")
 
@@ -55,7 +65,9 @@ def is_uninstaller(path: str) -> bool:
 
 def is_go_source(path: str, names: list[str]) -> bool:
     """Tell whether a directory with these files is a Go package, whose YAML is built into a program."""
-    return bool({"pkg", "internal", "apis"}.intersection(path.split("/"))) and any(it.endswith(".go") for it in names)
+    return bool({"pkg", "internal", "apis"}.intersection(path.split("/"))) and any(
+        it.endswith(".go") for it in names
+    )
 
 
 def samples_above(root: Path, path: str) -> str:
@@ -72,7 +84,11 @@ def _is_deployed(root: Path, above: PurePosixPath, name: str) -> bool:
     """Tell whether a name only sounds like a sample's: ``apps/docs``, ``overlays/test``, ``test`` beside ``prod``."""
     if name.lower() in {"samples", "examples"} and above.name in _HOLD_ENVIRONMENTS:
         return False
-    if above.name in _HOLD_ENVIRONMENTS or above.name in _STAGES or above.name in _HOLD_APPLICATIONS:
+    if (
+        above.name in _HOLD_ENVIRONMENTS
+        or above.name in _STAGES
+        or above.name in _HOLD_APPLICATIONS
+    ):
         return True
     stages = (*_STAGES, "base", "dev") if above.name else _STAGES
     siblings = (re.sub("test(?:ing)?$", stage, name) for stage in stages)

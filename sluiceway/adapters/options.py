@@ -8,7 +8,13 @@ from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass
 from typing import Annotated, Any, ClassVar, TypeVar, get_args
 
-from pydantic import BaseModel, ConfigDict, GetCoreSchemaHandler, GetJsonSchemaHandler, ValidationError
+from pydantic import (
+    BaseModel,
+    ConfigDict,
+    GetCoreSchemaHandler,
+    GetJsonSchemaHandler,
+    ValidationError,
+)
 from pydantic.alias_generators import to_camel
 from pydantic_core import CoreSchema, InitErrorDetails, PydanticCustomError, core_schema
 
@@ -47,16 +53,20 @@ class Options(BaseModel):
         frozen=True,
         alias_generator=to_camel,
         field_title_generator=lambda name, _field: name.replace("_", " ").capitalize(),
-        model_title_generator=lambda model: re.sub("(?<=[a-z])(?=[A-Z])", " ", model.__name__).capitalize(),
+        model_title_generator=lambda model: re.sub(
+            "(?<=[a-z])(?=[A-Z])", " ", model.__name__
+        ).capitalize(),
         hide_input_in_errors=True,
-        defer_build=True,  # saves start-up: a model that is only part of another is never built alone
+        # saves start-up: a model that is only part of another is never built alone
+        defer_build=True,
     )
 
     @classmethod
     def __get_pydantic_core_schema__(cls, source: Any, handler: GetCoreSchemaHandler) -> CoreSchema:
         """Return the model's schema, with :attr:`fits` around it where there is one."""
         schema = handler(source)
-        if cls.fits is None or schema["type"] == "function-wrap":  # as a part of another model it has that already
+        # as a part of another model it has that already
+        if cls.fits is None or schema["type"] == "function-wrap":
             return schema
         return core_schema.no_info_wrap_validator_function(Fitting(cls.fits), schema)
 
@@ -69,7 +79,11 @@ class Fitting:
 
     def __call__(self, data: Any, handler: core_schema.ValidatorFunctionWrapHandler) -> Any:
         """Return the model of ``data``; raise ``ValidationError`` for all that is wrong with it."""
-        errors = [_misfit(key, problem) for key, problem in self.misfits(data)] if isinstance(data, Mapping) else []
+        errors = (
+            [_misfit(key, problem) for key, problem in self.misfits(data)]
+            if isinstance(data, Mapping)
+            else []
+        )
         try:
             model = handler(data)
         except ValidationError as error:
@@ -81,12 +95,16 @@ class Fitting:
 
 def _misfit(key: str, problem: str) -> InitErrorDetails:
     return InitErrorDetails(
-        type=PydanticCustomError("value_error", "{error}", {"error": problem}), loc=(key,), input=None
+        type=PydanticCustomError("value_error", "{error}", {"error": problem}),
+        loc=(key,),
+        input=None,
     )
 
 
 def _as_details(error: Any) -> InitErrorDetails:
-    return InitErrorDetails(type=error["type"], loc=error["loc"], input=error["input"], ctx=error.get("ctx", {}))
+    return InitErrorDetails(
+        type=error["type"], loc=error["loc"], input=error["input"], ctx=error.get("ctx", {})
+    )
 
 
 @dataclass(frozen=True, slots=True)
@@ -99,10 +117,14 @@ class Text:
     rule: Callable[[str], str]
     pattern: str
 
-    def __get_pydantic_core_schema__(self, source: Any, handler: GetCoreSchemaHandler) -> CoreSchema:
+    def __get_pydantic_core_schema__(
+        self, source: Any, handler: GetCoreSchemaHandler
+    ) -> CoreSchema:
         return core_schema.no_info_after_validator_function(self.rule, handler(source))
 
-    def __get_pydantic_json_schema__(self, schema: CoreSchema, handler: GetJsonSchemaHandler) -> dict[str, Any]:
+    def __get_pydantic_json_schema__(
+        self, schema: CoreSchema, handler: GetJsonSchemaHandler
+    ) -> dict[str, Any]:
         return {**handler(schema), "pattern": f"^(?:{self.pattern})$"}
 
 
@@ -132,23 +154,33 @@ class Whole:
     least: int
     most: int
 
-    def __get_pydantic_core_schema__(self, _source: Any, _handler: GetCoreSchemaHandler) -> CoreSchema:
+    def __get_pydantic_core_schema__(
+        self, _source: Any, _handler: GetCoreSchemaHandler
+    ) -> CoreSchema:
         return core_schema.no_info_plain_validator_function(self._rule)
 
-    def __get_pydantic_json_schema__(self, _schema: CoreSchema, _handler: GetJsonSchemaHandler) -> dict[str, Any]:
+    def __get_pydantic_json_schema__(
+        self, _schema: CoreSchema, _handler: GetJsonSchemaHandler
+    ) -> dict[str, Any]:
         return {"type": "integer", "minimum": self.least, "maximum": self.most}
 
     def _rule(self, value: Any) -> int:
         if type(value) is int and self.least <= value <= self.most:
             return value
-        what = "another number" if isinstance(value, (int, float)) and not isinstance(value, bool) else found(value)
+        what = (
+            "another number"
+            if isinstance(value, (int, float)) and not isinstance(value, bool)
+            else found(value)
+        )
         raise ValueError(f"expected a whole number from {self.least} to {self.most}, found {what}")
 
 
 class _NotNull:
     """Marks ``X | None`` where None stands for a key that is absent: a key without a value is still a problem."""
 
-    def __get_pydantic_core_schema__(self, source: Any, handler: GetCoreSchemaHandler) -> CoreSchema:
+    def __get_pydantic_core_schema__(
+        self, source: Any, handler: GetCoreSchemaHandler
+    ) -> CoreSchema:
         given = next(form for form in get_args(source) if form is not type(None))
         return handler.generate_schema(given)
 

@@ -19,8 +19,14 @@ def directories(root: Path, *, vendored: bool = False) -> Iterator[tuple[str, li
     for count, (at, folders, names) in enumerate(os.walk(root)):
         if count >= MOST:
             return
-        if count and Path(at).name == "vendor" and (not vendored or _OF_A_PACKAGE_MANAGER.intersection(names)):
+        if (
+            count
+            and Path(at).name == "vendor"
+            and (not vendored or _OF_A_PACKAGE_MANAGER.intersection(names))
+        ):
             folders.clear()
             continue
-        folders[:] = sorted(name for name in folders if not name.startswith(".") and name not in _NOT_OURS)
+        folders[:] = sorted(
+            name for name in folders if not name.startswith(".") and name not in _NOT_OURS
+        )
         yield Path(at).relative_to(root).as_posix(), sorted(names)

@@ -23,7 +23,9 @@ class UnknownStep(Unreadable):
 
     def __init__(self, address: str, steps: tuple[str, ...]) -> None:
         super().__init__(address, "a known step")
-        self.step = ",".join(step if re.fullmatch("[a-z-]{1,30}", step) else "?" for step in steps[:5])
+        self.step = ",".join(
+            step if re.fullmatch("[a-z-]{1,30}", step) else "?" for step in steps[:5]
+        )
 
     @property
     def reason(self) -> Reason:

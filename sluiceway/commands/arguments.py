@@ -82,4 +82,9 @@ class Arguments:
         if self.in_demo:
             return ()
         given = {"--root": self.root, "--repository": self.repository, "--replay": self.replay}
-        return tuple(word for option, value in given.items() if value is not None for word in (option, str(value)))
+        return tuple(
+            word
+            for option, value in given.items()
+            if value is not None
+            for word in (option, str(value))
+        )

@@ -50,21 +50,33 @@ def run(args: Arguments, output: Output) -> int:
     lines = [*problem_lines(problems), *problem_lines(warnings, "warning")]
     stacks = project.stacks if project and not problems else ()
     if project and not problems:
-        lines.append(line(f"No problems in {number(len(stacks), 'stack')}." if stacks else project.why_no_stacks()))
+        lines.append(
+            line(
+                f"No problems in {number(len(stacks), 'stack')}."
+                if stacks
+                else project.why_no_stacks()
+            )
+        )
     output.report(args.format, lines, lambda form: _render(form, problems, stacks))
     return Exit.USAGE if problems else Exit.DONE
 
 
-def _stack_findings(args: Arguments, project: Project) -> tuple[tuple[Problem, ...], tuple[Problem, ...]]:
+def _stack_findings(
+    args: Arguments, project: Project
+) -> tuple[tuple[Problem, ...], tuple[Problem, ...]]:
     """Return the errors and the warnings that only ``check`` looks for. A stack without an entry gets only errors."""
     indexes = {entry.stack.id: entry.index for entry in project.config.entries}
     reading = cache(lambda: read(project.root, find_adapter))  # only for the lines of findings
     errors, warnings = list[Problem](), list[Problem]()
     for stack in project.stacks:
-        for finding in _findings_of(stack, project.root, args.environ) if stack.origin != "unasked" else ():
+        for finding in (
+            _findings_of(stack, project.root, args.environ) if stack.origin != "unasked" else ()
+        ):
             if stack.id in indexes:
                 key = ("stacks", indexes[stack.id], *key_path(finding.key))
-                problems = problems_of([Finding(reading().position(key), key, finding.problem)], reading().file)
+                problems = problems_of(
+                    [Finding(reading().position(key), key, finding.problem)], reading().file
+                )
                 (errors if finding.fails_preview else warnings).extend(problems)
             elif finding.fails_preview:
                 errors.append(Problem(stack.path, 0, "", finding.problem))
@@ -79,7 +91,9 @@ def _findings_of(stack: Stack, root: Path, environ: Mapping[str, str]) -> list[F
     findings = adapter.warnings(stack, root, environment) if isinstance(adapter, Warns) else []
     if isinstance(variables, Variables):
         return findings
-    encrypted = as_problems([encrypted_file_reason(stack.env_file or "")] if variables.is_encrypted else [])
+    encrypted = as_problems(
+        [encrypted_file_reason(stack.env_file or "")] if variables.is_encrypted else []
+    )
     errors = [finding for finding in findings if finding.fails_preview]
     return [*(replace(problem, key="envFile") for problem in encrypted), *errors]
 
@@ -91,15 +105,24 @@ def _workflows(args: Arguments, project: Project | None) -> WorkflowReport:
         return WorkflowReport()
     top = top_of(root) or root
     above = Path(os.path.relpath(os.path.realpath(top), os.path.realpath(root)))
-    found = check_workflows(top, lambda: _branch(args, top), _asked_of_workflows(project) if project else None)
-    return WorkflowReport(*(tuple(replace(it, file=(above / it.file).as_posix()) for it in some) for some in found))
+    found = check_workflows(
+        top, lambda: _branch(args, top), _asked_of_workflows(project) if project else None
+    )
+    return WorkflowReport(
+        *(tuple(replace(it, file=(above / it.file).as_posix()) for it in some) for some in found)
+    )
 
 
 def _asked_of_workflows(project: Project) -> Stacks:
     entries = (project.config.entry(stack.id) for stack in project.stacks)
-    environments = sorted_unique(entry.environment for entry in entries if entry and entry.environment)
+    environments = sorted_unique(
+        entry.environment for entry in entries if entry and entry.environment
+    )
     # A stack that was only found is skipped where its tool is missing.
-    return Stacks(sorted_unique(stack.tool for stack in project.stacks if stack.origin == "entry"), environments)
+    return Stacks(
+        sorted_unique(stack.tool for stack in project.stacks if stack.origin == "entry"),
+        environments,
+    )
 
 
 def _branch(args: Arguments, top: Path) -> str | None:
@@ -118,5 +141,9 @@ def _render(form: Format, problems: Sequence[Problem], stacks: Sequence[Stack]) 
 
     if form is Format.JSON:
         return json.written(json.check_document(problems, stacks))
-    others = {Format.HTML: html.check_html, Format.JUNIT: junit.check_junit, Format.MARKDOWN: markdown.check_markdown}
+    others = {
+        Format.HTML: html.check_html,
+        Format.JUNIT: junit.check_junit,
+        Format.MARKDOWN: markdown.check_markdown,
+    }
     return others[form](problems, stacks)

@@ -90,11 +90,15 @@ class CommandContext:
             seal_key=_seal_key(self.args.environ) if project.replay is None else "",
         )
 
-    def _open_runner(self, stack: Stack, minutes: float | None, private: Path) -> AbstractContextManager[Runner]:
+    def _open_runner(
+        self, stack: Stack, minutes: float | None, private: Path
+    ) -> AbstractContextManager[Runner]:
         relay = partial(self._relay, stack)
         if self.project.replay is not None:
             return self.project.replay.runner(stack, private=private, relay=relay, shown=self._show)
-        return ProcessRunner(environment=self._environment(stack), relay=relay, shown=self._show, limit=minutes)
+        return ProcessRunner(
+            environment=self._environment(stack), relay=relay, shown=self._show, limit=minutes
+        )
 
     def _relay(self, stack: Stack, text: str) -> None:
         self.log.tool_line(stack.id, without_logins(self.concealed.clean(text)))
@@ -113,7 +117,10 @@ class CommandContext:
     def _shared(self, stack: Stack) -> dict[object, Any]:
         """Return the cache of the stacks that surely reach the same cluster as the same user. A replay has none."""
         environment = self._environment(stack)
-        own = any(path and not path.startswith("/") for path in environment.get("KUBECONFIG", "").split(":"))
+        own = any(
+            path and not path.startswith("/")
+            for path in environment.get("KUBECONFIG", "").split(":")
+        )
         if own or self.project.replay is not None:
             return {}
         return self._caches.setdefault(frozenset(environment.items()), {})
@@ -133,7 +140,9 @@ class CommandContext:
             )
             added = found
         inherited = self.args.environ if self.project.replay is None else {}
-        environment = tool_environment(inherited, added, root=root, directory=working_directory(stack, root))
+        environment = tool_environment(
+            inherited, added, root=root, directory=working_directory(stack, root)
+        )
         self._environments[stack.id] = environment
         # kubectl and helm go elsewhere without a word.
         if missing := missing_kubeconfig(environment):
@@ -202,12 +211,16 @@ def unanswered() -> Reason:
 
 def cores() -> int:
     """Return how many stacks are previewed side by side by default: one for each CPU core we may use, 1 to 8."""
-    usable = len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count() or 1
+    usable = (
+        len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count() or 1
+    )
     return max(1, min(usable, _MOST_AT_ONCE))
 
 
 @contextmanager
-def open_context(args: Arguments, output: Output, command: str, names: Sequence[str] = ()) -> Iterator[CommandContext]:
+def open_context(
+    args: Arguments, output: Output, command: str, names: Sequence[str] = ()
+) -> Iterator[CommandContext]:
     """Open the project, and give what a command works with; on every way out nothing is left running or on disk.
 
     ``command`` and ``names`` are for :func:`open_project`. Main thread only: it takes the signals. Raises what
@@ -217,7 +230,12 @@ def open_context(args: Arguments, output: Output, command: str, names: Sequence[
         project = open_project(args, command, names)
         keep_no_core()
         sweep()
-        plain = args.quiet or args.github or args.environ.get("TERM") == "dumb" or not sys.stderr.isatty()
+        plain = (
+            args.quiet
+            or args.github
+            or args.environ.get("TERM") == "dumb"
+            or not sys.stderr.isatty()
+        )
         live = None if plain else TerminalProgress(sys.stderr)
         # What a tool wrote must stand in one stream: in a job's log, `diff` itself is a tool's words.
         stream = sys.stdout if args.github and command == "diff" else sys.stderr

@@ -25,30 +25,46 @@ app = typer.Typer(
 def _shared_options(  # noqa: PLR0913 - only its signature is used: each parameter is an option, and a field of Arguments
     *,
     root: Annotated[
-        Path | None, typer.Option(metavar="DIR", help="The root of the repo. [default: the current directory]")
+        Path | None,
+        typer.Option(metavar="DIR", help="The root of the repo. [default: the current directory]"),
     ] = None,
     repository: Annotated[
-        str | None, typer.Option(metavar="OWNER/NAME", help="The name of the repo. [default: $GITHUB_REPOSITORY]")
+        str | None,
+        typer.Option(
+            metavar="OWNER/NAME", help="The name of the repo. [default: $GITHUB_REPOSITORY]"
+        ),
     ] = None,
-    format: Annotated[Format, typer.Option(help="The format of the report on stdout.")] = Format.TEXT,  # noqa: A002
+    format: Annotated[  # noqa: A002
+        Format, typer.Option(help="The format of the report on stdout.")
+    ] = Format.TEXT,
     output: Annotated[
         list[str] | None,
         typer.Option(metavar="FORMAT=FILE", help="Also write the report to a file. Repeatable."),
     ] = None,
-    no_summary: Annotated[bool, typer.Option("--no-summary", help="In GitHub Actions, write no step summary.")] = False,
+    no_summary: Annotated[
+        bool, typer.Option("--no-summary", help="In GitHub Actions, write no step summary.")
+    ] = False,
     concurrency: Annotated[
         int | None,
-        typer.Option(min=1, metavar="N", help="Stacks to preview in parallel. [default: CPU cores, at most 8]"),
+        typer.Option(
+            min=1,
+            metavar="N",
+            help="Stacks to preview in parallel. [default: CPU cores, at most 8]",
+        ),
     ] = None,
     replay: Annotated[
         str | None,
         typer.Option(metavar="FILE[:STEP]", help="Replay a recording instead of running tools."),
     ] = None,
-    quiet: Annotated[bool, typer.Option("--quiet", "-q", help="Print no progress or warnings.")] = False,
+    quiet: Annotated[
+        bool, typer.Option("--quiet", "-q", help="Print no progress or warnings.")
+    ] = False,
     verbose: Annotated[
         bool, typer.Option("--verbose", "-v", help="Print a stack trace for unexpected errors.")
     ] = False,
-    no_color: Annotated[bool, typer.Option("--no-color", help="No colours. The same as NO_COLOR=1.")] = False,
+    no_color: Annotated[
+        bool, typer.Option("--no-color", help="No colours. The same as NO_COLOR=1.")
+    ] = False,
 ) -> None: ...
 
 
@@ -65,7 +81,9 @@ class _Command(TyperCommand):
         return super().get_short_help_str(sys.maxsize)
 
 
-def command(*examples: str, without: Sequence[str] = ()) -> Callable[[Callable[..., int]], Callable[..., None]]:
+def command(
+    *examples: str, without: Sequence[str] = ()
+) -> Callable[[Callable[..., int]], Callable[..., None]]:
     """Make a function a command, which gets the shared options and stdout first, with ``examples`` in its help."""
 
     def made(function: Callable[..., int]) -> Callable[..., None]:
@@ -81,9 +99,11 @@ def command(*examples: str, without: Sequence[str] = ()) -> Callable[[Callable[.
 
         # typer reads the options from the signature.
         parameters = [*own, *shared.values()]
-        called.__signature__ = inspect.Signature(parameters)  # type: ignore[attr-defined]  # a function takes any
+        called.__signature__ = inspect.Signature(parameters)  # type: ignore[attr-defined]
         called.__annotations__ = {parameter.name: parameter.annotation for parameter in parameters}
-        text = "\n\n".join([inspect.getdoc(function) or "", "\b\nExamples:\n  " + "\n  ".join(examples)])
+        text = "\n\n".join(
+            [inspect.getdoc(function) or "", "\b\nExamples:\n  " + "\n  ".join(examples)]
+        )
         app.command(function.__name__.replace("_", "-"), help=text, cls=_Command)(called)
         return called
 

@@ -41,7 +41,12 @@ class Stop:
     repair_drift: bool = False
 
 
-_PREVIEW, _DRIFT, _DIFF, _DEPLOY = DemoCommand.PREVIEW, DemoCommand.DRIFT, DemoCommand.DIFF, DemoCommand.DEPLOY
+_PREVIEW, _DRIFT, _DIFF, _DEPLOY = (
+    DemoCommand.PREVIEW,
+    DemoCommand.DRIFT,
+    DemoCommand.DIFF,
+    DemoCommand.DEPLOY,
+)
 TOUR: Final = (
     Stop(_PREVIEW, "new-stack", "preview", "A first preview: nothing is in the cluster yet."),
     Stop(_DEPLOY, "deploy", "deploy", "You approve the hash, and exactly that is deployed."),
@@ -99,7 +104,11 @@ def _newest(stop: Stop) -> Path:
     """Return the directory of the newest version that has the recording of ``stop``."""
     tool = (PACKAGED if PACKAGED.is_dir() else IN_REPO) / stop.tool
     versions = [file.parent for file in tool.glob(f"*/{stop.scenario}.yaml")]
-    return max(versions, key=lambda version: [int(it) for it in re.findall(r"\d+", version.name)], default=tool)
+    return max(
+        versions,
+        key=lambda version: [int(it) for it in re.findall(r"\d+", version.name)],
+        default=tool,
+    )
 
 
 def _run_stop(args: Arguments, output: Output, stop: Stop) -> int:
@@ -119,7 +128,9 @@ class _ShowAndApprove(Approval):
     def __call__(self, row: Row) -> Decision:
         """Show ``row`` and the command that deploys it, and approve it."""
         self.seen.add(row.stack)
-        self.context.output.lines([*row_lines(row), line(""), _typed(deploy_command(row)), line("")])
+        self.context.output.lines(
+            [*row_lines(row), line(""), _typed(deploy_command(row)), line("")]
+        )
         return Approved(row.hash or "")
 
 
@@ -135,7 +146,9 @@ def _opening(stop: Stop, *, first: bool) -> Iterator[Line]:
 
 def _closing() -> Iterator[Line]:
     yield line("")
-    words = "# All this was replayed from recordings of the real tools; only the times are made up. "
+    words = (
+        "# All this was replayed from recordings of the real tools; only the times are made up. "
+    )
     yield line(f"{words}No tool ran, and nothing changed.", hang=2)
     yield line("# In your own repo, run `sluiceway init` and then `sluiceway preview`.", hang=2)
 

@@ -17,7 +17,15 @@ from sluiceway.model.text import visible
 from sluiceway.processes import interrupted_by
 from sluiceway.reports.text import row_lines
 from sluiceway.reports.view import deploy_command
-from sluiceway.runs.deploy import INTERRUPTED, REPAIR_HINT, Approved, Decision, Declined, DeployOptions, deploy_stacks
+from sluiceway.runs.deploy import (
+    INTERRUPTED,
+    REPAIR_HINT,
+    Approved,
+    Decision,
+    Declined,
+    DeployOptions,
+    deploy_stacks,
+)
 
 DECLINED = "Nothing was deployed: the answer was no."
 _HASH = re.compile(r"[0-9a-f]{16}")
@@ -47,7 +55,9 @@ class Approval:
         if terminal is None:
             self.unasked.add(row.stack)
             command = deploy_command(row, options=self.context.args.repeated or ())
-            return Declined(f"Nothing was deployed: without a terminal to ask on, a deploy needs the hash: {command}")
+            return Declined(
+                f"Nothing was deployed: without a terminal to ask on, a deploy needs the hash: {command}"
+            )
         self.seen.add(row.stack)
         with self.context.progress.paused():
             terminal.lines(row_lines(row))
@@ -90,9 +100,13 @@ def deploy_approved(context: CommandContext, request: Request, approval: Approva
     """Deploy what ``approval`` approves, and return the exit code."""
     stacks = context.project.chosen(request.names)
     context.progress.expect(len(stacks))
-    options = DeployOptions(approval, repair_drift=request.repair_drift, minutes=request.minutes, hashes=approval.given)
+    options = DeployOptions(
+        approval, repair_drift=request.repair_drift, minutes=request.minutes, hashes=approval.given
+    )
     with context.signals.deferred():
-        deployed = deploy_stacks(replace(context.job(), wait=request.wait), stacks, options, progress=context.progress)
+        deployed = deploy_stacks(
+            replace(context.job(), wait=request.wait), stacks, options, progress=context.progress
+        )
         if not request.repair_drift:
             deployed = (_with_repair_hint(row, approval.given.get(row.stack)) for row in deployed)
         rows = report(context, deployed, "deploy", lambda row: row.stack in approval.seen)
@@ -106,10 +120,14 @@ def _with_repair_hint(row: Row, given: str | None) -> Row:
     """Name the flag where a hash was given in vain: a stack that only drifted is in sync for a plain preview."""
     if row.outcome != "in-sync" or given in (None, row.hash):
         return row
-    return replace(row, notes=(*row.notes, f"Nothing was deployed, and drift was not checked. {REPAIR_HINT}"))
+    return replace(
+        row, notes=(*row.notes, f"Nothing was deployed, and drift was not checked. {REPAIR_HINT}")
+    )
 
 
-def hashes(given: Sequence[str], names: Sequence[str], id_of: Callable[[str], str]) -> dict[str, str]:
+def hashes(
+    given: Sequence[str], names: Sequence[str], id_of: Callable[[str], str]
+) -> dict[str, str]:
     """Return the approved hash of each stack id: ``HASH`` for the one of ``names``, or ``ID=HASH``.
 
     Split at the last ``=``: an id may hold one. Raises :class:`UsageProblem` for anything else.
@@ -119,7 +137,9 @@ def hashes(given: Sequence[str], names: Sequence[str], id_of: Callable[[str], st
     for text in given:
         name, equals, digest = text.rpartition("=")
         if not _HASH.fullmatch(digest):
-            raise UsageProblem("--hash takes the 16 characters 0-9 and a-f that `preview` or `drift` showed")
+            raise UsageProblem(
+                "--hash takes the 16 characters 0-9 and a-f that `preview` or `drift` showed"
+            )
         if not equals and len(set(names)) != 1:
             raise UsageProblem(f"--hash {digest}: several stacks need --hash ID=HASH for each")
         name = id_of(name) if equals else names[0]
@@ -128,7 +148,9 @@ def hashes(given: Sequence[str], names: Sequence[str], id_of: Callable[[str], st
                 f"--hash {visible(text)}: {visible(name)} is not among the stacks to deploy: name it too"
             )
         if found.get(name, digest) != digest:
-            raise UsageProblem(f"--hash: two hashes for {visible(name)}: give the one that was approved")
+            raise UsageProblem(
+                f"--hash: two hashes for {visible(name)}: give the one that was approved"
+            )
         found[name] = digest
     return found
 
@@ -143,6 +165,9 @@ def _confirm(terminal: Output, question: str) -> bool:
     terminal.text(f"{question} [y/N] ")
     while interrupted_by() is None:
         if select.select([descriptor], [], [], _POLL_SECONDS)[0]:
-            return os.read(descriptor, 1024).decode("utf-8", "replace").strip().lower() in {"y", "yes"}
+            return os.read(descriptor, 1024).decode("utf-8", "replace").strip().lower() in {
+                "y",
+                "yes",
+            }
     terminal.text("\n")
     return False

@@ -26,7 +26,9 @@ def exit_code_of(args: Arguments, command: Callable[[Output], int]) -> int:
             log.say(f"sluiceway: {problem}")
         # A reader that went away (`| head`) has seen all it wanted.
         if output.lost is not None and output.lost.errno != errno.EPIPE:
-            log.say(f"sluiceway: stdout can't be written: {os.strerror(output.lost.errno or errno.EIO)}")
+            log.say(
+                f"sluiceway: stdout can't be written: {os.strerror(output.lost.errno or errno.EIO)}"
+            )
     if output.unwritten and code == Exit.DIFFERENT:
         return Exit.FAILED
     return code or (Exit.FAILED if output.unwritten or output.lost else Exit.DONE)
@@ -52,7 +54,9 @@ def _run(args: Arguments, command: Callable[[Output], int], output: Output, log:
 
 def bug_report(error: Exception, *, verbose: bool) -> str:
     """Return what a person is told of an exception that no code foresaw."""
-    return f"sluiceway: {internal_error(error).text}" + (f"\n{safe_traceback(error)}" if verbose else "")
+    return f"sluiceway: {internal_error(error).text}" + (
+        f"\n{safe_traceback(error)}" if verbose else ""
+    )
 
 
 def safe_traceback(error: BaseException) -> str:
@@ -63,7 +67,9 @@ def safe_traceback(error: BaseException) -> str:
         lines.append(type(link).__name__)
         for frame, line in walk_tb(link.__traceback__):
             if (file := Path(frame.f_code.co_filename)).is_relative_to(_OURS):
-                lines.append(f"  {file.relative_to(_OURS.parent).as_posix()}:{line} in {frame.f_code.co_name}")
+                lines.append(
+                    f"  {file.relative_to(_OURS.parent).as_posix()}:{line} in {frame.f_code.co_name}"
+                )
         link = link.__cause__ or (None if link.__suppress_context__ else link.__context__)
     return "\n".join(lines)
 

@@ -84,12 +84,18 @@ class WorkflowRun:
     @property
     def url(self) -> str:
         """The page of this attempt, empty outside of a run."""
-        return f"{self.repository_url}/actions/runs/{self.id}/attempts/{self.attempt.number}" if self.attempt else ""
+        return (
+            f"{self.repository_url}/actions/runs/{self.id}/attempts/{self.attempt.number}"
+            if self.attempt
+            else ""
+        )
 
     def require_attempt(self) -> Attempt:
         """Return the attempt. Raises :class:`UsageProblem` outside of a workflow run: there a deploy has no owner."""
         if self.attempt is None:
-            raise UsageProblem("this command works in a GitHub Actions job only: GITHUB_RUN_ID is not set")
+            raise UsageProblem(
+                "this command works in a GitHub Actions job only: GITHUB_RUN_ID is not set"
+            )
         return self.attempt
 
 

@@ -92,7 +92,12 @@ def _columns(stream: TextIO) -> int:
 
 def wants_colours(stream: TextIO, environ: Mapping[str, str], *, no_color: bool = False) -> bool:
     """Tell whether reports on ``stream`` are coloured: on a terminal, unless someone asked for none (no-color.org)."""
-    return stream.isatty() and not no_color and not environ.get("NO_COLOR") and environ.get("TERM") != "dumb"
+    return (
+        stream.isatty()
+        and not no_color
+        and not environ.get("NO_COLOR")
+        and environ.get("TERM") != "dumb"
+    )
 
 
 def report_files(given: Iterable[str]) -> dict[Path, Format]:
@@ -129,7 +134,11 @@ def _problem(form: str, file: str) -> str | None:
         return f"this can't be written: {error.strerror}; name another file"
     in_place = mode and not stat.S_ISREG(mode)
     allowed = os.access(path, os.W_OK) if in_place else os.access(directory, os.W_OK | os.X_OK)
-    return None if allowed else f"this can't be written: {os.strerror(errno.EACCES)}; name another file"
+    return (
+        None
+        if allowed
+        else f"this can't be written: {os.strerror(errno.EACCES)}; name another file"
+    )
 
 
 def _mode(path: Path) -> int:

@@ -87,7 +87,9 @@ class LogProgress(Progress):
         with self._counting:
             self._done += 1
             count = self._count() and f" ({self._count()})"
-            self._log.say(f"{visible(stack.id)}: {_STATE_WORDS.get(ended, ended)} after {duration(row.seconds)}{count}")
+            self._log.say(
+                f"{visible(stack.id)}: {_STATE_WORDS.get(ended, ended)} after {duration(row.seconds)}{count}"
+            )
 
     def close(self) -> None:
         """Remind of no stack any more."""
@@ -100,7 +102,9 @@ class LogProgress(Progress):
         while not over.wait(self._every):
             with self._lock:
                 if not over.is_set():
-                    self._log.say(f"{visible(stack.id)}: still at work after {duration(time.monotonic() - began)}")
+                    self._log.say(
+                        f"{visible(stack.id)}: still at work after {duration(time.monotonic() - began)}"
+                    )
 
 
 class TerminalProgress(Progress):
@@ -175,9 +179,13 @@ class TerminalProgress(Progress):
         now, lines = time.monotonic(), []
         count = [(self._count(), self._first_began)] if self._count() else []
         for name, began in (*count, *self._began.items()):
-            clock = f"{_SPINNER[int(now * 8) % len(_SPINNER)]} {timedelta(seconds=int(now - began))} "
+            clock = (
+                f"{_SPINNER[int(now * 8) % len(_SPINNER)]} {timedelta(seconds=int(now - began))} "
+            )
             shown, room = visible(name), self._console.width - len(clock)
             # A name that is too long keeps its end, where paths differ.
-            lines.append(clock + (shown if len(shown) <= room else f"...{shown[-max(room - 3, 1) :]}"))
+            lines.append(
+                clock + (shown if len(shown) <= room else f"...{shown[-max(room - 3, 1) :]}")
+            )
             lines += (f"    {line}" for line in self._awaited.get(name, ()))
         return Text("\n".join(lines), no_wrap=True, overflow="crop")

@@ -25,7 +25,9 @@ class Problems(Exception):
         super().__init__(number(len(problems), "problem"))
         self.problems = tuple(problems)
         is_ours = any(problem.key or problem.file in NAMES for problem in problems)
-        self.where = "what sluiceway.yaml says" if is_ours else "the files of stacks that were found"
+        self.where = (
+            "what sluiceway.yaml says" if is_ours else "the files of stacks that were found"
+        )
 
 
 @dataclass(frozen=True, slots=True)
@@ -52,7 +54,11 @@ class Project:
         for name in names:
             if name not in known:
                 raise UsageProblem(self._unknown(name))
-        return tuple(replace(known[name], origin="entry") for name in dict.fromkeys(names)) if names else self.stacks
+        return (
+            tuple(replace(known[name], origin="entry") for name in dict.fromkeys(names))
+            if names
+            else self.stacks
+        )
 
     def id_of(self, name: str) -> str:
         """Return the id that is meant by ``name``: itself, else without the ``./`` and ``/`` that a shell adds."""
@@ -72,7 +78,11 @@ class Project:
             return f"{said}. {self.why_no_stacks()}"
         if near := get_close_matches(name, ids, n=3, cutoff=0.5):
             return f"{said}; did you mean {' or '.join(map(visible, near))}?"
-        more = "" if len(ids) <= _LISTED else f" and {len(ids) - _LISTED} more (`sluiceway stacks` lists them)"
+        more = (
+            ""
+            if len(ids) <= _LISTED
+            else f" and {len(ids) - _LISTED} more (`sluiceway stacks` lists them)"
+        )
         return f"{said}; there are: {', '.join(map(visible, ids[:_LISTED]))}{more}"
 
     def why_no_stacks(self) -> str:
@@ -83,7 +93,11 @@ class Project:
         if self.config.file is None:
             root = self.root.absolute()
             above = _above(root)
-            way = f"there is one in {above}: name that with --root" if above else "`sluiceway init` writes one"
+            way = (
+                f"there is one in {above}: name that with --root"
+                if above
+                else "`sluiceway init` writes one"
+            )
             return f"No stacks: there is no sluiceway.yaml in {root}; {way}."
         ignored = "all that it declares are ignored" if self.config.entries else "it declares none"
         if self.ignored and not self.config.entries:
@@ -99,7 +113,9 @@ def _above(root: Path) -> Path | None:
     """Return the next directory above ``root`` that has a ``sluiceway.yaml``, in the same checkout."""
     top = top_of(root)
     places = [place for place in root.resolve().parents if top and place.is_relative_to(top)]
-    return next((place for place in places if any((place / name).is_file() for name in NAMES)), None)
+    return next(
+        (place for place in places if any((place / name).is_file() for name in NAMES)), None
+    )
 
 
 def open_project(args: Arguments, command: str = "", names: Sequence[str] = ()) -> Project:
@@ -109,7 +125,9 @@ def open_project(args: Arguments, command: str = "", names: Sequence[str] = ()) 
     Raises :class:`Problems` with all that is wrong with it, and :class:`UsageProblem` for a wrong ``--replay``.
     """
     replay = None if args.replay is None else _open_replay(args, args.replay, command)
-    given = args.environ.get("GITHUB_REPOSITORY", "") if args.repository is None else args.repository
+    given = (
+        args.environ.get("GITHUB_REPOSITORY", "") if args.repository is None else args.repository
+    )
     root, name = (replay.root, replay.repository) if replay else (args.root or Path(), given)
     found = discover(root, wanted=names)
     if not isinstance(found, Discovered):
@@ -119,13 +137,22 @@ def open_project(args: Arguments, command: str = "", names: Sequence[str] = ()) 
         said = f"is not here, and the one in {above} is not read: if it is for these stacks, name that with --root"
         warnings += (Problem(NAMES[0], 0, "", said),)
     return Project(
-        root, name or config.repository, config, found.stacks, warnings, replay, found.remarks, found.ignored
+        root,
+        name or config.repository,
+        config,
+        found.stacks,
+        warnings,
+        replay,
+        found.remarks,
+        found.ignored,
     )
 
 
 def _open_replay(args: Arguments, recording: str, command: str) -> "Replay":
     if args.root is not None or args.repository is not None:
-        raise UsageProblem("--replay brings its own files and repository: leave out --root and --repository")
+        raise UsageProblem(
+            "--replay brings its own files and repository: leave out --root and --repository"
+        )
     from sluiceway.recordings import RecordingError, Replay  # noqa: PLC0415 - only a replay needs them
 
     try:
@@ -134,11 +161,18 @@ def _open_replay(args: Arguments, recording: str, command: str) -> "Replay":
         raise UsageProblem(f"--replay: {visible(str(error))}") from None
 
 
-def annotate_problems(log: JobLog, args: Arguments, level: Level, problems: Iterable[Problem]) -> None:
+def annotate_problems(
+    log: JobLog, args: Arguments, level: Level, problems: Iterable[Problem]
+) -> None:
     """Write each problem so that GitHub Actions shows it at its line, or elsewhere so that an editor links it."""
     for problem in problems:
         key = f"{problem.key}: " if problem.key else ""
-        log.annotate(level, f"{key}{problem.problem}", _workspace_path(args, problem.file), problem.line or None)
+        log.annotate(
+            level,
+            f"{key}{problem.problem}",
+            _workspace_path(args, problem.file),
+            problem.line or None,
+        )
 
 
 def _workspace_path(args: Arguments, file: str) -> str:

@@ -38,7 +38,10 @@ def report(  # noqa: PLR0913 - what is reported, and how
     found = _write_rows(context, rows, shown) if args.format is Format.TEXT else list(rows)
     shared = sharing_notes({row.stack: row.footprint for row in (*before, *found)})
     found = [
-        replace(row, notes=with_sharing(row.notes, shared[row.stack])) if row.stack in shared else row for row in found
+        replace(row, notes=with_sharing(row.notes, shared[row.stack]))
+        if row.stack in shared
+        else row
+        for row in found
     ]
     render = partial(_render, command=command, options=args.repeated, strict=strict)
     if args.format is Format.TEXT:
@@ -46,7 +49,9 @@ def report(  # noqa: PLR0913 - what is reported, and how
     else:
         context.output.text(render(found, args.format))
     new = {row.stack for row in found}
-    context.output.write_files(partial(render, [*(row for row in before if row.stack not in new), *found]))
+    context.output.write_files(
+        partial(render, [*(row for row in before if row.stack not in new), *found])
+    )
     if args.github:
         _annotate(context.log, found, pending=command != "deploy" and not args.quiet)
         add_summary(context, found, command)
@@ -55,7 +60,9 @@ def report(  # noqa: PLR0913 - what is reported, and how
     return found
 
 
-def _render(rows: Sequence[Row], form: Format, *, command: str, options: Sequence[str] | None, strict: bool) -> str:
+def _render(
+    rows: Sequence[Row], form: Format, *, command: str, options: Sequence[str] | None, strict: bool
+) -> str:
     if form is Format.TEXT:
         blocks = block_lines((row, False) for row in rows)
         return as_text(line for lines in (*blocks, closing_lines(rows, options)) for line in lines)
@@ -74,7 +81,9 @@ def _render(rows: Sequence[Row], form: Format, *, command: str, options: Sequenc
             return junit.rows_junit(rows, options, command, strict=strict)
 
 
-def _write_rows(context: CommandContext, rows: Iterable[Row], shown: Callable[[Row], bool]) -> list[Row]:
+def _write_rows(
+    context: CommandContext, rows: Iterable[Row], shown: Callable[[Row], bool]
+) -> list[Row]:
     found: list[Row] = []
 
     def kept() -> Iterator[tuple[Row, bool]]:
@@ -102,9 +111,13 @@ def _annotate(log: JobLog, rows: Sequence[Row], *, pending: bool) -> None:
             if reason is not None and row.failed:
                 log.annotate("error", visible(f"{row.stack}: {reason.text}"))
     if excused := [visible(row.stack) for row in rows if row.excused]:
-        said = "Found, and not looked at in full; their rows say how to set them up or to ignore them"
+        said = (
+            "Found, and not looked at in full; their rows say how to set them up or to ignore them"
+        )
         log.annotate("notice", f"{said}: {_listed(excused)}")
-    lost = [f"{visible(row.stack)} ({losses(row)})" for row in rows if losses(row)] if pending else []
+    lost = (
+        [f"{visible(row.stack)} ({losses(row)})" for row in rows if losses(row)] if pending else []
+    )
     if lost:
         log.annotate("notice", f"A deploy would delete or replace objects: {_listed(lost)}")
 
@@ -128,11 +141,15 @@ def add_summary(context: CommandContext, rows: Sequence[Row], command: str) -> N
     try:
         with Path(name).open("ab") as file:
             before = "\n" if file.tell() else ""
-            text = summary_markdown(rows, command, args.repeated, SUMMARY_LIMIT - file.tell() - len(before))
+            text = summary_markdown(
+                rows, command, args.repeated, SUMMARY_LIMIT - file.tell() - len(before)
+            )
             if text:
                 file.write(f"{before}{text}".encode("utf-8", "backslashreplace"))
             else:
-                context.log.say("sluiceway: the summary of this step is full: this report is not in it")
+                context.log.say(
+                    "sluiceway: the summary of this step is full: this report is not in it"
+                )
     except OSError as error:
         context.log.say(f"sluiceway: the summary of this step can't be written: {error.strerror}")
 
@@ -141,4 +158,6 @@ def _point_to_the_log(context: CommandContext, rows: Sequence[Row]) -> None:
     """Say what a reason means by the job log, where there is no job."""
     stack = next((row.stack for row in rows if row.reason and "job log" in row.reason.text), None)
     if stack is not None:
-        context.log.say(f'sluiceway: the job log is stderr: see the lines above that begin with "{visible(stack)} |".')
+        context.log.say(
+            f'sluiceway: the job log is stderr: see the lines above that begin with "{visible(stack)} |".'
+        )

@@ -10,7 +10,9 @@ from sluiceway.reports.text import stack_lines
 def run(args: Arguments, output: Output) -> int:
     """Report the stacks with their tools and options. Raises :class:`UsageProblem` for JUnit: nothing is tested."""
     if Format.JUNIT in {args.format, *output.files.values()}:
-        raise UsageProblem("stacks tests nothing, so it has no JUnit report; `sluiceway check` has one")
+        raise UsageProblem(
+            "stacks tests nothing, so it has no JUnit report; `sluiceway check` has one"
+        )
     project = open_project(args)
 
     def render(form: Format) -> str:
@@ -18,7 +20,11 @@ def run(args: Arguments, output: Output) -> int:
 
         if form is Format.JSON:
             return json.written(json.stacks_document(project.stacks))
-        return (html.stacks_html if form is Format.HTML else markdown.stacks_markdown)(project.stacks)
+        return (html.stacks_html if form is Format.HTML else markdown.stacks_markdown)(
+            project.stacks
+        )
 
-    output.report(args.format, list(stack_lines(project.stacks)) or [line(project.why_no_stacks())], render)
+    output.report(
+        args.format, list(stack_lines(project.stacks)) or [line(project.why_no_stacks())], render
+    )
     return Exit.DONE

@@ -36,7 +36,9 @@ class Discovered:
     ignored: tuple[str, ...] = ()
 
 
-def discover(root: Path, find: Find = find_adapter, wanted: Sequence[str] = ()) -> Discovered | tuple[Problem, ...]:
+def discover(
+    root: Path, find: Find = find_adapter, wanted: Sequence[str] = ()
+) -> Discovered | tuple[Problem, ...]:
     """Return the stacks that ``sluiceway.yaml`` in ``root`` declares and that are found, or all problems of both.
 
     ``find`` gives the adapter of a tool, which says what a stack's files must hold. Where only some ids are ``wanted``
@@ -60,11 +62,23 @@ def discover(root: Path, find: Find = find_adapter, wanted: Sequence[str] = ()) 
     if reading.findings or found.problems:
         return _once([*reading.problems, *found.problems])
     entries = [entry for entry in config.entries if not config.ignores(entry.stack.id)]
-    stacks = by_code_unit([*(entry.stack for entry in entries), *found.stacks], key=lambda stack: stack.id)
+    stacks = by_code_unit(
+        [*(entry.stack for entry in entries), *found.stacks], key=lambda stack: stack.id
+    )
     ids += found.ids
-    warnings = [*(_idle_globs(reading, ids) if searches else ()), *_gone(reading, entries, root), *found.warnings]
+    warnings = [
+        *(_idle_globs(reading, ids) if searches else ()),
+        *_gone(reading, entries, root),
+        *found.warnings,
+    ]
     warnings += _malformed_value_globs(reading)
-    return Discovered(config, tuple(stacks), _once(warnings), tuple(found.remarks), tuple(filter(config.ignores, ids)))
+    return Discovered(
+        config,
+        tuple(stacks),
+        _once(warnings),
+        tuple(found.remarks),
+        tuple(filter(config.ignores, ids)),
+    )
 
 
 def _once(problems: Sequence[Problem]) -> tuple[Problem, ...]:
@@ -78,7 +92,9 @@ def _once(problems: Sequence[Problem]) -> tuple[Problem, ...]:
     return tuple(kept)
 
 
-def _check_files(reading: Reading, entry: Entry | PartialEntry, root: Path, find: Find, earlier: list[Stack]) -> None:
+def _check_files(
+    reading: Reading, entry: Entry | PartialEntry, root: Path, find: Find, earlier: list[Stack]
+) -> None:
     at: KeyPath = ("stacks", entry.index)
     moved = entry.moved if isinstance(entry, PartialEntry) else {}
     stack = entry.stack
@@ -86,7 +102,10 @@ def _check_files(reading: Reading, entry: Entry | PartialEntry, root: Path, find
         reading.add((*at, "envFile"), wrong)
     for index, glob in enumerate(stack.inputs):
         if glob.startswith("../") and _leaves_checkout(root, glob):
-            reading.add((*at, "inputs", index), "leads out of the checkout: no push can change that, so take it out")
+            reading.add(
+                (*at, "inputs", index),
+                "leads out of the checkout: no push can change that, so take it out",
+            )
     adapter = find(stack.tool)
     problems = _file_problems(stack, root, adapter)
     if earlier and isinstance(adapter, ChecksNeighbours):
@@ -124,7 +143,8 @@ def _path_problem(root: Path, path: str) -> str | None:
         if wrong := _outside(root, path):
             return wrong
         with suppress(FileNotFoundError, NotADirectoryError, ValueError):
-            steps[0].stat()  # since Python 3.14, exists() and is_dir() answer False whatever the error is
+            # since Python 3.14, exists() and is_dir() answer False whatever the error is
+            steps[0].stat()
         if "*" in path and not steps[0].exists():
             return "there is no such directory: a path is no glob, write an entry for each stack"
         if steps[0].is_dir():
@@ -147,12 +167,18 @@ def _outside(root: Path, path: str) -> str | None:
 
 def key_path(key: str) -> KeyPath:
     """Read the key of a file problem (``options.valuesFiles[0]``), which is made of plain names and indexes."""
-    return tuple(int(index) if index else name for name, index in re.findall(r"([^.\[\]]+)|\[(\d+)\]", key))
+    return tuple(
+        int(index) if index else name for name, index in re.findall(r"([^.\[\]]+)|\[(\d+)\]", key)
+    )
 
 
 def _gone(reading: Reading, entries: list[Entry], root: Path) -> tuple[Problem, ...]:
     """Return a warning for each path that is not there, and that its adapter accepts: it may be mistyped."""
-    keys = [("stacks", entry.index, "path") for entry in entries if not (root / entry.stack.path).exists()]
+    keys = [
+        ("stacks", entry.index, "path")
+        for entry in entries
+        if not (root / entry.stack.path).exists()
+    ]
     said = "is not there, so the stack is empty: mend the path, or take the entry out once its deletes are deployed"
     return problems_of([Finding(reading.position(key), key, said) for key in keys], reading.file)
 
@@ -160,7 +186,11 @@ def _gone(reading: Reading, entries: list[Entry], root: Path) -> tuple[Problem, 
 def _idle_globs(reading: Reading, ids: Sequence[str]) -> tuple[Problem, ...]:
     """Return a warning for each glob of ``ignore`` that leaves out no stack."""
     idle = [
-        Finding(reading.position(("ignore", index)), ("ignore", index), f"matches no stack{_remedy(glob, ids)}")
+        Finding(
+            reading.position(("ignore", index)),
+            ("ignore", index),
+            f"matches no stack{_remedy(glob, ids)}",
+        )
         for index, glob in enumerate(reading.config.ignore)
         if not any(glob_matches(glob, stack_id) for stack_id in ids)
     ]

@@ -54,7 +54,8 @@ def problems_of(findings: list[Finding], file: str) -> tuple[Problem, ...]:
 def printable(text: str) -> str:
     """Return ``text`` fit for a line of ours: no control character, no line break, not longer than a screen."""
     plain = "".join(
-        char if char == " " or char.isprintable() else char.encode("unicode_escape").decode("ascii") for char in text
+        char if char == " " or char.isprintable() else char.encode("unicode_escape").decode("ascii")
+        for char in text
     )
     return plain if len(plain) <= LONGEST else f"{plain[: LONGEST - 1]}…"
 
@@ -64,7 +65,9 @@ def nearest(name: str, known: list[str]) -> str | None:
     from difflib import get_close_matches  # noqa: PLC0415 - only for a file with problems
 
     plain = {key.lower(): key for key in reversed(known)}
-    matches = get_close_matches(name[:_LONGEST_NAME].lower().replace("_", "").replace("-", ""), plain, n=1)
+    matches = get_close_matches(
+        name[:_LONGEST_NAME].lower().replace("_", "").replace("-", ""), plain, n=1
+    )
     return plain[matches[0]] if matches else None
 
 
@@ -74,7 +77,14 @@ MOST_NODES = 200_000
 """Keys, items and scalars with every alias written out, at most."""
 
 _NULL = {"", "~", "null", "Null", "NULL"}
-_BOOLEAN = {"true": True, "True": True, "TRUE": True, "false": False, "False": False, "FALSE": False}
+_BOOLEAN = {
+    "true": True,
+    "True": True,
+    "TRUE": True,
+    "false": False,
+    "False": False,
+    "FALSE": False,
+}
 _WHOLE = re.compile(r"[-+]?[0-9]+")
 _BASED = re.compile(r"0o[0-7]+|0x[0-9a-fA-F]+")
 _FLOAT = re.compile(
@@ -199,7 +209,11 @@ class _Builder:
         if isinstance(event, yaml.AliasEvent):
             return self._alias(event, path)
         if event.tag is not None:
-            self._wrong(_start(event), path, f"has the tag `{printable(event.tag)}`: tags mean nothing here, remove it")
+            self._wrong(
+                _start(event),
+                path,
+                f"has the tag `{printable(event.tag)}`: tags mean nothing here, remove it",
+            )
         if event.anchor is not None:
             self._anchors[event.anchor] = None
         node = self._built(event, path, depth)
@@ -210,9 +224,13 @@ class _Builder:
     def _built(self, event: Any, path: Path, depth: int) -> Node:
         if isinstance(event, yaml.ScalarEvent):
             unquoted = event.implicit[0] and event.tag is None
-            return Node(scalar(event.value) if unquoted else event.value, _start(event), event.value)
+            return Node(
+                scalar(event.value) if unquoted else event.value, _start(event), event.value
+            )
         if depth == DEEPEST:
-            raise Unreadable(Finding(_start(event), path, f"is nested more than {DEEPEST} deep: nest it less"))
+            raise Unreadable(
+                Finding(_start(event), path, f"is nested more than {DEEPEST} deep: nest it less")
+            )
         if isinstance(event, yaml.SequenceStartEvent):
             return self._list(_start(event), path, depth + 1)
         return self._mapping(_start(event), path, depth + 1)
@@ -220,9 +238,17 @@ class _Builder:
     def _alias(self, event: Any, path: Path) -> Node:
         node = self._anchors.get(event.anchor)
         if node is None:
-            why = "stands inside its own anchor" if event.anchor in self._anchors else "has no anchor above it"
+            why = (
+                "stands inside its own anchor"
+                if event.anchor in self._anchors
+                else "has no anchor above it"
+            )
             raise Unreadable(
-                Finding(_start(event), path, f"the alias `*{printable(event.anchor)}` {why}: write the value out")
+                Finding(
+                    _start(event),
+                    path,
+                    f"the alias `*{printable(event.anchor)}` {why}: write the value out",
+                )
             )
         return node
 
@@ -281,7 +307,11 @@ class _Builder:
         node.size += child.size
         if node.size > MOST_NODES:
             raise Unreadable(
-                Finding(node.position, (), f"holds more than {MOST_NODES:,} values with its aliases: use fewer")
+                Finding(
+                    node.position,
+                    (),
+                    f"holds more than {MOST_NODES:,} values with its aliases: use fewer",
+                )
             )
 
     def _wrong(self, position: Position, path: Path, problem: str) -> None:
@@ -289,7 +319,12 @@ class _Builder:
 
 
 def _is_merge(event: Any) -> bool:
-    return isinstance(event, yaml.ScalarEvent) and event.value == "<<" and bool(event.implicit[0]) and event.tag is None
+    return (
+        isinstance(event, yaml.ScalarEvent)
+        and event.value == "<<"
+        and bool(event.implicit[0])
+        and event.tag is None
+    )
 
 
 def _start(event: Any) -> Position:

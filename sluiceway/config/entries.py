@@ -44,7 +44,11 @@ class Draft:
 
 def drafts_of(entries: list[Any], wrong: set[Path]) -> list[Draft]:
     """Return a draft of each entry that is a mapping; ``wrong`` are the paths with a problem at or below them."""
-    return [_draft(index, entry, wrong) for index, entry in enumerate(entries) if isinstance(entry, dict)]
+    return [
+        _draft(index, entry, wrong)
+        for index, entry in enumerate(entries)
+        if isinstance(entry, dict)
+    ]
 
 
 def _draft(index: int, entry: dict[str, Any], wrong: set[Path]) -> Draft:
@@ -81,12 +85,18 @@ def check_unique(drafts: list[Draft], line_of: Callable[[Path], int]) -> Iterato
     for draft in drafts:
         twin = places.setdefault(draft.place, draft) if draft.place else draft
         if twin is not draft:
-            yield draft.at, f"has the path and name of {_named(twin, line_of)}: give one of them another `name`"
+            yield (
+                draft.at,
+                f"has the path and name of {_named(twin, line_of)}: give one of them another `name`",
+            )
             continue
         twin = ids.setdefault(draft.id, draft) if draft.id else draft
         if twin is not draft:
             at = (*draft.at, "id") if draft.id_given else draft.at
-            yield at, f"`{printable(draft.id or '')}` is the id of {_named(twin, line_of)} too: give one another `id`"
+            yield (
+                at,
+                f"`{printable(draft.id or '')}` is the id of {_named(twin, line_of)} too: give one another `id`",
+            )
 
 
 def _named(draft: Draft, line_of: Callable[[Path], int]) -> str:
@@ -94,7 +104,11 @@ def _named(draft: Draft, line_of: Callable[[Path], int]) -> str:
 
 
 def check_dependencies(
-    drafts: list[Draft], ignored: Callable[[str], bool], found: Callable[[], list[str]], *, all_known: bool
+    drafts: list[Draft],
+    ignored: Callable[[str], bool],
+    found: Callable[[], list[str]],
+    *,
+    all_known: bool,
 ) -> Iterator[Conflict]:
     """Yield a problem for each id in ``dependsOn`` that is unknown, ignored, the stack itself, or closes a circle.
 
@@ -106,7 +120,11 @@ def check_dependencies(
         if draft.id:
             by_id.setdefault(draft.id, draft)
     if any(wanted not in by_id for draft in drafts for _, wanted in draft.depends_on):
-        by_id |= {it: Draft(-1, None, it, id_given=False, depends_on=()) for it in found() if it not in by_id}
+        by_id |= {
+            it: Draft(-1, None, it, id_given=False, depends_on=())
+            for it in found()
+            if it not in by_id
+        }
     unknown = count()
     for draft in drafts:
         for index, wanted in draft.depends_on:
@@ -114,11 +132,16 @@ def check_dependencies(
             if wanted == draft.id:
                 yield at, "the stack depends on itself: take it out"
             elif wanted in by_id and ignored(wanted):
-                yield at, f"`{printable(wanted)}` is left out by `ignore`, so it would never be deployed: take one out"
+                yield (
+                    at,
+                    f"`{printable(wanted)}` is left out by `ignore`, so it would never be deployed: take one out",
+                )
             elif wanted not in by_id and all_known:
                 # A suggestion looks at every id there is, so only the first few get one.
                 near = nearest(wanted, list(by_id)) if next(unknown) < _MOST_SUGGESTED else None
-                remedy = f"; did you mean `{printable(near)}`?" if near else ": mend it, or take it out"
+                remedy = (
+                    f"; did you mean `{printable(near)}`?" if near else ": mend it, or take it out"
+                )
                 yield at, f"no stack has the id `{printable(wanted)}`{remedy}"
     yield from islice(_circles(by_id), _MOST_CIRCLES)
 
@@ -144,4 +167,6 @@ def _circle(trail: list[str], back_to: str) -> str:
     ids = [*trail[trail.index(back_to) :], back_to]
     if len(ids) > _MOST_NAMED:
         ids = [*ids[: _MOST_NAMED - 1], f"({len(ids) - _MOST_NAMED} more)", back_to]
-    return "goes in a circle, of which one step has to go: " + " → ".join(printable(id_) for id_ in ids)
+    return "goes in a circle, of which one step has to go: " + " → ".join(
+        printable(id_) for id_ in ids
+    )

@@ -27,9 +27,17 @@ def read_source(root: Path) -> tuple[str, str | Finding] | None:
     try:
         present = [one for one in NAMES if _is_there(root / one)]
         if not present:
-            return None if root.is_dir() else (name, _at(0, "the root directory is not there: see what `--root` names"))
+            return (
+                None
+                if root.is_dir()
+                else (name, _at(0, "the root directory is not there: see what `--root` names"))
+            )
         name = present[-1]
-        problem = f"stands beside {NAMES[0]}: keep one of the two" if present[1:] else _why_no_file(root, root / name)
+        problem = (
+            f"stands beside {NAMES[0]}: keep one of the two"
+            if present[1:]
+            else _why_no_file(root, root / name)
+        )
         if problem is None:
             with (root / name).open("rb") as file:
                 return name, decode(file.read(LARGEST + 1))
@@ -66,7 +74,10 @@ def decode(data: bytes) -> str | Finding:
         if data.startswith(mark):
             return _at(1, f"is saved as {encoding}: save it as UTF-8")
     if b"\0" in data:
-        return _at(_line_of(data, data.index(b"\0")), "holds a NUL byte: is it saved as UTF-16? Save it as UTF-8")
+        return _at(
+            _line_of(data, data.index(b"\0")),
+            "holds a NUL byte: is it saved as UTF-16? Save it as UTF-8",
+        )
     try:
         text = data.decode("utf-8-sig")
     except UnicodeDecodeError as error:
@@ -75,7 +86,10 @@ def decode(data: bytes) -> str | Finding:
         return _at(_line_of(data, start), "holds bytes that are not UTF-8: save it as UTF-8")
     if control := _NOT_YAML.search(text):
         line = _line_of(text[: control.start()].encode(), None)
-        return _at(line, f"holds a character that YAML doesn't allow (U+{ord(control.group()):04X}): take it out")
+        return _at(
+            line,
+            f"holds a character that YAML doesn't allow (U+{ord(control.group()):04X}): take it out",
+        )
     return text
 
 

@@ -32,7 +32,9 @@ def harvest(reading: Reading, root: Path, find: Find) -> Harvest:
     by_id = {it.stack.id: it.index for it in entries}
     needed = {wanted for it in entries for wanted in it.stack.depends_on}
     everything = reading.search.everywhere
-    asked_for = {it.stack.tool for it in entries} | {it.tool for it in everything if it.id in needed - by_id.keys()}
+    asked_for = {it.stack.tool for it in entries} | {
+        it.tool for it in everything if it.id in needed - by_id.keys()
+    }
     for found in everything:
         seen = found.seen
         if found.is_stack and (found.tool, found.path, seen.name) in named:
@@ -43,12 +45,23 @@ def harvest(reading: Reading, root: Path, find: Find) -> Harvest:
         is_asked_for = found.tool in asked_for or not reading.lists_stacks
         wrong = result.problems if is_asked_for else result.warnings
         if not found.is_stack:
-            (result.remarks if seen.harmless else wrong).append(Problem(seen.file, seen.line, "", seen.problem))
+            (result.remarks if seen.harmless else wrong).append(
+                Problem(seen.file, seen.line, "", seen.problem)
+            )
         elif found.id in by_id:
             result.warnings += _hidden(reading, found, by_id[found.id])
         else:
-            origin: Origin = "entry" if found.id in needed else "found" if is_asked_for else "unasked"
-            stack = Stack(found.id, found.path, found.tool, name=seen.name, drift_enabled=config.drift, origin=origin)
+            origin: Origin = (
+                "entry" if found.id in needed else "found" if is_asked_for else "unasked"
+            )
+            stack = Stack(
+                found.id,
+                found.path,
+                found.tool,
+                name=seen.name,
+                drift_enabled=config.drift,
+                origin=origin,
+            )
             result.stacks.append(stack)
             adapter = find(found.tool)
             for it in adapter.check_files(stack, root) if adapter else ():

@@ -27,7 +27,11 @@ class _Pattern:
             if pattern == "**":
                 reached = set(range(min(reached) + (place == len(self.names)), len(names) + 1))
             else:
-                reached = {at + 1 for at in reached if at < len(names) and fnmatch.fnmatchcase(names[at], pattern)}
+                reached = {
+                    at + 1
+                    for at in reached
+                    if at < len(names) and fnmatch.fnmatchcase(names[at], pattern)
+                }
             if not reached:
                 return False
         return len(names) in reached
@@ -45,7 +49,9 @@ class _File:
             self._add(number, _TRAILING_SPACES.sub("", line.removesuffix("\r")))
         # Most are `*.ending`, and compiling those would take longer than the search of a small repo.
         last_names = {pattern.names[-1] for pattern in self._with_wildcard}
-        others = {name for name in last_names if not name.startswith("*") or _SPECIAL.search(name, 1)}
+        others = {
+            name for name in last_names if not name.startswith("*") or _SPECIAL.search(name, 1)
+        }
         self._endings = tuple(name[1:] for name in last_names - others)
         self._others = re.compile("|".join(map(fnmatch.translate, others)) or "(?!)")
 

@@ -49,10 +49,14 @@ def _file_path(value: str) -> str:
 def _glob(value: str) -> str:
     """Return a glob over stack ids or paths; see ``sluiceway.model.globs``."""
     if bad := re.search(r"[{}\[\]]|^!", value):
-        raise ValueError(f"holds `{bad.group()}`, which no glob here knows: only `*`, `**` and `?` are special")
+        raise ValueError(
+            f"holds `{bad.group()}`, which no glob here knows: only `*`, `**` and `?` are special"
+        )
     plain = repo_path(value)
     if any("**" in name and name != "**" for name in plain.split("/")):
-        raise ValueError("has `**` beside other characters: `**` stands alone between slashes, `*` within a name")
+        raise ValueError(
+            "has `**` beside other characters: `**` stands alone between slashes, `*` within a name"
+        )
     return plain
 
 
@@ -60,7 +64,9 @@ def _input_glob(value: str) -> str:
     """Return a glob over the files of the checkout, of which the root may be a directory: it may begin with ``../``."""
     rest = re.sub(r"^(?:\.\./)+", "", value)
     if ".." in rest.split("/") or (rest != value and rest in ("", ".")):
-        raise ValueError("takes `..` only at its start, and before a name: write it as `../../modules/**`")
+        raise ValueError(
+            "takes `..` only at its start, and before a name: write it as `../../modules/**`"
+        )
     return value.removesuffix(rest) + _glob(rest)
 
 
@@ -69,9 +75,13 @@ def _shown_value(value: str) -> str:
     if _CONTROL.search(value):
         raise ValueError("holds a control character or a line break: take it out")
     if "**" in value:
-        raise ValueError("holds `**`: `*` stands for one name, so that a list shows what it names and no more")
+        raise ValueError(
+            "holds `**`: `*` stands for one name, so that a list shows what it names and no more"
+        )
     if _SHOWS_ALL.fullmatch(value):
-        raise ValueError("names nothing, so it would show every value of some depth: name a property")
+        raise ValueError(
+            "names nothing, so it would show every value of some depth: name a property"
+        )
     return value
 
 
@@ -82,8 +92,12 @@ def _time_zone(value: str) -> str:
     try:
         ZoneInfo(value)
     except (ZoneInfoNotFoundError, ValueError, OSError):
-        if available_timezones() or not re.fullmatch(r"[A-Za-z0-9_+-]+(?:/[A-Za-z0-9_+-]+)*", value):
-            raise ValueError("expected the name of an IANA time zone, such as `UTC` or `Europe/Berlin`") from None
+        if available_timezones() or not re.fullmatch(
+            r"[A-Za-z0-9_+-]+(?:/[A-Za-z0-9_+-]+)*", value
+        ):
+            raise ValueError(
+                "expected the name of an IANA time zone, such as `UTC` or `Europe/Berlin`"
+            ) from None
     return value
 
 
@@ -108,14 +122,18 @@ def _login(value: str) -> str:
 def _logins(value: list[str]) -> list[str]:
     """Return who may tick; a list of nobody would be a stack that can't be deployed."""
     if not value:
-        raise ValueError("lists nobody: to turn deploys off, write `deploys: false` at the top of the file")
+        raise ValueError(
+            "lists nobody: to turn deploys off, write `deploys: false` at the top of the file"
+        )
     return value
 
 
 def _label(value: str) -> str:
     """Return the name of a GitHub label."""
     if _CONTROL.search(value) or not value.strip() or "," in value or len(value) > 50:  # noqa: PLR2004 - GitHub's limit
-        raise ValueError("expected the name of a label: one line of at most 50 characters, without a comma")
+        raise ValueError(
+            "expected the name of a label: one line of at most 50 characters, without a comma"
+        )
     return value
 
 
@@ -124,16 +142,22 @@ _RELATIVE = r"(?!/)(?!(?:.*/)?\.\.(?:/|$))[^\\\u0000-\u001f]+"
 StackPath = Annotated[str, Text(repo_path, _RELATIVE)]
 FilePath = Annotated[str, Text(_file_path, _RELATIVE)]
 Glob = Annotated[str, Text(_glob, r"(?!/)(?!!)(?!(?:.*/)?\.\.(?:/|$))[^\\{}\[\]\u0000-\u001f]+")]
-InputGlob = Annotated[str, Text(_input_glob, r"(?:\.\./)*(?!/)(?!!)(?!(?:.*/)?\.\.(?:/|$))[^\\{}\[\]\u0000-\u001f]+")]
+InputGlob = Annotated[
+    str, Text(_input_glob, r"(?:\.\./)*(?!/)(?!!)(?!(?:.*/)?\.\.(?:/|$))[^\\{}\[\]\u0000-\u001f]+")
+]
 ValueGlob = Annotated[str, Text(_shown_value, r"(?!.*\*\*)(?![*.\[\]\"]*$)[^\u0000-\u001f]+")]
 Name = Annotated[str, text_of(r"[A-Za-z0-9._-]+", "letters, digits, `.`, `_` and `-`")]
 Id = Annotated[str, text_of(r"[A-Za-z0-9._/:@+-]+", "letters, digits and `. _ / : @ + -`")]
-Environment = Annotated[str, text_of(r"(?=.*\S)[^\u0000-\u001f\u007f-\u009f]{1,255}", "one line, at most 255 long")]
+Environment = Annotated[
+    str, text_of(r"(?=.*\S)[^\u0000-\u001f\u007f-\u009f]{1,255}", "one line, at most 255 long")
+]
 Repository = Annotated[str, text_of(REPOSITORY, "OWNER/NAME")]
 Login = Annotated[str, Text(_login, r"(?!(?:write|maintain|admin)$)[A-Za-z0-9][A-Za-z0-9_-]{0,99}")]
 TimeZone = Annotated[str, Text(_time_zone, r"[A-Za-z0-9_+-]+(?:/[A-Za-z0-9_+-]+)*")]
 Label = Annotated[str, Text(_label, r"(?=.*\S)[^,\u0000-\u001f]{1,50}")]
-Title = Annotated[str, text_of(r"(?=.*\S)[^\u0000-\u001f\u007f-\u009f]{1,256}", "one line, at most 256 long")]
+Title = Annotated[
+    str, text_of(r"(?=.*\S)[^\u0000-\u001f\u007f-\u009f]{1,256}", "one line, at most 256 long")
+]
 
 # A tag in angle brackets is dropped from the path of a problem: it names a form, no key of the file.
 TEXT, LIST, MAPPING = "<text>", "<list>", "<mapping>"
@@ -149,7 +173,9 @@ def _ignore_form(value: Any) -> str:
 
 Tickers = Annotated[
     Annotated[Literal["write", "maintain", "admin"], BeforeValidator(_role), Tag(TEXT)]
-    | Annotated[list[Login], AfterValidator(_logins), Field(json_schema_extra={"minItems": 1}), Tag(LIST)],
+    | Annotated[
+        list[Login], AfterValidator(_logins), Field(json_schema_extra={"minItems": 1}), Tag(LIST)
+    ],
     Discriminator(_ticker_form),
 ]
 
@@ -158,7 +184,8 @@ class StackDrift(Options):
     """Settings of the drift check of one stack."""
 
     enabled: Maybe[bool] = Field(
-        default=None, description="Whether scans check this stack for drift. Without it what the file says for all."
+        default=None,
+        description="Whether scans check this stack for drift. Without it what the file says for all.",
     )
 
 
@@ -174,7 +201,9 @@ class StackKeys(Options):
         default=None,
         description="Distinguishes stacks with the same path. The id becomes `path:name`.",
     )
-    id: Maybe[Id] = Field(default=None, description="The stack's id. Defaults to `path` or `path:name`.")
+    id: Maybe[Id] = Field(
+        default=None, description="The stack's id. Defaults to `path` or `path:name`."
+    )
     tool: Maybe[str] = Field(
         default=None,
         description="The tool that deploys the stack. Without it, the entry adds settings to a stack that was found.",
@@ -191,9 +220,13 @@ class StackKeys(Options):
         default=10,
         description="Time limit of a preview, in minutes. The drift check gets the same again.",
     )
-    deploy_timeout: Maybe[Minutes] = Field(default=None, description="Time limit of a deploy, in minutes.")
+    deploy_timeout: Maybe[Minutes] = Field(
+        default=None, description="Time limit of a deploy, in minutes."
+    )
     depends_on: list[Line] = Field(
-        default=[], description="The ids of the stacks that are deployed before this one.", examples=[["namespaces"]]
+        default=[],
+        description="The ids of the stacks that are deployed before this one.",
+        examples=[["namespaces"]],
     )
     drift: Maybe[StackDrift] = Field(default=None, description="Drift settings for this stack.")
     env_file: Maybe[FilePath] = Field(
@@ -225,7 +258,8 @@ class DriftKeys(Options):
     """Drift settings for all stacks."""
 
     enabled: bool = Field(
-        default=False, description="Whether scans check for drift. The command `drift` always checks."
+        default=False,
+        description="Whether scans check for drift. The command `drift` always checks.",
     )
 
 
@@ -247,22 +281,29 @@ class DashboardKeys(Options):
     """Settings of the dashboard issue."""
 
     title: Title = Field(default="Sluiceway", description="The title of the dashboard issue.")
-    label: Label = Field(default="sluiceway", description="The label by which the dashboard issue is found.")
+    label: Label = Field(
+        default="sluiceway", description="The label by which the dashboard issue is found."
+    )
     pin: bool = Field(default=False, description="Pin the dashboard issue.")
     redact: bool = Field(
-        default=False, description="Leave the names of objects, contexts and workspaces out of the dashboard."
+        default=False,
+        description="Leave the names of objects, contexts and workspaces out of the dashboard.",
     )
     read_only: bool = Field(default=False, description="Show the stacks without boxes to tick.")
     show_values: list[ValueGlob] = Field(
         default=[],
-        description=("Globs of field paths whose values are shown as `old → new`. All other values are hidden."),
+        description=(
+            "Globs of field paths whose values are shown as `old → new`. All other values are hidden."
+        ),
         examples=[["spec.replicas", "spec.template.spec.containers[*].image"]],
     )
     recently_deployed: Annotated[int, Whole(0, 100)] = Field(
         default=10, description="How many of the latest deploys are listed."
     )
     time_zone: TimeZone = Field(
-        default="UTC", description="The IANA time zone in which times are written.", examples=["Europe/Berlin"]
+        default="UTC",
+        description="The IANA time zone in which times are written.",
+        examples=["Europe/Berlin"],
     )
     in_sync_section: bool = Field(default=True, description="List the stacks that are in sync.")
 
@@ -309,4 +350,6 @@ class FileKeys(Options):
         ),
     )
     scan: ScanKeys = Field(default=ScanKeys(), description="Settings of scans.")
-    dashboard: DashboardKeys = Field(default=DashboardKeys(), description="Settings of the dashboard issue.")
+    dashboard: DashboardKeys = Field(
+        default=DashboardKeys(), description="Settings of the dashboard issue."
+    )

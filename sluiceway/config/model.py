@@ -67,7 +67,9 @@ def config_from(file: str, keys: FileKeys) -> Config:
     )
 
 
-def entry_from(index: int, keys: StackKeys, tool: str, options: Mapping[str, Any], for_all: FileKeys) -> Entry:
+def entry_from(
+    index: int, keys: StackKeys, tool: str, options: Mapping[str, Any], for_all: FileKeys
+) -> Entry:
     """Return one entry, with what the file says ``for_all`` stacks where the entry says nothing itself."""
     own_drift = keys.drift.enabled if keys.drift else None
     stack = Stack(

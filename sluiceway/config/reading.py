@@ -70,7 +70,11 @@ class Reading:
 
     def wrong_paths(self) -> set[Path]:
         """Return the path of each finding so far, and of all that holds it."""
-        return {finding.path[:length] for finding in self.findings for length in range(len(finding.path) + 1)}
+        return {
+            finding.path[:length]
+            for finding in self.findings
+            for length in range(len(finding.path) + 1)
+        }
 
     @property
     def lists_stacks(self) -> bool:
@@ -98,8 +102,14 @@ def read(root: FilePath, find: Find = find_adapter) -> Reading:
     node, findings = parse(text)
     reading = Reading(name, Config(file=name), search, findings, node)
     if node is not None and isinstance(node.data, dict):
-        named = (entry.get("tool") for entry in _items(node.data.get("stacks")) if isinstance(entry, dict))
-        reading.search = Search(root, (*FINDING, *(tool for tool in named if isinstance(tool, str))), find)
+        named = (
+            entry.get("tool")
+            for entry in _items(node.data.get("stacks"))
+            if isinstance(entry, dict)
+        )
+        reading.search = Search(
+            root, (*FINDING, *(tool for tool in named if isinstance(tool, str))), find
+        )
         _validate(reading, node, cache(find))
     elif node is not None:
         reading.add((), f"expected a mapping. Known keys: {', '.join(keys_of(FileKeys))}")
@@ -110,9 +120,16 @@ def _validate(reading: Reading, root: Node, find: Find) -> None:
     """Add all that is wrong with the document to ``reading``, and fill in its config with all that is right."""
     keys = _validated(reading, root, FileKeys, root.data, ())
     stacks = _items(root.data.get("stacks"))
-    options = [_options(reading, root, ("stacks", index), entry, find) for index, entry in enumerate(stacks)]
+    options = [
+        _options(reading, root, ("stacks", index), entry, find)
+        for index, entry in enumerate(stacks)
+    ]
     wrong = reading.wrong_paths()
-    globs = [item for index, item in enumerate(_items(root.data.get("ignore"))) if ("ignore", index) not in wrong]
+    globs = [
+        item
+        for index, item in enumerate(_items(root.data.get("ignore")))
+        if ("ignore", index) not in wrong
+    ]
     # In a file with too many problems, wrong globs that were not reported are left among those.
     for_all = keys or _if_valid(FileKeys, {"ignore": globs}) or FileKeys()
     config = config_from(reading.file, for_all)
@@ -124,7 +141,11 @@ def _validate(reading: Reading, root: Node, find: Find) -> None:
 
     def found() -> list[str]:
         everything = reading.search.everywhere
-        return [it.id for it in everything if it.is_stack and (it.tool, (it.path, it.seen.name)) not in named]
+        return [
+            it.id
+            for it in everything
+            if it.is_stack and (it.tool, (it.path, it.seen.name)) not in named
+        ]
 
     for path, problem in (
         *check_unique(drafts, lambda path: reading.position(path).line),
@@ -135,10 +156,20 @@ def _validate(reading: Reading, root: Node, find: Find) -> None:
     wrong = reading.wrong_paths()
     reported = {finding.path for finding in reading.findings}
     hurt = [draft for draft in drafts if draft.at in wrong and draft.at not in reported]
-    reading.partial = [it for draft in hurt if (it := _partial(stacks[draft.index], tools[draft.index], draft, wrong))]
+    reading.partial = [
+        it
+        for draft in hurt
+        if (it := _partial(stacks[draft.index], tools[draft.index], draft, wrong))
+    ]
     models = keys.stacks if keys else [_if_valid(StackKeys, entry) for entry in stacks]
-    right = [(index, model) for index, model in enumerate(models) if model and ("stacks", index) not in wrong]
-    entries = tuple(entry_from(index, model, tools[index], options[index], for_all) for index, model in right)
+    right = [
+        (index, model)
+        for index, model in enumerate(models)
+        if model and ("stacks", index) not in wrong
+    ]
+    entries = tuple(
+        entry_from(index, model, tools[index], options[index], for_all) for index, model in right
+    )
     reading.config = replace(config, entries=entries)
 
 
@@ -153,14 +184,19 @@ def _tool(reading: Reading, entry: dict[str, Any], draft: Draft) -> str:
     tools = {it.seen.name: it.tool for it in seen if it.is_stack}
     if name is not None and name in tools:
         return tools[name]
-    if why := next((it.seen for it in seen if not it.is_stack and it.seen.name in ("", name)), None):
+    if why := next(
+        (it.seen for it in seen if not it.is_stack and it.seen.name in ("", name)), None
+    ):
         reading.add(draft.at, f"names no stack that was found: {printable(why.file)} {why.problem}")
     elif tools:
         there = ", ".join([*tools][:_MOST_NAMED]) + (", …" if len(tools) > _MOST_NAMED else "")
         wrong = "is required" if name is None else "no stack of this name was found"
         reading.add((*draft.at, "name"), f"{wrong}. Name one of those that are there: {there}")
     else:
-        reading.add((*draft.at, "tool"), "is required: the tool that deploys the stack, since none was found there")
+        reading.add(
+            (*draft.at, "tool"),
+            "is required: the tool that deploys the stack, since none was found there",
+        )
     return ""
 
 
@@ -168,7 +204,9 @@ def _items(value: Any) -> list[Any]:
     return value if isinstance(value, list) else []
 
 
-def _validated(reading: Reading, root: Node, model: type[Model], data: Any, at: Path) -> Model | None:
+def _validated(
+    reading: Reading, root: Node, model: type[Model], data: Any, at: Path
+) -> Model | None:
     try:
         return model.model_validate(data)
     except ValidationError as error:
@@ -198,7 +236,11 @@ def _options(reading: Reading, root: Node, at: Path, entry: Any, find: Find) -> 
     model: type[BaseModel] = adapter.options()
     if reading.findings:
         _point_to_options(reading, at, entry, keys_of(model))
-    options = _validated(reading, root, model, given, (*at, "options")) if isinstance(given, dict) else None
+    options = (
+        _validated(reading, root, model, given, (*at, "options"))
+        if isinstance(given, dict)
+        else None
+    )
     return options.model_dump(by_alias=True, exclude_defaults=True) if options else {}
 
 
@@ -209,7 +251,9 @@ def _unknown_tool(tool: str) -> str:
     return f"no tool has the name `{printable(tool)}`{meant} Known tools: {', '.join(known)}"
 
 
-def _point_to_options(reading: Reading, at: Path, entry: dict[str, Any], options: list[str]) -> None:
+def _point_to_options(
+    reading: Reading, at: Path, entry: dict[str, Any], options: list[str]
+) -> None:
     """Say of an option that stands beside ``options`` where it belongs: the likeliest slip in this file."""
     slips = {(*at, key) for key in entry if key in options and key not in keys_of(StackKeys)}
     for place, finding in enumerate(reading.findings if slips else []):
@@ -218,7 +262,9 @@ def _point_to_options(reading: Reading, at: Path, entry: dict[str, Any], options
             reading.findings[place] = finding._replace(problem=problem)
 
 
-def _partial(entry: dict[str, Any], tool: str, draft: Draft, wrong: set[Path]) -> PartialEntry | None:
+def _partial(
+    entry: dict[str, Any], tool: str, draft: Draft, wrong: set[Path]
+) -> PartialEntry | None:
     """Return the valid keys of an entry, or None where its problems hide which stack it is."""
     if draft.id is None or draft.place is None or not tool or (*draft.at, "tool") in wrong:
         return None
@@ -231,7 +277,14 @@ def _partial(entry: dict[str, Any], tool: str, draft: Draft, wrong: set[Path]) -
             options[key] = value
         elif len(kept) < len(_items(value)):
             options[key] = [value[index] for index in kept]
-            moved.update({("options", key, place): ("options", key, index) for place, index in enumerate(kept)})
+            moved.update(
+                {
+                    ("options", key, place): ("options", key, index)
+                    for place, index in enumerate(kept)
+                }
+            )
     env_file = None if (*draft.at, "envFile") in wrong else entry.get("envFile")
     path, name = draft.place
-    return PartialEntry(draft.index, Stack(draft.id, path, tool, options, name, env_file=env_file), moved)
+    return PartialEntry(
+        draft.index, Stack(draft.id, path, tool, options, name, env_file=env_file), moved
+    )

@@ -27,7 +27,9 @@ def json_schema() -> dict[str, Any]:
     """Return a strict JSON Schema (draft 2020-12) of the file, with the options of each tool that is known here."""
     options = {tool: adapter.options() for tool in known_tools() if (adapter := find_adapter(tool))}
     models: list[type[BaseModel]] = [FileKeys, *options.values()]
-    _, parts = models_json_schema([(model, "validation") for model in models], by_alias=True, schema_generator=_Schema)
+    _, parts = models_json_schema(
+        [(model, "validation") for model in models], by_alias=True, schema_generator=_Schema
+    )
     definitions = parts["$defs"]
     document = definitions.pop("FileKeys")
     del document["title"]
@@ -44,7 +46,10 @@ def _bind_options(stack: dict[str, Any], options: dict[str, Any]) -> None:
     # What may stand in it, the tool says: every known one has a strict schema below.
     del stack["properties"]["options"]["additionalProperties"]
     # What is found by itself has a name, and no options without its tool.
-    stack["anyOf"] = [{"required": ["tool"]}, {"required": ["name"], "not": {"required": ["options"]}}]
+    stack["anyOf"] = [
+        {"required": ["tool"]},
+        {"required": ["name"], "not": {"required": ["options"]}},
+    ]
     stack["allOf"] = [
         {"if": {"properties": {"tool": {"const": tool}}, "required": ["tool"]}, "then": then}
         for tool, then in options.items()

@@ -42,7 +42,9 @@ class Found:
 class Search:
     """The search of one repo with the adapters of ``tools``. Nothing is looked at until it is asked for, or twice."""
 
-    def __init__(self, root: Path, tools: Iterable[str], find: Callable[[str], Adapter | None]) -> None:
+    def __init__(
+        self, root: Path, tools: Iterable[str], find: Callable[[str], Adapter | None]
+    ) -> None:
         self._root, self._tools, self._find = root, tuple(dict.fromkeys(tools)), find
         self._seen: dict[str, list[Found]] = {}
         self.gave_up = False
@@ -51,13 +53,21 @@ class Search:
     @cached_property
     def _finders(self) -> dict[str, FindsStacks]:
         adapters: dict[str, object] = {tool: self._find(tool) for tool in self._tools}
-        return {tool: adapter for tool, adapter in adapters.items() if isinstance(adapter, FindsStacks)}
+        return {
+            tool: adapter for tool, adapter in adapters.items() if isinstance(adapter, FindsStacks)
+        }
 
     def at(self, path: str) -> list[Found]:
         """Return what is in the directory ``path``, also where :attr:`everywhere` does not look."""
         if path not in self._seen:
-            seen = (Found(tool, path, it) for tool, one in self._finders.items() for it in one.find(path, self._root))
-            self._seen[path] = [*seen] if _is_written_plainly(path) else [*map(_without_id, seen)][:1]
+            seen = (
+                Found(tool, path, it)
+                for tool, one in self._finders.items()
+                for it in one.find(path, self._root)
+            )
+            self._seen[path] = (
+                [*seen] if _is_written_plainly(path) else [*map(_without_id, seen)][:1]
+            )
         return self._seen[path]
 
     @cached_property
@@ -97,7 +107,9 @@ def _directories(root: Path) -> Iterator[tuple[str, dict[str, os.DirEntry[str]]]
             try:
                 with os.scandir(f"{root}/{prefix}") as listing:
                     entries = {entry.name: entry for entry in listing}
-                folders = [name for name, entry in entries.items() if entry.is_dir(follow_symlinks=False)]
+                folders = [
+                    name for name, entry in entries.items() if entry.is_dir(follow_symlinks=False)
+                ]
             except OSError:
                 continue
             if prefix and not _NOT_OURS.isdisjoint(entries):

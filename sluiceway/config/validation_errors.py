@@ -17,9 +17,13 @@ MOST = 1000
 _LONGEST_QUOTED = 40
 
 
-def findings_of(error: ValidationError, model: type[BaseModel], root: Node, at: Path = ()) -> list[Finding]:
+def findings_of(
+    error: ValidationError, model: type[BaseModel], root: Node, at: Path = ()
+) -> list[Finding]:
     """Return a finding for each thing that ``model`` refused of the node at ``at``, with the place in the file."""
-    findings = [_finding(dict(detail), model, root, at) for detail in error.errors(include_url=False)[:MOST]]
+    findings = [
+        _finding(dict(detail), model, root, at) for detail in error.errors(include_url=False)[:MOST]
+    ]
     if (more := error.error_count() - MOST) > 0:
         findings.append(findings[-1]._replace(path=at, problem=f"and {more} problems more"))
     return findings
@@ -46,7 +50,14 @@ def _finding(detail: dict[str, Any], model: type[BaseModel], root: Node, at: Pat
 def _without_tags(loc: tuple[Segment, ...], *, key: bool) -> Path:
     """Return the path without the names of forms. Its last part may be a ``key`` of the file, whatever it is called."""
     last = loc[-1:] if key else ()
-    return (*(part for part in loc[: len(loc) - len(last)] if part not in (TEXT, LIST, MAPPING, "[key]")), *last)
+    return (
+        *(
+            part
+            for part in loc[: len(loc) - len(last)]
+            if part not in (TEXT, LIST, MAPPING, "[key]")
+        ),
+        *last,
+    )
 
 
 def _words(detail: dict[str, Any], model: type[BaseModel], path: Path, node: Node | None) -> str:
@@ -77,7 +88,11 @@ _EXPECTED: Mapping[str, str] = {
 def _hint(kind: str, value: Any, node: Node | None) -> str:
     if kind == "string_type" and isinstance(value, (bool, int, float)):
         written = node.written if node else ""
-        return f': write it in quotes, `"{written}"`' if 0 < len(written) <= _LONGEST_QUOTED else ": write it in quotes"
+        return (
+            f': write it in quotes, `"{written}"`'
+            if 0 < len(written) <= _LONGEST_QUOTED
+            else ": write it in quotes"
+        )
     if kind == "bool_type" and isinstance(value, str):
         return ": write true or false, without quotes"
     if kind == "list_type" and isinstance(value, (str, dict)):
@@ -88,7 +103,11 @@ def _hint(kind: str, value: Any, node: Node | None) -> str:
 def _mapping(value: Any, path: Path, model: type[BaseModel] | None) -> str:
     keys = keys_of(model) if model else []
     if isinstance(value, bool) and path:
-        form = f"enabled: {found(value)}" if "enabled" in keys else f"{next(iter(keys), '')}: …".lstrip(": ")
+        form = (
+            f"enabled: {found(value)}"
+            if "enabled" in keys
+            else f"{next(iter(keys), '')}: …".lstrip(": ")
+        )
         return f"expected a mapping, found {found(value)}: write `{path[-1]}: {{{form}}}`"
     known = f". Known keys: {', '.join(keys)}" if keys else ""
     return f"expected a mapping, found {found(value)}{known}"
@@ -112,7 +131,9 @@ def _model_at(model: type[BaseModel], path: Path) -> type[BaseModel] | None:
 
 
 def _field(model: type[BaseModel], key: Segment) -> FieldInfo | None:
-    return next((field for name, field in model.model_fields.items() if (field.alias or name) == key), None)
+    return next(
+        (field for name, field in model.model_fields.items() if (field.alias or name) == key), None
+    )
 
 
 def _models_in(annotation: Any) -> Iterator[type[BaseModel]]:

@@ -25,7 +25,11 @@ def tell_waiting(step: Step, number: int, waiting: Mapping[Tick, str]) -> None:
         for tick, why in waiting.items()
         if tick.by
     }
-    said = {line for text in step.github.last_comments(number).values() for line in text.splitlines()} if notes else ()
+    said = (
+        {line for text in step.github.last_comments(number).values() for line in text.splitlines()}
+        if notes
+        else ()
+    )
     if new := {stack: note for stack, note in notes.items() if stack_line(stack, note) not in said}:
         comment_on_stacks(step, number, WAITING, new)
 
@@ -38,7 +42,8 @@ def tell_stuck(github: GitHub, run: WorkflowRun, why: str, *, scan_too: bool = F
     if (number := edited_dashboard(run)) is None:
         return
     with suppress(DashboardError):
-        board = parse(github.issue(number).body)  # not the event's: other runs may have taken those ticks since
+        # not the event's: other runs may have taken those ticks since
+        board = parse(github.issue(number).body)
         ticked = [row.stack for row in board.rows.values() if row.deployable and row.ticked]
         if notes := dict.fromkeys([*ticked, *([RESCAN] if scan_too and board.rescan else [])], why):
             text = stacks_comment(run, STUCK, notes)
@@ -52,7 +57,12 @@ def tell_rerun(step: Step, board: Board, records: Collection[Record]) -> None:
     for stack, record in {record.stack: record for record in records}.items():
         row, owner = board.rows.get(stack), record.owner or record.approval.attempt
         is_left = owner.run == own.run and owner != own and not (record.succeeded or record.waiting)
-        if is_left and row is not None and not row.ticked and (row.state != "in-sync" or row.upkeep):
+        if (
+            is_left
+            and row is not None
+            and not row.ticked
+            and (row.state != "in-sync" or row.upkeep)
+        ):
             step.fail(
                 f"{stack} was not deployed by attempt {owner.number} of this run, and its box is not ticked now. "
                 f"Running a job again repeats no deploy: tick it again on the dashboard, {step.result.url}"

@@ -6,7 +6,16 @@ from datetime import datetime
 from sluiceway.commands.arguments import Exit
 from sluiceway.commands.reporting import add_summary, report
 from sluiceway.dashboard.answers import WAITING
-from sluiceway.dashboard.body import Board, FailedDeploy, Recent, cleared, draw, failed_why, replaced, with_recent
+from sluiceway.dashboard.body import (
+    Board,
+    FailedDeploy,
+    Recent,
+    cleared,
+    draw,
+    failed_why,
+    replaced,
+    with_recent,
+)
 from sluiceway.dashboard.body.formatting import AFTER_A_DEPLOY, for_the_dashboard
 from sluiceway.dashboard.errors import DashboardError, GitHubError
 from sluiceway.dashboard.gate import Gate
@@ -15,20 +24,37 @@ from sluiceway.dashboard.issue import board_of, closed_dashboard, find_dashboard
 from sluiceway.dashboard.records import Record, find_rival, read_record, set_status
 from sluiceway.dashboard.rules import checkout_rules
 from sluiceway.dashboard.scan import fresh_rows
-from sluiceway.dashboard.scope import OUTDATED, SUPERSEDED, TICK_AGAIN, is_superseded, outdated_stacks, unknown_row
+from sluiceway.dashboard.scope import (
+    OUTDATED,
+    SUPERSEDED,
+    TICK_AGAIN,
+    is_superseded,
+    outdated_stacks,
+    unknown_row,
+)
 from sluiceway.dashboard.step import Step
 from sluiceway.dashboard.tracing import NO_TICK, Untraced, trace
 from sluiceway.dashboard.writing import BEFORE_VALUES, comment, comment_on_stacks, signed, write
 from sluiceway.model.rows import Outcome, Row
 from sluiceway.model.text import code, with_code_spans
 from sluiceway.runs.dependencies import dependencies
-from sluiceway.runs.deploy import NO_KEY_HERE, VALUES_COUNT_NOW, VALUES_HINT, Approved, deploy_stack, tells_of_move
+from sluiceway.runs.deploy import (
+    NO_KEY_HERE,
+    VALUES_COUNT_NOW,
+    VALUES_HINT,
+    Approved,
+    deploy_stack,
+    tells_of_move,
+)
 from sluiceway.runs.preview import preview_stack
 
 _RESULTS: dict[Outcome, tuple[State, str]] = {
     "deployed": (State.SUCCESS, "Deployed."),
     "in-sync": (State.SUCCESS, "Nothing was left to deploy: the stack is in sync."),
-    "moved": (State.ERROR, "Moved: what a deploy would do is no longer what was approved. Nothing was deployed."),
+    "moved": (
+        State.ERROR,
+        "Moved: what a deploy would do is no longer what was approved. Nothing was deployed.",
+    ),
     "refused": (State.ERROR, "Interrupted: nothing was deployed."),
     "failed": (State.FAILURE, "The deploy failed; the run's log and summary say why."),
 }
@@ -62,7 +88,9 @@ def apply(step: Step, number: int) -> int:
     """
     record = read_record(step, number)
     if record is None:
-        raise DashboardError(f"There is no deployment record {number} of Sluiceway: nothing was deployed.")
+        raise DashboardError(
+            f"There is no deployment record {number} of Sluiceway: nothing was deployed."
+        )
     if record.state is not State.QUEUED or record.owner != step.run.require_attempt():
         return _decline(step, record)
     if why := _blocker(step, record):
@@ -78,7 +106,11 @@ def apply(step: Step, number: int) -> int:
         return _close(step, record, str(error), error.detail)
     except DashboardError as error:
         return _postpone(step, record, issue, str(error))
-    return _postpone(step, record, issue, gate.postponed) if gate.postponed else _deploy_and_show(step, gate, issue)
+    return (
+        _postpone(step, record, issue, gate.postponed)
+        if gate.postponed
+        else _deploy_and_show(step, gate, issue)
+    )
 
 
 def _deploy_and_show(step: Step, gate: Gate, issue: Issue) -> int:
@@ -109,7 +141,9 @@ def _decline(step: Step, record: Record) -> int:
     elif owner is None:
         why = "it waits for other stacks, or for a later run."
     else:
-        whose = f"attempt {owner.number} of this run" if owner.run == own.run else f"run {owner.run}"
+        whose = (
+            f"attempt {owner.number} of this run" if owner.run == own.run else f"run {owner.run}"
+        )
         why = f"it belongs to {whose}. Its result comes from there, or from `settle`; then tick the row again."
     step.fail(f"{words}: {why}")
     return Exit.FAILED
@@ -124,7 +158,9 @@ def _blocker(step: Step, record: Record) -> str | None:
 
 def _why_not_now(step: Step, record: Record) -> str | None:
     """Return why a later run has to deploy the record. A first attempt's commit was checked with the tick."""
-    if step.run.require_attempt().number > 1 and outdated_stacks(step, {record.stack: record.approval.ticked}):
+    if step.run.require_attempt().number > 1 and outdated_stacks(
+        step, {record.stack: record.approval.ticked}
+    ):
         return OUTDATED
     return step.time_limit.why_no_deploy(step.stacks[record.stack])
 
@@ -167,14 +203,22 @@ def _deploy(step: Step, gate: Gate) -> _Deploy:
     # something left to put in order, which only a preview's notes tell.
     is_stuck = outcome == "failed" or (outcome == "moved" and row.reason is not None)
     again = is_stuck or (row.upkeep and row.state == "in-sync")
-    shown = preview_stack(step.job, stack, drift=approval.drift) if again and not step.job.interrupted() else row
+    shown = (
+        preview_stack(step.job, stack, drift=approval.drift)
+        if again and not step.job.interrupted()
+        else row
+    )
     report(step.context, [_for_who_ticked(step, row)], "deploy")
     if step.job.interrupted() and (is_stuck or shown.reason or shown.drift_reason):
-        shown = unknown_row(stack.id, stack.tool, OUT_OF_TIME if step.time_limit.reached else CANCELLED, TICK_AGAIN)
+        shown = unknown_row(
+            stack.id, stack.tool, OUT_OF_TIME if step.time_limit.reached else CANCELLED, TICK_AGAIN
+        )
     elif shown is not row:  # the dashboard links to this run for the whole of its row
         add_summary(step.context, [shown], "preview, after the deploy")
     # The note on what moved is for the command line: it has hashes and an option.
-    shown = replace(shown, notes=tuple(note for note in shown.notes if not tells_of_move(note, approval.hash)))
+    shown = replace(
+        shown, notes=tuple(note for note in shown.notes if not tells_of_move(note, approval.hash))
+    )
     if gate.refusal:  # the row gets a note that says the same, and names the run
         shown = replace(shown, notes=tuple(note for note in shown.notes if note != row.notes[-1]))
     reason = row.reason or row.drift_reason
@@ -182,7 +226,9 @@ def _deploy(step: Step, gate: Gate) -> _Deploy:
     if why_failed and step.time_limit.reached:
         why_failed = step.time_limit.interruption
         step.fail(f"{stack.id}: {why_failed}")
-    return _Deploy(record, outcome, shown, _why_moved(step, row, approval.hash), why_failed, gate.refusal)
+    return _Deploy(
+        record, outcome, shown, _why_moved(step, row, approval.hash), why_failed, gate.refusal
+    )
 
 
 def _for_who_ticked(step: Step, row: Row) -> Row:
@@ -210,7 +256,9 @@ def _record_result(step: Step, deploy: _Deploy) -> datetime | None:
         note = f"Moved: nothing was deployed. {deploy.why_moved}"
     if deploy.why_refused:
         note = f"{deploy.why_refused} Nothing was deployed."
-        step.result.refused.append({"stack": record.stack, "ticker": record.approval.ticker, "why": deploy.why_refused})
+        step.result.refused.append(
+            {"stack": record.stack, "ticker": record.approval.ticker, "why": deploy.why_refused}
+        )
     step.result.deployments.append(record.document(deploy.outcome, note))
     if state is State.ERROR:
         step.fail(f"{record.stack}: {note}")
@@ -229,11 +277,22 @@ def _show(step: Step, issue: Issue, deploy: _Deploy, at: datetime) -> None:
     step.result.url = issue.url
     write(step, issue.number, lambda board: _with_result(step, board, deploy, at))
     if deploy.why_refused:
-        comment_on_stacks(step, issue.number, "Not deployed", {deploy.record.stack: deploy.why_refused})
+        comment_on_stacks(
+            step, issue.number, "Not deployed", {deploy.record.stack: deploy.why_refused}
+        )
     if deploy.outcome == "moved":
-        stack, words = deploy.record.stack, "was not deployed: what a deploy would do is no longer what was ticked."
+        stack, words = (
+            deploy.record.stack,
+            "was not deployed: what a deploy would do is no longer what was ticked.",
+        )
         run = f"([run {step.run.id}]({step.run.url}), record {deploy.record.id})"
-        parts = (code(stack), words, with_code_spans(deploy.why_moved), "Its row shows what is known of it now.", run)
+        parts = (
+            code(stack),
+            words,
+            with_code_spans(deploy.why_moved),
+            "Its row shows what is known of it now.",
+            run,
+        )
         comment(step, issue.number, " ".join(filter(None, parts)), f"{stack} {words}")
 
 
@@ -266,13 +325,19 @@ def _retry_dependents(step: Step, deployed: str) -> None:
 
     def is_stuck(board: Board, stack: str) -> bool:
         row = board.rows.get(stack)
-        return row is not None and row.state == "preview-failed" and not is_superseded(step, board, stack)
+        return (
+            row is not None
+            and row.state == "preview-failed"
+            and not is_superseded(step, board, stack)
+        )
 
     def change(board: Board) -> Board:
         for row in rows:
             if is_stuck(board, row.stack):
                 failed = _earlier_failure(board, row.stack)
-                board = replaced(board, draw(row, step.settings, preview_url=step.run.url, failed=failed))
+                board = replaced(
+                    board, draw(row, step.settings, preview_url=step.run.url, failed=failed)
+                )
         return board
 
     known = list(step.stacks.values())
@@ -282,6 +347,8 @@ def _retry_dependents(step: Step, deployed: str) -> None:
     stuck = [stack for stack in dependents if is_stuck(before, stack.id)]
     if issue is None or not stuck:
         return
-    if rows := [row for row in fresh_rows(step.context, step.job, stuck) if row.state != "preview-failed"]:
+    if rows := [
+        row for row in fresh_rows(step.context, step.job, stuck) if row.state != "preview-failed"
+    ]:
         report(step.context, rows, "scan")
         write(step, issue.number, change)

@@ -56,10 +56,14 @@ def review_ticks(
     reviewed = [_review(step, rules, tickers, tick, records) for tick in ticks]
     approvals = {one.stack: one for one in reviewed if isinstance(one, Approval)}
     ordered = in_order([step.stacks[stack] for stack in approvals], list(step.stacks.values()))
-    return [approvals[stack.id] for stack in ordered], [one for one in reviewed if isinstance(one, Refusal)]
+    return [approvals[stack.id] for stack in ordered], [
+        one for one in reviewed if isinstance(one, Refusal)
+    ]
 
 
-def _review(step: Step, rules: Rules, tickers: Tickers, tick: Tick, records: Collection[Record]) -> Approval | Refusal:
+def _review(
+    step: Step, rules: Rules, tickers: Tickers, tick: Tick, records: Collection[Record]
+) -> Approval | Refusal:
     login, when = (tick.by.editor, tick.by.at.isoformat()) if tick.by else (None, None)
 
     def refused(why: str, *, comment: bool = True) -> Refusal:
@@ -69,16 +73,25 @@ def _review(step: Step, rules: Rules, tickers: Tickers, tick: Tick, records: Col
         return refused(f"There is no stack {visible(tick.stack)} any more.")
     if any(record.open and record.stack == tick.stack for record in records):
         return refused("A deployment of this stack is already under way.", comment=False)
-    if past := [record for record in records if record.approval.tick == (tick.stack, tick.hash, when)]:
+    if past := [
+        record for record in records if record.approval.tick == (tick.stack, tick.hash, when)
+    ]:
         # Where nothing was deployed a comment says so: the note on the row lasts only until the next scan.
         ended = f"ended as {past[-1].state}: {past[-1].description}"
-        return refused(f"This tick was taken before, and {ended} Tick again to try again.", comment=past[-1].failed)
+        return refused(
+            f"This tick was taken before, and {ended} Tick again to try again.",
+            comment=past[-1].failed,
+        )
     if why := rules.why_closed(tick.stack):
         return refused(why)
     if tick.by is None or when is None:
         return refused(tick.why)
     if login is None:
         return refused("The account that ticked this is deleted.")
-    if why := "A bot ticked this; only a person can approve." if tick.by.bot else tickers.why_not(login, tick.stack):
+    if (
+        why := "A bot ticked this; only a person can approve."
+        if tick.by.bot
+        else tickers.why_not(login, tick.stack)
+    ):
         return refused(why)
     return Approval(tick.stack, tick.hash, login, when, step.run.require_attempt(), tick.drift)

@@ -20,14 +20,19 @@ def auto(step: Step, work: Work) -> int:
     """Do ``work`` and return the exit code. A part that fails does not keep the rest from being done."""
     code = Exit.DONE if work == "scan" else _deploy_ticks(step)
     was_behind = step.result.rescan
-    if not step.time_limit.reached and (work != "ticks" or (was_behind and not step.job.interrupted())):
+    if not step.time_limit.reached and (
+        work != "ticks" or (was_behind and not step.job.interrupted())
+    ):
         with _going_on(step):
             scanned = scan(step, only_due=work == "ticks")
             code = max(code, scanned.code)
             # A tick that was set while the issue was written has lost its own wake-up, and one that waited may go on.
             rows = scanned.board.rows.values() if scanned.board else ()
             is_due = was_behind or work == "scan"
-            if any((row.deployable and row.ticked) or (row.state == "queued" and is_due) for row in rows):
+            if any(
+                (row.deployable and row.ticked) or (row.state == "queued" and is_due)
+                for row in rows
+            ):
                 code = max(code, _deploy_ticks(step))
     step.result.rescan = False
     return code
@@ -43,7 +48,8 @@ def _deploy_ticks(step: Step) -> int:
             has_ticks = False
             with _going_on(step):
                 left = resolve(step, AT_ONCE, deploys_here=True)
-                while left.no_room and not step.result.matrix:  # all that got a record wait: there is room again
+                # all that got a record wait: there is room again
+                while left.no_room and not step.result.matrix:
                     left = resolve(step, AT_ONCE, deploys_here=True)
                 has_ticks = bool(left.waiting or left.no_room)
         jobs, step.result.matrix = step.result.matrix, []  # this job does them, so no other is to

@@ -89,7 +89,14 @@ def _lost(edits: Sequence[IssueEdit]) -> Iterator[DashboardRow]:
             now = after.rows.get(stack)
             if stack in dealt or not row.deployable:
                 continue
-            if edit.ours and row.ticked and now and now.deployable and not now.ticked and not is_answered(now, row):
+            if (
+                edit.ours
+                and row.ticked
+                and now
+                and now.deployable
+                and not now.ticked
+                and not is_answered(now, row)
+            ):
                 yield row
             if now is None or now.ticked != row.ticked or is_answered(now, row):
                 dealt.add(stack)

@@ -66,7 +66,9 @@ class Invocation:
         result, code = Result(), int(Exit.FAILED)
         with JobLog(sys.stderr, github=args.github) as log:
             try:
-                code = self._dispatch(args, output, result, log) or (Exit.FAILED if result.problems else Exit.DONE)
+                code = self._dispatch(args, output, result, log) or (
+                    Exit.FAILED if result.problems else Exit.DONE
+                )
             except DashboardError as error:
                 result.problems.append(str(error))
                 log.annotate("error", visible(str(error)))
@@ -89,10 +91,19 @@ class Invocation:
         if self.shard is not None:
             if self.rows is None or self.merge:
                 raise UsageProblem("--shard goes with --rows FILE, and not with --merge")
-            return sharding.Shard.parse(self.shard).scan(args, output, self.rows, self.drift, self.now)
+            return sharding.Shard.parse(self.shard).scan(
+                args, output, self.rows, self.drift, self.now
+            )
         run = WorkflowRun.of(args)
         if self.command == "check-github":
-            asked = Probe(self._connect(args, run), run, log, args.environ.get("GITHUB_ACTOR", ""), self.wait, self.now)
+            asked = Probe(
+                self._connect(args, run),
+                run,
+                log,
+                args.environ.get("GITHUB_ACTOR", ""),
+                self.wait,
+                self.now,
+            )
             check_github(args, output, asked, result)
             return Exit.DONE
         if self.command in ("pr-preview", "pr-comment"):
@@ -125,17 +136,25 @@ class Invocation:
             case "auto":
                 return auto(step, work)
             case "scan":
-                return (sharding.merge(step, self.merge) if self.merge else scan(step, self.drift)).code
+                return (
+                    sharding.merge(step, self.merge) if self.merge else scan(step, self.drift)
+                ).code
             case "apply":
                 return apply(step, self.deployment)
             case "settle":
                 settle(step, LARGEST_MATRIX)
             case "resolve":
-                resolve(step, LARGEST_MATRIX, f"A matrix has room for {LARGEST_MATRIX}. The next run takes the rest.")
+                resolve(
+                    step,
+                    LARGEST_MATRIX,
+                    f"A matrix has room for {LARGEST_MATRIX}. The next run takes the rest.",
+                )
         return Exit.DONE
 
     @contextmanager
-    def _step(self, args: Arguments, output: Output, run: WorkflowRun, result: Result) -> Iterator[Step]:
+    def _step(
+        self, args: Arguments, output: Output, run: WorkflowRun, result: Result
+    ) -> Iterator[Step]:
         """Open the project and GitHub, in a repository and on a branch that may have a dashboard."""
         github = self._connect(args, run)
         with ExitStack() as held:
@@ -148,14 +167,21 @@ class Invocation:
                 raise
             # No tool gets the token; should one learn it some other way, it must not print it.
             context.concealed.add(
-                token for name in ("INPUT_TOKEN", "GITHUB_TOKEN") if (token := args.environ.get(name))
+                token
+                for name in ("INPUT_TOKEN", "GITHUB_TOKEN")
+                if (token := args.environ.get(name))
             )
             if not run.default_branch:
                 repository = github.repository()
                 run = replace(run, fork=repository.fork, default_branch=repository.default_branch)
             events.require_default_branch(run)
             yield Step(
-                context, github, run, self.now, result, TimeLimit.of(args.environ, self.now, context.project.root)
+                context,
+                github,
+                run,
+                self.now,
+                result,
+                TimeLimit.of(args.environ, self.now, context.project.root),
             )
 
 
@@ -170,4 +196,6 @@ def _check(args: Arguments, output: Output, result: Result) -> int:
 def _require_config(project: Project) -> None:
     """Refuse a root with neither ``sluiceway.yaml`` nor a stack: every row would go, and the job be green."""
     if project.config.file is None and not project.stacks:
-        raise DashboardError(f"{project.why_no_stacks()} Where it lies elsewhere, say so by the action's `root`.")
+        raise DashboardError(
+            f"{project.why_no_stacks()} Where it lies elsewhere, say so by the action's `root`."
+        )

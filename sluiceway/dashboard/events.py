@@ -36,7 +36,8 @@ class Skip:
 
 def work_for(run: WorkflowRun) -> Work | Skip:
     """Return what the event asks for. Raises :class:`DashboardError` where Sluiceway must not run."""
-    if run.event in ("pull_request", "merge_group"):  # also in a job with credentials: `check` starts no tool
+    # also in a job with credentials: `check` starts no tool
+    if run.event in ("pull_request", "merge_group"):
         return "check"
     _refuse_strangers(run)
     if run.event == "issues":
@@ -45,7 +46,8 @@ def work_for(run: WorkflowRun) -> Work | Skip:
         return Skip(f"The event {visible(run.event) or '(none)'} asks for nothing.")
     if run.event == "push" and run.payload.get("deleted") is True:
         return Skip("A branch was deleted.")
-    if run.event == "workflow_dispatch":  # somebody asked for this run, and is to see why it does nothing
+    # somebody asked for this run, and is to see why it does nothing
+    if run.event == "workflow_dispatch":
         require_default_branch(run)
     elif why := _other_branch(run):
         return Skip(why)
@@ -91,7 +93,9 @@ def began_after_tick(run: WorkflowRun, ticked_at: str) -> bool:
     if edited_dashboard(run) is None or run.attempt is None or run.attempt.number > 1:
         return False
     try:
-        return datetime.fromisoformat(run.payload["issue"].get("updated_at")) >= datetime.fromisoformat(ticked_at)
+        return datetime.fromisoformat(
+            run.payload["issue"].get("updated_at")
+        ) >= datetime.fromisoformat(ticked_at)
     except (TypeError, ValueError):
         return False
 
@@ -104,7 +108,9 @@ def _work_for_edit(payload: Mapping[str, Any]) -> Work | Skip:
         return Skip("A bot edited the issue: only a person's edit starts anything.")
     # An edit that damaged the first line is ours too: its run draws the dashboard anew.
     bodies = (issue.get("body"), _mapping(_mapping(payload.get("changes"))["body"]).get("from"))
-    if _mapping(issue.get("user")).get("type") != "Bot" or not any(is_dashboard(str(body or "")) for body in bodies):
+    if _mapping(issue.get("user")).get("type") != "Bot" or not any(
+        is_dashboard(str(body or "")) for body in bodies
+    ):
         return Skip("The issue that was edited is no dashboard.")
     return "ticks"
 

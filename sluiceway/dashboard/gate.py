@@ -34,7 +34,11 @@ class Gate:
         """Return why ``fresh`` must not be deployed. If it may be, the record is this job's from here on."""
         step, ticked = self.step, self.ticked
         try:
-            self.refusal = misstatement(ticked.row, fresh, step.settings, ticked.body_size) or self._forbidden() or ""
+            self.refusal = (
+                misstatement(ticked.row, fresh, step.settings, ticked.body_size)
+                or self._forbidden()
+                or ""
+            )
         except DashboardError as error:
             self.postponed = str(error)
         if self.refusal or self.postponed:
@@ -61,12 +65,16 @@ class Gate:
             step.github.create_status(record.id, result.state, result.description, result.log_url)
         claims = [status.id for status in statuses if status.state is State.IN_PROGRESS]
         if result is not None or claims[-1:] != [own.id]:
-            raise DashboardError(f"Another job deploys record {record.id}: nothing was deployed here.")
+            raise DashboardError(
+                f"Another job deploys record {record.id}: nothing was deployed here."
+            )
         self._claimed = True
 
     def _forbidden(self) -> str | None:
         rules, stack = current_rules(self.step), self.record.stack
-        why = rules.why_closed(stack) or Tickers(self.step, rules).why_not(self.record.approval.ticker, stack)
+        why = rules.why_closed(stack) or Tickers(self.step, rules).why_not(
+            self.record.approval.ticker, stack
+        )
         if why is None and stack in rules.outdated:
             raise DashboardError(OUTDATED)
         return why

@@ -28,7 +28,9 @@ def open_dashboards(step: Step) -> list[Issue]:
     found = [issue for issue in labelled if _is_or_was_dashboard(step, issue)]
     if not found:
         every = step.github.open_issues(step.bot.login)
-        found = [issue for issue in every if _MARKER in issue.body and _is_or_was_dashboard(step, issue)]
+        found = [
+            issue for issue in every if _MARKER in issue.body and _is_or_was_dashboard(step, issue)
+        ]
     if found:
         _require_ours(step, found[0])
     return found
@@ -44,7 +46,9 @@ def find_dashboard(step: Step) -> Issue | None:
 
 def closed_dashboard(step: Step) -> Issue | None:
     """Return the dashboard that was closed last, or None. Raises as :func:`open_dashboards` does."""
-    closed = step.github.closed_issues(step.bot.login, step.config.dashboard.label)[:_CLOSED_LOOKED_AT]
+    closed = step.github.closed_issues(step.bot.login, step.config.dashboard.label)[
+        :_CLOSED_LOOKED_AT
+    ]
     found = next((issue for issue in closed if is_dashboard(issue.body)), None)
     if found is not None:
         _require_ours(step, found)
@@ -58,7 +62,8 @@ def board_of(issue: Issue | None) -> Board:
 
 def _is_or_was_dashboard(step: Step, issue: Issue) -> bool:
     return is_dashboard(issue.body) or any(
-        edit.editor == step.bot and is_dashboard(edit.body or "") for edit in step.github.history(issue.number).edits
+        edit.editor == step.bot and is_dashboard(edit.body or "")
+        for edit in step.github.history(issue.number).edits
     )
 
 
@@ -75,7 +80,9 @@ def _require_ours(step: Step, issue: Issue) -> None:
         return
     # A tick on another project's row must not deploy what this one calls the same. Where that project's file is gone,
     # it is this one, and was moved.
-    place = step.context.project.root / os.path.relpath(board.root.project or ".", step.directory or ".")
+    place = step.context.project.root / os.path.relpath(
+        board.root.project or ".", step.directory or "."
+    )
     for name in NAMES:
         if (place / name).is_file():
             raise DashboardError(
@@ -89,7 +96,9 @@ def _require_no_loss(step: Step, issue: Issue, board: Board) -> None:
 
     Where the same root had none at the last scan either, a stack was taken out of the repo.
     """
-    is_same = board.root is not None and board.root.unconfigured and board.root.project == step.directory
+    is_same = (
+        board.root is not None and board.root.unconfigured and board.root.project == step.directory
+    )
     lost = [] if is_same else sorted_unique(board.rows.keys() - step.stacks.keys())
     if lost:
         more = f" and {len(lost) - 1} more" if lost[1:] else ""

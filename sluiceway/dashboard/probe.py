@@ -97,17 +97,24 @@ def check_github(args: Arguments, output: Output, probe: "Probe", result: Result
     for problem in result.problems:
         probe.log.annotate("error", problem)
     if summary := args.environ.get("GITHUB_STEP_SUMMARY"):
-        with suppress(OSError), Path(summary).open("a", encoding="utf-8") as file:  # stdout has the same
+        # stdout has the same
+        with suppress(OSError), Path(summary).open("a", encoding="utf-8") as file:
             file.write(_report(head, answers, left, _as_markdown))
 
 
-def _report(head: str, answers: Sequence[Answer], left: Sequence[str], inert: Callable[[str], str]) -> str:
+def _report(
+    head: str, answers: Sequence[Answer], left: Sequence[str], inert: Callable[[str], str]
+) -> str:
     parts = {
         verdict: [f"{it.claim}. {it.words}".strip() for it in answers if it.verdict == verdict]
         for verdict in (_FAILS, _WORKS, _UNASKED)
     }
     lists = [*parts.items(), ("Left behind", left)]
-    blocks = (f"{title}:\n" + "".join(f"- {inert(it)}\n" for it in lines) for title, lines in lists if lines)
+    blocks = (
+        f"{title}:\n" + "".join(f"- {inert(it)}\n" for it in lines)
+        for title, lines in lists
+        if lines
+    )
     return "\n".join([f"{inert(head)}\n", *blocks])
 
 
@@ -143,7 +150,11 @@ class Probe:
         no_lock = "No tick gets a record, so none deploys. It takes `deployments: write`."
         questions = (
             ("Acting as a bot", self._who, "Sluiceway refuses to work with it."),
-            ("Writing an issue and finding it again", self._write, "No dashboard: it takes `issues: write`."),
+            (
+                "Writing an issue and finding it again",
+                self._write,
+                "No dashboard: it takes `issues: write`.",
+            ),
             ("Reading an issue's edit history", self._history, _WHO_TICKED),
             ("Telling who clicked a box", self._click, _WHO_TICKED),
             (
@@ -151,12 +162,24 @@ class Probe:
                 self._largest,
                 "A dashboard of many stacks can't be written.",
             ),
-            ("Reading the newest edits without a gap", self._kept, "A tick may be put down to the wrong person."),
+            (
+                "Reading the newest edits without a gap",
+                self._kept,
+                "A tick may be put down to the wrong person.",
+            ),
             ("Commenting on an issue", self._comment, "Only the log says why a tick was refused."),
             ("Asking for a person's role", self._role, "No tick deploys anything."),
             ("Writing a deployment record and reading it back", self._record, no_lock),
-            ("Comparing commits", self._compare, "Pushes are not scanned. It takes `contents: read`."),
-            ("Asking whether a run has ended", self._run, "A dead run's record stays open. It takes `actions: read`."),
+            (
+                "Comparing commits",
+                self._compare,
+                "Pushes are not scanned. It takes `contents: read`.",
+            ),
+            (
+                "Asking whether a run has ended",
+                self._run,
+                "A dead run's record stays open. It takes `actions: read`.",
+            ),
         )
         for claim, ask, otherwise in questions:
             try:
@@ -175,7 +198,9 @@ class Probe:
             yield self._closed(self._issue)
         if self._deployment is not None:
             try:
-                self.github.create_status(self._deployment, State.INACTIVE, "Only a check: nothing was deployed.")
+                self.github.create_status(
+                    self._deployment, State.INACTIVE, "Only a check: nothing was deployed."
+                )
                 self.github.delete_deployment(self._deployment)
             except DashboardError as error:
                 yield f"A deployment with the task {TASK}, which deployed nothing and which Sluiceway ignores. {error}"
@@ -184,10 +209,18 @@ class Probe:
     def _closed(self, issue: Issue) -> str:
         body = f"{_ABOUT} The check is over, and its run has the result: {self.run.url}"
         try:
-            self.github.update_issue(issue.number, body=body, state="closed", state_reason="not_planned")
+            self.github.update_issue(
+                issue.number, body=body, state="closed", state_reason="not_planned"
+            )
             for other in self.github.open_issues(self._token().login):
-                if other.title == TITLE and other.body.startswith(_ABOUT) and other.number < issue.number:
-                    self.github.update_issue(other.number, body=_ABOUT, state="closed", state_reason="not_planned")
+                if (
+                    other.title == TITLE
+                    and other.body.startswith(_ABOUT)
+                    and other.number < issue.number
+                ):
+                    self.github.update_issue(
+                        other.number, body=_ABOUT, state="closed", state_reason="not_planned"
+                    )
         except DashboardError as error:
             return f"The issue {issue.url}, perhaps still open: close it. {error}"
         return f"The closed issue {issue.url}. Only an admin can delete one."
@@ -210,7 +243,9 @@ class Probe:
         bot = self._token()
         self._bodies.append(f"{_ABOUT}\n\nRun: {self.run.url}")
         self._issue = issue = self.github.create_issue(title=TITLE, body=self._bodies[0], labels=[])
-        self._edit("<!-- a marker -->\n\n- A row, äß→😀\n  <details><summary>A fold</summary>\n\n  </details>")
+        self._edit(
+            "<!-- a marker -->\n\n- A row, äß→😀\n  <details><summary>A fold</summary>\n\n  </details>"
+        )
         self._edit("Another edit.")
         for again in range(1, _TRIES + 1):
             if any(it.number == issue.number for it in self.github.open_issues(bot.login)):
@@ -231,7 +266,9 @@ class Probe:
             history = self.github.history(self._own_issue().number, most=most, again=again)
             if history.edits and history.edits[0].body == self._bodies[-1]:
                 return history
-        raise DashboardError("Its first entry is not the whole text after the newest edit, also after some seconds.")
+        raise DashboardError(
+            "Its first entry is not the whole text after the newest edit, also after some seconds."
+        )
 
     def _history(self) -> str:
         if len(self._bodies) < 2:  # noqa: PLR2004 - as it was created, and an edit
@@ -251,10 +288,14 @@ class Probe:
     def _click(self) -> str:
         self._need_history()
         if not self.minutes:
-            raise _Unasked("That takes a person: give `--wait MINUTES`, and click the box that the log names.")
+            raise _Unasked(
+                "That takes a person: give `--wait MINUTES`, and click the box that the log names."
+            )
         issue, until = self._own_issue(), self.now() + timedelta(minutes=self.minutes)
         self._edit(_BOX)
-        self.log.annotate("notice", f"Click the box in {issue.url} within {number(self.minutes, 'minute')}.")
+        self.log.annotate(
+            "notice", f"Click the box in {issue.url} within {number(self.minutes, 'minute')}."
+        )
         while (body := self.github.issue(issue.number).body) == self._bodies[-1]:
             if self.now() >= until:
                 raise _Unasked(f"Nobody clicked the box within {number(self.minutes, 'minute')}.")
@@ -264,7 +305,9 @@ class Probe:
         if editor.kind is not Kind.PERSON:
             raise DashboardError(f"The history names {editor.login} as the editor.")
         if body.replace("\r\n", "\n").rstrip() != self._bodies[-2].replace("[ ]", "[x]"):
-            raise _Unasked(f"{editor.login} changed more than the box: run this again, and only click it.")
+            raise _Unasked(
+                f"{editor.login} changed more than the box: run this again, and only click it."
+            )
         return f"{editor.login} clicked, and only the box changed."
 
     def _largest(self) -> str:
@@ -283,7 +326,9 @@ class Probe:
         if any(edit.editor != self._bot and edit.body not in written for edit in history.edits):
             raise _Unasked("Somebody edited the issue meanwhile: run this again.")
         if bodies != (written if history.whole else written[: len(bodies)]):
-            raise DashboardError(f"Of {len(written)} versions GitHub gives {len(bodies)}, and Sluiceway sees no gap.")
+            raise DashboardError(
+                f"Of {len(written)} versions GitHub gives {len(bodies)}, and Sluiceway sees no gap."
+            )
         return f"Of {len(written)} versions, the newest {len(bodies)} can be relied on."
 
     def _comment(self) -> str:
@@ -297,7 +342,9 @@ class Probe:
         if permission is None or permission.user.kind is not Kind.PERSON:
             raise DashboardError(f"GitHub knows no person {self.actor}, who started this run.")
         if self.run.event == "workflow_dispatch" and permission.role < Role.WRITE:
-            raise DashboardError(f"GitHub gives {self.actor} no write access, without which nobody starts a run.")
+            raise DashboardError(
+                f"GitHub gives {self.actor} no write access, without which nobody starts a run."
+            )
         return f"That of {self.actor} is {permission.role.name.lower()}."
 
     def _record(self) -> str:
@@ -311,7 +358,11 @@ class Probe:
         wanted = (made.id, TASK, payload, bot, State.QUEUED, self.run.url)
         for again in range(1, _TRIES + 1):
             for it, status in github.latest_statuses(ENVIRONMENT, REVISIONS_A_PAGE):
-                if status and (it.id, it.task, it.payload, it.creator, status.state, status.log_url) == wanted:
+                if (
+                    status
+                    and (it.id, it.task, it.payload, it.creator, status.state, status.log_url)
+                    == wanted
+                ):
                     return ""
             github.pause(again)
         raise DashboardError("The list of deployments does not show it as it was written.")

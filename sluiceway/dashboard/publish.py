@@ -19,11 +19,27 @@ from sluiceway.dashboard.body import (
 from sluiceway.dashboard.errors import Denied, Invalid
 from sluiceway.dashboard.github import Issue, State
 from sluiceway.dashboard.issue import closed_dashboard, open_dashboards
-from sluiceway.dashboard.records import Record, open_by_stack, read_record, read_records, shown_records, working_row
+from sluiceway.dashboard.records import (
+    Record,
+    open_by_stack,
+    read_record,
+    read_records,
+    shown_records,
+    working_row,
+)
 from sluiceway.dashboard.scope import MOST_SKIPPED, is_superseded, untouched_stacks
 from sluiceway.dashboard.settle import end_dead
 from sluiceway.dashboard.step import Step
-from sluiceway.dashboard.writing import BEFORE_VALUES, STALE, Written, body_of, comment, unticked, with_notes, write
+from sluiceway.dashboard.writing import (
+    BEFORE_VALUES,
+    STALE,
+    Written,
+    body_of,
+    comment,
+    unticked,
+    with_notes,
+    write,
+)
 from sluiceway.model.rows import Row
 from sluiceway.runs.deploy import is_from_before_values
 
@@ -63,7 +79,8 @@ def publish(step: Step, previews: Previews) -> Written:
         body = body_of(step, change(Board()))
         github.ensure_label(config.label, color=COLOR, description=ABOUT)
         made = github.create_issue(title=config.title, body=body, labels=[config.label])
-        found = open_dashboards(step) or [made]  # another scan may have made one too: the lower number stays
+        # another scan may have made one too: the lower number stays
+        found = open_dashboards(step) or [made]
     issue = found[0]
     step.result.url = issue.url
     _close_others(step, issue, found[1:])
@@ -84,8 +101,12 @@ def publish(step: Step, previews: Previews) -> Written:
 def _close_others(step: Step, issue: Issue, known: Sequence[Issue]) -> None:
     """Close the ``known`` other dashboards, and those that lost their label."""
     label = step.config.dashboard.label
-    unlabelled = [one for one in step.github.open_issues(step.bot.login) if not one.has_label(label)]
-    others = {one.number: one for one in (*known, *(one for one in unlabelled if is_dashboard(one.body)))}
+    unlabelled = [
+        one for one in step.github.open_issues(step.bot.login) if not one.has_label(label)
+    ]
+    others = {
+        one.number: one for one in (*known, *(one for one in unlabelled if is_dashboard(one.body)))
+    }
     others.pop(issue.number, None)
     for other in others.values():
         words = f"There are two dashboards: #{issue.number} stays, this one is closed (run {step.run.id})."
@@ -121,7 +142,8 @@ class _Change:
         self._records = read_records(step, previews.before)
         self._newest = max({0, *self._records, *shown_records(previews.before)})
         for number, record in self._records.items():
-            if record.state is State.INACTIVE and previews.ended(record):  # only all statuses tell when it succeeded
+            # only all statuses tell when it succeeded
+            if record.state is State.INACTIVE and previews.ended(record):
                 self._records[number] = read_record(step, number) or record
         if step.run.attempt is not None:
             end_dead(step, self._records)
@@ -129,14 +151,26 @@ class _Change:
     def __call__(self, board: Board) -> Board:
         step, previews = self._step, self._previews
         if board.root is None:  # its first line was damaged: no tick of that body deploys anything
-            self._notes |= {stack: STALE for stack, row in board.rows.items() if row.deployable and row.ticked}
-            board = replace(board, rows={stack: row.with_tick(False) for stack, row in board.rows.items()})
+            self._notes |= {
+                stack: STALE for stack, row in board.rows.items() if row.deployable and row.ticked
+            }
+            board = replace(
+                board, rows={stack: row.with_tick(False) for stack, row in board.rows.items()}
+            )
         # Where a later commit was scanned, the board stays that scan's, and so do stacks that only it knows.
         later = board.root if untouched_stacks(step, board, step.run.sha) is not None else None
         found = scanned(
             board,
             list(self._rows(board)),
-            later or Root(step.run.sha, step.run.id, previews.at, None, step.directory, step.config.file is None),
+            later
+            or Root(
+                step.run.sha,
+                step.run.id,
+                previews.at,
+                None,
+                step.directory,
+                step.config.file is None,
+            ),
             known={**step.stacks, **board.rows} if later else step.stacks,
             full=previews.full,
             open_rows=list(self._working_rows(board)),
@@ -150,12 +184,15 @@ class _Change:
             if row.stack in found.stale and is_from_before_values(row, board.rows[row.stack].hash):
                 self._notes[row.stack] = BEFORE_VALUES
         self._notes = dict.fromkeys(found.stale, STALE) | self._notes
-        return with_notes(step, after, {stack: self._notes[stack] for stack in unticked(after, self._notes)})
+        return with_notes(
+            step, after, {stack: self._notes[stack] for stack in unticked(after, self._notes)}
+        )
 
     def _working_rows(self, board: Board) -> Iterator[DashboardRow]:
         """Yield the rows of open records, also of stacks that are gone: by its row such a record is found again."""
         for row in board.rows.values():
-            if row.state in WORKING and (row.deployment or 0) > self._newest:  # opened after the records were read
+            # opened after the records were read
+            if row.state in WORKING and (row.deployment or 0) > self._newest:
                 yield row
         for stack, record in open_by_stack(self._records.values()).items():
             yield working_row(self._step, record, board.rows.get(stack))
@@ -165,16 +202,22 @@ class _Change:
         step, previews = self._step, self._previews
         idle = {stack: row for stack, row in board.rows.items() if row.state not in WORKING}
         yield from (row for stack, row in idle.items() if is_superseded(step, board, stack))
-        ended = {record.stack: record for record in self._records.values() if previews.ended(record)}
+        ended = {
+            record.stack: record for record in self._records.values() if previews.ended(record)
+        }
         self.kept.clear()
-        surplus = {row.stack for row in [row for row in previews.rows if row.skipped][MOST_SKIPPED:]}
+        surplus = {
+            row.stack for row in [row for row in previews.rows if row.skipped][MOST_SKIPPED:]
+        }
         for row in previews.rows:
             stack, then = row.stack, previews.before.rows.get(row.stack)
             if is_superseded(step, board, stack) or (stack in surplus and stack not in board.rows):
                 continue
             if stack in ended and previews.instead:
                 yield self._drawn(previews.instead(ended[stack], row), board)
-            elif stack in idle and (stack in ended or (then is not None and then.marker != idle[stack].marker)):
+            elif stack in idle and (
+                stack in ended or (then is not None and then.marker != idle[stack].marker)
+            ):
                 self.kept.add(stack)
                 yield idle[stack]
             else:
@@ -187,8 +230,16 @@ class _Change:
 
     def _explained(self, stack: str, failed: FailedDeploy) -> FailedDeploy:
         """Return a row's failed deploy with the reason that its record gives: a person may have written the row's."""
-        records = [record for record in reversed(self._records.values()) if record.stack == stack and record.failed]
+        records = [
+            record
+            for record in reversed(self._records.values())
+            if record.stack == stack and record.failed
+        ]
         own = (record for record in records if record.run == failed.run)
         # The last status of a deploy that was killed links to the run that found it.
-        killed = (record for record in records if record.at < failed.at + _MINUTE and record.since >= failed.at)
+        killed = (
+            record
+            for record in records
+            if record.at < failed.at + _MINUTE and record.since >= failed.at
+        )
         return replace(failed, why=next((record.description for record in chain(own, killed)), ""))

@@ -24,7 +24,14 @@ REQUESTS_A_DEPLOY = 22
 _REQUESTS_KEPT = 50
 """What is left for settling, a scan and a comment."""
 _RIVALS_LOOKED_AT = 10
-_TYPES: Mapping[str, type] = {"hash": str, "ticker": str, "ticked": str, "run": str, "attempt": int, "drift": bool}
+_TYPES: Mapping[str, type] = {
+    "hash": str,
+    "ticker": str,
+    "ticked": str,
+    "run": str,
+    "attempt": int,
+    "drift": bool,
+}
 
 
 @dataclass(frozen=True, slots=True)
@@ -56,8 +63,19 @@ class Approval:
             and all(type(number) is int for number in behind.values())
         ):
             return None
-        stack, attempt = deployment.task.removeprefix(TASK), Attempt(int(payload["run"]), payload["attempt"])
-        return cls(stack, payload["hash"], payload["ticker"], payload["ticked"], attempt, payload["drift"], behind)
+        stack, attempt = (
+            deployment.task.removeprefix(TASK),
+            Attempt(int(payload["run"]), payload["attempt"]),
+        )
+        return cls(
+            stack,
+            payload["hash"],
+            payload["ticker"],
+            payload["ticked"],
+            attempt,
+            payload["drift"],
+            behind,
+        )
 
     @property
     def payload(self) -> dict[str, Any]:
@@ -153,12 +171,20 @@ def _record(step: Step, deployment: Deployment, statuses: Sequence[Status]) -> R
     results = [one for one in statuses if not one.state.open]
     claims = [one for one in statuses if one.state is State.IN_PROGRESS]
     # A queued status without a link makes the record wait, again if a run has postponed it.
-    since_waiting = takewhile(lambda status: status.state is not State.QUEUED or status.log_url, statuses)
+    since_waiting = takewhile(
+        lambda status: status.state is not State.QUEUED or status.log_url, statuses
+    )
     starts = [status for status in since_waiting if status.state is State.QUEUED]
     is_waiting = not starts and all(status.state is State.QUEUED for status in statuses)
-    owner = None if is_waiting else Attempt.of_url((claims or starts or statuses[:1])[-1].log_url) or approval.attempt
+    owner = (
+        None
+        if is_waiting
+        else Attempt.of_url((claims or starts or statuses[:1])[-1].log_url) or approval.attempt
+    )
     status = results[-1] if results else statuses[0]
-    return Record(*opened, status.created_at, owner, status.state, status.description, status.log_url)
+    return Record(
+        *opened, status.created_at, owner, status.state, status.description, status.log_url
+    )
 
 
 def read_record(step: Step, number: int) -> Record | None:
@@ -188,7 +214,9 @@ def read_records(step: Step, board: Board | None = None) -> dict[int, Record]:
 
 def shown_records(board: Board) -> set[int]:
     """Return the ids of the records that rows show as queued or deploying."""
-    return {row.deployment for row in board.rows.values() if row.state in WORKING and row.deployment}
+    return {
+        row.deployment for row in board.rows.values() if row.state in WORKING and row.deployment
+    }
 
 
 def _environment(step: Step, stack: str) -> str:
@@ -218,13 +246,19 @@ def _by_latest(step: Step, deployment: Deployment, latest: Status | None) -> Rec
 
 def open_by_stack(records: Iterable[Record]) -> dict[str, Record]:
     """Return the open record of each stack; of several, which only a race leaves for a moment, the oldest."""
-    return {record.stack: record for record in sorted(records, key=lambda one: -one.id) if record.open}
+    return {
+        record.stack: record for record in sorted(records, key=lambda one: -one.id) if record.open
+    }
 
 
 def affordable(step: Step, under_way: int) -> int | None:
     """Return how many more deploys the hour's requests carry beside those ``under_way``; None without a limit."""
     allowance = step.github.allowance()
-    return None if allowance is None else max(0, (allowance.left - _REQUESTS_KEPT) // REQUESTS_A_DEPLOY - under_way)
+    return (
+        None
+        if allowance is None
+        else max(0, (allowance.left - _REQUESTS_KEPT) // REQUESTS_A_DEPLOY - under_way)
+    )
 
 
 def open_record(step: Step, approval: Approval) -> Record:
@@ -263,12 +297,18 @@ def set_status(step: Step, record: Record, state: State, description: str) -> St
 
 def matrix_entry(step: Step, record: Record) -> GoDocument:
     """Return what the job that applies a record is told. GitHub's rules hold back a job, and never a record."""
-    return {"deployment": record.id, "stack": record.stack, "environment": _environment(step, record.stack)}
+    return {
+        "deployment": record.id,
+        "stack": record.stack,
+        "environment": _environment(step, record.stack),
+    }
 
 
 def working_row(step: Step, record: Record, old: DashboardRow | None) -> DashboardRow:
     """Return the row of a stack whose record is open."""
     approval = record.approval
-    deployment = body.Deployment(record.id, record.at, approval.ticker, record.run, tuple(sorted(approval.behind)))
+    deployment = body.Deployment(
+        record.id, record.at, approval.ticker, record.run, tuple(sorted(approval.behind))
+    )
     draw = body.queued if record.waiting else body.deploying
     return draw(record.stack, deployment, step.settings, failed=old.failed if old else None)

@@ -26,7 +26,13 @@ from sluiceway.dashboard.records import (
     working_row,
 )
 from sluiceway.dashboard.rules import Rules, checkout_rules, current_rules
-from sluiceway.dashboard.scope import OUTDATED, is_superseded, outdated_stacks, unscanned_stacks, unseen_stacks
+from sluiceway.dashboard.scope import (
+    OUTDATED,
+    is_superseded,
+    outdated_stacks,
+    unscanned_stacks,
+    unseen_stacks,
+)
 from sluiceway.dashboard.step import Step
 from sluiceway.dashboard.writing import comment_on_stacks, with_notes, write
 from sluiceway.runs.dependencies import dependencies
@@ -49,7 +55,9 @@ class TicksLeft:
     no_room: int = 0
 
 
-def resolve(step: Step, most: int, why_no_more: str = "", *, deploys_here: bool = False) -> TicksLeft:
+def resolve(
+    step: Step, most: int, why_no_more: str = "", *, deploys_here: bool = False
+) -> TicksLeft:
     """Open up to ``most`` records, and add those that can be applied now to the result's matrix.
 
     ``why_no_more`` is told to those whose ticks are left for that, unless this job comes back for them. Where GitHub
@@ -63,8 +71,14 @@ def resolve(step: Step, most: int, why_no_more: str = "", *, deploys_here: bool 
     try:
         board, found = read_ticks(step, issue.number)
         _ask_for_scan(step, board)
-        records = read_records(step).values() if found.ticks or found.stray or attempt.number > 1 else ()
-        ticks = {tick.stack: tick for tick in found.ticks if not _is_left_to_a_later_run(step, board, tick)}
+        records = (
+            read_records(step).values() if found.ticks or found.stray or attempt.number > 1 else ()
+        )
+        ticks = {
+            tick.stack: tick
+            for tick in found.ticks
+            if not _is_left_to_a_later_run(step, board, tick)
+        }
         rules = current_rules(step) if ticks else checkout_rules(step)
         approvals, refusals = review_ticks(step, rules, list(ticks.values()), records)
     except NoHistory as error:
@@ -78,7 +92,9 @@ def resolve(step: Step, most: int, why_no_more: str = "", *, deploys_here: bool 
     tell_rerun(step, board, records)
     if not (found.ticks or found.stray):
         if not (step.result.deployments or step.result.rescan):
-            step.say(f"No box is ticked: nothing is deployed. To deploy a stack, tick its row in {issue.url}")
+            step.say(
+                f"No box is ticked: nothing is deployed. To deploy a stack, tick its row in {issue.url}"
+            )
         return TicksLeft()
     ended = {record.id for record in records if not record.open}
     batch = _Batch(step, board, open_by_stack(records), ended, refusals, deploys_here)
@@ -92,7 +108,9 @@ def resolve(step: Step, most: int, why_no_more: str = "", *, deploys_here: bool 
         finally:
             if notes := {one.stack: one.why for one in refusals if one.comment}:
                 comment_on_stacks(step, issue.number, "Not deployed", notes)
-            tell_waiting(step, issue.number, {ticks[stack]: why for stack, why in batch.waiting.items()})
+            tell_waiting(
+                step, issue.number, {ticks[stack]: why for stack, why in batch.waiting.items()}
+            )
     return batch.left
 
 
@@ -124,15 +142,23 @@ def _ask_for_scan(step: Step, board: Board) -> None:
 def _is_left_to_a_later_run(step: Step, board: Board, tick: Tick) -> bool:
     """Tell, and say, that a tick is on a row of a later commit. It has started a run of its own, which has that."""
     if is_later := is_superseded(step, board, tick.stack):
-        step.notice(f"{tick.stack} stays ticked: its row is of a later commit than this run. A newer run takes it.")
+        step.notice(
+            f"{tick.stack} stays ticked: its row is of a later commit than this run. A newer run takes it."
+        )
     return is_later
 
 
-def _opened_by_others(ticks: Mapping[str, Tick], under_way: Mapping[str, Record]) -> Iterator[Record]:
+def _opened_by_others(
+    ticks: Mapping[str, Tick], under_way: Mapping[str, Record]
+) -> Iterator[Record]:
     """Yield the open records of these very ticks. Their rows must name them: a note would use the tick up."""
     for stack, tick in ticks.items():
         record = under_way.get(stack)
-        if record and tick.by and record.approval.tick == (stack, tick.hash, tick.by.at.isoformat()):
+        if (
+            record
+            and tick.by
+            and record.approval.tick == (stack, tick.hash, tick.by.at.isoformat())
+        ):
             yield record
 
 
@@ -155,11 +181,15 @@ class _Batch:
     left: TicksLeft = field(default_factory=TicksLeft)
     waiting: dict[str, str] = field(default_factory=dict)
 
-    def take_all(self, approvals: Sequence[Approval], rules: Rules, most: int, why_no_more: str) -> None:
+    def take_all(
+        self, approvals: Sequence[Approval], rules: Rules, most: int, why_no_more: str
+    ) -> None:
         """Open records for up to ``most`` ticks, and for no more than the hour's requests can see to the end."""
         step = self.step
         unscanned = unscanned_stacks(step, self.board) if approvals else set()
-        outdated = outdated_stacks(step, {approval.stack: approval.ticked for approval in approvals})
+        outdated = outdated_stacks(
+            step, {approval.stack: approval.ticked for approval in approvals}
+        )
         # Asked once, before the records are paid for: their cost is part of a deploy's.
         room = affordable(step, sum(not record.waiting for record in self.under_way.values()))
         allowance = step.github.allowance()
@@ -171,10 +201,19 @@ class _Batch:
             elif unscanned.intersection((stack, *before)):
                 step.result.rescan = True
                 self._leave(stack, UNSCANNED.format(step.run.sha[:7]))
-            elif why := step.time_limit.why_no_deploy(step.stacks[stack]) if self.deploys_here else None:
+            elif (
+                why := step.time_limit.why_no_deploy(step.stacks[stack])
+                if self.deploys_here
+                else None
+            ):
                 self._leave(stack, why)
             elif allowance and len(self.opened) == room:
-                self._leave(stack, NO_REQUESTS.format(f"{allowance.until.astimezone(step.settings.zone):%H:%M %Z}"))
+                self._leave(
+                    stack,
+                    NO_REQUESTS.format(
+                        f"{allowance.until.astimezone(step.settings.zone):%H:%M %Z}"
+                    ),
+                )
             elif len(self.opened) == most:
                 self.left.no_room += 1
                 self.waiting |= {stack: why_no_more} if why_no_more else {}
@@ -189,16 +228,27 @@ class _Batch:
         """Open a record for a tick, queued behind the records of the stacks ``before`` it."""
         step, stack, rows = self.step, approval.stack, self.board.rows
         behind = {other: self.under_way[other].id for other in before if other in self.under_way}
-        stuck = [one for one in before if one not in behind and (one not in rows or not rows[one].done)]
+        stuck = [
+            one for one in before if one not in behind and (one not in rows or not rows[one].done)
+        ]
         if stuck:
             has_boxes = all(one in rows and rows[one].deployable for one in stuck)
             advice = "tick that too" if has_boxes else "a row without a box says what it lacks"
-            self._leave(stack, f"It depends on {', '.join(stuck)}, which must be deployed first: {advice}.")
+            self._leave(
+                stack, f"It depends on {', '.join(stuck)}, which must be deployed first: {advice}."
+            )
         elif record := self._open(replace(approval, behind=behind)):
             # A record that waits links to no run: whichever starts it will own it.
             words = f"Waits for {', '.join(behind)}." if behind else "Its deploy follows."
-            step.github.create_status(record.id, State.QUEUED, words, "" if behind else step.run.url)
-            record = replace(record, state=State.QUEUED, owner=None if behind else approval.attempt, description=words)
+            step.github.create_status(
+                record.id, State.QUEUED, words, "" if behind else step.run.url
+            )
+            record = replace(
+                record,
+                state=State.QUEUED,
+                owner=None if behind else approval.attempt,
+                description=words,
+            )
             self.under_way[stack] = record
             self.opened.append(record)
 
@@ -217,7 +267,9 @@ class _Batch:
         if is_own:
             return rival
         why = "Another run took this tick."
-        self.refusals.append(Refusal(approval.stack, approval.hash, approval.ticker, why, comment=False))
+        self.refusals.append(
+            Refusal(approval.stack, approval.hash, approval.ticker, why, comment=False)
+        )
         if rival.open:
             self.under_way[approval.stack] = rival
             self.rivals.append(rival)
@@ -230,7 +282,9 @@ class _Batch:
             if not record.waiting:
                 result.matrix.append(matrix_entry(step, record))
             result.deployments.append(record.document("waiting" if record.waiting else "queued"))
-            step.say(f"{record.stack}: record {record.id}, ticked by {record.approval.ticker}. {record.description}")
+            step.say(
+                f"{record.stack}: record {record.id}, ticked by {record.approval.ticker}. {record.description}"
+            )
         # GitHub shows ten notices of a step, so those that wait for the same share one.
         for why in dict.fromkeys(self.waiting.values()):
             stacks = [stack for stack, own in self.waiting.items() if own == why]
@@ -244,11 +298,18 @@ class _Batch:
 
     def draw(self, board: Board, stray: Sequence[str]) -> Board:
         """Return ``board`` with the rows of the records, and the boxes of refused and ``stray`` ticks cleared."""
-        notes = {one.stack: one.why for one in self.refusals if is_ticked(board.rows.get(one.stack), one.hash)}
+        notes = {
+            one.stack: one.why
+            for one in self.refusals
+            if is_ticked(board.rows.get(one.stack), one.hash)
+        }
         board = with_notes(self.step, board, notes)
         strays = [board.rows[stack] for stack in stray if stack in board.rows]
         return replaced(
             board,
             *(cleared(row) for row in strays if not row.deployable and row.state in KNOWN_STATES),
-            *(working_row(self.step, one, board.rows.get(one.stack)) for one in (*self.opened, *self.rivals)),
+            *(
+                working_row(self.step, one, board.rows.get(one.stack))
+                for one in (*self.opened, *self.rivals)
+            ),
         )

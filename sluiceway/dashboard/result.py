@@ -8,7 +8,13 @@ from pathlib import Path
 
 from sluiceway.commands.output import write_whole
 from sluiceway.dashboard.body import Board
-from sluiceway.reports.result_file import Command, DeploymentDocument, GoDocument, RefusalDocument, ResultDocument
+from sluiceway.reports.result_file import (
+    Command,
+    DeploymentDocument,
+    GoDocument,
+    RefusalDocument,
+    ResultDocument,
+)
 
 
 @dataclass
@@ -56,7 +62,9 @@ class Result:
         return document
 
 
-def write_result(document: ResultDocument, environ: Mapping[str, str], file: Path | None) -> list[str]:
+def write_result(
+    document: ResultDocument, environ: Mapping[str, str], file: Path | None
+) -> list[str]:
     """Write the step's outputs (``GITHUB_OUTPUT``) and the JSON file; return what could not be written."""
     problems = []
     try:

@@ -53,14 +53,20 @@ def current_rules(step: Step) -> Rules:
         if content is not None:
             return _rules_in(step, name, content)
     if step.config.file is not None and _may_be_removed(step, step.config.file):
-        raise DashboardError(f"The default branch has no {step.config.file} any more: who may deploy can't be told.")
+        raise DashboardError(
+            f"The default branch has no {step.config.file} any more: who may deploy can't be told."
+        )
     return checkout_rules(step)
 
 
 def _may_be_removed(step: Step, name: str) -> bool:
     """Tell a file that later commits took away from one that was never committed, but made by a step of the job."""
     comparison = step.github.compare(step.run.sha, f"heads/{step.run.default_branch}")
-    return comparison is None or comparison.files is None or posixpath.join(step.directory, name) in comparison.files
+    return (
+        comparison is None
+        or comparison.files is None
+        or posixpath.join(step.directory, name) in comparison.files
+    )
 
 
 def _rules_in(step: Step, name: str, content: bytes) -> Rules:
@@ -86,7 +92,9 @@ def _rules_in(step: Step, name: str, content: bytes) -> Rules:
     old, new = _gates(step.config.entries), _gates(entries)
     changed = {stack for stack in old.keys() | new.keys() if old.get(stack) != new.get(stack)}
     known = list(step.stacks.values())
-    outdated = (stack.id for stack in known if changed and changed & {stack.id, *dependencies(stack, known)})
+    outdated = (
+        stack.id for stack in known if changed and changed & {stack.id, *dependencies(stack, known)}
+    )
     return Rules(config.deploys and step.config.deploys, read_only, tickers, frozenset(outdated))
 
 

@@ -53,18 +53,27 @@ def scan(step: Step, drift: bool | None = None, *, only_due: bool = False) -> Sc
     stacks, seen, records = scope.stacks, dict[str, Row](), read_records(step)
     for done in range(TRIES):
         if done:
-            step.say(f"Others deployed or drew {number(len(stacks), 'stack')} meanwhile: looked at again.")
-        rows = preview_and_report(step.context, step.job, [step.stacks[one] for one in stacks], drift, [*seen.values()])
+            step.say(
+                f"Others deployed or drew {number(len(stacks), 'stack')} meanwhile: looked at again."
+            )
+        rows = preview_and_report(
+            step.context, step.job, [step.stacks[one] for one in stacks], drift, [*seen.values()]
+        )
         seen |= {row.stack: row for row in rows}
         ended = _ended_since(records)
         written = publish(step, Previews(rows, board, step.now(), scope.full and not done, ended))
         # A deploy that ended just before our write may leave its row as it was: only its record tells.
         board, records = written.board, read_records(step)
         deployed = {record.stack for record in records.values() if ended(record)}
-        working = {stack: records.get(row.deployment or 0) for stack, row in board.rows.items() if row.state in WORKING}
+        working = {
+            stack: records.get(row.deployment or 0)
+            for stack, row in board.rows.items()
+            if row.state in WORKING
+        }
         over = {stack for stack, record in working.items() if record and not record.open}
         stacks = sorted_unique(
-            step.stacks.keys() & (deployed.intersection(stacks) | (written.taken - {*working}) | over)
+            step.stacks.keys()
+            & (deployed.intersection(stacks) | (written.taken - {*working}) | over)
         )
         if not stacks:
             break
@@ -74,30 +83,52 @@ def scan(step: Step, drift: bool | None = None, *, only_due: bool = False) -> Sc
 def _ended_since(then: Mapping[int, Record]) -> Callable[[Record], bool]:
     """Return a test of whether a record got its result after ``then`` was read."""
     newest = max(then, default=0)
-    return lambda record: not record.open and (then[record.id].open if record.id in then else record.id > newest)
+    return lambda record: (
+        not record.open and (then[record.id].open if record.id in then else record.id > newest)
+    )
 
 
 def preview_and_report(
-    context: CommandContext, job: Job, stacks: Sequence[Stack], drift: bool | None, before: Sequence[Row] = ()
+    context: CommandContext,
+    job: Job,
+    stacks: Sequence[Stack],
+    drift: bool | None,
+    before: Sequence[Row] = (),
 ) -> list[Row]:
     """Preview ``stacks`` and report their rows. ``before`` are rows of this scan that were reported already."""
     with context.signals.deferred():
         rows = report(context, fresh_rows(context, job, stacks, drift), "scan", before=before)
-        pending = {row.stack for row in rows if row.state == "pending" and context.project.config.scan.log_diff}
+        pending = {
+            row.stack
+            for row in rows
+            if row.state == "pending" and context.project.config.scan.log_diff
+        }
         for stack in stacks:
             if stack.id in pending and isinstance(failure := diff_stack(job, stack), Failure):
-                context.log.say(visible(f"{stack.id}: its tool's diff can't be shown: {failure.reason.text}"))
+                context.log.say(
+                    visible(f"{stack.id}: its tool's diff can't be shown: {failure.reason.text}")
+                )
     if job.interrupted():
         raise DashboardError("The scan was interrupted: the dashboard stays as it was.")
     return rows
 
 
-def fresh_rows(context: CommandContext, job: Job, stacks: Sequence[Stack], drift: bool | None = None) -> Iterator[Row]:
+def fresh_rows(
+    context: CommandContext, job: Job, stacks: Sequence[Stack], drift: bool | None = None
+) -> Iterator[Row]:
     """Preview ``stacks``; those that check for drift come after the others."""
     by_id = {stack.id: stack for stack in stacks}
     context.progress.expect(len(stacks))
     for with_drift in (False, True):
-        group = [stack for stack in stacks if (stack.drift_enabled if drift is None else drift) is with_drift]
+        group = [
+            stack
+            for stack in stacks
+            if (stack.drift_enabled if drift is None else drift) is with_drift
+        ]
         for row in preview_stacks(job, group, drift=with_drift, progress=context.progress):
             # A pending row with a reason can be deployed only with a repair, and nobody can ask the issue for that.
-            yield preview_stack(job, by_id[row.stack], drift=True) if row.state == "pending" and row.reason else row
+            yield (
+                preview_stack(job, by_id[row.stack], drift=True)
+                if row.state == "pending" and row.reason
+                else row
+            )

@@ -48,20 +48,28 @@ def scan_scope(step: Step, board: Board, *, only_due: bool = False) -> Scope:
     run, everything, only_due = step.run, tuple(step.stacks), only_due and not board.rescan
     untouched = untouched_stacks(step, board, run.sha)
     if untouched is not None and board.root is not None:
-        wanted, later = unseen_stacks(step, board) if only_due else everything, board.root.scan_sha[:7]
+        wanted, later = (
+            unseen_stacks(step, board) if only_due else everything,
+            board.root.scan_sha[:7],
+        )
         rest = tuple(stack for stack in wanted if stack in untouched)
         if run.event == "push" or not rest:
             return Scope((), f"A later commit ({later}) was scanned already.", outdated=True)
         scanned = f"{len(rest)} of {len(everything)} stacks are scanned"
-        return Scope(rest, f"{scanned}: a later commit ({later}) touches the others.", full=not only_due)
+        return Scope(
+            rest, f"{scanned}: a later commit ({later}) touches the others.", full=not only_due
+        )
     if run.event != "push" and not only_due:
         return Scope(everything, "All stacks are scanned.")
     touched, why_all = _since_scan(step, board)
-    if run.payload.get("forced") is True:  # what was scanned may be later than what the branch has now
+    # what was scanned may be later than what the branch has now
+    if run.payload.get("forced") is True:
         why_all = "the branch was moved by force"
     if why_all or board.root is None or not board.root.full_scan_at:
         return Scope(everything, f"All stacks are scanned: {why_all or _NO_SCAN}.")
-    more = {*unseen_stacks(step, board), *(() if only_due else _unreliable(board))}.intersection(everything) - touched
+    more = {*unseen_stacks(step, board), *(() if only_due else _unreliable(board))}.intersection(
+        everything
+    ) - touched
     why = f"The pushed files belong to {len(touched)} of {len(everything)} stacks; {len(more)} more need a look."
     return Scope(sorted_unique(touched | more), why, full=False)
 
@@ -89,7 +97,9 @@ def outdated_stacks(step: Step, ticks: Mapping[str, str]) -> set[str]:
     ``ticks`` says when each was ticked. GitHub is asked, since any job can rewrite the issue's marker. It need not
     be for the ticks that began this run: its commit was the newest then.
     """
-    stacks = {stack for stack, ticked_at in ticks.items() if not began_after_tick(step.run, ticked_at)}
+    stacks = {
+        stack for stack, ticked_at in ticks.items() if not began_after_tick(step.run, ticked_at)
+    }
     branch = f"heads/{step.run.default_branch}"
     with suppress(Unreachable):  # the answer holds the commit's diff, which GitHub may give up on
         if not stacks or not step.run.sha or step.github.commit(branch) == step.run.sha:
@@ -113,7 +123,10 @@ def _since_scan(step: Step, board: Board) -> tuple[set[str], str]:
             step.touched[scanned] = set(step.stacks), "GitHub can't tell what changed"
         else:
             touched, shared = _touched_by(step, changed.files)
-            step.touched[scanned] = touched, "" if shared is None else f"{visible(shared)} belongs to none alone"
+            step.touched[scanned] = (
+                touched,
+                "" if shared is None else f"{visible(shared)} belongs to none alone",
+            )
     return step.touched[scanned]
 
 
@@ -155,11 +168,17 @@ def _compared(step: Step, sha: str, root: Root) -> frozenset[str] | None:
         return None
     if not since.ahead:
         is_later = leads(scanned, sha)
-        if is_later or (is_later is None and sha == step.run.sha and _began_after(step, root.scan_run)):
+        if is_later or (
+            is_later is None and sha == step.run.sha and _began_after(step, root.scan_run)
+        ):
             return None
     if leads(sha, branch) and leads(scanned, branch) is False:
         return None
-    return frozenset() if since.files is None else frozenset(step.stacks) - _touched_by(step, since.files)[0]
+    return (
+        frozenset()
+        if since.files is None
+        else frozenset(step.stacks) - _touched_by(step, since.files)[0]
+    )
 
 
 def _began_after(step: Step, run: str) -> bool:

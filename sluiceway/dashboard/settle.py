@@ -7,7 +7,16 @@ from functools import cache, partial
 
 from sluiceway.commands.github_run import Attempt
 from sluiceway.dashboard.approvals import Tickers
-from sluiceway.dashboard.body import WORKING, Board, DashboardRow, FailedDeploy, Recent, draw, replaced, with_recent
+from sluiceway.dashboard.body import (
+    WORKING,
+    Board,
+    DashboardRow,
+    FailedDeploy,
+    Recent,
+    draw,
+    replaced,
+    with_recent,
+)
 from sluiceway.dashboard.github import State
 from sluiceway.dashboard.issue import board_of, find_dashboard
 from sluiceway.dashboard.records import (
@@ -47,7 +56,9 @@ def settle(step: Step, most: int | None = None) -> None:
     before = board_of(issue)
     records, tickers = read_records(step, before), Tickers(step, checkout_rules(step))
     end_dead(step, records)
-    waiting = [record for record in records.values() if record.waiting and record.id not in step.postponed]
+    waiting = [
+        record for record in records.values() if record.waiting and record.id not in step.postponed
+    ]
     outdated = outdated_stacks(step, {record.stack: record.approval.ticked for record in waiting})
     for record in waiting:
         if len(step.result.matrix) == most or is_superseded(step, before, record.stack):
@@ -56,9 +67,13 @@ def settle(step: Step, most: int | None = None) -> None:
             step.notice(f"{record.stack} stays queued. {OUTDATED}")
         elif record.stack in unscanned_stacks(step, before):
             step.result.rescan = True
-            step.notice(f"{record.stack} stays queued: the branch has changes of it that no scan has seen.")
+            step.notice(
+                f"{record.stack} stays queued: the branch has changes of it that no scan has seen."
+            )
         elif affordable(step, len(step.result.matrix)) == 0:
-            step.notice("Queued stacks wait for a later run: GitHub's hourly limit of requests is nearly used up.")
+            step.notice(
+                "Queued stacks wait for a later run: GitHub's hourly limit of requests is nearly used up."
+            )
         else:
             records[record.id] = _move_on(step, tickers, records, record)
     if issue is not None:
@@ -84,11 +99,16 @@ def end_dead(step: Step, records: dict[int, Record]) -> None:
         record = read_record(step, number)
         if record is None:
             continue
-        if record.state is not None and not record.open:  # a claim that came too late is listed over its result
+        # a claim that came too late is listed over its result
+        if record.state is not None and not record.open:
             step.github.create_status(number, record.state, record.description, record.log_url)
         elif at := ended(record.owner):
             has_begun = record.state is State.IN_PROGRESS
-            record = _end(step, replace(record, since=at), DIED) if has_begun else _end(step, record, NEVER)
+            record = (
+                _end(step, replace(record, since=at), DIED)
+                if has_begun
+                else _end(step, record, NEVER)
+            )
         records[number] = record
 
 
@@ -96,17 +116,22 @@ def _move_on(step: Step, tickers: Tickers, records: Mapping[int, Record], record
     """End a waiting record where a stack before it failed, start it where all were deployed; return it."""
     if record.stack not in step.stacks:
         return _end(step, record, "There is no such stack any more. Nothing was deployed.")
-    before = {stack: records.get(one) or read_record(step, one) for stack, one in record.approval.behind.items()}
+    before = {
+        stack: records.get(one) or read_record(step, one)
+        for stack, one in record.approval.behind.items()
+    }
     if failed := sorted(stack for stack, other in before.items() if other is None or other.failed):
         why = f"{', '.join(failed)}, which it depends on, was not deployed. Nothing was deployed."
         return _end(step, record, why, State.FAILURE)
     if not all(other and other.succeeded for other in before.values()):
         return record
-    if refusal := tickers.why_not(record.approval.ticker, record.stack):  # who ticked may have lost the right since
+    # who ticked may have lost the right since
+    if refusal := tickers.why_not(record.approval.ticker, record.stack):
         return _end(step, record, f"{refusal} Nothing was deployed.")
     # Several runs may start it at once: the first start decides whose it is.
     now = read_record(step, record.id)
-    if now is not None and now.state is not None and not now.open:  # a queued status is listed over its result
+    # a queued status is listed over its result
+    if now is not None and now.state is not None and not now.open:
         step.github.create_status(now.id, now.state, now.description, now.log_url)
     elif now is not None and now.waiting:
         set_status(step, record, State.QUEUED, "Its deploy follows.")
@@ -120,7 +145,9 @@ def _move_on(step: Step, tickers: Tickers, records: Mapping[int, Record], record
 
 def _end(step: Step, record: Record, why: str, state: State = State.ERROR) -> Record:
     set_status(step, record, state, why)
-    step.result.deployments.append(record.document("failed" if state is State.FAILURE else "error", why))
+    step.result.deployments.append(
+        record.document("failed" if state is State.FAILURE else "error", why)
+    )
     step.notice(f"{record.stack}: record {record.id} ended. {why}")
     return replace(record, state=state, description=why)
 
@@ -134,8 +161,14 @@ def _redrawn(step: Step, board: Board, records: Mapping[int, Record], before: Bo
     for stack, record in under_way.items():
         old, then = board.rows.get(stack), before.rows.get(stack)
         row = working_row(step, record, old)
-        is_newer = old is not None and old.state not in WORKING and (then is None or then.marker != old.marker)
-        if not is_newer and (old is None or (old.state, old.deployment) != (row.state, row.deployment)):
+        is_newer = (
+            old is not None
+            and old.state not in WORKING
+            and (then is None or then.marker != old.marker)
+        )
+        if not is_newer and (
+            old is None or (old.state, old.deployment) != (row.state, row.deployment)
+        ):
             board = replaced(board, row)
     for row in board.rows.values():
         if row.state in WORKING and row.stack not in under_way and row.deployment in asked:
@@ -150,7 +183,11 @@ def _with_ended(step: Step, board: Board, row: DashboardRow, record: Record | No
     if record is not None and record.succeeded:
         board = with_recent(board, Recent(stack, record.since, record.approval.ticker, record.run))
         is_old = is_superseded(step, board, stack, record.sha)
-        fresh = unknown_row(stack, tool, SUPERSEDED) if is_old else Row(stack, tool, "in-sync", outcome="deployed")
+        fresh = (
+            unknown_row(stack, tool, SUPERSEDED)
+            if is_old
+            else Row(stack, tool, "in-sync", outcome="deployed")
+        )
         return replaced(board, draw(fresh, step.settings))
     why = record.description if record else "Its deployment record is gone."
     failed = FailedDeploy(record.since, record.run, why) if record else row.failed

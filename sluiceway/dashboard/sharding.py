@@ -50,7 +50,14 @@ class Shard:
             raise UsageProblem(f"--shard {visible(text)}: it takes I/N, the first of five is 1/5")
         return cls(int(found[1]), int(found[2]))
 
-    def scan(self, args: Arguments, output: Output, file: Path, drift: bool | None, now: Callable[[], datetime]) -> int:
+    def scan(
+        self,
+        args: Arguments,
+        output: Output,
+        file: Path,
+        drift: bool | None,
+        now: Callable[[], datetime],
+    ) -> int:
         """Preview this shard and write its rows to ``file``. A failed preview is for ``--merge`` to show."""
         run = WorkflowRun.of(args)
         if why := events.why_unsafe(run):
@@ -65,10 +72,17 @@ class Shard:
 
 def merge(step: Step, files: Sequence[str]) -> Scanned:
     """Write the issue from the rows of all shards. A stack that no shard has gets a row that says so."""
-    parts = [read_part(ShardFile, Path(file), step.run.sha, option="--merge", writer="scan --shard") for file in files]
+    parts = [
+        read_part(ShardFile, Path(file), step.run.sha, option="--merge", writer="scan --shard")
+        for file in files
+    ]
     found = by_code_unit((row for part in parts for row in part.rows), key=lambda row: row.stack)
-    if twice := [stack for stack, count in Counter(row.stack for row in found).items() if count > 1]:
-        raise UsageProblem(f"--merge: {', '.join(map(visible, twice))} stands in more than one of these files")
+    if twice := [
+        stack for stack, count in Counter(row.stack for row in found).items() if count > 1
+    ]:
+        raise UsageProblem(
+            f"--merge: {', '.join(map(visible, twice))} stands in more than one of these files"
+        )
     rows = {row.stack: row for row in found if row.stack in step.stacks}
     why, advice = "No shard of the scan gave a row for this stack", "See the runs of the shards."
     for stack in step.stacks.values():
@@ -93,7 +107,9 @@ def merge(step: Step, files: Sequence[str]) -> Scanned:
         return unknown_row(seen.stack, seen.tool, why)
 
     reported = report(step.context, list(rows.values()), "scan")
-    written = publish(step, Previews(reported, before, done, full=True, ended=ended, instead=instead))
+    written = publish(
+        step, Previews(reported, before, done, full=True, ended=ended, instead=instead)
+    )
     tell_stuck(step.github, step.run, STILL_TICKED)
     return Scanned(reported, written.board)
 
@@ -103,7 +119,9 @@ def write_part(file: Path, part: ShardFile) -> None:
     try:
         write_whole(file, dump(part).encode())
     except OSError as error:
-        raise UsageProblem(f"--rows {visible(str(file))} can't be written: {error.strerror}") from None
+        raise UsageProblem(
+            f"--rows {visible(str(file))} can't be written: {error.strerror}"
+        ) from None
 
 
 def read_part(form: type[Part], file: Path, sha: str, *, option: str, writer: str) -> Part:
@@ -119,5 +137,7 @@ def read_part(form: type[Part], file: Path, sha: str, *, option: str, writer: st
     if part is None:
         raise UsageProblem(f"{name} is no file that `{writer}` wrote")
     if part.sha != sha:  # what it says of its stacks would stand there as what this commit says
-        raise UsageProblem(f"{name} is of commit {visible(part.sha[:7]) or '(none)'}, and this run of {sha[:7]}")
+        raise UsageProblem(
+            f"{name} is of commit {visible(part.sha[:7]) or '(none)'}, and this run of {sha[:7]}"
+        )
     return part

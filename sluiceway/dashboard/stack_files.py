@@ -14,7 +14,9 @@ from sluiceway.model.globs import Guess, glob_matches
 from sluiceway.model.stacks import Stack
 
 
-def touched_stacks(versions: Sequence[Project], directory: str, files: Iterable[str]) -> tuple[set[str], str | None]:
+def touched_stacks(
+    versions: Sequence[Project], directory: str, files: Iterable[str]
+) -> tuple[set[str], str | None]:
     """Return the stacks that files of the repository belong to; all of them, and the file, if one is shared.
 
     ``versions`` are those of the project in ``directory``, the newest last. A file that no stack of any claims is
@@ -27,15 +29,26 @@ def touched_stacks(versions: Sequence[Project], directory: str, files: Iterable[
             own = claims.setdefault(stack.id, {})
             for glob in _globs_of(stack, project.root, directory, links_below):
                 # A loose claim takes no file from the other stacks: one on a whole directory would leave none shared.
-                is_loose = isinstance(glob, Guess) or glob.startswith("../") or stack.origin == "unasked"
+                is_loose = (
+                    isinstance(glob, Guess) or glob.startswith("../") or stack.origin == "unasked"
+                )
                 from_top = posixpath.normpath(posixpath.join(directory, glob))
                 own[from_top] = own.get(from_top, False) or not is_loose
     unrelated = versions[-1].config.scan.unrelated
     touched: set[str] = set()
-    for file, from_root in sorted((file, os.path.relpath(file, directory or ".")) for file in files):
-        matches = [(stack, owns) for stack, own in claims.items() for glob, owns in own.items() if _covers(glob, file)]
+    for file, from_root in sorted(
+        (file, os.path.relpath(file, directory or ".")) for file in files
+    ):
+        matches = [
+            (stack, owns)
+            for stack, own in claims.items()
+            for glob, owns in own.items()
+            if _covers(glob, file)
+        ]
         is_owned = from_root.startswith("../") or any(owns for _, owns in matches)
-        if from_root in NAMES or not (is_owned or any(glob_matches(glob, from_root) for glob in unrelated)):
+        if from_root in NAMES or not (
+            is_owned or any(glob_matches(glob, from_root) for glob in unrelated)
+        ):
             return set(claims), from_root
         touched.update(stack for stack, _ in matches)
     return touched, None
@@ -46,7 +59,9 @@ def _covers(glob: str, file: str) -> bool:
     return glob.startswith(f"{file}/") or glob_matches(glob, file)
 
 
-def _globs_of(stack: Stack, root: Path, directory: str, links_below: Callable[[Path], list[Path]]) -> Iterator[str]:
+def _globs_of(
+    stack: Stack, root: Path, directory: str, links_below: Callable[[Path], list[Path]]
+) -> Iterator[str]:
     """Yield the globs of a stack's files: its path and inputs, what its adapter reads, and where links there lead."""
     adapter, root = find_adapter(stack.tool), root.resolve()
     top = Path(os.path.normpath(root / os.path.relpath(".", directory or ".")))
@@ -57,7 +72,11 @@ def _globs_of(stack: Stack, root: Path, directory: str, links_below: Callable[[P
     while waiting:
         glob = waiting.pop()
         for target in _link_targets(glob, root, links_below):
-            linked = set(_whole(os.path.relpath(target, root))) - seen if target.is_relative_to(top) else set()
+            linked = (
+                set(_whole(os.path.relpath(target, root))) - seen
+                if target.is_relative_to(top)
+                else set()
+            )
             seen |= linked
             globs = [*map(Guess, linked)] if isinstance(glob, Guess) else linked
             waiting += globs
@@ -69,12 +88,16 @@ def _whole(path: str) -> list[str]:
     return ["**"] if path == "." else [path, f"{path}/**"]
 
 
-def _link_targets(glob: str, root: Path, links_below: Callable[[Path], list[Path]]) -> Iterator[Path]:
+def _link_targets(
+    glob: str, root: Path, links_below: Callable[[Path], list[Path]]
+) -> Iterator[Path]:
     """Yield where the links lead that ``glob`` matches, or that lie on the way to what it names."""
     if "\0" in glob:
         return
     names = glob.split("/")
-    plain = next((index for index, name in enumerate(names) if "*" in name or "?" in name), len(names))
+    plain = next(
+        (index for index, name in enumerate(names) if "*" in name or "?" in name), len(names)
+    )
     place, pattern = Path(os.path.normpath(root.joinpath(*names[:plain]))), "/".join(names[plain:])
     real = os.path.realpath(place)
     if real != str(place) and real == os.path.realpath(real):  # not of links that lead in a circle

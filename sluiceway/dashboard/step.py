@@ -52,8 +52,15 @@ class Step:
     @cached_property
     def directory(self) -> str:
         """The directory of ``sluiceway.yaml``, from the top of the repo; empty where it is there."""
-        workspace, root = self.context.args.environ.get("GITHUB_WORKSPACE"), self.context.project.root
-        place = os.path.relpath(os.path.realpath(root), top_in_workspace(root, Path(workspace))) if workspace else "."
+        workspace, root = (
+            self.context.args.environ.get("GITHUB_WORKSPACE"),
+            self.context.project.root,
+        )
+        place = (
+            os.path.relpath(os.path.realpath(root), top_in_workspace(root, Path(workspace)))
+            if workspace
+            else "."
+        )
         return "" if place == "." else place
 
     @cached_property

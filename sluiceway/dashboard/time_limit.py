@@ -39,12 +39,18 @@ class TimeLimit:
     _has_deployed: bool = False
 
     @classmethod
-    def of(cls, environ: Mapping[str, str], now: Callable[[], datetime], root: Path = Path()) -> Self:
+    def of(
+        cls, environ: Mapping[str, str], now: Callable[[], datetime], root: Path = Path()
+    ) -> Self:
         """Return the limit that ends this step first. Raises :class:`UsageProblem` for a wrong variable."""
         limits = limits_of_job(environ, root)
         job_minutes = _given_minutes(environ) or limits.job
         ends = [(limits.step, limits.step)] if limits.step else []
-        ends += [(job_minutes - _minutes_since_start(environ, job_minutes), job_minutes)] if job_minutes else []
+        ends += (
+            [(job_minutes - _minutes_since_start(environ, job_minutes), job_minutes)]
+            if job_minutes
+            else []
+        )
         left, minutes = min(ends, default=(math.inf, math.inf))
         return cls(now, minutes, now() + timedelta(minutes=left)) if left < _LONGEST else cls(now)
 
@@ -90,7 +96,11 @@ class TimeLimit:
 
     def _minutes_left(self) -> float:
         """Return the minutes until a deploy is interrupted."""
-        return math.inf if self.end is None else (self.end - self.now()).total_seconds() / 60 - self._wind_up
+        return (
+            math.inf
+            if self.end is None
+            else (self.end - self.now()).total_seconds() / 60 - self._wind_up
+        )
 
 
 def _given_minutes(environ: Mapping[str, str]) -> float | None:
@@ -109,7 +119,9 @@ def _minutes_since_start(environ: Mapping[str, str], limit: float) -> float:
     """
     try:
         with os.scandir(environ["RUNNER_TEMP"]) as entries:
-            ages = [(time.time() - entry.stat(follow_symlinks=False).st_ctime) / 60 for entry in entries]
+            ages = [
+                (time.time() - entry.stat(follow_symlinks=False).st_ctime) / 60 for entry in entries
+            ]
     except (KeyError, OSError):
         return 0.0
     return max((age for age in ages if 0 < age < limit), default=0.0)

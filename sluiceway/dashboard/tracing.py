@@ -132,7 +132,11 @@ def _require_order(step: Step, record: Record, board: Board) -> None:
     """Refuse a record that was opened although a stack that it depends on was neither deployed nor on its way."""
     for stack in sorted(dependencies(step.stacks[record.stack], list(step.stacks.values()))):
         row = board.rows.get(stack)
-        is_on_its_way = row is not None and stack in record.approval.behind and (row.state in WORKING or row.ticked)
+        is_on_its_way = (
+            row is not None
+            and stack in record.approval.behind
+            and (row.state in WORKING or row.ticked)
+        )
         if not (is_on_its_way or (row is not None and row.done)):
             raise Untraced(f"It depends on {stack}, which must be deployed first.")
 

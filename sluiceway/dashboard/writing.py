@@ -11,7 +11,17 @@ from itertools import accumulate
 from typing import TypeVar
 
 from sluiceway.commands.github_run import WorkflowRun
-from sluiceway.dashboard.body import AIM, WORKING, Board, TooLarge, build, cleared, parse, rebased, same
+from sluiceway.dashboard.body import (
+    AIM,
+    WORKING,
+    Board,
+    TooLarge,
+    build,
+    cleared,
+    parse,
+    rebased,
+    same,
+)
 from sluiceway.dashboard.errors import DashboardError, Denied, NoHistory, Outdated
 from sluiceway.dashboard.github import Issue
 from sluiceway.dashboard.step import Step
@@ -32,7 +42,9 @@ STALE = (
     "look at it again, then tick it."
 )
 BEFORE_VALUES = "The tick is from before ticks covered values too: tick again."
-MAY_BE_HIDDEN = "If that stays so, GitHub hides the history from this token, and no tick deploys anything."
+MAY_BE_HIDDEN = (
+    "If that stays so, GitHub hides the history from this token, and no tick deploys anything."
+)
 GONE = "A tick was on what its row showed before. That row has no box now, or is gone."
 
 
@@ -44,7 +56,9 @@ class Written:
     taken: frozenset[str] = frozenset()
 
 
-def write(step: Step, number: int, change: Change, *, anew: bool = False, known: Issue | None = None) -> Written:
+def write(
+    step: Step, number: int, change: Change, *, anew: bool = False, known: Issue | None = None
+) -> Written:
     """Write what ``change`` makes of the issue's body, and nothing else.
 
     A tick that somebody set in between is carried over; where its row now shows something else, the row says so, or a
@@ -61,7 +75,8 @@ def write(step: Step, number: int, change: Change, *, anew: bool = False, known:
     for _ in range(TRIES):
         if draft.is_done():
             return draft.finish()
-        draft.gone |= draft.dropped  # also where it is written though its answer is lost, and then written over
+        # also where it is written though its answer is lost, and then written over
+        draft.gone |= draft.dropped
         try:
             step.github.write_body(number, draft.body, was=draft.base)
         except Outdated:
@@ -70,7 +85,9 @@ def write(step: Step, number: int, change: Change, *, anew: bool = False, known:
             draft.merge_concurrent_edits()
     if draft.is_done():
         return draft.finish()
-    raise DashboardError(f"The dashboard was edited while it was written, {TRIES} times over. Run this again.")
+    raise DashboardError(
+        f"The dashboard was edited while it was written, {TRIES} times over. Run this again."
+    )
 
 
 @dataclass
@@ -120,16 +137,26 @@ class _Draft:
             self.gone |= dropped
         if self.stale:
             board = parse(wanted)
-            wanted = body_of(self.step, with_notes(self.step, board, dict.fromkeys(unticked(board, self.stale), STALE)))
+            wanted = body_of(
+                self.step,
+                with_notes(self.step, board, dict.fromkeys(unticked(board, self.stale), STALE)),
+            )
         self.base, self.body = now, wanted
 
     def finish(self) -> Written:
         board = parse(self.body)
-        if boxless := sorted_unique(stack for stack in self.stale | self.gone if _is_boxless(board, stack)):
+        if boxless := sorted_unique(
+            stack for stack in self.stale | self.gone if _is_boxless(board, stack)
+        ):
             try:
-                comment_on_stacks(self.step, self.number, "Ticks that were cleared", dict.fromkeys(boxless, GONE))
-            except DashboardError as error:  # the body is written: what follows it is not to be left undone
-                self.step.fail(f"{error} Ticks were cleared of {', '.join(boxless)}, and no comment says so.")
+                comment_on_stacks(
+                    self.step, self.number, "Ticks that were cleared", dict.fromkeys(boxless, GONE)
+                )
+            # the body is written: what follows it is not to be left undone
+            except DashboardError as error:
+                self.step.fail(
+                    f"{error} Ticks were cleared of {', '.join(boxless)}, and no comment says so."
+                )
         self.step.result.board = board
         return Written(board, frozenset(self.taken))
 
@@ -154,7 +181,8 @@ class _Draft:
         for again, most in enumerate(LOOKS):
             try:
                 history = self.step.github.history(self.number, most=most, again=again)
-            except NoHistory as error:  # the rows are still worth showing, and no tick can count that would be lost
+            # the rows are still worth showing, and no tick can count that would be lost
+            except NoHistory as error:
                 self.step.lacks_history(error)
                 return self.base, self.body
             self.step.extend_history(self.number, history.edits)
@@ -218,7 +246,11 @@ def stacks_comment(run: WorkflowRun, heading: str, notes: Mapping[str, str]) -> 
     lines = [stack_line(stack, note) for stack, note in notes.items()]
     sizes = accumulate(len(line.encode("utf-16-le")) // 2 + 1 for line in lines)
     shown = [line for line, size in zip(lines, sizes, strict=True) if size <= AIM]
-    more = [f"- and {len(lines) - len(shown)} more, which the log of the run names"] if len(shown) < len(lines) else []
+    more = (
+        [f"- and {len(lines) - len(shown)} more, which the log of the run names"]
+        if len(shown) < len(lines)
+        else []
+    )
     return "\n".join([f"{heading} ([run {run.id}]({run.url})):", "", *shown, *more])
 
 

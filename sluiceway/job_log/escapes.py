@@ -2,11 +2,13 @@
 
 import re
 
-_STRING = r"(?:\x1b[\]PX^_]|[\x90\x98\x9d-\x9f])[^\x07\x1b\x80-\x9f]*+(?:\x07|\x1b\\|\x9c)"  # OSC, DCS, SOS, PM, APC
+# OSC, DCS, SOS, PM, APC
+_STRING = r"(?:\x1b[\]PX^_]|[\x90\x98\x9d-\x9f])[^\x07\x1b\x80-\x9f]*+(?:\x07|\x1b\\|\x9c)"
 _CSI = r"(?:\x1b\[|\x9b)[0-?]*+[ -/]*+[@-~]?"
 _SINGLE = r"\x1b[ -/]*+[0-~]?"
 _CONTROL = r"[\x00-\x08\x0a-\x1f\x7f-\x9f]"
-_DIRECTION = r"[\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069]"  # would show the rest of a line in another order
+# would show the rest of a line in another order
+_DIRECTION = r"[\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069]"
 
 # Possessive, and no part reads past the start of a next one: a hostile line costs no more than its length.
 _ALL = f"(?:{_STRING}|{_CSI}|{_SINGLE}|{_CONTROL}|{_DIRECTION})"

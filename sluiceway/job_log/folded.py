@@ -26,7 +26,11 @@ class FoldedSecrets:
     def add(self, spellings: Iterable[str]) -> None:
         """Learn the words of each spelling that is one line and has a space to break at."""
         for spelling in spellings:
-            if " " in spelling and "\n" not in spelling and len(words := _WORD.findall(spelling)) > 1:
+            if (
+                " " in spelling
+                and "\n" not in spelling
+                and len(words := _WORD.findall(spelling)) > 1
+            ):
                 self._first_words.add(words[0])
                 self._inner_words.update(words[1:-1])
                 self._last_words.add(words[-1])
@@ -37,7 +41,11 @@ class FoldedSecrets:
         if not self._lengths or not (indentation := _INDENTATION.match(line)):
             return
         words = list(_WORD.finditer(line, indentation.end()))
-        if words and words[-1].end() > _WIDTH and (start := self._start_of_broken_secret(words)) is not None:
+        if (
+            words
+            and words[-1].end() > _WIDTH
+            and (start := self._start_of_broken_secret(words)) is not None
+        ):
             yield start, words[-1].end()
         if end := self._end_of_continued_secret(words):
             yield indentation.end(), end
@@ -46,7 +54,9 @@ class FoldedSecrets:
         """Return where the secret starts with which a line ends, or None."""
         start, lengths = None, tuple(self._lengths)
         for word in reversed(words):
-            if length := max((length for length in lengths if word[0][-length:] in self._first_words), default=0):
+            if length := max(
+                (length for length in lengths if word[0][-length:] in self._first_words), default=0
+            ):
                 start = max(word.start(), word.end() - length)
             if word[0] not in self._inner_words:
                 return start
@@ -56,7 +66,9 @@ class FoldedSecrets:
         """Return where the secret ends with which a line starts, or None. A line that starts with a key has none."""
         end, lengths = None, tuple(self._lengths)
         for position, word in enumerate(words):
-            length = max((length for length in lengths if word[0][:length] in self._last_words), default=0)
+            length = max(
+                (length for length in lengths if word[0][:length] in self._last_words), default=0
+            )
             if length and (position or not word[0][length:].endswith(":")):
                 end = min(word.end(), word.start() + length)
             if word[0] not in self._inner_words:

@@ -38,7 +38,9 @@ class JobLog:
         """Write a line (or several) of our own."""
         self._write_text(_LINE_ENDS.split(text))
 
-    def annotate(self, level: Level, text: str, file: str | None = None, line: int | None = None) -> None:
+    def annotate(
+        self, level: Level, text: str, file: str | None = None, line: int | None = None
+    ) -> None:
         """Say something that GitHub Actions shows beside the run, at a place in a file where one is given.
 
         Elsewhere it is a line like ``sluiceway.yaml:3: error: <text>``.
@@ -60,7 +62,10 @@ class JobLog:
         return self
 
     def __exit__(
-        self, kind: type[BaseException] | None, error: BaseException | None, trace: TracebackType | None
+        self,
+        kind: type[BaseException] | None,
+        error: BaseException | None,
+        trace: TracebackType | None,
     ) -> None:
         self.close()
 
@@ -94,7 +99,9 @@ class JobLog:
 
 def _command(level: Level, text: str, **places: str | int | None) -> str:
     """Return the workflow command that makes an annotation."""
-    properties = ",".join(f"{name}={_property(str(place))}" for name, place in places.items() if place)
+    properties = ",".join(
+        f"{name}={_property(str(place))}" for name, place in places.items() if place
+    )
     shown = "\n".join(without_escapes(line) for line in _LINE_ENDS.split(text))
     return f"::{level} {properties}".rstrip() + f"::{_data(shown)}"
 

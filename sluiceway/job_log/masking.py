@@ -23,7 +23,9 @@ _LOGIN = re.compile(r"(:/{1,2})[^\s/?#'\"`\\]+(?=@)")
 _PERCENT_ENCODED = re.compile(r"(?:%[0-9A-Fa-f]{2})++")
 _BASE64_RUN = re.compile(r"[A-Za-z0-9+/_-]++={0,2}")
 _WORD = re.compile(r"[A-Za-z][a-z]{3,11}")
-_ENDS_IN_ESCAPE = re.compile(r"(?:\\(?:[a-zA-Z]|[xuU][0-9a-fA-F]{2,8})|%[0-9a-fA-F]{2}|\[[0-9;:]*m)\Z")
+_ENDS_IN_ESCAPE = re.compile(
+    r"(?:\\(?:[a-zA-Z]|[xuU][0-9a-fA-F]{2,8})|%[0-9a-fA-F]{2}|\[[0-9;:]*m)\Z"
+)
 """What ends in a letter that is no part of the word behind it: ``\\n``, ``\\u003c``, ``%2F``, a colour."""
 _LONGEST_ESCAPE = 24
 _GO_ESCAPES = {
@@ -38,7 +40,14 @@ _GO_ESCAPES = {
     '"': r"\"",
 }
 _UNUSUAL = re.compile(r"[^\n\r\t -~]")
-_YAML_ESCAPES = {**_GO_ESCAPES, "\0": r"\0", "\x1b": r"\e", "\x85": r"\N", "\u2028": r"\L", "\u2029": r"\P"}
+_YAML_ESCAPES = {
+    **_GO_ESCAPES,
+    "\0": r"\0",
+    "\x1b": r"\e",
+    "\x85": r"\N",
+    "\u2028": r"\L",
+    "\u2029": r"\P",
+}
 _GO_JSON_ESCAPES = str.maketrans(
     {"<": r"\u003c", ">": r"\u003e", "&": r"\u0026", "\u2028": r"\u2028", "\u2029": r"\u2029"}
 )
@@ -145,7 +154,9 @@ class Concealed:
         hold only a part of one, since YAML folds long strings.
         """
         plain = without_escapes(text)
-        if parts := [Gap(start, end) for start, end in self._folded.spans(plain) if end - start >= SHORTEST]:
+        if parts := [
+            Gap(start, end) for start, end in self._folded.spans(plain) if end - start >= SHORTEST
+        ]:
             return without(plain, (*parts, *self.gaps(plain)))
         shown = self.clean(text)
         if "\x1b" not in shown:
@@ -163,7 +174,10 @@ class Concealed:
         if decodings and "%" in text and _PERCENT_ENCODED.search(text):
             for variant in {text, text.replace("+", " ")}:
                 decoded, offsets = _percent_decoded(variant)
-                yield from ((offsets[start], offsets[end]) for start, end in self._secret_spans(decoded, decodings - 1))
+                yield from (
+                    (offsets[start], offsets[end])
+                    for start, end in self._secret_spans(decoded, decodings - 1)
+                )
 
     def _spans(self, text: str) -> Iterator[tuple[int, int]]:
         yield from self._secret_spans(text)
@@ -182,7 +196,9 @@ def _outside_words(text: str, spans: list[tuple[int, int]]) -> Iterator[tuple[in
     starts, ends = {start for start, _ in spans}, {end for _, end in spans}
     for start, end in spans:
         before = text[max(0, start - _LONGEST_ESCAPE) : start]
-        continues_word = before[-1:].isalpha() and start not in ends and not _ENDS_IN_ESCAPE.search(before)
+        continues_word = (
+            before[-1:].isalpha() and start not in ends and not _ENDS_IN_ESCAPE.search(before)
+        )
         word_goes_on = text[end : end + 1].isalpha() and end not in starts
         if not ((continues_word or word_goes_on) and _WORD.fullmatch(text, start, end)):
             yield start, end
@@ -220,7 +236,9 @@ class _Texts:
         self._adding = threading.Lock()
 
     def add(self, written: set[str]) -> None:
-        forms = frozenset(form for form in written | set(map(without_escapes, written)) if len(form) >= SHORTEST)
+        forms = frozenset(
+            form for form in written | set(map(without_escapes, written)) if len(form) >= SHORTEST
+        )
         with self._adding:
             new = forms - self._forms
             if not new:
@@ -247,7 +265,9 @@ class _Texts:
 
 
 def _forms(value: str) -> Iterator[str]:
-    pieces = {piece for line in (value, *value.splitlines()) if len(piece := line.strip()) >= SHORTEST}
+    pieces = {
+        piece for line in (value, *value.splitlines()) if len(piece := line.strip()) >= SHORTEST
+    }
     if not pieces:
         return
     for whole in (value, value.strip()):
@@ -269,7 +289,10 @@ def _within_base64(value: str) -> Iterator[str]:
     content = value.encode("utf-8", "surrogatepass")
     for offset in range(3) if len(value) >= SHORTEST else ():
         first, last = (0, 2, 3)[offset], (offset + len(content)) * 4 // 3
-        yield from (encode(bytes(offset) + content)[first:last].decode() for encode in (b64encode, urlsafe_b64encode))
+        yield from (
+            encode(bytes(offset) + content)[first:last].decode()
+            for encode in (b64encode, urlsafe_b64encode)
+        )
 
 
 def _spellings(piece: str) -> Iterator[str]:
@@ -310,7 +333,8 @@ def _go_character(character: str) -> str:
     code = ord(character)
     if code < ord(" ") or code == 0x7F:  # noqa: PLR2004  # DEL
         return f"\\x{code:02x}"
-    return f"\\u{code:04x}" if code <= 0xFFFF else f"\\U{code:08x}"  # noqa: PLR2004  # what four digits hold
+    # what four digits hold
+    return f"\\u{code:04x}" if code <= 0xFFFF else f"\\U{code:08x}"  # noqa: PLR2004
 
 
 def _yaml_quoted(text: str) -> str:
@@ -324,7 +348,8 @@ def _yaml_character(character: str) -> str:
         return f"\\U{code:08X}"
     if code in {0xFEFF, 0xFFFE, 0xFFFF}:
         return f"\\u{code:04X}"
-    return f"\\x{code:02X}" if code < ord(" ") or 0x7F <= code < 0xA0 else character  # noqa: PLR2004  # DEL, C1
+    # DEL, C1
+    return f"\\x{code:02X}" if code < ord(" ") or 0x7F <= code < 0xA0 else character  # noqa: PLR2004
 
 
 def _yaml_ascii(character: str) -> str:

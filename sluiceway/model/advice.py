@@ -8,10 +8,14 @@ from sluiceway.model.reasons import Reason
 from sluiceway.model.rows import Row
 
 _FLAG_BY_PROGRAM = {"kubectl": "--context", "helm": "--kube-context"}
-_CLUSTER_COMMAND = re.compile(r"(?:kubectl (?!config )\S+|helm (?:get \S+|history|mapkubeapis|rollback|template)) \S")
+_CLUSTER_COMMAND = re.compile(
+    r"(?:kubectl (?!config )\S+|helm (?:get \S+|history|mapkubeapis|rollback|template)) \S"
+)
 """The start of a command that reaches a cluster. Without arguments it is only a mention."""
 _CODE_SPAN = re.compile(r"`([^`]+)`")
-_SIMPLE_COMMAND = re.compile(r"""(?![ ])(?:'[^']*+'|"[^"]*+"|\$\([^)]*+\)|[^'"|&() ]|[ ](?![|&]))++""")
+_SIMPLE_COMMAND = re.compile(
+    r"""(?![ ])(?:'[^']*+'|"[^"]*+"|\$\([^)]*+\)|[^'"|&() ]|[ ](?![|&]))++"""
+)
 """One command of a pipeline, an ``&&`` list or a subshell."""
 
 
@@ -25,7 +29,9 @@ def with_context_in_commands(row: Row) -> Row:
         return reason and replace(reason, next_step=_in_text(reason.next_step, context))
 
     notes = tuple(_in_text(note, context) for note in row.notes)
-    return replace(row, notes=notes, reason=in_reason(row.reason), drift_reason=in_reason(row.drift_reason))
+    return replace(
+        row, notes=notes, reason=in_reason(row.reason), drift_reason=in_reason(row.drift_reason)
+    )
 
 
 def _in_text(text: str, context: str) -> str:

@@ -40,7 +40,10 @@ def glob_of(text: str) -> str:
 @lru_cache(maxsize=8192)
 def _name(segment: str) -> re.Pattern[str]:
     """Compile one segment. Atomic groups keep it from trying the same run of characters again."""
-    first, *rest = ("".join("." if char == "?" else re.escape(char) for char in part) for part in segment.split("*"))
+    first, *rest = (
+        "".join("." if char == "?" else re.escape(char) for char in part)
+        for part in segment.split("*")
+    )
     if not rest:
         return re.compile(first, re.DOTALL)
     middle = "".join(f"(?>.*?{part})" for part in rest[:-1] if part)

@@ -19,7 +19,9 @@ def diff_hash(diff: Diff) -> str:
 
 def without_shown_values(diff: Diff) -> Diff:
     """Return ``diff`` for a hash that has no key and must not confirm a guess of what is masked in a value."""
-    changes, drift = (tuple(replace(change, values=()) for change in side) for side in (diff.changes, diff.drift))
+    changes, drift = (
+        tuple(replace(change, values=()) for change in side) for side in (diff.changes, diff.drift)
+    )
     return replace(diff, changes=changes, drift=drift)
 
 

@@ -96,7 +96,9 @@ def field_paths(keys: Iterable[str], edits: Sequence[Edit]) -> list[str]:
 
 def keys_without_edit(keys: Iterable[str], edits: Iterable[Edit]) -> list[str]:
     """Return the changed keys that no edit stands for, in the order a person expects."""
-    return sorted(sorted_unique(set(keys).difference(*(edit.keys for edit in edits))), key=naturally)
+    return sorted(
+        sorted_unique(set(keys).difference(*(edit.keys for edit in edits))), key=naturally
+    )
 
 
 def sharing_notes(footprints: Mapping[str, Footprint]) -> dict[str, str]:
@@ -109,7 +111,9 @@ def sharing_notes(footprints: Mapping[str, Footprint]) -> dict[str, str]:
     for stack, own in footprints.items():
         if shared := [address for address in own.addresses if len(owners[own.where, address]) > 1]:
             # Enough to know that there are more than a note names: all pairs of stacks would be too many.
-            others = {other for address in shared for other in owners[own.where, address][: _MOST + 2]} - {stack}
+            others = {
+                other for address in shared for other in owners[own.where, address][: _MOST + 2]
+            } - {stack}
             notes[stack] = _sharing_note(by_code_unit(others), sorted_unique(shared))
     return notes
 
@@ -121,11 +125,15 @@ def with_sharing(notes: Sequence[str], note: str) -> tuple[str, ...]:
 
 def _sharing_note(others: Sequence[str], shared: Sequence[str]) -> str:
     stacks = ", ".join(others[:_MOST]) + (" and other stacks" if others[_MOST:] else "")
-    objects = ", ".join(shared[:_MOST]) + (f" and {len(shared) - _MOST} more" if shared[_MOST:] else "")
+    objects = ", ".join(shared[:_MOST]) + (
+        f" and {len(shared) - _MOST} more" if shared[_MOST:] else ""
+    )
     return f"{_SHARES}{stacks}, so one deploy can undo another: {objects}"
 
 
-def without_secrets(row: Row, holds_secret: Callable[[str], bool], mask_secrets: Callable[[str], str] = str) -> Row:
+def without_secrets(
+    row: Row, holds_secret: Callable[[str], bool], mask_secrets: Callable[[str], str] = str
+) -> Row:
     """Return ``row`` with ``***`` for each secret in a shown value, and ``[***]`` for each name that holds one.
 
     The name of a list item is the value of one of its fields, so it can be a secret, unless the object's address shows
@@ -138,24 +146,39 @@ def without_secrets(row: Row, holds_secret: Callable[[str], bool], mask_secrets:
 
     return replace(
         row,
-        changes=tuple(_change_without_secrets(change, holds_secret, mask) for change in row.changes),
-        drift=row.drift and tuple(_change_without_secrets(change, holds_secret, mask) for change in row.drift),
+        changes=tuple(
+            _change_without_secrets(change, holds_secret, mask) for change in row.changes
+        ),
+        drift=row.drift
+        and tuple(_change_without_secrets(change, holds_secret, mask) for change in row.drift),
         reason=row.reason and replace(row.reason, what=_hidden(row.reason.what, "", holds_secret)),
-        notes=tuple(_hidden(note, note.partition(": ")[0].partition("[")[0], holds_secret) for note in row.notes),
+        notes=tuple(
+            _hidden(note, note.partition(": ")[0].partition("[")[0], holds_secret)
+            for note in row.notes
+        ),
     )
 
 
-def _change_without_secrets(change: Change, holds_secret: Callable[[str], bool], mask: Callable[[str], str]) -> Change:
+def _change_without_secrets(
+    change: Change, holds_secret: Callable[[str], bool], mask: Callable[[str], str]
+) -> Change:
     def value(shown: ShownValue) -> ShownValue:
         old, new = (side and masked(side, mask) for side in (shown.old, shown.new))
         return ShownValue(_hidden(shown.path, change.address, holds_secret), old, new)
 
     def edit(it: Edit) -> Edit:
-        return replace(it, path=_hidden(it.path, change.address, holds_secret), values=tuple(map(value, it.values)))
+        return replace(
+            it,
+            path=_hidden(it.path, change.address, holds_secret),
+            values=tuple(map(value, it.values)),
+        )
 
     holders = tuple(replace(held, edits=tuple(map(edit, held.edits))) for held in change.holders)
     return replace(
-        change, values=tuple(map(value, change.values)), edits=tuple(map(edit, change.edits)), holders=holders
+        change,
+        values=tuple(map(value, change.values)),
+        edits=tuple(map(edit, change.edits)),
+        holders=holders,
     )
 
 

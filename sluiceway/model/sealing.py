@@ -46,7 +46,10 @@ class Seals:
         """Return the seals of what is ``stated`` of each address."""
         secret = key.encode("utf-8", "surrogatepass")
         texts = {it: f"{it!a}{stated[it]}".encode("utf-8", "surrogatepass") for it in stated}
-        return cls({it: hmac.digest(secret, text, "sha256").hex() for it, text in texts.items()}, target=target)
+        return cls(
+            {it: hmac.digest(secret, text, "sha256").hex() for it, text in texts.items()},
+            target=target,
+        )
 
     def over(self, changes: Iterable[Change]) -> str:
         """Return the seal of a row with these changes. An object that is not among them counts for nothing."""

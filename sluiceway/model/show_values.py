@@ -27,7 +27,9 @@ POD_SPEC = rf"(?:{'|'.join(re.escape(write_path(path)) for path in POD_SPECS)})\
 """The way to the containers and volumes of a workload, which a row leaves out."""
 
 _BY_INDEX = re.compile(r"(\[\**[0-9][0-9*]*\])")
-_IMAGE = re.compile(r"((?:[\w.-]+:[0-9]+/)?[\w./-]{1,255})(:[\w.-]{1,128})?(@sha[0-9]+:[0-9a-f]{1,128})?")
+_IMAGE = re.compile(
+    r"((?:[\w.-]+:[0-9]+/)?[\w./-]{1,255})(:[\w.-]{1,128})?(@sha[0-9]+:[0-9a-f]{1,128})?"
+)
 
 
 class ShowValues:
@@ -52,8 +54,14 @@ def _expression(glob: str) -> str:
         return _starred(glob)
     names_an_item = any(isinstance(step, Item) and step.is_name for step in pattern.steps)
     prefix = f"(?:{POD_SPEC})?" if pattern.starts_in_pod_spec or names_an_item else ""
-    start, deep = ("".join(map(_as_written, steps)) for steps in (pattern.steps, pattern.deep_steps))
-    return prefix + _starred(start.removeprefix(".")) + (rf"(?:[.\[].*)?{_starred(deep)}" if deep else "")
+    start, deep = (
+        "".join(map(_as_written, steps)) for steps in (pattern.steps, pattern.deep_steps)
+    )
+    return (
+        prefix
+        + _starred(start.removeprefix("."))
+        + (rf"(?:[.\[].*)?{_starred(deep)}" if deep else "")
+    )
 
 
 def _as_written(step: Step) -> str:
@@ -69,7 +77,10 @@ def _as_written(step: Step) -> str:
 def _starred(glob: str) -> str:
     """Beside the digits of an index a star stands for digits: ``[1*]`` lets out no item by its name."""
     stars = (r"[^.\[\]]*", "[0-9]*")
-    return "".join(stars[at % 2].join(map(re.escape, part.split("*"))) for at, part in enumerate(_BY_INDEX.split(glob)))
+    return "".join(
+        stars[at % 2].join(map(re.escape, part.split("*")))
+        for at, part in enumerate(_BY_INDEX.split(glob))
+    )
 
 
 class Shortened(str):
@@ -104,11 +115,15 @@ def shown_value(path: str, before: Any, after: Any) -> ShownValue | None:
 def readable_value(path: str, before: Any, after: Any) -> ShownValue | None:
     """Return :func:`shown_value`, but an image cut only where that hides neither its tag nor what changes."""
     shown = shown_value(path, before, after)
-    old, new = (_IMAGE.fullmatch(side) if isinstance(side, str) else None for side in (before, after))
+    old, new = (
+        _IMAGE.fullmatch(side) if isinstance(side, str) else None for side in (before, after)
+    )
     if shown is None or not path.endswith(".image"):
         return shown
     return ShownValue(
-        path, _image(old, new or old) if old else shown.old, _image(new, old or new) if new else shown.new
+        path,
+        _image(old, new or old) if old else shown.old,
+        _image(new, old or new) if new else shown.new,
     )
 
 

@@ -12,7 +12,8 @@ ENCRYPTED = "is encrypted with SOPS"
 _CIPHERTEXT = re.compile(r"ENC\[AES256_GCM,data:[A-Za-z0-9+/=]*+(?:,iv:|\]|\Z)")
 """Stricter than the marker, which policies and scripts mention."""
 _YAML_METADATA = re.compile(
-    r"^sops:(?P<inline>.*+)\n?(?P<block>(?P<indent> *+)(?:(?<= ).*+\n?)?(?:[ #\r].*+\n?|\n)*+)", re.MULTILINE
+    r"^sops:(?P<inline>.*+)\n?(?P<block>(?P<indent> *+)(?:(?<= ).*+\n?)?(?:[ #\r].*+\n?|\n)*+)",
+    re.MULTILINE,
 )
 _FLAT_METADATA = re.compile(r"^(?:sops_mac=|\[sops\]\r?$)", re.MULTILINE)
 """How dotenv and INI files have it."""
@@ -30,7 +31,9 @@ def is_encrypted_file(content: str) -> bool:
     try:
         tree = json.loads(content)
     except (ValueError, RecursionError):
-        return bool(_FLAT_METADATA.search(content)) or any(map(_is_metadata, _YAML_METADATA.finditer(content)))
+        return bool(_FLAT_METADATA.search(content)) or any(
+            map(_is_metadata, _YAML_METADATA.finditer(content))
+        )
     return isinstance(tree, dict) and is_metadata(tree.get("sops"))
 
 
@@ -42,7 +45,8 @@ def is_metadata(node: object) -> bool:
 def _is_metadata(section: re.Match[str]) -> bool:
     keys = "(?:mac|lastmodified):"
     return bool(
-        re.search(rf"\b{keys}", section["inline"]) or re.search(f"(?m)^{section['indent']}{keys}", section["block"])
+        re.search(rf"\b{keys}", section["inline"])
+        or re.search(f"(?m)^{section['indent']}{keys}", section["block"])
     )
 
 

@@ -49,7 +49,11 @@ def code(text: str) -> str:
     longest = max((len(run) for run in re.findall("`+", plain)), default=0)
     fence = "`" * (longest + 1)
     # A span that starts or ends with a backtick or is only spaces needs a space of its own, which is not shown.
-    space = " " if not plain.strip() or "`" in (plain[0], plain[-1]) or (plain[0] == plain[-1] == " ") else ""
+    space = (
+        " "
+        if not plain.strip() or "`" in (plain[0], plain[-1]) or (plain[0] == plain[-1] == " ")
+        else ""
+    )
     return f"{fence}{space}{plain}{space}{fence}"
 
 

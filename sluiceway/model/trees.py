@@ -73,7 +73,9 @@ def same(before: Any, after: Any) -> bool:
     if type(before) is not type(after):
         return False
     if isinstance(before, dict):
-        return before.keys() == after.keys() and all(same(child, after[key]) for key, child in before.items())
+        return before.keys() == after.keys() and all(
+            same(child, after[key]) for key, child in before.items()
+        )
     if isinstance(before, list):
         return len(before) == len(after) and all(map(same, before, after))
     return bool(before == after)
@@ -98,7 +100,11 @@ def without_paths(node: Any, gone: set[Path], at: Path = ()) -> Any:
     if not node or not isinstance(node, dict | list):
         return node
     children = node.items() if isinstance(node, dict) else enumerate(node)
-    rest = {key: new for key, child in children if (new := without_paths(child, gone, (*at, key))) is not MISSING}
+    rest = {
+        key: new
+        for key, child in children
+        if (new := without_paths(child, gone, (*at, key))) is not MISSING
+    }
     return (rest if isinstance(node, dict) else list(rest.values())) or MISSING
 
 
@@ -136,7 +142,9 @@ def _equal(old: list[_Leaves], new: list[_Leaves]) -> dict[int, int]:
     moved: dict[_Leaves, deque[int]] = defaultdict(deque)
     for there in sorted(set(range(len(new))).difference(pairs.values())):
         moved[new[there]].append(there)
-    return pairs | {at: moved[item].popleft() for at, item in enumerate(old) if at not in pairs and moved[item]}
+    return pairs | {
+        at: moved[item].popleft() for at, item in enumerate(old) if at not in pairs and moved[item]
+    }
 
 
 def _in_order(old: list[_Leaves], new: list[_Leaves]) -> Iterator[tuple[int, int]]:
@@ -171,7 +179,10 @@ def _similar(old: dict[int, Any], new: dict[int, Any]) -> dict[int, int]:
     if len(old) * len(new) > _MOST**2:
         return dict(zip(old, new, strict=False))
     was, now = ({at: _traits(item) for at, item in side.items()} for side in (old, new))
-    shares = {(at, to): len(was[at] & now[to]) / max(len(was[at]), len(now[to])) for at, to in product(old, new)}
+    shares = {
+        (at, to): len(was[at] & now[to]) / max(len(was[at]), len(now[to]))
+        for at, to in product(old, new)
+    }
     pairs: dict[int, int] = {}
     for at, to in sorted(shares, key=lambda pair: -shares[pair]):
         is_one = shares[at, to] >= 1 / 3 or min(len(was[at] - now[to]), len(now[to] - was[at])) <= 1
@@ -184,4 +195,7 @@ def _traits(item: Any) -> _Leaves:
     """Return what an item is known by: its leaves, wherever they stand in their lists; a ``--flag=1`` by the flag."""
     if isinstance(item, str):
         return _leaf_values(item.partition("=")[0])
-    return frozenset((*(step for step in path if isinstance(step, str)), text) for path, _, text in _leaf_values(item))
+    return frozenset(
+        (*(step for step in path if isinstance(step, str)), text)
+        for path, _, text in _leaf_values(item)
+    )

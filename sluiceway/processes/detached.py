@@ -59,7 +59,10 @@ def finish(directory: Path) -> None:
 
 def _follow(directory: Path, pid: int, signals: list[int]) -> None:
     """Pass on the log, and ``signals`` as they come, until the command has ended. Then hand over its files."""
-    logs = [_Log(directory / "stdout", sys.stdout.buffer), _Log(directory / "stderr", sys.stderr.buffer)]
+    logs = [
+        _Log(directory / "stdout", sys.stdout.buffer),
+        _Log(directory / "stderr", sys.stderr.buffer),
+    ]
     with (directory / "lock").open("rb") as lock:
         while _is_locked(lock):
             while signals:

@@ -81,7 +81,9 @@ def parse_env(content: bytes) -> Variables | EnvFileProblem:
 
 def _malformed(lines: list[int], expected: str) -> EnvFileProblem:
     named = ", ".join(map(str, lines))
-    return EnvFileProblem(f"line{'s' if len(lines) > 1 else ''} {named}: expected {expected}", tuple(lines))
+    return EnvFileProblem(
+        f"line{'s' if len(lines) > 1 else ''} {named}: expected {expected}", tuple(lines)
+    )
 
 
 def _assignments(text: str) -> Iterator[tuple[int, tuple[str, str] | None]]:

@@ -43,20 +43,30 @@ _NOTHING: Mapping[str, str] = MappingProxyType({})
 
 
 def tool_environment(
-    environ: Mapping[str, str], extra: Mapping[str, str] = _NOTHING, *, root: Path = _HERE, directory: Path = _HERE
+    environ: Mapping[str, str],
+    extra: Mapping[str, str] = _NOTHING,
+    *,
+    root: Path = _HERE,
+    directory: Path = _HERE,
 ) -> dict[str, str]:
     """Return the environment of a stack's tools: ``environ`` without Sluiceway's own secrets, plus ``extra``.
 
     Relative paths of ``environ`` count from the working directory, and those of ``extra`` from ``root``; what is found
     only in the stack's ``directory`` stays as it is.
     """
-    passed = {name: value for name, value in environ.items() if not _is_any(name, ("INPUT_*", SEAL_KEY))}
-    return with_absolute_paths(passed, _HERE, directory) | with_absolute_paths(extra, root, directory)
+    passed = {
+        name: value for name, value in environ.items() if not _is_any(name, ("INPUT_*", SEAL_KEY))
+    }
+    return with_absolute_paths(passed, _HERE, directory) | with_absolute_paths(
+        extra, root, directory
+    )
 
 
 def command_environment(environment: Mapping[str, str], command: Command) -> dict[str, str]:
     """Return ``environment`` with what ``command`` adds and takes out."""
-    kept = {name: value for name, value in environment.items() if not _is_any(name, command.without)}
+    kept = {
+        name: value for name, value in environment.items() if not _is_any(name, command.without)
+    }
     return dict(command.tuning) | kept | dict(command.env)
 
 
@@ -64,7 +74,9 @@ def _is_any(name: str, patterns: tuple[str, ...]) -> bool:
     return any(name == it or (it.endswith("*") and name.startswith(it[:-1])) for it in patterns)
 
 
-def with_absolute_paths(variables: Mapping[str, str], base: Path, tool_directory: Path) -> dict[str, str]:
+def with_absolute_paths(
+    variables: Mapping[str, str], base: Path, tool_directory: Path
+) -> dict[str, str]:
     """Return ``variables`` with their relative paths counted from ``base``, where the person stands.
 
     A leading ``~`` is the home directory, as a shell has it. What is found only in ``tool_directory`` stays as it

@@ -58,11 +58,15 @@ class ProcessRunner:
         """
         environment = command_environment(self._state.environment, command)
         state = replace(self._state, environment=environment)
-        if command.seconds is not None and (own := time.monotonic() + command.seconds) < (state.deadline or math.inf):
+        if command.seconds is not None and (own := time.monotonic() + command.seconds) < (
+            state.deadline or math.inf
+        ):
             state = replace(state, limit=command.seconds / 60, deadline=own)
         supervised = RunningCommand(command, find_tool(command.argv[0], environment), state)
         with self._starting:
-            self._running = [running for running in self._running if not running.ended] + [supervised]
+            self._running = [running for running in self._running if not running.ended] + [
+                supervised
+            ]
             supervised.launch()
         return supervised
 
@@ -74,12 +78,16 @@ class ProcessRunner:
         return self
 
     def __exit__(
-        self, kind: type[BaseException] | None, error: BaseException | None, trace: TracebackType | None
+        self,
+        kind: type[BaseException] | None,
+        error: BaseException | None,
+        trace: TracebackType | None,
     ) -> None:
         self._state.closing.set()
         try:
             self._join()
-        except BaseException:  # a signal that came while waiting: the tools end before it goes on its way
+        # a signal that came while waiting: the tools end before it goes on its way
+        except BaseException:
             self._join()
             raise
 
@@ -98,6 +106,10 @@ def find_tool(name: str, environment: Mapping[str, str]) -> str | None:
     for directory in environment.get("PATH", os.defpath).split(os.pathsep):
         candidate = f"{directory}/{name}"
         # Path.is_file raises where a directory on PATH may not be read; os.path takes it as no file.
-        if candidate.startswith("/") and os.path.isfile(candidate) and os.access(candidate, os.X_OK):  # noqa: PTH113
+        if (
+            candidate.startswith("/")
+            and os.path.isfile(candidate)  # noqa: PTH113
+            and os.access(candidate, os.X_OK)
+        ):
             return candidate
     return None

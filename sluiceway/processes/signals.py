@@ -42,7 +42,9 @@ class _Mark:
     kill_at: float | None = None
 
 
-def interrupt_all(signal_number: int, *, at_once: bool = False, within: float | None = None) -> None:
+def interrupt_all(
+    signal_number: int, *, at_once: bool = False, within: float | None = None
+) -> None:
     """End the process group of every tool that runs in any ``ProcessRunner``: SIGINT, then SIGKILL.
 
     Returns at once; ``Running.wait`` then gives ``interrupted``. Commands started later end as ``interrupted`` without
@@ -123,7 +125,9 @@ class SignalHandler:
             self.signal_number = signal_number
         elif self._github or time.monotonic() - self._first_at < ECHO_SECONDS:
             return
-        interrupt_all(signal_number, at_once=not first, within=CANCEL_SECONDS if self._github else None)
+        interrupt_all(
+            signal_number, at_once=not first, within=CANCEL_SECONDS if self._github else None
+        )
         if not self.raised and not (first and self._held):
             self.raised = True
             raise Interrupted(signal_number)
@@ -149,7 +153,9 @@ def handling_signals(*, github: bool = False) -> Iterator[SignalHandler]:
         raise Interrupted(signals.signal_number)
 
 
-def _handler(number: int, signals: SignalHandler) -> Callable[[int, FrameType | None], None] | signal.Handlers:
+def _handler(
+    number: int, signals: SignalHandler
+) -> Callable[[int, FrameType | None], None] | signal.Handlers:
     if signal.getsignal(number) != signal.SIG_IGN:
         return signals.receive
     # A handler that does nothing ignores the signal as well, but no process that is started inherits it.

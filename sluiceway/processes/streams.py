@@ -77,7 +77,12 @@ class StderrFilter:
 
     def __call__(self, line: str) -> str | None:
         """Return what may be relayed of the next line; None for nothing of it."""
-        if self._over or self._command.tried or line in self._command.answers or line.startswith(self._answers):
+        if (
+            self._over
+            or self._command.tried
+            or line in self._command.answers
+            or line.startswith(self._answers)
+        ):
             return None
         line = with_originals(line, self._command.originals)
         self._over = any(mark in line for mark in self._command.cut_all)
@@ -140,7 +145,9 @@ class LineSplitter:
     searched for values that must not be shown.
     """
 
-    def __init__(self, emit: Callable[[str], None], *, bound: int, keep_colour: bool = False) -> None:
+    def __init__(
+        self, emit: Callable[[str], None], *, bound: int, keep_colour: bool = False
+    ) -> None:
         self._emit = emit
         self._bound = bound
         self._keep_colour = keep_colour
@@ -174,7 +181,9 @@ class LineSplitter:
         if self._size > self._bound:
             line = f"(a line of {self._size} bytes left out)"
         else:
-            line = without_escapes(self._rest.decode("utf-8", "replace"), keep_colour=self._keep_colour)
+            line = without_escapes(
+                self._rest.decode("utf-8", "replace"), keep_colour=self._keep_colour
+            )
         self._size = 0
         self._rest.clear()
         self._emit(line)

@@ -115,12 +115,15 @@ class RunningCommand:
         return ProcessWatcher(started, self._command, self._state, self._held).until_over()
 
 
-def _start(command: Command, executable: str | None, environment: Mapping[str, str]) -> "subprocess.Popen[bytes] | str":
+def _start(
+    command: Command, executable: str | None, environment: Mapping[str, str]
+) -> "subprocess.Popen[bytes] | str":
     """Return the process in a session of its own, or in our words why there is none."""
     tool = command.argv[0]
     if executable is None:
         return f"{tool}: not found on PATH"
-    if not os.path.isdir(command.cwd):  # noqa: PTH112  # Path.is_dir raises where a parent may not be read
+    # Path.is_dir raises where a parent may not be read
+    if not os.path.isdir(command.cwd):  # noqa: PTH112
         return f"{tool}: its working directory is missing"
     try:
         return subprocess.Popen(
@@ -153,9 +156,12 @@ def _end_session(leader: int) -> None:
 
 def _processes() -> list[int]:
     if os.path.isdir("/proc/self"):  # noqa: PTH112  # as above
-        return [int(name) for name in os.listdir("/proc") if name.isdigit()]  # noqa: PTH208  # only names are needed
+        # only names are needed
+        return [int(name) for name in os.listdir("/proc") if name.isdigit()]  # noqa: PTH208
     try:
-        listing = subprocess.run(("/bin/ps", "-A", "-o", "pid="), capture_output=True, timeout=DRAIN, check=False)
+        listing = subprocess.run(
+            ("/bin/ps", "-A", "-o", "pid="), capture_output=True, timeout=DRAIN, check=False
+        )
     except (OSError, subprocess.TimeoutExpired):
         return []
     return [int(word) for word in listing.stdout.split() if word.isdigit()]
@@ -165,7 +171,11 @@ class ProcessWatcher:
     """Reads a running process, and ends it when there is cause to."""
 
     def __init__(
-        self, process: "subprocess.Popen[bytes]", command: Command, state: RunnerState, relayed: DeferredRelay
+        self,
+        process: "subprocess.Popen[bytes]",
+        command: Command,
+        state: RunnerState,
+        relayed: DeferredRelay,
     ) -> None:
         self._process = process
         self._command = command
@@ -214,12 +224,18 @@ class ProcessWatcher:
         sinks = [[self._kept.feed], [self._ends.feed, relayed.feed]]
         if self._command.shown:
             shown = LineSplitter(
-                partial(self._pass_on, self._state.shown), bound=STDOUT_LIMIT_MIB * MIB, keep_colour=True
+                partial(self._pass_on, self._state.shown),
+                bound=STDOUT_LIMIT_MIB * MIB,
+                keep_colour=True,
             )
             self._lines.append(shown)
             sinks[0].append(shown.feed)
         if self._command.watch is not None:
-            self._lines.append(LineSplitter(partial(self._pass_on, self._command.watch), bound=STDOUT_LIMIT_MIB * MIB))
+            self._lines.append(
+                LineSplitter(
+                    partial(self._pass_on, self._command.watch), bound=STDOUT_LIMIT_MIB * MIB
+                )
+            )
             sinks[0].append(self._lines[-1].feed)
         for pipe, feeds in zip((self._process.stdout, self._process.stderr), sinks, strict=True):
             assert pipe is not None  # noqa: S101  # both were asked for
@@ -247,7 +263,11 @@ class ProcessWatcher:
             self._cause = cause
             self._kill_at = now + self._grace()
             self._signal(signal.SIGINT)
-        if self._cause is not None and self._killed is None and (now >= self._kill_at or signals.at_once()):
+        if (
+            self._cause is not None
+            and self._killed is None
+            and (now >= self._kill_at or signals.at_once())
+        ):
             self._killed = now
             self._signal(signal.SIGKILL)
 
@@ -273,10 +293,15 @@ class ProcessWatcher:
             return self._process.poll() is not None
         try:
             # Seen, not reaped: while it is a zombie, its number can't become that of a group of someone else.
-            return os.waitid(os.P_PID, self._process.pid, os.WEXITED | os.WNOHANG | os.WNOWAIT) is not None
+            return (
+                os.waitid(os.P_PID, self._process.pid, os.WEXITED | os.WNOHANG | os.WNOWAIT)
+                is not None
+            )
         except ChildProcessError:
             self._gone = time.monotonic()
-            raise RuntimeError("the exit code is lost: SIGCHLD is ignored in this process") from None
+            raise RuntimeError(
+                "the exit code is lost: SIGCHLD is ignored in this process"
+            ) from None
 
     def _reap(self) -> None:
         """End what is left of a tool that was to be ended, or that somebody else killed, and take the exit code."""

@@ -42,7 +42,9 @@ def private_directory() -> Iterator[Path]:
             if (lock := _make(directory)) is not None:
                 break
         else:
-            raise PrivateDirectoryError(f"no directory stayed in {base}: another program removes them. {_REMEDY}")
+            raise PrivateDirectoryError(
+                f"no directory stayed in {base}: another program removes them. {_REMEDY}"
+            )
         yield directory
     finally:
         if directory is not None:
@@ -78,7 +80,8 @@ def sweep() -> int:
 
 
 def _base() -> Path:
-    parent = os.environ.get("TMPDIR") or "/tmp"  # noqa: S108  # the base in it is checked to be ours alone
+    # the base in it is checked to be ours alone
+    parent = os.environ.get("TMPDIR") or "/tmp"  # noqa: S108
     return Path(parent).absolute() / f"sluiceway-{os.geteuid()}"
 
 

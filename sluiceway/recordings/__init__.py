@@ -1,6 +1,12 @@
 """Recordings: their format (``docs/recording.md``), and the ``Runner`` that answers from one."""
 
-from sluiceway.recordings.format import Asked, RecordedCommand, RecordedStep, Recording, RecordingError
+from sluiceway.recordings.format import (
+    Asked,
+    RecordedCommand,
+    RecordedStep,
+    Recording,
+    RecordingError,
+)
 from sluiceway.recordings.paths import Places
 from sluiceway.recordings.reading import load_recording
 from sluiceway.recordings.replay import Replay

@@ -14,14 +14,19 @@ def digest(steps: Sequence[RecordedStep]) -> str:
             step.does,
             step.name,
             files,
-            [[it.asked.argv, it.asked.cwd, it.asked.env, it.exit_code, it.stdout, it.stderr] for it in step.commands],
+            [
+                [it.asked.argv, it.asked.cwd, it.asked.env, it.exit_code, it.stdout, it.stderr]
+                for it in step.commands
+            ],
         ]
         for step, files in with_changed_files(steps)
     ]
     return f"sha256:{_sha256(json.dumps(described, sort_keys=True, default=_sha256).encode())}"
 
 
-def with_changed_files(steps: Sequence[RecordedStep]) -> Iterator[tuple[RecordedStep, dict[str, bytes | None]]]:
+def with_changed_files(
+    steps: Sequence[RecordedStep],
+) -> Iterator[tuple[RecordedStep, dict[str, bytes | None]]]:
     """Yield each step with the files that differ from the step before, in order; None for one that is gone."""
     before: Mapping[str, bytes] = {}
     for step in steps:

@@ -42,7 +42,8 @@ def _nearest(step: RecordedStep, asked: Asked) -> Iterator[str]:
         yield "nearest:  none, the step has no commands"
         return
     number, nearest = max(
-        enumerate((command.asked for command in step.commands), 1), key=lambda entry: _likeness(asked, entry[1])
+        enumerate((command.asked for command in step.commands), 1),
+        key=lambda entry: _likeness(asked, entry[1]),
     )
     yield f"nearest:  {nearest} (in {nearest.cwd}; command {number})"
     yield f"differs:  {_difference(asked, nearest)}"
@@ -59,7 +60,11 @@ def _difference(asked: Asked, recorded: Asked) -> str:
             return f"argument {index}: asked {_word(ours)}, recorded {_word(theirs)}"
     if asked.cwd != recorded.cwd:
         return f"directory: asked {asked.cwd}, recorded {recorded.cwd}"
-    names = sorted(name for name in {*asked.env, *recorded.env} if asked.env.get(name) != recorded.env.get(name))
+    names = sorted(
+        name
+        for name in {*asked.env, *recorded.env}
+        if asked.env.get(name) != recorded.env.get(name)
+    )
     return f"environment: {', '.join(names)}"
 
 

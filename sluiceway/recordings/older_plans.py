@@ -30,7 +30,10 @@ class OlderPlans:
             elif self._unclaimed and _subcommand(asked) in ("plan", "show", "state", "apply"):
                 self._unclaimed[-1][number] = asked
         self.optional = {
-            number for commands in self._unclaimed for number, asked in commands.items() if asked.argv[1] != "apply"
+            number
+            for commands in self._unclaimed
+            for number, asked in commands.items()
+            if asked.argv[1] != "apply"
         }
         """The numbers of the commands that may not be needed today."""
 
@@ -44,18 +47,30 @@ class OlderPlans:
                     self._by_stack[stack_id] = commands
                     break
         commands = self._by_stack.get(stack_id, {})
-        if subcommand == "show" and "-json" not in asked.argv:  # the text for a person came from another plan
-            return next((number for number, recorded in commands.items() if _is_text_plan(recorded)), None)
-        numbers = [number for number, recorded in commands.items() if recorded.argv[1] == subcommand]
+        # the text for a person came from another plan
+        if subcommand == "show" and "-json" not in asked.argv:
+            return next(
+                (number for number, recorded in commands.items() if _is_text_plan(recorded)), None
+            )
+        numbers = [
+            number for number, recorded in commands.items() if recorded.argv[1] == subcommand
+        ]
         if subcommand not in ("plan", "show"):
             return next(iter(numbers), None)
         file = _file_of(asked)
         files = (file,) if file in (_PLAIN, _SECOND) else (_REFRESHING, _PLAIN)
-        return next((number for file in files for number in numbers if _file_of(commands[number]) == file), None)
+        return next(
+            (number for file in files for number in numbers if _file_of(commands[number]) == file),
+            None,
+        )
 
     def init_for(self, asked: Asked, used: set[int]) -> int | None:
         """Return the number of the ``init`` that serves ``asked``. One served all workspaces, and ran in none."""
-        numbers = [number for number, init in self._inits.items() if (init.argv, init.cwd) == (asked.argv, asked.cwd)]
+        numbers = [
+            number
+            for number, init in self._inits.items()
+            if (init.argv, init.cwd) == (asked.argv, asked.cwd)
+        ]
         return min(numbers, key=lambda number: number in used, default=None)
 
 
@@ -69,7 +84,10 @@ def _stack_of(plan: Asked) -> object:
 
 
 def _file_of(asked: Asked) -> str:
-    return next((word.removeprefix("-out=") for word in asked.argv if word.startswith(("<plan", "-out="))), "")
+    return next(
+        (word.removeprefix("-out=") for word in asked.argv if word.startswith(("<plan", "-out="))),
+        "",
+    )
 
 
 def _is_text_plan(asked: Asked) -> bool:

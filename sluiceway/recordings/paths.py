@@ -20,7 +20,11 @@ class Places:
     """
 
     def __init__(
-        self, root: Path, private: Path, named: Mapping[str, str], originals: Mapping[str, str] | None = None
+        self,
+        root: Path,
+        private: Path,
+        named: Mapping[str, str],
+        originals: Mapping[str, str] | None = None,
     ) -> None:
         self._originals = originals or {}
         self.paths = {**named, ROOT: str(root), TMP: str(private)}
@@ -30,8 +34,11 @@ class Places:
     def hide(self, text: str) -> str:
         """Return ``text`` with a placeholder for each private path."""
         text = with_originals(text, self._originals)
-        longest_first = sorted((path for path in self._placeholders if path in text), key=len, reverse=True)
-        if not longest_first or text in self._placeholders:  # most words: spares compiling a pattern for each
+        longest_first = sorted(
+            (path for path in self._placeholders if path in text), key=len, reverse=True
+        )
+        # most words: spares compiling a pattern for each
+        if not longest_first or text in self._placeholders:
             return self._placeholders.get(text, text)
         # A path ends where a name can't go on: /tmp/a is not the start of /tmp/ab.
         private = "(?:" + "|".join(map(re.escape, longest_first)) + r")(?![\w-])"

@@ -40,8 +40,14 @@ _T = TypeVar("_T")
 def find(path: Path) -> Path | None:
     """Return the file or directory of the recording that ``path`` names, with or without ``.yaml``; None if none."""
     bare = str(path).removesuffix(SUFFIX)
-    places = ((path, path), (path, path / MANIFEST), (bare + SUFFIX, bare + SUFFIX), (bare, Path(bare, MANIFEST)))
-    return next((Path(place) for place, file in places if os.path.isfile(file)), None)  # noqa: PTH113 # never raises
+    places = (
+        (path, path),
+        (path, path / MANIFEST),
+        (bare + SUFFIX, bare + SUFFIX),
+        (bare, Path(bare, MANIFEST)),
+    )
+    # never raises
+    return next((Path(place) for place, file in places if os.path.isfile(file)), None)  # noqa: PTH113
 
 
 def load_recording(path: Path) -> Recording:
@@ -54,7 +60,9 @@ def load_recording(path: Path) -> Recording:
         with file.open("rb") as stream:
             return parse(stream.read(min(file.stat().st_size, MOST_MIB * MIB + 1)), file)
     except OSError as error:
-        raise RecordingError(f"the recording {found} is not whole: {error.filename}: {error.strerror}") from None
+        raise RecordingError(
+            f"the recording {found} is not whole: {error.filename}: {error.strerror}"
+        ) from None
 
 
 def parse(data: bytes, file: Path) -> Recording:
@@ -66,7 +74,9 @@ def parse(data: bytes, file: Path) -> Recording:
         line = cause_of(data.decode("utf-8", "replace"), error).line
         raise RecordingError(f"{file} is damaged: line {line} can't be read as YAML") from None
     except (ArithmeticError, AttributeError, LookupError, TypeError, ValueError):
-        raise RecordingError(f"{file} is no recording, or a part of it is missing or was edited") from None
+        raise RecordingError(
+            f"{file} is no recording, or a part of it is missing or was edited"
+        ) from None
 
 
 def _refuse_too_much(data: bytes, file: Path) -> None:
@@ -87,26 +97,39 @@ def _refuse_too_much(data: bytes, file: Path) -> None:
             anchor, start = opened.pop()
             anchored[anchor] = size - start
         if max(size, len(data)) > MOST_MIB * MIB or len(opened) > DEEPEST:
-            raise RecordingError(f"{file} is too large for a recording: at most {MOST_MIB} MiB, {DEEPEST} levels deep")
+            raise RecordingError(
+                f"{file} is too large for a recording: at most {MOST_MIB} MiB, {DEEPEST} levels deep"
+            )
 
 
 def _recording(document: Any, file: Path) -> Recording:
     form, items = _of(int, document["format"]), _of(list, document["steps"])
     if form not in (1, FORMAT):
-        raise RecordingError(f"{file} is of format {form}, and this Sluiceway reads formats 1 and {FORMAT}")
+        raise RecordingError(
+            f"{file} is of format {form}, and this Sluiceway reads formats 1 and {FORMAT}"
+        )
     if not 0 < len(items) <= MOST_STEPS:
-        raise RecordingError(f"{file} has {len(items)} steps, and a recording has 1 to {MOST_STEPS}")
+        raise RecordingError(
+            f"{file} has {len(items)} steps, and a recording has 1 to {MOST_STEPS}"
+        )
     if form == 1:
         path, steps = file.parent, tuple(_step_in_directory(item, file.parent) for item in items)
     else:
         path, steps = file, tuple(_steps(items))
         if document["digest"] != digest(steps):
-            raise RecordingError(f"{file} was edited or cut short: its steps no longer match its digest")
+            raise RecordingError(
+                f"{file} was edited or cut short: its steps no longer match its digest"
+            )
     scenario, description, repository, cluster = (
         _text(document[key]) for key in ("scenario", "description", "repository", "cluster")
     )
-    versions, scenario_digest = _texts(document["versions"]), _text(document.get("scenario_digest", ""))
-    return Recording(path, scenario, description, repository, cluster, versions, steps, scenario_digest)
+    versions, scenario_digest = (
+        _texts(document["versions"]),
+        _text(document.get("scenario_digest", "")),
+    )
+    return Recording(
+        path, scenario, description, repository, cluster, versions, steps, scenario_digest
+    )
 
 
 def _steps(items: list[Any]) -> Iterator[RecordedStep]:
@@ -119,14 +142,18 @@ def _steps(items: list[Any]) -> Iterator[RecordedStep]:
                 del files[_inside(name)]
             else:
                 files[_inside(name)] = _bytes(content)
-        yield RecordedStep(_text(item[does]), _text(does), tuple(map(_command, item["commands"])), files)
+        yield RecordedStep(
+            _text(item[does]), _text(does), tuple(map(_command, item["commands"])), files
+        )
 
 
 def _command(item: Any) -> RecordedCommand:
     run = _text(item["run"])
     argv = shlex.split(run) if "'" in run else run.split()
     asked = Asked(tuple(argv), _text(item.get("in", ROOT)), _texts(item.get("env", {})))
-    return RecordedCommand(asked, _exit_code(item), _bytes(item.get("stdout", "")), _bytes(item.get("stderr", "")))
+    return RecordedCommand(
+        asked, _exit_code(item), _bytes(item.get("stdout", "")), _bytes(item.get("stderr", ""))
+    )
 
 
 def _step_in_directory(item: Any, directory: Path) -> RecordedStep:
@@ -145,7 +172,11 @@ def _command_in_directory(item: Any, directory: Path) -> RecordedCommand:
 
 def files_in(root: Path) -> dict[str, bytes]:
     """Return every file under ``root`` by its relative path, forward slashes; a link is read as what it leads to."""
-    return {path.relative_to(root).as_posix(): path.read_bytes() for path in sorted(root.rglob("*")) if path.is_file()}
+    return {
+        path.relative_to(root).as_posix(): path.read_bytes()
+        for path in sorted(root.rglob("*"))
+        if path.is_file()
+    }
 
 
 def _exit_code(item: Any) -> int | None:

@@ -66,7 +66,9 @@ class Replay:
             for path, data in paths.items():
                 path.write_bytes(data)
         except OSError as error:
-            raise RecordingError(f"the files of {self.recording.path} can't be written: {error.strerror}") from None
+            raise RecordingError(
+                f"the files of {self.recording.path} can't be written: {error.strerror}"
+            ) from None
 
     @classmethod
     def open(cls, text: str, *, does: str = "", timed: bool = False) -> Self:
@@ -137,7 +139,8 @@ class Replay:
                 return self.step.commands[number - 1]
         if not older.argv:
             return RecordedCommand(asked, 0)
-        from sluiceway.recordings.missing import how_to_record, no_answer  # noqa: PLC0415 # rarely needed
+        # rarely needed
+        from sluiceway.recordings.missing import how_to_record, no_answer  # noqa: PLC0415
 
         text = no_answer(self.recording, self.step, asked, stack_id)
         self.missing.append(text)

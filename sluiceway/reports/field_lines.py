@@ -66,12 +66,17 @@ def change_lines(change: Change) -> list[FieldLine]:
     if change.op == "none" and change.tracking == "import":  # only a tool's own bookkeeping changes
         return []
     shown = {item.path: value(item) for item in change.values}
-    keys = keys_without_edit(change.changed_keys if change.edits else (*change.changed_keys, *shown), change.edits)
+    keys = keys_without_edit(
+        change.changed_keys if change.edits else (*change.changed_keys, *shown), change.edits
+    )
     lines = [(_line(edit), edit.keys) for edit in change.edits]
     lines += [(FieldLine(key, value=shown.get(key)), (key,)) for key in keys]
     held = _holders(change)
     if change.tracking != "import":
-        lines += [(FieldLine(path), ()) for path in sorted_unique(held.keys() - {line.name for line, _ in lines})]
+        lines += [
+            (FieldLine(path), ())
+            for path in sorted_unique(held.keys() - {line.name for line, _ in lines})
+        ]
     forcing = set(change.replace_keys)
 
     def remarked(line: FieldLine, own: Sequence[str]) -> FieldLine:
@@ -88,13 +93,17 @@ def _descriptions_in_one(lines: list[FieldLine]) -> list[FieldLine]:
     texts = len(lines) - len(rest)
     if texts <= _MOST_PARTS:
         return lines
-    return [*rest, FieldLine("spec.versions", "~", remarks=((f"{texts} descriptions of fields", ""),))]
+    return [
+        *rest,
+        FieldLine("spec.versions", "~", remarks=((f"{texts} descriptions of fields", ""),)),
+    ]
 
 
 def drift_lines(change: Change) -> list[FieldLine]:
     """Return what was done to the fields of an object outside the code, below each holder what it holds."""
     lines = [
-        FieldLine(_holder(it), word="by", below=tuple(_drifted_fields(it.edits, it.keys))) for it in change.holders
+        FieldLine(_holder(it), word="by", below=tuple(_drifted_fields(it.edits, it.keys)))
+        for it in change.holders
     ]
     rest = set(change.changed_keys).difference(*(held.keys for held in change.holders))
     held_edits = {(edit.op, edit.path) for held in change.holders for edit in held.edits}
@@ -109,10 +118,14 @@ def field_count(lines: Iterable[FieldLine]) -> int:
 
 def bracketed(remarks: Iterable[Remark], inert: Callable[[str], str]) -> str:
     """Return each remark in brackets behind a blank; ``inert`` writes what comes from outside."""
-    return "".join(f" ({' '.join(filter(None, (ours, text and inert(text))))})" for ours, text in remarks)
+    return "".join(
+        f" ({' '.join(filter(None, (ours, text and inert(text))))})" for ours, text in remarks
+    )
 
 
-def as_markdown(lines: Iterable[FieldLine], code: Callable[[str], str], depth: int = 1) -> Iterator[str]:
+def as_markdown(
+    lines: Iterable[FieldLine], code: Callable[[str], str], depth: int = 1
+) -> Iterator[str]:
     """Yield a list. The sign stands in the code span: outside it, ``+`` and ``-`` would begin another list."""
     for line in lines:
         name = code(f"{line.sign} {line.name}" if line.sign else line.name)
@@ -137,14 +150,18 @@ def _holders(change: Change) -> dict[str, list[Holder]]:
 
 def _line(edit: Edit) -> FieldLine:
     """Return the line of an edit; of a subtree it names the values that may be shown, and the other parts."""
-    shown = {item.path.removeprefix(edit.path).removeprefix("."): value(item) for item in edit.values}
+    shown = {
+        item.path.removeprefix(edit.path).removeprefix("."): value(item) for item in edit.values
+    }
     own = shown.pop("", None)
     covered = {place for path in shown for place in ancestors(path)}
     parts = [part for part in edit.parts if write_path((part,)) not in covered]
     if len(parts) > _MOST_PARTS:
         parts[_MOST_PARTS - 1 :] = [f"and {len(parts) - _MOST_PARTS + 1} more"]
     inside = _inside(shown, parts)
-    remarks = [("in another order", "")] if edit.op == "reorder" else [("", inside)] if inside else []
+    remarks = (
+        [("in another order", "")] if edit.op == "reorder" else [("", inside)] if inside else []
+    )
     return FieldLine(edit.path, _SIGNS[edit.op], value=own, remarks=tuple(remarks))
 
 
@@ -166,7 +183,10 @@ def _drifted_fields(edits: Sequence[Edit], keys: Iterable[str]) -> list[FieldLin
 
 def _shortened(lines: Iterable[FieldLine]) -> list[FieldLine]:
     """Leave out the way to a pod's containers and volumes, and say any other long start once."""
-    return _grouped(replace(it, name=re.sub(f"^{POD_SPEC}", "", it.name)) if it.sign or it.word else it for it in lines)
+    return _grouped(
+        replace(it, name=re.sub(f"^{POD_SPEC}", "", it.name)) if it.sign or it.word else it
+        for it in lines
+    )
 
 
 def _grouped(lines: Iterable[FieldLine], levels: int = 3) -> list[FieldLine]:
@@ -177,7 +197,11 @@ def _grouped(lines: Iterable[FieldLine], levels: int = 3) -> list[FieldLine]:
         start = "".join(ways[0][: shared_start(*ways)])
         if levels and len(group) > 1 and len(start) >= _LONG:
             rest = (replace(line, name=line.name.removeprefix(start)) for line in group)
-            group = [FieldLine(start.removesuffix("."), word="in", below=tuple(_grouped(rest, levels - 1)))]
+            group = [
+                FieldLine(
+                    start.removesuffix("."), word="in", below=tuple(_grouped(rest, levels - 1))
+                )
+            ]
         found += group
     return found
 

@@ -46,23 +46,31 @@ def rows_html(rows: Sequence[Row], options: Sequence[str] | None = (), act: str 
     losing = {anchor: view for anchor, view in views.items() if view.destructive}
     failed = {anchor: view for anchor, view in views.items() if view.reasons}
     lost = ", ".join(
-        count.words for count in counted([it.change for view in losing.values() for it in view.destructive])
+        count.words
+        for count in counted([it.change for view in losing.values() for it in view.destructive])
     )
     callouts = _callout(lost, losing), _callout(number(len(failed), "failure"), failed)
     return page(
         title,
         header(title, element("p", f"{tally or 'No stacks'}."), *callouts),
         _tools(states) if rows else None,
-        element("main", *(_row(view, anchor, options) for anchor, view in views.items()), id="report"),
+        element(
+            "main", *(_row(view, anchor, options) for anchor, view in views.items()), id="report"
+        ),
         _together(rows, options),
     )
 
 
 def check_html(problems: Sequence[Problem], stacks: Sequence[Stack]) -> str:
     """Return the page of what ``check`` found."""
-    title = number(len(problems), "problem") if problems else f"No problems in {number(len(stacks), 'stack')}"
+    title = (
+        number(len(problems), "problem")
+        if problems
+        else f"No problems in {number(len(stacks), 'stack')}"
+    )
     items = [
-        element("li", element("code", place(problem)), f": {problem.problem}", class_="said") for problem in problems
+        element("li", element("code", place(problem)), f": {problem.problem}", class_="said")
+        for problem in problems
     ]
     return page(title, header(title), element("main", _list(items), id="report"))
 
@@ -93,7 +101,10 @@ def _callout(words: str, views: Mapping[str, RowView]) -> Element | None:
 def _tools(states: Mapping[str, int]) -> Element:
     """Return the search, which the page's script shows: without one it could do nothing."""
     options = [element("option", f"All ({sum(states.values())})", value="")]
-    options += [element("option", f"{state_words(it).capitalize()} ({n})", value=it) for it, n in states.items()]
+    options += [
+        element("option", f"{state_words(it).capitalize()} ({n})", value=it)
+        for it, n in states.items()
+    ]
     search = "Search stacks, objects and fields"
     return element(
         "div",
@@ -103,7 +114,9 @@ def _tools(states: Mapping[str, int]) -> Element:
             element("input", type="search", id="query", autocomplete="off", spellcheck="false"),
             class_="wide",
         ),
-        element("div", element("label", "State", for_="state"), element("select", *options, id="state")),
+        element(
+            "div", element("label", "State", for_="state"), element("select", *options, id="state")
+        ),
         element("button", "Open all", type="button", id="open"),
         element("button", "Close all", type="button", id="close"),
         element("p", role="status", id="count", class_="faint"),
@@ -133,11 +146,16 @@ def _row(view: RowView, anchor: str, options: Sequence[str] | None) -> Element:
 def _facts(view: RowView) -> Element:
     facts: list[Element | str] = []
     for count in view.counts:
-        facts += [element("strong", count.words, class_="loud") if count.destructive else count.words, ", "]
+        facts += [
+            element("strong", count.words, class_="loud") if count.destructive else count.words,
+            ", ",
+        ]
     if destination := view.row.destination:
         facts += [f"{destination.kind} ", element("bdi", destination.name, class_="said"), ", "]
     tool = element("span", view.row.tool, class_="said")
-    return element("p", *facts, element("span", tool, f", {duration(view.row.seconds)}", class_="faint"))
+    return element(
+        "p", *facts, element("span", tool, f", {duration(view.row.seconds)}", class_="faint")
+    )
 
 
 def _sentence(label: str, text: str) -> Element:
@@ -150,14 +168,20 @@ def _lists(view: RowView) -> Iterator[Element]:
         yield element("div", _list(_objects(view.destructive)), class_="list")
     if view.others:
         yield _fold(
-            ", ".join(count.words for count in counted([it.change for it in view.others])), _objects(view.others)
+            ", ".join(count.words for count in counted([it.change for it in view.others])),
+            _objects(view.others),
         )
     if view.relabelled:
-        yield _fold(f"Updates of {view.relabelled.words}", _objects(view.relabelled.objects), closed=True)
+        yield _fold(
+            f"Updates of {view.relabelled.words}", _objects(view.relabelled.objects), closed=True
+        )
     if view.drift:
         yield _fold(view.drift_words, _objects(view.drift))
     for verb, addresses in view.done.items():
-        if items := [_item(verb, "delete" if verb == "deleted" else "create", address) for address in addresses]:
+        if items := [
+            _item(verb, "delete" if verb == "deleted" else "create", address)
+            for address in addresses
+        ]:
             yield _fold(f"{number(len(items), 'object')} {verb}", items)
 
 
@@ -171,7 +195,10 @@ def _list(items: Iterable[Element], looks: str = "items") -> Element:
 
 
 def _objects(objects: Iterable[ObjectView]) -> list[Element]:
-    return [_item(it.verb, it.change.op, it.change.address, *_remarks(it.remarks), _paths(it.fields)) for it in objects]
+    return [
+        _item(it.verb, it.change.op, it.change.address, *_remarks(it.remarks), _paths(it.fields))
+        for it in objects
+    ]
 
 
 def _item(verb: str, looks: str, address: str, *more: Element | None) -> Element:
@@ -181,11 +208,15 @@ def _item(verb: str, looks: str, address: str, *more: Element | None) -> Element
 
 def _remarks(remarks: Iterable[Remark]) -> Iterator[Element]:
     for ours, text in remarks:
-        yield element("span", f" ({ours}", ours and text and " ", element("code", text) if text else None, ")")
+        yield element(
+            "span", f" ({ours}", ours and text and " ", element("code", text) if text else None, ")"
+        )
 
 
 def _path(line: FieldLine) -> Element:
-    sign = element("span", f"{line.sign} ", class_=f"sign {_SIGNS[line.sign]}") if line.sign else None
+    sign = (
+        element("span", f"{line.sign} ", class_=f"sign {_SIGNS[line.sign]}") if line.sign else None
+    )
     return element(
         "li",
         line.word and f"{line.word} ",
@@ -203,7 +234,9 @@ def _paths(lines: Sequence[FieldLine]) -> Element | None:
     listed = _list(map(_path, lines), "paths")
     if len(lines) <= _MANY:
         return listed
-    return element("details", element("summary", number(field_count(lines), "field")), listed, class_="paths")
+    return element(
+        "details", element("summary", number(field_count(lines), "field")), listed, class_="paths"
+    )
 
 
 def _command(view: RowView, options: Sequence[str] | None) -> Iterator[Element]:
@@ -224,7 +257,12 @@ def _together(rows: Sequence[Row], options: Sequence[str] | None) -> Element | N
 def _with_copy_button(command: str, *label: str | Element) -> Element:
     """Return a command and its button. ``label`` tells the buttons apart for a screen reader."""
     button = element(
-        "button", "Copy", element("span", *label, class_="unseen"), type="button", class_="copy", hidden=""
+        "button",
+        "Copy",
+        element("span", *label, class_="unseen"),
+        type="button",
+        class_="copy",
+        hidden="",
     )
     status = element("span", role="status", class_="faint")
     return element("div", element("code", command), button, status, class_="command")

@@ -34,13 +34,17 @@ def rows_document(rows: Iterable[Row]) -> Document:
 
 def check_document(problems: Iterable[Problem], stacks: Iterable[Stack]) -> Document:
     """Return what ``check`` prints."""
-    found = [_present(file=it.file, line=it.line, key=it.key, problem=it.problem) for it in problems]
+    found = [
+        _present(file=it.file, line=it.line, key=it.key, problem=it.problem) for it in problems
+    ]
     return {"version": 1, "problems": found, "stacks": [stack.id for stack in stacks]}
 
 
 def stacks_document(stacks: Iterable[Stack]) -> Document:
     """Return what ``stacks`` prints."""
-    found = [_present(stack=it.id, path=it.path, tool=it.tool, options=dict(it.options)) for it in stacks]
+    found = [
+        _present(stack=it.id, path=it.path, tool=it.tool, options=dict(it.options)) for it in stacks
+    ]
     return {"version": 1, "stacks": found}
 
 
@@ -96,12 +100,24 @@ def _drift(change: Change) -> Document:
 
 def _object(change: Change, op: Op) -> Document:
     keys = list(sorted_unique(change.changed_keys))
-    return {"address": change.address, "type": change.type, "name": change.name, "op": op, "changedKeys": keys}
+    return {
+        "address": change.address,
+        "type": change.type,
+        "name": change.name,
+        "op": op,
+        "changedKeys": keys,
+    }
 
 
 def _edits(edits: Iterable[Edit]) -> list[Document] | None:
     return [
-        _present(op=it.op, path=it.path, keys=list(it.keys), values=_values(it.values), parts=list(it.parts) or None)
+        _present(
+            op=it.op,
+            path=it.path,
+            keys=list(it.keys),
+            values=_values(it.values),
+            parts=list(it.parts) or None,
+        )
         for it in edits
     ] or None
 
@@ -123,5 +139,9 @@ def _holder(holder: Holder) -> Document:
 
 def _reason(reason: Reason) -> Document:
     return _present(
-        kind=reason.kind, names=dict(reason.names), text=reason.text, exitCode=reason.exit_code, detail=reason.detail
+        kind=reason.kind,
+        names=dict(reason.names),
+        text=reason.text,
+        exitCode=reason.exit_code,
+        detail=reason.detail,
     )

@@ -17,7 +17,11 @@ from sluiceway.reports.view import RowView, place
 
 
 def rows_junit(
-    rows: Sequence[Row], options: Sequence[str] | None = (), act: str = "preview", *, strict: bool = False
+    rows: Sequence[Row],
+    options: Sequence[str] | None = (),
+    act: str = "preview",
+    *,
+    strict: bool = False,
 ) -> str:
     """Return ``rows`` as the test suite of the command ``act``; ``options`` are those that a deploy has to repeat.
 
@@ -25,15 +29,29 @@ def rows_junit(
     unless ``strict``: then it is a failure. An error that is excused is a skipped test.
     """
     views = [RowView(row) for row in rows]
-    cases = [_case(act, it.row.stack, it.row.seconds, _trouble(it, strict=strict), _log(it, options)) for it in views]
+    cases = [
+        _case(act, it.row.stack, it.row.seconds, _trouble(it, strict=strict), _log(it, options))
+        for it in views
+    ]
     states = Counter(view.state for view in views)
-    return _document(act, cases, sum(row.seconds for row in rows), {name: str(states[name]) for name in sorted(states)})
+    return _document(
+        act,
+        cases,
+        sum(row.seconds for row in rows),
+        {name: str(states[name]) for name in sorted(states)},
+    )
 
 
 def check_junit(problems: Sequence[Problem], stacks: Sequence[Stack]) -> str:
     """Return what ``check`` found: a failure for each problem, or that every stack is in order."""
     wrong = [
-        _case("check", place(problem), 0.0, ("failure", "problem", problem.problem), as_text(problem_lines([problem])))
+        _case(
+            "check",
+            place(problem),
+            0.0,
+            ("failure", "problem", problem.problem),
+            as_text(problem_lines([problem])),
+        )
         for problem in problems
     ]
     names = [stack.id for stack in stacks] or ["sluiceway.yaml"]
@@ -56,11 +74,18 @@ def _trouble(view: RowView, *, strict: bool) -> tuple[str, str, str] | None:
 
 def _log(view: RowView, options: Sequence[str] | None) -> str:
     command = view.command(options)
-    return as_text(row_lines(view.row)) + (f"To deploy exactly this: {command}\n" if command else "")
+    return as_text(row_lines(view.row)) + (
+        f"To deploy exactly this: {command}\n" if command else ""
+    )
 
 
-def _case(act: str, name: str, seconds: float, trouble: tuple[str, str, str] | None = None, log: str = "") -> Element:
-    case = Element("testcase", {"classname": f"sluiceway.{act}", "name": visible(name), "time": f"{seconds:.3f}"})
+def _case(
+    act: str, name: str, seconds: float, trouble: tuple[str, str, str] | None = None, log: str = ""
+) -> Element:
+    case = Element(
+        "testcase",
+        {"classname": f"sluiceway.{act}", "name": visible(name), "time": f"{seconds:.3f}"},
+    )
     if trouble is not None:
         kind, word, message = trouble
         typed = {} if kind == "skipped" else {"type": word}
@@ -70,7 +95,9 @@ def _case(act: str, name: str, seconds: float, trouble: tuple[str, str, str] | N
     return case
 
 
-def _document(act: str, cases: Sequence[Element], seconds: float, facts: dict[str, str] | None = None) -> str:
+def _document(
+    act: str, cases: Sequence[Element], seconds: float, facts: dict[str, str] | None = None
+) -> str:
     totals = {
         "tests": str(len(cases)),
         "failures": str(sum(case.find("failure") is not None for case in cases)),

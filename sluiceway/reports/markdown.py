@@ -8,7 +8,15 @@ from sluiceway.model.rows import Row
 from sluiceway.model.stacks import Problem, Stack
 from sluiceway.model.text import code, escaped, number, with_code_spans
 from sluiceway.reports.field_lines import as_markdown, bracketed
-from sluiceway.reports.view import Count, ObjectView, Relabelled, RowView, losses, place, stack_options
+from sluiceway.reports.view import (
+    Count,
+    ObjectView,
+    Relabelled,
+    RowView,
+    losses,
+    place,
+    stack_options,
+)
 
 _MOST_NAMED = 20
 """Stacks with deletes that the head of a summary names."""
@@ -28,14 +36,18 @@ class Detail(IntEnum):
 
 def rows_markdown(rows: Sequence[Row], options: Sequence[str] | None = ()) -> str:
     """Return the report of ``rows``; ``options`` are the command-line options that a deploy has to repeat."""
-    return "\n\n".join(_row(RowView(row), options) for row in rows) + "\n" if rows else "No stacks.\n"
+    return (
+        "\n\n".join(_row(RowView(row), options) for row in rows) + "\n" if rows else "No stacks.\n"
+    )
 
 
 def check_markdown(problems: Sequence[Problem], stacks: Sequence[Stack]) -> str:
     """Return what ``check`` found."""
     if not problems:
         return f"No problems in {number(len(stacks), 'stack')}.\n"
-    return "".join(f"- {code(place(problem))}: {escaped(problem.problem)}\n" for problem in problems)
+    return "".join(
+        f"- {code(place(problem))}: {escaped(problem.problem)}\n" for problem in problems
+    )
 
 
 def stacks_markdown(stacks: Sequence[Stack]) -> str:
@@ -43,7 +55,9 @@ def stacks_markdown(stacks: Sequence[Stack]) -> str:
     lines = []
     for stack, options in stack_options(stacks):
         more = "".join(f", {code(name)} {code(text)}" for name, text in options)
-        lines.append(f"- {code(stack.id)}: tool {code(stack.tool)}, path {code(stack.path)}{more}\n")
+        lines.append(
+            f"- {code(stack.id)}: tool {code(stack.tool)}, path {code(stack.path)}{more}\n"
+        )
     return "".join(lines) or "No stacks.\n"
 
 
@@ -75,7 +89,9 @@ def object_list(
         yield from as_markdown(it.fields, span) if fields else ()
 
 
-def relabelled_list(relabelled: Relabelled | None, span: Span, *, values: bool = True) -> Iterator[str]:
+def relabelled_list(
+    relabelled: Relabelled | None, span: Span, *, values: bool = True
+) -> Iterator[str]:
     """Yield the one list item of objects that only get new labels, and below it their ``values``."""
     if relabelled:
         yield f"- update {relabelled.words}"
@@ -87,7 +103,9 @@ def _row(view: RowView, options: Sequence[str] | None, detail: Detail = Detail.W
     whole, all_objects = detail is Detail.WHOLE, detail < Detail.LOSSES
 
     def listed(objects: Iterable[ObjectView]) -> list[str]:
-        shown = (it for it in objects if all_objects or (it.destructive and detail is Detail.LOSSES))
+        shown = (
+            it for it in objects if all_objects or (it.destructive and detail is Detail.LOSSES)
+        )
         return list(object_list(shown, code, fields=whole))
 
     changes = listed((*view.destructive, *view.others))
@@ -115,7 +133,9 @@ def _done(view: RowView, *, named: bool) -> Iterator[str]:
             yield f"- {verb} {number(len(addresses), 'object')}"
 
 
-def summary_markdown(rows: Sequence[Row], act: str, options: Sequence[str] | None, room: int) -> str:
+def summary_markdown(
+    rows: Sequence[Row], act: str, options: Sequence[str] | None, room: int
+) -> str:
     """Return the report of what the command ``act`` gave, in at most ``room`` bytes of UTF-8.
 
     The longest rows lose their fields first, then their creates and updates, then all but their counts: of a row's
@@ -128,7 +148,9 @@ def summary_markdown(rows: Sequence[Row], act: str, options: Sequence[str] | Non
     texts = [_row(view, options) for view in views]
     left = room - _size(head, *texts) + len("\n\n")
     while left < 0 and min(details, default=Detail.COUNTS) < Detail.COUNTS:
-        size, longest = max((_size(text), at) for at, text in enumerate(texts) if details[at] < Detail.COUNTS)
+        size, longest = max(
+            (_size(text), at) for at, text in enumerate(texts) if details[at] < Detail.COUNTS
+        )
         details[longest] = Detail(details[longest] + 1)
         texts[longest] = _row(views[longest], options, details[longest])
         left += size - _size(texts[longest])
@@ -141,8 +163,14 @@ def _head(views: Sequence[RowView], act: str) -> Iterator[str]:
     states = sorted(Counter(view.state_words for view in views).items())
     tally = ", ".join(f"{count} {state}" for state, count in states)
     yield f"{number(len(views), 'stack')}: {tally}" if views else "No stacks."
-    if losing := [f"- **{losses(view.row)}** in {code(view.row.stack)}" for view in views if view.destructive]:
-        more = [f"- {number(len(losing) - _MOST_NAMED, 'more stack')}"] if len(losing) > _MOST_NAMED else []
+    if losing := [
+        f"- **{losses(view.row)}** in {code(view.row.stack)}" for view in views if view.destructive
+    ]:
+        more = (
+            [f"- {number(len(losing) - _MOST_NAMED, 'more stack')}"]
+            if len(losing) > _MOST_NAMED
+            else []
+        )
         yield "\n".join([*losing[:_MOST_NAMED], *more])
 
 

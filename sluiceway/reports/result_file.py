@@ -6,7 +6,9 @@ from typing_extensions import TypedDict
 
 from sluiceway.reports.schema import Says, strict_schema
 
-Command = Literal["scan", "resolve", "apply", "settle", "auto", "pr-preview", "pr-comment", "check-github"]
+Command = Literal[
+    "scan", "resolve", "apply", "settle", "auto", "pr-preview", "pr-comment", "check-github"
+]
 Fate = Literal["queued", "waiting", "deployed", "in-sync", "moved", "refused", "failed", "error"]
 
 _Stack = Annotated[str, Says("A stack's id. It is opaque: never split it.")]
@@ -36,7 +38,9 @@ class DeploymentDocument(TypedDict):
     ticker: _Login
     outcome: Annotated[
         Fate,
-        Says("queued: an apply job follows; waiting: for other stacks; else how it ended (error: the run died)."),
+        Says(
+            "queued: an apply job follows; waiting: for other stacks; else how it ended (error: the run died)."
+        ),
     ]
     note: NotRequired[_Sentence]
 
@@ -55,7 +59,12 @@ class GoDocument(TypedDict):
     deployment: _Record
     stack: _Stack
     environment: NotRequired[
-        Annotated[str, Says("The stack's GitHub environment, else sluiceway. Its rules hold only a job that names it.")]
+        Annotated[
+            str,
+            Says(
+                "The stack's GitHub environment, else sluiceway. Its rules hold only a job that names it."
+            ),
+        ]
     ]
 
 
@@ -68,11 +77,17 @@ class ResultDocument(TypedDict):
     dashboardUrl: NotRequired[Annotated[str, Says("The page of the dashboard issue.")]]
     commentUrl: NotRequired[Annotated[str, Says("The page of the comment on a pull request.")]]
     counts: NotRequired[CountsDocument]
-    deployments: Annotated[list[DeploymentDocument], Says("In the order in which they were dealt with.")]
+    deployments: Annotated[
+        list[DeploymentDocument], Says("In the order in which they were dealt with.")
+    ]
     refused: Annotated[list[RefusalDocument], Says("Ticks that deploy nothing.")]
     matrix: Annotated[list[GoDocument], Says("What is to be deployed by apply jobs.")]
-    rescan: Annotated[bool, Says("A scan is due: its box is ticked, a row is missing, or a tick waits for one.")]
-    problems: Annotated[list[_Sentence], Says("Why the outcome is failed, as far as no row says it.")]
+    rescan: Annotated[
+        bool, Says("A scan is due: its box is ticked, a row is missing, or a tick waits for one.")
+    ]
+    problems: Annotated[
+        list[_Sentence], Says("Why the outcome is failed, as far as no row says it.")
+    ]
 
 
 def result_schema() -> dict[str, Any]:

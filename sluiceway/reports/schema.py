@@ -17,7 +17,10 @@ _FAILED: dict[str, Any] = {"properties": {"state": {"const": "preview-failed"}}}
 _ROW_RULES: list[dict[str, Any]] = [
     {"if": _FAILED, "then": {"required": ["reason"], "properties": {"hash": False}}},
     {
-        "if": {"properties": {"outcome": {"enum": ["deployed", "in-sync", "moved"]}}, "required": ["outcome"]},
+        "if": {
+            "properties": {"outcome": {"enum": ["deployed", "in-sync", "moved"]}},
+            "required": ["outcome"],
+        },
         "then": {"required": ["hash"], "not": _FAILED},
     },
     {
@@ -45,10 +48,15 @@ class Says:
     def __get_pydantic_json_schema__(self, schema: Any, handler: Any) -> dict[str, Any]:
         """Return the field's schema with these words in it; pydantic calls this, and only when one is generated."""
         own = {"description": self.description, "pattern": self.pattern, "minimum": self.minimum}
-        return {**handler(schema), **{key: given for key, given in own.items() if given is not None}}
+        return {
+            **handler(schema),
+            **{key: given for key, given in own.items() if given is not None},
+        }
 
 
-Version = Annotated[Literal[1], Says("The format's version. It increases when a field is removed or renamed.")]
+Version = Annotated[
+    Literal[1], Says("The format's version. It increases when a field is removed or renamed.")
+]
 Id = Annotated[str, Says("A stack's id. It is opaque: never split it.")]
 Address = Annotated[str, Says("An object's address: opaque, and unique within one list.")]
 Paths = Annotated[list[str], Says("Property paths, sorted.")]
@@ -81,15 +89,24 @@ class EditDocument(TypedDict):
     """One line of a row: a field that is added, changed or removed, or a list whose items change places."""
 
     op: Annotated[EditOp, Says("What the deploy does; in drift, what was done outside the code.")]
-    path: Annotated[str, Says("The whole path, with list items by their names where they have some.")]
+    path: Annotated[
+        str, Says("The whole path, with list items by their names where they have some.")
+    ]
     keys: Annotated[list[str], Says("The changedKeys that this line stands for, sorted.")]
     values: NotRequired[
-        Annotated[list[ValueDocument], Says("The values at or below path that dashboard.showValues allows.")]
+        Annotated[
+            list[ValueDocument],
+            Says("The values at or below path that dashboard.showValues allows."),
+        ]
     ]
-    parts: NotRequired[Annotated[list[str], Says("The keys of a map that is added or removed as a whole.")]]
+    parts: NotRequired[
+        Annotated[list[str], Says("The keys of a map that is added or removed as a whole.")]
+    ]
 
 
-Edits = Annotated[list[EditDocument], Says("The same fields as lines of a row, if the adapter provides them.")]
+Edits = Annotated[
+    list[EditDocument], Says("The same fields as lines of a row, if the adapter provides them.")
+]
 
 
 class HolderDocument(TypedDict):
@@ -97,7 +114,9 @@ class HolderDocument(TypedDict):
 
     manager: Annotated[str, Says("The field manager's name.")]
     operation: Annotated[str, Says("How it wrote: Apply or Update.")]
-    subresource: NotRequired[Annotated[str, Says("The subresource that it wrote to, such as scale.")]]
+    subresource: NotRequired[
+        Annotated[str, Says("The subresource that it wrote to, such as scale.")]
+    ]
     time: NotRequired[Annotated[str, Says("When the manager last wrote, RFC 3339.")]]
     keys: Paths
     edits: NotRequired[Edits]
@@ -113,10 +132,17 @@ class ChangeDocument(TypedDict):
     changedKeys: Annotated[list[str], Says("The paths of the fields that change, sorted.")]
     replaceKeys: Annotated[list[str], Says("The paths that force the replacement, sorted.")]
     tracking: NotRequired[
-        Annotated[Tracking, Says("Whether the tool starts or stops managing the object, or gives it a new address.")]
+        Annotated[
+            Tracking,
+            Says(
+                "Whether the tool starts or stops managing the object, or gives it a new address."
+            ),
+        ]
     ]
     previousAddress: NotRequired[Annotated[str, Says("The address before a move.")]]
-    values: NotRequired[Annotated[list[ValueDocument], Says("The values that dashboard.showValues allows.")]]
+    values: NotRequired[
+        Annotated[list[ValueDocument], Says("The values that dashboard.showValues allows.")]
+    ]
     edits: NotRequired[Edits]
     holders: NotRequired[
         Annotated[
@@ -124,7 +150,9 @@ class ChangeDocument(TypedDict):
             Says("Other owners of the changed fields, or the previous owner in a takeover."),
         ]
     ]
-    unchecked: NotRequired[Annotated[bool, Says("True where the cluster could not check the object yet.")]]
+    unchecked: NotRequired[
+        Annotated[bool, Says("True where the cluster could not check the object yet.")]
+    ]
 
 
 class DriftDocument(TypedDict):
@@ -133,9 +161,14 @@ class DriftDocument(TypedDict):
     address: Address
     type: KindOfObject
     name: Name
-    op: Annotated[Literal["update", "delete"], Says("delete: the object is gone; update: fields of it changed.")]
+    op: Annotated[
+        Literal["update", "delete"],
+        Says("delete: the object is gone; update: fields of it changed."),
+    ]
     changedKeys: Annotated[list[str], Says("The paths of the fields that someone changed, sorted.")]
-    holders: Annotated[list[HolderDocument], Says("Who holds those fields; empty where the tool can't tell.")]
+    holders: Annotated[
+        list[HolderDocument], Says("Who holds those fields; empty where the tool can't tell.")
+    ]
     edits: NotRequired[Edits]
 
 
@@ -144,10 +177,14 @@ class ReasonDocument(TypedDict):
 
     kind: Annotated[Kind, Says("What kind of failure it is.")]
     exitCode: NotRequired[
-        Annotated[int, Says("The tool's exit code, or the negative number of the signal that ended it.")]
+        Annotated[
+            int, Says("The tool's exit code, or the negative number of the signal that ended it.")
+        ]
     ]
     detail: NotRequired[Annotated[Detail, Says("The specific cause, if it was recognised.")]]
-    names: Annotated[dict[str, str], Says("The names that the reason is about. Never a property value.")]
+    names: Annotated[
+        dict[str, str], Says("The names that the reason is about. Never a property value.")
+    ]
     text: Annotated[str, Says("The message and the next step.")]
 
 
@@ -163,29 +200,52 @@ class RowDocument(TypedDict):
 
     stack: Id
     tool: Tool
-    context: NotRequired[Annotated[str, Says("The kubeconfig context that was used, if it is known. Not hashed.")]]
-    workspace: NotRequired[Annotated[str, Says("The workspace of a root module, unless it is default.")]]
+    context: NotRequired[
+        Annotated[str, Says("The kubeconfig context that was used, if it is known. Not hashed.")]
+    ]
+    workspace: NotRequired[
+        Annotated[str, Says("The workspace of a root module, unless it is default.")]
+    ]
     state: Annotated[State, Says("Whether there is something to deploy.")]
     hash: NotRequired[
         Annotated[
             str,
-            Says("The hash to approve. Present only if the preview is complete and can be deployed.", "^[0-9a-f]{16}$"),
+            Says(
+                "The hash to approve. Present only if the preview is complete and can be deployed.",
+                "^[0-9a-f]{16}$",
+            ),
         ]
     ]
     seconds: Annotated[float, Says("Wall time.", minimum=0)]
     counts: Annotated[CountsDocument, Says("How many changes of each kind.")]
-    changes: Annotated[list[ChangeDocument], Says("What a deploy would change, in the order of the addresses.")]
-    drift: NotRequired[
-        Annotated[list[DriftDocument], Says("What changed outside the code, if a drift check was requested.")]
+    changes: Annotated[
+        list[ChangeDocument], Says("What a deploy would change, in the order of the addresses.")
     ]
-    driftChecked: NotRequired[Annotated[bool, Says("Whether the requested drift check was possible and succeeded.")]]
-    driftReason: NotRequired[Annotated[ReasonDocument, Says("Why the drift check failed, if the preview did not.")]]
+    drift: NotRequired[
+        Annotated[
+            list[DriftDocument],
+            Says("What changed outside the code, if a drift check was requested."),
+        ]
+    ]
+    driftChecked: NotRequired[
+        Annotated[bool, Says("Whether the requested drift check was possible and succeeded.")]
+    ]
+    driftReason: NotRequired[
+        Annotated[ReasonDocument, Says("Why the drift check failed, if the preview did not.")]
+    ]
     notes: Annotated[list[str], Says("Remarks for the reader. They are not hashed.")]
     reason: NotRequired[Annotated[ReasonDocument, Says("Why the preview or the deploy failed.")]]
     excused: NotRequired[
-        Annotated[bool, Says("True where the stack was found and nobody asked for it: its reasons fail no run.")]
+        Annotated[
+            bool,
+            Says(
+                "True where the stack was found and nobody asked for it: its reasons fail no run."
+            ),
+        ]
     ]
-    running: NotRequired[Annotated[bool, Says("Whether the workloads of a stack that waits run, before a deploy.")]]
+    running: NotRequired[
+        Annotated[bool, Says("Whether the workloads of a stack that waits run, before a deploy.")]
+    ]
     outcome: NotRequired[Annotated[Outcome, Says("How the deploy ended.")]]
     done: NotRequired[Annotated[DoneDocument, Says("What the deploy did.")]]
 
@@ -220,7 +280,9 @@ class StackDocument(TypedDict):
     stack: Id
     path: Annotated[str, Says("Relative to the root, with forward slashes.")]
     tool: Tool
-    options: Annotated[dict[str, Any], Says("The tool's options that are set, spelled as in sluiceway.yaml.")]
+    options: Annotated[
+        dict[str, Any], Says("The tool's options that are set, spelled as in sluiceway.yaml.")
+    ]
 
 
 class StacksDocument(TypedDict):
@@ -242,7 +304,10 @@ def output_schema() -> dict[str, Any]:
 
 def strict_schema(schema: dict[str, Any], title: str) -> dict[str, Any]:
     """Return pydantic's ``schema`` with no key allowed but those it names, and without "Document" in its names."""
-    definitions = {name.removesuffix("Document"): _strict(part) for name, part in schema.pop("$defs", {}).items()}
+    definitions = {
+        name.removesuffix("Document"): _strict(part)
+        for name, part in schema.pop("$defs", {}).items()
+    }
     top = _strict(schema) if "properties" in schema else schema
     draft = "https://json-schema.org/draft/2020-12/schema"
     return {"$schema": draft, **_renamed(top), "title": title, "$defs": _renamed(definitions)}
@@ -251,12 +316,17 @@ def strict_schema(schema: dict[str, Any], title: str) -> dict[str, Any]:
 def _strict(definition: dict[str, Any]) -> dict[str, Any]:
     for field in definition["properties"].values():
         field.pop("title", None)
-    return {**definition, "title": definition["title"].removesuffix("Document"), "additionalProperties": False}
+    return {
+        **definition,
+        "title": definition["title"].removesuffix("Document"),
+        "additionalProperties": False,
+    }
 
 
 def _renamed(node: Any) -> Any:
     if isinstance(node, dict):
         return {
-            key: value.removesuffix("Document") if key == "$ref" else _renamed(value) for key, value in node.items()
+            key: value.removesuffix("Document") if key == "$ref" else _renamed(value)
+            for key, value in node.items()
         }
     return [_renamed(item) for item in node] if isinstance(node, list) else node

@@ -28,7 +28,12 @@ NARROWEST: Final = 20
 # From the whole to its parts: what stands in brackets, words, the parts of a name or path, characters.
 _LEVELS: Final = tuple(
     re.compile(expression)
-    for expression in (r"\s*(?:\([^)]*\)|\S+)", r"\s*\S+", r"\s*(?:[^\s/.,:=_-]+[/.,:=_-]*|[/.,:=_-]+)", r"\s*\S")
+    for expression in (
+        r"\s*(?:\([^)]*\)|\S+)",
+        r"\s*\S+",
+        r"\s*(?:[^\s/.,:=_-]+[/.,:=_-]*|[/.,:=_-]+)",
+        r"\s*\S",
+    )
 )
 
 
@@ -42,8 +47,14 @@ def folded(line: Line, width: int) -> list[Line]:
         return [line]
     hang = min(line.hang, width // 2)
     starts = [0, *_Folding(width, hang).starts(text)]
-    pieces = [_between(line, start, end) for start, end in zip(starts, [*starts[1:], len(text)], strict=True)]
-    return [pieces[0], *(replace(piece, spans=(Span(" " * hang), *piece.spans)) for piece in pieces[1:])]
+    pieces = [
+        _between(line, start, end)
+        for start, end in zip(starts, [*starts[1:], len(text)], strict=True)
+    ]
+    return [
+        pieces[0],
+        *(replace(piece, spans=(Span(" " * hang), *piece.spans)) for piece in pieces[1:]),
+    ]
 
 
 class _Folding:
@@ -59,7 +70,9 @@ class _Folding:
             piece, word = found[0], found[0].lstrip()
             if self._used + cell_len(piece) <= self._width:
                 self._take(cell_len(piece))
-            elif level == len(_LEVELS) - 1 or (not self._empty and self._hang + cell_len(word) <= self._width):
+            elif level == len(_LEVELS) - 1 or (
+                not self._empty and self._hang + cell_len(word) <= self._width
+            ):
                 self._used = self._hang
                 self._take(cell_len(word))
                 yield offset + found.end() - len(word)
@@ -85,7 +98,9 @@ class Painter:
     """Turns lines into text with ANSI colours, as many as the terminal has. No line is wrapped or cut."""
 
     def __init__(self) -> None:
-        self._console = Console(force_terminal=True, highlight=False, markup=False, emoji=False, soft_wrap=True)
+        self._console = Console(
+            force_terminal=True, highlight=False, markup=False, emoji=False, soft_wrap=True
+        )
 
     def painted(self, line: Line) -> str:
         """Return ``line`` and its end."""

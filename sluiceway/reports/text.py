@@ -95,17 +95,25 @@ def closing_lines(rows: Sequence[Row], options: Sequence[str] | None = ()) -> It
     if len(rows) > 1:
         states = Counter(state_words(row.shown_state).removeprefix("preview ") for row in rows)
         yield line("")
-        yield line(Span(f"{number(len(rows), 'stack')}: ", "head"), ", ".join(f"{n} {it}" for it, n in states.items()))
+        yield line(
+            Span(f"{number(len(rows), 'stack')}: ", "head"),
+            ", ".join(f"{n} {it}" for it, n in states.items()),
+        )
         # Said again: far above, it may have scrolled out of sight.
         yield from (
-            line(Span(losses(row), "delete"), f" in {visible(row.stack)}", depth=1) for row in ready if losses(row)
+            line(Span(losses(row), "delete"), f" in {visible(row.stack)}", depth=1)
+            for row in ready
+            if losses(row)
         )
     if not ready or options is None:
         return
     yield line("")
     if len(ready) > MOST_IN_A_COMMAND:
         yield line("To deploy some of them, by the hashes above:")
-        yield line(f"sluiceway deploy ID ID --hash ID=HASH --hash ID=HASH{deploy_options(ready, options)}", depth=1)
+        yield line(
+            f"sluiceway deploy ID ID --hash ID=HASH --hash ID=HASH{deploy_options(ready, options)}",
+            depth=1,
+        )
         return
     yield line("To deploy exactly this:" if len(ready) == 1 else "To deploy exactly all this:")
     yield line(deploy_command(*ready, options=options), depth=1, whole=True)
@@ -132,7 +140,10 @@ def _head(view: RowView) -> Line:
     word, style = _HEADS[view.state]
     parts = [Span(f"{word:<{_WIDTH}}  ", style), Span(visible(view.row.stack), "head")]
     for index, count in enumerate(view.counts):
-        parts += [Span(", " if index else "  "), Span(count.words, "delete" if count.destructive else "plain")]
+        parts += [
+            Span(", " if index else "  "),
+            Span(count.words, "delete" if count.destructive else "plain"),
+        ]
     if destination := view.row.destination:
         parts.append(Span(f"  in {destination.kind} {visible(destination.name)}"))
     return line(*parts, f"  ({duration(view.row.seconds)})", hang=_NAMES)
@@ -141,7 +152,9 @@ def _head(view: RowView) -> Line:
 def _changes(view: RowView) -> Iterator[Line]:
     yield from _objects((*view.destructive, *view.others), view.row.changes)
     if view.relabelled:
-        yield line(Span("~   ", "update"), "update  ", view.relabelled.words, depth=1, hang=_OBJECTS)
+        yield line(
+            Span("~   ", "update"), "update  ", view.relabelled.words, depth=1, hang=_OBJECTS
+        )
         yield from (line(shown, depth=7) for shown in view.relabelled.values)
 
 
@@ -159,7 +172,14 @@ def _objects(objects: Iterable[ObjectView], among: Iterable[Change]) -> Iterator
         verb = Span(f"{it.verb.upper():<7} ", style) if it.destructive else f"{it.verb:<7} "
         name = _name(it.change)
         address = "" if names[name] == 1 else f"  ({visible(it.change.address)})"
-        yield line(Span(f"{sign:<3} ", style), verb, name + address, *_remarks(it.remarks), depth=1, hang=_OBJECTS)
+        yield line(
+            Span(f"{sign:<3} ", style),
+            verb,
+            name + address,
+            *_remarks(it.remarks),
+            depth=1,
+            hang=_OBJECTS,
+        )
         if it.verb != "gone":
             yield from _fields(it.fields)
 
@@ -184,7 +204,10 @@ def _fields(fields: Iterable[FieldLine], depth: int = 7) -> Iterator[Line]:
 
 
 def _remarks(remarks: Iterable[Remark]) -> list[Span]:
-    return [Span(f" {bracketed([it], visible)}", "delete" if it[0] == FORCES else "plain") for it in remarks]
+    return [
+        Span(f" {bracketed([it], visible)}", "delete" if it[0] == FORCES else "plain")
+        for it in remarks
+    ]
 
 
 def _reasons(view: RowView) -> Iterator[Line]:

@@ -16,7 +16,14 @@ from sluiceway.model.reasons import Reason
 from sluiceway.model.rows import Row, counts
 from sluiceway.model.stacks import Problem, Stack
 from sluiceway.model.text import number, visible
-from sluiceway.reports.field_lines import FieldLine, Remark, change_lines, drift_lines, object_remarks, value
+from sluiceway.reports.field_lines import (
+    FieldLine,
+    Remark,
+    change_lines,
+    drift_lines,
+    object_remarks,
+    value,
+)
 
 DESTRUCTIVE = ("delete", "replace")
 """The ops that take something away: shown first, and not to be missed."""
@@ -26,7 +33,8 @@ MOST_IN_A_COMMAND = 20
 _OPS = (*DESTRUCTIVE, "create", "update", "none")
 _STATE_WORDS = {"drift": "drifted", "in-sync": "in sync", "preview-failed": "preview failed"}
 _VERSION_LABELS = frozenset(
-    write_path(("metadata", "labels", label)) for label in ("helm.sh/chart", "chart", "app.kubernetes.io/version")
+    write_path(("metadata", "labels", label))
+    for label in ("helm.sh/chart", "chart", "app.kubernetes.io/version")
 )
 """Only the object's own labels: one in a pod template restarts pods, and one in a selector selects others."""
 
@@ -84,7 +92,9 @@ class Relabelled:
     @property
     def values(self) -> tuple[str, ...]:
         """What ``dashboard.showValues`` lets out of their labels, each once."""
-        return sorted_unique(f"{shown.path}: {value(shown)}" for it in self.objects for shown in it.change.values)
+        return sorted_unique(
+            f"{shown.path}: {value(shown)}" for it in self.objects for shown in it.change.values
+        )
 
 
 class RowView:
@@ -97,16 +107,24 @@ class RowView:
         self.row = row
         self.state = row.shown_state
         self.state_words = state_words(self.state)
-        self.drift_words = f"{number(len(row.drift), 'object')} changed outside the code" if row.drift else ""
+        self.drift_words = (
+            f"{number(len(row.drift), 'object')} changed outside the code" if row.drift else ""
+        )
         self.counts = [*counted(row.changes), *([Count(self.drift_words)] if row.drift else [])]
 
         changes = [ObjectView(change) for change in _in_reading_order(_without_drift_holders(row))]
         labels = [it for it in changes if _only_version_labels(it.change)]
         self.relabelled = Relabelled(labels) if len(labels) > 1 else None
-        listed = [it for it in changes if not _only_version_labels(it.change)] if self.relabelled else changes
+        listed = (
+            [it for it in changes if not _only_version_labels(it.change)]
+            if self.relabelled
+            else changes
+        )
         self.destructive = [it for it in listed if it.destructive]
         self.others = [it for it in listed if not it.destructive]
-        self.drift = [ObjectView(change, is_drift=True) for change in _in_reading_order(row.drift or ())]
+        self.drift = [
+            ObjectView(change, is_drift=True) for change in _in_reading_order(row.drift or ())
+        ]
 
     @property
     def reasons(self) -> list[tuple[str, Reason]]:
@@ -118,11 +136,18 @@ class RowView:
     def done(self) -> dict[str, list[str]]:
         """The addresses that a deploy has ``deleted`` and ``applied``, in that order."""
         entries = [entry.partition(" ") for entry in self.row.done]
-        return {verb: [address for did, _, address in entries if did == verb] for verb in ("deleted", "applied")}
+        return {
+            verb: [address for did, _, address in entries if did == verb]
+            for verb in ("deleted", "applied")
+        }
 
     def command(self, options: Sequence[str] | None) -> str | None:
         """Return the command that deploys exactly this, with ``options``; None where they are, or none would."""
-        return deploy_command(self.row, options=options) if options is not None and deployable(self.row) else None
+        return (
+            deploy_command(self.row, options=options)
+            if options is not None and deployable(self.row)
+            else None
+        )
 
 
 def state_words(state: str) -> str:
@@ -134,8 +159,12 @@ def counted(changes: Sequence[Change]) -> list[Count]:
     """Return a count for each kind of change there is, deletes and replaces first."""
     found = counts(changes)
     taken_over = all(change.tracking in (None, "import") for change in changes)
-    nouns = {op: op for op in _OPS[:-1]} | {"tracking": "takeover" if taken_over else "tracking change"}
-    return [Count(number(found[op], noun), op in DESTRUCTIVE) for op, noun in nouns.items() if found[op]]
+    nouns = {op: op for op in _OPS[:-1]} | {
+        "tracking": "takeover" if taken_over else "tracking change"
+    }
+    return [
+        Count(number(found[op], noun), op in DESTRUCTIVE) for op, noun in nouns.items() if found[op]
+    ]
 
 
 def losses(row: Row) -> str:
@@ -157,7 +186,11 @@ def waiting(rows: Iterable[Row]) -> list[Row]:
 def deploy_command(*rows: Row, options: Sequence[str] = ()) -> str:
     """Return the command that deploys exactly what ``rows`` show; ``options`` are those that led to the rows."""
     # An id that begins with a hyphen would be taken for an option.
-    words = ["sluiceway", "deploy", *(f"./{row.stack}" if row.stack.startswith("-") else row.stack for row in rows)]
+    words = [
+        "sluiceway",
+        "deploy",
+        *(f"./{row.stack}" if row.stack.startswith("-") else row.stack for row in rows),
+    ]
     for row in rows:
         words += ["--hash", row.hash or "" if len(rows) == 1 else f"{row.stack}={row.hash}"]
     return " ".join(quote(visible(word)) for word in words) + deploy_options(rows, options)
@@ -165,7 +198,10 @@ def deploy_command(*rows: Row, options: Sequence[str] = ()) -> str:
 
 def deploy_options(rows: Sequence[Row], options: Sequence[str]) -> str:
     """Return the end of a command that deploys any of ``rows``, each word behind a blank."""
-    words = [*options, *(["--repair-drift"] if any(row.drift or row.refreshed for row in rows) else [])]
+    words = [
+        *options,
+        *(["--repair-drift"] if any(row.drift or row.refreshed for row in rows) else []),
+    ]
     return "".join(f" {quote(visible(word))}" for word in words)
 
 
@@ -177,7 +213,10 @@ def place(problem: Problem) -> str:
 def stack_options(stacks: Iterable[Stack]) -> Iterator[tuple[Stack, list[tuple[str, str]]]]:
     """Yield the stacks by id, each with its options as ``sluiceway.yaml`` spells them."""
     for stack in by_code_unit(stacks, key=lambda stack: stack.id):
-        yield stack, [(name, _spelled(stack.options[name])) for name in sorted_unique(stack.options)]
+        yield (
+            stack,
+            [(name, _spelled(stack.options[name])) for name in sorted_unique(stack.options)],
+        )
 
 
 def _spelled(given: object) -> str:
@@ -191,19 +230,32 @@ def _spelled(given: object) -> str:
 
 
 def _in_reading_order(changes: Iterable[Change]) -> list[Change]:
-    return sorted(by_code_unit(changes, key=lambda change: change.address), key=lambda change: _OPS.index(change.op))
+    return sorted(
+        by_code_unit(changes, key=lambda change: change.address),
+        key=lambda change: _OPS.index(change.op),
+    )
 
 
 def _without_drift_holders(row: Row) -> list[Change]:
     """Return the changes of a row without the holders that its drift names for the same fields."""
-    named = {(it.address, held.manager, key) for it in row.drift or () for held in it.holders for key in held.keys}
+    named = {
+        (it.address, held.manager, key)
+        for it in row.drift or ()
+        for held in it.holders
+        for key in held.keys
+    }
 
     def others(change: Change) -> Iterator[Holder]:
         for held in change.holders:
-            if not held.keys or any((change.address, held.manager, key) not in named for key in held.keys):
+            if not held.keys or any(
+                (change.address, held.manager, key) not in named for key in held.keys
+            ):
                 yield held
 
-    return [replace(it, holders=tuple(others(it))) if named and it.tracking != "import" else it for it in row.changes]
+    return [
+        replace(it, holders=tuple(others(it))) if named and it.tracking != "import" else it
+        for it in row.changes
+    ]
 
 
 def _only_version_labels(change: Change) -> bool:

@@ -17,22 +17,37 @@ from sluiceway.model.stacks import Stack
 from sluiceway.model.text import listed
 from sluiceway.runs.dependencies import dependencies, in_order
 from sluiceway.runs.job import Job
-from sluiceway.runs.preview import UNOBSERVED, Observer, Previewed, failed_row, preview_row, preview_stack
+from sluiceway.runs.preview import (
+    UNOBSERVED,
+    Observer,
+    Previewed,
+    failed_row,
+    preview_row,
+    preview_stack,
+)
 
 INTERRUPTED = "Nothing was deployed: the run was interrupted before this stack's deploy began."
 UNSEEN = "Nothing was deployed: what would change could not be told."
-CONTEXT_SWITCHED = "Nothing was deployed: the kubeconfig's current context has changed since the preview."
+CONTEXT_SWITCHED = (
+    "Nothing was deployed: the kubeconfig's current context has changed since the preview."
+)
 IN_VAIN = "Nothing was deployed: this deploy can't do what the row asks for."
-NOT_RUNNING = "Nothing was deployed: the stack is in sync, and counts as done only when its workloads run."
+NOT_RUNNING = (
+    "Nothing was deployed: the stack is in sync, and counts as done only when its workloads run."
+)
 UNKNOWN_END = "How far the deploy came can't be told. A new preview shows what is left."
-REPAIR_HINT = "If the approved hash is one that `sluiceway drift` gave, deploy it with --repair-drift."
+REPAIR_HINT = (
+    "If the approved hash is one that `sluiceway drift` gave, deploy it with --repair-drift."
+)
 
 VALUES_HINT = "A value that the row does not show may have changed."
 CLUSTER_HINT = "Or it was approved for another cluster."
 NO_CLUSTER_HERE = "Or it was approved for a cluster that this job can't identify."
 VARYING = "The hash covers values that can differ from job to job: {}."
 NO_KEY_HERE = "It may have been approved with a key for its values, which this job can't read: give it the right to."
-VALUES_COUNT_NOW = "It was approved before approvals covered the values too: preview and approve it anew."
+VALUES_COUNT_NOW = (
+    "It was approved before approvals covered the values too: preview and approve it anew."
+)
 _NOT_AS_APPROVED = "Nothing was deployed: {} was approved"
 NO_WAIT_HERE = "{flag} does not apply to {tool} stacks: a deploy ends when the tool does."
 SHARED_HINT = "If it shares an object with a stack that this run deployed before it, that is why."
@@ -46,7 +61,9 @@ class Approved:
     """
 
     hash: str
-    confirm: Callable[[Row], str | None] = field(default=lambda _row: None, compare=False, repr=False)
+    confirm: Callable[[Row], str | None] = field(
+        default=lambda _row: None, compare=False, repr=False
+    )
 
 
 @dataclass(frozen=True, slots=True)
@@ -104,7 +121,9 @@ def deploy_stack(  # noqa: PLR0913 - all but two are options
         note = NO_WAIT_HERE.format(flag="--wait" if job.wait else "--no-wait", tool=stack.tool)
         row = replace(row, notes=(*row.notes, note))
     row = with_context_in_commands(row)
-    return replace(without_secrets(row, job.holds_secret, job.mask_secrets), seconds=job.clock() - started)
+    return replace(
+        without_secrets(row, job.holds_secret, job.mask_secrets), seconds=job.clock() - started
+    )
 
 
 def deploy_stacks(
@@ -154,13 +173,16 @@ def _moved_note(previewed: Previewed, approved: str, *, repair_drift: bool) -> s
     note = f"{_NOT_AS_APPROVED.format(approved)}, and the stack now gives {row.hash}."
     if seals is not None and is_from_before_values(row, approved):
         return f"{note} {VALUES_COUNT_NOW}"
-    if row.state == "in-sync" or approved == diff_hash(Diff(row.stack)):  # what is in sync has no seal
+    # what is in sync has no seal
+    if row.state == "in-sync" or approved == diff_hash(Diff(row.stack)):
         seals = None
     if seals is not None:
         note += f" {VALUES_HINT if seals.digests is not None else NO_KEY_HERE}"
     if seals is not None and seals.tied is not None:
         note += f" {CLUSTER_HINT if seals.tied else NO_CLUSTER_HERE}"
-    is_flag_useless = repair_drift or (previewed.preview is not None and previewed.preview.is_free_of_drift)
+    is_flag_useless = repair_drift or (
+        previewed.preview is not None and previewed.preview.is_free_of_drift
+    )
     return note if is_flag_useless else f"{note} {REPAIR_HINT}"
 
 
@@ -172,7 +194,9 @@ def _varying_notes(previewed: Previewed) -> tuple[str, ...]:
 
 def is_from_before_values(row: Row, approved: str | None) -> bool:
     """Tell whether ``approved`` is the hash that this row had when approvals did not cover values yet."""
-    return row.hash not in (None, approved) and approved == diff_hash(Diff(row.stack, row.changes, row.drift or ()))
+    return row.hash not in (None, approved) and approved == diff_hash(
+        Diff(row.stack, row.changes, row.drift or ())
+    )
 
 
 def tells_of_move(note: str, approved: str) -> bool:
@@ -190,7 +214,9 @@ def _preview_and_deploy(job: Job, stack: Stack, options: DeployOptions, started:
         try:
             private = held.enter_context(job.open_private())
             approved = options.hashes.get(stack.id, "")
-            previewed = preview_row(job, stack, private, keep=True, drift=options.repair_drift, approved=approved)
+            previewed = preview_row(
+                job, stack, private, keep=True, drift=options.repair_drift, approved=approved
+            )
         except Exception as error:  # noqa: BLE001 - as above; and nothing was deployed yet, which the row must say
             return _failed(job, stack, error, UNSEEN, drift=options.repair_drift)
         previewed = replace(previewed, row=replace(previewed.row, seconds=job.clock() - started))
@@ -206,10 +232,16 @@ def _preview_and_deploy(job: Job, stack: Stack, options: DeployOptions, started:
         return _approve_and_apply(job, stack, private, previewed, options)
 
 
-def _in_sync(job: Job, stack: Stack, private: Path, previewed: Previewed, options: DeployOptions) -> Row:
+def _in_sync(
+    job: Job, stack: Stack, private: Path, previewed: Previewed, options: DeployOptions
+) -> Row:
     """End the deploy of a stack in sync. It waits like any other: else a failed wait turns green on the next try."""
     row, adapter = replace(previewed.row, running=None), job.adapter(stack)
-    if not isinstance(adapter, Waits) or previewed.preview is None or previewed.preview.plan is None:
+    if (
+        not isinstance(adapter, Waits)
+        or previewed.preview is None
+        or previewed.preview.plan is None
+    ):
         return replace(row, outcome="in-sync")
     with job.workplace(stack, options.minutes_of(stack), private) as place:
         result = adapter.wait(place, previewed.preview.plan)
@@ -219,17 +251,28 @@ def _in_sync(job: Job, stack: Stack, private: Path, previewed: Previewed, option
     return replace(row, outcome="failed", reason=result.reason, notes=(*row.notes, NOT_RUNNING))
 
 
-def _approve_and_apply(job: Job, stack: Stack, private: Path, previewed: Previewed, options: DeployOptions) -> Row:
-    decision = options.approve(with_context_in_commands(previewed.row)) if previewed.row.hash else Declined(IN_VAIN)
+def _approve_and_apply(
+    job: Job, stack: Stack, private: Path, previewed: Previewed, options: DeployOptions
+) -> Row:
+    decision = (
+        options.approve(with_context_in_commands(previewed.row))
+        if previewed.row.hash
+        else Declined(IN_VAIN)
+    )
     if isinstance(decision, Declined):
         return _refused(previewed.row, decision.why)
-    if decision.hash != previewed.row.hash and decision.hash not in _other_hashes(job, stack, private, previewed):
+    if decision.hash != previewed.row.hash and decision.hash not in _other_hashes(
+        job, stack, private, previewed
+    ):
         note = _moved_note(previewed, decision.hash, repair_drift=options.repair_drift)
         notes = (*previewed.row.notes, *_varying_notes(previewed), note)
         reason = _random_render(job, stack, private, previewed)
         return replace(previewed.row, outcome="moved", notes=notes, reason=reason)
-    if job.destination(stack) != previewed.row.destination:  # a prompt may have been open for a long time
-        return replace(previewed.row, outcome="moved", notes=(*previewed.row.notes, CONTEXT_SWITCHED))
+    # a prompt may have been open for a long time
+    if job.destination(stack) != previewed.row.destination:
+        return replace(
+            previewed.row, outcome="moved", notes=(*previewed.row.notes, CONTEXT_SWITCHED)
+        )
     if job.interrupted():
         return _refused(previewed.row, INTERRUPTED)
     if refusal := decision.confirm(previewed.row):
@@ -270,12 +313,16 @@ def _random_render(job: Job, stack: Stack, private: Path, previewed: Previewed) 
     return failure.reason if failure else None
 
 
-def _apply(job: Job, stack: Stack, private: Path, previewed: Previewed, options: DeployOptions) -> Row:
+def _apply(
+    job: Job, stack: Stack, private: Path, previewed: Previewed, options: DeployOptions
+) -> Row:
     row = replace(previewed.row, running=None)  # from here on the outcome tells that
     try:
         with job.workplace(stack, options.minutes_of(stack), private) as place:
             # Only drift that this row shows is repaired: the fresh check found it, and the approved hash covers it.
-            result = job.adapter(stack).deploy(place, _plan(previewed), repair_drift=bool(row.drift))
+            result = job.adapter(stack).deploy(
+                place, _plan(previewed), repair_drift=bool(row.drift)
+            )
     except Exception as error:  # noqa: BLE001 - the row that was approved is shown, whatever broke
         result = Failure(job.failure_of(stack, error).reason, notes=(UNKNOWN_END,))
     notes = tuple(dict.fromkeys((*row.notes, *result.notes)))

@@ -91,13 +91,16 @@ class Job:
         if environment is None or not isinstance(adapter, NamesDestination):
             return None
         destination = adapter.destination(stack, self.root, environment)
-        if destination and destination.kind == "context" and stack.env_file:  # it may name a kubeconfig of its own
+        # it may name a kubeconfig of its own
+        if destination and destination.kind == "context" and stack.env_file:
             return replace(destination, is_explicit=True)
         return destination
 
     def for_a_scan(self, at_once: int) -> "Job":
         """Return this job for previews alone, so many side by side: each has its share of the requests, at least 2."""
-        return replace(self, requests=min(self.requests, max(2, self.requests // at_once)), scanning=True)
+        return replace(
+            self, requests=min(self.requests, max(2, self.requests // at_once)), scanning=True
+        )
 
     def failure_of(self, stack: Stack, error: Exception) -> Failure:
         """Report what an adapter let through while it worked on ``stack``, and return it as a failure."""
@@ -153,7 +156,10 @@ class Job:
             return ()
         if self.obstacle(stack) is not None:
             return None
-        with self.open_private() as private, self.workplace(stack, stack.preview_timeout, private) as place:
+        with (
+            self.open_private() as private,
+            self.workplace(stack, stack.preview_timeout, private) as place,
+        ):
             addresses = adapter.list_objects(place)
         return None if isinstance(addresses, Failure) else addresses
 
@@ -177,14 +183,20 @@ class Job:
                     found = self._check_and_prepare(tool, own)
                 except Exception as error:  # noqa: BLE001 - a bug in one adapter never stops the stacks of another
                     found = self.failure_of(own[0], error)
-                self._failures.update({it.id: found if isinstance(found, Failure) else found.get(it.id) for it in own})
+                self._failures.update(
+                    {it.id: found if isinstance(found, Failure) else found.get(it.id) for it in own}
+                )
 
     def obstacle(self, stack: Stack) -> Failure | None:
         """Make ``stack`` ready, and return why its tool can't be asked now, or None."""
         self.make_ready((stack,))
         if self.interrupted():
             return Failure(
-                Reason("preparation-failed", "The run was interrupted before this stack was looked at", "Run it again.")
+                Reason(
+                    "preparation-failed",
+                    "The run was interrupted before this stack was looked at",
+                    "Run it again.",
+                )
             )
         return self._failures[stack.id]
 
@@ -192,9 +204,17 @@ class Job:
         """Prepare ``stacks`` of one tool and keep what was built for them; return why some can't go on."""
         adapter = self.adapter(stacks[0])
         failures = adapter.prepare(stacks, self.root, runner)
-        made = adapter.build(stacks, self.root, runner, self.private) if isinstance(adapter, Builds) else {}
-        self._built.update({stack: path for stack, path in made.items() if not isinstance(path, Failure)})
-        return {stack: failure for stack, failure in made.items() if isinstance(failure, Failure)} | failures
+        made = (
+            adapter.build(stacks, self.root, runner, self.private)
+            if isinstance(adapter, Builds)
+            else {}
+        )
+        self._built.update(
+            {stack: path for stack, path in made.items() if not isinstance(path, Failure)}
+        )
+        return {
+            stack: failure for stack, failure in made.items() if isinstance(failure, Failure)
+        } | failures
 
     def _check_and_prepare(self, tool: str, stacks: list[Stack]) -> Failure | dict[str, Failure]:
         """Return why none of the stacks of ``tool`` can go on, or by id why some can't."""
@@ -202,7 +222,10 @@ class Job:
         if adapter is None:
             return Failure(_no_adapter(tool))
         minutes = max(stack.preview_timeout for stack in stacks)
-        with self.open_private() as private, self.open_runner(stacks[0], minutes, private) as runner:
+        with (
+            self.open_private() as private,
+            self.open_runner(stacks[0], minutes, private) as runner,
+        ):
             if tool not in self._unfit_tools and not isinstance(adapter, ChecksVersionInPreview):
                 self._unfit_tools[tool] = adapter.check_version(runner, self.root)
             reason = self._unfit_tools.get(tool)

@@ -66,7 +66,9 @@ def _excused(stack: Stack, row: Row) -> Row:
     Where the repo asks for none of its tool, that holds for any reason: missing credentials look like any other error.
     """
     reason = row.reason or row.drift_reason
-    if reason is None or not (stack.origin == "unasked" or (stack.origin == "found" and _is_not_set_up(reason))):
+    if reason is None or not (
+        stack.origin == "unasked" or (stack.origin == "found" and _is_not_set_up(reason))
+    ):
         return row
     note = (
         "This fails no run, since no entry of sluiceway.yaml names the stack. Give it one to make it count, "
@@ -76,7 +78,9 @@ def _excused(stack: Stack, row: Row) -> Row:
 
 
 def _is_not_set_up(reason: Reason) -> bool:
-    return reason.kind in ("tool-missing", "tool-too-old") or (reason.detail == "denied" and "login" in reason.names)
+    return reason.kind in ("tool-missing", "tool-too-old") or (
+        reason.detail == "denied" and "login" in reason.names
+    )
 
 
 def preview_stacks(
@@ -87,7 +91,9 @@ def preview_stacks(
     A stack named twice is previewed once. Closing the iterator early starts no further stack and waits for those that
     run.
     """
-    ordered = by_code_unit({stack.id: stack for stack in stacks}.values(), key=lambda stack: stack.id)
+    ordered = by_code_unit(
+        {stack.id: stack for stack in stacks}.values(), key=lambda stack: stack.id
+    )
     workers = max(1, min(job.concurrency, len(ordered)))
     job = job.for_a_scan(workers)
 
@@ -113,7 +119,13 @@ def preview_stacks(
 
 
 def preview_row(  # noqa: PLR0913 - all but three are options
-    job: Job, stack: Stack, private: Path, *, keep: bool = False, drift: bool = False, approved: str = ""
+    job: Job,
+    stack: Stack,
+    private: Path,
+    *,
+    keep: bool = False,
+    drift: bool = False,
+    approved: str = "",
 ) -> Previewed:
     """Preview ``stack`` and return its row; with ``keep`` the preview holds its plan, which the caller leaves.
 
@@ -123,7 +135,9 @@ def preview_row(  # noqa: PLR0913 - all but three are options
         return Previewed(failed_row(stack, failure, drift=drift))
     destination = job.destination(stack)
     with job.workplace(stack, stack.preview_timeout, private) as place:
-        preview = job.adapter(stack).preview(replace(place, checks_drift=drift, approved=approved), keep=keep)
+        preview = job.adapter(stack).preview(
+            replace(place, checks_drift=drift, approved=approved), keep=keep
+        )
     if isinstance(preview, Preview):
         preview = _checked(preview)
     job.observe(stack, preview)
@@ -134,7 +148,8 @@ def preview_row(  # noqa: PLR0913 - all but three are options
     if drift:
         found = _drift(job, stack, preview)
         if isinstance(found, DriftFound) and found.preview is not None:
-            with preview.plan or nullcontext():  # left here: the caller gets the one that takes its place
+            # left here: the caller gets the one that takes its place
+            with preview.plan or nullcontext():
                 row, preview = _in_its_place(stack, row, preview, found), found.preview
         if isinstance(found, DriftFound) and found.seals is not None:
             preview = replace(preview, seals=found.seals)
@@ -143,8 +158,15 @@ def preview_row(  # noqa: PLR0913 - all but three are options
         row = replace(row, hash=None, reason=preview.hindrance)
     hashed = Diff(stack.id, row.changes, row.drift or ())
     row = without_secrets(replace(row, destination=destination), job.holds_secret, job.mask_secrets)
-    if row.hash and preview.seals and preview.seals.digests is None and _has_masked_value(row, hashed):
-        row = replace(row, hash=diff_hash(replace(without_shown_values(hashed), seal=preview.seals.over(()))))
+    if (
+        row.hash
+        and preview.seals
+        and preview.seals.digests is None
+        and _has_masked_value(row, hashed)
+    ):
+        row = replace(
+            row, hash=diff_hash(replace(without_shown_values(hashed), seal=preview.seals.over(())))
+        )
     return Previewed(_with_notes_on_approval(row, preview), preview, hashed)
 
 
@@ -156,7 +178,10 @@ def diff_stack(job: Job, stack: Stack) -> ToolDiff | Failure:
     if (failure := job.obstacle(stack)) is not None:
         return failure
     try:
-        with job.open_private() as private, job.workplace(stack, stack.preview_timeout, private) as place:
+        with (
+            job.open_private() as private,
+            job.workplace(stack, stack.preview_timeout, private) as place,
+        ):
             return job.adapter(stack).tool_diff(place)
     except Exception as error:  # noqa: BLE001 - a bug in an adapter is this stack's failure
         return job.failure_of(stack, error)
@@ -180,7 +205,9 @@ def _with_dependencies(stack: Stack, failure: Failure) -> Failure:
     if not stack.depends_on or failure.reason.detail not in _MAY_COME_FIRST:
         return failure
     first = f"Deploy {', '.join(stack.depends_on)} first (dependsOn). If that does not bring it:"
-    return replace(failure, reason=replace(failure.reason, next_step=f"{first} {failure.reason.next_step}"))
+    return replace(
+        failure, reason=replace(failure.reason, next_step=f"{first} {failure.reason.next_step}")
+    )
 
 
 def _checked(preview: Preview) -> Preview | Failure:
@@ -210,10 +237,14 @@ def _in_its_place(stack: Stack, first: Row, replaced: Preview, found: DriftFound
     """Return the row of the preview that a drift check brought. Changes that only drift calls for are not pending."""
     row = _fresh_row(stack, found.preview)
     state = "in-sync" if found.drift and not first.changes else row.state
-    return replace(row, state=state, refreshed=row.hash != first.hash or replaced.hindrance is not None)
+    return replace(
+        row, state=state, refreshed=row.hash != first.hash or replaced.hindrance is not None
+    )
 
 
-def _hash(stack: Stack, preview: Preview, changes: tuple[Change, ...], drift: tuple[Change, ...] = ()) -> str:
+def _hash(
+    stack: Stack, preview: Preview, changes: tuple[Change, ...], drift: tuple[Change, ...] = ()
+) -> str:
     return replace(preview, diff=Diff(stack.id, changes)).hash_with(drift)
 
 
@@ -233,10 +264,17 @@ def _with_notes_on_approval(row: Row, preview: Preview) -> Row:
     return replace(row, notes=_joined(row, tuple(notes)))
 
 
-def _with_drift(row: Row, stack: Stack, preview: Preview, found: DriftFound | CannotCheck | Failure) -> Row:
+def _with_drift(
+    row: Row, stack: Stack, preview: Preview, found: DriftFound | CannotCheck | Failure
+) -> Row:
     if isinstance(found, Failure):
         return replace(
-            row, hash=None, drift=(), drift_checked=False, drift_reason=found.reason, notes=_joined(row, found.notes)
+            row,
+            hash=None,
+            drift=(),
+            drift_checked=False,
+            drift_reason=found.reason,
+            notes=_joined(row, found.notes),
         )
     if isinstance(found, CannotCheck):
         return replace(row, drift=(), drift_checked=False, notes=_joined(row, (found.note,)))
@@ -255,13 +293,20 @@ def _with_drift(row: Row, stack: Stack, preview: Preview, found: DriftFound | Ca
 def _drift(job: Job, stack: Stack, preview: Preview) -> DriftFound | CannotCheck | Failure:
     # A directory of its own: the plan that the preview keeps must stay as it is.
     try:
-        with job.open_private() as private, job.workplace(stack, stack.preview_timeout, private) as place:
+        with (
+            job.open_private() as private,
+            job.workplace(stack, stack.preview_timeout, private) as place,
+        ):
             found = job.adapter(stack).drift(place, preview)
     except Exception as error:  # noqa: BLE001 - the preview is whole, so its row is shown
         return job.failure_of(stack, error)
     if isinstance(found, DriftFound) and (address := repeated_address(found.drift)) is not None:
         return Failure(unreadable(address, "one drifted object at each address"))
-    if isinstance(found, DriftFound) and found.preview and isinstance(checked := _checked(found.preview), Failure):
+    if (
+        isinstance(found, DriftFound)
+        and found.preview
+        and isinstance(checked := _checked(found.preview), Failure)
+    ):
         return checked
     return found
 

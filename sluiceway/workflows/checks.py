@@ -12,8 +12,22 @@ from sluiceway.config.document import Finding, Node, parse, position_of, printab
 from sluiceway.config.file import decode
 from sluiceway.model.paths import Path
 from sluiceway.model.stacks import Problem
-from sluiceway.workflows.pitfalls import Stacks, Surroundings, is_worth_reading, of_any, of_dashboard
-from sluiceway.workflows.steps import OUR_FILES, Step, Workflow, mapping, runs_dashboard, texts, workflow_files
+from sluiceway.workflows.pitfalls import (
+    Stacks,
+    Surroundings,
+    is_worth_reading,
+    of_any,
+    of_dashboard,
+)
+from sluiceway.workflows.steps import (
+    OUR_FILES,
+    Step,
+    Workflow,
+    mapping,
+    runs_dashboard,
+    texts,
+    workflow_files,
+)
 
 _FOR_TICKS = {"contents": "read", "issues": "write", "deployments": "write"}
 _FOR_SCANS = {**_FOR_TICKS, "actions": "read"}
@@ -49,29 +63,56 @@ class WorkflowReport(NamedTuple):
     warnings: tuple[Problem, ...] = ()
 
 
-def check_workflows(top: FilePath, branch: Callable[[], str | None], stacks: Stacks | None = None) -> WorkflowReport:
+def check_workflows(
+    top: FilePath, branch: Callable[[], str | None], stacks: Stacks | None = None
+) -> WorkflowReport:
     """Check each workflow of the checkout at ``top`` that runs Sluiceway. Never raises for what the files hold.
 
     ``branch`` gives the default branch, None where that can't be told; it is asked only where it matters.
     """
     files = dict(workflow_files(top))
-    ours = {file: _read(content) for file, content in files.items() if runs_dashboard(top, file, content)}
-    around = Surroundings(stacks or Stacks(), [content for file, content in files.items() if file not in ours])
-    others = {file: _read(it) for file, it in files.items() if file not in ours and is_worth_reading(it)}
-    read = {file: Workflow.of(it, top) for file, it in (ours | others).items() if isinstance(it, Node)}
-    scans = any("push" in it.events and it.may_run(("auto", "scan"), "push") for it in read.values())
+    ours = {
+        file: _read(content)
+        for file, content in files.items()
+        if runs_dashboard(top, file, content)
+    }
+    around = Surroundings(
+        stacks or Stacks(), [content for file, content in files.items() if file not in ours]
+    )
+    others = {
+        file: _read(it) for file, it in files.items() if file not in ours and is_worth_reading(it)
+    }
+    read = {
+        file: Workflow.of(it, top) for file, it in (ours | others).items() if isinstance(it, Node)
+    }
+    scans = any(
+        "push" in it.events and it.may_run(("auto", "scan"), "push") for it in read.values()
+    )
     scanned = (branch() or "main") if scans and any(map(is_worth_reading, files.values())) else None
     found = {file: [it] for file, it in ours.items() if not isinstance(it, Node)}
     for file, workflow in read.items():
-        remarks = list(_remarks(workflow, branch, surely_ours=file in OUR_FILES)) if file in ours else []
-        pitfalls = [*(of_dashboard(workflow, around) if file in ours else ()), *of_any(workflow, scanned)]
+        remarks = (
+            list(_remarks(workflow, branch, surely_ours=file in OUR_FILES)) if file in ours else []
+        )
+        pitfalls = [
+            *(of_dashboard(workflow, around) if file in ours else ()),
+            *of_any(workflow, scanned),
+        ]
         remarks += [("warning", path, words) for path, words in pitfalls]
-        found[file] = [(level, Finding(position_of(workflow.root, at), at, words)) for level, at, words in remarks]
+        found[file] = [
+            (level, Finding(position_of(workflow.root, at), at, words))
+            for level, at, words in remarks
+        ]
     return WorkflowReport(_of_level("error", found), _of_level("warning", found))
 
 
-def _of_level(level: _Level, found: Mapping[str, list[tuple[_Level, Finding]]]) -> tuple[Problem, ...]:
-    findings = {file: [one for its, one in dict.fromkeys(found[file]) if its == level] for file in sorted(found)}
+def _of_level(
+    level: _Level, found: Mapping[str, list[tuple[_Level, Finding]]]
+) -> tuple[Problem, ...]:
+    findings = {
+        file: [one for its, one in dict.fromkeys(found[file]) if its == level]
+        for file in sorted(found)
+    }
     return tuple(problem for file, some in findings.items() for problem in problems_of(some, file))
 
 
@@ -85,12 +126,22 @@ def _read(content: bytes) -> Node | tuple[_Level, Finding]:
     return root
 
 
-def _remarks(workflow: Workflow, branch: Callable[[], str | None], *, surely_ours: bool) -> Iterator[_Remark]:
+def _remarks(
+    workflow: Workflow, branch: Callable[[], str | None], *, surely_ours: bool
+) -> Iterator[_Remark]:
     if not isinstance(workflow.root.data, dict):
-        yield "error", (), "expected a mapping with `on` and `jobs`: docs/dashboard.md shows a workflow"
+        yield (
+            "error",
+            (),
+            "expected a mapping with `on` and `jobs`: docs/dashboard.md shows a workflow",
+        )
         return
     if "on" not in workflow.data and (workflow.steps or surely_ours):
-        yield "error", (), "has no `on`, without which nothing starts it: docs/dashboard.md shows which events it takes"
+        yield (
+            "error",
+            (),
+            "has no `on`, without which nothing starts it: docs/dashboard.md shows which events it takes",
+        )
     yield from _placeholder(workflow)
     working: dict[str, list[Step]] = {}
     for step in filter(workflow.is_at_work, workflow.steps):
@@ -107,14 +158,21 @@ def _remarks(workflow: Workflow, branch: Callable[[], str | None], *, surely_our
 def _placeholder(workflow: Workflow) -> Iterator[_Remark]:
     """Report it once, however many steps have it: it is one thing to fill in."""
     if steps := [step for step in workflow.steps if step.uses.lower().startswith(_PLACEHOLDERS)]:
-        also = "".join(f" and in line {position_of(workflow.root, (*step.path, 'uses')).line}" for step in steps[1:])
+        also = "".join(
+            f" and in line {position_of(workflow.root, (*step.path, 'uses')).line}"
+            for step in steps[1:]
+        )
         words = f"`{printable(steps[0].uses)}` stands for the repository that holds Sluiceway's action: write yours"
         yield "error", (*steps[0].path, "uses"), f"{words} there{also}, as OWNER/NAME@REF"
 
 
 def _pull_request_target(workflow: Workflow) -> Iterator[_Remark]:
     event = "pull_request_target"
-    runs = [(step.job, step.runs_on(event)) for step in workflow.steps if step.command and event in workflow.events]
+    runs = [
+        (step.job, step.runs_on(event))
+        for step in workflow.steps
+        if step.command and event in workflow.events
+    ]
     words = f"Sluiceway doesn't run on {event}, which gives a stranger's branch the repo's token: use pull_request"
     if any(surely for _job, surely in runs):
         yield "error", ("on", event), words
@@ -123,13 +181,25 @@ def _pull_request_target(workflow: Workflow) -> Iterator[_Remark]:
 
 
 def _variables(step: Step) -> Iterator[_Remark]:
-    better = "set it only for a step that needs it" if step.uses else "name it INPUT_TOKEN, which no tool gets"
+    better = (
+        "set it only for a step that needs it"
+        if step.uses
+        else "name it INPUT_TOKEN, which no tool gets"
+    )
     for place, variables in step.env.items() if step.starts_tools else ():
         for name, value in variables.items():
             if name == "GITHUB_TOKEN" and value:
-                yield "warning", (*place, name), f"reaches every tool that Sluiceway starts: {better}"
+                yield (
+                    "warning",
+                    (*place, name),
+                    f"reaches every tool that Sluiceway starts: {better}",
+                )
             elif name.startswith("INPUT_") and (step.uses or name != "INPUT_TOKEN"):
-                yield "warning", (*place, name), "reaches no tool, as it begins with INPUT_: give it another name"
+                yield (
+                    "warning",
+                    (*place, name),
+                    "reaches no tool, as it begins with INPUT_: give it another name",
+                )
 
 
 def _permissions(workflow: Workflow, job: str, steps: list[Step]) -> Iterator[_Remark]:
@@ -138,19 +208,29 @@ def _permissions(workflow: Workflow, job: str, steps: list[Step]) -> Iterator[_R
     if not needed:
         return
     name = f"the job `{printable(job)}`"
-    what = " and ".join(f"`sluiceway {command}`" for command in dict.fromkeys(step.command for step in steps))
+    what = " and ".join(
+        f"`sluiceway {command}`" for command in dict.fromkeys(step.command for step in steps)
+    )
     remedy = f"state those for {what}, {_listed(needed)}"
     own = "permissions" in workflow.jobs[job]
     holder = workflow.jobs[job] if own else workflow.data
     at: Path = ("jobs", job, "permissions") if own else ("permissions",)
-    given = dict.fromkeys(needed, "read") if holder.get("permissions") == "read-all" else holder.get("permissions")
+    given = (
+        dict.fromkeys(needed, "read")
+        if holder.get("permissions") == "read-all"
+        else holder.get("permissions")
+    )
     if "permissions" not in holder and "workflow_call" not in workflow.events:
         words = f"{name} states no permissions and gets the repo's default, too few or too many: {remedy}"
         yield "warning", ("jobs", job), words
     elif given == "write-all":
         yield "warning", at, f"gives {name} every right there is: {remedy}"
     elif isinstance(given, dict):
-        missing = {key: it for key, it in needed.items() if given.get(key, "none") in _LEVELS[: _LEVELS.index(it)]}
+        missing = {
+            key: it
+            for key, it in needed.items()
+            if given.get(key, "none") in _LEVELS[: _LEVELS.index(it)]
+        }
         words = f"can't work without {_listed(missing)}: add that"
         if "write" in missing.values():
             yield "error", at, f"{name} runs {what}, which {words}"
@@ -164,7 +244,11 @@ def _writes_nothing(workflow: Workflow, job: str) -> Iterator[_Remark]:
     writes = any(level == "write" for name, level in mapping(given).items() if name != "id-token")
     if writes or given == "write-all" or (given is None and "workflow_call" not in workflow.events):
         words = f"the job `{printable(job)}` runs what a pull request holds, with a token that may write"
-        yield "warning", ("jobs", job), f"{words}: give it `contents: read` alone, and `pr-comment` a job of its own"
+        yield (
+            "warning",
+            ("jobs", job),
+            f"{words}: give it `contents: read` alone, and `pr-comment` a job of its own",
+        )
 
 
 def _listed(permissions: Mapping[str, str]) -> str:
@@ -174,13 +258,26 @@ def _listed(permissions: Mapping[str, str]) -> str:
 def _event_filters(workflow: Workflow, branch: Callable[[], str | None]) -> Iterator[_Remark]:
     types = texts(mapping(workflow.events.get("issues")).get("types"))
     if types and "edited" not in types and workflow.may_run(("auto", "resolve"), "issues"):
-        yield "warning", ("on", "issues", "types"), "leaves out `edited`, so that no tick starts anything: add it"
+        yield (
+            "warning",
+            ("on", "issues", "types"),
+            "leaves out `edited`, so that no tick starts anything: add it",
+        )
     pull_types = texts(mapping(workflow.events.get("pull_request")).get("types"))
-    previews = "pull_request" in workflow.events and workflow.may_run(("pr-preview",), "pull_request")
+    previews = "pull_request" in workflow.events and workflow.may_run(
+        ("pr-preview",), "pull_request"
+    )
     if previews and "edited" not in pull_types:
         words = "starts no preview when a pull request is aimed at the default branch later"
-        yield "warning", ("on", "pull_request"), f"{words}: give it `types: [opened, synchronize, reopened, edited]`"
-    for key, wanted, remedy in (("branches", True, "name it"), ("branches-ignore", False, "take it out")):
+        yield (
+            "warning",
+            ("on", "pull_request"),
+            f"{words}: give it `types: [opened, synchronize, reopened, edited]`",
+        )
+    for key, wanted, remedy in (
+        ("branches", True, "name it"),
+        ("branches-ignore", False, "take it out"),
+    ):
         patterns = texts(mapping(workflow.events.get("push")).get(key))
         simple = patterns and all(map(_SIMPLE_FILTER.fullmatch, patterns))
         name = branch() if simple and workflow.may_run(("auto", "scan"), "push") else None

@@ -9,7 +9,16 @@ import re
 
 _TOKEN = re.compile(r"'(?:[^']|'')*'|&&|\|\||[=!]=|[\w.-]+(?:\(\s*\))?|\S")
 _WRAPPED = re.compile(r"\s*\$\{\{(.*)\}\}\s*", re.DOTALL)
-_OPERATORS = {"&&": "and", "||": "or", "!": "~", "==": "==", "!=": "!=", "(": "(", ")": ")", ",": ","}
+_OPERATORS = {
+    "&&": "and",
+    "||": "or",
+    "!": "~",
+    "==": "==",
+    "!=": "!=",
+    "(": "(",
+    ")": ")",
+    ",": ",",
+}
 """``~`` binds as tightly as ``!`` does; ``not`` doesn't."""
 _KNOWN = {
     "true": True,
@@ -31,7 +40,8 @@ def holds(condition: object, event: str) -> bool | None:
     try:
         source = " ".join(_as_python(word, event) for word in _TOKEN.findall(text.lower()))
         return _truth(_value(ast.parse(source, mode="eval").body))
-    except (SyntaxError, RecursionError, MemoryError):  # the last is how the parser refuses deep nesting
+    # the last is how the parser refuses deep nesting
+    except (SyntaxError, RecursionError, MemoryError):
         return None
 
 
@@ -40,7 +50,8 @@ def _as_python(word: str, event: str) -> str:
     if word in _OPERATORS:
         return _OPERATORS[word]
     if re.fullmatch("'.*'", word, re.DOTALL):
-        return f"({word[1:-1]!r})"  # in brackets, or Python would join two strings that stand side by side
+        # in brackets, or Python would join two strings that stand side by side
+        return f"({word[1:-1]!r})"
     if not re.match(r"\w", word):
         raise SyntaxError
     return repr(event if word == "github.event_name" else _KNOWN.get("".join(word.split())))
@@ -56,7 +67,9 @@ def _value(node: ast.expr) -> object:
         case ast.Compare(left, [sign], [right]):
             one, other = _value(left), _value(right)
             return (
-                (one == other) is isinstance(sign, ast.Eq) if isinstance(one, str) and isinstance(other, str) else None
+                (one == other) is isinstance(sign, ast.Eq)
+                if isinstance(one, str) and isinstance(other, str)
+                else None
             )
         case ast.BoolOp(operator, operands):
             decisive, unknown = isinstance(operator, ast.Or), False

@@ -16,9 +16,20 @@ from sluiceway.workflows.conditions import holds
 OUR_FILES = (".github/workflows/sluiceway.yml", ".github/workflows/sluiceway.yaml")
 """What `init` calls the workflow: such a file is checked whatever it holds."""
 
-_COMMANDS = ("auto", "scan", "resolve", "apply", "settle", "pr-preview", "pr-comment", "check-github")
+_COMMANDS = (
+    "auto",
+    "scan",
+    "resolve",
+    "apply",
+    "settle",
+    "pr-preview",
+    "pr-comment",
+    "check-github",
+)
 """The commands for GitHub's jobs."""
-_MENTIONED = re.compile(rf"/sluiceway@|\bsluiceway\s+(?:{'|'.join(_COMMANDS)})\b".encode(), re.IGNORECASE)
+_MENTIONED = re.compile(
+    rf"/sluiceway@|\bsluiceway\s+(?:{'|'.join(_COMMANDS)})\b".encode(), re.IGNORECASE
+)
 _LOCAL_ACTION = re.compile(rb"""uses["']?\s*:\s*["']?(\./[^\s"'#,}]*)""")
 _ACTION = re.compile(r"(?:[^@\s/]+/)+sluiceway@", re.IGNORECASE)
 _TYPED = re.compile(
@@ -26,7 +37,9 @@ _TYPED = re.compile(
     rf"sluiceway[ \t]+({'|'.join(_COMMANDS)})\b([^\n;&|]*)",
     re.MULTILINE,
 )
-_JOB_TOKEN = re.compile(r"\s*\$\{\{\s*(?:github\.token|secrets\.GITHUB_TOKEN)\s*\}\}\s*", re.IGNORECASE)
+_JOB_TOKEN = re.compile(
+    r"\s*\$\{\{\s*(?:github\.token|secrets\.GITHUB_TOKEN)\s*\}\}\s*", re.IGNORECASE
+)
 _TOKENS = ("INPUT_TOKEN", "GITHUB_TOKEN")
 _TOKEN_EVENTS = ("push", "schedule", "workflow_dispatch", "issues")
 """The events on which `auto` does more than `check`."""
@@ -56,7 +69,10 @@ class Step:
     @property
     def starts_tools(self) -> bool:
         """Whether the command previews or deploys."""
-        return self.command in ("auto", "scan", "apply", "pr-preview") and "--merge" not in self.options
+        return (
+            self.command in ("auto", "scan", "apply", "pr-preview")
+            and "--merge" not in self.options
+        )
 
     def runs_on(self, event: str) -> bool | None:
         """Return whether the step runs on ``event``, None where that can't be told."""
@@ -76,7 +92,9 @@ class Workflow:
     def of(cls, root: Node, top: FilePath) -> Self:
         """Return the workflow that a document is. ``top`` is the checkout."""
         on = mapping(root.data).get("on")
-        return cls(root, mapping(on) or dict.fromkeys(texts(on)), tuple(_steps_of(mapping(root.data), top)))
+        return cls(
+            root, mapping(on) or dict.fromkeys(texts(on)), tuple(_steps_of(mapping(root.data), top))
+        )
 
     @property
     def data(self) -> Mapping[str, Any]:
@@ -90,17 +108,24 @@ class Workflow:
 
     def may_run(self, commands: tuple[str, ...], event: str) -> bool:
         """Tell whether one of ``commands`` may be run on an event."""
-        return any(step.command in commands and step.runs_on(event) is not False for step in self.steps)
+        return any(
+            step.command in commands and step.runs_on(event) is not False for step in self.steps
+        )
 
     def is_at_work(self, step: Step) -> bool:
         """Tell whether a step surely does more than `check`, which is all that `auto` does on a pull request."""
         if step.command != "auto":
             # A workflow that is called runs on the events of its caller.
-            runs_at_all = (event == "workflow_call" or step.runs_on(event) is not False for event in self.events)
+            runs_at_all = (
+                event == "workflow_call" or step.runs_on(event) is not False
+                for event in self.events
+            )
             return bool(step.command) and any(runs_at_all)
         runs = [step.runs_on(event) for event in _TOKEN_EVENTS if event in self.events]
         others = {"pull_request", "merge_group", "workflow_call"} & self.events.keys()
-        no_other = all(event != "workflow_call" and step.runs_on(event) is False for event in others)
+        no_other = all(
+            event != "workflow_call" and step.runs_on(event) is False for event in others
+        )
         return True in runs or (None in runs and no_other)
 
 
@@ -111,13 +136,19 @@ def mapping(value: object) -> Mapping[str, Any]:
 
 def texts(value: object) -> list[str]:
     """Return the texts of what may be written as one text or as a list."""
-    return [item for item in (value if isinstance(value, list) else [value]) if isinstance(item, str)]
+    return [
+        item for item in (value if isinstance(value, list) else [value]) if isinstance(item, str)
+    ]
 
 
 def workflow_files(top: FilePath) -> Iterator[tuple[str, bytes]]:
     """Yield the name and content of each workflow of the checkout."""
     try:
-        paths = sorted(path for path in (top / ".github/workflows").iterdir() if path.suffix in (".yml", ".yaml"))
+        paths = sorted(
+            path
+            for path in (top / ".github/workflows").iterdir()
+            if path.suffix in (".yml", ".yaml")
+        )
     except OSError:
         return
     for path in paths:
@@ -128,7 +159,11 @@ def workflow_files(top: FilePath) -> Iterator[tuple[str, bytes]]:
 def runs_dashboard(top: FilePath, name: str, content: bytes) -> bool:
     """Tell, without parsing it, whether a workflow seems to run one of the commands that talk to GitHub."""
     local = (found.decode("utf-8", "replace") for found in set(_LOCAL_ACTION.findall(content)))
-    return name in OUR_FILES or bool(_MENTIONED.search(content)) or any(_is_our_action(top, used) for used in local)
+    return (
+        name in OUR_FILES
+        or bool(_MENTIONED.search(content))
+        or any(_is_our_action(top, used) for used in local)
+    )
 
 
 def _is_our_action(top: FilePath, used: str) -> bool:
@@ -138,7 +173,9 @@ def _is_our_action(top: FilePath, used: str) -> bool:
     except (OSError, ValueError):
         return False
     found = (_content(place / name) or b"" for name in ("action.yml", "action.yaml"))
-    return place.is_relative_to(os.path.realpath(top)) and any(re.search(rb"-m sluiceway(?![\w-])", it) for it in found)
+    return place.is_relative_to(os.path.realpath(top)) and any(
+        re.search(rb"-m sluiceway(?![\w-])", it) for it in found
+    )
 
 
 def _content(path: FilePath) -> bytes | None:
@@ -160,20 +197,35 @@ def _steps_of(workflow: Mapping[str, Any], top: FilePath) -> Iterator[Step]:
                 yield from _commands_of(workflow, name, index, top)
 
 
-def _commands_of(workflow: Mapping[str, Any], name: str, index: int, top: FilePath) -> Iterator[Step]:
+def _commands_of(
+    workflow: Mapping[str, Any], name: str, index: int, top: FilePath
+) -> Iterator[Step]:
     job = workflow["jobs"][name]
     step = job["steps"][index]
     at: Path = ("jobs", name, "steps", index)
     conditions = (*job_conditions(workflow["jobs"], name), step.get("if", True))
     holders = {at: step, at[:2]: job, (): workflow}
-    env: dict[Path, Mapping[str, Any]] = {(*path, "env"): mapping(it.get("env")) for path, it in holders.items()}
+    env: dict[Path, Mapping[str, Any]] = {
+        (*path, "env"): mapping(it.get("env")) for path, it in holders.items()
+    }
     uses, run = step.get("uses"), step.get("run")
-    if isinstance(uses, str) and (_ACTION.match(uses) or (uses.startswith("./") and _is_our_action(top, uses))):
+    if isinstance(uses, str) and (
+        _ACTION.match(uses) or (uses.startswith("./") and _is_our_action(top, uses))
+    ):
         inputs = mapping(step.get("with"))
         given = inputs.get("command", "auto")
         command, _, options = (given if isinstance(given, str) else "").strip().partition(" ")
         job_token = "token" not in inputs or _is_job_token(inputs["token"])
-        yield Step(name, at, uses, command if command in _COMMANDS else "", options, job_token, conditions, env)
+        yield Step(
+            name,
+            at,
+            uses,
+            command if command in _COMMANDS else "",
+            options,
+            job_token,
+            conditions,
+            env,
+        )
     elif isinstance(run, str):
         variables = {key: value for level in reversed(env.values()) for key, value in level.items()}
         token = next(filter(None, map(variables.get, _TOKENS)), None)
@@ -195,7 +247,9 @@ def job_conditions(jobs: Mapping[str, Any], name: str) -> list[object]:
         job = mapping(jobs.get(one))
         found.append(job.get("if", True))
         if not _RUNS_ANYWAY.search(str(found[-1])):  # else it runs though what it needs was skipped
-            queue += [other for other in dict.fromkeys(texts(job.get("needs"))) if other not in queue]
+            queue += [
+                other for other in dict.fromkeys(texts(job.get("needs"))) if other not in queue
+            ]
         if len(queue) > _MOST_NEEDS:
             return [None]
     return found

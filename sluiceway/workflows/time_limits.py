@@ -22,9 +22,14 @@ class Limits(NamedTuple):
 
 def limits_of_job(environ: Mapping[str, str], project: Path = Path()) -> Limits:
     """Return the limits of the job that this is part of. Those of a called workflow or an expression are unknown."""
-    top, name = top_in_workspace(project, Path(environ.get("GITHUB_WORKSPACE", "."))), environ.get("GITHUB_JOB", "")
+    top, name = (
+        top_in_workspace(project, Path(environ.get("GITHUB_WORKSPACE", "."))),
+        environ.get("GITHUB_JOB", ""),
+    )
     reference = environ.get("GITHUB_WORKFLOW_REF", "")
-    content = next((content for file, content in workflow_files(top) if f"/{file}@" in reference), None)
+    content = next(
+        (content for file, content in workflow_files(top) if f"/{file}@" in reference), None
+    )
     text = None if content is None else decode(content)
     root = parse(text)[0] if isinstance(text, str) else None
     if root is None:
@@ -33,10 +38,19 @@ def limits_of_job(environ: Mapping[str, str], project: Path = Path()) -> Limits:
     job = mapping(workflow.jobs.get(name))
     if "steps" not in job:
         return Limits()
-    deploying = [step for step in workflow.steps if step.job == name and step.command in ("auto", "apply")]
+    deploying = [
+        step for step in workflow.steps if step.job == name and step.command in ("auto", "apply")
+    ]
     of_steps = [_minutes(job["steps"][step.path[-1]].get("timeout-minutes")) for step in deploying]
-    return Limits(_minutes(job.get("timeout-minutes", DEFAULT_MINUTES)), min(filter(None, of_steps), default=None))
+    return Limits(
+        _minutes(job.get("timeout-minutes", DEFAULT_MINUTES)),
+        min(filter(None, of_steps), default=None),
+    )
 
 
 def _minutes(value: object) -> float | None:
-    return float(value) if isinstance(value, int | float) and not isinstance(value, bool) and value > 0 else None
+    return (
+        float(value)
+        if isinstance(value, int | float) and not isinstance(value, bool) and value > 0
+        else None
+    )

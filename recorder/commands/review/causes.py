@@ -39,7 +39,10 @@ class _Trials:
 
     def __init__(self, pair: Pair, step: str) -> None:
         self._pair, self._step = pair, step
-        self._before, self._after = _by_stack(pair.before.get(step, [])), _by_stack(pair.after.get(step, []))
+        self._before, self._after = (
+            _by_stack(pair.before.get(step, [])),
+            _by_stack(pair.after.get(step, [])),
+        )
         self._replays = 0
         self._untried: set[Hunk] = set()
         self.changed = set(changed_paths(self._before, self._after))
@@ -71,7 +74,10 @@ class _Trials:
         """Return each of ``paths`` with its old and new value, in the snapshot's order. Wording only if that is all."""
         paths = {path for path in paths if _WORDING not in path[:2]} or paths
         ordered = (path for path in changed_paths(self._before, self._after) if path in paths)
-        return [changed_line(self._before, self._after, path) for path in dict.fromkeys(map(self._shortened, ordered))]
+        return [
+            changed_line(self._before, self._after, path)
+            for path in dict.fromkeys(map(self._shortened, ordered))
+        ]
 
     def _shortened(self, path: Path) -> Path:
         """Return the item of the row that ``path`` lies in, if that is gone as a whole: one line says so."""
@@ -89,7 +95,8 @@ class _Trials:
         try:
             mixture = replace(recording, steps=(step,))
             shown = replay_step(scenario, mixture, self._step, old_format=self._pair.old_format)
-        except Exception:  # noqa: BLE001 # no tool printed this mixture, so an adapter may fail on it in any way
+        # no tool printed this mixture, so an adapter may fail on it in any way
+        except Exception:  # noqa: BLE001
             return None
         moved = set(changed_paths(_by_stack(shown), self._after))
         # If lines move that the refresh left alone, the mixture is nonsense (half a JSON object) and proves nothing.
@@ -98,7 +105,8 @@ class _Trials:
 
 def _by_stack(stacks: list[Shown]) -> dict[str, Any]:
     rows = {
-        shown.stack: {key: _by_address(value) for key, value in shown.data.items()} | {_WORDING: shown.text}
+        shown.stack: {key: _by_address(value) for key, value in shown.data.items()}
+        | {_WORDING: shown.text}
         for shown in stacks
     }
     return next(iter(rows.values())) if len(rows) == 1 else rows
@@ -108,5 +116,7 @@ def _by_address(value: Any) -> Any:
     """Key a list of changes by their objects, so that one more of them does not shift all the others."""
     if not isinstance(value, list):
         return value
-    keyed = {item["address"]: item for item in value if isinstance(item, dict) and "address" in item}
+    keyed = {
+        item["address"]: item for item in value if isinstance(item, dict) and "address" in item
+    }
     return keyed if keyed and len(keyed) == len(value) else value

@@ -58,7 +58,13 @@ def _hunks(pair: Pair) -> list[Hunk]:
     lines = causes.explain(pair, hunks)
     if pair.old is None:
         what = "new recording" if pair.is_new else "recording that can't be read in git"
-        return [Hunk(f"{what}: {name.scenario}", Edit(added="".join(map(outline, pair.new.steps))), follows=lines)]
+        return [
+            Hunk(
+                f"{what}: {name.scenario}",
+                Edit(added="".join(map(outline, pair.new.steps))),
+                follows=lines,
+            )
+        ]
     if lines:
         hunks.append(Hunk(SNAPSHOT_ALONE, follows=lines))
     if hunks:

@@ -10,12 +10,20 @@ from recorder.commands.scenarios import Home
 from sluiceway.model.text import visible
 from sluiceway.processes.signals import Interrupted
 
-Accept = Annotated[list[str] | None, typer.Option(metavar="ID", help="Accept this change, or 'all'. May be repeated.")]
-Reject = Annotated[list[str] | None, typer.Option(metavar="ID", help="Reject this change, or 'all'. May be repeated.")]
+Accept = Annotated[
+    list[str] | None,
+    typer.Option(metavar="ID", help="Accept this change, or 'all'. May be repeated."),
+]
+Reject = Annotated[
+    list[str] | None,
+    typer.Option(metavar="ID", help="Reject this change, or 'all'. May be repeated."),
+]
 
 
 def review(
-    listing: Annotated[bool, typer.Option("--list", help="Only show the changes. Exits 1 if there are any.")] = False,
+    listing: Annotated[
+        bool, typer.Option("--list", help="Only show the changes. Exits 1 if there are any.")
+    ] = False,
     accept: Accept = None,
     reject: Reject = None,
     full: Annotated[bool, typer.Option("--full", help="Cut no long list, text or line.")] = False,
@@ -33,7 +41,8 @@ def review(
     if both := set(accept) & set(reject):
         raise typer.BadParameter(f"{visible(min(both))} is both accepted and rejected")
     try:
-        from recorder.commands.review import dialogue  # noqa: PLC0415 # the other commands need none of it
+        # the other commands need none of it
+        from recorder.commands.review import dialogue  # noqa: PLC0415
 
         code = dialogue.run(home, accept, reject, listing=listing, full=full)
     except Interrupted as interrupted:
@@ -41,7 +50,9 @@ def review(
     except BrokenPipeError:
         raise  # typer ends quietly
     except (ReviewError, OSError, ModuleNotFoundError) as error:
-        advice = ": pip install 'sluiceway[recorder]'" if isinstance(error, ModuleNotFoundError) else ""
+        advice = (
+            ": pip install 'sluiceway[recorder]'" if isinstance(error, ModuleNotFoundError) else ""
+        )
         typer.echo(f"recorder: {visible(str(error))}{advice}", err=True)
         raise typer.Exit(2) from None
     raise typer.Exit(code)

@@ -27,7 +27,11 @@ class Review:
         self.rejected_copies = index.git_directory / "sluiceway-review" / "rejected"
         # The index can't say that one of a recording's two changes is accepted: this file does, until both are.
         self._notes = self.rejected_copies.with_name("accepted")
-        self._accepted = set(self._notes.read_text("ascii", "ignore").split()) if self._notes.is_file() else set()
+        self._accepted = (
+            set(self._notes.read_text("ascii", "ignore").split())
+            if self._notes.is_file()
+            else set()
+        )
         for pair in self._ready():  # its last open change went away since: ask again
             self._forget(pair)
 
@@ -42,7 +46,9 @@ class Review:
 
     def accept(self, changes: Iterable[Change]) -> None:
         """Accept ``changes``, and stage each recording that has no other left, with the snapshot of its replay."""
-        self._accepted |= {_note(pair, each) for each in changes if each.is_acceptable for pair in each.places}
+        self._accepted |= {
+            _note(pair, each) for each in changes if each.is_acceptable for pair in each.places
+        }
         ready = self._ready()
         self._refuse_moved(ready)
         with handling_signals() as signals, signals.deferred():
@@ -74,12 +80,18 @@ class Review:
         """Return the changed scenarios and example files that the staged recordings were made from."""
         sources = {"scenarios/versions.yaml"} if self.staged else set()
         sources |= {f"scenarios/{pair.name.tool}/{pair.name.scenario}.yaml" for pair in self.staged}
-        examples = tuple({f"examples/{pair.scenario.example}/" for pair in self.staged if pair.scenario})
+        examples = tuple(
+            {f"examples/{pair.scenario.example}/" for pair in self.staged if pair.scenario}
+        )
         changed = self.index.changed(["scenarios", "examples"])
         return sorted(path for path in changed if path in sources or path.startswith(examples))
 
     def _ready(self) -> list[Pair]:
-        return [pair for pair, own in self.waiting.items() if all(_note(pair, each) in self._accepted for each in own)]
+        return [
+            pair
+            for pair, own in self.waiting.items()
+            if all(_note(pair, each) in self._accepted for each in own)
+        ]
 
     def _refuse_moved(self, held: Iterable[Pair]) -> None:
         for pair in held:

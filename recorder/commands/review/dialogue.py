@@ -27,7 +27,9 @@ _HELP = """\
   q    quit: what is decided stays decided"""
 
 
-def run(home: Path, accept: Sequence[str], reject: Sequence[str], *, listing: bool, full: bool) -> int:
+def run(
+    home: Path, accept: Sequence[str], reject: Sequence[str], *, listing: bool, full: bool
+) -> int:
     """Review the recordings in ``home``, and return the exit code: 1 if changes are listed or a recording is broken."""
     review = Review(Index(home.resolve()))
     if unknown := {*accept, *reject} - {_ALL, *(change.id for change in review.changes)}:
@@ -82,7 +84,9 @@ def _ask(review: Review, changes: Sequence[Change], count: str, full: bool) -> N
     change = changes[0]
     _say(*change_lines(change, count, full=full), "")
     while review.is_open(change):
-        match _answer(f"{'[a]ccept, ' if change.is_acceptable else ''}[r]eject, [s]kip, [f]ull, [all], [q]uit, [?]:"):
+        match _answer(
+            f"{'[a]ccept, ' if change.is_acceptable else ''}[r]eject, [s]kip, [f]ull, [all], [q]uit, [?]:"
+        ):
             case "a" | "accept" | "y" if change.is_acceptable:
                 review.accept([change])
                 return
@@ -102,7 +106,9 @@ def _ask(review: Review, changes: Sequence[Change], count: str, full: bool) -> N
 
 
 def _reject(review: Review, changes: Collection[Change], *, ask: bool) -> None:
-    held = sorted({pair for change in changes for pair in change.places}, key=lambda pair: pair.name)
+    held = sorted(
+        {pair for change in changes for pair in change.places}, key=lambda pair: pair.name
+    )
     if held:
         _say(*rejection_lines(review, set(changes), held))
         if not ask or _answer("Put them back? [y/N]:") in ("y", "yes"):
@@ -112,12 +118,19 @@ def _reject(review: Review, changes: Collection[Change], *, ask: bool) -> None:
 def _sum_up(review: Review) -> None:
     _say("", f"{number(len(review.staged), 'recording')} staged, {review.put_back} put back.")
     if sources := review.unstaged_sources():
-        _say("These files belong in the same commit, and are not staged:", *(f"  {visible(it)}" for it in sources))
+        _say(
+            "These files belong in the same commit, and are not staged:",
+            *(f"  {visible(it)}" for it in sources),
+        )
     if review.put_back:
         _say(f"A copy of what was rejected is in {visible(str(review.rejected_copies))}")
     for pair in review.waiting:
         if pair.problem:
-            _say(visible(f"{pair.name} does not replay: mend the adapter, record it anew, or reject it."))
+            _say(
+                visible(
+                    f"{pair.name} does not replay: mend the adapter, record it anew, or reject it."
+                )
+            )
     if review.waiting:
         _say(
             f"Left for the next review: {number(len(review.open), 'change')} "
@@ -134,4 +147,8 @@ def _answer(question: str) -> str:
 
 
 def _say(*lines: str, newline: bool = True) -> None:
-    typer.echo(writable("\n".join(lines), sys.stdout.encoding), nl=newline, color=wants_colours(sys.stdout, os.environ))
+    typer.echo(
+        writable("\n".join(lines), sys.stdout.encoding),
+        nl=newline,
+        color=wants_colours(sys.stdout, os.environ),
+    )

@@ -24,7 +24,9 @@ class Index:
             raise ReviewError(f"there are no scenarios in {home}")
         self.git_directory = Path(self._git("rev-parse", "--absolute-git-dir").removesuffix("\n"))
         if self._git("check-ignore", "recordings"):
-            raise ReviewError(f"git ignores {home / 'recordings'}, so there is nothing to compare it with")
+            raise ReviewError(
+                f"git ignores {home / 'recordings'}, so there is nothing to compare it with"
+            )
         if unmerged := self._differing("--diff-filter=U"):
             raise ReviewError(f"{min(unmerged)} has a merge conflict: resolve it first")
         # What `git add --intent-to-add` announced is listed, but has no content.
@@ -40,10 +42,23 @@ class Index:
 
     def history(self, room: str) -> Iterator[tuple[str, list[tuple[str, str]]]]:
         """Yield each commit that changed files in ``room``, newest first, with each file's status and path."""
-        options = ("--format=%x01%H", "--name-status", "--no-renames", "--relative", "--topo-order", "-z")
+        options = (
+            "--format=%x01%H",
+            "--name-status",
+            "--no-renames",
+            "--relative",
+            "--topo-order",
+            "-z",
+        )
         for entry in self._git("log", *options, "--", room).split("\x01")[1:]:
             commit, *fields = entry.rstrip("\0").split("\0")
-            yield commit, [(status.strip(), path) for status, path in zip(fields[::2], fields[1::2], strict=False)]
+            yield (
+                commit,
+                [
+                    (status.strip(), path)
+                    for status, path in zip(fields[::2], fields[1::2], strict=False)
+                ],
+            )
 
     def is_shallow(self) -> bool:
         """Tell whether the clone lacks older commits."""
@@ -88,8 +103,16 @@ def differing_spans(old: Sequence[str], new: Sequence[str]) -> list[tuple[slice,
         return []
     with tempfile.TemporaryDirectory() as directory:
         for name, items in (("old", old), ("new", new)):
-            Path(directory, name).write_bytes(b"".join(item.encode("unicode_escape") + b"\n" for item in items))
-        plain = ("--no-color", "--no-ext-diff", "--diff-algorithm=myers", "--unified=0", "--inter-hunk-context=0")
+            Path(directory, name).write_bytes(
+                b"".join(item.encode("unicode_escape") + b"\n" for item in items)
+            )
+        plain = (
+            "--no-color",
+            "--no-ext-diff",
+            "--diff-algorithm=myers",
+            "--unified=0",
+            "--inter-hunk-context=0",
+        )
         printed = _run(Path(directory), ("diff", "--no-index", *plain, "old", "new"))
     return [(_span(*numbers[:2]), _span(*numbers[2:])) for numbers in _HUNK.findall(printed)]
 
@@ -104,10 +127,17 @@ def _run(directory: Path, words: Sequence[str], stdin: str = "") -> str:
     try:
         # In a session of its own, so that Ctrl-C does not end it between a recording and its snapshot.
         done = subprocess.run(
-            argv, cwd=directory, input=os.fsencode(stdin), capture_output=True, check=False, start_new_session=True
+            argv,
+            cwd=directory,
+            input=os.fsencode(stdin),
+            capture_output=True,
+            check=False,
+            start_new_session=True,
         )
     except FileNotFoundError:
-        raise ReviewError("review compares recordings with those in git, and git is not on PATH") from None
+        raise ReviewError(
+            "review compares recordings with those in git, and git is not on PATH"
+        ) from None
     if done.returncode != 0 and not (done.returncode == 1 and words[0] in ("diff", "check-ignore")):
         said = os.fsdecode(done.stderr).partition("\n")[0].removeprefix("fatal: ")
         raise ReviewError(f"review needs git, which failed in {directory}: {said}")

@@ -30,7 +30,9 @@ class Hunk:
     @cached_property
     def id(self) -> str:
         """What equal hunks share. It is made of their text alone, so it is the same in the next review."""
-        return digest(self.what, sorted(set(self.follows)) if self.what == SNAPSHOT_ALONE else self.edit.key)
+        return digest(
+            self.what, sorted(set(self.follows)) if self.what == SNAPSHOT_ALONE else self.edit.key
+        )
 
 
 def between(old: Recording, new: Recording) -> Iterator[Hunk]:
@@ -44,7 +46,9 @@ def between(old: Recording, new: Recording) -> Iterator[Hunk]:
                 yield replace(hunk, step=step.name)
         else:
             yield Hunk("new step", Edit(added=outline(step)), step.name)
-    yield from (Hunk("removed step", Edit(removed=outline(step)), step.name) for step in former.values())
+    yield from (
+        Hunk("removed step", Edit(removed=outline(step)), step.name) for step in former.values()
+    )
 
 
 def outline(step: RecordedStep) -> str:
@@ -55,7 +59,9 @@ def outline(step: RecordedStep) -> str:
 def undone(step: RecordedStep, hunks: Sequence[Hunk]) -> RecordedStep | None:
     """Return ``step`` without ``hunks``. None if one is of a command itself: the adapter would not ask for that."""
     commands, files = list(step.commands), dict(step.files)
-    for (what, where, at), group in groupby(hunks, lambda hunk: (hunk.what, hunk.where, hunk.command)):
+    for (what, where, at), group in groupby(
+        hunks, lambda hunk: (hunk.what, hunk.where, hunk.command)
+    ):
         edits = [hunk.edit for hunk in group]
         match what:
             case "stdout":
@@ -64,7 +70,9 @@ def undone(step: RecordedStep, hunks: Sequence[Hunk]) -> RecordedStep | None:
                 commands[at] = replace(commands[at], stderr=_undo(commands[at].stderr, edits))
             case "exit code":
                 word, code = edits[0].removed.split()
-                commands[at] = replace(commands[at], exit_code=int(code) if word == "exit" else None)
+                commands[at] = replace(
+                    commands[at], exit_code=int(code) if word == "exit" else None
+                )
             case "file":
                 files[where] = _undo(files[where], edits)
             case _:
@@ -81,7 +89,11 @@ def _undo(data: bytes, edits: Sequence[Edit]) -> bytes:
 
 
 def _head(recording: Recording) -> str:
-    head = {"description": recording.description, "repository": recording.repository, **recording.versions}
+    head = {
+        "description": recording.description,
+        "repository": recording.repository,
+        **recording.versions,
+    }
     return "".join(f"{key}: {value}\n" for key, value in head.items() if key != "server")
 
 
@@ -91,7 +103,9 @@ def _files(old: RecordedStep, new: RecordedStep, texts: Comparison) -> Iterator[
         if path in old.files and path in new.files:
             yield from (Hunk("file", edit, where=path) for edit in texts.edits(was, now))
         else:
-            yield Hunk("new file" if path in new.files else "removed file", Edit(was, now), where=path)
+            yield Hunk(
+                "new file" if path in new.files else "removed file", Edit(was, now), where=path
+            )
 
 
 def _commands(old: RecordedStep, new: RecordedStep, texts: Comparison) -> Iterator[Hunk]:
@@ -105,14 +119,24 @@ def _commands(old: RecordedStep, new: RecordedStep, texts: Comparison) -> Iterat
                 yield Hunk(what, edit, where=_name(command), command=at)
         else:
             # Its stdout is context: it is another in each scenario, and the change is one.
-            yield Hunk("new command", Edit(added=_summary(command), after=_text(command.stdout)), where=_name(command))
+            yield Hunk(
+                "new command",
+                Edit(added=_summary(command), after=_text(command.stdout)),
+                where=_name(command),
+            )
     order = [partners[at] for at in sorted(partners)]
-    was, now = ("".join(f"{_line(old.commands[at])}\n" for at in side) for side in (sorted(order), order))
+    was, now = (
+        "".join(f"{_line(old.commands[at])}\n" for at in side) for side in (sorted(order), order)
+    )
     yield from (Hunk("order of commands", edit) for edit in texts.edits(was, now))
 
 
-def _command(old: RecordedCommand, new: RecordedCommand, texts: Comparison) -> Iterator[tuple[str, Edit]]:
-    yield from (("command line", edit) for edit in texts.edits(_line(old), _line(new), by_word=True))
+def _command(
+    old: RecordedCommand, new: RecordedCommand, texts: Comparison
+) -> Iterator[tuple[str, Edit]]:
+    yield from (
+        ("command line", edit) for edit in texts.edits(_line(old), _line(new), by_word=True)
+    )
     yield from (("exit code", edit) for edit in texts.edits(_exit(old), _exit(new)))
     yield from (("stdout", edit) for edit in texts.edits(_text(old.stdout), _text(new.stdout)))
     yield from (("stderr", edit) for edit in texts.edits(_text(old.stderr), _text(new.stderr)))
@@ -122,7 +146,9 @@ def _partners(old: Sequence[RecordedCommand], new: Sequence[RecordedCommand]) ->
     """Return the old index by the new one: of equal commands first, then of those with the same name."""
     partners: dict[int, int] = {}
     for known_by in (_line, _name):
-        free = {at: known_by(command) for at, command in enumerate(old) if at not in partners.values()}
+        free = {
+            at: known_by(command) for at, command in enumerate(old) if at not in partners.values()
+        }
         for at, wanted in enumerate(map(known_by, new)):
             found = next((there for there, known in free.items() if known == wanted), None)
             if at not in partners and found is not None:
@@ -138,8 +164,16 @@ def _name(command: RecordedCommand) -> str:
 
 def _line(command: RecordedCommand) -> str:
     asked = command.asked
-    words = [*asked.argv, "#", "in", asked.cwd, *(f"{name}={value}" for name, value in asked.env.items())]
-    return "".join(f"{word} " if word and " " not in word else f"{shlex.quote(word)} " for word in words)
+    words = [
+        *asked.argv,
+        "#",
+        "in",
+        asked.cwd,
+        *(f"{name}={value}" for name, value in asked.env.items()),
+    ]
+    return "".join(
+        f"{word} " if word and " " not in word else f"{shlex.quote(word)} " for word in words
+    )
 
 
 def _summary(command: RecordedCommand) -> str:

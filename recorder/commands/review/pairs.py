@@ -20,9 +20,12 @@ from sluiceway.processes.temp_dirs import private_directory
 from sluiceway.recordings import Recording, RecordingError, load_recording
 
 _RECORDING = re.compile(
-    r"recordings/(?P<tool>[^/]+)/(?P<version>[^/]+)/(?P<scenario>[^/.][^/]*)(?:\.yaml|/.+)", re.DOTALL
+    r"recordings/(?P<tool>[^/]+)/(?P<version>[^/]+)/(?P<scenario>[^/.][^/]*)(?:\.yaml|/.+)",
+    re.DOTALL,
 )
-_SNAPSHOT = re.compile(r"scenarios/(?P<tool>[^/]+)/snapshots/(?P<scenario>[^/]+)/(?P<version>[^/]+)\.(?:json|txt)")
+_SNAPSHOT = re.compile(
+    r"scenarios/(?P<tool>[^/]+)/snapshots/(?P<scenario>[^/]+)/(?P<version>[^/]+)\.(?:json|txt)"
+)
 
 
 class Name(NamedTuple):
@@ -85,7 +88,9 @@ class Pair:
     def fingerprint_in(self, home: Path) -> str:
         """Return a digest of the recording's name, its replay, and its files as they are now."""
         files = [home / path for path in sorted(self.paths - self.name.snapshots)]
-        return digest(home, self.name, self.after, [file.read_bytes() for file in files if file.is_file()])
+        return digest(
+            home, self.name, self.after, [file.read_bytes() for file in files if file.is_file()]
+        )
 
 
 def digest(*parts: object) -> str:
@@ -108,7 +113,9 @@ def find(index: Index) -> list[Pair]:
     changed = sorted(by_name(index.changed()).items())
     pairs = [Pair(name, paths | name.snapshots, _nearest(name, kept)) for name, paths in changed]
     with private_directory() as scratch:
-        former = index.export({path for pair in pairs if pair.base for path in kept[pair.base]}, scratch)
+        former = index.export(
+            {path for pair in pairs if pair.base for path in kept[pair.base]}, scratch
+        )
         for pair in pairs:
             _read_old(pair, former)
             _read_new(pair, index.home)
@@ -120,7 +127,9 @@ def _nearest(name: Name, kept: Iterable[Name]) -> Name | None:
     """Return the scenario's recording whose version is closest: by major first, then by minor, then by patch."""
 
     def distance(other: Name) -> list[int]:
-        return [abs(a - b) for a, b in zip(numbers(name.version), numbers(other.version), strict=False)]
+        return [
+            abs(a - b) for a, b in zip(numbers(name.version), numbers(other.version), strict=False)
+        ]
 
     same = [other for other in kept if (other.tool, other.scenario) == (name.tool, name.scenario)]
     return name if name in same else min(sorted(same), key=distance, default=None)
@@ -140,12 +149,15 @@ def _read_new(pair: Pair, home: Path) -> None:
     try:
         pair.new = _load(home, pair.name)
         if pair.new:
-            pair.scenario = Scenario.load(home / "scenarios" / pair.name.tool / f"{pair.name.scenario}.yaml")
+            pair.scenario = Scenario.load(
+                home / "scenarios" / pair.name.tool / f"{pair.name.scenario}.yaml"
+            )
             refuse_copied(pair.scenario, pair.name.version, pair.new)
             pair.after = replay(pair.scenario, pair.new, old_format=pair.old_format).shown
     except (RecordingError, ScenarioError) as error:
         pair.problem = str(error).replace(f"{home}/", "")
-    except Exception as error:  # noqa: BLE001 # an adapter's bug on one recording must not hide all the others
+    # an adapter's bug on one recording must not hide all the others
+    except Exception as error:  # noqa: BLE001
         pair.problem = f"The adapter raised {type(error).__name__}; pytest shows where."
 
 

@@ -26,24 +26,36 @@ def change_lines(change: Change, count: str, *, full: bool) -> Iterator[str]:
         yield from ("", *edit)
     yield ""
     alone = change.hunks[0].what == SNAPSHOT_ALONE
-    sure = "No changed text explains these snapshot lines:" if alone else "Snapshot lines that follow:"
+    sure = (
+        "No changed text explains these snapshot lines:" if alone else "Snapshot lines that follow:"
+    )
     unsure = "Snapshot lines that may follow (a replay could not single out their cause):"
     yield from _snapshot(sure, change, lambda hunk: hunk.follows, full)
     yield from _snapshot(unsure, change, lambda hunk: hunk.may_follow, full)
     if broken := [str(pair.name) for pair in change.places if pair.problem]:
-        yield style(f"  Does not replay, so it has no snapshot and won't be staged: {_some(broken, full)}", fg="red")
+        yield style(
+            f"  Does not replay, so it has no snapshot and won't be staged: {_some(broken, full)}",
+            fg="red",
+        )
     if change.is_acceptable and not change.alters_snapshots:
         yield style(f"  No snapshot line follows{' in the others' if broken else ''}.", dim=True)
 
 
-def rejection_lines(review: Review, changes: Collection[Change], held: Collection[Pair]) -> Iterator[str]:
+def rejection_lines(
+    review: Review, changes: Collection[Change], held: Collection[Pair]
+) -> Iterator[str]:
     """Yield every recording that rejecting ``changes`` puts back, and the other changes that go with them."""
     yield f"Rejecting puts back {number(len(held), 'recording')}, each whole and with its snapshot:"
     for pair in held:
         yield f"  {visible(str(pair.name))}{' (not in git: it is removed)' if pair.is_new else ''}"
         if pair.old_is_outdated():
-            yield style("    Its test will fail: its scenario, example or adapter has changed since.", fg="yellow")
-    others = dict.fromkeys(other for pair in held for other in review.waiting[pair] if other not in changes)
+            yield style(
+                "    Its test will fail: its scenario, example or adapter has changed since.",
+                fg="yellow",
+            )
+    others = dict.fromkeys(
+        other for pair in held for other in review.waiting[pair] if other not in changes
+    )
     if others:
         yield "These changes go with them:"
     for other in others:
@@ -65,7 +77,9 @@ def _places(change: Change, full: bool) -> Iterator[str]:
     lines = []
     for pair, hunks in change.places.items():
         steps = ", ".join(dict.fromkeys(hunk.step for hunk in hunks if hunk.step))
-        against = f" (new, against {pair.base.version})" if pair.base and pair.new and pair.is_new else ""
+        against = (
+            f" (new, against {pair.base.version})" if pair.base and pair.new and pair.is_new else ""
+        )
         lines.append(visible(f"    {pair.name}{against}{steps and f': {steps}'}"))
     yield from _cut(lines, full, _NAMES, "recording")
 
@@ -78,7 +92,8 @@ def _edit(edit: Edit, full: bool) -> Iterator[str]:
     old, new = (_lines(lead + side + trail) for side in sides)
     if len(old) == len(new):
         old, new = (
-            [_marked(line, other, full) for line, other in zip(*both, strict=True)] for both in ((old, new), (new, old))
+            [_marked(line, other, full) for line, other in zip(*both, strict=True)]
+            for both in ((old, new), (new, old))
         )
     else:
         old, new = ([_clipped(line, full) for line in lines] for lines in (old, new))
@@ -90,7 +105,9 @@ def _edit(edit: Edit, full: bool) -> Iterator[str]:
         yield "    (only blanks or line ends differ)"
 
 
-def _snapshot(heading: str, change: Change, lines_of: Callable[[Hunk], list[str]], full: bool) -> Iterator[str]:
+def _snapshot(
+    heading: str, change: Change, lines_of: Callable[[Hunk], list[str]], full: bool
+) -> Iterator[str]:
     places: dict[tuple[str, ...], list[str]] = defaultdict(list)
     for pair, hunks in change.places.items():
         for hunk in filter(lines_of, hunks):
@@ -117,7 +134,9 @@ def _marked(line: str, other: str, full: bool) -> str:
     stop = len(line) - shared_start(line[start:][::-1], other[start:][::-1])
     lead = line[:start] if full or start <= _WIDTH else f"…{line[start - _WIDTH // 4 : start]}"
     middle, trail = _clipped(line[start:stop], full), _clipped(line[stop:], full)
-    return lead + style(middle, reverse=True, reset=False) + style(trail, reverse=False, reset=False)
+    return (
+        lead + style(middle, reverse=True, reset=False) + style(trail, reverse=False, reset=False)
+    )
 
 
 def _clipped(line: str, full: bool) -> str:
@@ -127,7 +146,10 @@ def _clipped(line: str, full: bool) -> str:
 def _cut(lines: list[str], full: bool, most: int = _LINES, noun: str = "line") -> list[str]:
     if full or len(lines) <= most + 1:
         return lines
-    return [*lines[:most], style(f"    … and {number(len(lines) - most, f'more {noun}')}", dim=True)]
+    return [
+        *lines[:most],
+        style(f"    … and {number(len(lines) - most, f'more {noun}')}", dim=True),
+    ]
 
 
 def _some(names: Iterable[str], full: bool) -> str:

@@ -30,7 +30,8 @@ INPUTS = {
     "labels": {"type": "object", "additionalProperties": TEXT},
     "tags": {"type": "array", "items": TEXT},
     "name": TEXT,  # `auto` becomes the resource's name with a random suffix
-    "box": {"$ref": "pulumi.json#/Any"},  # an asset or an archive, of which the item holds the content
+    # an asset or an archive, of which the item holds the content
+    "box": {"$ref": "pulumi.json#/Any"},
 }
 OUTPUTS = INPUTS | {"length": {"type": "number"}, "revision": {"type": "number"}}
 SCHEMA = {
@@ -68,7 +69,11 @@ def content(asset: Any) -> Any:
     path = Path(asset.path)
     if not path.is_dir():
         return path.read_text("utf-8")
-    return {file.relative_to(path).as_posix(): file.read_text("utf-8") for file in path.rglob("*") if file.is_file()}
+    return {
+        file.relative_to(path).as_posix(): file.read_text("utf-8")
+        for file in path.rglob("*")
+        if file.is_file()
+    }
 
 
 def wrapped(value: Any, *, secret: bool = False) -> Any:
@@ -105,7 +110,9 @@ def in_style(style: str | None, response: Any) -> Any:
     if style in ("unquoted", "dotted"):
         opening, closing = (".", "") if style == "unquoted" else ('.["', '"]')
         paths = response.detailed_diff.items()
-        response.detailed_diff = {path.replace('["', opening).replace('"]', closing): kind for path, kind in paths}
+        response.detailed_diff = {
+            path.replace('["', opening).replace('"]', closing): kind for path, kind in paths
+        }
     if style in ("names", "replaces", "nothing"):
         response.detailed_diff = {}
     if style in ("replaces", "nothing"):
@@ -124,7 +131,10 @@ async def put(file: Path, inputs: Any, revision: int, *, preview: bool) -> dict[
     """Write an item, unless this is a preview, and return its outputs."""
     item = plain(inputs)
     text = item.get("text", "")
-    outputs = item | {"length": text if isinstance(text, Computed) else len(text), "revision": revision}
+    outputs = item | {
+        "length": text if isinstance(text, Computed) else len(text),
+        "revision": revision,
+    }
     if preview:
         return properties(outputs | {"revision": Computed()})
     if text == "refused":
@@ -165,11 +175,17 @@ class Shelf(sdk.Provider):
     async def diff(self, request: Any) -> Any:
         """Compare the new inputs with the item as it was last seen."""
         old, new = plain(request.old_state), plain(request.new_inputs)
-        keys = (old.keys() | new.keys()) - {"length", "revision"} if request.type == CRATE else INPUTS
+        keys = (
+            (old.keys() | new.keys()) - {"length", "revision"} if request.type == CRATE else INPUTS
+        )
         found = {key: dict(differences(key, old.get(key), new.get(key))) for key in sorted(keys)}
-        changed = [key for key, paths in found.items() if paths and key not in request.ignore_changes]
+        changed = [
+            key for key, paths in found.items() if paths and key not in request.ignore_changes
+        ]
         detailed = {
-            path: sdk.PropertyDiff(sdk.PropertyDiffKind[kind + "_REPLACE" * (key in REPLACING)], input_diff=False)
+            path: sdk.PropertyDiff(
+                sdk.PropertyDiffKind[kind + "_REPLACE" * (key in REPLACING)], input_diff=False
+            )
             for key in changed
             for path, kind in found[key].items()
         }
@@ -184,14 +200,18 @@ class Shelf(sdk.Provider):
 
     async def create(self, request: Any) -> Any:
         """Make an item. Its id is its name and the first free number."""
-        name = next(name for number in count(1) if not file_of(name := f"{request.name}-{number}").exists())
+        name = next(
+            name for number in count(1) if not file_of(name := f"{request.name}-{number}").exists()
+        )
         outputs = await put(file_of(name), request.properties, 1, preview=request.preview)
         return sdk.CreateResponse("" if request.preview else name, outputs)
 
     async def update(self, request: Any) -> Any:
         """Write an item again."""
         revision = int(plain(request.olds).get("revision", 0)) + 1
-        outputs = await put(file_of(request.resource_id), request.news, revision, preview=request.preview)
+        outputs = await put(
+            file_of(request.resource_id), request.news, revision, preview=request.preview
+        )
         return sdk.UpdateResponse(outputs)
 
     async def delete(self, request: Any) -> None:
@@ -207,7 +227,11 @@ class Shelf(sdk.Provider):
             return sdk.ReadResponse("")
         item = json.loads(file.read_bytes())
         known = item if request.type == CRATE else INPUTS
-        inputs = {key: value for key, value in item.items() if key in known and key in (request.inputs or INPUTS)}
+        inputs = {
+            key: value
+            for key, value in item.items()
+            if key in known and key in (request.inputs or INPUTS)
+        }
         return sdk.ReadResponse(request.resource_id, properties(item), properties(inputs))
 
 

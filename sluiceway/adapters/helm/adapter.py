@@ -32,7 +32,12 @@ class HelmAdapter:
 
         return check.check(stack, root)
 
-    def warnings(self, stack: Stack, root: Path, environment: Mapping[str, str]) -> list[FileProblem]:  # noqa: ARG002
+    def warnings(
+        self,
+        stack: Stack,
+        root: Path,
+        environment: Mapping[str, str],  # noqa: ARG002
+    ) -> list[FileProblem]:
         """Return the files that the release reads and that SOPS encrypted, and time limits that contradict."""
         from sluiceway.adapters.encrypted_files import as_problems
         from sluiceway.adapters.helm.chart.encrypted import in_stack
@@ -50,7 +55,9 @@ class HelmAdapter:
         """Do nothing: what charts need is made by :meth:`build`, outside of the checkout."""
         return {}
 
-    def build(self, stacks: Sequence[Stack], root: Path, runner: Runner, private: Path) -> dict[str, Path | Failure]:
+    def build(
+        self, stacks: Sequence[Stack], root: Path, runner: Runner, private: Path
+    ) -> dict[str, Path | Failure]:
         """Build the local charts that lack dependencies, each once, lowest level first."""
         from sluiceway.adapters.helm.chart import build
 
@@ -81,7 +88,9 @@ class HelmAdapter:
         reason = versions.check_plugin(place)
         return Failure(reason) if reason else tool_diff(place)
 
-    def deploy(self, place: Workplace, plan: Plan, *, repair_drift: bool = False) -> Deployed | Failure:
+    def deploy(
+        self, place: Workplace, plan: Plan, *, repair_drift: bool = False
+    ) -> Deployed | Failure:
         """Deploy exactly ``plan``. A repair takes fields back from other field managers where that is needed."""
         from sluiceway.adapters.helm.deploy.upgrade import deploy
         from sluiceway.adapters.helm.preview.plan import HelmPlan
@@ -110,7 +119,9 @@ class HelmAdapter:
             raise TypeError("a plan of another adapter")
         return chance(place, plan)
 
-    def destination(self, stack: Stack, root: Path, environment: Mapping[str, str]) -> Destination | None:
+    def destination(
+        self, stack: Stack, root: Path, environment: Mapping[str, str]
+    ) -> Destination | None:
         """Return the context that helm uses for the stack."""
         from sluiceway.adapters.helm.destination import destination
 

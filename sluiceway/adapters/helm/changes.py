@@ -13,7 +13,9 @@ def joined(*sides: Iterable[Change]) -> list[Change]:
     found: dict[str, Change] = {}
     for change in (change for side in sides for change in side):
         first = found.get(change.address)
-        found[change.address] = _both(first, change) if first and first.op == change.op == "update" else change
+        found[change.address] = (
+            _both(first, change) if first and first.op == change.op == "update" else change
+        )
     return list(found.values())
 
 
@@ -21,7 +23,11 @@ def without_paths_of(changes: Iterable[Change], known: Sequence[Change]) -> Iter
     """Yield the changes with only those paths that the ``known`` ones do not cover."""
     covered = {change.address: set(change.changed_keys) for change in known}
     for change in changes:
-        keys = {key for key in change.changed_keys if not is_within(key, covered.get(change.address, ()))}
+        keys = {
+            key
+            for key in change.changed_keys
+            if not is_within(key, covered.get(change.address, ()))
+        }
         kept = (it for it in change.edits if not it.keys or not keys.isdisjoint(it.keys))
         edits = tuple(replace(it, keys=sorted_unique(keys.intersection(it.keys))) for it in kept)
         if keys or change.op != "update":
@@ -33,7 +39,9 @@ def without_edits_of(changes: Iterable[Change], known: Sequence[Change]) -> Iter
     lines = {change.address: change.edits for change in known}
     for change in changes:
         known_edits = lines.get(change.address, ())
-        explained = set(_touching(change.edits, known_edits)) - _missing_items(change.edits, known_edits)
+        explained = set(_touching(change.edits, known_edits)) - _missing_items(
+            change.edits, known_edits
+        )
         edits = tuple(edit for edit in change.edits if edit not in explained)
         keys = _without_lines(change).union(*(it.keys for it in edits))
         if keys or change.op != "update":
@@ -44,7 +52,9 @@ def with_live_values(changes: Iterable[Change], held: Iterable[Change]) -> Itera
     """Yield the code's changes. A line that ``held`` has too starts from the cluster's value, not the stored one."""
     live = {(change.address, it.path): it for change in held for it in change.edits}
     for change in changes:
-        edits = (replace(live.get((change.address, it.path), it), keys=it.keys) for it in change.edits)
+        edits = (
+            replace(live.get((change.address, it.path), it), keys=it.keys) for it in change.edits
+        )
         yield replace(change, edits=tuple(edits))
 
 
@@ -53,10 +63,16 @@ def with_holders(changes: Iterable[Change], held: Iterable[Change]) -> Iterator[
     holders: dict[str, dict[Holder, list[Holder]]] = {}
     for change in held:
         for it in change.holders:
-            holders.setdefault(change.address, {}).setdefault(replace(it, keys=(), edits=()), []).append(it)
+            holders.setdefault(change.address, {}).setdefault(
+                replace(it, keys=(), edits=()), []
+            ).append(it)
     for change in changes:
         shares = (_share(change, same) for same in holders.get(change.address, {}).values())
-        yield change if change.tracking else replace(change, holders=tuple(it for it in shares if it.keys))
+        yield (
+            change
+            if change.tracking
+            else replace(change, holders=tuple(it for it in shares if it.keys))
+        )
 
 
 def _share(change: Change, same: Sequence[Holder]) -> Holder:
@@ -64,7 +80,9 @@ def _share(change: Change, same: Sequence[Holder]) -> Holder:
     edits = _touching(change.edits, [edit for it in same for edit in it.edits])
     bare = _without_lines(change)
     keys = [key for it in same for key in it.keys if is_within(key, bare)]
-    return replace(same[0], keys=sorted_unique([*keys, *(key for it in edits for key in it.keys)]), edits=edits)
+    return replace(
+        same[0], keys=sorted_unique([*keys, *(key for it in edits for key in it.keys)]), edits=edits
+    )
 
 
 def _touching(edits: Iterable[Edit], others: Sequence[Edit]) -> tuple[Edit, ...]:
@@ -75,14 +93,22 @@ def _touching(edits: Iterable[Edit], others: Sequence[Edit]) -> tuple[Edit, ...]
     return tuple(
         it
         for it in edits
-        if (it.path in orders if it.op == "reorder" else it.path in around or is_within(it.path, paths))
+        if (
+            it.path in orders
+            if it.op == "reorder"
+            else it.path in around or is_within(it.path, paths)
+        )
     )
 
 
 def _missing_items(edits: Iterable[Edit], known: Sequence[Edit]) -> set[Edit]:
     """Return the edits that put back a list item, of which the ``known`` ones change only a part."""
     paths = {edit.path for edit in known}
-    return {edit for edit in edits if edit.op == "add" and edit.path.endswith("]") and not is_within(edit.path, paths)}
+    return {
+        edit
+        for edit in edits
+        if edit.op == "add" and edit.path.endswith("]") and not is_within(edit.path, paths)
+    }
 
 
 def _without_lines(change: Change) -> set[str]:
@@ -104,4 +130,9 @@ def _lines(first: Sequence[Edit], second: Sequence[Edit]) -> tuple[Edit, ...]:
     """Return the edits of both; where both have one at a path, the second one stands for the keys of both."""
     keys, paths = {it.path: it.keys for it in first}, {it.path for it in second}
     later = (replace(it, keys=sorted_unique((*keys.get(it.path, ()), *it.keys))) for it in second)
-    return tuple(sorted((*(it for it in first if it.path not in paths), *later), key=lambda it: naturally(it.path)))
+    return tuple(
+        sorted(
+            (*(it for it in first if it.path not in paths), *later),
+            key=lambda it: naturally(it.path),
+        )
+    )

@@ -32,7 +32,10 @@ class HelmClient:
     @classmethod
     def at(cls, place: Workplace) -> "HelmClient":
         """Return the client for the stack of ``place``, and conceal what its values files hold."""
-        target, tree = Target.of(place.stack).waiting(wait=place.wait), tree_of(place.stack, place.root)
+        target, tree = (
+            Target.of(place.stack).waiting(wait=place.wait),
+            tree_of(place.stack, place.root),
+        )
         place.conceal(values_of(place, tree))
         place.spare((target.release, target.namespace))
         chart = str(place.built or target.chart)
@@ -58,7 +61,9 @@ class HelmClient:
         if not succeeded(outcome):
             refusals = encrypted.in_chart_files(self.place.root, self.charts)
             is_about_sops = sops.MARKER in outcome.stderr or '"sops"' in outcome.stderr
-            return (next(refusals, None) if is_about_sops else None) or self.failed(outcome, "helm template")
+            return (next(refusals, None) if is_about_sops else None) or self.failed(
+                outcome, "helm template"
+            )
         self.conceal_secrets(outcome.stdout)
         printed = manifests.decoded(outcome.stdout)
         items = manifests.parse(printed, self.target.namespace, "the render")
@@ -74,7 +79,10 @@ class HelmClient:
         """Write a small chart into the private directory: what helm has no command for, it does for a chart."""
         chart = self.place.private / name
         shutil.rmtree(chart, ignore_errors=True)
-        for path, text in {"Chart.yaml": f"apiVersion: v2\nname: {name}\nversion: 1.0.0\n", **files}.items():
+        for path, text in {
+            "Chart.yaml": f"apiVersion: v2\nname: {name}\nversion: 1.0.0\n",
+            **files,
+        }.items():
             file = chart / path
             file.parent.mkdir(0o700, parents=True, exist_ok=True)
             file.touch(0o600)
@@ -90,10 +98,19 @@ class HelmClient:
         self.place.spare(
             name
             for it in (item.object for item in items)
-            for name in (it.api_version, it.group, it.kind, f"{it.kind.lower()}s", it.namespace or "", it.name)
+            for name in (
+                it.api_version,
+                it.group,
+                it.kind,
+                f"{it.kind.lower()}s",
+                it.namespace or "",
+                it.name,
+            )
         )
 
     def failed(self, outcome: Outcome, doing: str) -> Reason:
         """Return why a command of this stack failed."""
-        reason = failed(outcome, doing, release=self.target.release, namespace=self.target.namespace)
+        reason = failed(
+            outcome, doing, release=self.target.release, namespace=self.target.namespace
+        )
         return with_cause(reason, self.place)

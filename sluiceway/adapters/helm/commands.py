@@ -20,7 +20,9 @@ PLUGIN_NAME = "helm diff plugin"
 SOUND_HELM = (3, 18, 5)
 """An older helm is served with a warning."""
 
-INSTALL = f"helm plugin install https://github.com/databus23/helm-diff --version v{dotted(OLDEST_PLUGIN)}"
+INSTALL = (
+    f"helm plugin install https://github.com/databus23/helm-diff --version v{dotted(OLDEST_PLUGIN)}"
+)
 UNSIGNED = "--verify=false"
 """Helm 4 asks for a plugin's signature, and a git repository has none. Helm 3 doesn't know the flag."""
 
@@ -124,8 +126,11 @@ def plugin_version(root: Path) -> Command:
 def build_dependencies(copy: Path, originals: Mapping[str, str]) -> Command:
     """Package what the private ``copy`` of a chart lists into its ``charts`` directory."""
     argv = ("helm", "dependency", "build", ".")
-    command = Command(argv, copy, cut=QUOTES, sieve=QuotedValues, originals=originals, chatter=_FOLLOWS_A_LINK)
-    return if_recorded(command)  # older recordings built no chart just to see if an object has moved to it
+    command = Command(
+        argv, copy, cut=QUOTES, sieve=QuotedValues, originals=originals, chatter=_FOLLOWS_A_LINK
+    )
+    # older recordings built no chart just to see if an object has moved to it
+    return if_recorded(command)
 
 
 @dataclass(frozen=True, slots=True)
@@ -144,17 +149,28 @@ class Commands:
 
     def three_way(self, output: str = "structured") -> Command:
         """Ask what a deploy would change of the live objects: the code's changes and the drift."""
-        return self._run(self._diff_argv("--three-way-merge", "--no-hooks", f"--output={output}"), PLUGIN_VARIABLES)
+        return self._run(
+            self._diff_argv("--three-way-merge", "--no-hooks", f"--output={output}"),
+            PLUGIN_VARIABLES,
+        )
 
     def diff_for_a_person(self, told: Capabilities | None = None) -> Command:
         """Show the same diff as text, with the person's own settings of the plugin."""
-        anew = ("--normalize-manifests",) if self.target.ignored else ()  # our post-renderer writes in another form
-        argv = self._diff_argv("--output=diff", *anew, *(("--disable-validation", *told.flags()) if told else ()))
+        # our post-renderer writes in another form
+        anew = ("--normalize-manifests",) if self.target.ignored else ()
+        argv = self._diff_argv(
+            "--output=diff", *anew, *(("--disable-validation", *told.flags()) if told else ())
+        )
         return replace(self._run(argv, without=("HELM_DEBUG",)), shown=True)
 
     def render(self, mode: RenderMode = PLAIN) -> Command:
         """Render the chart."""
-        flags = (*self.target.chart_flags(), *mode.flags(), "--dry-run=server", *self.target.values_flags())
+        flags = (
+            *self.target.chart_flags(),
+            *mode.flags(),
+            "--dry-run=server",
+            *self.target.values_flags(),
+        )
         return replace(self._command("template", *flags), answers=frozenset({_OF_CRDS}))
 
     def checked_render(self, mode: RenderMode) -> Command:
@@ -168,12 +184,23 @@ class Commands:
 
     def dry_upgrade(self) -> Command:
         """Print the release that an upgrade would make: no other render knows its revision."""
-        flags = ("--dry-run=server", "--reset-values", "--disable-openapi-validation", "--output=json")
-        return if_recorded(self._command("upgrade", *self.target.chart_flags(), *flags, *self.target.values_flags()))
+        flags = (
+            "--dry-run=server",
+            "--reset-values",
+            "--disable-openapi-validation",
+            "--output=json",
+        )
+        return if_recorded(
+            self._command(
+                "upgrade", *self.target.chart_flags(), *flags, *self.target.values_flags()
+            )
+        )
 
     def first_render(self) -> Command:
         """Render the chart plainly. A ``kubeVersion`` that does not fit is no error yet: see ``render.template``."""
-        return replace(self.render(), answers=frozenset({f"{OTHER_KUBERNETES}*", _OF_CRDS, *_RENDER_FAILED}))
+        return replace(
+            self.render(), answers=frozenset({f"{OTHER_KUBERNETES}*", _OF_CRDS, *_RENDER_FAILED})
+        )
 
     def chart(self) -> Command:
         """Read the ``Chart.yaml`` of the chart that helm takes for a reference."""
@@ -183,7 +210,9 @@ class Commands:
         """Read the files in the ``crds`` directories of the chart and its subcharts."""
         return if_recorded(self._show("crds"))
 
-    def trial_render(self, mode: RenderMode, *flags: str, told: Capabilities | None = None) -> Command:
+    def trial_render(
+        self, mode: RenderMode, *flags: str, told: Capabilities | None = None
+    ) -> Command:
         """Try to render the chart, against the cluster or the capabilities ``told``. The caller has a fallback."""
         how = (*replace(mode, validate=False).flags(), *told.flags()) if told else mode.flags()
         asks = ("--dry-run=server",) if told is None else ()
@@ -207,15 +236,27 @@ class Commands:
 
     def make_crds(self, chart: Path, *, helm_3: bool) -> Command:
         """Create the ``crds`` of a chart of ours. A server-side apply would change one that is there."""
-        flags = (self.target.namespace_flag(), "--wait", *(() if helm_3 else ("--server-side=false",)))
-        command = self._run(("helm", "install", "sluiceway-kinds", str(chart), *flags), without=("HELM_DEBUG",))
+        flags = (
+            self.target.namespace_flag(),
+            "--wait",
+            *(() if helm_3 else ("--server-side=false",)),
+        )
+        command = self._run(
+            ("helm", "install", "sluiceway-kinds", str(chart), *flags), without=("HELM_DEBUG",)
+        )
         return replace(command, writes=True, answers=frozenset({CRDS_MADE}))
 
     def unless_sql(self) -> Command:
         """Ask something that fails where ``HELM_DRIVER`` keeps releases in a database: no command names the driver."""
-        command = self._command("list", self.target.namespace_flag(), "--filter=^$", "--output=json")
+        command = self._command(
+            "list", self.target.namespace_flag(), "--filter=^$", "--output=json"
+        )
         return if_recorded(
-            replace(command, env={**command.env, "HELM_DRIVER_SQL_CONNECTION_STRING": "none"}, tried=True)
+            replace(
+                command,
+                env={**command.env, "HELM_DRIVER_SQL_CONNECTION_STRING": "none"},
+                tried=True,
+            )
         )
 
     def lookup(self, chart: Path) -> Command:
@@ -240,18 +281,24 @@ class Commands:
         """Read what helm stored for the release: for its last revision, or for the one named."""
         flags = () if revision is None else (f"--revision={revision}",)
         argv = ("helm", "get", "all", self.target.release, self.target.namespace_flag(), *flags)
-        command = replace(self._run((*argv, f"--template={RELEASE_TEMPLATE}")), answers=frozenset({NOT_INSTALLED}))
+        command = replace(
+            self._run((*argv, f"--template={RELEASE_TEMPLATE}")), answers=frozenset({NOT_INSTALLED})
+        )
         command = replace(command, formerly=(*argv, f"--template={_STATE}{_OBJECTS}"))
         return command if revision is None else if_recorded(command)
 
     def history(self) -> Command:
         """Read the revisions of the release and the status of each."""
-        command = self._command("history", self.target.release, self.target.namespace_flag(), "--output=json")
+        command = self._command(
+            "history", self.target.release, self.target.namespace_flag(), "--output=json"
+        )
         return if_recorded(replace(command, answers=frozenset({NOT_INSTALLED})))
 
     def metadata(self) -> Command:
         """Read the release's metadata, which says how helm applies it; it holds no value."""
-        return self._command("get", "metadata", self.target.release, self.target.namespace_flag(), "--output=json")
+        return self._command(
+            "get", "metadata", self.target.release, self.target.namespace_flag(), "--output=json"
+        )
 
     def version(self) -> Command:
         """Ask for helm's version right before a deploy, which decides its flags."""
@@ -277,7 +324,13 @@ class Commands:
         return self._command("show", what, self.target.chart, *version)
 
     def _diff_argv(self, *flags: str) -> tuple[str, ...]:
-        upgrade = ("upgrade", *self.target.chart_flags(), "--install", "--reset-values", "--dry-run=server")
+        upgrade = (
+            "upgrade",
+            *self.target.chart_flags(),
+            "--install",
+            "--reset-values",
+            "--dry-run=server",
+        )
         return ("helm", "diff", *upgrade, *flags, "--no-color", *self.target.values_flags())
 
     def _command(self, *arguments: str) -> Command:

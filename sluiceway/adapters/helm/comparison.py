@@ -17,7 +17,11 @@ from sluiceway.adapters.helm.manifests import (
     without_metadata,
 )
 from sluiceway.adapters.kubernetes import object_changes
-from sluiceway.adapters.kubernetes.ignore_differences import NO_IGNORE_RULES, IgnoreRules, keep_ignored
+from sluiceway.adapters.kubernetes.ignore_differences import (
+    NO_IGNORE_RULES,
+    IgnoreRules,
+    keep_ignored,
+)
 from sluiceway.adapters.kubernetes.managed_fields import with_entries
 from sluiceway.adapters.kubernetes.objects import TEXT_MAPS, LiveObject
 from sluiceway.model.changes import Change
@@ -63,9 +67,11 @@ def compare(
     A plain object that becomes a hook goes, as one that the chart drops, unless the hook is there after the upgrade.
     """
     before, after = list(before), list(after)
-    cluster_kinds = clusterwide([*before, *after])  # the chart may bring, or drop, the kind of an object that stays
+    # the chart may bring, or drop, the kind of an object that stays
+    cluster_kinds = clusterwide([*before, *after])
     old, new = (
-        {item.key: item for item in placed(side, cluster_kinds) if not item.only_a_test} for side in (before, after)
+        {item.key: item for item in placed(side, cluster_kinds) if not item.only_a_test}
+        for side in (before, after)
     )
     gone: dict[Key, ObjectDiff] = {}
     for address, hook in [key for key in old if key not in new]:
@@ -100,7 +106,11 @@ def _as_stored(before: Manifest, after: Manifest, ignored: IgnoreRules) -> Manif
 
     Nor are empty annotations, which Helm 4 drops behind a post-renderer.
     """
-    tree = after.tree if after.hook else keep_ignored(after.tree, before.tree, ignored.of(after.object))
+    tree = (
+        after.tree
+        if after.hook
+        else keep_ignored(after.tree, before.tree, ignored.of(after.object))
+    )
     if tree["metadata"].get("annotations") == {} and "annotations" not in before.object.metadata:
         tree = without_metadata(tree, "annotations")
     return replace(after, tree=tree)
@@ -153,7 +163,9 @@ def covers(printed: Collection[Path], path: Path) -> bool:
 
 
 def changes_of(
-    compared: Iterable[ObjectDiff], shows: Callable[[str], bool], live: Callable[[ObjectRef], LiveObject | None]
+    compared: Iterable[ObjectDiff],
+    shows: Callable[[str], bool],
+    live: Callable[[ObjectRef], LiveObject | None],
 ) -> tuple[Change, ...]:
     """Return the changes of a row, one for each address."""
     differing = _one_each(_with_short_paths(item) for item in compared if item.op != "same")
@@ -171,7 +183,9 @@ def _with_short_paths(item: ObjectDiff) -> ObjectDiff:
 def _short(path: Path, before: Any, after: Any) -> Path:
     for length, step in enumerate(path, 1):
         before, after = at_path(before, (step,)), at_path(after, (step,))
-        if not isinstance(after, dict | list) or (isinstance(step, int) and before in (MISSING, None)):
+        if not isinstance(after, dict | list) or (
+            isinstance(step, int) and before in (MISSING, None)
+        ):
             return path[:length]
     return path
 
@@ -184,12 +198,17 @@ def _one_each(differing: Iterable[ObjectDiff]) -> Iterable[ObjectDiff]:
         if first is not item:
             plain, hook = (item, first) if first.either.hook else (first, item)
             both = {plain.op, hook.op} == {"update"}
-            found[item.address] = replace(plain, paths=(*plain.paths, *hook.paths)) if both else plain
+            found[item.address] = (
+                replace(plain, paths=(*plain.paths, *hook.paths)) if both else plain
+            )
     return found.values()
 
 
 def changed(
-    item: ObjectDiff, paths: Iterable[Path], shows: Callable[[str], bool], there: LiveObject | None = None
+    item: ObjectDiff,
+    paths: Iterable[Path],
+    shows: Callable[[str], bool],
+    there: LiveObject | None = None,
 ) -> Change:
     """Return the change of an object. The managed fields of the one ``there`` name its list items."""
     live = item.either.object
@@ -199,5 +218,7 @@ def changed(
         return object_changes.delete(live)
     if item.op == "forget":
         return Change(live.address, live.kind, live.place, "none", tracking="forget")
-    before = with_entries(LiveObject(comparable(item.before)), there and there.metadata.get("managedFields"))
+    before = with_entries(
+        LiveObject(comparable(item.before)), there and there.metadata.get("managedFields")
+    )
     return object_changes.update(before, comparable(item.after), paths, shows)

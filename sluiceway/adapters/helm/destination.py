@@ -22,7 +22,9 @@ def destination(stack: Stack, root: Path, environment: Mapping[str, str]) -> Des
     """Return the context that says where the stack goes; None if no context does."""
     if environment.get(SERVER_VARIABLE):
         return None
-    return kubeconfig.destination(chosen_context(stack, environment), environment, root / stack.path)
+    return kubeconfig.destination(
+        chosen_context(stack, environment), environment, root / stack.path
+    )
 
 
 def surprises(stack: Stack, environment: Mapping[str, str]) -> Iterator[str]:

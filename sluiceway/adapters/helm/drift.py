@@ -45,7 +45,11 @@ def drift(place: Workplace, preview: HelmPreview) -> DriftFound | Failure:
     if isinstance(readings, Reason):
         return Failure(readings)
     is_new = readings is not preview.readings
-    ours = forecast(client, readings.compared, readings.live, readings.method) if is_new else preview.forecast
+    ours = (
+        forecast(client, readings.compared, readings.live, readings.method)
+        if is_new
+        else preview.forecast
+    )
     found = _read_diffs(client, readings, diffs, changes)
     if isinstance(ours, Reason):
         return Failure(ours)
@@ -80,38 +84,63 @@ def _read_diffs(
         return Failure(plain)
     doing, namespace = "helm diff upgrade --three-way-merge", client.target.namespace
     outcome = diffs[1].wait()
-    entries = read_structured(outcome.stdout, namespace) if succeeded(outcome) else client.failed(outcome, doing)
+    entries = (
+        read_structured(outcome.stdout, namespace)
+        if succeeded(outcome)
+        else client.failed(outcome, doing)
+    )
     if isinstance(entries, Reason):
         return Failure(entries)
     outcome, doing = diffs[2].wait(), f"{doing} --output=diff"
-    sides = read_diff_output(outcome.stdout, namespace) if succeeded(outcome) else client.failed(outcome, doing)
+    sides = (
+        read_diff_output(outcome.stdout, namespace)
+        if succeeded(outcome)
+        else client.failed(outcome, doing)
+    )
     if isinstance(sides, Reason):
         return Failure(sides)
     stored = readings.release.items if readings.release else ()
-    return drift_in(Diffs(plain, entries, sides, stored, client.target.ignored, readings.live), changes)
+    return drift_in(
+        Diffs(plain, entries, sides, stored, client.target.ignored, readings.live), changes
+    )
 
 
-def _plain_entries(client: HelmClient, outcome: Outcome, readings: Readings) -> Sequence[Entry] | Reason:
+def _plain_entries(
+    client: HelmClient, outcome: Outcome, readings: Readings
+) -> Sequence[Entry] | Reason:
     if not succeeded(outcome):
         return client.failed(outcome, "helm diff upgrade")
     sides = (readings.items, readings.release.items if readings.release else ())
-    if _DUPLICATE in outcome.stderr and all(len({it.address for it in side}) == len(side) for side in sides):
+    if _DUPLICATE in outcome.stderr and all(
+        len({it.address for it in side}) == len(side) for side in sides
+    ):
         return unreadable("helm diff upgrade", "each object once")
     return read_structured(outcome.stdout, client.target.namespace)
 
 
 def _with_ours(
-    client: HelmClient, readings: Readings, ours: Forecast, found: DriftFound, changes: Sequence[Change]
+    client: HelmClient,
+    readings: Readings,
+    ours: Forecast,
+    found: DriftFound,
+    changes: Sequence[Change],
 ) -> DriftFound | Failure:
     """Add the drift that only the live objects show, and what a repair would do beside it."""
-    found = replace(found, drift=tuple(without_edits_of(without_paths_of(found.drift, ours.spared), changes)))
+    found = replace(
+        found, drift=tuple(without_edits_of(without_paths_of(found.drift, ours.spared), changes))
+    )
     unseen = list(without_paths_of(ours.unseen, joined(changes, found.drift)))
     lasting = list(without_paths_of(unseen, joined(ours.outside, ours.conflicts)))
     drifted = joined(
-        found.drift, unseen, without_paths_of(ours.conflicts, found.drift), _shifted(ours.outside, changes)
+        found.drift,
+        unseen,
+        without_paths_of(ours.conflicts, found.drift),
+        _shifted(ours.outside, changes),
     )
     notes = (*found.notes, *_not_repaired(client, readings, lasting))
-    found = DriftFound(sort_changes([as_drift(it) for it in with_holders(drifted, ours.held)]), notes)
+    found = DriftFound(
+        sort_changes([as_drift(it) for it in with_holders(drifted, ours.held)]), notes
+    )
     if changes or not drifted:
         return found
     if not any(without_paths_of(drifted, lasting)):
@@ -120,23 +149,33 @@ def _with_ours(
     hooked = readings.hooks.foresee(client, readings.live, ())
     if isinstance(hooked, Reason):
         objects = listed([change.address for change in found.drift])
-        return Failure(hooked, notes=(f"changed outside the code, and a repair would run the hooks: {objects}",))
+        return Failure(
+            hooked,
+            notes=(f"changed outside the code, and a repair would run the hooks: {objects}",),
+        )
     notes = (*notes, *ours.on_fields, *hooked.notes, *deploy_notes(client, readings, ours))
     return replace(found, changes=hooked.changes, notes=notes)
 
 
 def _shifted(outside: Sequence[Change], changes: Sequence[Change]) -> Iterator[Change]:
     """Yield the drift whose paths the code changes only because it puts another item at that index."""
-    return without_edits_of(without_paths_of(outside, list(without_paths_of(outside, changes))), changes)
+    return without_edits_of(
+        without_paths_of(outside, list(without_paths_of(outside, changes))), changes
+    )
 
 
-def _not_repaired(client: HelmClient, readings: Readings, lasting: Sequence[Change]) -> Iterator[str]:
+def _not_repaired(
+    client: HelmClient, readings: Readings, lasting: Sequence[Change]
+) -> Iterator[str]:
     namespace = client.target.namespace_flag()
     way_out = (
         f"This does, with all that the release has: `helm get manifest {client.target.release} {namespace} | "
         f"kubectl apply {namespace} --server-side --force-conflicts --field-manager={MANAGER} -f -`"
     )
-    elsewhere = {item.object.namespace for item in readings.stored} - {None, client.target.namespace}
+    elsewhere = {item.object.namespace for item in readings.stored} - {
+        None,
+        client.target.namespace,
+    }
     if elsewhere or client.target.ignored:  # kubectl would refuse the one, and reset the other
         way_out = "Set it by hand, with `kubectl patch --type=json`"
     if lasting:

@@ -26,7 +26,9 @@ FILE = r"[A-Za-z0-9_.][A-Za-z0-9_./+-]{0,300}"
 
 ERRORS = ErrorTables(Path(__file__).with_name("errors.yaml"), {"file": FILE})
 
-State = Literal["rolled-back", "uninstalled", "rollback-failed", "uninstall-failed", "nothing-to-go-back-to"]
+State = Literal[
+    "rolled-back", "uninstalled", "rollback-failed", "uninstall-failed", "nothing-to-go-back-to"
+]
 """What became of a release whose deploy failed, where helm says it."""
 
 _AFTERMATH: dict[State | None, tuple[str, str]] = {
@@ -53,9 +55,7 @@ _PLUGIN_ENDED = r'(?m)^Error: plugin "diff" exited with error\s*\Z'
 _PLUGIN_LOG = r"(?m)^\d{4}/\d\d/\d\d \d\d:\d\d:\d\d (?!Error: Found duplicate key )"
 """How the diff plugin logs what ended it. A whole manifest may follow."""
 
-_INNER_HELM = (
-    rf"Failed to (?:render chart|get release {NAME} in namespace {NAME}): (?:exit status \d+|signal: [a-z ]+): "
-)
+_INNER_HELM = rf"Failed to (?:render chart|get release {NAME} in namespace {NAME}): (?:exit status \d+|signal: [a-z ]+): "  # noqa: E501
 """What the diff plugin puts before the whole stderr of the helm that it ran."""
 
 _ONE_LINE_LOG = (
@@ -111,14 +111,24 @@ def dependency_build_failed(outcome: Outcome, chart: str) -> Reason:
     head = re.search(_HEAD, outcome.stderr)
     if head and (match := ERRORS.match(outcome.stderr[head.end() :], "dependency-build")):
         names |= match.names
-        reason = replace(reason, what=f"{reason.what}: {ERRORS.what(match.entry, names)}", next_step=match.entry.next)
+        reason = replace(
+            reason,
+            what=f"{reason.what}: {ERRORS.what(match.entry, names)}",
+            next_step=match.entry.next,
+        )
     return replace(reason, kind="preparation-failed", names=names)
 
 
 def how_to_install(major: int | None) -> str:
     """Return the command that installs the diff plugin with a helm of this major version; both where it isn't known."""
     old, new = f"`{commands.INSTALL}`", f"`{commands.INSTALL} {commands.UNSIGNED}`"
-    return f"{old}, with Helm 4 {new}" if major is None else old if major == commands.OLDEST_HELM[0] else new
+    return (
+        f"{old}, with Helm 4 {new}"
+        if major is None
+        else old
+        if major == commands.OLDEST_HELM[0]
+        else new
+    )
 
 
 def no_plugin(outcome: Outcome, major: int | None = None) -> Reason | None:
@@ -148,7 +158,9 @@ def read_error(stderr: str) -> HelmError | None:
     plugin = re.search(_PLUGIN_ENDED, stderr)
     text = stderr[: plugin.start()] if plugin else stderr
     _, head, last = text.rpartition("\nError: ")
-    if head and re.match(rf'[A-Za-z: ]{{1,100}} cluster unreachable: Get "[^"\n]*": {LOGIN_FAILED}', last):
+    if head and re.match(
+        rf'[A-Za-z: ]{{1,100}} cluster unreachable: Get "[^"\n]*": {LOGIN_FAILED}', last
+    ):
         return _unwrapped(last)
     logged = re.search(_PLUGIN_LOG, text) if plugin else None
     cause = text[logged.end() :] if logged else _behind_head(text)
@@ -189,7 +201,10 @@ def _explained(outcome: Outcome, doing: str, own: Mapping[str, str]) -> Reason |
     elif error.state is not None:
         names, detail = _names(error, None, own), None
         at = f"at {names['kind']} {names['object']}" if {"kind", "object"} <= names.keys() else None
-        cause, step = f"it failed {at or 'for a reason that stands in the job log'}", "Mend what it was."
+        cause, step = (
+            f"it failed {at or 'for a reason that stands in the job log'}",
+            "Mend what it was.",
+        )
     else:
         return None
     ending, then = _AFTERMATH[error.state]
@@ -198,13 +213,21 @@ def _explained(outcome: Outcome, doing: str, own: Mapping[str, str]) -> Reason |
     for key, name in {"tool": "helm", **own}.items():
         step = step.replace(f"<{key}>", name)
     what = f"{doing} exited with code {outcome.exit_code}: {_where(error)}{cause}{ending}"
-    return Reason("tool-error", what, step, outcome.exit_code, "rollback-failed" if then else detail, names)
+    return Reason(
+        "tool-error", what, step, outcome.exit_code, "rollback-failed" if then else detail, names
+    )
 
 
 def _names(error: HelmError, match: Match | None, own: Mapping[str, str]) -> dict[str, str]:
     """Join the names of the wrappers and of the cause; a wrapper's object goes where the cause is about another."""
-    names, found, detail = dict(error.names), match.names if match else {}, match and match.entry.detail
-    if ("object" in found and "policy" not in found) or found.get("kind", names.get("kind")) != names.get("kind"):
+    names, found, detail = (
+        dict(error.names),
+        match.names if match else {},
+        match and match.entry.detail,
+    )
+    if ("object" in found and "policy" not in found) or found.get(
+        "kind", names.get("kind")
+    ) != names.get("kind"):
         names = {key: name for key, name in names.items() if key not in ("kind", "object")}
     names |= found
     if match and detail == "conflict":
@@ -222,7 +245,9 @@ def _names(error: HelmError, match: Match | None, own: Mapping[str, str]) -> dic
 
 def _next_step(match: Match, names: Mapping[str, str]) -> str:
     if match.entry.id == "not-owned" and "owner" not in names:
-        unmarked = LiveObject({"kind": names["kind"], "metadata": {**names, "name": names["object"]}})
+        unmarked = LiveObject(
+            {"kind": names["kind"], "metadata": {**names, "name": names["object"]}}
+        )
         return hand_over([unmarked], "<release>", "<namespace>")
     return match.entry.next_step(match.names.get("kind"))
 
@@ -252,7 +277,9 @@ def _conflict_names(text: str) -> dict[str, str]:
 def _conflict_lines(text: str, at: int) -> tuple[list[str], int]:
     """Return the lines of one object's conflicts, and where the next object's begin."""
     lines: list[str] = []
-    while (line := re.compile(_CONFLICT_LINE).match(text, at)) and conflicts.conflict_line(line["text"]):
+    while (line := re.compile(_CONFLICT_LINE).match(text, at)) and conflicts.conflict_line(
+        line["text"]
+    ):
         lines.append(line["text"])
         at = line.end()
         if line["end"] != "\n":

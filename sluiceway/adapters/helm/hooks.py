@@ -91,7 +91,10 @@ class HookRun:
     @property
     def may_be_there(self) -> bool:
         """Whether it is a Job that the cluster removes at some time. The row is the same before and after that."""
-        lasts = self.hook.object.deletes_itself and self.hook.tree["spec"]["ttlSecondsAfterFinished"] != 0
+        lasts = (
+            self.hook.object.deletes_itself
+            and self.hook.tree["spec"]["ttlSecondsAfterFinished"] != 0
+        )
         return lasts and self.again and self.hook.deleted(BEFORE) and self._stays
 
     @property
@@ -116,7 +119,9 @@ class HookRun:
         applying = self._applying(there)
         if self.is_work and any(it.path[:2] == ("spec", "template") for it in applying.differing):
             return "the chart changes its pod template, which the cluster refuses"
-        return "another field manager holds a field that the hook sets" if applying.contested else None
+        return (
+            "another field manager holds a field that the hook sets" if applying.contested else None
+        )
 
     def change(self, of_the_code: Change | None) -> Change | None:
         """Return what stands on the row for the object, given what the chart changes of the hook."""
@@ -149,12 +154,16 @@ class HookRun:
         return f"{when}-{self.event}" in self.hook.events
 
     def _applying(self, there: LiveObject) -> ObjectApply:
-        return ObjectApply(None, self.hook, there, server_side=lambda: True, ignored=NO_IGNORE_RULES.of(there))
+        return ObjectApply(
+            None, self.hook, there, server_side=lambda: True, ignored=NO_IGNORE_RULES.of(there)
+        )
 
 
 def _has_failed(work: LiveObject) -> bool:
     status = mapping(work.tree.get("status"))
-    conditions = ((it.get("type"), it.get("status")) for it in map(mapping, items(status.get("conditions"))))
+    conditions = (
+        (it.get("type"), it.get("status")) for it in map(mapping, items(status.get("conditions")))
+    )
     return status.get("phase") == "Failed" or ("Failed", "True") in conditions
 
 
@@ -171,9 +180,12 @@ class Hooks:
         """Yield what has to be known of the cluster; nothing where no hook runs."""
         yield from (hook.ref for hook in self._running)
         if self._running and self.last is not None:
-            yield revision_ref(client.target, self.last.revision)  # it tells by the cluster's clock when helm ended
+            # it tells by the cluster's clock when helm ended
+            yield revision_ref(client.target, self.last.revision)
 
-    def foresee(self, client: HelmClient, live: ClusterState, changes: Iterable[Change]) -> HookEffects | Reason:
+    def foresee(
+        self, client: HelmClient, live: ClusterState, changes: Iterable[Change]
+    ) -> HookEffects | Reason:
         """Return the ``changes`` of a deploy with those that its hooks make, or why it must not start."""
         denied = (live.denied.get(hook.ref) for hook in self._running)
         if reason := next(filter(None, denied), None):
@@ -184,7 +196,11 @@ class Hooks:
         if reason := _in_the_way(runs):
             return reason
         row = {change.address: change for change in changes}
-        row |= {change.address: change for run in runs if (change := run.change(row.get(run.hook.address)))}
+        row |= {
+            change.address: change
+            for run in runs
+            if (change := run.change(row.get(run.hook.address)))
+        }
         idle = tuple(run.hook.address for run in runs if run.is_idle)
         return HookEffects(sort_changes([*row.values()]), tuple(_notes(runs)), idle)
 
@@ -199,7 +215,8 @@ class Hooks:
     def _runs(self, live: ClusterState) -> Iterator[HookRun]:
         """Yield the run of each hook; an older recording knows nothing of them."""
         stored, rendered = (
-            {item.key for item in side} for side in (self.start.items if self.start else (), self.items)
+            {item.key for item in side}
+            for side in (self.start.items if self.start else (), self.items)
         )
         earlier = _hooks_run_by(self.last) if self.last else set()
         for hook in self._running:
@@ -213,7 +230,8 @@ class Hooks:
                     again=hook.address in earlier,
                     was_plain=plain in stored,
                     is_plain=plain in rendered,
-                    server_side=not self.helm_3 and (self.start is None or there is None or _was_applied(there)),
+                    server_side=not self.helm_3
+                    and (self.start is None or there is None or _was_applied(there)),
                 )
 
 
@@ -245,7 +263,9 @@ def _in_the_way(runs: Sequence[HookRun]) -> Reason | None:
 def _left_over(objects: Sequence[LiveObject], why: str) -> Reason:
     addresses = [there.address for there in objects]
     step = "Let only the install run the hook: the object then stays as it is."
-    if not any((it.group, it.kind) in _HOLD_DATA or it.kind == "CustomResourceDefinition" for it in objects):
+    if not any(
+        (it.group, it.kind) in _HOLD_DATA or it.kind == "CustomResourceDefinition" for it in objects
+    ):
         step = (
             f"If it may be made anew, add {BEFORE} to the hook's annotation {HOOK_DELETE}, or for this once "
             f"{by_hand('delete', objects)}. Else let only the install run the hook."
@@ -260,12 +280,16 @@ def _left_over(objects: Sequence[LiveObject], why: str) -> Reason:
 
 def _notes(runs: Sequence[HookRun]) -> Iterator[str]:
     for sentence, holds in _NOTES:
-        if names := [f"{run.hook.object.kind} {run.hook.object.name}" for run in runs if holds(run)]:
+        if names := [
+            f"{run.hook.object.kind} {run.hook.object.name}" for run in runs if holds(run)
+        ]:
             yield sentence.format(", ".join(names))
 
 
 def _loses_data(run: HookRun) -> bool:
-    return run.hook.group_kind in _HOLD_DATA and (run.hook.deleted(BEFORE) or run.hook.deleted(SUCCEEDED))
+    return run.hook.group_kind in _HOLD_DATA and (
+        run.hook.deleted(BEFORE) or run.hook.deleted(SUCCEEDED)
+    )
 
 
 _NOTES: tuple[tuple[str, Callable[[HookRun], object]], ...] = (
@@ -281,7 +305,10 @@ _NOTES: tuple[tuple[str, Callable[[HookRun], object]], ...] = (
         lambda run: not run.there and _loses_data(run) and run.hook.made_by("upgrade"),
     ),
     ("also runs: {}", lambda run: run.is_work and not run.is_idle),
-    ("replaced unless its ttlSecondsAfterFinished has removed it: {}", lambda run: run.may_be_there),
+    (
+        "replaced unless its ttlSecondsAfterFinished has removed it: {}",
+        lambda run: run.may_be_there,
+    ),
     (
         (
             "does NOT run again: {}. Helm finds it there from an earlier deploy; to have it run, add "
@@ -291,7 +318,9 @@ _NOTES: tuple[tuple[str, Callable[[HookRun], object]], ...] = (
     ),
     (
         f"without {BEFORE} in its annotation {HOOK_DELETE}, no later deploy can run it while it is there: {{}}",
-        lambda run: run.is_work and not run.is_idle and run.is_never_cleared and run.hook.made_by("upgrade"),
+        lambda run: (
+            run.is_work and not run.is_idle and run.is_never_cleared and run.hook.made_by("upgrade")
+        ),
     ),
     (
         f"helm passes over an unknown word in {HOOK_DELETE} (it knows {BEFORE}, {SUCCEEDED} and {FAILED}): {{}}",
@@ -304,9 +333,17 @@ def foreign_objects(
     client: HelmClient, hooks: Iterable[Manifest], live: ClusterState, last: Release | None
 ) -> list[LiveObject]:
     """Return the objects of the hooks' names of which nothing shows that they are this release's."""
-    ended = live.get(revision_ref(client.target, last.revision)) if last and last.state == release.DEPLOYED else None
+    ended = (
+        live.get(revision_ref(client.target, last.revision))
+        if last and last.state == release.DEPLOYED
+        else None
+    )
     until = max((text(entry.get("time")) for entry in _of_helm(ended)), default="") if ended else ""
-    there = [(found, _is_ours(client.target, hook, found, until)) for hook in hooks if (found := live.get(hook.ref))]
+    there = [
+        (found, _is_ours(client.target, hook, found, until))
+        for hook in hooks
+        if (found := live.get(hook.ref))
+    ]
     unsure = {found.address for found, ours in there if ours is None}
     revisions = _revisions(client, last)
     while unsure and (revision := next(revisions, None)):
@@ -317,7 +354,11 @@ def foreign_objects(
 def _hooks_run_by(revision: Release) -> set[str]:
     """Return the addresses of the hooks that may have run up to a revision: the first one is an install."""
     first = revision.revision == 1
-    return {item.address for item in revision.items if item.hook and (item.made_by("install") or not first)}
+    return {
+        item.address
+        for item in revision.items
+        if item.hook and (item.made_by("install") or not first)
+    }
 
 
 def _not_ours(target: Target, objects: Sequence[LiveObject]) -> Reason:
@@ -332,7 +373,8 @@ def _not_ours(target: Target, objects: Sequence[LiveObject]) -> Reason:
     return Reason(
         "preparation-failed",
         f"a hook has the name of an object that is there already, and is not this release's: {listed(addresses)}",
-        "Helm would delete or overwrite it: give the hook another name." + (hand_over if free else ""),
+        "Helm would delete or overwrite it: give the hook another name."
+        + (hand_over if free else ""),
         names={"objects": ", ".join(addresses)},
     )
 
@@ -345,7 +387,11 @@ def _is_ours(target: Target, hook: Manifest, found: LiveObject, until: str) -> b
     if not by_a_hook or "" < until < text(found.metadata.get("creationTimestamp")):
         return False
     stated, held = (mapping(side.metadata.get("labels")) for side in (hook.object, found))
-    names = {text(held[label]) for label in _LABELS if label in held and stated.get(label) == target.release}
+    names = {
+        text(held[label])
+        for label in _LABELS
+        if label in held and stated.get(label) == target.release
+    }
     if names - {target.release}:
         return False
     return True if names and found.namespace == target.namespace else None

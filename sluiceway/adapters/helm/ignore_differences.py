@@ -55,13 +55,16 @@ def set_up(
     objects, live = concerned(fields.rules, items), fields.live
     if denied := next((live.denied[item.ref] for item in objects if item.ref in live.denied), None):
         return denied
-    fields = replace(fields, live=ClusterState({it.ref: live.get(it.ref) for it in objects}))  # no others go to disk
+    # no others go to disk
+    fields = replace(fields, live=ClusterState({it.ref: live.get(it.ref) for it in objects}))
     if not any(map(fields.changes, objects)):
         return PostRendering()
     plugins = client.place.private / "plugins"
     write(plugins / _NAME, post_renderer.Task(fields, client.target.namespace, items))
     if helm_3:
-        return PostRendering(("--post-renderer=/bin/sh", f"--post-renderer-args={plugins / _NAME}/run.sh"))
+        return PostRendering(
+            ("--post-renderer=/bin/sh", f"--post-renderer-args={plugins / _NAME}/run.sh")
+        )
     # The diff is a plugin, and never server-side; another one may fetch the chart.
     alone = fields.server_side and client.target.is_local
     return (None if alone else _link_others(client, plugins)) or PostRendering(
@@ -107,7 +110,12 @@ def concerned(ignored: IgnoreRules, items: Iterable[Manifest]) -> list[Manifest]
 
 
 def reset_by_rollback(
-    ignored: IgnoreRules, stored: Sequence[Manifest], items: Iterable[Manifest], live: ClusterState, *, helm_3: bool
+    ignored: IgnoreRules,
+    stored: Sequence[Manifest],
+    items: Iterable[Manifest],
+    live: ClusterState,
+    *,
+    helm_3: bool,
 ) -> str | None:
     """Return why helm must not roll back to ``stored``: it applies that as it stands, past any post-renderer.
 
@@ -123,4 +131,8 @@ def reset_by_rollback(
         for item in concerned(ignored, stored)
         if any(map(ignored.of(item.object).cover, leaves(item.tree))) or back.changes(item)
     ]
-    return f"helm's rollback would reset fields that are left to others: {listed(reset)}" if reset else None
+    return (
+        f"helm's rollback would reset fields that are left to others: {listed(reset)}"
+        if reset
+        else None
+    )

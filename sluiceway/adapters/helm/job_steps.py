@@ -28,7 +28,11 @@ def lacks(runner: str, steps: Sequence[Mapping[str, Any]]) -> str:
     flag = "" if _has_helm_3(runner, steps) else f" {commands.UNSIGNED}"
     if not _MAY_BRING_IT.search(said):
         return f"has no step that installs helm's diff plugin, which drift checks need: add `{commands.INSTALL}{flag}`"
-    if flag and "--verify" not in said and re.search(r"helm plugin install \S{1,200}/helm-diff(?:\.git)?\s", said):
+    if (
+        flag
+        and "--verify" not in said
+        and re.search(r"helm plugin install \S{1,200}/helm-diff(?:\.git)?\s", said)
+    ):
         return f"installs helm's diff plugin from git, which Helm 4 refuses for want of a signature: add `{flag[1:]}`"
     return ""
 
@@ -40,4 +44,6 @@ def _has_helm_3(runner: str, steps: Sequence[Mapping[str, Any]]) -> bool:
             inputs = step.get("with")
             version = str(inputs.get("version", "latest")) if isinstance(inputs, dict) else "latest"
             return not version.lstrip("v").startswith(("4", "latest"))
-    return runner.startswith(_WITH_HELM_3) or any("get-helm-3" in str(step.get("run")) for step in steps)
+    return runner.startswith(_WITH_HELM_3) or any(
+        "get-helm-3" in str(step.get("run")) for step in steps
+    )

@@ -147,7 +147,9 @@ class Manifest:
     def policies(self) -> frozenset[str]:
         """When the chart wants a hook's object deleted. Any word takes the place of helm's default, known or not."""
         tree = self.document or self.tree
-        return _words(tree, HOOK_DELETE) if HOOK_DELETE in _annotations(tree) else frozenset({BEFORE})
+        return (
+            _words(tree, HOOK_DELETE) if HOOK_DELETE in _annotations(tree) else frozenset({BEFORE})
+        )
 
     def deleted(self, policy: str) -> bool:
         """Whether helm deletes a hook's object at that time: a CustomResourceDefinition never."""
@@ -156,7 +158,9 @@ class Manifest:
 
 def clusterwide(items: Iterable[Manifest]) -> frozenset[tuple[str, str]]:
     """Return group and kind of the cluster-scoped custom kinds that ``items`` define."""
-    return frozenset(kind for kind, of_the_cluster in _scopes(item.tree for item in items) if of_the_cluster)
+    return frozenset(
+        kind for kind, of_the_cluster in _scopes(item.tree for item in items) if of_the_cluster
+    )
 
 
 def says_keep(tree: Mapping[str, Any]) -> bool:
@@ -167,14 +171,21 @@ def says_keep(tree: Mapping[str, Any]) -> bool:
 def placed(items: Iterable[Manifest], cluster_kinds: Collection[tuple[str, str]]) -> list[Manifest]:
     """Return the objects, without a namespace where their kind is one of ``cluster_kinds``."""
     return [
-        replace(it, tree=without_metadata(it.tree, "namespace")) if it.group_kind in cluster_kinds else it
+        replace(it, tree=without_metadata(it.tree, "namespace"))
+        if it.group_kind in cluster_kinds
+        else it
         for it in items
     ]
 
 
 def without_metadata(tree: Mapping[str, Any], key: str) -> dict[str, Any]:
     """Return an object without one key of its metadata."""
-    return {**tree, "metadata": {name: node for name, node in mapping(tree.get("metadata")).items() if name != key}}
+    return {
+        **tree,
+        "metadata": {
+            name: node for name, node in mapping(tree.get("metadata")).items() if name != key
+        },
+    }
 
 
 def split(printed: str) -> Iterator[Document]:
@@ -213,7 +224,12 @@ def secret_values(printed: bytes, namespace: str) -> list[str]:
             found = [_named(item, namespace, {}) for item in _objects(document)]
         except UnreadableManifest:
             continue
-        values.extend(value for item in found if item.object.is_secret for value in values_of_secret(item.tree))
+        values.extend(
+            value
+            for item in found
+            if item.object.is_secret
+            for value in values_of_secret(item.tree)
+        )
     return values
 
 
@@ -248,10 +264,14 @@ def _objects(document: Document) -> Iterator[Manifest]:
     try:
         tree = goyaml.load(document.text)
     except goyaml.UnreadableYAML as error:
-        raise UnreadableManifest(document.source or "a document", f"YAML (line {error.line})") from None
+        raise UnreadableManifest(
+            document.source or "a document", f"YAML (line {error.line})"
+        ) from None
     if not isinstance(tree, dict):
         raise UnreadableManifest(document.source or "a document", "an object")
-    yield from (Manifest(document.source, HOOK in _annotations(tree), one, tree) for one in _flat(tree))
+    yield from (
+        Manifest(document.source, HOOK in _annotations(tree), one, tree) for one in _flat(tree)
+    )
 
 
 def _flat(tree: dict[str, Any]) -> Iterator[dict[str, Any]]:
@@ -261,7 +281,11 @@ def _flat(tree: dict[str, Any]) -> Iterator[dict[str, Any]]:
             yield tree
         return
     kind = text(tree.get("kind"))
-    own = {"apiVersion": tree.get("apiVersion"), "kind": kind.removesuffix("List")} if kind != "List" else {}
+    own = (
+        {"apiVersion": tree.get("apiVersion"), "kind": kind.removesuffix("List")}
+        if kind != "List"
+        else {}
+    )
     for item in items(tree["items"]):
         if isinstance(item, dict):
             yield from _flat({**own, **item})
@@ -280,10 +304,16 @@ def _scopes(trees: Iterable[dict[str, Any]]) -> Iterator[tuple[tuple[str, str], 
 
 def _named(item: Manifest, namespace: str, scopes: dict[tuple[str, str], bool]) -> Manifest:
     live = item.object
-    of_the_cluster = is_of_the_cluster(live.group, live.kind) or scopes.get((live.group, live.kind), False)
+    of_the_cluster = is_of_the_cluster(live.group, live.kind) or scopes.get(
+        (live.group, live.kind), False
+    )
     place = None if of_the_cluster else live.namespace or namespace
     metadata = {key: node for key, node in live.metadata.items() if key != "namespace"}
-    metadata = {"name": text(metadata.get("generateName")), **metadata} if "name" not in metadata else metadata
+    metadata = (
+        {"name": text(metadata.get("generateName")), **metadata}
+        if "name" not in metadata
+        else metadata
+    )
     if place is not None:
         metadata["namespace"] = place
     return replace(item, tree={**item.tree, "metadata": metadata})
@@ -295,4 +325,6 @@ def _annotations(tree: Mapping[str, Any]) -> Mapping[str, Any]:
 
 def _words(tree: dict[str, Any], annotation: str) -> frozenset[str]:
     """Return what an annotation lists, as helm reads it."""
-    return frozenset(word.strip().lower() for word in text(_annotations(tree).get(annotation)).split(","))
+    return frozenset(
+        word.strip().lower() for word in text(_annotations(tree).get(annotation)).split(",")
+    )

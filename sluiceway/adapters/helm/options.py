@@ -11,7 +11,16 @@ from pydantic import ConfigDict, Field
 
 from sluiceway.adapters.helm.target import is_local
 from sluiceway.adapters.kubernetes.options import IgnoreDifferences
-from sluiceway.adapters.options import Line, Maybe, Minutes, Misfits, Namespace, Options, Text, text_of
+from sluiceway.adapters.options import (
+    Line,
+    Maybe,
+    Minutes,
+    Misfits,
+    Namespace,
+    Options,
+    Text,
+    text_of,
+)
 
 RELEASE = r"(?!.{54})[a-z0-9](?:[a-z0-9-]*[a-z0-9])?(?:\.[a-z0-9](?:[a-z0-9-]*[a-z0-9])?)*"
 """A release name: between two dots helm wants a name that could stand alone, and refuses ``a..b`` and ``a.-b``."""
@@ -44,7 +53,9 @@ def _chart(value: str) -> str:
     if re.fullmatch(REFERENCE, value):
         return value
     if value.startswith("/"):
-        raise ValueError("is absolute: write a chart of this repo as `./path`, relative to the stack's directory")
+        raise ValueError(
+            "is absolute: write a chart of this repo as `./path`, relative to the stack's directory"
+        )
     if value.startswith(("http://", "https://")):
         raise ValueError("is a URL: let `helm repo add` name its repository, and write `repo/name`")
     if _TAGGED.fullmatch(value):
@@ -67,11 +78,15 @@ def _values_file(value: str) -> str:
     if value.startswith("/"):
         raise ValueError("is absolute: write it relative to the stack's directory")
     if ":" in value.partition("/")[0]:
-        raise ValueError("holds a `:`, so that helm takes it for a URL: name a file of this repo, without a `:`")
+        raise ValueError(
+            "holds a `:`, so that helm takes it for a URL: name a file of this repo, without a `:`"
+        )
     if bad := re.search('[,"]', value):
         raise ValueError(f"holds `{bad.group()}`, at which helm splits the flag: rename the file")
     if _BAD_ESCAPE.search(value):
-        raise ValueError("holds a `%` that helm takes for an escape of a URL and can't read: rename the file")
+        raise ValueError(
+            "holds a `%` that helm takes for an escape of a URL and can't read: rename the file"
+        )
     if value.endswith("/") or value.rpartition("/")[2] in (".", ".."):
         raise ValueError("names a directory, expected a file")
     return value
@@ -89,7 +104,10 @@ def _misfits(given: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
         return
     if is_local(where):
         if "version" in given:
-            yield "version", "a chart of this repo is deployed as it stands here: leave `version` out"
+            yield (
+                "version",
+                "a chart of this repo is deployed as it stands here: leave `version` out",
+            )
     elif "version" not in given and re.fullmatch(REFERENCE, where):
         yield "version", "is required for a chart that is not of this repo: write one exact version"
 
@@ -112,7 +130,8 @@ ReleaseName = Annotated[
 ]
 ChartName = Annotated[str, Text(_chart, f"{LOCAL_CHART}|{REFERENCE}")]
 ChartVersion = Annotated[
-    str, text_of(VERSION, "one exact version, such as `1.2.3` or `1.2.3-rc.1`: no range, no `latest`")
+    str,
+    text_of(VERSION, "one exact version, such as `1.2.3` or `1.2.3-rc.1`: no range, no `latest`"),
 ]
 ValuesFile = Annotated[str, Text(_values_file, VALUES_FILE)]
 
@@ -125,14 +144,19 @@ class HelmOptions(Options):
     # What `_misfits` says, for an editor.
     model_config = ConfigDict(
         json_schema_extra={
-            "if": {"properties": {"chart": {"pattern": f"^(?:{LOCAL_CHART})$"}}, "required": ["chart"]},
+            "if": {
+                "properties": {"chart": {"pattern": f"^(?:{LOCAL_CHART})$"}},
+                "required": ["chart"],
+            },
             "then": {"properties": {"version": False}},
             "else": {"required": ["version"]},
         }
     )
 
     release: ReleaseName = Field(description="The name of the release.", examples=["web"])
-    namespace: Namespace = Field(description="The namespace of the release (`--namespace`).", examples=["shop"])
+    namespace: Namespace = Field(
+        description="The namespace of the release (`--namespace`).", examples=["shop"]
+    )
     context: Maybe[Line] = Field(
         default=None,
         description="The kubeconfig context (`--kube-context`). Defaults to `HELM_KUBECONTEXT`, then the current one.",
@@ -142,7 +166,12 @@ class HelmOptions(Options):
             "A local chart, as `./path` or `../path` from the stack's directory, or a remote one, as `repo/name` or "
             "`oci://host/path`."
         ),
-        examples=["./", "../charts/web", "bitnami/redis", "oci://registry.example.com/charts/redis"],
+        examples=[
+            "./",
+            "../charts/web",
+            "bitnami/redis",
+            "oci://registry.example.com/charts/redis",
+        ],
     )
     version: Maybe[ChartVersion] = Field(
         default=None,

@@ -40,9 +40,16 @@ class IgnoredFields:
         live = self.live.get(named) or self.live.get(named._replace(namespace=""))
         if item.hook or live is None:
             return item.tree
-        fields, before = self.rules.of(live), self.before.get(item.address) or self.before.get(live.address)
+        fields, before = (
+            self.rules.of(live),
+            self.before.get(item.address) or self.before.get(live.address),
+        )
         was = before.tree if before else {}
-        at_risk = at_risk_in_apply(live, MANAGER) if self.server_side else at_risk_in_patch(was, item.tree, fields)
+        at_risk = (
+            at_risk_in_apply(live, MANAGER)
+            if self.server_side
+            else at_risk_in_patch(was, item.tree, fields)
+        )
         return keep_ignored(item.tree, live.tree, fields, at_risk)
 
     def changes(self, item: Manifest) -> bool:
@@ -60,7 +67,9 @@ class Task:
 
     def done(self, render: str) -> str:
         """Return the render with the live values. What is written anew is JSON, which helm can't change by its form."""
-        approved: dict[object, Manifest] = {(item.source, item.group_kind): item for item in self.approved}
+        approved: dict[object, Manifest] = {
+            (item.source, item.group_kind): item for item in self.approved
+        }
         approved |= {item.key: item for item in self.approved}
         return "".join(self._document(document, approved) for document in manifests.split(render))
 
@@ -69,14 +78,18 @@ class Task:
         if not any(_file(item) or self.ignored.changes(item) for item in items):
             return f"---\n{document.text}"
         head = f"---\n# Source: {document.source}\n" if document.source else "---\n"
-        return "".join(head + gojson.written(self._object(item, approved), sys.maxsize) for item in items)
+        return "".join(
+            head + gojson.written(self._object(item, approved), sys.maxsize) for item in items
+        )
 
     def _object(self, item: Manifest, approved: dict[object, Manifest]) -> dict[str, Any]:
         file = _file(item)
         if file and (like := approved.get(item.key) or approved.get((file, item.group_kind))):
             item = replace(item, tree=_mended(item.tree, like.tree))
         tree = self.ignored.stated(item)
-        metadata = {key: node for key, node in tree["metadata"].items() if not _filled_in(item, key)}
+        metadata = {
+            key: node for key, node in tree["metadata"].items() if not _filled_in(item, key)
+        }
         if file:
             metadata["annotations"] = {**mapping(metadata.get("annotations")), _FILE: file}
         return {**tree, "metadata": metadata}
@@ -104,8 +117,16 @@ def _mended(node: Any, approved: Any) -> Any:
     A folded text gains line ends, the last one of a file loses one, and a null in braces becomes an empty text.
     """
     if isinstance(node, dict):
-        return {key: _mended(child, at_path(approved, (key,))) for key, child in node.items() if key != _FILE}
+        return {
+            key: _mended(child, at_path(approved, (key,)))
+            for key, child in node.items()
+            if key != _FILE
+        }
     if isinstance(node, list):
         return [_mended(child, at_path(approved, (index,))) for index, child in enumerate(node)]
-    alike = isinstance(node, str) and isinstance(approved, str | None) and node.split() == (approved or "").split()
+    alike = (
+        isinstance(node, str)
+        and isinstance(approved, str | None)
+        and node.split() == (approved or "").split()
+    )
     return approved if alike else node

@@ -71,14 +71,20 @@ def read_release(outcome: Outcome, namespace: str) -> Release | Reason:
     if isinstance(items, Reason):
         return items
     try:
-        return Release(head[1], int(head[2]), items, mapping(goyaml.load(head[3])) if head[3] else {})
+        return Release(
+            head[1], int(head[2]), items, mapping(goyaml.load(head[3])) if head[3] else {}
+        )
     except goyaml.UnreadableYAML:
         return unreadable("helm get all", "the keys of the values")
 
 
 def is_missing(outcome: Outcome) -> bool:
     """Tell whether helm answered that there is no such release."""
-    return outcome.ended == "exited" and outcome.exit_code == 1 and NOT_INSTALLED in outcome.stderr.splitlines()
+    return (
+        outcome.ended == "exited"
+        and outcome.exit_code == 1
+        and NOT_INSTALLED in outcome.stderr.splitlines()
+    )
 
 
 @dataclass(frozen=True, slots=True)
@@ -106,14 +112,17 @@ class History:
     @property
     def blocks(self) -> bool:
         """Whether ``helm upgrade --install`` refuses the release, whatever the chart."""
-        if self.state == UNINSTALLED:  # helm looks at the revision whose name sorts last: v9 behind v10
+        # helm looks at the revision whose name sorts last: v9 behind v10
+        if self.state == UNINSTALLED:
             return self.states[max(self.states, key=str)] != UNINSTALLED
         has_start = not self.states or self.state in (FAILED, SUPERSEDED) or self.newest(DEPLOYED)
         return self.pending or not has_start
 
     def newest(self, *states: str) -> int | None:
         """Return the last revision that is in one of these states."""
-        return max((revision for revision, state in self.states.items() if state in states), default=None)
+        return max(
+            (revision for revision, state in self.states.items() if state in states), default=None
+        )
 
 
 def history_of(client: HelmClient, last: Release | None) -> History | Reason:
@@ -123,7 +132,9 @@ def history_of(client: HelmClient, last: Release | None) -> History | Reason:
     found = History() if last.state == DEPLOYED else read_history(client)
     if isinstance(found, Reason):
         return found
-    earlier = {revision: state for revision, state in found.states.items() if revision < last.revision}
+    earlier = {
+        revision: state for revision, state in found.states.items() if revision < last.revision
+    }
     return History({**earlier, last.revision: last.state})
 
 
@@ -180,7 +191,11 @@ def _applies_server_side(client: HelmClient) -> bool | Reason:
     if metadata.get("name") != client.target.release:
         return unreadable("helm get metadata", "the metadata of the release")
     method = metadata.get("applyMethod", "csa")
-    return method == "ssa" if method in ("csa", "ssa") else unreadable("helm get metadata", "applyMethod csa or ssa")
+    return (
+        method == "ssa"
+        if method in ("csa", "ssa")
+        else unreadable("helm get metadata", "applyMethod csa or ssa")
+    )
 
 
 def _json(printed: bytes) -> Any:

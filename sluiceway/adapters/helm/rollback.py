@@ -23,7 +23,8 @@ def objection(
     if history.state == UNINSTALLED:
         return "helm's uninstall would erase the history that was kept"
     if history.states:
-        back = history.newest(DEPLOYED, SUPERSEDED)  # a rollback that fails marks a failed revision as superseded
+        # a rollback that fails marks a failed revision as superseded
+        back = history.newest(DEPLOYED, SUPERSEDED)
         if history.newest(DEPLOYED) is None:
             return "no revision is deployed that helm could go back to"
         if back != history.newest(DEPLOYED):
@@ -32,7 +33,11 @@ def objection(
     else:
         undoing, deleted = "uninstall", [item for item in items if item.made_by("delete")]
     # What the deploy's own hooks do to their objects is on the row.
-    approved = {item.key for item in items if item.hook and item.made_by("upgrade" if history.states else "install")}
+    approved = {
+        item.key
+        for item in items
+        if item.hook and item.made_by("upgrade" if history.states else "install")
+    }
     lost = at_risk(
         [*(it.ref for it in deleted if it.key not in approved), *deleted_claims(items, stored)],
         live,
@@ -77,8 +82,14 @@ def blocked(client: HelmClient, history: History, last: Release | Reason | None)
     target = client.target
     cause = _CAUSES.get(history.state, "no revision is deployed, and helm refuses to deploy it")
     if history.pending:
-        cause = "a deploy is at work on it, or could not record its end, and helm refuses the next one"
-    way = _way_out(client, history, last) if isinstance(last, Release) else _forget(target, history.last)
+        cause = (
+            "a deploy is at work on it, or could not record its end, and helm refuses the next one"
+        )
+    way = (
+        _way_out(client, history, last)
+        if isinstance(last, Release)
+        else _forget(target, history.last)
+    )
     return Reason(
         "tool-error",
         f"the release {target.release} is {history.state} since revision {history.last}: {cause}",
@@ -95,7 +106,9 @@ def _way_out(client: HelmClient, history: History, last: Release) -> str:
         return f"{_forget(target, last.revision)} A rollback could reset the fields that are left to others."
     good = history.newest(DEPLOYED) or history.newest(SUPERSEDED)
     back = (
-        release.read_revision(client, good) if good and last.state in ("pending-upgrade", "pending-rollback") else None
+        release.read_revision(client, good)
+        if good and last.state in ("pending-upgrade", "pending-rollback")
+        else None
     )
     if not isinstance(back, Release):
         return _way_on(client, last)
@@ -125,7 +138,9 @@ def _lost(client: HelmClient, last: Release, back: Release) -> list[str]:
     deleted = [item.ref for item in deleted_by_rollback(last.items, back.items)]
     deleted += deleted_claims(last.items, back.items)
     live = lookup.read(client, deleted)
-    return [named.address for named in deleted] if isinstance(live, Reason) else at_risk(deleted, live)
+    return (
+        [named.address for named in deleted] if isinstance(live, Reason) else at_risk(deleted, live)
+    )
 
 
 def _rollback(target: Target, revision: int) -> str:

@@ -29,7 +29,9 @@ class StepTimeout:
     note: str = ""
 
 
-def step_timeout(option_minutes: int | None, limit_minutes: float | None, undo: Undo) -> StepTimeout:
+def step_timeout(
+    option_minutes: int | None, limit_minutes: float | None, undo: Undo
+) -> StepTimeout:
     """Return the option's time, or else all that the limit allows; never more than that."""
     wanted = option_minutes * 60 if option_minutes else None
     if not limit_minutes:
@@ -37,7 +39,8 @@ def step_timeout(option_minutes: int | None, limit_minutes: float | None, undo: 
     allowed = _allowed_seconds(limit_minutes, undo)
     if wanted and wanted <= allowed:
         return StepTimeout(wanted)
-    if not wanted:  # a release that is ready within helm's default and the limit is not undone for the sake of room
+    # a release that is ready within helm's default and the limit is not undone for the sake of room
+    if not wanted:
         allowed = max(allowed, min(_HELM_DEFAULT_SECONDS, _allowed_seconds(limit_minutes, None)))
     instead = f" instead of the {_duration(wanted)} of options.timeout" if wanted else ""
     note = (
@@ -66,7 +69,9 @@ def _allowed_seconds(limit_minutes: float, undo: Undo) -> int:
     """Return what is left of a limit beside the room for a failure."""
     limit = limit_minutes * 60
     if undo != "rollback":
-        return max(1, round(limit - min(limit / 3, _UNINSTALL_SECONDS if undo else _REPORT_SECONDS)))
+        return max(
+            1, round(limit - min(limit / 3, _UNINSTALL_SECONDS if undo else _REPORT_SECONDS))
+        )
     # A rollback may take as long as the upgrade, but seldom does. So a short limit favours the upgrade, by no more than
     # lets such a rollback end within the two minutes that an interrupted helm gets.
     favoured = min(limit * 2 / 3, limit / 2 + _FAVOUR_SECONDS, _HELM_DEFAULT_SECONDS)

@@ -18,22 +18,30 @@ def tool_diff(place: Workplace) -> ToolDiff | Failure:
     mode = client.encrypted_values() or _conceal_both_sides(client)
     if isinstance(mode, Reason):
         return Failure(mode)
-    outcome = client.run(client.commands.diff_for_a_person(mode.new_kinds[1] if mode.new_kinds else None))
+    outcome = client.run(
+        client.commands.diff_for_a_person(mode.new_kinds[1] if mode.new_kinds else None)
+    )
     if not succeeded(outcome):
         return Failure(client.failed(outcome, "helm diff upgrade"))
     return ToolDiff(differs=bool(outcome.stdout.strip()))
 
 
 def _conceal_both_sides(client: HelmClient) -> RenderMode | Reason:
-    plain, stored = client.start(client.commands.first_render()), client.run(client.commands.release())
+    plain, stored = (
+        client.start(client.commands.first_render()),
+        client.run(client.commands.release()),
+    )
     missing = release.is_missing(stored)
     first = missing or stored.stdout.startswith(f"{release.UNINSTALLED} ".encode())
     render, mode = (_first_install(client) if first else None) or template.plainly(client, plain)
-    for doing, outcome in ({"helm template": render} | ({} if missing else {"helm get all": stored})).items():
+    for doing, outcome in (
+        {"helm template": render} | ({} if missing else {"helm get all": stored})
+    ).items():
         if not succeeded(outcome):
             return client.failed(outcome, doing)
         client.conceal_secrets(outcome.stdout)
-        objects = manifests.decoded(outcome.stdout).partition("---\n")[2]  # behind a release's status
+        # behind a release's status
+        objects = manifests.decoded(outcome.stdout).partition("---\n")[2]
         items = manifests.parse(objects, client.target.namespace, doing)
         client.spare_names(() if isinstance(items, Reason) else items)
     return mode
@@ -42,5 +50,7 @@ def _conceal_both_sides(client: HelmClient) -> RenderMode | Reason:
 def _first_install(client: HelmClient) -> tuple[Outcome, RenderMode] | None:
     """Render a chart that may bring kinds as its first install does: the plugin has to be told of them."""
     version = client.run(client.commands.which_helm()) if may_have_crds(client) else None
-    rendered = template.as_deployed(client, version, upgrade=False) if version and version.stdout else None
+    rendered = (
+        template.as_deployed(client, version, upgrade=False) if version and version.stdout else None
+    )
     return rendered[:2] if isinstance(rendered, tuple) else None

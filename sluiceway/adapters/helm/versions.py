@@ -56,7 +56,11 @@ def is_helm_3(outcome: Outcome) -> bool:
 def deleting_on_new_api_version(outcome: Outcome) -> str | None:
     """Return the version that helm printed if that helm deletes an object whose apiVersion changes, else None."""
     version = _version(outcome)
-    if version is None or version.major != _API_VERSION_FIX[0] or not version.older_than(_API_VERSION_FIX):
+    if (
+        version is None
+        or version.major != _API_VERSION_FIX[0]
+        or not version.older_than(_API_VERSION_FIX)
+    ):
         return None
     return f"v{dotted(version.numbers)}"
 
@@ -87,7 +91,12 @@ def _unfit_plugin(outcome: Outcome, helm: Version | None) -> Reason | None:
             return failed(outcome, "helm diff version")
         if missing := no_plugin(outcome, major):
             return missing
-        return _unreadable(commands.PLUGIN_NAME, needed, "Check that HELM_PLUGINS holds databus23/helm-diff", outcome)
+        return _unreadable(
+            commands.PLUGIN_NAME,
+            needed,
+            "Check that HELM_PLUGINS holds databus23/helm-diff",
+            outcome,
+        )
     if version.older_than(commands.OLDEST_PLUGIN):
         fix = f"Run `helm plugin uninstall diff`, then {how_to_install(major)}."
         return _too_old(commands.PLUGIN_NAME, version, needed, fix)

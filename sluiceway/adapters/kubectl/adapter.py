@@ -5,7 +5,15 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
-from sluiceway.adapters.base import FileProblem, JobSteps, Plan, Preview, Proposal, Workplace, working_directory
+from sluiceway.adapters.base import (
+    FileProblem,
+    JobSteps,
+    Plan,
+    Preview,
+    Proposal,
+    Workplace,
+    working_directory,
+)
 from sluiceway.adapters.kubectl import commands
 from sluiceway.adapters.kubectl.commands import waits
 from sluiceway.adapters.kubectl.errors import failed
@@ -50,12 +58,19 @@ class KubectlAdapter:
         """Return what is wrong with a stack that is one file, or whose path is not there."""
         return paths.check_path(stack, root)
 
-    def warnings(self, stack: Stack, root: Path, environment: Mapping[str, str]) -> list[FileProblem]:  # noqa: ARG002
+    def warnings(
+        self,
+        stack: Stack,
+        root: Path,
+        environment: Mapping[str, str],  # noqa: ARG002
+    ) -> list[FileProblem]:
         """Return the files with SOPS ciphertext that the stack would deploy."""
         from sluiceway.adapters.encrypted_files import as_problems
         from sluiceway.adapters.kubectl.manifests.encrypted import in_files
 
-        return as_problems(in_files(root / stack.path, root, recursive=commands.Target.of(stack).recursive))
+        return as_problems(
+            in_files(root / stack.path, root, recursive=commands.Target.of(stack).recursive)
+        )
 
     def check_version(self, runner: Runner, root: Path) -> Reason | None:
         """Return why kubectl can't be used, or None: it can't be started, prints no version, or is too old."""
@@ -88,7 +103,13 @@ class KubectlAdapter:
 
         return tool_diff(place)
 
-    def deploy(self, place: Workplace, plan: Plan, *, repair_drift: bool = False) -> Deployed | Failure:  # noqa: ARG002
+    def deploy(
+        self,
+        place: Workplace,
+        plan: Plan,
+        *,
+        repair_drift: bool = False,  # noqa: ARG002
+    ) -> Deployed | Failure:
         """Deploy exactly ``plan``. Its commands have the force that a repair needs."""
         from sluiceway.adapters.kubectl.deploy import deploy
         from sluiceway.adapters.kubectl.plan import KubectlPlan
@@ -108,9 +129,13 @@ class KubectlAdapter:
             raise TypeError("a plan of another adapter")
         return wait_in_sync(place, plan)
 
-    def destination(self, stack: Stack, root: Path, environment: Mapping[str, str]) -> Destination | None:
+    def destination(
+        self, stack: Stack, root: Path, environment: Mapping[str, str]
+    ) -> Destination | None:
         """Return the stack's context, or the kubeconfig's current one."""
-        return kubeconfig.destination(stack.options.get("context"), environment, working_directory(stack, root))
+        return kubeconfig.destination(
+            stack.options.get("context"), environment, working_directory(stack, root)
+        )
 
     def list_objects(self, place: Workplace) -> Sequence[str] | Failure:
         """Return the addresses of the manifests."""
@@ -145,7 +170,9 @@ def _version_problem(outcome: Outcome) -> Reason | None:
     if outcome.ended != "exited":
         return failed(outcome, "kubectl version")
     try:
-        written = text(mapping(mapping(json.loads(outcome.stdout)).get("clientVersion")).get("gitVersion"))
+        written = text(
+            mapping(mapping(json.loads(outcome.stdout)).get("clientVersion")).get("gitVersion")
+        )
     except (ValueError, RecursionError):
         written = ""
     found, floor = tool_versions.read(written), f"v{tool_versions.dotted(FLOOR)}"

@@ -38,7 +38,9 @@ NOT_SERVED = "Error from server (NotFound): the server could not find the reques
 KEY_DENIED = f'Error from server (Forbidden): configmaps "{KEY_OBJECT}" is forbidden: '
 """How the answer begins where the account may not read the key of the seals."""
 
-_CONFLICT = frozenset({"Error from server (Conflict): Apply failed with *", 'conflicts with "*', "- .*"})
+_CONFLICT = frozenset(
+    {"Error from server (Conflict): Apply failed with *", 'conflicts with "*', "- .*"}
+)
 _RETRIED = (") keeps changing, diffing without lock",)
 """What a diff says of a conflict, which is no trouble: a forced one follows, and the row names the holders."""
 
@@ -46,10 +48,13 @@ _LESS_COLLECTING = {"GOGC": "400"}
 """kubectl lives for a moment, and spends a good part of it collecting garbage."""
 
 _KUSTOMIZE_QUOTES = (
-    *("patch: ", "jsonOp: ", "- |", "- '", '- "'),  # a patch that stands in the kustomization, several lines of it
-    *("literal sources [", "apiVersion: "),  # what a generator is told, an object in the place of a file's name
+    # a patch that stands in the kustomization, several lines of it
+    *("patch: ", "jsonOp: ", "- |", "- '", '- "'),
+    # what a generator is told, an object in the place of a file's name
+    *("literal sources [", "apiVersion: "),
     *("HelmChartInflationGenerator with config: `", "sourceValue: "),
-    *(": line [", "node contents:", "out of bounds for value "),  # a line of an env file, a field of a resource
+    # a line of an env file, a field of a resource
+    *(": line [", "node contents:", "out of bounds for value "),
 )
 """How kustomize's errors begin to quote what it can't use: it was not rendered, so no Secret in it is known."""
 
@@ -87,7 +92,9 @@ class Target:
             allow_empty=options.get("allowEmpty", False),
             field_manager=options.get("fieldManager"),
             concurrency=options.get("concurrency"),
-            inventory_metadata={part: options[key] for part, key in _INVENTORY_OPTIONS.items() if key in options},
+            inventory_metadata={
+                part: options[key] for part, key in _INVENTORY_OPTIONS.items() if key in options
+            },
             ignored=IgnoreRules(options.get(OPTION, ())),
             wait=options.get("wait", False),
         )
@@ -123,7 +130,10 @@ def _flag(name: str, value: str | int | None) -> tuple[str, ...]:
 def version(root: Path) -> Command:
     """Ask the client for its version; reaches no cluster."""
     return Command(
-        ("kubectl", "version", "--client", "--output=json"), root, env={"KUBERC": "off"}, tuning=_LESS_COLLECTING
+        ("kubectl", "version", "--client", "--output=json"),
+        root,
+        env={"KUBERC": "off"},
+        tuning=_LESS_COLLECTING,
     )
 
 
@@ -208,12 +218,20 @@ class Commands:
         if not key:
             return command
         argv = (*command.argv, *self._from(KEY))
-        return replace(command, argv=argv, answers=frozenset({f"{KEY_DENIED}*"}), newer=argv[-2:] if files else argv)
+        return replace(
+            command,
+            argv=argv,
+            answers=frozenset({f"{KEY_DENIED}*"}),
+            newer=argv[-2:] if files else argv,
+        )
 
     def get_list(self, resources: Iterable[str], namespace: str | None) -> Command:
         """Read all objects of some kinds (``Deployment.v1.apps``) in one namespace; it may well be denied."""
         return replace(
-            self._command("get", ",".join(resources), *self.target.cluster_flags(namespace), *_LIVE), tried=True
+            self._command(
+                "get", ",".join(resources), *self.target.cluster_flags(namespace), *_LIVE
+            ),
+            tried=True,
         )
 
     def get_one(self, resource: str, name: str, namespace: str | None) -> Command:
@@ -230,7 +248,11 @@ class Commands:
             "get", "pods", *self.target.context_flags(), f"--namespace={namespace}",
             "--field-selector=spec.nodeName!=,status.phase!=Succeeded,status.phase!=Failed", "--output=json",
         )  # fmt: skip
-        return replace(command, tuning={}, answers=frozenset({"Error from server (Forbidden): pods is forbidden: *"}))
+        return replace(
+            command,
+            tuning={},
+            answers=frozenset({"Error from server (Forbidden): pods is forbidden: *"}),
+        )
 
     def get_status(self, file: str) -> Command:
         """Read, for a wait, the objects that a private file names with their namespaces."""
@@ -239,18 +261,24 @@ class Commands:
     def list_status(self, resources: Iterable[str], namespace: str | None) -> Command:
         """Read, for a wait, all objects of some kinds in a namespace, or in all; it may well be denied."""
         where = f"--namespace={namespace}" if namespace else "--all-namespaces"
-        command = self._command("get", ",".join(resources), *self.target.context_flags(), where, *_STATUS)
+        command = self._command(
+            "get", ",".join(resources), *self.target.context_flags(), where, *_STATUS
+        )
         return replace(command, tuning={}, answers=frozenset({"Error from server (Forbidden): *"}))
 
     def get_inventory(self, name: str) -> Command:
         """Read the stack's inventory; nothing is printed where there is none."""
         flags = self.target.cluster_flags()
-        return self._command("get", "configmap", name, *flags, "--ignore-not-found", "--output=json")
+        return self._command(
+            "get", "configmap", name, *flags, "--ignore-not-found", "--output=json"
+        )
 
     def get_inventories(self) -> Command:
         """Read every inventory of the namespace."""
         selector = "--selector=app.kubernetes.io/managed-by=sluiceway"
-        return self._command("get", "configmaps", *self.target.cluster_flags(), selector, "--output=json")
+        return self._command(
+            "get", "configmaps", *self.target.cluster_flags(), selector, "--output=json"
+        )
 
     def look_for_inventories(self) -> Command:
         """Read them for a note alone: where that fails, nothing is said."""
@@ -259,11 +287,15 @@ class Commands:
     def get_release(self, name: str, namespace: str) -> Command:
         """Read the revisions of a Helm release that are not history; it may well be denied."""
         selector = f"--selector=owner=helm,name={name},status notin (superseded,uninstalled)"
-        return self._attempt("get", "secrets", *self.target.cluster_flags(namespace), selector, "--output=json")
+        return self._attempt(
+            "get", "secrets", *self.target.cluster_flags(namespace), selector, "--output=json"
+        )
 
     def deletion_times(self) -> Command:
         """Print nothing if all named objects exist and none is being deleted. Fails if one is missing."""
-        output = "--output=jsonpath={.metadata.deletionTimestamp}{.items[*].metadata.deletionTimestamp}"
+        output = (
+            "--output=jsonpath={.metadata.deletionTimestamp}{.items[*].metadata.deletionTimestamp}"
+        )
         return self._attempt("get", *self.target.cluster_flags(), output, *self._from(NAMED))
 
     def get_pruned(self, *, namespaced: bool) -> Command:
@@ -282,22 +314,33 @@ class Commands:
     def names(self) -> Command:
         """Name every object of the set. Reaches no cluster and writes nothing: the annotation is only a pretext."""
         flags = self.target.context_flags()
-        return self._command("annotate", "--local", *flags, "--output=name", *self._from(self.file), "none-")
+        return self._command(
+            "annotate", "--local", *flags, "--output=name", *self._from(self.file), "none-"
+        )
 
     def namespace_of_named(self) -> Command:
         """Print the named objects with the namespace that kubectl gives them; sends none of them."""
-        flags = ("--dry-run=client", "--validate=false", *self.target.cluster_flags(), "--output=json")
+        flags = (
+            "--dry-run=client",
+            "--validate=false",
+            *self.target.cluster_flags(),
+            "--output=json",
+        )
         return self._attempt("create", *flags, *self._from(NAMED))
 
     def apply(self) -> Command:
         """Apply the set."""
         flags = self.target.apply_flags()
-        return replace(self._command("apply", "--server-side", *flags, *self._from(self.file)), writes=True)
+        return replace(
+            self._command("apply", "--server-side", *flags, *self._from(self.file)), writes=True
+        )
 
     def apply_dry(self) -> Command:
         """Ask which objects of the set the cluster takes: unlike a diff, this dry run goes on after an error."""
         flags = self.target.apply_flags()
-        return self._attempt("apply", "--server-side", "--dry-run=server", *flags, *self._from(self.file))
+        return self._attempt(
+            "apply", "--server-side", "--dry-run=server", *flags, *self._from(self.file)
+        )
 
     def apply_dry_client_side(self) -> Command:
         """Ask what a client-side apply would make of the set."""
@@ -311,13 +354,20 @@ class Commands:
 
     def patch_named(self) -> Command:
         """Patch the named object; it may well have been written to since it was read."""
-        flags = (*self.target.cluster_flags(), "--type=json", "--patch-file", str(self.private / PATCH))
+        flags = (
+            *self.target.cluster_flags(),
+            "--type=json",
+            "--patch-file",
+            str(self.private / PATCH),
+        )
         return replace(self._attempt("patch", *flags, *self._from(NAMED)), writes=True)
 
     def delete(self, *, namespaced: bool) -> Command:
         """Delete what the prune file names."""
         flags = self._prune_flags(namespaced)
-        return replace(self._command("delete", *flags, "--ignore-not-found", *self._from(PRUNE)), writes=True)
+        return replace(
+            self._command("delete", *flags, "--ignore-not-found", *self._from(PRUNE)), writes=True
+        )
 
     def _prune_flags(self, namespaced: bool) -> tuple[str, ...]:
         return self.target.context_flags() if namespaced else self.target.cluster_flags()
@@ -335,7 +385,10 @@ class Commands:
             ("kubectl", *arguments),
             self.directory,
             env={"KUBERC": "off", "TMPDIR": str(self.private)},
-            placeholders={"<set>": str(self.private / MANIFESTS), "<prune>": str(self.private / PRUNE)},
+            placeholders={
+                "<set>": str(self.private / MANIFESTS),
+                "<prune>": str(self.private / PRUNE),
+            },
             tuning=_LESS_COLLECTING,
             chatter=self.expected,
             cut=QUOTES,

@@ -53,13 +53,21 @@ def deploy(place: Workplace, plan: KubectlPlan) -> Deployed | Failure:
     if not plan.is_unchanged():
         return Failure(_set_changed(place.stack.id, "the rendered set", "nothing was deployed"))
     saved = replace(plan.saved, kubectl=replace(plan.saved.kubectl, place=place))
-    written = saved.write() if saved.kubectl.target.ignored else saved  # others may have written those fields since
+    # others may have written those fields since
+    written = saved.write() if saved.kubectl.target.ignored else saved
     if isinstance(written, Failure):
         return replace(written, notes=_NOTHING_DEPLOYED)
-    plan, kubectl = replace(plan, saved=written), written.kubectl.forcing() if plan.force else written.kubectl
+    plan, kubectl = (
+        replace(plan, saved=written),
+        written.kubectl.forcing() if plan.force else written.kubectl,
+    )
     if plan.force and (moved := written_since(kubectl, plan.pairs, plan.shown)):
         return replace(moved, notes=_NOTHING_DEPLOYED)
-    if plan.force and plan.replacing and (reason := move_entries(kubectl, plan.replacing, plan.shown)):
+    if (
+        plan.force
+        and plan.replacing
+        and (reason := move_entries(kubectl, plan.replacing, plan.shown))
+    ):
         return Failure(reason, notes=_NOTHING_DEPLOYED)
     result = _apply_and_prune(kubectl, plan, patience)
     return (
@@ -69,7 +77,9 @@ def deploy(place: Workplace, plan: KubectlPlan) -> Deployed | Failure:
     )
 
 
-def _apply_and_prune(kubectl: Kubectl, plan: KubectlPlan, patience: Patience | None) -> Deployed | Failure:
+def _apply_and_prune(
+    kubectl: Kubectl, plan: KubectlPlan, patience: Patience | None
+) -> Deployed | Failure:
     said, stderr = Counter[str](), ""
     early = len(plan.split.stages) - 1 if plan.split else 0
     for number, stage in enumerate(stages_of(kubectl, plan.split) if plan.split else [kubectl]):
@@ -78,11 +88,14 @@ def _apply_and_prune(kubectl: Kubectl, plan: KubectlPlan, patience: Patience | N
         taken, warnings, refusal = _apply(stage, plan, patience)
         said.update(taken)
         stderr += warnings
-        if patience and not refusal and number < early:  # its definitions, without which the next can't be checked
+        # its definitions, without which the next can't be checked
+        if patience and not refusal and number < early:
             refusal = why_not_served(stage, plan, patience)
         if refusal:
             waited_in_vain = refusal.detail in ("not-ready", "workload-failed")
-            return _half_applied(_with_unpruned(refusal, plan) if waited_in_vain else refusal, plan, said)
+            return _half_applied(
+                _with_unpruned(refusal, plan) if waited_in_vain else refusal, plan, said
+            )
     done, pruning = _done(plan, said), plan.saved.pruning
     if reason := _left_over(stderr) or _applied_after_all(plan, said):
         return _nothing_deleted(reason, done)
@@ -96,7 +109,9 @@ def _apply_and_prune(kubectl: Kubectl, plan: KubectlPlan, patience: Patience | N
     return replace(result, notes=(*waited.notes, *checked.notes, *result.notes))
 
 
-def _apply(kubectl: Kubectl, plan: KubectlPlan, patience: Patience | None) -> tuple[Counter[str], str, Reason | None]:
+def _apply(
+    kubectl: Kubectl, plan: KubectlPlan, patience: Patience | None
+) -> tuple[Counter[str], str, Reason | None]:
     """Apply, and return what kubectl took, its stderr, and why it refused the rest.
 
     With ``patience``, what only a webhook that is down refuses is applied again: its pods may be part of the set.
@@ -141,14 +156,22 @@ def _with_unpruned(reason: Reason, plan: KubectlPlan) -> Reason:
     )
 
 
-def _prune(kubectl: Kubectl, plan: KubectlPlan, pruning: Pruning, done: tuple[str, ...]) -> Deployed | Failure:
+def _prune(
+    kubectl: Kubectl, plan: KubectlPlan, pruning: Pruning, done: tuple[str, ...]
+) -> Deployed | Failure:
     # The row of a stack that waits counts on old pods being gone by now.
-    generated = [each for each in pruning.generated if kubectl.target.wait and each in pruning.deletes]
+    generated = [
+        each for each in pruning.generated if kubectl.target.wait and each in pruning.deletes
+    ]
     there_before = (each.live for each in plan.pairs if each.live)
-    kept = still_read(kubectl, generated, plan.saved.deletes, there_before, waited=waits(kubectl.place))
+    kept = still_read(
+        kubectl, generated, plan.saved.deletes, there_before, waited=waits(kubectl.place)
+    )
     if isinstance(kept, Reason):
         return _nothing_deleted(kept, done)
-    pruning = replace(pruning, deletes=tuple(each for each in pruning.deletes if each.live.address not in kept))
+    pruning = replace(
+        pruning, deletes=tuple(each for each in pruning.deletes if each.live.address not in kept)
+    )
     if not pruning.deletes:
         return Deployed(done, tuple(kept.values()))
     there = recheck(kubectl, pruning)
@@ -156,7 +179,9 @@ def _prune(kubectl: Kubectl, plan: KubectlPlan, pruning: Pruning, done: tuple[st
         return _nothing_deleted(there, done)
     if not plan.is_unchanged():
         stack = kubectl.place.stack.id
-        return _nothing_deleted(_set_changed(stack, "the prune file", "the set was applied, nothing was deleted"), done)
+        return _nothing_deleted(
+            _set_changed(stack, "the prune file", "the set was applied, nothing was deleted"), done
+        )
     if kept:
         kubectl.commands.write(PRUNE, delete_file(each.live for each in pruning.deletes))
     result = delete(kubectl, pruning, there, done)
@@ -171,13 +196,17 @@ def _asked(plan: KubectlPlan) -> Counter[str]:
 def _done(plan: KubectlPlan, said: Counter[str]) -> tuple[str, ...]:
     """Return what surely was applied."""
     missed = _asked(plan) - said
-    return tuple(f"applied {each.address}" for each in plan.pairs if each.manifest.word not in missed)
+    return tuple(
+        f"applied {each.address}" for each in plan.pairs if each.manifest.word not in missed
+    )
 
 
 def _applied_after_all(plan: KubectlPlan, said: Counter[str]) -> Reason | None:
     """Return why nothing may be deleted: kubectl named an object that should go more often than the manifests do."""
     extra = said - _asked(plan)
-    found = ", ".join(live.address for live in plan.saved.deletes if ObjectRef.of(live).word in extra)
+    found = ", ".join(
+        live.address for live in plan.saved.deletes if ObjectRef.of(live).word in extra
+    )
     if not found:
         return None
     return Reason(
@@ -191,7 +220,9 @@ def _applied_after_all(plan: KubectlPlan, said: Counter[str]) -> Reason | None:
 def _left_over(stderr: str) -> Reason | None:
     """Return why a deploy failed that kubectl only warns of."""
     found = _LEFT.finditer(stderr)
-    objects = [f"{match['kind']} {match['object']}" if match["kind"] else "an object" for match in found]
+    objects = [
+        f"{match['kind']} {match['object']}" if match["kind"] else "an object" for match in found
+    ]
     if not objects:
         return None
     names = listed(objects)
@@ -218,7 +249,9 @@ def _half_applied(reason: Reason, plan: KubectlPlan, said: Counter[str]) -> Fail
     asked, inventory = _asked(plan), plan.saved.kubectl.inventory
     missed = asked - said
     if not asked & said:
-        return Failure(reason, notes=("nothing was applied, as far as kubectl said, and nothing was deleted",))
+        return Failure(
+            reason, notes=("nothing was applied, as far as kubectl said, and nothing was deleted",)
+        )
     named = [each for each in plan.pairs if said[each.manifest.word]]
     rest = [each.address for each in plan.pairs if not said[each.manifest.word]]
     if inventory and not said[inventory.word]:
@@ -226,9 +259,13 @@ def _half_applied(reason: Reason, plan: KubectlPlan, said: Counter[str]) -> Fail
     # The inventory is on no row, so it is not counted.
     applied = (Counter(each.manifest.word for each in plan.pairs) & said).total()
     half = f"this is half a deploy: {applied} of {len(plan.pairs)} objects were applied, and nothing was deleted"
-    notes = [f"{half}; not applied: {', '.join(rest) or 'none'}. The next deploy applies the whole set again"]
+    notes = [
+        f"{half}; not applied: {', '.join(rest) or 'none'}. The next deploy applies the whole set again"
+    ]
     if unsure := ", ".join(each.address for each in named if each.manifest.word in missed):
-        notes.append(f"only some of {unsure} were applied; which can't be told, for kubectl names no namespace")
+        notes.append(
+            f"only some of {unsure} were applied; which can't be told, for kubectl names no namespace"
+        )
     if (
         inventory
         and inventory.word in missed

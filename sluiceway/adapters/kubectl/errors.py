@@ -39,21 +39,30 @@ def failed(outcome: Outcome, doing: str, about: Mapping[str, str] | None = None)
     ``about`` names the kind and the object that the error is about, where kubectl does not.
     """
     return (
-        not_exited(outcome, doing, "kubectl") or _explained(outcome, doing, about or {}) or unexplained(outcome, doing)
+        not_exited(outcome, doing, "kubectl")
+        or _explained(outcome, doing, about or {})
+        or unexplained(outcome, doing)
     )
 
 
 def each_error(outcome: Outcome) -> list[Outcome]:
     """Split the outcome of a command that went on after an error into one for each error."""
     starts = [head.start() for head in _HEAD.finditer(outcome.stderr)] or [0]
-    return [replace(outcome, stderr=outcome.stderr[start:end]) for start, end in pairwise([*starts, None])]
+    return [
+        replace(outcome, stderr=outcome.stderr[start:end])
+        for start, end in pairwise([*starts, None])
+    ]
 
 
 def _explained(outcome: Outcome, doing: str, about: Mapping[str, str]) -> Reason | None:
     heads = [head.start() for head in _HEAD.finditer(outcome.stderr)]
     if not heads:
         return None
-    before, first, last = outcome.stderr[: heads[0]], outcome.stderr[heads[0] :], outcome.stderr[heads[-1] :]
+    before, first, last = (
+        outcome.stderr[: heads[0]],
+        outcome.stderr[heads[0] :],
+        outcome.stderr[heads[-1] :],
+    )
     if first.startswith(_NO_DIFF_PROGRAM):
         return missing("diff")
     match = ERRORS.match(first)
@@ -62,7 +71,9 @@ def _explained(outcome: Outcome, doing: str, about: Mapping[str, str]) -> Reason
     if match is None:
         return None
     entry = match.entry
-    names = _conflict_names(before, match.rest) if entry.id == "conflict" else {**match.names, **about}
+    names = (
+        _conflict_names(before, match.rest) if entry.id == "conflict" else {**match.names, **about}
+    )
     what = f"{doing} exited with code {outcome.exit_code}: {ERRORS.what(entry, names)}"
     step = entry.next_step(names.get("kind")).replace("<tool>", "kubectl")
     return _of_inventory(Reason("tool-error", what, step, outcome.exit_code, entry.detail, names))
@@ -86,8 +97,6 @@ def _of_inventory(reason: Reason) -> Reason:
     elif "quota" in names:
         step = "Make room for one more ConfigMap in the ResourceQuota."
     else:
-        step = (
-            f"{reason.next_step} Give it what is asked for with the options inventoryLabels and inventoryAnnotations."
-        )
+        step = f"{reason.next_step} Give it what is asked for with the options inventoryLabels and inventoryAnnotations."  # noqa: E501
     what = f"{reason.what}; that is the stack's own inventory, the ConfigMap that prune needs"
     return replace(reason, what=what, next_step=step, names={**names, "inventory": names["object"]})

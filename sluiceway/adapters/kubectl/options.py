@@ -26,7 +26,11 @@ MetadataKey = Annotated[
     ),
 ]
 LabelValue = Annotated[
-    str, text_of(f"(?:{_WORD})?", "at most 63 letters, digits, `.`, `_` and `-`, a letter or digit first and last")
+    str,
+    text_of(
+        f"(?:{_WORD})?",
+        "at most 63 letters, digits, `.`, `_` and `-`, a letter or digit first and last",
+    ),
 ]
 
 

@@ -36,5 +36,6 @@ class KubectlPlan:
         """Tell whether the set and the prune file still hold what the preview wrote."""
         files = {MANIFESTS: self.saved.digest, PRUNE: self.prune_digest}
         return all(
-            digest is None or self.saved.kubectl.commands.is_unchanged(file, digest) for file, digest in files.items()
+            digest is None or self.saved.kubectl.commands.is_unchanged(file, digest)
+            for file, digest in files.items()
         )

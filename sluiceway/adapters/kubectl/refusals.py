@@ -57,7 +57,9 @@ def _with_object(kubectl: Kubectl, outcome: Outcome, doing: str) -> Reason:
     )
 
 
-def _way_out(reason: Reason, manifests: Sequence[Manifest], objects: Sequence[LiveObject], manager: str) -> Reason:
+def _way_out(
+    reason: Reason, manifests: Sequence[Manifest], objects: Sequence[LiveObject], manager: str
+) -> Reason:
     """Say what to do where an object is invalid by what the cluster keeps of it, and not by its manifest alone."""
     invalid, default_kept = ERRORS["invalid"].next, ERRORS["default-kept"].next
     if reason.next_step not in (invalid, default_kept):
@@ -74,17 +76,26 @@ def _way_out(reason: Reason, manifests: Sequence[Manifest], objects: Sequence[Li
     moving = [held for held in holders if is_client_side(held.entry)]
     for field in reason.names.get("field", "").split(", "):
         kept = _unstated(field, stated[0], live)
-        entries = [held.entry for held in holders if held not in moving and any(map(held.holds, kept))]
+        entries = [
+            held.entry for held in holders if held not in moving and any(map(held.holds, kept))
+        ]
         others = sorted({entry.manager for entry in entries if not entry.applied_by(manager)})
         if others:
             step = f"The manifest does not state {field}, and {listed(others)} keeps it in the cluster."
-            return replace(reason, next_step=f"{step} Make this change once by hand (`kubectl edit`), and take it out.")
+            return replace(
+                reason,
+                next_step=f"{step} Make this change once by hand (`kubectl edit`), and take it out.",
+            )
         if kept and not entries and (not moving or reason.next_step == default_kept):
             return replace(reason, next_step=default_kept)
-    unfinished = unshared(live, manager) or not any(held.entry.applied_by(manager) for held in holders)
+    unfinished = unshared(live, manager) or not any(
+        held.entry.applied_by(manager) for held in holders
+    )
     moving += [held for held in holders if unfinished and is_former(held.entry, manager)]
     if names := listed(sorted({held.entry.manager for held in moving})):
-        return replace(reason, next_step=f"{invalid} The object is still held by {names}, {_TAKE_OVER_FIRST}")
+        return replace(
+            reason, next_step=f"{invalid} The object is still held by {names}, {_TAKE_OVER_FIRST}"
+        )
     return replace(reason, next_step=invalid)
 
 

@@ -43,8 +43,13 @@ class SavedSet:
         pairs = _with_ignored_fields(kubectl)
         if isinstance(pairs, Failure):
             return pairs
-        if anew := {found.identity: found for each in pairs if (found := _restated(kubectl.target, each))}:
-            kubectl = replace(kubectl, manifests=tuple(anew.get(each.identity, each) for each in kubectl.manifests))
+        if anew := {
+            found.identity: found for each in pairs if (found := _restated(kubectl.target, each))
+        }:
+            kubectl = replace(
+                kubectl,
+                manifests=tuple(anew.get(each.identity, each) for each in kubectl.manifests),
+            )
             content = documents.as_set(kubectl.objects)
         return replace(self, kubectl=kubectl, digest=kubectl.commands.write(MANIFESTS, content))
 
@@ -63,20 +68,26 @@ def save_set(kubectl: Kubectl) -> SavedSet | Failure:
     if isinstance(pruning, Failure):
         return pruning
     found, stack = pruning.inventory, kubectl.place.stack.id
-    inventory = inventory_manifest(found, stack, pruning.objects, pruning.mark, kubectl.target.inventory_metadata)
+    inventory = inventory_manifest(
+        found, stack, pruning.objects, pruning.mark, kubectl.target.inventory_metadata
+    )
     content = rendered.content + documents.as_set([inventory])
     return SavedSet(replace(kubectl, inventory=inventory), rendered, content, pruning).write()
 
 
 def _with_ignored_fields(kubectl: Kubectl) -> tuple[Pair, ...] | Failure:
-    wanted = [each for each in kubectl.manifests if kubectl.target.ignored.may_name(each.kind, each.name)]
+    wanted = [
+        each for each in kubectl.manifests if kubectl.target.ignored.may_name(each.kind, each.name)
+    ]
     if not wanted:
         return ()
     live = read_named(expecting(kubectl), wanted)
     if isinstance(live, Failure) and (missing := Missing.read(kubectl)):
         live = read_named(kubectl, missing.readable(wanted))
     return (
-        live if isinstance(live, Failure) else pair(wanted, Readings(live=tuple(live)), kubectl.target.namespace).pairs
+        live
+        if isinstance(live, Failure)
+        else pair(wanted, Readings(live=tuple(live)), kubectl.target.namespace).pairs
     )
 
 
@@ -85,5 +96,11 @@ def _restated(target: Target, both: Pair) -> Manifest | None:
     manifest, live = both.manifest, both.live
     if live is None:
         return None
-    tree = keep_ignored(manifest.tree, live.tree, target.ignored.of(live), at_risk_in_apply(live, target.manager))
-    return None if same(tree, manifest.tree) else replace(manifest, tree=tree, text=gojson.written(tree, SIZE_LIMIT))
+    tree = keep_ignored(
+        manifest.tree, live.tree, target.ignored.of(live), at_risk_in_apply(live, target.manager)
+    )
+    return (
+        None
+        if same(tree, manifest.tree)
+        else replace(manifest, tree=tree, text=gojson.written(tree, SIZE_LIMIT))
+    )

@@ -64,7 +64,9 @@ def is_webhook_down(reason: Reason) -> bool:
     return reason.next_step == ERRORS["webhook-down"].next
 
 
-def once_webhooks_answer(place: Workplace, preview: Callable[[], Preview | Failure]) -> Preview | Failure:
+def once_webhooks_answer(
+    place: Workplace, preview: Callable[[], Preview | Failure]
+) -> Preview | Failure:
     """Take the preview of a deploy that waits again while a webhook is down, which its dry run asks too."""
     patience = Patience(WEBHOOK_MINUTES)
     while isinstance(result := preview(), Failure) and is_webhook_down(result.reason):
@@ -104,8 +106,12 @@ class _Reader:
         self.failing = isinstance(found, Reason)
         return found
 
-    def listed(self, api_version: str, kind: str, namespaces: Collection[str | None]) -> list[LiveObject] | Reason:
-        return self._list({namespace: [resource_name(api_version, kind)] for namespace in namespaces})
+    def listed(
+        self, api_version: str, kind: str, namespaces: Collection[str | None]
+    ) -> list[LiveObject] | Reason:
+        return self._list(
+            {namespace: [resource_name(api_version, kind)] for namespace in namespaces}
+        )
 
     def _lists(self, wanted: Iterable[LiveObject]) -> list[LiveObject] | Reason:
         kinds: dict[str | None, dict[str, None]] = {}
@@ -121,7 +127,9 @@ class _Reader:
             found = self._run([commands.list_status(every, None)])
             if not (isinstance(found, Reason) and is_refusal(found)):
                 return found
-        return self._run([commands.list_status(kinds[at], at) for at in sorted(kinds, key=lambda at: at or "")])
+        return self._run(
+            [commands.list_status(kinds[at], at) for at in sorted(kinds, key=lambda at: at or "")]
+        )
 
     def _run(self, commands: Iterable[Command]) -> list[LiveObject] | Reason:
         objects: list[LiveObject] = []
@@ -129,12 +137,18 @@ class _Reader:
             if command.argv in self.refused:
                 return self.refused[command.argv]
             # The same error would else stand in the job log after each pause.
-            once = replace(command, look=self.look, tried=self.failing, seconds=self.patience.seconds_left)
+            once = replace(
+                command, look=self.look, tried=self.failing, seconds=self.patience.seconds_left
+            )
             if not self.look:  # the definitions, which older recordings read in fewer cases
                 once = replace(once, newer=once.argv)
             outcome = self.kubectl.run(once)
             self.replayed = outcome.replayed
-            found = read_objects(outcome.stdout, "the status") if succeeded(outcome) else failed(outcome, "kubectl get")
+            found = (
+                read_objects(outcome.stdout, "the status")
+                if succeeded(outcome)
+                else failed(outcome, "kubectl get")
+            )
             if isinstance(found, Reason):
                 if is_refusal(found):
                     self.refused[command.argv] = found

@@ -6,7 +6,15 @@ from collections.abc import Iterable, Iterator
 from typing import Any
 
 from sluiceway.adapters.kubernetes import goyaml
-from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, group_of, is_built_in, items, mapping, text
+from sluiceway.adapters.kubernetes.objects import (
+    LiveObject,
+    Tree,
+    group_of,
+    is_built_in,
+    items,
+    mapping,
+    text,
+)
 from sluiceway.adapters.kubernetes.secrets import from_base64
 from sluiceway.model import sops
 from sluiceway.model.paths import Path
@@ -15,7 +23,9 @@ from sluiceway.model.reasons import Reason
 ALLOW = "sluiceway.dev/allow-ciphertext"
 """The annotation of an object that holds ciphertext on purpose."""
 
-_IN_BASE64 = tuple(b64encode(f"{sops.MARKER}data:".encode()[skip : skip + 18]).decode() for skip in range(3))
+_IN_BASE64 = tuple(
+    b64encode(f"{sops.MARKER}data:".encode()[skip : skip + 18]).decode() for skip in range(3)
+)
 """The start of an encrypted value within base64, at each of the three possible offsets."""
 _ENCODED_FIELDS = {"Secret": "data", "ConfigMap": "binaryData"}
 _SOPS_AS_A_WORD = re.compile(r"\bsops|Sops|SOPS")
@@ -35,7 +45,9 @@ def is_refused(tree: Tree, *, search_strings: bool = True) -> bool:
     """
     encoded = mapping(tree.get(_ENCODED_FIELDS.get(text(tree.get("kind")), "")))
     decoded = ((from_base64(value) or b"").decode("latin-1") for value in encoded.values())
-    is_encrypted = any(map(_is_encrypted, decoded)) or (search_strings and any(map(_is_encrypted, _strings(tree))))
+    is_encrypted = any(map(_is_encrypted, decoded)) or (
+        search_strings and any(map(_is_encrypted, _strings(tree)))
+    )
     return is_encrypted and not _is_meant(tree)
 
 
@@ -45,7 +57,12 @@ def is_refused_file(content: str) -> bool:
         trees = [goyaml.load(document) for document in _SEPARATOR.split(content)]
     except goyaml.UnreadableYAML:
         return True
-    objects = (item for tree in trees if tree is not None for item in items(mapping(tree).get("items")) or [tree])
+    objects = (
+        item
+        for tree in trees
+        if tree is not None
+        for item in items(mapping(tree).get("items")) or [tree]
+    )
     return any(not isinstance(tree, dict) or is_refused(tree) for tree in objects)
 
 
@@ -55,7 +72,12 @@ def undeclared_metadata(tree: Tree, undeclared: Iterable[Path], place: str) -> R
         return None
     live = LiveObject(tree)
     what = f"{place}: {live.kind} {live.name} {sops.ENCRYPTED}, and its kind has no field sops, so nothing decrypts it"
-    return Reason("preparation-failed", what, sops.how_to_decrypt(), names={"kind": live.kind, "object": live.name})
+    return Reason(
+        "preparation-failed",
+        what,
+        sops.how_to_decrypt(),
+        names={"kind": live.kind, "object": live.name},
+    )
 
 
 def refusal(tree: Tree, place: str, file: str = "") -> Reason:
@@ -70,7 +92,9 @@ def refusal(tree: Tree, place: str, file: str = "") -> Reason:
         f'the cluster decrypts it, give the object the annotation `{ALLOW}: "true"`.'
     )
     names = {"kind": kind, "object": name} if is_named else {}
-    return Reason("preparation-failed", f"{what}, and Sluiceway does not decrypt", next_step, names=names)
+    return Reason(
+        "preparation-failed", f"{what}, and Sluiceway does not decrypt", next_step, names=names
+    )
 
 
 def _is_meant(tree: Tree) -> bool:

@@ -20,7 +20,9 @@ _NO_RULES = ("properties", "description", *_BELOW)
 
 def by_kind(objects: Iterable[LiveObject | None]) -> dict[tuple[str, str], LiveObject]:
     """Return the definitions among some objects, by the group and kind that each defines."""
-    return {defined(it): it for it in objects if it and (it.api_version, it.kind) == (API_VERSION, KIND)}
+    return {
+        defined(it): it for it in objects if it and (it.api_version, it.kind) == (API_VERSION, KIND)
+    }
 
 
 def defined(definition: LiveObject) -> tuple[str, str]:
@@ -32,17 +34,26 @@ def defined(definition: LiveObject) -> tuple[str, str]:
 def versions(definition: LiveObject) -> dict[str, Tree]:
     """Return what is said of each apiVersion, served or not."""
     group, _ = defined(definition)
-    return {f"{group}/{text(it.get('name'))}": it for it in map(mapping, items(_spec(definition).get("versions")))}
+    return {
+        f"{group}/{text(it.get('name'))}": it
+        for it in map(mapping, items(_spec(definition).get("versions")))
+    }
 
 
 def schemas(definition: LiveObject) -> dict[str, Tree]:
     """Return the schema of each apiVersion that is served."""
-    return {name: _schema(version) for name, version in versions(definition).items() if version.get("served")}
+    return {
+        name: _schema(version)
+        for name, version in versions(definition).items()
+        if version.get("served")
+    }
 
 
 def stored_version(definition: LiveObject) -> str:
     """Return the apiVersion in which objects are stored."""
-    return next((name for name, version in versions(definition).items() if version.get("storage")), "")
+    return next(
+        (name for name, version in versions(definition).items() if version.get("storage")), ""
+    )
 
 
 def has_webhook(definition: LiveObject) -> bool:
@@ -74,7 +85,8 @@ def misfits(custom: LiveObject, definition: LiveObject) -> dict[Path, bool]:
     return {
         path: schema is None
         for path, node, schema in _nodes(custom, schemas(definition).get(custom.api_version))
-        if schema is None or (isinstance(node, str) and schema.get("enum") and node not in items(schema["enum"]))
+        if schema is None
+        or (isinstance(node, str) and schema.get("enum") and node not in items(schema["enum"]))
     }
 
 
@@ -89,7 +101,9 @@ def mistyped(custom: LiveObject, definition: LiveObject, api_version: str) -> li
     return [
         path
         for path, node, schema in _nodes(custom, schemas(definition).get(api_version))
-        if schema and node is not None and type(node) not in _TYPES.get(text(schema.get("type")), (type(node),))
+        if schema
+        and node is not None
+        and type(node) not in _TYPES.get(text(schema.get("type")), (type(node),))
     ]
 
 
@@ -120,7 +134,9 @@ def differences(one: LiveObject, other: LiveObject) -> list[str]:
     found = [] if _spec(one).get("scope") == _spec(other).get("scope") else ["scope"]
     for version in sorted({*ours, *theirs}):
         paths = _differences(ours.get(version), theirs.get(version), ())
-        found.extend(write_path(path) if path else f"version {version.rpartition('/')[2]}" for path in paths)
+        found.extend(
+            write_path(path) if path else f"version {version.rpartition('/')[2]}" for path in paths
+        )
     return list(dict.fromkeys(found))
 
 
@@ -142,7 +158,9 @@ def _differences(one: Any, other: Any, path: Path) -> Iterator[Path]:
 def _rules(schema: Tree) -> Tree:
     """Return what a schema says of its own field. An API server leaves out what is false or empty."""
     said = {key: rule for key, rule in schema.items() if key not in _NO_RULES and rule is not None}
-    return {key: rule for key, rule in said.items() if rule or key == "default" or type(rule) is int}
+    return {
+        key: rule for key, rule in said.items() if rule or key == "default" or type(rule) is int
+    }
 
 
 def _schema(version: Tree | None) -> Tree:

@@ -72,11 +72,25 @@ _VALUES: dict[str, tuple[Any, ...]] = {
 }
 """By the name of the field."""
 
-_GIVEN = frozenset({"clusterIP", "clusterIPs", "healthCheckNodePort", "ipFamilies", "nodePort", "listKind", "singular"})
+_GIVEN = frozenset(
+    {
+        "clusterIP",
+        "clusterIPs",
+        "healthCheckNodePort",
+        "ipFamilies",
+        "nodePort",
+        "listKind",
+        "singular",
+    }
+)
 """What is allocated, or follows from the rest, whatever its value."""
 
 _MARKS = frozenset(
-    {"deployment.kubernetes.io/revision", "deprecated.daemonset.template.generation", "kubernetes.io/metadata.name"}
+    {
+        "deployment.kubernetes.io/revision",
+        "deprecated.daemonset.template.generation",
+        "kubernetes.io/metadata.name",
+    }
 )
 """The labels and annotations among them."""
 
@@ -107,7 +121,8 @@ def _is_default(tree: Any, path: Path) -> bool:
     if name == "policyTypes":
         spec = mapping(tree.get("spec"))
         return spec.get(name) == (["Ingress", "Egress"] if spec.get("egress") else ["Ingress"])
-    defaults = (443,) if path[-2:] == ("service", "port") else _VALUES.get(name, ())  # an APIService, a webhook
+    # an APIService, a webhook
+    defaults = (443,) if path[-2:] == ("service", "port") else _VALUES.get(name, ())
     return (name in _GIVEN and value != "None") or any(same(value, default) for default in defaults)
 
 

@@ -68,7 +68,9 @@ def seal(key_uid: str, objects: Sequence[Stated], own_key: str = "") -> Seals:
         contents = b"\n".join(texts[stated.address] + stated.salt.encode() for stated in secrets)
         slow_key = hashlib.pbkdf2_hmac("sha256", contents, key, _ROUNDS)
     digests = {
-        stated.address: hmac.digest(slow_key if stated.secret else key, texts[stated.address], "sha256").hex()
+        stated.address: hmac.digest(
+            slow_key if stated.secret else key, texts[stated.address], "sha256"
+        ).hex()
         for stated in objects
     }
     return Seals(digests, tied=bool(key_uid))
@@ -80,7 +82,9 @@ def without_values(key_uid: str, why: str) -> Seals:
     return Seals(None, why, target=cluster, tied=bool(key_uid))
 
 
-def equivalent_seals(own_key: str, key_uids: Sequence[str], objects: Sequence[Stated] | None) -> Iterator[Seals]:
+def equivalent_seals(
+    own_key: str, key_uids: Sequence[str], objects: Sequence[Stated] | None
+) -> Iterator[Seals]:
     """Yield the seals that an earlier preview of the same row may have had on this cluster.
 
     Its account may have been allowed to read less, or the namespace was not there yet. ``objects`` is None if this
@@ -102,5 +106,10 @@ def cluster_of(place: Workplace, context: str | None, server: str | None = None)
 
     No kubeconfig is read. No ``context`` means the current one.
     """
-    parts = [context or "", server or "", *map(str, kubeconfig.files(place.environment, place.directory))]
-    return hashlib.sha256(ascii(parts).encode()).hexdigest()  # a shard's result file must not hold the paths
+    parts = [
+        context or "",
+        server or "",
+        *map(str, kubeconfig.files(place.environment, place.directory)),
+    ]
+    # a shard's result file must not hold the paths
+    return hashlib.sha256(ascii(parts).encode()).hexdigest()

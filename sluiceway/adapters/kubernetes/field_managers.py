@@ -24,8 +24,12 @@ def is_client_side(entry: Entry) -> bool:
 def deploys(entry: Entry) -> bool:
     """Tell whether an entry is of a command with which a person deploys whole objects."""
     if is_client_side(entry):
-        return not LIKE_A_CONTROLLER.search(entry.manager) and not entry.manager.startswith("argocd")
-    return entry.applied_by("kubectl") or bool(_CREATES.fullmatch(entry.manager) or _DEPLOYS.fullmatch(entry.manager))
+        return not LIKE_A_CONTROLLER.search(entry.manager) and not entry.manager.startswith(
+            "argocd"
+        )
+    return entry.applied_by("kubectl") or bool(
+        _CREATES.fullmatch(entry.manager) or _DEPLOYS.fullmatch(entry.manager)
+    )
 
 
 def is_a_person(entry: Entry) -> bool:
@@ -38,9 +42,12 @@ def came_before(entry: Entry, own: Entry | None, live: LiveObject) -> bool:
 
     An apply that changes no value leaves no time.
     """
-    if own is None or not deploys(entry) or is_client_side(entry):  # the stack's apply removes a client-side entry
+    # the stack's apply removes a client-side entry
+    if own is None or not deploys(entry) or is_client_side(entry):
         return False
-    earlier = entry.time and (entry.time == live.metadata.get("creationTimestamp") or entry.time < (own.time or ""))
+    earlier = entry.time and (
+        entry.time == live.metadata.get("creationTimestamp") or entry.time < (own.time or "")
+    )
     return bool(earlier or _CREATES.fullmatch(entry.manager))
 
 
@@ -50,10 +57,18 @@ def is_taken_over(stated: Tree, live: LiveObject, manager: str) -> bool:
     That the stack has no entry is not enough: it loses that when a change by hand takes its last field, and gets none
     for a manifest that states only a name.
     """
-    entries = [entry for entry in entries_of(live) if entry.manager != MADE_UP and entry.subresource is None]
+    entries = [
+        entry
+        for entry in entries_of(live)
+        if entry.manager != MADE_UP and entry.subresource is None
+    ]
     if not entries:
         fields = compare(stated, {}, live.tree, built_in=False).unheld
-        return was_applied(live) or live.is_secret or any(at_path(live.tree, path) is not MISSING for path in fields)
+        return (
+            was_applied(live)
+            or live.is_secret
+            or any(at_path(live.tree, path) is not MISSING for path in fields)
+        )
     if any(entry.applied_by(manager) for entry in entries):
         return False
     return any(map(deploys, entries)) and not _was_made_by_an_apply(live, entries)

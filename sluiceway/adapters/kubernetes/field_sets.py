@@ -16,7 +16,9 @@ NEVER_HELD: frozenset[Path] = frozenset(
     | {("metadata", name) for name in (*SERVER_FIELDS, "name", "namespace", "clusterName")}
 )
 
-NOT_ATOMIC = frozenset({"persistentVolumeClaimRetentionPolicy", "rollingUpdate", "strategy", "updateStrategy"})
+NOT_ATOMIC = frozenset(
+    {"persistentVolumeClaimRetentionPolicy", "rollingUpdate", "strategy", "updateStrategy"}
+)
 """Maps of Kubernetes' own kinds that people leave empty, and the API server fills."""
 
 
@@ -32,7 +34,9 @@ class Comparison:
     shared: int = 0
 
 
-def compare(stated: Tree, fields: Tree, live: Tree, *, others: Sequence[Tree] = (), built_in: bool) -> Comparison:
+def compare(
+    stated: Tree, fields: Tree, live: Tree, *, others: Sequence[Tree] = (), built_in: bool
+) -> Comparison:
     """Compare a manifest with the ``fields`` of an entry. Raises :class:`~.managed_fields.UnreadableFields`.
 
     An entry holds an atomic map in the same words as a map that was empty. The fields of the ``others`` tell the two
@@ -70,7 +74,12 @@ class _Walk:
             elif not below and not isinstance(node, dict):  # most are, and a set has many thousands
                 self.found.shared += 1
             elif here or key != "status":
-                self.node(node, mapping(below), live.get(key), ((*here, key), (*there, key), (*written, f"f:{key}")))
+                self.node(
+                    node,
+                    mapping(below),
+                    live.get(key),
+                    ((*here, key), (*there, key), (*written, f"f:{key}")),
+                )
         for name, below in fields.items():
             if name[2:] not in stated and name.startswith("f:"):
                 self._only_held(mapping(below), live.get(name[2:], MISSING), (*there, name[2:]))
@@ -81,12 +90,22 @@ class _Walk:
         for name, below in fields.items():
             number, now = in_manifest.get(name), in_live.get(name)
             if number is not None and now is not None:
-                self.node(stated[number], mapping(below), live[now], ((*here, number), (*there, now), (*written, name)))
-                self.found.shared -= sum(f"f:{key}" in below and key in stated[number] for key, _ in item_keys(name))
-            elif now is not None and (not below or "." in below):  # a part of an item goes with the item
+                self.node(
+                    stated[number],
+                    mapping(below),
+                    live[now],
+                    ((*here, number), (*there, now), (*written, name)),
+                )
+                self.found.shared -= sum(
+                    f"f:{key}" in below and key in stated[number] for key, _ in item_keys(name)
+                )
+            # a part of an item goes with the item
+            elif now is not None and (not below or "." in below):
                 self.found.unstated.append((*there, now))
         held = set(in_manifest.values())
-        self.found.unheld.extend((*here, number) for number in range(len(stated)) if number not in held)
+        self.found.unheld.extend(
+            (*here, number) for number in range(len(stated)) if number not in held
+        )
 
     def _only_held(self, fields: Tree, live: Any, there: Path) -> None:
         if live is MISSING or there in NEVER_HELD:
@@ -97,7 +116,9 @@ class _Walk:
             self.found.unstated.append(there)
 
     def _has_parts(self, place: _Place) -> bool:
-        return place[0][-1] in self.not_atomic or any(mapping(at_path(other, place[2])) for other in self.others)
+        return place[0][-1] in self.not_atomic or any(
+            mapping(at_path(other, place[2])) for other in self.others
+        )
 
 
 def _to_hold(node: Any, at: Path) -> Iterator[Path]:

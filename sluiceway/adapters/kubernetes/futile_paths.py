@@ -26,7 +26,9 @@ def why_futile(written: str, live: LiveObject) -> str:
     patterns = patterns_of(written)
     pod_spec = next((path for path in POD_SPECS if isinstance(at_path(live.tree, path), dict)), ())
     pattern = patterns[((), *POD_SPECS).index(pod_spec)] if len(patterns) > 1 else patterns[0]
-    reasons = list(_Search(IgnoredPaths((pattern,), live), pattern).reasons(live.tree, (), pattern.steps))
+    reasons = list(
+        _Search(IgnoredPaths((pattern,), live), pattern).reasons(live.tree, (), pattern.steps)
+    )
     return reasons[0] if reasons and all(reasons) else ""
 
 
@@ -40,7 +42,13 @@ class _Search:
             yield ""
             return
         step, rest = steps[0], steps[1:]
-        segments = self._fields.indexes(node, at) if isinstance(node, list) else node if isinstance(node, dict) else ()
+        segments = (
+            self._fields.indexes(node, at)
+            if isinstance(node, list)
+            else node
+            if isinstance(node, dict)
+            else ()
+        )
         matching = [segment for segment in segments if step_matches(step, segment)]
         for segment in matching:
             yield from self.reasons(node[segment], (*at, segment), rest)
@@ -58,7 +66,11 @@ class _Search:
             return f"{place} has nothing below it"
         if isinstance(step, Item):
             return f"{place} is a map: write a key behind a dot, or in brackets and quotes"
-        return "" if "*" in step.glob or TEXT_MAPS.intersection(at[-1:]) else self._why_no_key(node, at, step.glob)
+        return (
+            ""
+            if "*" in step.glob or TEXT_MAPS.intersection(at[-1:])
+            else self._why_no_key(node, at, step.glob)
+        )
 
     def _why_no_key(self, node: dict[str, Any], at: Path, key: str) -> str:
         known = _TOP_LEVEL.get(self._live.kind, set()) if is_built_in(self._live.group) else set()
@@ -67,7 +79,9 @@ class _Search:
         if slips := get_close_matches(key, [str(name) for name in node], n=1, cutoff=_SLIP):
             return f"did you mean {write_path((*at, slips[0]))}?"
         is_wrong_start = not at and bool(known or "spec" in node)
-        if (is_wrong_start or (at == ("spec",) and is_built_in(self._live.group))) and not self._live.is_secret:
+        if (
+            is_wrong_start or (at == ("spec",) and is_built_in(self._live.group))
+        ) and not self._live.is_secret:
             own = (path for path in leaves(node, at) if key in path and "managedFields" not in path)
             if deeper := next(own, None):
                 return f"{key} is at {write_path(deeper[: deeper.index(key) + 1])}"

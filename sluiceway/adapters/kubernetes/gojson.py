@@ -11,7 +11,9 @@ from sluiceway.adapters.kubernetes.goyaml import DEPTH_LIMIT
 from sluiceway.model.trees import Float
 
 _CONTENT = re.compile(r"[^ \t\r\n]")
-_SURROGATES = re.compile(r"\\(?:\\|u(?i:d[89ab][0-9a-f]{2})\\u(?i:d[c-f][0-9a-f]{2})|(u(?i:d[89a-f][0-9a-f]{2})))")
+_SURROGATES = re.compile(
+    r"\\(?:\\|u(?i:d[89ab][0-9a-f]{2})\\u(?i:d[c-f][0-9a-f]{2})|(u(?i:d[89a-f][0-9a-f]{2})))"
+)
 _NOT_RAW = re.compile("[\x7f-\x9f\u2028\u2029\ufeff\ufffe\uffff]")
 """What JSON holds as it is, and YAML refuses or takes for a line break."""
 _LONGEST_KEY = 1000
@@ -81,7 +83,13 @@ def written(tree: Any, room: int) -> str:
             raise RecursionError
         if isinstance(node, list):
             return "[" + ", ".join([write(child, depth + 1) for child in node]) + "]"
-        return "{" + ", ".join([_entry(scalar(key), write(child, depth + 1)) for key, child in node.items()]) + "}"
+        return (
+            "{"
+            + ", ".join(
+                [_entry(scalar(key), write(child, depth + 1)) for key, child in node.items()]
+            )
+            + "}"
+        )
 
     return write(tree, 0) + "\n"
 

@@ -25,7 +25,11 @@ LETTERS = frozenset("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz")
 """What a plain scalar starts with that is text, unless it is one of the words: no number does."""
 
 _NOT_FINITE = {
-    **{f"{sign}{word}": float(f"{sign}inf") for sign in ("", "+", "-") for word in (".inf", ".Inf", ".INF")},
+    **{
+        f"{sign}{word}": float(f"{sign}inf")
+        for sign in ("", "+", "-")
+        for word in (".inf", ".Inf", ".INF")
+    },
     **dict.fromkeys((".nan", ".NaN", ".NAN"), math.nan),
 }
 _NUMBER_START = frozenset("+-.0123456789")
@@ -115,7 +119,9 @@ def _no_constant(_word: str) -> NoReturn:
     raise ValueError
 
 
-JSON = json.JSONDecoder(parse_float=_number_from_json, parse_int=_number_from_json, parse_constant=_no_constant)
+JSON = json.JSONDecoder(
+    parse_float=_number_from_json, parse_int=_number_from_json, parse_constant=_no_constant
+)
 """Reads JSON so that a number is the same value as in YAML. Refuses ``NaN`` and ``Infinity``, as Go does."""
 
 
@@ -137,7 +143,9 @@ def _float_key(value: float) -> str:
     single = _single(value)
     if math.isinf(single):
         return ".inf" if single > 0 else "-.inf"
-    places = next((places for places in range(9) if _single(float(f"{single:.{places}e}")) == single), 9)
+    places = next(
+        (places for places in range(9) if _single(float(f"{single:.{places}e}")) == single), 9
+    )
     exponent = int(f"{single:.{places}e}".partition("e")[2])
     if -4 <= exponent < 6:  # noqa: PLR2004 - where Go's shortest format starts to write an exponent
         return f"{single:.{max(places - exponent, 0)}f}"

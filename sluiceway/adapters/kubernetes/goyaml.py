@@ -17,7 +17,8 @@ from sluiceway.yaml_errors import Cause, cause_of
 
 try:
     from yaml import CSafeLoader as _Loader
-except ImportError:  # pragma: no cover - a PyYAML built without libyaml reads the same, ten times slower
+# pragma: no cover - a PyYAML built without libyaml reads the same, ten times slower
+except ImportError:
     from yaml import SafeLoader as _Loader  # type: ignore[assignment]
 
 
@@ -70,7 +71,11 @@ class RepeatedKey:
 
 
 def load(
-    text: str, *, refuse_tags: bool = False, repeated: list[RepeatedKey] | None = None, alone: bool = False
+    text: str,
+    *,
+    refuse_tags: bool = False,
+    repeated: list[RepeatedKey] | None = None,
+    alone: bool = False,
 ) -> Any:
     """Return the first document of ``text`` as Go would convert it to JSON; None for an empty one.
 
@@ -157,7 +162,9 @@ def _unmask(root: yaml.Node) -> None:
             continue
         met.add(id(node))
         if isinstance(node, yaml.ScalarNode):
-            node.value = node.value.replace(_NOTHING, "").replace(_BACKSLASH, "" if node.style == '"' else "\\")
+            node.value = node.value.replace(_NOTHING, "").replace(
+                _BACKSLASH, "" if node.style == '"' else "\\"
+            )
         elif isinstance(node, yaml.MappingNode):
             waiting.extend(child for pair in node.value for child in pair)
         else:
@@ -228,7 +235,10 @@ def _anchors(text: str) -> bool:
 
 def _refuse_anchors(text: str) -> None:
     try:
-        anchored = next((event for event in yaml.parse(text, _Resolving) if getattr(event, "anchor", None)), None)
+        anchored = next(
+            (event for event in yaml.parse(text, _Resolving) if getattr(event, "anchor", None)),
+            None,
+        )
     except yaml.YAMLError:
         return  # said by what reads the text next
     if anchored is not None:
@@ -242,7 +252,9 @@ class _Builder:
         self._open: set[int] = set()
         self._aliases = None if refuse_tags or not _anchors(text) else _Aliases()
         self.build = self._read if self._aliases is None else self._counted
-        self._text = text.removeprefix("\ufeff") if "!" in text and _LOOK_AT_TAGS.search(text) else ""
+        self._text = (
+            text.removeprefix("\ufeff") if "!" in text and _LOOK_AT_TAGS.search(text) else ""
+        )
 
     def _counted(self, node: yaml.Node, depth: int = 0) -> Any:
         assert self._aliases is not None  # noqa: S101 - chosen where there are some
@@ -298,7 +310,10 @@ class _Builder:
         """Refuse ``-0.0`` and ``0.0`` as keys of one map: they are one key for Go, which keeps the later value."""
         kinds = self._kinds(mapping)
         if "-0.0" in kinds.get("-0", ()) and "0.0" in kinds.get("0", ()):
-            raise UnreadableYAML(_line(mapping), "no key that is another one as a number: kubectl keeps the later one")
+            raise UnreadableYAML(
+                _line(mapping),
+                "no key that is another one as a number: kubectl keeps the later one",
+            )
 
     def _kinds(self, mapping: yaml.MappingNode) -> dict[str, set[str]]:
         """Return, by key of a map, the scalars that it is written as, each as its ``repr``."""
@@ -311,7 +326,10 @@ class _Builder:
     def _meet_again(self, node: yaml.ScalarNode, key: str, kinds: set[str]) -> None:
         """Note a key that stands twice. Refuse two that are one text but not one value: Go keeps either, by chance."""
         if len(kinds) > 1 or "nan" in kinds:
-            raise UnreadableYAML(_line(node), "no key that is another one as text: kubectl keeps one of them by chance")
+            raise UnreadableYAML(
+                _line(node),
+                "no key that is another one as text: kubectl keeps one of them by chance",
+            )
         self._note(node, [key])
 
     def _note(self, node: yaml.Node, keys: list[str]) -> None:
@@ -355,7 +373,11 @@ class _Builder:
             self._refuse_comma(node)
         if node.tag is _QUOTED:
             return text
-        bare = _HAS_BARE_TAG.match(self._text, node.start_mark.index) is not None if self._text else False
+        bare = (
+            _HAS_BARE_TAG.match(self._text, node.start_mark.index) is not None
+            if self._text
+            else False
+        )
         if self._refuse_tags and (bare or node.tag is not _PLAIN):
             raise UnreadableYAML(_line(node), "no tag")
         if node.tag is not _PLAIN:
@@ -399,8 +421,14 @@ class _Aliases:
     def _count(self, node: yaml.Node) -> None:
         self._nodes += 1
         self._aliased += self._inside > 0
-        if self._aliased > _FEW_ALIASED and self._nodes > _FEW_NODES and self._aliased > self._allowed() * self._nodes:
-            raise UnreadableYAML(_line(node), "fewer aliases: nearly all of the document would come out of them")
+        if (
+            self._aliased > _FEW_ALIASED
+            and self._nodes > _FEW_NODES
+            and self._aliased > self._allowed() * self._nodes
+        ):
+            raise UnreadableYAML(
+                _line(node), "fewer aliases: nearly all of the document would come out of them"
+            )
 
     def _allowed(self) -> float:
         beyond = (self._nodes - _RANGE_LOW) / (_RANGE_HIGH - _RANGE_LOW)
@@ -434,7 +462,8 @@ def _decoded(node: yaml.ScalarNode) -> str:
         data = b64decode(node.value.replace("\n", "").replace("\r", ""), validate=True)
     except ValueError:
         raise UnreadableYAML(_line(node), "base64 behind !!binary") from None
-    return re.sub("[\udc80-\udcff]", "\ufffd", data.decode("utf-8", "surrogateescape"))  # Go: one for each byte
+    # Go: one for each byte
+    return re.sub("[\udc80-\udcff]", "\ufffd", data.decode("utf-8", "surrogateescape"))
 
 
 def _is_merge(node: yaml.Node) -> bool:

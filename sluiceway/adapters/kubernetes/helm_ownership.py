@@ -76,7 +76,9 @@ def name_the_release(release: str, namespace: str) -> str:
 
 def move_between_releases(live: LiveObject, release: str, namespace: str) -> str:
     """Return how an object of another release becomes this one's, such that the other one doesn't delete it."""
-    command = by_hand("annotate", [live], "--overwrite", f"{POLICY}=keep", annotations(release, namespace))
+    command = by_hand(
+        "annotate", [live], "--overwrite", f"{POLICY}=keep", annotations(release, namespace)
+    )
     return f"To move the object to this release, take it out of the other chart and run {command}."
 
 

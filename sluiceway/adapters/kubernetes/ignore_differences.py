@@ -9,7 +9,12 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from sluiceway.adapters.kubernetes.ignored_paths import IgnoredPaths, NamedIndex, name_matches, patterns_of
+from sluiceway.adapters.kubernetes.ignored_paths import (
+    IgnoredPaths,
+    NamedIndex,
+    name_matches,
+    patterns_of,
+)
 from sluiceway.adapters.kubernetes.managed_fields import UnreadableFields, entries_of, nodes_of
 from sluiceway.adapters.kubernetes.object_changes import LAST_APPLIED_PATH
 from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, items, mapping
@@ -39,7 +44,10 @@ class IgnoreRules:
 
     def may_name(self, kind: str, name: str) -> bool:
         """Tell whether any entry may be about an object whose namespace is not known yet."""
-        return any(entry["kind"] == kind and name_matches(entry.get("name", "*"), name) for entry in self.entries)
+        return any(
+            entry["kind"] == kind and name_matches(entry.get("name", "*"), name)
+            for entry in self.entries
+        )
 
     def unmatched(self, objects: Iterable[LiveObject]) -> Iterator[str]:
         """Yield a note for each entry that is about none of a stack's ``objects``, and each path that fits none."""
@@ -48,14 +56,18 @@ class IgnoreRules:
             if selected := [live for live in objects if _matches(entry, live)]:
                 yield from _futile_paths(number, entry["paths"], selected)
             else:
-                keys = ", ".join(f"{key} {entry[key] or '(core)'}" for key in entry if key != "paths")
+                keys = ", ".join(
+                    f"{key} {entry[key] or '(core)'}" for key in entry if key != "paths"
+                )
                 yield f"{OPTION}[{number}] ({keys}) matches no object of the stack, and leaves nothing to others"
 
 
 NO_IGNORE_RULES = IgnoreRules()
 
 
-def _futile_paths(number: int, paths: Sequence[str], objects: Sequence[LiveObject]) -> Iterator[str]:
+def _futile_paths(
+    number: int, paths: Sequence[str], objects: Sequence[LiveObject]
+) -> Iterator[str]:
     from sluiceway.adapters.kubernetes.futile_paths import why_futile  # noqa: PLC0415 - few stacks have the option
 
     for index, path in enumerate(paths):
@@ -73,7 +85,9 @@ def _matches(entry: Mapping[str, Any], live: LiveObject) -> bool:
     )
 
 
-def keep_ignored(code: Tree, live: Tree, fields: IgnoredPaths, at_risk: AtRisk = lambda _path: True) -> dict[str, Any]:
+def keep_ignored(
+    code: Tree, live: Tree, fields: IgnoredPaths, at_risk: AtRisk = lambda _path: True
+) -> dict[str, Any]:
     """Return ``code`` with ``fields`` as ``live`` has them where they are at risk, and else without them.
 
     An item that the code adds to a list is the code's as a whole, like an object that is created, unless a path ends
@@ -100,7 +114,9 @@ def at_risk_in_apply(live: LiveObject, manager: str) -> AtRisk:
         # kubectl takes over all that was applied client-side.
         if (entry.manager == manager and entry.subresource is None) or LAST_APPLIED_PATH in paths:
             ours |= paths
-    return lambda path: not held or path in ours or (path not in held and not whole.isdisjoint(_above(path)))
+    return lambda path: (
+        not held or path in ours or (path not in held and not whole.isdisjoint(_above(path)))
+    )
 
 
 def at_risk_in_patch(before: Tree, code: Tree, fields: IgnoredPaths) -> AtRisk:
@@ -123,12 +139,18 @@ def _as_data(secret: Tree, fields: IgnoredPaths) -> Tree:
     """Return a Secret with its ignored ``stringData`` keys moved to ``data``, where the cluster has them."""
     texts = mapping(secret.get("stringData"))
     left = (key for key in texts if fields.cover(("data", key)))
-    moved = {key: b64encode(str(texts[key] or "").encode(errors="replace")).decode() for key in left}
+    moved = {
+        key: b64encode(str(texts[key] or "").encode(errors="replace")).decode() for key in left
+    }
     if not moved:
         return secret
     rest = {key: text for key, text in texts.items() if key not in moved}
     bare = {key: node for key, node in secret.items() if key != "stringData"}
-    return {**bare, "data": {**mapping(secret.get("data")), **moved}, **({"stringData": rest} if rest else {})}
+    return {
+        **bare,
+        "data": {**mapping(secret.get("data")), **moved},
+        **({"stringData": rest} if rest else {}),
+    }
 
 
 def _above(path: Path) -> Iterator[Path]:
@@ -154,13 +176,17 @@ class _Keeper:
         if isinstance(code, list) and isinstance(live, list):
             return self._items(code, live, at, there)
         if self.fields.item_names and given and all(isinstance(side, list) for side in given):
-            return self._items(items(code), items(live), at, there, only_named=True) or (MISSING if code else code)
+            return self._items(items(code), items(live), at, there, only_named=True) or (
+                MISSING if code else code
+            )
         return code
 
     def _map(self, code: Any, live: Any, at: Path, there: Path) -> Any:
         ours, theirs = mapping(code), mapping(live)
         below = {
-            key: self.node(ours.get(key, MISSING), theirs.get(key, MISSING), (*at, key), (*there, key))
+            key: self.node(
+                ours.get(key, MISSING), theirs.get(key, MISSING), (*at, key), (*there, key)
+            )
             for key in {**ours, **theirs}
         }
         if stated := {key: node for key, node in below.items() if node is not MISSING}:
@@ -169,7 +195,9 @@ class _Keeper:
             return code
         return {} if isinstance(live, dict) and self.at_risk(there) else MISSING
 
-    def _items(self, code: list[Any], live: list[Any], at: Path, there: Path, *, only_named: bool = False) -> list[Any]:
+    def _items(
+        self, code: list[Any], live: list[Any], at: Path, there: Path, *, only_named: bool = False
+    ) -> list[Any]:
         places, stated = self._places(code, live, at), []
         for index, item, place in zip(self.fields.indexes(code, at), code, places, strict=True):
             if place is None:
@@ -184,37 +212,70 @@ class _Keeper:
             if place not in paired and self.at_risk((*there, place)):
                 if self._is_named(at, index):
                     stated.insert(place, live[place])
-                elif place >= len(code) and not only_named and self.fields.cover_named((*at, place)):
+                elif (
+                    place >= len(code) and not only_named and self.fields.cover_named((*at, place))
+                ):
                     stated.append(live[place])
         return stated
 
     def _is_named(self, at: Path, index: int) -> bool:
         """Tell whether a path ends with the name of an item: like a key, it then stays present or absent."""
-        return self.fields.cover_named((*at, index)) and not self.fields.cover_named((*at, int(index)))
+        return self.fields.cover_named((*at, index)) and not self.fields.cover_named(
+            (*at, int(index))
+        )
 
     def _places(self, code: list[Any], live: list[Any], at: Path) -> list[int | None]:
         """Return where each item of the code stands in the live list: found by its name or the like, else by index."""
-        keys = {key: found for key in ITEM_KEYS if _numbered(code, key) and (found := _numbered(live, key))}
-        selected = {name: int(index) for index in self.fields.indexes(live, at) for name in _exact_names(index)}
-        reserved = {selected.get(name) for index in self.fields.indexes(code, at) for name in _exact_names(index)}
-        reserved |= {int(index) for index in self.fields.indexes(live, at) if self._is_named(at, index)}
+        keys = {
+            key: found
+            for key in ITEM_KEYS
+            if _numbered(code, key) and (found := _numbered(live, key))
+        }
+        selected = {
+            name: int(index)
+            for index in self.fields.indexes(live, at)
+            for name in _exact_names(index)
+        }
+        reserved = {
+            selected.get(name)
+            for index in self.fields.indexes(code, at)
+            for name in _exact_names(index)
+        }
+        reserved |= {
+            int(index) for index in self.fields.indexes(live, at) if self._is_named(at, index)
+        }
 
         def place(index: int, item: Any) -> int | None:
             if names := _exact_names(index):
                 return next((selected[name] for name in names if name in selected), None)
-            named = next((found[item[key]] for key, found in keys.items() if item[key] in found), None)
-            by_index = index < len(live) and all(self.fields.cover_named((*at, int(index), key)) for key in keys)
+            named = next(
+                (found[item[key]] for key, found in keys.items() if item[key] in found), None
+            )
+            by_index = index < len(live) and all(
+                self.fields.cover_named((*at, int(index), key)) for key in keys
+            )
             position = int(index) if named is None and by_index else named
             return None if position in reserved else position
 
-        return [place(index, item) for index, item in zip(self.fields.indexes(code, at), code, strict=True)]
+        return [
+            place(index, item)
+            for index, item in zip(self.fields.indexes(code, at), code, strict=True)
+        ]
 
 
 def _exact_names(index: int) -> list[str]:
-    return sorted(name for name in index.names if "*" not in name) if isinstance(index, NamedIndex) else []
+    return (
+        sorted(name for name in index.names if "*" not in name)
+        if isinstance(index, NamedIndex)
+        else []
+    )
 
 
 def _numbered(listed: list[Any], key: str) -> dict[str | int, int]:
     """Return the index of each item by its ``key``; nothing unless each has one of its own."""
-    found = {name: index for index, item in enumerate(listed) if isinstance(name := mapping(item).get(key), str | int)}
+    found = {
+        name: index
+        for index, item in enumerate(listed)
+        if isinstance(name := mapping(item).get(key), str | int)
+    }
     return found if len(found) == len(listed) else {}

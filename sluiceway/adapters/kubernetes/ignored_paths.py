@@ -13,7 +13,13 @@ from sluiceway.model.path_patterns import POD_SPECS, Item, Key, PathPattern, Ste
 from sluiceway.model.paths import Path, Segment
 from sluiceway.model.trees import at_path
 
-_OF_THE_TOOLS = (LAST_APPLIED, "helm.sh/", "meta.helm.sh/", "postrenderer.helm.sh/", "sluiceway.dev/")
+_OF_THE_TOOLS = (
+    LAST_APPLIED,
+    "helm.sh/",
+    "meta.helm.sh/",
+    "postrenderer.helm.sh/",
+    "sluiceway.dev/",
+)
 """How the annotations begin that steer a deploy. They stay the code's even where all annotations are ignored."""
 
 
@@ -44,7 +50,9 @@ def covers(pattern: PathPattern, path: Path) -> bool:
     depth, deep_steps = len(pattern.steps), pattern.deep_steps
     if len(path) < depth or not _agree(pattern.steps, path):
         return False
-    return any(_agree(deep_steps, path[start:]) for start in range(depth, len(path) - len(deep_steps) + 1))
+    return any(
+        _agree(deep_steps, path[start:]) for start in range(depth, len(path) - len(deep_steps) + 1)
+    )
 
 
 def step_matches(step: Step, segment: Segment) -> bool:
@@ -55,7 +63,9 @@ def step_matches(step: Step, segment: Segment) -> bool:
         return step.glob == "*"
     if step.is_name:
         return isinstance(segment, NamedIndex) and step.glob in segment.names
-    return name_matches(step.glob if "*" in step.glob else step.glob.lstrip("0") or "0", str(int(segment)))
+    return name_matches(
+        step.glob if "*" in step.glob else step.glob.lstrip("0") or "0", str(int(segment))
+    )
 
 
 def _agree(steps: Sequence[Step], path: Path) -> bool:
@@ -78,7 +88,9 @@ class IgnoredPaths:
     @cached_property
     def item_names(self) -> frozenset[str]:
         """The names by which the patterns select list items."""
-        steps = (step for pattern in self.patterns for step in (*pattern.steps, *pattern.deep_steps))
+        steps = (
+            step for pattern in self.patterns for step in (*pattern.steps, *pattern.deep_steps)
+        )
         return frozenset(step.glob for step in steps if isinstance(step, Item) and step.is_name)
 
     def cover(self, path: Path, tree: Tree | None = None) -> bool:
@@ -91,28 +103,41 @@ class IgnoredPaths:
         """Do as :meth:`cover` for a path whose indexes come from :meth:`indexes`."""
         if path[:-1] == ("metadata", "annotations") and str(path[-1]).startswith(_OF_THE_TOOLS):
             return False
-        return any(covers(pattern, spelled) for spelled in self._spellings(path) for pattern in self.patterns)
+        return any(
+            covers(pattern, spelled)
+            for spelled in self._spellings(path)
+            for pattern in self.patterns
+        )
 
     def touch(self, path: Path) -> bool:
         """Tell whether such a path is covered, or may lead to what is."""
-        return any(_agree(pattern.steps, spelled) for spelled in self._spellings(path) for pattern in self.patterns)
+        return any(
+            _agree(pattern.steps, spelled)
+            for spelled in self._spellings(path)
+            for pattern in self.patterns
+        )
 
     def indexes(self, listed: list[Any], at: Path) -> Sequence[int]:
         """Return the index of each item of the list at ``at``, with the names that select it."""
         if not self.item_names:
             return range(len(listed))
-        if (id(listed), at) not in self._indexes:  # the entry keeps the list alive, and so its id unique
+        # the entry keeps the list alive, and so its id unique
+        if (id(listed), at) not in self._indexes:
             self._indexes[id(listed), at] = listed, list(self._named_indexes(listed, at))
         return self._indexes[id(listed), at][1]
 
     def _named_indexes(self, listed: list[Any], at: Path) -> Iterator[NamedIndex]:
         """Name items without the managed fields, which a render lacks: a row and its deploy must select the same."""
         usual = usual_names(listed, at)
-        selected = [{glob for glob in self.item_names if _any_matches(glob, names)} for names in usual]
+        selected = [
+            {glob for glob in self.item_names if _any_matches(glob, names)} for names in usual
+        ]
         if not is_built_in(self.live.group) or not any(usual) or at[-1] == "volumeDevices":
             for name in self.item_names.difference(*selected):
                 if (
-                    index := next((n for n, item in enumerate(listed) if has_merge_name(item, name)), None)
+                    index := next(
+                        (n for n, item in enumerate(listed) if has_merge_name(item, name)), None
+                    )
                 ) is not None:
                     selected[index].add(name)
         for position, names in enumerate(selected):

@@ -12,11 +12,15 @@ _KEY = "current-context"
 _LARGEST = 16 << 20
 """Bytes of a kubeconfig that are read."""
 
-_PLAIN_LINE = re.compile(rf"^{_KEY}: ([A-Za-z0-9][A-Za-z0-9_./@:-]*)\r?\n(?=[A-Za-z]|\Z)", re.MULTILINE)
+_PLAIN_LINE = re.compile(
+    rf"^{_KEY}: ([A-Za-z0-9][A-Za-z0-9_./@:-]*)\r?\n(?=[A-Za-z]|\Z)", re.MULTILINE
+)
 """The line as kubectl writes it. Finding it is much quicker than parsing the certificates of a hundred clusters."""
 
 
-def destination(context: str | None, environment: Mapping[str, str], directory: Path) -> Destination | None:
+def destination(
+    context: str | None, environment: Mapping[str, str], directory: Path
+) -> Destination | None:
     """Return ``context``, else the current one of tools that run in ``directory``; None if there is none."""
     name = context or current_context(environment, directory)
     return Destination("context", name, is_explicit=bool(context)) if name else None
@@ -46,7 +50,12 @@ def _named_in(file: Path) -> str | None:
     if file.stat().st_size > _LARGEST:
         return None
     text = file.read_text(encoding="utf-8-sig")
-    if text.count(_KEY) == 1 and "---" not in text and (line := _PLAIN_LINE.search(text)) and line[1] != "null":
+    if (
+        text.count(_KEY) == 1
+        and "---" not in text
+        and (line := _PLAIN_LINE.search(text))
+        and line[1] != "null"
+    ):
         return line[1]
     document = json.loads(text) if text.lstrip().startswith('{"') else goyaml.load(text)
     name = document.get(_KEY) or "" if isinstance(document, dict) else ""

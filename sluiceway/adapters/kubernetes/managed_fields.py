@@ -60,7 +60,11 @@ class Entry:
 
     def fields_in(self, live: LiveObject) -> dict[str, Any]:
         """Return the fields as they stand in the object: ``stringData`` of a Secret holds its ``data``."""
-        return with_string_data(self.fields, "f:") if live.is_secret and "f:stringData" in self.fields else self.fields
+        return (
+            with_string_data(self.fields, "f:")
+            if live.is_secret and "f:stringData" in self.fields
+            else self.fields
+        )
 
 
 def with_string_data(secret: dict[str, Any], mark: str = "") -> dict[str, Any]:
@@ -75,7 +79,9 @@ class UnreadableFields(Exception):
 
 def entries_of(live: LiveObject) -> list[Entry]:
     """Return the entries of an object; none where the managed fields are missing, empty or stripped."""
-    return [_entry(node) for node in items(live.metadata.get("managedFields")) if isinstance(node, dict)]
+    return [
+        _entry(node) for node in items(live.metadata.get("managedFields")) if isinstance(node, dict)
+    ]
 
 
 def with_entries(live: LiveObject, managed_fields: Any) -> LiveObject:
@@ -124,7 +130,11 @@ def nodes_of(fields: dict[str, Any], tree: Any, at: Path = ()) -> Iterator[Node]
         key, child = step
         children = {name: node for name, node in mapping(below).items() if name != "."}
         path = (*at, key)
-        yield Node(path, leaf=not children and "." not in mapping(below), explicit=not children or "." in below)
+        yield Node(
+            path,
+            leaf=not children and "." not in mapping(below),
+            explicit=not children or "." in below,
+        )
         if children:
             yield from nodes_of(children, child, path)
 
@@ -145,7 +155,9 @@ class Children:
             found = element.value if 0 <= element.value < len(listed) else None
         else:
             matches = same if element.kind == "v" else has_keys
-            found = next((n for n in self._like(element.value) if matches(listed[n], element.value)), None)
+            found = next(
+                (n for n in self._like(element.value) if matches(listed[n], element.value)), None
+            )
         return None if found is None else (found, listed[found])
 
     def _like(self, wanted: Any) -> list[int]:
@@ -164,7 +176,9 @@ def _scalars(item: Any, keys: tuple[str, ...]) -> tuple[Any, ...]:
 
 def has_keys(item: Any, keys: dict[str, Any]) -> bool:
     """Tell whether a list item is the one with these keys; their order does not matter."""
-    return isinstance(item, dict) and all(same(item.get(key, MISSING), value) for key, value in keys.items())
+    return isinstance(item, dict) and all(
+        same(item.get(key, MISSING), value) for key, value in keys.items()
+    )
 
 
 @dataclass(frozen=True, slots=True)
@@ -187,7 +201,9 @@ class Held:
 
     def holds(self, path: Path) -> bool:
         """Tell whether the entry holds ``path``: itself, or a leaf above it (an atomic list or map)."""
-        return path in self.explicit or any(path[:length] in self.leaves for length in range(1, len(path)))
+        return path in self.explicit or any(
+            path[:length] in self.leaves for length in range(1, len(path))
+        )
 
 
 class Counterparts:
@@ -228,7 +244,9 @@ class Counterparts:
         key, other = step, at_path(self._other, (step,))
         if keyed:
             element = read_element(keyed[0])
-            key, other = self._children.find(element) or _lenient(element, self._other) or (step, MISSING)
+            key, other = (
+                self._children.find(element) or _lenient(element, self._other) or (step, MISSING)
+            )
         if other is MISSING:
             return None
         names = [f"f:{step}"] if isinstance(step, str) else [*keyed, f"i:{step}"]

@@ -29,7 +29,9 @@ class Neighbour:
     def has(self, live: LiveObject) -> bool:
         """Tell whether the stack's code has the object. One that names no namespace may go to any."""
         namespaces = self._namespaces.get(address_of(live.group, live.kind, None, live.name), set())
-        return bool(namespaces) and (live.namespace is None or not namespaces.isdisjoint((live.namespace, "")))
+        return bool(namespaces) and (
+            live.namespace is None or not namespaces.isdisjoint((live.namespace, ""))
+        )
 
     def may_have(self, live: LiveObject) -> bool:
         """Tell whether the stack can't be rendered, and its namespace doesn't rule the object out."""
@@ -39,7 +41,9 @@ class Neighbour:
     def uses_namespace(self, namespace: str) -> bool:
         """Tell whether the stack deploys to a namespace."""
         is_default = self.stack.options.get("namespace") == namespace
-        return is_default or any(namespace in namespaces for namespaces in self._namespaces.values())
+        return is_default or any(
+            namespace in namespaces for namespaces in self._namespaces.values()
+        )
 
     @cached_property
     def _namespaces(self) -> dict[str, set[str]]:
@@ -57,10 +61,14 @@ def render_neighbours(place: Workplace, stacks: Iterable[Stack]) -> list[Neighbo
     return [Neighbour(stack, place.objects_of(stack)) for stack in stacks]
 
 
-def namespace_users(deleted: Iterable[LiveObject], neighbours: Sequence[Neighbour]) -> Iterator[str]:
+def namespace_users(
+    deleted: Iterable[LiveObject], neighbours: Sequence[Neighbour]
+) -> Iterator[str]:
     """Yield a note for each deleted Namespace that other stacks deploy to."""
     for namespace in (live for live in deleted if live.is_namespace):
-        if stacks := [other.stack.id for other in neighbours if other.uses_namespace(namespace.name)]:
+        if stacks := [
+            other.stack.id for other in neighbours if other.uses_namespace(namespace.name)
+        ]:
             yield f"DATA IS LOST: {namespace.address} takes the objects of other stacks with it: {listed(stacks)}"
 
 
@@ -77,7 +85,12 @@ def stacks_in_cluster(place: Workplace, *tools: str) -> list[Stack]:
     own, stacks = _cluster_choice(place.stack, place.root, place.environment), []
     for stack in (stack for stack in place.neighbours if stack.tool in tools):
         environment = place.environment_of(stack)
-        if _cluster_choice(stack, place.root, place.environment if environment is None else environment) == own:
+        if (
+            _cluster_choice(
+                stack, place.root, place.environment if environment is None else environment
+            )
+            == own
+        ):
             stacks.append(stack)
     return stacks
 

@@ -14,7 +14,9 @@ from sluiceway.model.paths import Path, ancestors, is_within, write_path
 from sluiceway.model.show_values import readable_value, shown_value
 from sluiceway.model.trees import MISSING, at_path, changed_paths
 
-SERVER_FIELDS = frozenset({"generation", "resourceVersion", "uid", "creationTimestamp", "managedFields", "selfLink"})
+SERVER_FIELDS = frozenset(
+    {"generation", "resourceVersion", "uid", "creationTimestamp", "managedFields", "selfLink"}
+)
 """Fields of ``metadata`` that the server keeps for itself; ``status`` is left out too."""
 
 
@@ -53,9 +55,14 @@ def _sides(live: LiveObject, merged_tree: Any) -> tuple[dict[str, Any], dict[str
     With a status subresource both sides have the same status, unless a controller wrote it between the two readings.
     """
     merged = LiveObject(mapping(merged_tree))
-    kept = ("status",) if not is_built_in(live.group) and live.resource_version == merged.resource_version else ()
+    kept = (
+        ("status",)
+        if not is_built_in(live.group) and live.resource_version == merged.resource_version
+        else ()
+    )
     before, after = (
-        comparable(tree) | {key: node for key, node in tree.items() if key in kept} for tree in (live.tree, merged.tree)
+        comparable(tree) | {key: node for key, node in tree.items() if key in kept}
+        for tree in (live.tree, merged.tree)
     )
     return before, after
 
@@ -91,7 +98,9 @@ def delete(live: LiveObject) -> Change:
     return Change(live.address, live.kind, live.place, "delete")
 
 
-def update(live: LiveObject, merged_tree: Any, paths: Iterable[Path], shows: Callable[[str], bool]) -> Change:
+def update(
+    live: LiveObject, merged_tree: Any, paths: Iterable[Path], shows: Callable[[str], bool]
+) -> Change:
     """Return the change of an object that stays, with every path that differs (uncut).
 
     It has edits where ``paths`` are all that the two sides differ in. For a part of that, ask :func:`edits_of`.
@@ -99,14 +108,20 @@ def update(live: LiveObject, merged_tree: Any, paths: Iterable[Path], shows: Cal
     paths = cut(live, paths)
     keys = {write_path(path) for path in paths}
     values = () if live.is_secret else _values(live.tree, merged_tree, paths, shows)
-    change = Change(live.address, live.kind, live.place, "update", sorted_unique(keys), values=values)
+    change = Change(
+        live.address, live.kind, live.place, "update", sorted_unique(keys), values=values
+    )
     if not all(is_within(write_path(path), keys) for path in differing(live, merged_tree)):
         return change
     edits = edits_of(live, merged_tree, shows)
-    return replace(change, values=(*values, *edits.shown_by_name()), edits=_without_followers(edits.all(keys)))
+    return replace(
+        change, values=(*values, *edits.shown_by_name()), edits=_without_followers(edits.all(keys))
+    )
 
 
-def edits_of(live: LiveObject, merged_tree: Any, shows: Callable[[str], bool] = lambda _path: False) -> "Edits":
+def edits_of(
+    live: LiveObject, merged_tree: Any, shows: Callable[[str], bool] = lambda _path: False
+) -> "Edits":
     """Return what differs between two sides, as the lines of a row."""
     copy = write_path(LAST_APPLIED_PATH)
     return Edits(live, *_sides(live, merged_tree), lambda path: path != copy and shows(path))
@@ -122,7 +137,9 @@ def _without_followers(edits: tuple[Edit, ...]) -> tuple[Edit, ...]:
     return (replace(rest[0], keys=sorted_unique((*rest[0].keys, *following))), *rest[1:])
 
 
-def _values(before: Any, after: Any, paths: list[Path], shows: Callable[[str], bool]) -> tuple[ShownValue, ...]:
+def _values(
+    before: Any, after: Any, paths: list[Path], shows: Callable[[str], bool]
+) -> tuple[ShownValue, ...]:
     values = {}
     for path in paths:
         written = write_path(path)
@@ -140,16 +157,24 @@ class Edits:
     """
 
     def __init__(
-        self, live: LiveObject, before: Any, after: Any, shows: Callable[[str], bool] = lambda _path: False
+        self,
+        live: LiveObject,
+        before: Any,
+        after: Any,
+        shows: Callable[[str], bool] = lambda _path: False,
     ) -> None:
         self._walk, self._secret, self._shows = TreeDiff(live), live.is_secret, shows
         found = self._walk.differences(Side(before), Side(after))
-        self._found = sorted(found, key=lambda one: (naturally(write_path(one.either.named)), one.op != "remove"))
+        self._found = sorted(
+            found, key=lambda one: (naturally(write_path(one.either.named)), one.op != "remove")
+        )
 
     def all(self, keys: Iterable[str]) -> tuple[Edit, ...]:
         """Return every edit, each with those of the changed ``keys`` that it stands for."""
         shared = self._shared(keys, "both")
-        return tuple(self._edit(one, shared.get(number, ())) for number, one in enumerate(self._found))
+        return tuple(
+            self._edit(one, shared.get(number, ())) for number, one in enumerate(self._found)
+        )
 
     def at(self, keys: Iterable[str], of: Of) -> tuple[Edit, ...]:
         """Return only the edits at ``keys``: for trees that differ in more than the row is about."""
@@ -164,14 +189,18 @@ class Edits:
                 edit = self._edit(one, shared[number])
                 # Who wrote one field of an item that the code drops did not add the item.
                 partly = (
-                    of == "before" and one.op == "remove" and not all(is_within(it, wanted) for it in _keys(one, of))
+                    of == "before"
+                    and one.op == "remove"
+                    and not all(is_within(it, wanted) for it in _keys(one, of))
                 )
                 edits.append(replace(edit, op="change", parts=()) if partly else edit)
         return tuple(edits)
 
     def held(self, change: Change, of: Of) -> Change:
         """Return ``change`` with the edits that each of its holders holds."""
-        return replace(change, holders=tuple(replace(it, edits=self.at(it.keys, of)) for it in change.holders))
+        return replace(
+            change, holders=tuple(replace(it, edits=self.at(it.keys, of)) for it in change.holders)
+        )
 
     def drift(self, change: Change, of: Of) -> Change:
         """Return drift with the edits that were made outside the code."""
@@ -217,18 +246,29 @@ class Edits:
         """Each side must be allowed at its own path: an index names another item once the list has shifted."""
         if self._secret or one.op == "reorder":
             return
-        old, new = ({it.path[len(side.path) :]: it for it in self._walk.leaves(side)} for side in (one.old, one.new))
+        old, new = (
+            {it.path[len(side.path) :]: it for it in self._walk.leaves(side)}
+            for side in (one.old, one.new)
+        )
         for below, leaf in {**old, **new}.items():
             sides = [
-                whole if not below else it.get(below, Side(MISSING)) for whole, it in ((one.old, old), (one.new, new))
+                whole if not below else it.get(below, Side(MISSING))
+                for whole, it in ((one.old, old), (one.new, new))
             ]
-            allowed = all(side.node is MISSING or any(map(self._shows, _spellings(side))) for side in sides)
-            if allowed and (value := readable_value(write_path(leaf.named), sides[0].node, sides[1].node)):
+            allowed = all(
+                side.node is MISSING or any(map(self._shows, _spellings(side))) for side in sides
+            )
+            if allowed and (
+                value := readable_value(write_path(leaf.named), sides[0].node, sides[1].node)
+            ):
                 yield leaf, value
 
 
 def _keys(one: Difference, of: Of) -> Iterator[str]:
-    return map(write_path, changed_paths(one.old.node, one.new.node, (one.old if of == "before" else one.new).path))
+    return map(
+        write_path,
+        changed_paths(one.old.node, one.new.node, (one.old if of == "before" else one.new).path),
+    )
 
 
 def as_drift(change: Change) -> Change:

@@ -6,7 +6,9 @@ from typing import Any
 
 Tree = Mapping[str, Any]
 
-TEXT_MAPS = frozenset({"annotations", "binaryData", "data", "labels", "matchLabels", "nodeSelector", "stringData"})
+TEXT_MAPS = frozenset(
+    {"annotations", "binaryData", "data", "labels", "matchLabels", "nodeSelector", "stringData"}
+)
 """Maps whose keys a person chooses: a field of digits is a key there, and an index in a list elsewhere."""
 
 SECRET_PARTS = frozenset({"data", "stringData"})
@@ -34,7 +36,15 @@ _CLUSTER = {
 
 
 _OTHER_GROUPS = frozenset(
-    {"apps", "autoscaling", "batch", "events.k8s.io", "extensions", "policy", "internal.apiserver.k8s.io"}
+    {
+        "apps",
+        "autoscaling",
+        "batch",
+        "events.k8s.io",
+        "extensions",
+        "policy",
+        "internal.apiserver.k8s.io",
+    }
     | {"authentication.k8s.io", "authorization.k8s.io", "coordination.k8s.io", "discovery.k8s.io"}
 )
 """The other built-in groups."""
@@ -62,7 +72,11 @@ def group_of(api_version: str) -> str:
 
 def address_of(group: str, kind: str, namespace: str | None, name: str) -> str:
     """Return ``Deployment.apps/shop/web`` or ``ClusterRole.rbac.authorization.k8s.io/reader``."""
-    return f"{kind}.{group}/{place_of(namespace, name)}" if group else f"{kind}/{place_of(namespace, name)}"
+    return (
+        f"{kind}.{group}/{place_of(namespace, name)}"
+        if group
+        else f"{kind}/{place_of(namespace, name)}"
+    )
 
 
 def place_of(namespace: str | None, name: str) -> str:
@@ -127,12 +141,16 @@ class LiveObject:
     @property
     def finalizers(self) -> tuple[str, ...]:
         """What the object waits for before it can be deleted."""
-        return tuple(item for item in items(self.metadata.get("finalizers")) if isinstance(item, str))
+        return tuple(
+            item for item in items(self.metadata.get("finalizers")) if isinstance(item, str)
+        )
 
     @property
     def owners(self) -> frozenset[str]:
         """The uids of what the object belongs to: it is deleted when the last of them is."""
-        return frozenset(text(mapping(owner).get("uid")) for owner in items(self.metadata.get("ownerReferences")))
+        return frozenset(
+            text(mapping(owner).get("uid")) for owner in items(self.metadata.get("ownerReferences"))
+        )
 
     @property
     def address(self) -> str:

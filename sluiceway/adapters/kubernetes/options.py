@@ -17,7 +17,9 @@ from sluiceway.model.paths import write_path
 
 _IDENTITY = (("apiVersion",), ("kind",), ("metadata", "name"), ("metadata", "namespace"))
 _INDEX = re.compile("[0-9]{1,9}")
-_FLAT = re.compile(r"(?:^[\w.*-]*|\][\w.*-]*)\bmetadata\.(?:labels|annotations)\.(?=[^.\[]++\.|[^.\[/]++/)(?!.*\])")
+_FLAT = re.compile(
+    r"(?:^[\w.*-]*|\][\w.*-]*)\bmetadata\.(?:labels|annotations)\.(?=[^.\[]++\.|[^.\[/]++/)(?!.*\])"
+)
 _FLAT_DATA = re.compile(r"^(?:data|stringData|binaryData)\.(?=[^.\[]++\.)")
 """Maps of strings, before more than one name. Other kinds than ConfigMap and Secret may have a nested ``data``."""
 _OF_ARGO = {
@@ -34,22 +36,37 @@ def _path(value: str) -> str:
     if value.startswith("/"):
         raise ValueError(f"is a JSON pointer: write `{_from_pointer(value)}`, as a row prints it")
     if "**" in value:
-        raise ValueError("holds `**`: `*` stands for one name or index, and a path takes along all that is below it")
+        raise ValueError(
+            "holds `**`: `*` stands for one name or index, and a path takes along all that is below it"
+        )
     if problem := _dotted_key(_FLAT, value):
         raise ValueError(problem)
     glob = patterns_of(value)[0]
-    if any(isinstance(step, Key) and not step.is_quoted and step.glob.isdigit() for step in glob.steps[1:]):
-        raise ValueError('has a number behind a dot: write `[0]` for an item of a list, `["0"]` for a key')
+    if any(
+        isinstance(step, Key) and not step.is_quoted and step.glob.isdigit()
+        for step in glob.steps[1:]
+    ):
+        raise ValueError(
+            'has a number behind a dot: write `[0]` for an item of a list, `["0"]` for a key'
+        )
     if found := next((path for path in _IDENTITY if covers(glob, path)), None):
-        raise ValueError(f"covers `{write_path(found)}`, which says what object this is: name a field of its content")
+        raise ValueError(
+            f"covers `{write_path(found)}`, which says what object this is: name a field of its content"
+        )
     if any(covers(glob, ("metadata", key)) for key in SERVER_FIELDS):
-        raise ValueError("names a field that the API server keeps for itself, and that is never compared: take it out")
+        raise ValueError(
+            "names a field that the API server keeps for itself, and that is never compared: take it out"
+        )
     return value
 
 
 def _dotted_key(flat_map: re.Pattern[str], path: str) -> str:
     flat = flat_map.search(path)
-    return f"has a key with a dot: write `{path[: flat.end() - 1]}{write_path([path[flat.end() :]])}`" if flat else ""
+    return (
+        f"has a key with a dot: write `{path[: flat.end() - 1]}{write_path([path[flat.end() :]])}`"
+        if flat
+        else ""
+    )
 
 
 def _paths(value: list[str]) -> list[str]:
@@ -61,18 +78,33 @@ def _paths(value: list[str]) -> list[str]:
 
 def _misfits(entry: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
     """Yield the keys of Argo CD's option of the same name, with what stands for each, and dotted keys of data."""
-    yield from ((key, f"is a key of Argo CD: {instead}") for key, instead in _OF_ARGO.items() if key in entry)
+    yield from (
+        (key, f"is a key of Argo CD: {instead}")
+        for key, instead in _OF_ARGO.items()
+        if key in entry
+    )
     if entry.get("kind") in ("ConfigMap", "Secret") and isinstance(entry.get("paths"), list):
-        yield from (("paths", problem) for path in entry["paths"] if (problem := _dotted_key(_FLAT_DATA, str(path))))
+        yield from (
+            ("paths", problem)
+            for path in entry["paths"]
+            if (problem := _dotted_key(_FLAT_DATA, str(path)))
+        )
 
 
 def _from_pointer(pointer: str) -> str:
     keys = (key.replace("~1", "/").replace("~0", "~") for key in pointer.split("/")[1:])
-    return write_path([int(key) if _INDEX.fullmatch(key) else key for key in keys]).replace('["*"]', "[*]")
+    return write_path([int(key) if _INDEX.fullmatch(key) else key for key in keys]).replace(
+        '["*"]', "[*]"
+    )
 
 
-Kind = Annotated[str, text_of("[A-Z][A-Za-z0-9-]*", "one kind as a manifest writes it, such as `Deployment`")]
-Group = Annotated[str, text_of("[a-z0-9.-]*", "an API group without a version, such as `apps`; leave it out for any")]
+Kind = Annotated[
+    str, text_of("[A-Z][A-Za-z0-9-]*", "one kind as a manifest writes it, such as `Deployment`")
+]
+Group = Annotated[
+    str,
+    text_of("[a-z0-9.-]*", "an API group without a version, such as `apps`; leave it out for any"),
+]
 FieldPath = Annotated[str, Text(_path, r"[^/.].*")]
 
 
@@ -83,15 +115,25 @@ class IgnoredFields(Options):
 
     kind: Kind = Field(description="The kind of the objects.", examples=["Deployment"])
     group: Maybe[Group] = Field(
-        default=None, description='Their API group, `""` for the core group. Defaults to any.', examples=["apps"]
+        default=None,
+        description='Their API group, `""` for the core group. Defaults to any.',
+        examples=["apps"],
     )
-    name: Maybe[Annotated[str, text_of(r"[^/\u0000-\u001f]+", "the name of an object, without its namespace")]] = Field(
-        default=None, description="Their name, with `*` as a wildcard. Defaults to any."
+    name: Maybe[
+        Annotated[
+            str, text_of(r"[^/\u0000-\u001f]+", "the name of an object, without its namespace")
+        ]
+    ] = Field(default=None, description="Their name, with `*` as a wildcard. Defaults to any.")
+    namespace: Maybe[Namespace] = Field(
+        default=None, description="Their namespace. Defaults to any."
     )
-    namespace: Maybe[Namespace] = Field(default=None, description="Their namespace. Defaults to any.")
     paths: Annotated[list[FieldPath], AfterValidator(_paths)] = Field(
         description="The fields, as a row prints them. `*` matches any item, or part of one name.",
-        examples=[["spec.replicas"], ["containers[web].image"], ["webhooks[*].clientConfig.caBundle"]],
+        examples=[
+            ["spec.replicas"],
+            ["containers[web].image"],
+            ["webhooks[*].clientConfig.caBundle"],
+        ],
         json_schema_extra={"minItems": 1},
     )
 

@@ -11,17 +11,28 @@ from sluiceway.adapters.kubernetes.defaults import is_filled_in
 from sluiceway.adapters.kubernetes.field_sets import NEVER_HELD, NOT_ATOMIC, hashable, item_keys
 from sluiceway.adapters.kubernetes.helm_ownership import MANAGER
 from sluiceway.adapters.kubernetes.managed_fields import KEY_DEFAULTS, Entry, entries_of
-from sluiceway.adapters.kubernetes.objects import TEXT_MAPS, LiveObject, Tree, is_built_in, items, mapping
+from sluiceway.adapters.kubernetes.objects import (
+    TEXT_MAPS,
+    LiveObject,
+    Tree,
+    is_built_in,
+    items,
+    mapping,
+)
 from sluiceway.model.paths import Path
 from sluiceway.model.trees import MISSING, Float, at_path, same
 
-_QUANTITIES = frozenset({"capacity", "divisor", "hard", "limits", "overhead", "requests", "sizeLimit", "target"})
+_QUANTITIES = frozenset(
+    {"capacity", "divisor", "hard", "limits", "overhead", "requests", "sizeLimit", "target"}
+)
 """Below these the API server writes a quantity in its own way."""
 
-_QUANTITY = re.compile(r"([-+]?(?:[0-9]{1,30}\.?[0-9]{0,30}|\.[0-9]{1,30})(?:[eE][-+]?[0-9]{1,2})?)([a-zA-Z]{0,2})")
-_UNITS = {unit: Decimal(1000) ** power for power, unit in enumerate(("n", "u", "m", "", *"kMGTPE"), -3)} | {
-    f"{unit}i": Decimal(1024) ** power for power, unit in enumerate("KMGTPE", 1)
-}
+_QUANTITY = re.compile(
+    r"([-+]?(?:[0-9]{1,30}\.?[0-9]{0,30}|\.[0-9]{1,30})(?:[eE][-+]?[0-9]{1,2})?)([a-zA-Z]{0,2})"
+)
+_UNITS = {
+    unit: Decimal(1000) ** power for power, unit in enumerate(("n", "u", "m", "", *"kMGTPE"), -3)
+} | {f"{unit}i": Decimal(1024) ** power for power, unit in enumerate("KMGTPE", 1)}
 
 
 @dataclass(frozen=True, slots=True)
@@ -63,8 +74,12 @@ class _Place:
     whole: tuple[Entry, ...] = ()
     in_whole_list: bool = False
 
-    def below(self, step: str | int, there: str | int, written: str, whole: tuple[Entry, ...]) -> "_Place":
-        held = [(entry, mapping(fields[written])) for entry, fields in self.held if written in fields]
+    def below(
+        self, step: str | int, there: str | int, written: str, whole: tuple[Entry, ...]
+    ) -> "_Place":
+        held = [
+            (entry, mapping(fields[written])) for entry, fields in self.held if written in fields
+        ]
         return _Place(
             (*self.path, step),
             (*self.there, there),
@@ -96,27 +111,53 @@ class _Walk:
         if place.path in NEVER_HELD:
             return
         if stated in ({}, []) and type(live) is type(stated):  # it states only that there is one
-            yield Field(place.path, place.there, stated, stated, (), alike=True, has_parts=False, in_whole_list=False)
-        if isinstance(stated, dict) and (isinstance(live, dict) or (stated and _lacks_key(live, place))):
+            yield Field(
+                place.path,
+                place.there,
+                stated,
+                stated,
+                (),
+                alike=True,
+                has_parts=False,
+                in_whole_list=False,
+            )
+        if isinstance(stated, dict) and (
+            isinstance(live, dict) or (stated and _lacks_key(live, place))
+        ):
             yield from self._map(stated, mapping(live), place)
-        elif isinstance(stated, list) and (isinstance(live, list) or (stated and _lacks_key(live, place))):
+        elif isinstance(stated, list) and (
+            isinstance(live, list) or (stated and _lacks_key(live, place))
+        ):
             yield from self._list(stated, items(live), place)
         else:
             alike = self._alike(stated, live, place)
             yield Field(
-                place.path, place.there, stated, live, place.holders, alike, place.has_parts, place.in_whole_list
+                place.path,
+                place.there,
+                stated,
+                live,
+                place.holders,
+                alike,
+                place.has_parts,
+                place.in_whole_list,
             )
 
     def _map(self, stated: Tree, live: Tree, place: _Place) -> Iterator[Field]:
         # An entry holds a map that was empty in the same words as one that is written as a whole.
         filled = stated or any(entry.manager != MANAGER for entry in place.holders)
-        whole = place.as_one if filled and live and NOT_ATOMIC.isdisjoint(place.path[-1:]) else place.whole
+        whole = (
+            place.as_one
+            if filled and live and NOT_ATOMIC.isdisjoint(place.path[-1:])
+            else place.whole
+        )
         for key in {**stated, **live} if whole else stated:
             below = place.below(key, key, f"f:{key}", whole)
             yield from self.node(stated.get(key, MISSING), live.get(key, MISSING), below)
 
     def _list(self, stated: list[Any], live: list[Any], place: _Place) -> Iterator[Field]:
-        names = {item_keys(name): name for _, fields in place.held for name in fields if name != "."}
+        names = {
+            item_keys(name): name for _, fields in place.held for name in fields if name != "."
+        }
         keys = sorted({key for named in names for key, _ in named})
         whole = place.as_one
         numbers = _paired(stated, live, keys) if keys else range(max(len(stated), len(live)))
@@ -130,11 +171,14 @@ class _Walk:
         if live is MISSING or live is None:
             if of_texts or isinstance(place.path[-1], int):
                 return stated is None
-            return not stated and (self.built_in or not isinstance(stated, int))  # its own kinds leave out 0 and false
+            # its own kinds leave out 0 and false
+            return not stated and (self.built_in or not isinstance(stated, int))
         if _equal(stated, live) or not self.built_in:
             return _equal(stated, live)
         if stated is MISSING or stated in (None, ""):
-            return (stated is None and not live) or (not of_texts and is_filled_in(self.live.tree, place.there))
+            return (stated is None and not live) or (
+                not of_texts and is_filled_in(self.live.tree, place.there)
+            )
         if of_texts or _QUANTITIES.isdisjoint(place.path):
             return False
         return _quantity(stated) is not None and _quantity(stated) == _quantity(live)

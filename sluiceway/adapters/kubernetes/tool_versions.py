@@ -32,7 +32,11 @@ def read(written: str) -> Version | None:
     found = _VERSION.match(written)
     if found is None:
         return None
-    return Version(written, (int(found[1]), int(found[2]), int(found[3])), _EARLY.match(found[4] or "") is not None)
+    return Version(
+        written,
+        (int(found[1]), int(found[2]), int(found[3])),
+        _EARLY.match(found[4] or "") is not None,
+    )
 
 
 def dotted(floor: Floor) -> str:

@@ -8,7 +8,12 @@ from dataclasses import dataclass, field
 from itertools import combinations
 from typing import Any
 
-from sluiceway.adapters.kubernetes.managed_fields import KEY_DEFAULTS, UnreadableFields, entries_of, read_element
+from sluiceway.adapters.kubernetes.managed_fields import (
+    KEY_DEFAULTS,
+    UnreadableFields,
+    entries_of,
+    read_element,
+)
 from sluiceway.adapters.kubernetes.objects import SECRET_PARTS, LiveObject, Tree, items, mapping
 from sluiceway.model.changes import EditOp
 from sluiceway.model.paths import ItemName, Path, Segment
@@ -32,7 +37,9 @@ class Side:
 
     def below(self, step: Segment, name: str = "") -> "Side":
         """Return the side one step further in."""
-        return Side(at_path(self.node, (step,)), (*self.path, step), (*self.named, ItemName(name) or step))
+        return Side(
+            at_path(self.node, (step,)), (*self.path, step), (*self.named, ItemName(name) or step)
+        )
 
 
 @dataclass(frozen=True, slots=True)
@@ -62,7 +69,11 @@ class TreeDiff:
         """Yield what differs. Of a Secret neither the keys of its data nor the names of list items are given."""
         if same(old.node, new.node):
             return
-        whole = Difference("add" if old.node is MISSING else "remove" if new.node is MISSING else "change", old, new)
+        whole = Difference(
+            "add" if old.node is MISSING else "remove" if new.node is MISSING else "change",
+            old,
+            new,
+        )
         if not self._is_split(whole):
             yield whole
         elif isinstance(whole.either.node, list):
@@ -89,18 +100,23 @@ class TreeDiff:
             side = Side(self._live.tree)
             for step in path:
                 if side.path not in lists and isinstance(side.node, list):
-                    lists[side.path] = dict(enumerate(_items(side, self._names(side.node, side.path))))
+                    lists[side.path] = dict(
+                        enumerate(_items(side, self._names(side.node, side.path)))
+                    )
                 side = lists.get(side.path, {}).get(step) or side.below(step)
             yield side.named
 
     def _is_split(self, whole: Difference) -> bool:
         """Tell whether to go deeper: into what is added or removed only while it has one child, or named items."""
         node, path = whole.either.node, whole.either.path
-        if not isinstance(node, dict | list) or (self._live.is_secret and not SECRET_PARTS.isdisjoint(path[:1])):
+        if not isinstance(node, dict | list) or (
+            self._live.is_secret and not SECRET_PARTS.isdisjoint(path[:1])
+        ):
             return False
         if whole.op == "change":
             return type(whole.old.node) is type(node)
-        if "openAPIV3Schema" in path and path[-2:-1] == ("properties",):  # the field goes, not just its `type`
+        # the field goes, not just its `type`
+        if "openAPIV3Schema" in path and path[-2:-1] == ("properties",):
             return False
         return len(node) == 1 or bool(self._names(items(node), path))
 
@@ -139,14 +155,24 @@ def _items(side: Side, names: list[str]) -> list[Side]:
 
 def _merge_keys(live: LiveObject, at: Path) -> list[str]:
     """Return the keys by which the API server merges the list at a path, as far as the managed fields tell."""
-    nodes: list[Tree] = [entry.fields for entry in entries_of(live) if entry.api_version == live.api_version]
+    nodes: list[Tree] = [
+        entry.fields for entry in entries_of(live) if entry.api_version == live.api_version
+    ]
     for step in at:
         if isinstance(step, int):
             nodes = [mapping(item) for node in nodes for item in node.values()]
         else:
             nodes = [mapping(node.get(f"f:{step}")) for node in nodes]
     try:
-        return sorted({key for node in nodes for name in node if name[:2] == "k:" for key in read_element(name).value})
+        return sorted(
+            {
+                key
+                for node in nodes
+                for name in node
+                if name[:2] == "k:"
+                for key in read_element(name).value
+            }
+        )
     except UnreadableFields:
         return []
 
@@ -163,10 +189,18 @@ def usual_names(listed: Sequence[Any], at: Path) -> list[set[str]]:
 
 def has_merge_name(item: Any, name: str) -> bool:
     """Tell whether a row would call ``item`` by ``name`` if some of its fields were the list's merge keys."""
-    scalars = {key: part for key, part in {**KEY_DEFAULTS, **mapping(item)}.items() if isinstance(part, str | int)}
+    scalars = {
+        key: part
+        for key, part in {**KEY_DEFAULTS, **mapping(item)}.items()
+        if isinstance(part, str | int)
+    }
     in_name = (key for key, part in scalars.items() if str(part) in name or f"{key}=" in name)
     keys = sorted(key for key in in_name if key != "value")[:_MOST_KEYS]
-    return any(_name(mapping(item), some) == name for size in range(len(keys)) for some in combinations(keys, size + 1))
+    return any(
+        _name(mapping(item), some) == name
+        for size in range(len(keys))
+        for some in combinations(keys, size + 1)
+    )
 
 
 def _names_of(listed: Sequence[Any], at: Path, keys: Sequence[str]) -> list[str]:
@@ -191,7 +225,9 @@ def _name(item: Tree, keys: Sequence[str]) -> str:
     given = {key: item[key] for key in keys if isinstance(item.get(key), str | int)}
     if not given or (len(keys) > 1 and given.keys() <= KEY_DEFAULTS.keys()):
         return ""
-    parts = {key: part for key in keys if (part := given.get(key, KEY_DEFAULTS.get(key))) is not None}
+    parts = {
+        key: part for key in keys if (part := given.get(key, KEY_DEFAULTS.get(key))) is not None
+    }
     name = "/".join(map(str, parts.values()))
     if _PLAIN.fullmatch(name):
         return name
@@ -216,6 +252,10 @@ def _paired(old: Sequence[Any], new: Sequence[Any], names: Sequence[str]) -> dic
             namesakes[name][side].append(at)
     pairs: dict[int, int] = {}
     for was, now in namesakes.values():
-        found = {0: 0} if len(was) == len(now) == 1 else aligned([old[at] for at in was], [new[at] for at in now])
+        found = (
+            {0: 0}
+            if len(was) == len(now) == 1
+            else aligned([old[at] for at in was], [new[at] for at in now])
+        )
         pairs.update((was[at], now[to]) for at, to in found.items())
     return pairs

@@ -15,18 +15,27 @@ UNUSUAL = "with an unusual name"
 
 def fields_and_holders(changes: Iterable[Change]) -> str:
     """List the changed fields of some objects, and who holds them."""
-    return listed([f"{listed(field_paths(it.changed_keys, it.edits))} of {it.address}{_by_whom(it)}" for it in changes])
+    return listed(
+        [
+            f"{listed(field_paths(it.changed_keys, it.edits))} of {it.address}{_by_whom(it)}"
+            for it in changes
+        ]
+    )
 
 
 def _by_whom(change: Change) -> str:
     """Name the holders of a change in brackets; nothing where it has none."""
-    return f" ({listed(sorted_unique(it.manager for it in change.holders))})" if change.holders else ""
+    return (
+        f" ({listed(sorted_unique(it.manager for it in change.holders))})" if change.holders else ""
+    )
 
 
 def conflict_names(changes: Sequence[Change]) -> Mapping[str, str]:
     """Return the names for the reason of conflicts that a preview foresees."""
     return {
-        "manager": ", ".join(sorted_unique(holder.manager for it in changes for holder in it.holders)),
+        "manager": ", ".join(
+            sorted_unique(holder.manager for it in changes for holder in it.holders)
+        ),
         "field": listed([key for it in changes for key in it.changed_keys]),
         "object": listed([f"{it.type} {it.name.rpartition('/')[2]}" for it in changes]),
     }

@@ -15,7 +15,7 @@ if TYPE_CHECKING:
     from sluiceway.adapters.recording import RecordingRules
 
 # Each step loads what it needs when it is called: start-up is part of every preview.
-# ruff: noqa: PLC0415
+# ruff: noqa: PLC0415, ARG002
 
 _Result = TypeVar("_Result")
 
@@ -58,7 +58,12 @@ class OpenTofuAdapter:
 
         return check(stack, root)
 
-    def destination(self, stack: Stack, root: Path, environment: Mapping[str, str]) -> Destination | None:  # noqa: ARG002
+    def destination(
+        self,
+        stack: Stack,
+        root: Path,
+        environment: Mapping[str, str],
+    ) -> Destination | None:
         """Return the stack's workspace, unless it is the default one."""
         from sluiceway.adapters.opentofu.code.states import workspace_of
 
@@ -71,13 +76,18 @@ class OpenTofuAdapter:
 
         return check_tool(stack, earlier)
 
-    def warnings(self, stack: Stack, root: Path, environment: Mapping[str, str]) -> list[FileProblem]:
+    def warnings(
+        self, stack: Stack, root: Path, environment: Mapping[str, str]
+    ) -> list[FileProblem]:
         """Return the files that SOPS encrypted, and a warning if the stack's backend lacks a required setting."""
         from sluiceway.adapters.encrypted_files import as_problems
         from sluiceway.adapters.opentofu.code.files import warnings
         from sluiceway.adapters.opentofu.code.variables import encrypted_settings
 
-        return [*as_problems(encrypted_settings(stack, root, environment)), *warnings(stack, root, environment)]
+        return [
+            *as_problems(encrypted_settings(stack, root, environment)),
+            *warnings(stack, root, environment),
+        ]
 
     def check_version(self, runner: Runner, root: Path) -> Reason | None:
         """Return why the tool can't be used, or None: it can't be started, prints no version, or is too old."""
@@ -87,11 +97,17 @@ class OpenTofuAdapter:
 
         return tool.version_problem(running.wait())
 
-    def prepare(self, stacks: Sequence[Stack], root: Path, runner: Runner) -> dict[str, Failure]:  # noqa: ARG002
+    def prepare(self, stacks: Sequence[Stack], root: Path, runner: Runner) -> dict[str, Failure]:
         """Prepare nothing here: ``init`` needs each stack's own environment and time limit, and holds up no other."""
         return {}
 
-    def build(self, stacks: Sequence[Stack], root: Path, runner: Runner, private: Path) -> dict[str, Path | Failure]:  # noqa: ARG002
+    def build(
+        self,
+        stacks: Sequence[Stack],
+        root: Path,
+        runner: Runner,
+        private: Path,
+    ) -> dict[str, Path | Failure]:
         """Give the stacks the directory in which ``init`` keeps its results for as long as the job lasts."""
         lasting = private / self.tool
         lasting.mkdir(parents=True, exist_ok=True)
@@ -115,7 +131,13 @@ class OpenTofuAdapter:
 
         return _explained(place, _result_of(lambda: tool_diff(place)))
 
-    def deploy(self, place: Workplace, plan: Plan, *, repair_drift: bool = False) -> Deployed | Failure:  # noqa: ARG002
+    def deploy(
+        self,
+        place: Workplace,
+        plan: Plan,
+        *,
+        repair_drift: bool = False,
+    ) -> Deployed | Failure:
         """Apply exactly ``plan``. It has refreshed, so it also repairs."""
         from sluiceway.adapters.opentofu.deploy import deploy
 

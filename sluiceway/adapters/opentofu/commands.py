@@ -35,9 +35,16 @@ class Commands:
     def __init__(self, place: Workplace, sieve: Callable[[], Sieve] | None = None) -> None:
         if place.built is None:
             raise TypeError("the stack was not prepared")
-        self.place, self.tool, self.lasting, self._sieve = place, TOOLS[place.stack.tool], place.built, sieve
+        self.place, self.tool, self.lasting, self._sieve = (
+            place,
+            TOOLS[place.stack.tool],
+            place.built,
+            sieve,
+        )
         self.modules = Module(place.directory, self.tool.suffixes).with_local_modules()
-        self._variables = tuple(f"-var-file={name}" for name in place.stack.options.get("varFiles", ()))
+        self._variables = tuple(
+            f"-var-file={name}" for name in place.stack.options.get("varFiles", ())
+        )
 
     def forbidden_flags(self) -> Reason | None:
         """Return why no command may run: the environment adds flags behind our back, ``-destroy`` for example."""
@@ -75,26 +82,41 @@ class Commands:
         if any(module.computes_a_source for module in self.modules):
             key_of = _workspace_key
         key = key_of(stack)
-        siblings = [other for other in self.place.neighbours if other.path == stack.path and other.tool in TOOLS]
+        siblings = [
+            other
+            for other in self.place.neighbours
+            if other.path == stack.path and other.tool in TOOLS
+        ]
         is_shared = all(key_of(sibling) == key for sibling in siblings)
         return Path(".terraform", *(() if is_shared else ("sluiceway", key)), "modules")
 
     def init(self, *, in_workspace: bool = True, plugin_cache: Path | None = None) -> Command:
         """Return ``init``. ``plugin_cache`` takes the place of the user's."""
-        backend = (f"-backend-config={argument}" for argument in backend_arguments(self.place.stack))
+        backend = (
+            f"-backend-config={argument}" for argument in backend_arguments(self.place.stack)
+        )
         command = self._only_variables(self._command("init", *_QUIET, *backend, *self._variables))
         if plugin_cache is not None:
             tuning = {**command.tuning, "TF_PLUGIN_CACHE_DIR": str(plugin_cache)}
-            command = replace(command, without=(*command.without, "TF_PLUGIN_CACHE_DIR"), tuning=tuning)
+            command = replace(
+                command, without=(*command.without, "TF_PLUGIN_CACHE_DIR"), tuning=tuning
+            )
         if in_workspace:
             return replace(command, chatter=(NO_SUCH_WORKSPACE,))
         env = {name: value for name, value in command.env.items() if name != "TF_WORKSPACE"}
         return replace(command, env=env, without=(*command.without, "TF_WORKSPACE"))
 
-    def plan(self, file: Path, watch: Callable[[str], None], *, refresh: bool, lock: bool) -> Command:
+    def plan(
+        self, file: Path, watch: Callable[[str], None], *, refresh: bool, lock: bool
+    ) -> Command:
         """Return the ``plan`` that is saved in ``file``."""
-        flags = (*(() if refresh else ("-refresh=false",)), "-lock-timeout=60s" if lock else "-lock=false")
-        command = self._command("plan", *_QUIET, "-json", *flags, f"-out={file}", *self._variables, file=file)
+        flags = (
+            *(() if refresh else ("-refresh=false",)),
+            "-lock-timeout=60s" if lock else "-lock=false",
+        )
+        command = self._command(
+            "plan", *_QUIET, "-json", *flags, f"-out={file}", *self._variables, file=file
+        )
         return replace(command, watch=watch)
 
     def show(self, file: Path, version: object, *, as_text: bool = False) -> Command:
@@ -107,12 +129,16 @@ class Commands:
     def state(self) -> Command:
         """Return the command that prints the state, for a plan file that we can't look into."""
         takes = self.tool.program == "tofu"
-        command = self._only_variables(self._command("state", "pull", *(self._variables if takes else ())), takes=takes)
+        command = self._only_variables(
+            self._command("state", "pull", *(self._variables if takes else ())), takes=takes
+        )
         return replace(command, without=(*command.without, "TF_CLI_ARGS_state*"))
 
     def apply(self, file: Path, watch: Callable[[str], None]) -> Command:
         """Return the ``apply`` of a saved plan. That holds neither its workspace nor ephemeral variables."""
-        command = self._command("apply", *_QUIET, "-json", "-lock-timeout=5m", *self._variables, str(file), file=file)
+        command = self._command(
+            "apply", *_QUIET, "-json", "-lock-timeout=5m", *self._variables, str(file), file=file
+        )
         return replace(command, watch=watch, writes=True, patient=True)
 
     def _command(self, *words: str, file: Path | None = None) -> Command:
@@ -142,7 +168,9 @@ class Commands:
 
 def _settings_key(stack: Stack) -> str:
     """Return a name that is the same for stacks that differ in nothing but their workspace."""
-    return _digest([stack.env_file, list(stack.options.get("varFiles", ())), backend_arguments(stack)])
+    return _digest(
+        [stack.env_file, list(stack.options.get("varFiles", ())), backend_arguments(stack)]
+    )
 
 
 def _workspace_key(stack: Stack) -> str:

@@ -82,9 +82,15 @@ def _done(finished: Sequence[tuple[str, str]], changes: Sequence[Change]) -> Ite
     rows: dict[tuple[str, str], list[str]] = {}
     for change in reversed(changes):
         if change.type.startswith("action "):
-            rows.setdefault(("invoke", change.address.rstrip("0123456789 ")), []).append(change.address)
+            rows.setdefault(("invoke", change.address.rstrip("0123456789 ")), []).append(
+                change.address
+            )
         elif change.op in ("delete", "replace"):
-            address = change.address if change.address.endswith("]") else change.address.rsplit(" deposed ", 1)[0]
+            address = (
+                change.address
+                if change.address.endswith("]")
+                else change.address.rsplit(" deposed ", 1)[0]
+            )
             rows.setdefault(("delete", address), []).append(change.address)
     for action, address in by_code_unit(finished, key=lambda step: step[1]):
         named = rows[action, address].pop() if rows.get((action, address)) else address
@@ -119,4 +125,6 @@ def chance(place: Workplace, plan: Plan) -> Failure | None:
     else:
         next_step = "The plan does not state all that the deploy does, so its inputs count. Make this one steady."
     what = f"Two plans in a row give {name} other values, so no approval of it can hold"
-    return Failure(Reason("tool-error", what, next_step, detail="random-render", names={"object": name}))
+    return Failure(
+        Reason("tool-error", what, next_step, detail="random-render", names={"object": name})
+    )

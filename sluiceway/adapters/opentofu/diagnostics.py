@@ -28,7 +28,9 @@ class Diagnostic:
 def json_diagnostic(said: dict[str, Any]) -> Diagnostic:
     """Return the diagnostic of a message of ``-json``."""
     place = mapping(said.get("range"))
-    severity, summary, detail, address = (text(said.get(key)) for key in ("severity", "summary", "detail", "address"))
+    severity, summary, detail, address = (
+        text(said.get(key)) for key in ("severity", "summary", "detail", "address")
+    )
     file, line = text(place.get("filename")), text(mapping(place.get("start")).get("line"))
     function = text(child(child(said.get("snippet"), "function_call"), "called_as"))
     return Diagnostic(severity, summary, detail, address, file, line, function)

@@ -39,14 +39,18 @@ def _drifted(run: PlanRun) -> Iterator[Change]:
             raise UnknownStep(change.address, steps)
         repair = repairs[change.address]
         differences = changed(Sides.of(entry["change"]), reading.secrets.of(entry["change"]))
-        paths = _changed_again(differences, repair, unknown_arguments(run.configuration, repair.entry))
+        paths = _changed_again(
+            differences, repair, unknown_arguments(run.configuration, repair.entry)
+        )
         if paths:
             yield _at_paths(change, paths)
 
 
 def _at_paths(change: Change, paths: Iterable[Changed]) -> Change:
     edits = sorted(map(edit, paths), key=lambda line: naturally(line.path))
-    return replace(change, changed_keys=sorted_unique(line.path for line in edits), edits=tuple(edits))
+    return replace(
+        change, changed_keys=sorted_unique(line.path for line in edits), edits=tuple(edits)
+    )
 
 
 def drifted_inputs(run: PlanRun) -> tuple[Change, ...]:
@@ -55,22 +59,34 @@ def drifted_inputs(run: PlanRun) -> tuple[Change, ...]:
     The plan may leave them as they are, because of ``ignore_changes`` for example, and still replace what reads them.
     """
     reading, configuration = run.reading, run.configuration
-    reach = configuration.reach(node_of(planned.entry) for planned in reading.changes if planned.is_object)
+    reach = configuration.reach(
+        node_of(planned.entry) for planned in reading.changes if planned.is_object
+    )
     targets, names = {read.target for read in reach.reads}, configuration.names_in(reach.nodes)
     changes = []
     for entry in managed(reading.tree, "resource_drift"):
-        if node_of(entry) in targets and steps_of(entry.get("change"), entry["address"]) == ("update",):
+        if node_of(entry) in targets and steps_of(entry.get("change"), entry["address"]) == (
+            "update",
+        ):
             differences = changed(Sides.of(entry["change"]), reading.secrets.of(entry["change"]))
-            read = (path for path in differences if path.path and path.path[0] in names and not path.only_mark)
+            read = (
+                path
+                for path in differences
+                if path.path and path.path[0] in names and not path.only_mark
+            )
             if paths := [path for path in read if not _is_respelled(path, None)]:
                 changes.append(_at_paths(named(entry, "update"), paths))
     return tuple(changes)
 
 
-def _changed_again(differences: Iterable[Changed], repair: Planned, unknown: set[str]) -> list[Changed]:
+def _changed_again(
+    differences: Iterable[Changed], repair: Planned, unknown: set[str]
+) -> list[Changed]:
     """Return the differences at which the repair writes. Each update makes computed attributes unknown: not those."""
     written = {
-        path.path: path for path in repair.paths if (path.known or path.path[0] in unknown) and not path.only_mark
+        path.path: path
+        for path in repair.paths
+        if (path.known or path.path[0] in unknown) and not path.only_mark
     }
     above = {path[:end] for path in written for end in range(1, len(path))}
     drift: dict[Path, Changed] = {}
@@ -79,7 +95,9 @@ def _changed_again(differences: Iterable[Changed], repair: Planned, unknown: set
         if difference.only_mark or _is_respelled(difference, written.get(path)):
             continue
         # The repair's path ends sooner if only the code marks a secret; then the drift's has to end there too.
-        outer = next((written[path[:end]] for end in range(1, len(path)) if path[:end] in written), None)
+        outer = next(
+            (written[path[:end]] for end in range(1, len(path)) if path[:end] in written), None
+        )
         if outer or path in written or path in above:
             shown = outer if outer is not None and outer.closed else difference
             drift[shown.path] = shown
@@ -89,7 +107,11 @@ def _changed_again(differences: Iterable[Changed], repair: Planned, unknown: set
 def _is_respelled(difference: Changed, written: Changed | None) -> bool:
     """Tell whether the refresh only wrote the same value in another way, as providers do after a create."""
     before, after = difference.sides.before, difference.sides.after
-    if written is not None and written.known and canonical(written.sides.after) == canonical(before):
+    if (
+        written is not None
+        and written.known
+        and canonical(written.sides.after) == canonical(before)
+    ):
         return False  # the provider takes the two for different: it puts the old value back
     if before is None or after is None:
         return all(side in (None, "", "0", False, [], {}) for side in (before, after))
@@ -108,8 +130,12 @@ def _json_document(value: Any) -> str | None:
 
 def is_only_a_repair(run: PlanRun) -> bool:
     """Tell whether a refreshing plan does no more than go back to the state, as far as it shows without a plain one."""
-    drift = {entry["address"]: entry["change"] for entry in managed(run.reading.tree, "resource_drift")}
-    return all(_goes_back(planned, drift.get(planned.change.address)) for planned in run.reading.changes)
+    drift = {
+        entry["address"]: entry["change"] for entry in managed(run.reading.tree, "resource_drift")
+    }
+    return all(
+        _goes_back(planned, drift.get(planned.change.address)) for planned in run.reading.changes
+    )
 
 
 def _goes_back(planned: Planned, drift: Tree | None) -> bool:

@@ -26,10 +26,17 @@ class StepFailed(Exception):
 def failure(command: Command, outcome: Outcome, said: Sequence[Diagnostic] = ()) -> Failure:
     """Return why ``command`` did not end well. ``said`` are the diagnostics on its stdout."""
     program, does = command.argv[:2]
-    doing, notes = f"{program} {does}", () if "-lock=false" in command.argv else _lock_left(program, does, outcome)
+    doing, notes = (
+        f"{program} {does}",
+        () if "-lock=false" in command.argv else _lock_left(program, does, outcome),
+    )
     told = (*said, *plain_diagnostics(outcome.stderr))
     errors = _in_code_order(
-        [diagnostic for diagnostic in told if diagnostic.severity == "error" and _PREAMBLE not in diagnostic.summary]
+        [
+            diagnostic
+            for diagnostic in told
+            if diagnostic.severity == "error" and _PREAMBLE not in diagnostic.summary
+        ]
     )
     if reason := not_exited(outcome, doing, program):
         if does == "apply" and outcome.ended == "interrupted":
@@ -37,16 +44,22 @@ def failure(command: Command, outcome: Outcome, said: Sequence[Diagnostic] = ())
         found = Failure(reason)
     else:
         found = next(
-            _known(errors[:1], program, does), Failure(_unknown(errors, outcome, doing, is_init=does == "init"))
+            _known(errors[:1], program, does),
+            Failure(_unknown(errors, outcome, doing, is_init=does == "init")),
         )
         found = replace(found, reason=replace(found.reason, exit_code=outcome.exit_code))
-    return replace(found, notes=(*notes, *(it for it in left_behind(command, errors) if it != found.reason.text)))
+    return replace(
+        found,
+        notes=(*notes, *(it for it in left_behind(command, errors) if it != found.reason.text)),
+    )
 
 
 def _in_code_order(errors: list[Diagnostic]) -> list[Diagnostic]:
     """Sort the errors that point into the code: the tools evaluate concurrently, and print them in any order."""
     located = (error for error in errors if error.file)
-    ordered = iter(sorted(located, key=lambda error: (error.file, error.line.zfill(9), error.address)))
+    ordered = iter(
+        sorted(located, key=lambda error: (error.file, error.line.zfill(9), error.address))
+    )
     return [next(ordered) if error.file else error for error in errors]
 
 
@@ -69,22 +82,37 @@ def _lock_left(program: str, does: str, outcome: Outcome) -> tuple[str, ...]:
     return (note,)
 
 
-def _known(errors: Sequence[Diagnostic], program: str, does: str, *, only_noted: bool = False) -> Iterator[Failure]:
+def _known(
+    errors: Sequence[Diagnostic], program: str, does: str, *, only_noted: bool = False
+) -> Iterator[Failure]:
     """Yield a failure for each entry that fits one of ``errors``."""
     for entry in known_errors(__file__) if errors else ():
         for error in errors if entry.noted or not only_noted else ():
             words = {"tool": program, "object": "an object", "at": _at(error)}
-            if found := entry.failure(f"{error.summary}\n{error.detail}", does, _place(error), words):
+            if found := entry.failure(
+                f"{error.summary}\n{error.detail}", does, _place(error), words
+            ):
                 yield found
 
 
-def _unknown(errors: Sequence[Diagnostic], outcome: Outcome, doing: str, *, is_init: bool) -> Reason:
-    reason = replace(unexplained(outcome, doing), kind="preparation-failed" if is_init else "tool-error")
-    return replace(reason, what=f"{reason.what}{_at(errors[0])}", names=_place(errors[0])) if errors else reason
+def _unknown(
+    errors: Sequence[Diagnostic], outcome: Outcome, doing: str, *, is_init: bool
+) -> Reason:
+    reason = replace(
+        unexplained(outcome, doing), kind="preparation-failed" if is_init else "tool-error"
+    )
+    return (
+        replace(reason, what=f"{reason.what}{_at(errors[0])}", names=_place(errors[0]))
+        if errors
+        else reason
+    )
 
 
 def _place(error: Diagnostic) -> dict[str, str]:
-    names = {"object": error.address, **({"file": error.file, "line": error.line} if _is_file(error.file) else {})}
+    names = {
+        "object": error.address,
+        **({"file": error.file, "line": error.line} if _is_file(error.file) else {}),
+    }
     return {key: name for key, name in names.items() if name}
 
 

@@ -21,7 +21,9 @@ class Hindsight:
 
     def __init__(self, commands: Commands) -> None:
         self._commands = commands
-        self._names: dict[tuple[str, str], frozenset[str] | None] = {("resource", "terraform_data"): frozenset()}
+        self._names: dict[tuple[str, str], frozenset[str] | None] = {
+            ("resource", "terraform_data"): frozenset()
+        }
 
     def state_secrets(self) -> set[str] | None:
         """Return the strings that the state marks as sensitive, or None if it can't be read."""
@@ -31,7 +33,10 @@ class Hindsight:
     def sensitive_names(self, kind: str, resource_type: str) -> frozenset[str] | None:
         """Return the attributes and blocks of a type that are or hold a sensitive one; None for an unknown type."""
         if (kind, resource_type) not in self._names:
-            schemas = (child(child(provider, _SCHEMAS.get(kind, "")), resource_type) for provider in self._providers)
+            schemas = (
+                child(child(provider, _SCHEMAS.get(kind, "")), resource_type)
+                for provider in self._providers
+            )
             blocks = [child(schema, "block") for schema in schemas if schema]
             names = frozenset(name for block in blocks for name in _sensitive_names(block))
             self._names[kind, resource_type] = names if blocks else None
@@ -39,7 +44,8 @@ class Hindsight:
 
     @lazy
     def _providers(self) -> list[Any]:
-        pull = self._commands.state()  # takes the same variables, for a backend or an encryption that needs them
+        # takes the same variables, for a backend or an encryption that needs them
+        pull = self._commands.state()
         argv = (pull.argv[0], "providers", "schema", "-json", *pull.argv[3:])
         command = replace(pull, argv=argv, without=(*pull.without, "TF_CLI_ARGS_providers*"))
         return list(mapping(child(self._ask(command), "provider_schemas")).values())
@@ -49,13 +55,17 @@ class Hindsight:
         if not succeeded(outcome):
             return None
         try:
-            return loaded(json_of(outcome).strip() or b"{}", "stdout")  # a stack without a state prints nothing
+            # a stack without a state prints nothing
+            return loaded(json_of(outcome).strip() or b"{}", "stdout")
         except Unreadable:
             return None
 
 
 def _sensitive_names(block: Any) -> Iterator[str]:
-    for name, member in (*mapping(child(block, "attributes")).items(), *mapping(child(block, "block_types")).items()):
+    for name, member in (
+        *mapping(child(block, "attributes")).items(),
+        *mapping(child(block, "block_types")).items(),
+    ):
         nested = list(_sensitive_names(child(member, "nested_type") or child(member, "block")))
         if nested or child(member, "sensitive") is True or child(member, "write_only") is True:
             yield from (name, *nested)

@@ -15,7 +15,10 @@ from sluiceway.adapters.opentofu.code.variables import encrypted_settings, known
 from sluiceway.adapters.opentofu.commands import NO_SUCH_WORKSPACE, Commands
 from sluiceway.adapters.opentofu.errors import StepFailed, failure
 from sluiceway.adapters.opentofu.installation.lock_file import LockFile, selections_in
-from sluiceway.adapters.opentofu.installation.modules import keep_fetched_modules, reuse_fetched_modules
+from sluiceway.adapters.opentofu.installation.modules import (
+    keep_fetched_modules,
+    reuse_fetched_modules,
+)
 from sluiceway.adapters.opentofu.installation.providers import SharedProviders
 from sluiceway.adapters.opentofu.log import Log
 from sluiceway.adapters.opentofu.tools import LOCK_FILE
@@ -25,11 +28,16 @@ from sluiceway.processes import Outcome
 _ONE_INIT = threading.Lock()
 """Each ``init`` links the providers that the earlier ones installed, and two at a time break a plugin cache."""
 
-_WROTE_LOCK_FILE = (b"has created a lock file", b"has made some changes to the provider dependency selections")
+_WROTE_LOCK_FILE = (
+    b"has created a lock file",
+    b"has made some changes to the provider dependency selections",
+)
 _LINK_IN_THE_WAY = "because it is a symlink"
 _WORKSPACES = "terraform.tfstate.d"
 _NOT_FIXED = f"provider versions are not fixed: commit the lock file, {LOCK_FILE}"
-_NOT_ALL_FIXED = "provider versions are not fixed: the lock file lacks some. Run `{} init`, and commit {}"
+_NOT_ALL_FIXED = (
+    "provider versions are not fixed: the lock file lacks some. Run `{} init`, and commit {}"
+)
 _NO_BACKEND = (
     "there is no backend, so the state is a file on this machine: in a fresh checkout everything is created again. "
     "Add a backend, or set localState: true"
@@ -48,7 +56,9 @@ class ReadyStack:
     @property
     def loses_state(self) -> bool:
         """Whether the state lies in the checkout, and nobody said that it is meant to."""
-        return self.commands.modules[0].backend is None and not self.place.stack.options.get("localState")
+        return self.commands.modules[0].backend is None and not self.place.stack.options.get(
+            "localState"
+        )
 
 
 @contextmanager
@@ -61,14 +71,19 @@ def initialised(place: Workplace) -> Iterator[ReadyStack]:
     encrypted = next(encrypted_settings(place.stack, place.root, place.environment), None)
     if reason := encrypted or commands.forbidden_flags() or states.clash(place):
         raise StepFailed(Failure(reason))
-    ready, lock_file = ReadyStack(place, commands, log), LockFile(place.directory, commands.home.parent)
+    ready, lock_file = (
+        ReadyStack(place, commands, log),
+        LockFile(place.directory, commands.home.parent),
+    )
     with lock_file.in_use():
         notes = _init_once(commands, lock_file)
         if ready.loses_state:
             notes += (_NO_BACKEND,)
         workspace = states.workspace_of(place.stack, place.environment)
         if "workspace" not in place.stack.options and workspace != "default":
-            notes += ("the workspace comes from TF_WORKSPACE in the environment, not from the stack's options",)
+            notes += (
+                "the workspace comes from TF_WORKSPACE in the environment, not from the stack's options",
+            )
         yield replace(ready, notes=notes)
 
 
@@ -95,7 +110,9 @@ def _init(commands: Commands) -> str:
     has_linked = providers.link_known(from_checkout=True)
     outcomes = _run_init(commands, providers)
     if has_linked and _LINK_IN_THE_WAY in " ".join(outcomes[-1].stderr.split()):
-        place.relay("a provider in .terraform does not match the lock file: installing a copy for this run")
+        place.relay(
+            "a provider in .terraform does not match the lock file: installing a copy for this run"
+        )
         providers.link_known(from_checkout=False)
         outcomes = _run_init(commands, providers)
     if not succeeded(outcomes[-1]):
@@ -122,7 +139,10 @@ def _run_init(commands: Commands, providers: SharedProviders) -> list[Outcome]:
 
 
 def _versions(commands: Commands) -> set[tuple[str, str]]:
-    return {(address, selection.version) for address, selection in selections_in(commands.place.directory).items()}
+    return {
+        (address, selection.version)
+        for address, selection in selections_in(commands.place.directory).items()
+    }
 
 
 def _keep_local_workspaces(place: Workplace, commands: Commands) -> None:
@@ -139,6 +159,13 @@ def _keep_local_workspaces(place: Workplace, commands: Commands) -> None:
     config = {name: settings.get(name) for name in ("path", "workspace_dir")}
     is_elsewhere = os.path.normpath(config["path"] or "terraform.tfstate") != "terraform.tfstate"
     has_moved = is_elsewhere and bool(text_of(directory / "terraform.tfstate").strip())
-    if kind == "local" and os.path.normpath(config["workspace_dir"] or _WORKSPACES) == _WORKSPACES and not has_moved:
+    if (
+        kind == "local"
+        and os.path.normpath(config["workspace_dir"] or _WORKSPACES) == _WORKSPACES
+        and not has_moved
+    ):
         file.parent.mkdir(parents=True, exist_ok=True)
-        file.write_text(json.dumps({"version": 3, "backend": {"type": "local", "config": config, "hash": 0}}), "utf-8")
+        file.write_text(
+            json.dumps({"version": 3, "backend": {"type": "local", "config": config, "hash": 0}}),
+            "utf-8",
+        )

@@ -35,7 +35,9 @@ _MAX_NAMED = 3
 def steps_for(tool: str, top: Path, paths: Sequence[str]) -> JobSteps:
     """Return the step that installs the version that the root modules at ``paths`` ask for, and example credentials."""
     choice = choose(tool, top, paths)
-    about = f"This version fits {choice.origin}." if choice.origin else "Name the version that you use."
+    about = (
+        f"This version fits {choice.origin}." if choice.origin else "Name the version that you use."
+    )
     install = _INSTALL[tool].replace("<about>", about).replace("<version>", _dotted(choice.version))
     return JobSteps(install, _CREDENTIALS, to_do=" ".join(_to_do(TOOLS[tool], choice)))
 
@@ -49,7 +51,9 @@ def _to_do(tool: Tool, choice: Choice) -> Iterator[str]:
             "upgrade the repo and the workflow."
         )
     if choice.misfits:
-        more = f" and {len(choice.misfits) - _MAX_NAMED} more" if choice.misfits[_MAX_NAMED:] else ""
+        more = (
+            f" and {len(choice.misfits) - _MAX_NAMED} more" if choice.misfits[_MAX_NAMED:] else ""
+        )
         names = visible(", ".join(choice.misfits[:_MAX_NAMED]))
         yield f"Version {version} does not fit {names}{more}: agree on one, or install a version manager such as tenv."
 
@@ -64,4 +68,6 @@ def lacks(tool: str, runner: str, steps: Sequence[Mapping[str, Any]]) -> str:
     if _MAY_BRING_IT.search(said) or (tool, runner) == ("terraform", _WITH_TERRAFORM):
         return ""
     action = _INSTALL[tool].partition("uses: ")[2].partition("@")[0]
-    return f"has no step that installs {TOOLS[tool].name}, so each of its stacks fails: add `{action}`"
+    return (
+        f"has no step that installs {TOOLS[tool].name}, so each of its stacks fails: add `{action}`"
+    )

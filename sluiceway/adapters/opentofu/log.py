@@ -20,7 +20,9 @@ _BEFORE_VALUES = re.compile(r"(?s)(function returned an inconsistent result).+")
 """The end of what may be logged of a detail."""
 
 _SNIPPET = re.compile(r" {0,8}(?:[0-9]+:(?: |$)|[├│])")
-_HEADING = re.compile(r"(?:Error|Warning): (?P<evaluation>Invalid function argument|Error in function call)?")
+_HEADING = re.compile(
+    r"(?:Error|Warning): (?P<evaluation>Invalid function argument|Error in function call)?"
+)
 _PLACE = re.compile(r"  on .{1,300} line [0-9]")
 _FUNCTION = re.compile(r'Invalid value for "\w+" parameter|Call to function "[\w:-]+" failed')
 _PANIC = re.compile(r"panic: (?!runtime error: )")
@@ -65,12 +67,22 @@ class Log:
         for diagnostic in dict.fromkeys(diagnostics):
             self.keep_readable([diagnostic.address, diagnostic.file])
             place = ", ".join(
-                filter(None, (diagnostic.address, diagnostic.file and f"{diagnostic.file}:{diagnostic.line}"))
+                filter(
+                    None,
+                    (
+                        diagnostic.address,
+                        diagnostic.file and f"{diagnostic.file}:{diagnostic.line}",
+                    ),
+                )
             )
-            heading = f"{diagnostic.severity.capitalize()}: {self._values.clean(diagnostic.summary)}"
+            heading = (
+                f"{diagnostic.severity.capitalize()}: {self._values.clean(diagnostic.summary)}"
+            )
             detail = _BEFORE_VALUES.sub(r"\1.", diagnostic.detail)
             if detail and _QUOTES_VALUES.match(diagnostic.summary):
-                detail = " ".join([*_EXIT_STATUS.findall(detail)[:1], "(the rest is left out: it holds values)"])
+                detail = " ".join(
+                    [*_EXIT_STATUS.findall(detail)[:1], "(the rest is left out: it holds values)"]
+                )
             lines = [f"  {line}" for line in self._values.clean(detail).split("\n") if line.strip()]
             self.say("\n".join([f"{heading} ({place})" if place else heading, *lines]))
 

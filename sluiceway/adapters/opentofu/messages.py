@@ -58,7 +58,11 @@ class Heard:
         action, address = text(hook.get("action")), text(mapping(hook.get("resource")).get("addr"))
         if kind == "action_complete":
             trigger = mapping(hook.get("lifecycle"))
-            parts = mapping(hook.get("action")).get("addr"), "for", mapping(trigger.get("resource")).get("addr")
+            parts = (
+                mapping(hook.get("action")).get("addr"),
+                "for",
+                mapping(trigger.get("resource")).get("addr"),
+            )
             address = " ".join(map(text, (*parts, trigger.get("trigger_event"))))
             self.finished.append(("invoke", address))
             self._log.progress(address, "invoked")

@@ -8,7 +8,10 @@ from pydantic import BeforeValidator, Field
 from sluiceway.adapters.options import Maybe, Options, text_of
 
 _Workspace = Annotated[
-    str, text_of(r"(?!\.\.?$)[A-Za-z0-9._-]+", "the name of a workspace: letters, digits, `.`, `_` and `-`")
+    str,
+    text_of(
+        r"(?!\.\.?$)[A-Za-z0-9._-]+", "the name of a workspace: letters, digits, `.`, `_` and `-`"
+    ),
 ]
 _VarFile = Annotated[
     str,
@@ -31,7 +34,9 @@ _CREDENTIAL_KEY = re.compile(
     r"|client_key|client_certificate|http_auth|headers|auth"
 )
 """Settings of the backends that hold a credential. ``kms_encryption_key`` is the name of a key, and is allowed."""
-_CREDENTIAL_IN_VALUE = re.compile(r"://[^/@:\s]*+:[^/@\s]*+@|(?:password|token|secret|\bsig)\"?\s*+=", re.IGNORECASE)
+_CREDENTIAL_IN_VALUE = re.compile(
+    r"://[^/@:\s]*+:[^/@\s]*+@|(?:password|token|secret|\bsig)\"?\s*+=", re.IGNORECASE
+)
 
 
 def _without_credentials(settings: Any) -> Any:
@@ -50,19 +55,27 @@ def _without_credentials(settings: Any) -> Any:
             f"holds a credential in {', '.join(rejected)}, and a command line is no place for one: "
             "set the backend's environment variable instead"
         )
-    return {key: str(value).lower() if isinstance(value, bool) else value for key, value in settings.items()}
+    return {
+        key: str(value).lower() if isinstance(value, bool) else value
+        for key, value in settings.items()
+    }
 
 
-_BackendKey = Annotated[str, text_of(r"[a-z][a-z0-9_]*", "the name of a backend's setting, such as `bucket`")]
+_BackendKey = Annotated[
+    str, text_of(r"[a-z][a-z0-9_]*", "the name of a backend's setting, such as `bucket`")
+]
 _BackendValue = Annotated[str, text_of(r"[^\u0000-\u001f]*", "text of one line")]
-_BackendSettings = Annotated[dict[_BackendKey, _BackendValue], BeforeValidator(_without_credentials)]
+_BackendSettings = Annotated[
+    dict[_BackendKey, _BackendValue], BeforeValidator(_without_credentials)
+]
 
 
 class RootModuleOptions(Options):
     """Options of a stack with `tool: opentofu` or `tool: terraform`."""
 
     workspace: Maybe[_Workspace] = Field(
-        None, description="The workspace, passed as `TF_WORKSPACE`. One that does not exist yet is made."
+        None,
+        description="The workspace, passed as `TF_WORKSPACE`. One that does not exist yet is made.",
     )
     var_files: list[_VarFile] = Field(
         default_factory=list,

@@ -55,7 +55,9 @@ class PlanRun:
         if reason or not succeeded(outcome):
             if not is_quiet:
                 report_diagnostics(self.ready, self.heard.diagnostics, shown=False)
-            raise StepFailed(Failure(reason) if reason else failure(command, outcome, self.heard.diagnostics))
+            raise StepFailed(
+                Failure(reason) if reason else failure(command, outcome, self.heard.diagnostics)
+            )
         self.digest, self.replayed = digest_of(self.file), outcome.replayed
 
     @lazy
@@ -80,7 +82,9 @@ class PlanRun:
     @lazy
     def configuration(self) -> Configuration:
         """The code that the plan was made from."""
-        return load_configuration(self.ready.commands, (scope for scope, _ in configured_modules(self.reading.tree)))
+        return load_configuration(
+            self.ready.commands, (scope for scope, _ in configured_modules(self.reading.tree))
+        )
 
     def _show(self) -> Reading:
         place, commands = self.ready.place, self.ready.commands
@@ -127,7 +131,9 @@ class Planner:
     @lazy
     def refreshing(self) -> PlanRun:
         """The plan that reads every object first, which is what a deploy does."""
-        run = self._run(PlanRun(self.ready, "plan-refreshed", refresh=True, lock=self.keep), is_quiet=False)
+        run = self._run(
+            PlanRun(self.ready, "plan-refreshed", refresh=True, lock=self.keep), is_quiet=False
+        )
         run.report()
         return run
 
@@ -138,12 +144,18 @@ class Planner:
     def code_differs(self, *, is_quiet: bool = False) -> bool:
         """Tell whether the code differs from the state."""
         plain = self.plain(is_quiet=is_quiet)
-        return plain.heard.outline.has_changes or bool(plain.reading.changes) or self._changes_a_provider
+        return (
+            plain.heard.outline.has_changes
+            or bool(plain.reading.changes)
+            or self._changes_a_provider
+        )
 
     @lazy
     def _changes_a_provider(self) -> bool:
         commands = self.ready.commands
-        if not any("alias" in code for module in commands.modules for code in module.files.values()):
+        if not any(
+            "alias" in code for module in commands.modules for code in module.files.values()
+        ):
             return False
         command = commands.state()
         outcome = self.ready.place.runner.run(replace(command, tried=True, newer=command.argv))

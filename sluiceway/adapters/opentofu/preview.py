@@ -24,7 +24,9 @@ from sluiceway.model.rows import field_paths
 from sluiceway.model.text import listed
 
 _MOST = 3
-_ONLY_THE_STATE = "what the code changes was done outside it already: a deploy only brings the state up to date"
+_ONLY_THE_STATE = (
+    "what the code changes was done outside it already: a deploy only brings the state up to date"
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -81,7 +83,11 @@ def _check_drift(planner: Planner) -> CheckedPreview:
         run = planner.refreshing
     except StepFailed as error:
         # A role that may read the state and not the objects still learns that the code is deployed.
-        if planner.keep or error.failure.reason.kind != "tool-error" or _code_differs(planner) is not False:
+        if (
+            planner.keep
+            or error.failure.reason.kind != "tool-error"
+            or _code_differs(planner) is not False
+        ):
             raise
         return CheckedPreview(Diff(place.stack.id), planner.ready.notes, result=error.failure)
 
@@ -97,7 +103,9 @@ def _check_drift(planner: Planner) -> CheckedPreview:
         code_differs = answer is not False
         hindrance = _destroys_for_drift(planner) if answer else None
         # Named drift makes the hash one that only --repair-drift deploys.
-        if not changed_outside and (hindrance or (answer is False and run.heard.outline.destructive)):
+        if not changed_outside and (
+            hindrance or (answer is False and run.heard.outline.destructive)
+        ):
             changed_outside = drifted_inputs(run)
     return CheckedPreview(
         repair.diff if code_differs else Diff(place.stack.id),
@@ -155,8 +163,13 @@ def _destroys_for_drift(planner: Planner) -> Reason | None:
 
 
 def _described(changes: tuple[Change, ...]) -> str:
-    paths = (listed(field_paths(change.changed_keys, change.edits), _MOST) or "deleted" for change in changes)
-    return listed([f"{change.address} ({what})" for change, what in zip(changes, paths, strict=True)], _MOST)
+    paths = (
+        listed(field_paths(change.changed_keys, change.edits), _MOST) or "deleted"
+        for change in changes
+    )
+    return listed(
+        [f"{change.address} ({what})" for change, what in zip(changes, paths, strict=True)], _MOST
+    )
 
 
 def tool_diff(place: Workplace) -> ToolDiff:

@@ -32,7 +32,9 @@ _QUOTES_IN_QUOTATION_MARKS = re.compile(
 
 _QUOTED = re.compile(r'"((?:[^"\\]|\\.)*+)"?', re.DOTALL)
 _NAMED = re.compile(r"(?:value for|to function|exists at) $")
-_FUNCTION = re.compile(r'Invalid value for "\w{1,60}" parameter|Call to function "[\w:-]{1,100}" failed')
+_FUNCTION = re.compile(
+    r'Invalid value for "\w{1,60}" parameter|Call to function "[\w:-]{1,100}" failed'
+)
 
 _CAUSES = re.compile(
     r"""operation\ error\ [A-Z][A-Za-z0-9 ]{1,40}:\ [A-Z][A-Za-z0-9]{1,60}(?=,)
@@ -71,7 +73,9 @@ def redacted(diagnostic: Diagnostic, code_words: Container[str], argument: str) 
     """Return the diagnostic without anything that could be a value. ``code_words`` are the names in its code."""
     summary, detail = diagnostic.summary, diagnostic.detail
     if _QUOTES_IN_QUOTATION_MARKS.match(summary) and not diagnostic.address:
-        return replace(diagnostic, detail=_QUOTED.sub(lambda quoted: _kept(quoted, code_words), detail))
+        return replace(
+            diagnostic, detail=_QUOTED.sub(lambda quoted: _kept(quoted, code_words), detail)
+        )
     # Only a provider's diagnostic has an address, or lacks a place or a detail. The tool's own summaries are fixed.
     if diagnostic.address or not (diagnostic.file and detail):
         summary = _leading_words(summary, code_words)

@@ -9,7 +9,11 @@ from sluiceway.adapters.opentofu.code.sensitivity import Sensitivity, Traits
 from sluiceway.adapters.opentofu.diagnostics import Diagnostic
 from sluiceway.adapters.opentofu.hindsight import Hindsight
 from sluiceway.adapters.opentofu.initialising import ReadyStack
-from sluiceway.adapters.opentofu.redaction import quotes_no_value, redacted, without_computed_strings
+from sluiceway.adapters.opentofu.redaction import (
+    quotes_no_value,
+    redacted,
+    without_computed_strings,
+)
 from sluiceway.adapters.opentofu.subjects import Subject, Subjects
 
 _EVALUATION = re.compile(r"Invalid function argument|Error in function call|Duplicate object key")
@@ -20,7 +24,9 @@ _ACCESS = re.compile(
 """Errors about credentials, permissions and missing objects, which quote the names of things as they were given."""
 
 
-def report_diagnostics(ready: ReadyStack, diagnostics: Sequence[Diagnostic], *, shown: bool) -> None:
+def report_diagnostics(
+    ready: ReadyStack, diagnostics: Sequence[Diagnostic], *, shown: bool
+) -> None:
     """Log ``diagnostics``. ``shown`` says that ``show -json`` read the plan, so that its secrets are masked already.
 
     Commands run only after an error about the code or an object, so a plan that succeeds costs nothing more.
@@ -29,21 +35,31 @@ def report_diagnostics(ready: ReadyStack, diagnostics: Sequence[Diagnostic], *, 
         return
     commands, hindsight = ready.commands, Hindsight(ready.commands)
     has_failed = any(
-        diagnostic.severity == "error" and (diagnostic.address or diagnostic.file) and not quotes_no_value(diagnostic)
+        diagnostic.severity == "error"
+        and (diagnostic.address or diagnostic.file)
+        and not quotes_no_value(diagnostic)
         for diagnostic in diagnostics
     )
     state_secrets = hindsight.state_secrets() if has_failed else None
     ready.place.conceal(state_secrets or ())
-    code = Sensitivity(commands.modules[0], commands.tool.suffixes, ready.place.directory / commands.data)
-    subjects = Subjects(code, hindsight.sensitive_names if has_failed else lambda _kind, _type: None, diagnostics)
+    code = Sensitivity(
+        commands.modules[0], commands.tool.suffixes, ready.place.directory / commands.data
+    )
+    subjects = Subjects(
+        code, hindsight.sensitive_names if has_failed else lambda _kind, _type: None, diagnostics
+    )
     masking = _Masking(knows_plan=shown, knows_state=state_secrets is not None)
     ready.log.keep_readable(_addresses(commands.modules))
-    ready.log.tell(_safe(diagnostic, subjects, masking) for diagnostic in dict.fromkeys(diagnostics))
+    ready.log.tell(
+        _safe(diagnostic, subjects, masking) for diagnostic in dict.fromkeys(diagnostics)
+    )
 
 
 def _addresses(modules: Sequence[Module]) -> Iterator[str]:
     for module in modules:
-        yield from (".".join(block.labels) for kind in ("resource", "data") for block in module.blocks(kind))
+        yield from (
+            ".".join(block.labels) for kind in ("resource", "data") for block in module.blocks(kind)
+        )
         yield from (".".join(("module", *block.labels)) for block in module.blocks("module"))
 
 
@@ -81,7 +97,9 @@ def _may_leak(diagnostic: Diagnostic, subject: Subject, masking: _Masking) -> bo
     if any(masking.misses(traits, is_in_plan=False) for traits in subject.provider_traits):
         return True
     is_providers_error = diagnostic.address and diagnostic.severity == "error"
-    if is_providers_error and (masking.knows_plan or _ACCESS.search(f"{diagnostic.summary}\n{diagnostic.detail}")):
+    if is_providers_error and (
+        masking.knows_plan or _ACCESS.search(f"{diagnostic.summary}\n{diagnostic.detail}")
+    ):
         # People debug with these, and with the errors of an apply. They stay whole if every secret involved is masked.
         return any(masking.misses(traits, is_in_plan=True) for traits in subject.traits)
     return any(Traits.SECRET in traits for traits in subject.traits)

@@ -37,9 +37,13 @@ def preview_of(run: PlanRun) -> Preview:
     if key := place.seal_key or _lineage(run):
         coverage = sealer.coverage()
         seals = replace(Seals.keyed(key, coverage.by_address(), target), varying=coverage.varying)
-        row_notes += (f"an approval can't cover {'; '.join(coverage.gaps)}",) if coverage.gaps else ()
+        row_notes += (
+            (f"an approval can't cover {'; '.join(coverage.gaps)}",) if coverage.gaps else ()
+        )
     else:
-        coverage = Coverage({planned.change.address: planned.stated for planned in sealer.changes}, {})
+        coverage = Coverage(
+            {planned.change.address: planned.stated for planned in sealer.changes}, {}
+        )
         seals = Seals(None, _NO_STATE, target)
     return Preview(
         Diff(place.stack.id, changes),
@@ -77,6 +81,12 @@ def _lineage(run: PlanRun) -> str:
         # A recording holds every value in the clear, so there is nothing to guess.
         return "" if notes.is_first(run.reading.tree) else "replayed"
     if lineage is None:
-        raise StepFailed(Failure(unreadable(f"stdout of {commands.tool.program} state pull", "a state with a lineage")))
+        raise StepFailed(
+            Failure(
+                unreadable(
+                    f"stdout of {commands.tool.program} state pull", "a state with a lineage"
+                )
+            )
+        )
     place.conceal([lineage])
     return lineage

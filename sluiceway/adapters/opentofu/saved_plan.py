@@ -48,7 +48,10 @@ def changes_a_provider(file: Path, state: bytes) -> bool:
     Without a refresh that is no change. It shows only in the plan's own copy of the state, unless that is encrypted.
     """
     planned = _providers(_member(file, "tfstate"))
-    return any(planned.get(address, providers) != providers for address, providers in _providers(state).items())
+    return any(
+        planned.get(address, providers) != providers
+        for address, providers in _providers(state).items()
+    )
 
 
 def _providers(state: bytes | None) -> dict[str, set[str]]:
@@ -59,7 +62,12 @@ def _providers(state: bytes | None) -> dict[str, set[str]]:
         return {}
     return {
         ascii([resource.get(key) for key in ("module", "type", "name")]): {
-            ascii((child(instance, "index_key"), child(instance, "provider") or resource.get("provider")))
+            ascii(
+                (
+                    child(instance, "index_key"),
+                    child(instance, "provider") or resource.get("provider"),
+                )
+            )
             for instance in items(resource.get("instances"))
         }
         for resource in resources
@@ -78,7 +86,9 @@ def _member(file: Path, name: str) -> bytes | None:
 def lineage_of(state: bytes) -> str | None:
     """Return the lineage of a state: empty for one that was never written, None for what is no state."""
     try:
-        tree: Any = json.loads(state, parse_int=str, parse_float=str) if state.strip() else {"lineage": ""}
+        tree: Any = (
+            json.loads(state, parse_int=str, parse_float=str) if state.strip() else {"lineage": ""}
+        )
     except (ValueError, RecursionError):
         return None
     if not isinstance(child(tree, "lineage"), str):

@@ -19,8 +19,12 @@ from sluiceway.adapters.opentofu.code.sensitivity import (
 )
 from sluiceway.adapters.opentofu.diagnostics import Diagnostic
 
-_CONDITION = re.compile(r"(?:Resource (?:pre|post)condition|Module output value precondition) failed")
-_VALIDATION_RULE = re.compile(r"This was checked by the validation rule at ([^\n]{1,1000}?):([0-9]{1,9}),[0-9,-]+\.$")
+_CONDITION = re.compile(
+    r"(?:Resource (?:pre|post)condition|Module output value precondition) failed"
+)
+_VALIDATION_RULE = re.compile(
+    r"This was checked by the validation rule at ([^\n]{1,1000}?):([0-9]{1,9}),[0-9,-]+\.$"
+)
 _ABOUT_THE_RUN = re.compile(
     r"(?:Error|Failed to|Unable to) [\w ]{0,30}\b(?:state|backend|plan|plugin schemas|workspaces)\b|Cycle: |Saved plan "
     r"|Backend |Required plugins |Inconsistent dependency lock file|Provider development overrides"
@@ -48,7 +52,9 @@ class Subject:
 class Subjects:
     """The subjects of the ``diagnostics`` of one command."""
 
-    def __init__(self, code: Sensitivity, sensitive_names: SensitiveNames, diagnostics: Iterable[Diagnostic]) -> None:
+    def __init__(
+        self, code: Sensitivity, sensitive_names: SensitiveNames, diagnostics: Iterable[Diagnostic]
+    ) -> None:
         self._code, self._sensitive_names = code, sensitive_names
         self._lines: dict[str, set[int]] = {}
         for file, line in map(_place, diagnostics):
@@ -60,7 +66,11 @@ class Subjects:
         file, line = _place(diagnostic)
         if not file:
             is_in_state = diagnostic.address and not _NEVER_IN_STATE.search(diagnostic.address)
-            return Subject() if is_in_state or _ABOUT_THE_RUN.match(diagnostic.summary) else self._placeless
+            return (
+                Subject()
+                if is_in_state or _ABOUT_THE_RUN.match(diagnostic.summary)
+                else self._placeless
+            )
         if not file.endswith((".tf", ".tofu", ".tf.json", ".tofu.json")):
             return Subject()  # a variable's value, which is a constant and masked
         path = self._code.root.directory / file
@@ -68,9 +78,13 @@ class Subjects:
         if path.name not in module.files:
             return Subject([UNTRACEABLE])
         if file not in self._locations:
-            self._locations[file] = {} if file.endswith(".json") else locate(module.files[path.name], self._lines[file])
+            self._locations[file] = (
+                {} if file.endswith(".json") else locate(module.files[path.name], self._lines[file])
+            )
         location = self._locations[file].get(line)
-        return self._located(diagnostic, module, location) if location else self._whole_module(module)
+        return (
+            self._located(diagnostic, module, location) if location else self._whole_module(module)
+        )
 
     def _traits(self, *values: Value) -> Traits:
         return self._code.traits(values, self._sensitive_names)
@@ -95,21 +109,34 @@ class Subjects:
             for block in (*body.blocks, Block(attributes=body.attributes))
             for _, expression in block.all_attributes()
         ]
-        return Subject([self._traits(*values, *(_variable(module, block) for block in module.blocks("variable")))])
+        return Subject(
+            [
+                self._traits(
+                    *values, *(_variable(module, block) for block in module.blocks("variable"))
+                )
+            ]
+        )
 
     def _located(self, diagnostic: Diagnostic, module: Module, location: Location) -> Subject:
         block, inner = location.blocks[0], location.blocks[-1]
         if _CONDITION.match(diagnostic.summary) or _VALIDATION_RULE.search(diagnostic.detail):
             rules = (inner if "error_message" in inner.attributes else block).all_attributes()
-            named = [(name, Value(module, block, message)) for name, message in rules if name == "error_message"]
+            named = [
+                (name, Value(module, block, message))
+                for name, message in rules
+                if name == "error_message"
+            ]
         elif block.type == "variable":
             named = [("", _variable(module, block))]
         elif location.argument and (block.type == "resource" or not diagnostic.address):
             expression = (*inner.attributes[location.argument], *iterated_by(*location.blocks))
             named = [(location.argument, Value(module, block, expression))]
-        else:  # a provider reads a data source and its own configuration whole, whichever argument it blames
+        # a provider reads a data source and its own configuration whole, whichever argument it blames
+        else:
             has_overrides = block.labels and block.type != "provider"
-            versions = self._code.declared(module, block.type, *block.labels) if has_overrides else [block]
+            versions = (
+                self._code.declared(module, block.type, *block.labels) if has_overrides else [block]
+            )
             named = [argument for version in versions for argument in arguments(module, version)]
         traits = [self._traits(value) for _, value in named]
         words = _words(block, named)
@@ -117,7 +144,9 @@ class Subjects:
             return Subject(traits, words)
         if block.type == "provider":
             return Subject((), words, traits)
-        traits = [own | self._mark(block, name) for own, (name, _) in zip(traits, named, strict=True)]
+        traits = [
+            own | self._mark(block, name) for own, (name, _) in zip(traits, named, strict=True)
+        ]
         return Subject(traits, words, self._provider_traits(module, block), location.argument)
 
     def _mark(self, block: Block, argument: str) -> Traits:

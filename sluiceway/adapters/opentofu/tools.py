@@ -31,7 +31,9 @@ class Tool:
 
     def version_command(self, root: Path) -> Command:
         """Return the command that prints the version."""
-        return Command((self.program, "version", "-json"), root, ALWAYS, without=(*LOGGING, "TF_CLI_ARGS*"))
+        return Command(
+            (self.program, "version", "-json"), root, ALWAYS, without=(*LOGGING, "TF_CLI_ARGS*")
+        )
 
     def version_problem(self, outcome: Outcome) -> Reason | None:
         """Return why the tool that answered :meth:`version_command` so can't be used, or None."""

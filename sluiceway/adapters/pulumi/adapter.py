@@ -35,7 +35,12 @@ class PulumiAdapter:
 
         return check(stack, root)
 
-    def warnings(self, stack: Stack, root: Path, environment: Mapping[str, str]) -> list[FileProblem]:  # noqa: ARG002
+    def warnings(
+        self,
+        stack: Stack,
+        root: Path,
+        environment: Mapping[str, str],  # noqa: ARG002
+    ) -> list[FileProblem]:
         """Return the stack's files that SOPS encrypted."""
         from sluiceway.adapters.encrypted_files import as_problems
         from sluiceway.adapters.pulumi.projects import read_project
@@ -102,7 +107,13 @@ class PulumiAdapter:
 
         return tool_diff(place)
 
-    def deploy(self, place: Workplace, plan: Plan, *, repair_drift: bool = False) -> Deployed | Failure:  # noqa: ARG002
+    def deploy(
+        self,
+        place: Workplace,
+        plan: Plan,
+        *,
+        repair_drift: bool = False,  # noqa: ARG002
+    ) -> Deployed | Failure:
         """Deploy, held to ``plan``. After a check that found drift that is the plan of the repair."""
         from sluiceway.adapters.pulumi.deploy import deploy
 

@@ -41,17 +41,32 @@ class Coverage:
         """Tell whether a sealed file or the stack file was edited since the preview."""
         if self.files is None:
             return False
-        return _digest_with_stack_file(self.files, self.files.digest(), context) != self.files_digest
+        return (
+            _digest_with_stack_file(self.files, self.files.digest(), context) != self.files_digest
+        )
 
 
 class Sealer:
     """Writes down what a preview was made from. The strings hold values."""
 
     def __init__(
-        self, place: Workplace, context: Context, values: PlannedValues, options: ResourceOptions, names: RandomNames
+        self,
+        place: Workplace,
+        context: Context,
+        values: PlannedValues,
+        options: ResourceOptions,
+        names: RandomNames,
     ) -> None:
-        self._place, self._context, self._values, self._options, self._names = place, context, values, options, names
-        roots = sorted({str(place.root.resolve()), str(place.root.absolute())}, key=len, reverse=True)
+        self._place, self._context, self._values, self._options, self._names = (
+            place,
+            context,
+            values,
+            options,
+            names,
+        )
+        roots = sorted(
+            {str(place.root.resolve()), str(place.root.absolute())}, key=len, reverse=True
+        )
         self._checkout = re.compile(rf"(?<![\w./-])(?:{'|'.join(map(re.escape, roots))})(?![\w.-])")
 
     def cover(self, changes: Sequence[Planned], stream: Stream, *, is_open_ended: bool) -> Coverage:
@@ -68,20 +83,33 @@ class Sealer:
         outputs = self._values.of(stream.root) if stream.root else None
         stated = {change.change.address: canonical(self._change(change)) for change in changes}
         # What belongs to the whole row goes with its first change.
-        stated[min(stated)] += canonical([self._steady(outputs), config, self._steady(reads), files_digest])
+        stated[min(stated)] += canonical(
+            [self._steady(outputs), config, self._steady(reads), files_digest]
+        )
         notes = (*self._limits(unstated, reads), *self._untracked(files))
-        return Coverage(stated, notes, files, _digest_with_stack_file(files, files_digest, self._context))
+        return Coverage(
+            stated, notes, files, _digest_with_stack_file(files, files_digest, self._context)
+        )
 
     def _change(self, planned: Planned) -> list[Any]:
         step = planned.step
         # An approval is for this object, not for the next one of its name.
-        ids = [step.old.get("id"), step.new.get("id") if planned.change.tracking == "import" else None]
+        ids = [
+            step.old.get("id"),
+            step.new.get("id") if planned.change.tracking == "import" else None,
+        ]
         settings = [step.new.get(name) for name in ("protect", "retainOnDelete", "parent")]
         provider = text(step.new.get("provider")).rpartition("::")[0]
         # A dynamic provider is serialized with the paths of its checkout. Its source counts instead.
         inputs = self._values.of(step) | {DYNAMIC_CODE: None} if step.new else {}
         # The remarks tell whether the old object goes first, or stays.
-        return [ids, settings, provider, planned.remarks, self._steady([inputs, self._options.declared(step)])]
+        return [
+            ids,
+            settings,
+            provider,
+            planned.remarks,
+            self._steady([inputs, self._options.declared(step)]),
+        ]
 
     def _steady(self, node: Any) -> Any:
         """Return a value without what differs between two previews of the same code."""
@@ -100,27 +128,45 @@ class Sealer:
     def _config(self, stream: Stream) -> dict[str, str]:
         """Return the config, without the providers' credentials that an environment makes for each run."""
         config = self._context.config
-        providers = {type_and_name(step.urn)[0].partition(":")[0] for step in stream.closed if not step.is_component}
+        providers = {
+            type_and_name(step.urn)[0].partition(":")[0]
+            for step in stream.closed
+            if not step.is_component
+        }
         providers.discard(self._context.project.text("name"))
         credentials = {key for key in config.secret_keys if key.partition(":")[0] in providers}
         passing = credentials and credentials - self._context.keys_in_files
         return {key: value for key, value in config.values.items() if key not in passing}
 
-    def _files(self, changes: Sequence[Planned], unstated: Unstated, config: Mapping[str, str]) -> ProjectFiles:
+    def _files(
+        self, changes: Sequence[Planned], unstated: Unstated, config: Mapping[str, str]
+    ) -> ProjectFiles:
         collector = FileCollector(self._place, self._context.project)
         if unstated.exists:
             own_prefix = f"{self._context.project.text('name')}:"
             own_values = (value for key, value in config.items() if key.startswith(own_prefix))
-            collector.add_project(string for value in own_values for string in _strings_of_config(value))
+            collector.add_project(
+                string for value in own_values for string in _strings_of_config(value)
+            )
         for path in unstated.asset_paths:
             collector.add_asset(path)
-        written = (change.step for change in changes if change.step.op != "same" and not is_provider(change.step.urn))
-        collector.add_paths_in(string for step in written for string in texts(_without_assets(printed_values(step))))
+        written = (
+            change.step
+            for change in changes
+            if change.step.op != "same" and not is_provider(change.step.urn)
+        )
+        collector.add_paths_in(
+            string for step in written for string in texts(_without_assets(printed_values(step)))
+        )
         return collector.result()
 
     def _reads(self, stream: Stream) -> dict[str, Any]:
         """Return what stack references and other reads gave, by URN. A secret that can't be read keeps its mark."""
-        steps = (step for step in stream.closed if step.op.startswith("read") or _is_stack_reference(step))
+        steps = (
+            step
+            for step in stream.closed
+            if step.op.startswith("read") or _is_stack_reference(step)
+        )
         reads = {step.urn: step for step in steps if step.new and step.op != "refresh"}
         return {urn: self._read_values(step) for urn, step in sorted(reads.items())}
 
@@ -128,18 +174,26 @@ class Sealer:
         outputs = mapping(step.new.get("outputs"))
         if not (_is_stack_reference(step) and is_hidden(outputs)):
             return outputs
-        decrypted = stack_outputs(self._place, text(child(step.new.get("inputs"), "name")) or text(step.new.get("id")))
+        decrypted = stack_outputs(
+            self._place, text(child(step.new.get("inputs"), "name")) or text(step.new.get("id"))
+        )
         return outputs if decrypted is None else decrypted
 
     def _limits(self, unstated: Unstated, reads: Mapping[str, Any]) -> Iterator[str]:
         project = self._context.project
         sources = []
         if unstated.is_unsealed:
-            if project.runtime != "yaml" or project.text("runtime", "options", "compiler") or project.plugin_paths:
+            if (
+                project.runtime != "yaml"
+                or project.text("runtime", "options", "compiler")
+                or project.plugin_paths
+            ):
                 sources += ["environment variables", "function calls", "installed packages"]
             elif calls_functions(parsed_programs(project)):
                 sources.append("function calls")
-            unread = sorted_unique(type_and_name(urn)[1] for urn, values in reads.items() if is_hidden(values))
+            unread = sorted_unique(
+                type_and_name(urn)[1] for urn, values in reads.items() if is_hidden(values)
+            )
             sources += [f"the secrets of {listed(unread, _MOST_NAMED)}"] if unread else []
         sources += ["remote assets"] if unstated.has_remote_asset else []
         if sources:
@@ -151,7 +205,9 @@ class Sealer:
     def _untracked(self, files: ProjectFiles) -> Iterator[str]:
         root = self._place.root.resolve()
         paths = sorted_unique(os.path.relpath(file, root) for file in files.untracked)
-        if names := listed([path for path in paths if not self._place.holds_secret(path)], _MOST_NAMED):
+        if names := listed(
+            [path for path in paths if not self._place.holds_secret(path)], _MOST_NAMED
+        ):
             yield f"the approval covers files that git does not track, and the deploy needs the same ones: {names}"
 
 
@@ -169,13 +225,19 @@ def _is_stack_reference(step: Step) -> bool:
 
 def _without_assets(node: Any) -> Any:
     if isinstance(node, dict):
-        return {} if SIGNATURE in node else {key: _without_assets(value) for key, value in node.items()}
+        return (
+            {}
+            if SIGNATURE in node
+            else {key: _without_assets(value) for key, value in node.items()}
+        )
     return list(map(_without_assets, node)) if isinstance(node, list) else node
 
 
 def _strings_of_config(value: str) -> list[str]:
     """Return a config value, or the strings in it if it is a map or a list."""
     try:
-        return list(texts(loaded(f'{{"":{value}}}', ""))) if value.startswith(("{", "[")) else [value]
+        return (
+            list(texts(loaded(f'{{"":{value}}}', ""))) if value.startswith(("{", "[")) else [value]
+        )
     except Unreadable:
         return [value]

@@ -80,7 +80,9 @@ def planned(closed: Sequence[Step], secrets: Secrets, hidden: Hidden) -> list[Pl
     changes += _default_providers(closed, hidden.provider_settings)
     roots = []
     for urn, own in steps.items():
-        if root := next((step for op, step in own.items() if step.is_root and op != "refresh"), None):
+        if root := next(
+            (step for op, step in own.items() if step.is_root and op != "refresh"), None
+        ):
             roots.append(root)
         elif change := _resource(urn, own, secrets, was_marked[urn], hidden.options):
             changes.append(change)
@@ -98,11 +100,18 @@ def planned(closed: Sequence[Step], secrets: Secrets, hidden: Hidden) -> list[Pl
     return [_with_code(change, hidden) for change in changes]
 
 
-def _default_providers(steps: Sequence[Step], settings: Mapping[str, Collection[str]]) -> Iterator[Planned]:
+def _default_providers(
+    steps: Sequence[Step], settings: Mapping[str, Collection[str]]
+) -> Iterator[Planned]:
     """Yield an update of each default provider whose settings change: a refresh uses those in the state."""
-    for step in {step.urn: step for step in steps if step.op in ("same", "update", "replace")}.values():
+    for step in {
+        step.urn: step for step in steps if step.op in ("same", "update", "replace")
+    }.values():
         if _is_made_by_the_engine(step.urn) and (keys := settings.get(step.urn)):
-            yield Planned(with_lines(named(step.urn, "update"), (Line(write_path((key,))) for key in keys)), step)
+            yield Planned(
+                with_lines(named(step.urn, "update"), (Line(write_path((key,))) for key in keys)),
+                step,
+            )
 
 
 def _with_code(planned: Planned, hidden: Hidden) -> Planned:
@@ -111,7 +120,9 @@ def _with_code(planned: Planned, hidden: Hidden) -> Planned:
     if hooks := hidden.options.hooks_run_by(step, planned.change.op):
         remarks.append(f"the deploy runs its hooks ({', '.join(hooks)})")
     calls_provider = step.op not in ("same", "read") and not step.is_component
-    if calls_provider and any(DYNAMIC_CODE in mapping(state.get("inputs")) for state in (step.old, step.new)):
+    if calls_provider and any(
+        DYNAMIC_CODE in mapping(state.get("inputs")) for state in (step.old, step.new)
+    ):
         remarks.append("the deploy runs the code of its dynamic provider")
     runs_code = bool(remarks) or (calls_provider and hidden.has_local_plugins)
     return replace(planned, remarks=(*planned.remarks, *remarks), runs_code=runs_code)
@@ -121,7 +132,11 @@ def folded(steps: Iterable[Step]) -> tuple[dict[str, dict[str, Step]], dict[str,
     """Return the last step of each op by URN, and by address the deletes of old objects that nothing replaces now."""
     steps = list(steps)
     # A replacement under an alias has the new URN, and the delete of its old object the old one.
-    replaced = {(text(it.old.get("urn")), text(it.old.get("id"))): it.urn for it in steps if it.op == "replace"}
+    replaced = {
+        (text(it.old.get("urn")), text(it.old.get("id"))): it.urn
+        for it in steps
+        if it.op == "replace"
+    }
     declared = {it.urn for it in steps if it.new and it.op != "refresh"}
     own: dict[str, dict[str, Step]] = defaultdict(dict)
     left_over: dict[str, Step] = {}
@@ -129,7 +144,12 @@ def folded(steps: Iterable[Step]) -> tuple[dict[str, dict[str, Step]], dict[str,
     for step in steps:
         old_id = text(step.old.get("id"))
         urn = replaced.get((step.urn, old_id)) if step.op in _OLD_GOES else None
-        if step.op == "delete-replaced" and urn is None and not step.old.get("delete") and step.urn not in declared:
+        if (
+            step.op == "delete-replaced"
+            and urn is None
+            and not step.old.get("delete")
+            and step.urn not in declared
+        ):
             # The program no longer has it, and it goes early because what it depends on is replaced.
             own[step.urn]["delete"] = step
         elif step.op == "delete-replaced" and (urn is None or step.op in own[urn]):
@@ -144,15 +164,25 @@ def folded(steps: Iterable[Step]) -> tuple[dict[str, dict[str, Step]], dict[str,
 def _left_over(address: str, step: Step) -> Planned:
     change = _delete(step)
     change = replace(change, address=address, name=change.name + address.removeprefix(step.urn))
-    return Planned(change, step, ("an old object, left over from a replacement in an earlier deploy",))
+    return Planned(
+        change, step, ("an old object, left over from a replacement in an earlier deploy",)
+    )
 
 
 def _delete(step: Step) -> Change:
-    return named(step.urn, "none", "forget") if step.old.get("retainOnDelete") else named(step.urn, "delete")
+    return (
+        named(step.urn, "none", "forget")
+        if step.old.get("retainOnDelete")
+        else named(step.urn, "delete")
+    )
 
 
 def _resource(
-    urn: str, own: dict[str, Step], secrets: Secrets, was_marked: set[Path], options: ResourceOptions
+    urn: str,
+    own: dict[str, Step],
+    secrets: Secrets,
+    was_marked: set[Path],
+    options: ResourceOptions,
 ) -> Planned | None:
     """Return the one change that the steps of a URN make together, if any."""
     ops = {op for op in own if op not in NOTHING_WRITTEN}
@@ -177,11 +207,17 @@ def _let_go(read: Step | None) -> Planned | None:
     """Return the change of an object that the stack owns, and that the program now only reads."""
     if read is None or not read.lets_go:
         return None
-    return Planned(named(read.urn, "none", "forget"), read, ("only read from now on, and no longer managed",))
+    return Planned(
+        named(read.urn, "none", "forget"), read, ("only read from now on, and no longer managed",)
+    )
 
 
 def _kept(
-    step: Step, own: dict[str, Step], secrets: Secrets, was_marked: set[Path], options: ResourceOptions
+    step: Step,
+    own: dict[str, Step],
+    secrets: Secrets,
+    was_marked: set[Path],
+    options: ResourceOptions,
 ) -> Change | None:
     """Return the change of a resource that is there before and after."""
     is_imported = "import" in own or "import-replacement" in own
@@ -193,17 +229,28 @@ def _kept(
     elif not is_imported:
         lines += _now_secret(step, secrets, was_marked)
     before = text(step.old.get("urn"))
-    tracking: Tracking | None = "import" if is_imported else "move" if before not in ("", step.urn) else None
-    op: Op = "replace" if step.op == "replace" else "update" if step.op == "update" or lines else "none"
+    tracking: Tracking | None = (
+        "import" if is_imported else "move" if before not in ("", step.urn) else None
+    )
+    op: Op = (
+        "replace" if step.op == "replace" else "update" if step.op == "update" or lines else "none"
+    )
     if op == "none" and tracking is None:
         return None
-    change = replace(named(step.urn, op, tracking), previous_address=before if tracking == "move" else None)
-    return with_lines(change, lines if op == "replace" else [it._replace(forces=False) for it in lines])
+    change = replace(
+        named(step.urn, op, tracking), previous_address=before if tracking == "move" else None
+    )
+    return with_lines(
+        change, lines if op == "replace" else [it._replace(forces=False) for it in lines]
+    )
 
 
 def lines_of(step: Step, secrets: Secrets) -> list[Line]:
     """Return the keys that the provider says differ. One that names none is taken at the inputs."""
-    kinds = {key: text(child(it, "diffKind")) for key, it in mapping(step.metadata.get("detailedDiff")).items()}
+    kinds = {
+        key: text(child(it, "diffKind"))
+        for key, it in mapping(step.metadata.get("detailedDiff")).items()
+    }
     kinds = kinds or dict.fromkeys(map(text, items(step.metadata.get("diffs"))), "")
     if not kinds and not step.metadata.get("keys"):
         differing = changed_paths(mapping(step.old.get("inputs")), mapping(step.new.get("inputs")))
@@ -217,7 +264,8 @@ def lines_of(step: Step, secrets: Secrets) -> list[Line]:
     if not any(it.forces for it in lines):
         forcing = (secrets.key(step.urn, text(key)) for key in items(step.metadata.get("keys")))
         lines += [Line(key.written, path=key.path, forces=True) for key in forcing]
-    return [it for it in lines if not it.key.startswith("__")] or lines  # those are the provider's own
+    # those are the provider's own
+    return [it for it in lines if not it.key.startswith("__")] or lines
 
 
 def _settings(step: Step, options: ResourceOptions) -> Iterator[Line]:
@@ -265,7 +313,9 @@ def _outputs(root: Step, secret_outputs: Collection[str]) -> Iterator[Line]:
     """Yield the stack's outputs that change. One that is not known yet follows from a change on the row."""
     old, new = mapping(root.old.get("outputs")), mapping(root.new.get("outputs"))
     for name in {**old, **new}:
-        op: EditOp = "add" if old.get(name) is None else "remove" if new.get(name) is None else "change"
+        op: EditOp = (
+            "add" if old.get(name) is None else "remove" if new.get(name) is None else "change"
+        )
         is_added = op == "add" and new.get(name) is not None
         if is_added or surely_differ(old.get(name), new.get(name)) or name in secret_outputs:
             yield Line(write_path(("outputs", name)), op)
@@ -283,18 +333,29 @@ def with_lines(change: Change, lines: Iterable[Line]) -> Change:
     )
 
 
-def with_values(it: Planned, secrets: Secrets, shows: Callable[[str], bool], hides: Callable[[object], bool]) -> Change:
+def with_values(
+    it: Planned, secrets: Secrets, shows: Callable[[str], bool], hides: Callable[[object], bool]
+) -> Change:
     """Return a change with those of its inputs that ``dashboard.showValues`` names, unless ``hides`` objects."""
-    if it.step.op not in ("update", "replace") or it.step.is_root or not any(map(shows, it.change.changed_keys)):
+    if (
+        it.step.op not in ("update", "replace")
+        or it.step.is_root
+        or not any(map(shows, it.change.changed_keys))
+    ):
         return it.change
     values: dict[str, ShownValue] = {}
     for line in lines_of(it.step, secrets):
         if line.path is not None and shows(line.key):
-            sides = [at_path(state.get("inputs"), line.path) for state in (it.step.old, it.step.new)]
+            sides = [
+                at_path(state.get("inputs"), line.path) for state in (it.step.old, it.step.new)
+            ]
             is_open = not any(secrets.in_value(side) or hides(side) for side in sides)
             if is_open and sides[0] != sides[1] and (value := shown_value(line.key, *sides)):
                 values[line.key] = value
-    edits = (replace(edit, values=(values[edit.path],)) if edit.path in values else edit for edit in it.change.edits)
+    edits = (
+        replace(edit, values=(values[edit.path],)) if edit.path in values else edit
+        for edit in it.change.edits
+    )
     return replace(it.change, values=tuple(values.values()), edits=tuple(edits))
 
 

@@ -15,7 +15,10 @@ FLOOR = (3, 229, 0)
 
 _ALWAYS = {"PULUMI_ENABLE_STREAMING_JSON_PREVIEW": "true", "PULUMI_SKIP_UPDATE_CHECK": "true"}
 """With the first, a preview prints its events like a deploy."""
-_WITH_DOCUMENT = _ALWAYS | {"PULUMI_ENABLE_STREAMING_JSON_PREVIEW": "false", "PULUMI_DEBUG_COMMANDS": "true"}
+_WITH_DOCUMENT = _ALWAYS | {
+    "PULUMI_ENABLE_STREAMING_JSON_PREVIEW": "false",
+    "PULUMI_DEBUG_COMMANDS": "true",
+}
 """A preview prints one document, and takes ``--event-log`` as it does for Pulumi's Automation API."""
 _KEY_FROM_STATE = {"PULUMI_FALLBACK_TO_STATE_SECRETS_MANAGER": "true"}
 """A stack file without a key gets that of the state, and not a new one that fits any passphrase."""
@@ -34,7 +37,9 @@ _NEVER = (
 )
 """The first sets any flag, ``--target`` too. The last writes secrets to a file that stays."""
 
-_VERSION = re.compile(rb"^v?(([0-9]{1,9})\.([0-9]{1,9})\.([0-9]{1,9})(?:[-+][0-9A-Za-z.+-]{1,60})?)\r?$", re.MULTILINE)
+_VERSION = re.compile(
+    rb"^v?(([0-9]{1,9})\.([0-9]{1,9})\.([0-9]{1,9})(?:[-+][0-9A-Za-z.+-]{1,60})?)\r?$", re.MULTILINE
+)
 
 
 def version_command(root: Path) -> Command:
@@ -64,14 +69,18 @@ def version_problem(outcome: Outcome) -> Reason | None:
     return None
 
 
-def preview(place: Workplace, plan: Path, config_file: Path | None, *, refresh: bool, document: bool) -> Command:
+def preview(
+    place: Workplace, plan: Path, config_file: Path | None, *, refresh: bool, document: bool
+) -> Command:
     """Return the preview, which saves its ``plan``. With ``refresh`` it is that of a repair.
 
     With ``document`` it prints the resources' options, and writes its events to a file beside the plan.
     """
     command = _command(place, ("preview", "--json"), *_refresh_flag(refresh))
     saved = (f"--save-plan=<{plan.name}>",) if place.stack.options.get("exactPlan", True) else ()
-    command = replace(command, formerly=(*command.argv, *saved), former_env=_ALWAYS, appended=(plan,))
+    command = replace(
+        command, formerly=(*command.argv, *saved), former_env=_ALWAYS, appended=(plan,)
+    )
     command = _with_config_file(_with_file(command, "--save-plan", plan), config_file)
     if not document:
         return command
@@ -104,17 +113,26 @@ def refresh(place: Workplace, config_file: Path | None) -> Command:
 
 
 def up(
-    place: Workplace, plan: Path | None, config_file: Path | None, watch: Callable[[str], None], *, refresh: bool
+    place: Workplace,
+    plan: Path | None,
+    config_file: Path | None,
+    watch: Callable[[str], None],
+    *,
+    refresh: bool,
 ) -> Command:
     """Return the deploy, which is held to ``plan``."""
     command = _command(place, ("up", "--yes", "--skip-preview", "--json"), *_refresh_flag(refresh))
-    command = _with_config_file(_with_file(command, "--plan", plan) if plan else command, config_file)
+    command = _with_config_file(
+        _with_file(command, "--plan", plan) if plan else command, config_file
+    )
     return replace(command, watch=watch, writes=True, cut_all=("violates plan",))
 
 
 def config(place: Workplace, config_file: Path | None) -> Command:
     """Return the command that prints the stack's config, decrypted."""
-    return _aside(_with_config_file(_command(place, ("config", "--json", "--show-secrets")), config_file))
+    return _aside(
+        _with_config_file(_command(place, ("config", "--json", "--show-secrets")), config_file)
+    )
 
 
 def decrypt(place: Workplace, secrets_file: Path) -> Command:
@@ -135,7 +153,11 @@ def export_for_outputs(place: Workplace, stack: str) -> Command:
 
 def whoami(place: Workplace) -> Command:
     """Return the command that names the project's backend."""
-    return optional(Command(("pulumi", "whoami", "--json", "--non-interactive"), place.directory, _ALWAYS, _NEVER))
+    return optional(
+        Command(
+            ("pulumi", "whoami", "--json", "--non-interactive"), place.directory, _ALWAYS, _NEVER
+        )
+    )
 
 
 def optional(command: Command) -> Command:
@@ -160,13 +182,22 @@ def _with_file(command: Command, flag: str, file: Path) -> Command:
 def _with_config_file(command: Command, config_file: Path | None) -> Command:
     if config_file is None:
         return command
-    return replace(_with_file(command, "--config-file", config_file), env={**command.env, **_KEY_FROM_STATE})
+    return replace(
+        _with_file(command, "--config-file", config_file), env={**command.env, **_KEY_FROM_STATE}
+    )
 
 
 def _command(place: Workplace, words: tuple[str, ...], *last: str) -> Command:
     tuning = temporary_files_in(place.private)
     return Command(
-        ("pulumi", *words, "--non-interactive", "--color=never", f"--stack={place.stack.name}", *last),
+        (
+            "pulumi",
+            *words,
+            "--non-interactive",
+            "--color=never",
+            f"--stack={place.stack.name}",
+            *last,
+        ),
         place.directory,
         _ALWAYS,
         without=(*_NEVER, *tuning),

@@ -28,5 +28,8 @@ class Context:
         return {
             key
             for key in self.config.values
-            if any(spelling in parsed or spelling in written for spelling in (key, key.replace(":", ":config:", 1)))
+            if any(
+                spelling in parsed or spelling in written
+                for spelling in (key, key.replace(":", ":config:", 1))
+            )
         }

@@ -34,7 +34,9 @@ def decrypt(place: Workplace, stack_file: Path, trees: Mapping[str, Tree]) -> di
         file.unlink()
     try:
         entries = loaded(outcome.stdout, "") if succeeded(outcome) else {}
-        plaintexts = {identity: text(child(entries.get(key), "value")) for identity, key in keys.items()}
+        plaintexts = {
+            identity: text(child(entries.get(key), "value")) for identity, key in keys.items()
+        }
         return {name: _revealed(tree, plaintexts) for name, tree in trees.items()}
     except Unreadable:
         return dict(trees)

@@ -33,9 +33,7 @@ _CUT_SHORT = (
     "pulumi up did not end in order: the stack may stay locked, and the state may lack what was under way. Free it "
     "with `pulumi cancel {}`; the next preview names interrupted creates"
 )
-_NOT_REPLACED = (
-    "needed no replacement after all. Pulumi's history has this deploy as failed for that, and all else is done"
-)
+_NOT_REPLACED = "needed no replacement after all. Pulumi's history has this deploy as failed for that, and all else is done"  # noqa: E501
 _WORDS = {
     "create": ("creating", "created"),
     "update": ("updating", "updated"),
@@ -55,7 +53,9 @@ def deploy(place: Workplace, plan: Plan) -> Deployed | Failure:
         return refusal
     stream = Stream("stdout of pulumi up")
     watch = partial(_follow, place, stream)
-    command = commands.up(place, reading.file, reading.context.config_file, watch, refresh=reading.refreshed)
+    command = commands.up(
+        place, reading.file, reading.context.config_file, watch, refresh=reading.refreshed
+    )
     try:
         outcome = place.runner.run(command)
     except BaseException:  # a second signal: no row is reported any more
@@ -69,7 +69,10 @@ def _result(
     place: Workplace, reading: Reading, command: Command, outcome: Outcome, stream: Stream
 ) -> Deployed | Failure:
     # A component has no closing event unless it registers outputs, and is in the state from its first one.
-    ended = [*stream.closed, *(it for it in stream.begun if it.is_component and it.op in ("create", "update"))]
+    ended = [
+        *stream.closed,
+        *(it for it in stream.begun if it.is_component and it.op in ("create", "update")),
+    ]
     done = _done(ended, reading)
     # One that was asked to end when it was all but done has done all.
     if succeeded(outcome) or (outcome.exit_code == 0 and stream.has_summary):
@@ -84,7 +87,10 @@ def _result(
         failed = failure(place, command, outcome, stream.diagnostics)
     notes = tuple(_left(stream, ended, reading))
     if outcome.ended == "interrupted":
-        failed = replace(failed, reason=replace(failed.reason, next_step="Preview again: that shows what is left."))
+        failed = replace(
+            failed,
+            reason=replace(failed.reason, next_step="Preview again: that shows what is left."),
+        )
     return replace(
         failed,
         notes=(*notes, *_cut_short(place, outcome)),
@@ -125,7 +131,11 @@ def _refusal(place: Workplace, reading: Reading) -> Failure | None:
     if reading.file and digest_of(reading.file) != reading.digest:
         return Failure(PLAN_CHANGED, moved=True)
     # `up` runs the program again, and the plan does not hold what it left unknown.
-    return Failure(FILES_CHANGED, moved=True) if reading.coverage.files_changed(reading.context) else None
+    return (
+        Failure(FILES_CHANGED, moved=True)
+        if reading.coverage.files_changed(reading.context)
+        else None
+    )
 
 
 def _follow(place: Workplace, stream: Stream, line: str) -> None:
@@ -147,7 +157,9 @@ def _done(ended: Sequence[Step], reading: Reading) -> tuple[str, ...]:
     done = {address: _gone(step) for address, step in left_over.items()}
     created = {it.address for it in reading.changes if it.op == "create"}
     for urn, own in steps.items():
-        if own.keys() & {"create", "update", "import", *OF_A_REPLACE} or any(it.lets_go for it in own.values()):
+        if own.keys() & {"create", "update", "import", *OF_A_REPLACE} or any(
+            it.lets_go for it in own.values()
+        ):
             if urn in created or not any(it.is_root for it in own.values()):
                 done[urn] = "applied"
         elif step := own.get("delete") or own.get("delete-replaced"):
@@ -163,11 +175,17 @@ def _left(stream: Stream, ended: Sequence[Step], reading: Reading) -> Iterator[s
     """Yield what a deploy that failed has touched, besides what it has done."""
     finished = {step.identity for step in ended}
     if begun := [
-        it.urn for it in stream.begun if it.op not in (*NOTHING_WRITTEN, "replace") and it.identity not in finished
+        it.urn
+        for it in stream.begun
+        if it.op not in (*NOTHING_WRITTEN, "replace") and it.identity not in finished
     ]:
         yield f"begun and not finished: {listed(sorted_unique(begun))}. A new preview shows what is left"
     passed = {step.urn for step in ended if step.op == "same" and not step.is_root}
-    if settings := [it.change.address for it in reading.planned if it.step.op == "same" and it.step.urn in passed]:
+    if settings := [
+        it.change.address
+        for it in reading.planned
+        if it.step.op == "same" and it.step.urn in passed
+    ]:
         yield f"{listed(sorted_unique(settings))}: the change of the state went out"
 
 
@@ -179,12 +197,16 @@ def _cut_short(place: Workplace, outcome: Outcome) -> tuple[str, ...]:
 def chance(place: Workplace, plan: Plan) -> Failure | None:
     """Preview once more, and return why no approval can hold if that states something else."""
     first = _own(plan)
-    again = read_preview(place, place.private / "plan-again", first.context, refresh=first.refreshed)
+    again = read_preview(
+        place, place.private / "plan-again", first.context, refresh=first.refreshed
+    )
     if isinstance(again, Failure):
         return None
     with again:
         unlike = [
-            it for it in sorted_unique({*first.stated, *again.stated}) if first.stated.get(it) != again.stated.get(it)
+            it
+            for it in sorted_unique({*first.stated, *again.stated})
+            if first.stated.get(it) != again.stated.get(it)
         ]
     if not unlike:
         return None

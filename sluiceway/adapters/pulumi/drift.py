@@ -32,11 +32,19 @@ def drift(place: Workplace, first: Preview) -> DriftFound | CannotCheck | Failur
     command = commands.refresh(place, context.config_file)
     try:
         # A refresh does not run the program, which may mark what the state has in the clear.
-        answer = heard(place, command, place.runner.run(command), context.config, first.reading.secrets.marked_steps)
+        answer = heard(
+            place,
+            command,
+            place.runner.run(command),
+            context.config,
+            first.reading.secrets.marked_steps,
+        )
         if isinstance(answer, Failure):
             return answer
         stream, secrets = answer
-        steps = list({step.identity: step for step in stream.closed if not step.old.get("external")}.values())
+        steps = list(
+            {step.identity: step for step in stream.closed if not step.old.get("external")}.values()
+        )
         found = tuple(drifted(steps, secrets))
     except Unreadable as error:
         return Failure(error.reason)
@@ -74,11 +82,15 @@ def drifted(steps: Sequence[Step], secrets: Secrets) -> Iterator[Change]:
             yield with_lines(named(step.urn, "update"), lines_of(step, secrets))
 
 
-def _with_repair(coded: Sequence[Change], repair: Reading, found: Sequence[Change]) -> tuple[Change, ...]:
+def _with_repair(
+    coded: Sequence[Change], repair: Reading, found: Sequence[Change]
+) -> tuple[Change, ...]:
     """Return the code's changes, and those of the repair that do more than put drift back: each replacement, too."""
     puts_back = {(it.address, "create" if it.op == "delete" else "update") for it in found}
     changes = {it.address: it for it in coded}
-    changes.update({it.address: it for it in repair.changes if (it.address, it.op) not in puts_back})
+    changes.update(
+        {it.address: it for it in repair.changes if (it.address, it.op) not in puts_back}
+    )
     return sort_changes(list(changes.values()))
 
 

@@ -57,10 +57,17 @@ def tell(place: Workplace, stream: Stream, secrets: Secrets) -> None:
 def _violations(stream: Stream) -> Iterator[str]:
     """Yield a line for each resource that is not as planned: with the names of its properties, without their values."""
     errors = [
-        (it, found) for it in stream.diagnostics if it.severity == "error" and (found := _VIOLATION.search(it.message))
+        (it, found)
+        for it in stream.diagnostics
+        if it.severity == "error" and (found := _VIOLATION.search(it.message))
     ]
     states = (state for step in (stream.begun if errors else ()) for state in (step.old, step.new))
-    known = {name for state in states for part in ("inputs", "outputs") for name in mapping(state.get(part))}
+    known = {
+        name
+        for state in states
+        for part in ("inputs", "outputs")
+        for name in mapping(state.get(part))
+    }
     for error, found in errors:
         # Behind the first name stand values, and one of them may read like another name.
         first, *others = _PROPERTY.findall(error.message) or [""]
@@ -74,7 +81,9 @@ def _resource_of(error: Diagnostic) -> str:
     return found[1] if found else error.urn
 
 
-def failure(place: Workplace, command: Command, outcome: Outcome, said: Sequence[Diagnostic] = ()) -> Failure:
+def failure(
+    place: Workplace, command: Command, outcome: Outcome, said: Sequence[Diagnostic] = ()
+) -> Failure:
     """Return why ``command`` did not end well. ``said`` are the diagnostics on its stdout, where most reasons are."""
     does = command.argv[1]
     doing = "pulumi stack export" if does == "stack" else f"pulumi {does}"
@@ -86,10 +95,18 @@ def failure(place: Workplace, command: Command, outcome: Outcome, said: Sequence
     written = "\n".join(it.message.rstrip() for it in said if it.severity == "info#err")
     texts = [
         (f"stderr: {outcome.stderr[-_LONGEST:]}", ""),
-        *((f"{'resource' if it.urn else 'error'}: {it.message[:_LONGEST]}", _resource_of(it)) for it in errors),
+        *(
+            (f"{'resource' if it.urn else 'error'}: {it.message[:_LONGEST]}", _resource_of(it))
+            for it in errors
+        ),
         *([(f"program: {written[-_LONGEST:]}", "")] if written else []),
     ]
-    words = {"doing": doing, "stack": place.stack.name or "", "path": place.stack.path, "object": "a resource"}
+    words = {
+        "doing": doing,
+        "stack": place.stack.name or "",
+        "path": place.stack.path,
+        "object": "a resource",
+    }
     found = next(
         (
             known

@@ -130,7 +130,8 @@ class Stream:
             metadata = mapping(mapping(event.get(kind)).get("metadata"))
             if kind in event and metadata.get("op") not in _BOOKKEEPING:
                 step = _step(metadata, place, has_marks=has_marks)
-                if step.op == "same":  # the engine puts new marks on both states before such a step ends
+                # the engine puts new marks on both states before such a step ends
+                if step.op == "same":
                     step = replace(step, old=self._old.setdefault(step.identity, step.old))
                 steps.append(step)
         if "summaryEvent" in event:
@@ -148,7 +149,10 @@ class Stream:
             raise Unreadable(f"the summary in {self._source}", "the result succeeded")
         if self._summary.get("maybeCorrupt"):
             raise Unreadable(f"the summary in {self._source}", "maybeCorrupt: false")
-        read = Counter(op for _, op, _ in {step.identity for step in self.closed if not step.is_default_provider})
+        read = Counter(
+            op
+            for _, op, _ in {step.identity for step in self.closed if not step.is_default_provider}
+        )
         counted = mapping(self._summary.get("resourceChanges"))
         for op in _COUNTED:
             if str(read[op]) != counted.get(op, "0"):
@@ -162,7 +166,9 @@ class Stream:
     @property
     def root(self) -> Step | None:
         """The step that has the stack's new outputs."""
-        return next((step for step in reversed(self.closed) if step.is_root and step.op != "refresh"), None)
+        return next(
+            (step for step in reversed(self.closed) if step.is_root and step.op != "refresh"), None
+        )
 
 
 def _step(metadata: Tree, place: str, *, has_marks: bool) -> Step:
@@ -177,7 +183,11 @@ def _diagnostic(event: Tree) -> Diagnostic | None:
     if said := mapping(event.get("diagnosticEvent")):
         severity = text(said.get("severity"))
         is_told = severity in _TOLD and not said.get("ephemeral")
-        return Diagnostic(severity, text(said.get("message")), text(said.get("urn"))) if is_told else None
+        return (
+            Diagnostic(severity, text(said.get("message")), text(said.get("urn")))
+            if is_told
+            else None
+        )
     if said := mapping(event.get("policyEvent")):
         severity = "error" if said.get("enforcementLevel") == "mandatory" else "warning"
         message = f"policy {text(said.get('policyName'))} is violated: {text(said.get('message'))}"

@@ -38,7 +38,11 @@ _LANGUAGES = {
     "yaml": "",
 }
 _MANAGERS = {
-    "nodejs": ("packagemanager", "npm install --global", {"pnpm": "pnpm-lock.yaml", "bun": "bun.lock"}),
+    "nodejs": (
+        "packagemanager",
+        "npm install --global",
+        {"pnpm": "pnpm-lock.yaml", "bun": "bun.lock"},
+    ),
     "python": ("toolchain", "pipx install", {"uv": "uv.lock", "poetry": "poetry.lock"}),
 }
 """By language: the option that names a package manager, what installs one, and the lock files of those that a runner
@@ -60,29 +64,36 @@ _TO_DO = (
     "For Pulumi, give that environment the secret PULUMI_ACCESS_TOKEN, or PULUMI_CONFIG_PASSPHRASE and the workflow "
     "your PULUMI_BACKEND_URL, and give the job `dashboard` the providers' credentials."
 )
-_NO_STACKS = (
-    "Once each stack has its Pulumi.NAME.yaml, `sluiceway init --force` adds the steps for the programs' languages."
-)
+_NO_STACKS = "Once each stack has its Pulumi.NAME.yaml, `sluiceway init --force` adds the steps for the programs' languages."  # noqa: E501
 _RUNNERS_WITH_IT = ("ubuntu-22.04", "ubuntu-24.04")
 
 
 def lacks(runner: str, steps: Sequence[Mapping[str, Any]]) -> str:
     """Return why a job with ``steps`` ends up without Pulumi; empty where it may have it."""
-    if runner.startswith(_RUNNERS_WITH_IT) or "pulumi" in str([(step.get("uses"), step.get("run")) for step in steps]):
+    if runner.startswith(_RUNNERS_WITH_IT) or "pulumi" in str(
+        [(step.get("uses"), step.get("run")) for step in steps]
+    ):
         return ""
     return "has no step that installs Pulumi, so each of its stacks fails: add `pulumi/actions`"
 
 
 def job_steps(top: Path, paths: Sequence[str]) -> JobSteps:
     """Return the steps for the projects at ``paths``. Packages come before the login: their scripts don't get it."""
-    projects = {path: project for path in sorted(set(paths)) if (project := read_project(top / path))}
-    languages = dict.fromkeys(step for project in projects.values() for step in _language_steps(project, top))
+    projects = {
+        path: project for path in sorted(set(paths)) if (project := read_project(top / path))
+    }
+    languages = dict.fromkeys(
+        step for project in projects.values() for step in _language_steps(project, top)
+    )
     install = "".join([_PULUMI, *languages, *map(_install_step, projects)])
     return JobSteps(install, _LOGIN, to_do=_TO_DO if paths else f"{_TO_DO} {_NO_STACKS}")
 
 
 def _language_steps(project: Project, top: Path) -> Iterator[str]:
-    yield _LANGUAGES.get(project.runtime, "# Here goes the language of a program that is in none of the usual ones.\n")
+    yield _LANGUAGES.get(
+        project.runtime,
+        "# Here goes the language of a program that is in none of the usual ones.\n",
+    )
     option, install, managers = _MANAGERS.get(project.runtime, ("", "", {}))
     named = project.text("runtime", "options", option)
     places = [place for place in project.file.parents if place.is_relative_to(top)]

@@ -8,7 +8,9 @@ from pathlib import Path
 from sluiceway.adapters.source_tree import directories
 
 _UPWARDS = re.compile(rb"(?<![\w.-])(?:\.\./)+[\w@+.-][\w@+./-]*")
-_READ = re.compile(r".*\.(?:[cm]?[jt]sx?|py|go|[cf]s|[cf]sproj|java|gradle|kts|ya?ml|json|toml|txt|mod|work|xml)")
+_READ = re.compile(
+    r".*\.(?:[cm]?[jt]sx?|py|go|[cf]s|[cf]sproj|java|gradle|kts|ya?ml|json|toml|txt|mod|work|xml)"
+)
 _LOCK_FILES = {"package-lock.json", "pnpm-lock.yaml"}
 _LARGEST = 1 << 20
 _MOST_FILES = 2_000
@@ -29,9 +31,13 @@ def mentioned_paths(starts: Iterable[Path], top: Path | None) -> set[Path]:
                 continue
             read.add(file)
             # A program opens files from the project's directory, and imports them from its own.
-            paths = (_place(base / name) for name in _names_in(file) for base in {file.parent, own[0]})
+            paths = (
+                _place(base / name) for name in _names_in(file) for base in {file.parent, own[0]}
+            )
             for path in paths:
-                is_apart = not any(path.is_relative_to(start) or start.is_relative_to(path) for start in own)
+                is_apart = not any(
+                    path.is_relative_to(start) or start.is_relative_to(path) for start in own
+                )
                 is_inside = top is None or Path(os.path.realpath(path)).is_relative_to(top)
                 if is_apart and is_inside and path not in mentioned:
                     mentioned.add(path)
@@ -42,7 +48,10 @@ def mentioned_paths(starts: Iterable[Path], top: Path | None) -> set[Path]:
 def _place(path: Path) -> Path:
     """Return what a name stands for: itself, or the directory of the module that it imports."""
     path = Path(os.path.normpath(path))
-    is_module = not os.path.lexists(path) or (os.path.isfile(path) and path.suffix in (".js", ".ts", ".mjs", ".cjs"))  # noqa: PTH113 - Path's own raises
+    # Path's own raises
+    is_module = not os.path.lexists(path) or (
+        os.path.isfile(path) and path.suffix in (".js", ".ts", ".mjs", ".cjs")  # noqa: PTH113
+    )
     siblings = (path.with_suffix(suffix) for suffix in (".ts", ".js", ".tsx", ".mts") if path.name)
     return path.parent if is_module and any(map(os.path.lexists, siblings)) else path
 
@@ -56,7 +65,11 @@ def _sources(place: Path) -> Iterator[Path]:
         if "pyvenv.cfg" in names:
             installed.append(Path(directory))
         if not any(map(Path(directory).is_relative_to, installed)):
-            yield from (place / directory / name for name in names if _READ.fullmatch(name) and name not in _LOCK_FILES)
+            yield from (
+                place / directory / name
+                for name in names
+                if _READ.fullmatch(name) and name not in _LOCK_FILES
+            )
 
 
 def _names_in(file: Path) -> set[str]:

@@ -9,9 +9,13 @@ from collections.abc import Iterator
 from itertools import pairwise
 from typing import Any, Literal, NamedTuple
 
-_PATH_CONTEXT = re.compile(r"path|dir|glob|walk|archive|asset|open|file|read|[\w)] / [\"']", re.IGNORECASE)
+_PATH_CONTEXT = re.compile(
+    r"path|dir|glob|walk|archive|asset|open|file|read|[\w)] / [\"']", re.IGNORECASE
+)
 _LOOKS_LIKE_A_PATH = re.compile(r"[^/]/|\.[\w*]|\A\.\.?\Z")
-_OPENED_FOR_WRITING = re.compile(r"""\bopen\(\s*(["'])[^"'\n]{1,300}\1\s*,\s*(?:mode\s*=\s*)?["'][wax][bt]?["']""")
+_OPENED_FOR_WRITING = re.compile(
+    r"""\bopen\(\s*(["'])[^"'\n]{1,300}\1\s*,\s*(?:mode\s*=\s*)?["'][wax][bt]?["']"""
+)
 _WORD_BREAK = re.compile(r"""[\s"'`=,;:|&<>()\[\]]+""")
 _IMPORT = re.compile(r"(?:^|[;:])[ \t]*(?:from[ \t]+(\w+)|import[ \t]+([\w., \t]+))", re.MULTILINE)
 _STEP_UP = re.compile(r"\.parent\b|dirname\(|\.Dir\(|[gG]etParent")
@@ -38,14 +42,20 @@ class Mention(NamedTuple):
 def mentions_in_string(value: str, *, in_path_context: bool = False) -> Iterator[Mention]:
     """Yield a string, and the paths among its words: it may be a command line."""
     if 0 < len(value) <= _LONGEST_PATH:
-        yield Mention(value, "path" if in_path_context or _LOOKS_LIKE_A_PATH.search(value) else "word")
+        yield Mention(
+            value, "path" if in_path_context or _LOOKS_LIKE_A_PATH.search(value) else "word"
+        )
     words = _WORD_BREAK.split(value)
     if len(words) > 1:
         yield from (Mention(word, "path") for word in words if _is_path_word(word))
 
 
 def _is_path_word(word: str) -> bool:
-    return len(word) <= _LONGEST_PATH and bool(word.strip("./")) and bool(_LOOKS_LIKE_A_PATH.search(word))
+    return (
+        len(word) <= _LONGEST_PATH
+        and bool(word.strip("./"))
+        and bool(_LOOKS_LIKE_A_PATH.search(word))
+    )
 
 
 def mentions_in_source(source: str) -> Iterator[Mention]:
@@ -57,7 +67,11 @@ def mentions_in_source(source: str) -> Iterator[Mention]:
             for literal, _ in pairwise(line.split(quote)[1:]):
                 yield from mentions_in_string(literal, in_path_context=in_path_context)
         # A line may lie inside a string of several lines.
-        yield from (Mention(word, "path") for word in _WORD_BREAK.split(line) if "/" in word and _is_path_word(word))
+        yield from (
+            Mention(word, "path")
+            for word in _WORD_BREAK.split(line)
+            if "/" in word and _is_path_word(word)
+        )
     for package, modules in _IMPORT.findall(source):
         for module in (package or modules).split(","):
             if name := re.match(r"\s*(\w+)", module):
@@ -74,9 +88,17 @@ def mentions_in_manifest(manifest: str) -> Iterator[Mention]:
 
 def mentions_in_yaml(program: Any) -> Iterator[Mention]:
     """Yield the strings of a parsed YAML program. Those of providers, such as a kubeconfig, are left out."""
-    strings = [(key, node) for key, node in _entries(program, skip_providers=True) if isinstance(node, str)]
-    arguments = [node for key, node in _entries(program, skip_providers=True) if _FILE_FUNCTION.fullmatch(key)]
-    has_computed_path = any(not isinstance(argument, str) or "${" in argument for argument in arguments)
+    strings = [
+        (key, node) for key, node in _entries(program, skip_providers=True) if isinstance(node, str)
+    ]
+    arguments = [
+        node
+        for key, node in _entries(program, skip_providers=True)
+        if _FILE_FUNCTION.fullmatch(key)
+    ]
+    has_computed_path = any(
+        not isinstance(argument, str) or "${" in argument for argument in arguments
+    )
     for key, value in strings:
         yield from mentions_in_string(value, in_path_context=has_computed_path)
         if _FILE_FUNCTION.fullmatch(key):
@@ -85,7 +107,9 @@ def mentions_in_yaml(program: Any) -> Iterator[Mention]:
 
 def calls_functions(program: Any) -> bool:
     """Tell whether a parsed YAML program calls a function of a provider."""
-    return any(_PROVIDER_FUNCTION.fullmatch(key) for key, _ in _entries(program, skip_providers=False))
+    return any(
+        _PROVIDER_FUNCTION.fullmatch(key) for key, _ in _entries(program, skip_providers=False)
+    )
 
 
 def _entries(tree: Any, *, skip_providers: bool) -> Iterator[tuple[str, Any]]:

@@ -34,7 +34,9 @@ class PathSearch:
         if mention.text.startswith("/"):
             absolute = real_path(Path(mention.text))
             # Other absolute paths are mostly those of a container, and the runner's own files differ from job to job.
-            if (mention.use == "file" or absolute.is_relative_to(self._top)) and os.path.lexists(absolute):
+            if (mention.use == "file" or absolute.is_relative_to(self._top)) and os.path.lexists(
+                absolute
+            ):
                 yield absolute
         spellings = list(_spellings(mention))
         for base in bases:
@@ -42,13 +44,21 @@ class PathSearch:
                 yield from self._follow(base, segments)
 
     def _follow(self, base: Path, segments: list[str]) -> list[Path]:
-        has_fixed_name = any(re.search(r"[^\W_]", _EXTENSION.sub("", segment)) for segment in segments)
-        takes_any = has_fixed_name or (self._open_patterns and bool(_EXTENSION.search(segments[-1])))
+        has_fixed_name = any(
+            re.search(r"[^\W_]", _EXTENSION.sub("", segment)) for segment in segments
+        )
+        takes_any = has_fixed_name or (
+            self._open_patterns and bool(_EXTENSION.search(segments[-1]))
+        )
         paths = [base]
         for segment in segments:
             if segment == "**":  # the directory so far, with all below it
                 return paths if has_fixed_name else []
-            paths = [child for path in paths for child in self._children(path, segment, takes_any=takes_any)]
+            paths = [
+                child
+                for path in paths
+                for child in self._children(path, segment, takes_any=takes_any)
+            ]
             if not paths:
                 break
         return paths
@@ -64,7 +74,11 @@ class PathSearch:
         if "*" not in segment:
             return []
         matches = (name for name in names - _NOT_SEARCHED if glob_matches(segment, name))
-        return [directory / name for name in matches if takes_any or self._is_named_after_a_word(name, segment)]
+        return [
+            directory / name
+            for name in matches
+            if takes_any or self._is_named_after_a_word(name, segment)
+        ]
 
     def _is_named_after_a_word(self, name: str, segment: str) -> bool:
         return bool(_EXTENSION.search(segment)) and name.rpartition(".")[0] in self._words
@@ -88,10 +102,12 @@ def _spellings(mention: Mention) -> Iterator[list[str]]:
         if not segments:
             continue
         yield segments
-        if segments[0] == "*" and segments[1:]:  # the gap is the directory that the path starts from
+        # the gap is the directory that the path starts from
+        if segments[0] == "*" and segments[1:]:
             yield segments[1:]
         if _EXTENSION.fullmatch(spelling):  # an extension, which is joined to a computed name
             yield [f"*{spelling}"]
-        if segments[0] in (".", "..") and segments[-1] not in (".", ".."):  # an import of JavaScript or TypeScript
+        # an import of JavaScript or TypeScript
+        if segments[0] in (".", "..") and segments[-1] not in (".", ".."):
             stem = re.sub(r"\.[mc]?js\Z", "", segments[-1])
             yield from ([*segments[:-1], stem + suffix] for suffix in _SCRIPT_SUFFIXES)

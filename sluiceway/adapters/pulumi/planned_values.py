@@ -8,7 +8,13 @@ from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.json_trees import Tree, child, items, loaded, mapping, text
 from sluiceway.adapters.pulumi.decryption import decrypt, stack_outputs
 from sluiceway.adapters.pulumi.events import Step, is_provider
-from sluiceway.adapters.pulumi.properties import has_unknown, holds_resource, is_hidden, marks, surely_differ
+from sluiceway.adapters.pulumi.properties import (
+    has_unknown,
+    holds_resource,
+    is_hidden,
+    marks,
+    surely_differ,
+)
 from sluiceway.adapters.unreadable import Unreadable
 
 _PLAN = "the saved plan"
@@ -23,7 +29,9 @@ class PlannedValues:
     """Decrypted. Those of providers are left out: their secrets are credentials, which differ from job to job."""
 
     @classmethod
-    def read(cls, place: Workplace, plan: bytes | None, root: Step | None, stack_file: Path) -> "PlannedValues":
+    def read(
+        cls, place: Workplace, plan: bytes | None, root: Step | None, stack_file: Path
+    ) -> "PlannedValues":
         """Read and decrypt a plan. Raises :class:`Unreadable`."""
         if plan is None:
             return cls()
@@ -46,19 +54,31 @@ class PlannedValues:
 
     def is_unchanged(self, step: Step, key: str) -> bool:
         """Tell whether a value is known to equal the state's. A plan leaves out keys that begin with an underscore."""
-        return step.urn in self.changed_keys and key not in self.changed_keys[step.urn] and not key.startswith("_")
+        return (
+            step.urn in self.changed_keys
+            and key not in self.changed_keys[step.urn]
+            and not key.startswith("_")
+        )
 
     def changed_secret_outputs(self, place: Workplace, root: Step) -> set[str]:
         """Return the stack's outputs that hold a secret and change. Both sides read the same in the events."""
         planned, printed = self.new_values.get(root.urn, {}), printed_values(root)
-        names = {name for name in planned if name in mapping(root.old.get("outputs")) and is_hidden(printed.get(name))}
+        names = {
+            name
+            for name in planned
+            if name in mapping(root.old.get("outputs")) and is_hidden(printed.get(name))
+        }
         # The plan lists these whether or not they change: an exported resource has one more key in a preview.
-        doubtful = {name for name in names if holds_resource(planned[name]) or has_unknown(planned[name])}
+        doubtful = {
+            name for name in names if holds_resource(planned[name]) or has_unknown(planned[name])
+        }
         stored = stack_outputs(place, place.stack.name or "") if doubtful else None
         if stored is None:
             return names
         return names - {
-            name for name in doubtful if not (marks(planned[name]) or surely_differ(stored.get(name), planned[name]))
+            name
+            for name in doubtful
+            if not (marks(planned[name]) or surely_differ(stored.get(name), planned[name]))
         }
 
 

@@ -37,7 +37,9 @@ OPTIONS_UNSEEN = (
     "changes of options such as deletedWith. A trigger that is no secret, such as a version number, avoids that"
 )
 
-_NO_KEY = "the key for that is in the state once a provider was deployed. SLUICEWAY_SEAL_KEY can stand in"
+_NO_KEY = (
+    "the key for that is in the state once a provider was deployed. SLUICEWAY_SEAL_KEY can stand in"
+)
 _VERSION_FITS = "pulumi's version fits"
 
 
@@ -84,7 +86,12 @@ def preview(place: Workplace, *, keep: bool) -> Preview | Failure:
 
 
 def preview_of(
-    place: Workplace, reading: Reading, changes: tuple[Change, ...], stated: Mapping[str, str], *, keep: bool
+    place: Workplace,
+    reading: Reading,
+    changes: tuple[Change, ...],
+    stated: Mapping[str, str],
+    *,
+    keep: bool,
 ) -> StackPreview:
     """Return the preview that shows ``changes``. The plan file of ``reading`` goes, unless it is to ``keep`` it."""
     if not keep:
@@ -117,7 +124,9 @@ class _Request:
     document: bool = True
 
     def command(self, place: Workplace, config_file: Path | None) -> Command:
-        return commands.preview(place, self.plan, config_file, refresh=self.refresh, document=self.document)
+        return commands.preview(
+            place, self.plan, config_file, refresh=self.refresh, document=self.document
+        )
 
     def create_files(self, cleanup: ExitStack) -> None:
         for file in (self.plan, commands.event_log(self.plan)):
@@ -141,14 +150,20 @@ def read_preview(
         return reading
 
 
-def _run_and_read(place: Workplace, request: _Request, context: Context | None) -> Reading | Failure:
+def _run_and_read(
+    place: Workplace, request: _Request, context: Context | None
+) -> Reading | Failure:
     if context:
         outcome = place.runner.run(request.command(place, context.config_file))
     elif isinstance(answer := _with_context(place, request), Failure):
         return answer
     else:
         context, outcome = answer
-    if outcome.ended == "exited" and outcome.exit_code and commands.SECRET_TRIGGER_PANIC in outcome.stderr:
+    if (
+        outcome.ended == "exited"
+        and outcome.exit_code
+        and commands.SECRET_TRIGGER_PANIC in outcome.stderr
+    ):
         request = replace(request, document=False)
         outcome = place.runner.run(request.command(place, context.config_file))
     return _read(place, request, context, outcome)
@@ -159,7 +174,11 @@ def _with_context(place: Workplace, request: _Request) -> tuple[Context, Outcome
     project = read_project(place.directory) or Project(place.directory / "Pulumi.yaml")
     if refusal := next(encrypted_with_sops(place.stack, place.root, project), None):
         return Failure(refusal)
-    version = None if _VERSION_FITS in place.shared else place.runner.start(commands.version_command(place.root))
+    version = (
+        None
+        if _VERSION_FITS in place.shared
+        else place.runner.start(commands.version_command(place.root))
+    )
     config_file = private_copy(place, project)
     command = request.command(place, config_file)
     # The preview writes a key into a private copy, so it must not start while `config` reads that.
@@ -173,11 +192,15 @@ def _with_context(place: Workplace, request: _Request) -> tuple[Context, Outcome
     config = Config.of(outcomes[0].stdout) if succeeded(outcomes[0]) else None
     place.conceal(config.secrets if config else ())
     outcome = (running or place.runner.start(command)).wait()
-    failed = next((pair for pair in zip(side_commands, outcomes, strict=True) if not succeeded(pair[1])), None)
+    failed = next(
+        (pair for pair in zip(side_commands, outcomes, strict=True) if not succeeded(pair[1])), None
+    )
     if config and not failed:
         state = State.of(outcomes[1].stdout)
         place.conceal([state.key])
-        return Context(project, config, state, project.stack_file(place.stack.name or ""), config_file), outcome
+        return Context(
+            project, config, state, project.stack_file(place.stack.name or ""), config_file
+        ), outcome
     stream = Stream.of(Printout.of(outcome.stdout).events, "")
     if stream.diagnostics:
         place.relay(WITHHELD)
@@ -187,7 +210,11 @@ def _with_context(place: Workplace, request: _Request) -> tuple[Context, Outcome
 
 
 def heard(
-    place: Workplace, command: Command, outcome: Outcome, config: Config, earlier: Sequence[Step] = ()
+    place: Workplace,
+    command: Command,
+    outcome: Outcome,
+    config: Config,
+    earlier: Sequence[Step] = (),
 ) -> tuple[Stream, Secrets] | Failure:
     """Return the whole stream of a command that ended well, and relay its diagnostics. Raises :class:`Unreadable`.
 
@@ -202,13 +229,17 @@ def heard(
     return stream, secrets
 
 
-def _read(place: Workplace, request: _Request, context: Context, outcome: Outcome) -> Reading | Failure:
+def _read(
+    place: Workplace, request: _Request, context: Context, outcome: Outcome
+) -> Reading | Failure:
     answer = heard(place, request.command(place, context.config_file), outcome, context.config)
     if isinstance(answer, Failure):
         return answer
     stream, secrets = answer
     printout, root = Printout.of(outcome.stdout), stream.root
-    values = PlannedValues.read(place, printout.plan, root, context.config_file or context.stack_file)
+    values = PlannedValues.read(
+        place, printout.plan, root, context.config_file or context.stack_file
+    )
     options = ResourceOptions(context.state.options, printout.document, stream.closed)
     hidden = Hidden(
         options,
@@ -220,7 +251,9 @@ def _read(place: Workplace, request: _Request, context: Context, outcome: Outcom
     changes = planned(stream.closed, secrets, hidden)
     new_objects = (change.step for change in changes if change.change.op in ("create", "replace"))
     autonaming = context.config.values.get("pulumi:autonaming", "")
-    names = RandomNames(new_objects, autonaming, lambda: _steps_of_another_preview(place, request, context))
+    names = RandomNames(
+        new_objects, autonaming, lambda: _steps_of_another_preview(place, request, context)
+    )
     file = request.plan if place.stack.options.get("exactPlan", True) else None
     if file and root:
         leave_open(file, root, values.of(root))
@@ -233,7 +266,9 @@ def _read(place: Workplace, request: _Request, context: Context, outcome: Outcom
         digest_of(file) if file else "",
         request.refresh,
         tuple(changes),
-        sort_changes([with_values(change, secrets, place.shows, names.are_in) for change in changes]),
+        sort_changes(
+            [with_values(change, secrets, place.shows, names.are_in) for change in changes]
+        ),
         sealer.cover(changes, stream, is_open_ended=not (file and request.document)),
         secrets,
         options_unseen=not request.document,
@@ -245,7 +280,11 @@ def _changed_provider_settings(values: PlannedValues, context: Context) -> dict[
     changed = {urn: keys for urn, keys in values.changed_keys.items() if keys and is_provider(urn)}
     in_files = context.keys_in_files if changed else set()
     return {
-        urn: [key for key in keys if f"{type_and_name(urn)[0].removeprefix(PROVIDER)}:{key}" in in_files]
+        urn: [
+            key
+            for key in keys
+            if f"{type_and_name(urn)[0].removeprefix(PROVIDER)}:{key}" in in_files
+        ]
         for urn, keys in changed.items()
     }
 
@@ -268,9 +307,21 @@ def tool_diff(place: Workplace) -> ToolDiff | Failure:
     with reading:
         of_the_state = conceal_state(place, reading.secrets) if reading.changes else []
         if of_the_state is None:
-            what = "The diff is not shown: the state's secrets, which it may hold, could not be read"
-            return Failure(Reason("tool-error", what, "Check that `pulumi stack export --show-secrets` works here."))
+            what = (
+                "The diff is not shown: the state's secrets, which it may hold, could not be read"
+            )
+            return Failure(
+                Reason(
+                    "tool-error",
+                    what,
+                    "Check that `pulumi stack export --show-secrets` works here.",
+                )
+            )
     place.conceal(list(reading.secrets.as_in_a_diff(of_the_state)))
     command = commands.preview_for_a_person(place, reading.context.config_file)
     outcome = place.runner.run(command)
-    return ToolDiff(differs=bool(reading.changes)) if succeeded(outcome) else failure(place, command, outcome)
+    return (
+        ToolDiff(differs=bool(reading.changes))
+        if succeeded(outcome)
+        else failure(place, command, outcome)
+    )

@@ -33,4 +33,6 @@ class Printout:
             return cls(events, b"", plan)
         installer_output = printed[: start.start()]
         document = printed[start.start() : printed.rfind(b"\n}") + 2]
-        return cls(installer_output + b"\n" + events if installer_output else events, document, plan)
+        return cls(
+            installer_output + b"\n" + events if installer_output else events, document, plan
+        )

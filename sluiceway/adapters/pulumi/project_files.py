@@ -47,7 +47,9 @@ _MANIFEST = re.compile(
 _TEST_OR_TOOL_CONFIG = re.compile(r"test_.*|conftest\.py|.*(?:_test|\.test|\.spec|\.config)\.\w+")
 """Sources that are no part of the program unless it imports them. They name the reports that a job writes."""
 _STACK_FILE = re.compile(r"Pulumi\..+\.(?:json|ya?ml)", re.DOTALL)
-_INSTALLED = frozenset({"node_modules", "site-packages", "__pycache__", ".git", ".pulumi", ".terraform"})
+_INSTALLED = frozenset(
+    {"node_modules", "site-packages", "__pycache__", ".git", ".pulumi", ".terraform"}
+)
 _GENERATED = frozenset({"obj", "target", "sdks", "dist", "coverage"})
 _GENERATED_IF_UNTRACKED = frozenset({"bin", "build", "vendor"})
 _PROGRAM_KEYS = ("config", "configuration", "variables", "resources", "outputs", "components")
@@ -67,7 +69,8 @@ class ProjectFiles:
     def digest(self) -> str:
         """Return a digest of the files as they are now. It is unkeyed, so it must not leave the process."""
         programs = sorted(
-            (os.path.relpath(file, self.base), digest_of_yaml(content_of(file))) for file in self.yaml_programs
+            (os.path.relpath(file, self.base), digest_of_yaml(content_of(file)))
+            for file in self.yaml_programs
         )
         return digest_of_files(self.files, self.base) + ascii(programs)
 
@@ -98,7 +101,10 @@ class FileCollector:
         self._place, self._project = place, project
         self._root = real_path(place.root)
         self._top = top_of(place.root) or self._root
-        self._home, self._program = real_path(project.file.parent), real_path(project.program_directory)
+        self._home, self._program = (
+            real_path(project.file.parent),
+            real_path(project.program_directory),
+        )
         self._plugins = {real_path(path) for path in project.plugin_paths}
         self._suffixes = _SOURCES.get(project.runtime, _ANY_SOURCE)
         neighbours = {real_path(place.root / stack.path) for stack in place.neighbours}
@@ -117,9 +123,16 @@ class FileCollector:
         unlisted = {file.parent for file in files - self._tracked if file.is_relative_to(self._top)}
         if unlisted and self._has_git:
             self._list_tracked(unlisted)
-        untracked = {file for file in files - self._tracked if os.path.isfile(file)} if self._has_git else set()
+        untracked = (
+            {file for file in files - self._tracked if os.path.isfile(file)}
+            if self._has_git
+            else set()
+        )
         return ProjectFiles(
-            self._home, frozenset(files | self._assets), frozenset(self._programs), frozenset(untracked)
+            self._home,
+            frozenset(files | self._assets),
+            frozenset(self._programs),
+            frozenset(untracked),
         )
 
     def add_asset(self, path: str) -> None:
@@ -127,19 +140,30 @@ class FileCollector:
         if "\0" not in path:
             target = real_path(self._program / path)
             is_directory = os.path.isdir(target)
-            self._assets.update(walk_files(target, lambda below: below.name == ".pulumi") if is_directory else [target])
+            self._assets.update(
+                walk_files(target, lambda below: below.name == ".pulumi")
+                if is_directory
+                else [target]
+            )
 
     def add_paths_in(self, values: Iterable[str]) -> None:
         """Add the files that inputs name, such as a script or a chart: their provider reads them during the deploy."""
         search = PathSearch(self._top, (), open_patterns=False)
         for mention in {mention for value in set(values) for mention in mentions_in_string(value)}:
             # A string that begins with a slash is no relative path here, and one with a wildcard is a policy's.
-            bases = () if mention.text.startswith("/") or re.search(r"[*{%]", mention.text) else (self._program,)
+            bases = (
+                ()
+                if mention.text.startswith("/") or re.search(r"[*{%]", mention.text)
+                else (self._program,)
+            )
             for path in search.resolve(mention, bases):
                 if not os.path.isdir(path):
                     self._named.add(real_path(path.parent) / path.name)
                 elif real_path(path).is_relative_to(self._top) and not _is_installed(path):
-                    self._add_directory(real_path(path), with_untracked=not self._home.is_relative_to(real_path(path)))
+                    self._add_directory(
+                        real_path(path),
+                        with_untracked=not self._home.is_relative_to(real_path(path)),
+                    )
 
     def add_project(self, config_values: Iterable[str]) -> None:
         """Add the whole project, and all that its code or its config names."""
@@ -148,9 +172,14 @@ class FileCollector:
             self._add_directory(directory, with_untracked=False)
         self._add_declared_inputs()
         self._files.update(path for path in self._plugins if os.path.isfile(path))
-        if (main := self._project.text("main")) and os.path.isfile(entry_point := self._home / main):
+        if (main := self._project.text("main")) and os.path.isfile(
+            entry_point := self._home / main
+        ):
             self._files.add(real_path(entry_point.parent) / entry_point.name)
-        mentions = {Mention(self._place.stack.name or "", "word"), *mentions_in_yaml(parsed_programs(self._project))}
+        mentions = {
+            Mention(self._place.stack.name or "", "word"),
+            *mentions_in_yaml(parsed_programs(self._project)),
+        }
         for value in config_values:
             mentions.update(mentions_in_string(value), [Mention(value, "config")])
         self._follow(mentions)
@@ -169,7 +198,10 @@ class FileCollector:
             everywhere = set().union(*by_directory.values())
             words.update(mention.text for mention in everywhere)
             search = PathSearch(self._top, words, open_patterns=not self._has_git)
-            lookups = [(tuple(bases), everywhere), *(((source,), own) for source, own in by_directory.items())]
+            lookups = [
+                (tuple(bases), everywhere),
+                *(((source,), own) for source, own in by_directory.items()),
+            ]
             named = {
                 (path, mention.use)
                 for starts, group in lookups
@@ -202,20 +234,35 @@ class FileCollector:
         if with_untracked:
             others = walk_files(directory, self._is_no_input)
         else:
-            others = (file for file in walk_files(directory, self._holds_no_source) if self._is_source(file))
+            others = (
+                file
+                for file in walk_files(directory, self._holds_no_source)
+                if self._is_source(file)
+            )
         files = {*tracked, *(real_path(file.parent) / file.name for file in others)}
-        left_out = {parent for parent in {file.parent for file in files} if self._is_left_out(parent, directory)}
-        self._files.update(file for file in files if file.parent not in left_out and not self._is_stack_data(file))
+        left_out = {
+            parent
+            for parent in {file.parent for file in files}
+            if self._is_left_out(parent, directory)
+        }
+        self._files.update(
+            file for file in files if file.parent not in left_out and not self._is_stack_data(file)
+        )
 
     def _add_declared_inputs(self) -> None:
         """Add the files that the stack's ``inputs`` match."""
         for glob in self._place.stack.inputs:
             segments = glob.split("/")
             fixed = list(takewhile(lambda segment: not re.search(r"[*?]", segment), segments[:-1]))
-            directory, pattern = real_path(self._root.joinpath(*fixed)), "/".join(segments[len(fixed) :])
+            directory, pattern = (
+                real_path(self._root.joinpath(*fixed)),
+                "/".join(segments[len(fixed) :]),
+            )
             tracked = self._list_tracked([directory])
             for file in tracked if self._has_git else walk_files(directory, _is_installed):
-                if glob_matches(pattern, os.path.relpath(file, directory)) and not self._is_stack_data(file):
+                if glob_matches(
+                    pattern, os.path.relpath(file, directory)
+                ) and not self._is_stack_data(file):
                     self._files.add(file)
 
     def _list_tracked(self, directories: Iterable[Path]) -> set[Path]:
@@ -227,7 +274,8 @@ class FileCollector:
     def _is_source(self, file: Path) -> bool:
         """Tell whether a file is part of the program even if git does not track it."""
         suffixes = _ANY_SOURCE if self._is_in_plugin(file) else self._suffixes
-        if self._has_git:  # JavaScript counts only if it is imported: reports and compilers leave a lot of it around
+        # JavaScript counts only if it is imported: reports and compilers leave a lot of it around
+        if self._has_git:
             return file.suffix in suffixes and file.suffix not in _JAVASCRIPT
         return file.suffix in suffixes or bool(suffixes and _MANIFEST.fullmatch(file.name))
 
@@ -250,18 +298,24 @@ class FileCollector:
 
     def _is_no_input(self, directory: Path) -> bool:
         """Tell whether the untracked files of a subdirectory are left out. The code may still name them."""
-        is_generated = directory.name in _GENERATED or directory.name.endswith(("_cache", ".egg-info"))
+        is_generated = directory.name in _GENERATED or directory.name.endswith(
+            ("_cache", ".egg-info")
+        )
         return is_generated or _is_installed(directory) or self._is_other_stack(directory)
 
     def _is_left_out(self, directory: Path, start: Path) -> bool:
         """Tell whether a directory below ``start`` belongs to another stack or to a backend."""
-        between = takewhile(lambda parent: not start.is_relative_to(parent), (directory, *directory.parents))
+        between = takewhile(
+            lambda parent: not start.is_relative_to(parent), (directory, *directory.parents)
+        )
         return any(parent.name == ".pulumi" or self._is_other_stack(parent) for parent in between)
 
     def _is_other_stack(self, directory: Path) -> bool:
         if self._program.is_relative_to(directory) or self._home.is_relative_to(directory):
             return False
-        return directory in self._other_stacks or any(os.path.isfile(directory / name) for name in PROJECT_FILES)
+        return directory in self._other_stacks or any(
+            os.path.isfile(directory / name) for name in PROJECT_FILES
+        )
 
     @staticmethod
     def _is_stack_data(file: Path) -> bool:
@@ -275,4 +329,8 @@ def _is_installed(directory: Path) -> bool:
 
 def _mentions_in(file: Path) -> Iterator[Mention]:
     content = content_of(file).decode("utf-8", "surrogateescape")
-    return mentions_in_manifest(content) if _MANIFEST.fullmatch(file.name) else mentions_in_source(content)
+    return (
+        mentions_in_manifest(content)
+        if _MANIFEST.fullmatch(file.name)
+        else mentions_in_source(content)
+    )

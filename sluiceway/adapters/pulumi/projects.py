@@ -53,7 +53,11 @@ class Project:
         value: Any = self.settings
         for key in keys:
             value = value.get(key) if isinstance(value, dict) else None
-        return value if isinstance(value, str) and value not in {"~", "null"} and "\0" not in value else ""
+        return (
+            value
+            if isinstance(value, str) and value not in {"~", "null"} and "\0" not in value
+            else ""
+        )
 
     @property
     def runtime(self) -> str:
@@ -80,7 +84,9 @@ class Project:
     @property
     def plugin_paths(self) -> list[Path]:
         """The plugins and packages that the project file takes from a relative path."""
-        paths = (self.file.parent / name for name in _plugin_paths(self) if name and "\0" not in name)
+        paths = (
+            self.file.parent / name for name in _plugin_paths(self) if name and "\0" not in name
+        )
         return [path for path in paths if os.path.lexists(path)]
 
     def stack_file(self, name: str) -> Path:
@@ -97,7 +103,11 @@ def read_project(directory: Path) -> Project | None:
     if isinstance(settings, Unreadable):
         return Project(file, broken=settings)
     project = Project(file, settings)
-    return project if project.text("name") else Project(file, settings, Unreadable("has no `name`: give it one"))
+    return (
+        project
+        if project.text("name")
+        else Project(file, settings, Unreadable("has no `name`: give it one"))
+    )
 
 
 def _is_file(path: Path) -> bool:
@@ -122,7 +132,11 @@ def read_mapping(file: Path) -> dict[str, Any] | Unreadable:
     if len(data) > LARGEST:
         return Unreadable(f"is larger than {LARGEST >> 20} MiB, and is not read: split it")
     document = _json(data) if file.suffix == ".json" else _yaml(data)
-    return document if isinstance(document, (dict, Unreadable)) else Unreadable("expected a mapping with a `name`")
+    return (
+        document
+        if isinstance(document, (dict, Unreadable))
+        else Unreadable("expected a mapping with a `name`")
+    )
 
 
 def _json(data: bytes) -> Any:
@@ -146,7 +160,9 @@ def _yaml(data: bytes) -> Any:
     if not isinstance(document, dict):
         return document
     merged = document.get("<<")
-    for source in {id(it): it for it in (merged if isinstance(merged, list) else [merged])}.values():
+    for source in {
+        id(it): it for it in (merged if isinstance(merged, list) else [merged])
+    }.values():
         for key, value in source.items() if isinstance(source, dict) else ():
             document.setdefault(key, value)
     return document
@@ -156,7 +172,9 @@ def _too_deep(data: bytes) -> int:
     """Return the line at which the first document is nested too deep, or 0: libyaml's loader would crash on it."""
     depth = 0
     for event in yaml.parse(data, yaml.CBaseLoader):
-        depth += isinstance(event, yaml.CollectionStartEvent) - isinstance(event, yaml.CollectionEndEvent)
+        depth += isinstance(event, yaml.CollectionStartEvent) - isinstance(
+            event, yaml.CollectionEndEvent
+        )
         if depth > DEEPEST:
             return event.start_mark.line + 1 if event.start_mark else 1
         if isinstance(event, yaml.DocumentEndEvent):
@@ -173,7 +191,11 @@ def sightings(path: str, root: Path) -> list[Sighting]:
     if wrong := _leaves_the_repo(project, root):
         return [Sighting("", file, wrong)]
     found = [
-        Sighting(match["name"], _from_root(project.stack_directory / match[0], root), _wrong_with(match, project, root))
+        Sighting(
+            match["name"],
+            _from_root(project.stack_directory / match[0], root),
+            _wrong_with(match, project, root),
+        )
         for match in _stack_files(project)
     ]
     if found:
@@ -182,7 +204,14 @@ def sightings(path: str, root: Path) -> list[Sighting]:
         return [Sighting("", file, project.broken.problem, project.broken.line, harmless=True)]
     missing = _from_root(project.stack_file("NAME"), root)
     advice = f"commit {missing} for each of its stacks"
-    return [Sighting("", file, f"is a project without a stack file, so it has no row: {advice}", harmless=True)]
+    return [
+        Sighting(
+            "",
+            file,
+            f"is a project without a stack file, so it has no row: {advice}",
+            harmless=True,
+        )
+    ]
 
 
 def _stack_files(project: Project) -> Iterator[re.Match[str]]:
@@ -192,7 +221,9 @@ def _stack_files(project: Project) -> Iterator[re.Match[str]]:
         return
     for match in filter(None, map(_STACK_FILE.fullmatch, names)):
         file = project.stack_directory / match[0]
-        if _is_file(file) and not (match["name"].endswith(".deploy") and _holds_deployment_settings(file)):
+        if _is_file(file) and not (
+            match["name"].endswith(".deploy") and _holds_deployment_settings(file)
+        ):
             yield match
 
 
@@ -210,7 +241,11 @@ def _wrong_with(stack_file: re.Match[str], project: Project, root: Path) -> str:
     if stack_file["ending"] != project.file.suffix:
         remedy = "remove it" if _is_file(right) else "rename it"
         return f"is not read by Pulumi, which takes the ending of {project.file.name} and reads {right.name}: {remedy}"
-    return "" if _is_inside(right, root) else "is a link that leads out of the repo: put what it leads to there"
+    return (
+        ""
+        if _is_inside(right, root)
+        else "is a link that leads out of the repo: put what it leads to there"
+    )
 
 
 def _leaves_the_repo(project: Project, root: Path) -> str:
@@ -227,7 +262,9 @@ def _is_inside(path: Path, root: Path) -> bool:
         real = Path(os.path.realpath(path))
     except ValueError:
         return False
-    return real.is_relative_to(os.path.realpath(root)) or real.is_relative_to(top_of(root) or os.path.realpath(root))
+    return real.is_relative_to(os.path.realpath(root)) or real.is_relative_to(
+        top_of(root) or os.path.realpath(root)
+    )
 
 
 def _from_root(path: Path, root: Path) -> str:
@@ -238,10 +275,22 @@ def check(stack: Stack, root: Path) -> list[FileProblem]:
     """Return what is wrong with the stack's project file, or that the project has no such stack."""
     project = read_project(root / stack.path)
     if project is None:
-        return [FileProblem("path", f"{stack.path} holds no Pulumi.yaml: name the directory of a project")]
+        return [
+            FileProblem(
+                "path", f"{stack.path} holds no Pulumi.yaml: name the directory of a project"
+            )
+        ]
     if project.broken:
-        return [FileProblem("path", project.broken.problem, _from_root(project.file, root), project.broken.line)]
-    if stack.name and _STACK_NAME.fullmatch(stack.name) and _is_file(project.stack_file(stack.name)):
+        return [
+            FileProblem(
+                "path", project.broken.problem, _from_root(project.file, root), project.broken.line
+            )
+        ]
+    if (
+        stack.name
+        and _STACK_NAME.fullmatch(stack.name)
+        and _is_file(project.stack_file(stack.name))
+    ):
         return []
     names = [it.name for it in sightings(stack.path, root) if not it.problem]
     there = ", ".join(names[:_MOST_NAMED]) + (", …" if names[_MOST_NAMED:] else "")
@@ -249,7 +298,9 @@ def check(stack: Stack, root: Path) -> list[FileProblem]:
     if not stack.name:
         return [FileProblem("name", f"is required: the name of Pulumi's stack. {has}")]
     missing = _from_root(project.stack_file(stack.name), root)
-    return [FileProblem("name", f"there is no {missing}: mend the name, or commit that file. {has}")]
+    return [
+        FileProblem("name", f"there is no {missing}: mend the name, or commit that file. {has}")
+    ]
 
 
 def reads(stack: Stack, root: Path) -> tuple[str, ...]:
@@ -263,23 +314,35 @@ def reads(stack: Stack, root: Path) -> tuple[str, ...]:
     # Of a program that is one file, the files beside it are a part.
     if (main := project.text("main")) and _is_file(directory / main):
         places.add(_from_root((directory / main).parent, root))
-    globs = {glob for place in places for glob in (("**",) if place == "." else (place, f"{place}/**"))}
+    globs = {
+        glob for place in places for glob in (("**",) if place == "." else (place, f"{place}/**"))
+    }
     globs.add(_from_root(project.stack_file(stack.name or ""), root))
     starts = [directory, *(root / place for place in sorted(places))]
-    for path in mentioned_paths(starts, top_of(root)) - {Path(os.path.normpath(project.stack_directory.absolute()))}:
+    for path in mentioned_paths(starts, top_of(root)) - {
+        Path(os.path.normpath(project.stack_directory.absolute()))
+    }:
         globs |= {Guess(f"{_from_root(path, root)}{below}") for below in ("", "/**")}
     own = "" if stack.path == "." else f"{stack.path}/"
-    return tuple(sorted(glob for glob in globs if glob.startswith("../") or not f"{glob}/".startswith(own)))
+    return tuple(
+        sorted(glob for glob in globs if glob.startswith("../") or not f"{glob}/".startswith(own))
+    )
 
 
 def _plugin_paths(project: Project) -> Iterator[str]:
     plugins, packages = project.settings.get("plugins"), project.settings.get("packages")
     for kind in ("providers", "languages", "analyzers"):
         listed = plugins.get(kind) if isinstance(plugins, dict) else None
-        paths = (it.get("path") for it in listed if isinstance(it, dict)) if isinstance(listed, list) else ()
+        paths = (
+            (it.get("path") for it in listed if isinstance(it, dict))
+            if isinstance(listed, list)
+            else ()
+        )
         yield from (path for path in paths if isinstance(path, str) and not posixpath.isabs(path))
     # An alias repeats a package at no cost in the file, and must cost nothing here.
-    for package in {id(it): it for it in packages.values()}.values() if isinstance(packages, dict) else ():
+    for package in (
+        {id(it): it for it in packages.values()}.values() if isinstance(packages, dict) else ()
+    ):
         source = package.get("source") if isinstance(package, dict) else package
         if isinstance(source, str) and source.startswith("."):
             yield from (source, source.partition("@")[0])

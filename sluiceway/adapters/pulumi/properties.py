@@ -31,7 +31,8 @@ _WIDEST = 150
 _FILTERED = "[secret]"
 """What the engine puts in the place of a secret of the config, within any text."""
 _SEGMENT = re.compile(
-    r'\.?\["(?P<quoted>.*?)"\](?=\Z|[.\[])|\.?\[(?P<index>[0-9]{1,9})\]|\.?(?P<name>[^.\[]+)', re.DOTALL
+    r'\.?\["(?P<quoted>.*?)"\](?=\Z|[.\[])|\.?\[(?P<index>[0-9]{1,9})\]|\.?(?P<name>[^.\[]+)',
+    re.DOTALL,
 )
 
 
@@ -70,12 +71,17 @@ def texts(tree: Any) -> Iterator[str]:
 
 def is_withheld(tree: Any) -> bool:
     """Tell whether some of a value is not printed: it is secret, or not known yet."""
-    return any(is_marked(it) or (isinstance(it, str) and (UNKNOWN in it or _FILTERED in it)) for _, it in nodes(tree))
+    return any(
+        is_marked(it) or (isinstance(it, str) and (UNKNOWN in it or _FILTERED in it))
+        for _, it in nodes(tree)
+    )
 
 
 def is_hidden(tree: Any) -> bool:
     """Tell whether some of a value is not printed because it is secret."""
-    return any(is_marked(node) or (isinstance(node, str) and _FILTERED in node) for _, node in nodes(tree))
+    return any(
+        is_marked(node) or (isinstance(node, str) and _FILTERED in node) for _, node in nodes(tree)
+    )
 
 
 def holds_resource(tree: Any) -> bool:
@@ -91,7 +97,9 @@ def has_unknown(tree: Any) -> bool:
 def surely_differ(old: Any, new: Any) -> bool:
     """Tell whether two values differ, whatever the unknown parts of the new one turn out to be."""
     if isinstance(old, dict) and isinstance(new, dict):
-        return old.keys() != new.keys() - {EXPORTED} or any(surely_differ(old[key], new[key]) for key in old)
+        return old.keys() != new.keys() - {EXPORTED} or any(
+            surely_differ(old[key], new[key]) for key in old
+        )
     if isinstance(old, list) and isinstance(new, list):
         return len(old) != len(new) or any(map(surely_differ, old, new))
     return new != UNKNOWN and (type(old) is not type(new) or old != new)
@@ -113,12 +121,18 @@ class Secrets:
         self.marked_steps = [step for step in steps if step.has_marks]
         for step in steps:
             trees = self._trees[step.urn]
-            for tree in (side.get(part) for side in (step.old, step.new) for part in ("inputs", "outputs")):
-                if tree not in trees[-_STATES:]:  # most states are the same, in both events of a step
+            for tree in (
+                side.get(part) for side in (step.old, step.new) for part in ("inputs", "outputs")
+            ):
+                # most states are the same, in both events of a step
+                if tree not in trees[-_STATES:]:
                     trees.append(tree)
                     self._marks[step.urn].update(marks(tree) if step.has_marks else ())
         self._above = {
-            (urn, path[:end]) for urn, own in self._marks.items() for path in own for end in range(len(path))
+            (urn, path[:end])
+            for urn, own in self._marks.items()
+            for path in own
+            for end in range(len(path))
         }
         self.any_mark = bool(self._above)
         self.unmarked = {
@@ -142,9 +156,13 @@ class Secrets:
         plain = {found for trees in self._trees.values() for tree in trees for found in texts(tree)}
         for holder in filter(known.holds_secret, plain):
             values = list(_values_in(holder))
-            lines = (line.encode(errors="replace") for it in (holder, *values) for line in it.split("\n"))
+            lines = (
+                line.encode(errors="replace") for it in (holder, *values) for line in it.split("\n")
+            )
             yield from values
-            yield from (line[:_WIDEST].decode(errors="ignore") for line in lines if len(line) > _WIDEST)
+            yield from (
+                line[:_WIDEST].decode(errors="ignore") for line in lines if len(line) > _WIDEST
+            )
 
     def in_value(self, node: Any) -> bool:
         """Tell whether a value may not be shown."""

@@ -19,7 +19,9 @@ _KUBERNETES_NAME = "metadata.name"
 class RandomNames:
     """The random words in the names of new objects."""
 
-    def __init__(self, new_objects: Iterable[Step], autonaming: str, again: Callable[[], Sequence[Step]]) -> None:
+    def __init__(
+        self, new_objects: Iterable[Step], autonaming: str, again: Callable[[], Sequence[Step]]
+    ) -> None:
         """Find the words. ``again`` previews once more, and is called only if a provider does not vouch for a name."""
         self._words: set[str] = set()
         doubtful: dict[tuple[str, str], set[str]] = {}
@@ -37,7 +39,11 @@ class RandomNames:
 
     def without(self, value: str) -> str:
         """Return a string without the random words. Other resources have the name within an address or a policy."""
-        return _WORD.sub(lambda word: "*" if word[0] in self._words else word[0], value) if self._words else value
+        return (
+            _WORD.sub(lambda word: "*" if word[0] in self._words else word[0], value)
+            if self._words
+            else value
+        )
 
     def are_in(self, value: object) -> bool:
         """Tell whether a value is a string with such a word."""
@@ -48,7 +54,9 @@ def _names(step: Step) -> dict[str, str]:
     """Return the inputs that may be the object's name."""
     inputs = mapping(step.new.get("inputs"))
     defaults = items(inputs.get("__defaults"))
-    names = {key: text(value) for key, value in inputs.items() if key in defaults or _NAMING.search(key)}
+    names = {
+        key: text(value) for key, value in inputs.items() if key in defaults or _NAMING.search(key)
+    }
     return names | {_KUBERNETES_NAME: text(child(inputs.get("metadata"), "name"))}
 
 

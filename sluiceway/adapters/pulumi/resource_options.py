@@ -25,8 +25,21 @@ _SETS = {
     "replaceWith": "replaceWith",
 }
 """The state's field for each option that is an unordered list."""
-_WITH_NEW_STATE = ("same", "create", "update", "replace", "import", "create-replacement", "import-replacement")
-_HOOK_EVENTS = {"create": ("Create",), "update": ("Update",), "delete": ("Delete",), "replace": ("Create", "Delete")}
+_WITH_NEW_STATE = (
+    "same",
+    "create",
+    "update",
+    "replace",
+    "import",
+    "create-replacement",
+    "import-replacement",
+)
+_HOOK_EVENTS = {
+    "create": ("Create",),
+    "update": ("Update",),
+    "delete": ("Delete",),
+    "replace": ("Create", "Delete"),
+}
 _ALL_HOOK_EVENTS = ("Create", "Update", "Delete")
 
 
@@ -45,11 +58,16 @@ def options_of(resource: Any) -> Tree:
     dependencies = {("", text(urn)) for urn in items(resource.get("dependencies"))}
     dependencies |= {(name, text(urn)) for name, urns in by_property.items() for urn in items(urns)}
     options = {
-        **{name: sorted(items(resource.get(stored)), key=canonical) for name, stored in _SETS.items()},
+        **{
+            name: sorted(items(resource.get(stored)), key=canonical)
+            for name, stored in _SETS.items()
+        },
         _DEPENDS_ON: sorted(dependencies),
         "customTimeouts": resource.get("customTimeouts"),
         "deletedWith": resource.get("deletedWith"),
-        "hooks": {event: names for event, names in mapping(resource.get("resourceHooks")).items() if names},
+        "hooks": {
+            event: names for event, names in mapping(resource.get("resourceHooks")).items() if names
+        },
     }
     trigger = {} if resource.get(TRIGGER) is None else {TRIGGER: resource[TRIGGER]}
     return {name: value for name, value in options.items() if value} | trigger
@@ -58,13 +76,19 @@ def options_of(resource: Any) -> Tree:
 class ResourceOptions:
     """The options of each resource in the state, and in the program if the preview's ``document`` is there."""
 
-    def __init__(self, stored: Mapping[tuple[str, str], Tree], document: bytes | None, steps: Sequence[Step]) -> None:
+    def __init__(
+        self, stored: Mapping[tuple[str, str], Tree], document: bytes | None, steps: Sequence[Step]
+    ) -> None:
         """Read the document. Raises :class:`Unreadable`."""
         self._stored = stored
         self._declared = {} if document is None else _declared_options(document, steps)
         kept = [step for step in steps if step.old and step.new and step.op != "refresh"]
         self._new_urns = {text(step.old.get("urn")): step.urn for step in kept}
-        self._leaving = {urn for urn, _ in stored} - {step.urn for step in steps if step.new} - self._new_urns.keys()
+        self._leaving = (
+            {urn for urn, _ in stored}
+            - {step.urn for step in steps if step.new}
+            - self._new_urns.keys()
+        )
 
     def declared(self, step: Step) -> Tree:
         """Return the options that the program gives the step's resource."""
@@ -90,9 +114,13 @@ class ResourceOptions:
         """Return the kinds of hook that may run when the resource undergoes ``op``. An unknown kind may always run."""
         if step.op in ("same", "read"):
             return []
-        other_events = tuple(set(_ALL_HOOK_EVENTS).difference(_HOOK_EVENTS.get(op, _ALL_HOOK_EVENTS)))
+        other_events = tuple(
+            set(_ALL_HOOK_EVENTS).difference(_HOOK_EVENTS.get(op, _ALL_HOOK_EVENTS))
+        )
         kinds = {*self.stored(step).get("hooks", ()), *self.declared(step).get("hooks", ())}
-        return sorted(kind[:1].lower() + kind[1:] for kind in kinds if not kind.endswith(other_events))
+        return sorted(
+            kind[:1].lower() + kind[1:] for kind in kinds if not kind.endswith(other_events)
+        )
 
     def has_unstated_trigger(self, step: Step) -> bool:
         """Tell whether the resource's replacement trigger is secret or not known yet."""
@@ -106,7 +134,11 @@ class ResourceOptions:
 
         references = {
             _DEPENDS_ON: sorted(
-                {(name, renamed(urn)) for name, urn in options.get(_DEPENDS_ON, ()) if urn not in self._leaving}
+                {
+                    (name, renamed(urn))
+                    for name, urn in options.get(_DEPENDS_ON, ())
+                    if urn not in self._leaving
+                }
             ),
             "deletedWith": renamed(options.get("deletedWith")),
             "replaceWith": sorted(map(renamed, options.get("replaceWith", ())), key=canonical),
@@ -122,6 +154,11 @@ def _declared_options(document: bytes, steps: Sequence[Step]) -> dict[str, Tree]
         if child(entry, "op") in _WITH_NEW_STATE and child(entry, "newState")
     }
     for step in steps:
-        if step.op in _WITH_NEW_STATE and step.new and step.urn not in declared and not step.is_default_provider:
+        if (
+            step.op in _WITH_NEW_STATE
+            and step.new
+            and step.urn not in declared
+            and not step.is_default_provider
+        ):
             raise Unreadable(_DOCUMENT, f"the new state of {step.urn}")
     return declared

@@ -24,7 +24,9 @@ def leave_open(file: Path, root: Step, outputs: Tree) -> None:
     """
     whole = {name for name, value in outputs.items() if holds_resource(value)}
     plan = _read(file) if whole else {}
-    differences = mapping(child(child(child(plan.get("resourcePlans"), root.urn), "goal"), "outputDiff"))
+    differences = mapping(
+        child(child(child(plan.get("resourcePlans"), root.urn), "goal"), "outputDiff")
+    )
     if differences:
         for planned in (mapping(differences.get("adds")), mapping(differences.get("updates"))):
             planned.update(dict.fromkeys(whole & planned.keys(), UNKNOWN))
@@ -38,7 +40,8 @@ def leave_file_assets_open(file: Path, inputs: Mapping[str, Tree]) -> None:
     directory it finds none, and no deploy could match its plan. The seal covers the content.
     """
     keys = {
-        urn: {key for key, value in values.items() if _holds_unhashed_path(value)} for urn, values in inputs.items()
+        urn: {key for key, value in values.items() if _holds_unhashed_path(value)}
+        for urn, values in inputs.items()
     }
     plan = _read(file) if any(keys.values()) else {}
     for urn, resource_plan in mapping(plan.get("resourcePlans")).items():
@@ -63,7 +66,10 @@ def _read(file: Path) -> Tree:
 
 def cannot_hold(changes: Iterable[Planned]) -> Reason | None:
     """Return why the plan would stop half-way: it has the delete of a renamed resource under the wrong name."""
-    renamed = next((it.change for it in changes if it.change.previous_address and DELETED_FIRST in it.remarks), None)
+    renamed = next(
+        (it.change for it in changes if it.change.previous_address and DELETED_FIRST in it.remarks),
+        None,
+    )
     if renamed is None:
         return None
     return Reason(
@@ -83,15 +89,24 @@ def spared(stream: Stream, changes: Sequence[Planned]) -> list[str]:
     """
     replaced = {it.step.urn for it in changes if it.change.op == "replace"}
     stayed = replaced & {step.urn for step in stream.closed if step.op in ("same", "update")}
-    missed = [_NOT_NEEDED.fullmatch(it.message) for it in stream.diagnostics if it.severity == "error"]
+    missed = [
+        _NOT_NEEDED.fullmatch(it.message) for it in stream.diagnostics if it.severity == "error"
+    ]
     urns = [found[1] for found in missed if found and found[1] in stayed]
-    return urns if len(urns) == len(missed) and stream.root and not (stream.fault or stream.failed) else []
+    return (
+        urns
+        if len(urns) == len(missed) and stream.root and not (stream.fault or stream.failed)
+        else []
+    )
 
 
 def outputs_differ(stream: Stream, stderr: str) -> Reason | None:
     """Return why a deploy failed without a word: Pulumi does so when the stack's outputs are not as planned."""
     root = next((step for step in stream.begun if step.is_root and step.op != "refresh"), None)
-    said = [stderr, *(it.message if it.severity == "info#err" else it.severity for it in stream.diagnostics)]
+    said = [
+        stderr,
+        *(it.message if it.severity == "info#err" else it.severity for it in stream.diagnostics),
+    ]
     is_silent = not (stream.failed or any("error" in it.lower() for it in said))
     if not (root and is_silent and stream.has_summary) or stream.root:
         return None

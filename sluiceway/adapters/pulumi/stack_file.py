@@ -22,12 +22,16 @@ def encryption_settings(stack_file: Path) -> dict[str, str]:
     settings = read_mapping(stack_file)
     if not isinstance(settings, dict):
         return {}
-    return {name: value for name in ("secretsprovider", *_KEYS) if (value := text(settings.get(name)))}
+    return {
+        name: value for name in ("secretsprovider", *_KEYS) if (value := text(settings.get(name)))
+    }
 
 
 def encrypted_with_sops(stack: Stack, root: Path, project: Project | None) -> Iterator[Reason]:
     """Yield a refusal for the project file and the stack file if SOPS encrypted them: Pulumi takes them as they are."""
-    return encrypted_among([project.file, project.stack_file(stack.name or "")] if project else [], root)
+    return encrypted_among(
+        [project.file, project.stack_file(stack.name or "")] if project else [], root
+    )
 
 
 def private_copy(place: Workplace, project: Project) -> Path | None:

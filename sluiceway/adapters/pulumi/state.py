@@ -37,10 +37,15 @@ class State:
         """Read an export. Raises :class:`Unreadable`."""
         deployment = _deployment(stdout)
         resources = items(deployment.get("resources"))
-        objects = {(text(child(entry, "urn")), text(child(entry, "id"))): options_of(entry) for entry in resources}
+        objects = {
+            (text(child(entry, "urn")), text(child(entry, "id"))): options_of(entry)
+            for entry in resources
+        }
         providers = [(urn, id_) for urn, id_ in objects if is_provider(urn) and id_]
         _, key = min(
-            providers, key=lambda it: (not type_and_name(it[0])[1].startswith("default"), it), default=("", "")
+            providers,
+            key=lambda it: (not type_and_name(it[0])[1].startswith("default"), it),
+            default=("", ""),
         )
         pending = [
             (text(child(child(it, "resource"), "urn")), child(it, "type") == "creating")
@@ -66,7 +71,10 @@ class State:
             return Footprint()
         # Shards write it to a file, and the key can't be had from its digest.
         where = hashlib.sha256(f"state {self.key}".encode(errors="replace")).hexdigest()
-        return Footprint(where, sorted_unique(urn for urn, _ in self.objects if type_and_name(urn)[0] == ROOT_TYPE))
+        return Footprint(
+            where,
+            sorted_unique(urn for urn, _ in self.objects if type_and_name(urn)[0] == ROOT_TYPE),
+        )
 
     def notes(self, stack: str) -> Iterator[str]:
         """Yield what a row says of steps that did not end. A preview is silent about them."""
@@ -104,7 +112,9 @@ def _deployment(stdout: bytes) -> Tree:
 def outputs_of_state(stdout: bytes) -> Tree:
     """Return the stack's outputs in an export. Raises :class:`Unreadable`."""
     for resource in items(_deployment(stdout).get("resources")):
-        if type_and_name(text(child(resource, "urn")))[0] == ROOT_TYPE and not child(resource, "parent"):
+        if type_and_name(text(child(resource, "urn")))[0] == ROOT_TYPE and not child(
+            resource, "parent"
+        ):
             return mapping(child(resource, "outputs"))
     return {}
 
@@ -140,5 +150,9 @@ class Config:
         return cls(
             {key: entry["value"] for key, entry in entries.items()},
             frozenset(secret),
-            tuple(found for entry in secret.values() for found in (entry["value"], *texts(entry.get("objectValue")))),
+            tuple(
+                found
+                for entry in secret.values()
+                for found in (entry["value"], *texts(entry.get("objectValue")))
+            ),
         )

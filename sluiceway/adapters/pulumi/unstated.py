@@ -8,7 +8,13 @@ from sluiceway.adapters.json_trees import Tree, canonical, items, mapping, text
 from sluiceway.adapters.pulumi.changes import Planned
 from sluiceway.adapters.pulumi.events import Step, is_provider
 from sluiceway.adapters.pulumi.planned_values import PlannedValues, printed_values
-from sluiceway.adapters.pulumi.properties import SIGNATURE, has_unknown, is_hidden, is_marked, is_withheld
+from sluiceway.adapters.pulumi.properties import (
+    SIGNATURE,
+    has_unknown,
+    is_hidden,
+    is_marked,
+    is_withheld,
+)
 from sluiceway.adapters.pulumi.random_names import RandomNames
 from sluiceway.adapters.pulumi.resource_options import ResourceOptions
 
@@ -72,7 +78,9 @@ def _add_values(unstated: Unstated, step: Step, values: PlannedValues, names: Ra
 def _changes_without_keys(step: Step) -> bool:
     """Tell whether a provider reports a change and does not say where. It may have looked at more than the inputs."""
     has_keys = any(step.metadata.get(name) for name in ("detailedDiff", "diffs", "keys"))
-    return step.op in ("update", "replace") and not (has_keys or step.is_component or is_provider(step.urn))
+    return step.op in ("update", "replace") and not (
+        has_keys or step.is_component or is_provider(step.urn)
+    )
 
 
 def assets_without_hash(tree: Any) -> Iterator[Tree]:

@@ -10,7 +10,8 @@ import yaml
 from sluiceway.adapters.pulumi.projects import DEEPEST
 
 _MAY_BE_NO_STRING = re.compile(
-    r"[-+.0-9][-+.,:_0-9a-fotxz ]*|[-+]?\.(?:inf|nan)|y|n|yes|no|on|off|true|false|null|~|<<|=|", re.IGNORECASE
+    r"[-+.0-9][-+.,:_0-9a-fotxz ]*|[-+]?\.(?:inf|nan)|y|n|yes|no|on|off|true|false|null|~|<<|=|",
+    re.IGNORECASE,
 )
 """Scalars whose meaning may depend on their quotes."""
 
@@ -32,7 +33,11 @@ def digest_of_yaml(data: bytes) -> str:
         documents = _documents(data)
     except yaml.YAMLError:
         documents = None
-    return _digest("bytes", data).hex() if documents is None else _digest("documents", *documents).hex()
+    return (
+        _digest("bytes", data).hex()
+        if documents is None
+        else _digest("documents", *documents).hex()
+    )
 
 
 def _documents(data: bytes) -> list[bytes] | None:
@@ -51,7 +56,9 @@ def _documents(data: bytes) -> list[bytes] | None:
             unfinished[-1].children.append(anchors[event.anchor])
         elif isinstance(event, yaml.ScalarEvent):
             may_be_typed = not event.style and bool(_MAY_BE_NO_STRING.fullmatch(event.value))
-            anchors[event.anchor] = _Node(_digest(ascii((event.tag, may_be_typed, event.value))), event.value)
+            anchors[event.anchor] = _Node(
+                _digest(ascii((event.tag, may_be_typed, event.value))), event.value
+            )
             unfinished[-1].children.append(anchors[event.anchor])
         elif isinstance(event, yaml.CollectionEndEvent):
             collection = unfinished.pop()
@@ -66,8 +73,15 @@ def _finish(collection: _Collection, *, is_top_level: bool) -> _Node:
     if isinstance(collection.start, yaml.SequenceStartEvent):
         return _Node(_digest(f"sequence {tag!a}", *(child.digest for child in children)))
     # Pulumi reads many keys without regard to case, and the last of two equal ones wins: those keep their order.
-    pairs = sorted(zip(children[::2], children[1::2], strict=True), key=lambda pair: pair[0].text.casefold())
-    kept = (node.digest for pair in pairs if not (is_top_level and pair[0].text == "description") for node in pair)
+    pairs = sorted(
+        zip(children[::2], children[1::2], strict=True), key=lambda pair: pair[0].text.casefold()
+    )
+    kept = (
+        node.digest
+        for pair in pairs
+        if not (is_top_level and pair[0].text == "description")
+        for node in pair
+    )
     return _Node(_digest(f"mapping {tag!a}", *kept))
 
 

@@ -39,11 +39,15 @@ def run(args: Arguments, output: Output, *, force: bool, action: str | None) -> 
         raise UsageProblem(f"--root {visible(str(root))}: there is no such directory")
     top = top_of(root)
     workflow = Target(top or root, WORKFLOW)
-    found = [target for target in (workflow, *(Target(root, name) for name in NAMES)) if target.exists]
+    found = [
+        target for target in (workflow, *(Target(root, name) for name in NAMES)) if target.exists
+    ]
     if found and not force:
         shown = " and ".join(target.shown for target in found)
         is_there, it = ("is there", "it") if len(found) == 1 else ("are there", "them")
-        raise UsageProblem(f"{shown} {is_there} already: move {it} away, or write over {it} with --force")
+        raise UsageProblem(
+            f"{shown} {is_there} already: move {it} away, or write over {it} with --force"
+        )
     there = [target.name for target in found]
     if there[-len(NAMES) :] == [*NAMES]:
         raise UsageProblem(f"{' and '.join(NAMES)} are both there: keep one of the two")
@@ -55,7 +59,10 @@ def run(args: Arguments, output: Output, *, force: bool, action: str | None) -> 
     config = Target(root, next((name for name in NAMES if name in there), NAMES[0]))
     steps = job_steps(top or root, _paths(proposals, below))
     _write(
-        {config: config_text(proposals, repository), workflow: workflow_text(action, branch or BRANCH, below, steps)},
+        {
+            config: config_text(proposals, repository),
+            workflow: workflow_text(action, branch or BRANCH, below, steps),
+        },
     )
     _say_what_was_written(output, [config, workflow], proposals, repository)
     _say_dashboard_steps(output, root, _left_to_do(workflow.shown, action, branch, steps.values()))
@@ -117,7 +124,9 @@ def _check_place(target: Target) -> None:
         raise _unwritten(path, error) from None
     inside = Path(os.path.realpath(path)).is_relative_to(os.path.realpath(target.base))
     if (path.is_symlink() and not path.exists()) or not inside:
-        raise UsageProblem(f"{visible(str(path))} is a link that leads nowhere, or out of the repo: remove it")
+        raise UsageProblem(
+            f"{visible(str(path))} is a link that leads nowhere, or out of the repo: remove it"
+        )
     if path.exists() and not path.is_file():
         raise UsageProblem(f"{visible(str(path))} is no file: move it away")
 
@@ -132,7 +141,9 @@ def _undo(before: Mapping[Path, bytes | None]) -> None:
 
 
 def _unwritten(path: Path, error: OSError) -> UsageProblem:
-    return UsageProblem(f"{visible(str(path))} can't be written: {error.strerror}; nothing was written")
+    return UsageProblem(
+        f"{visible(str(path))} can't be written: {error.strerror}; nothing was written"
+    )
 
 
 def _root_option(root: Path) -> str:
@@ -140,22 +151,32 @@ def _root_option(root: Path) -> str:
     return "" if way == "." else f" --root {shlex.quote(visible(way))}"
 
 
-def _say_what_was_written(output: Output, targets: Sequence[Target], proposals: Proposed, repository: str) -> None:
+def _say_what_was_written(
+    output: Output, targets: Sequence[Target], proposals: Proposed, repository: str
+) -> None:
     for target in targets:
         output.text(f"Wrote {target.shown}\n")
     shown, at = targets[0].shown, _root_option(targets[0].base)
     count = sum(not one.left_out for _tool, one in proposals)
     left_out = f"; {shown} says what was left out, and why" if count < len(proposals) else ""
     output.text(f"\n{number(count, 'stack')} found{left_out}.\n")
-    for notice in dict.fromkeys(notice for _tool, proposal in proposals for notice in proposal.notices):
+    for notice in dict.fromkeys(
+        notice for _tool, proposal in proposals for notice in proposal.notices
+    ):
         output.text(f"{visible(notice)}\n")
     first = "look through" if count else "declare your stacks in"
     output.text(f"Next: {first} {shown}, then run `sluiceway preview{at}`. It changes nothing.\n")
-    if not repository and any(one.options.get("prune") for _tool, one in proposals if not one.left_out):
-        output.text(f"Before you deploy, set `repository: OWNER/NAME` in {shown}: prune tells repos apart by it.\n")
+    if not repository and any(
+        one.options.get("prune") for _tool, one in proposals if not one.left_out
+    ):
+        output.text(
+            f"Before you deploy, set `repository: OWNER/NAME` in {shown}: prune tells repos apart by it.\n"
+        )
 
 
-def _left_to_do(workflow: str, action: str | None, branch: str | None, steps: Iterable[JobSteps]) -> Iterator[str]:
+def _left_to_do(
+    workflow: str, action: str | None, branch: str | None, steps: Iterable[JobSteps]
+) -> Iterator[str]:
     if not action:
         yield f"In {workflow}, put the repository that holds Sluiceway's action in place of {ACTION}."
     yield "If the action's repository is private, allow its use there: Settings > Actions > General > Access."

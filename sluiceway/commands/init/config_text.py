@@ -13,7 +13,13 @@ import yaml
 from sluiceway.adapters.base import FindsStacks, Proposal
 from sluiceway.adapters.layout import SAMPLES
 from sluiceway.adapters.registry import find_adapter
-from sluiceway.commands.init.proposals import USUAL_TOOL, Proposed, ignored, tools_in_use, usual_values
+from sluiceway.commands.init.proposals import (
+    USUAL_TOOL,
+    Proposed,
+    ignored,
+    tools_in_use,
+    usual_values,
+)
 from sluiceway.model.text import visible
 
 _WIDTH = 118
@@ -58,7 +64,9 @@ class _Dumper(yaml.SafeDumper):
     """Also quotes what is a number only for YAML 1.2, which the file is read as: ``09``, ``1e3``."""
 
 
-_Dumper.add_implicit_resolver("tag:yaml.org,2002:float", re.compile(r"[-+.0-9eEo]*[0-9.]$"), list("-+0123456789"))
+_Dumper.add_implicit_resolver(
+    "tag:yaml.org,2002:float", re.compile(r"[-+.0-9eEo]*[0-9.]$"), list("-+0123456789")
+)
 
 
 def config_text(proposals: Proposed, repository: str) -> str:
@@ -73,8 +81,16 @@ def config_text(proposals: Proposed, repository: str) -> str:
     values = usual_values(proposals)
     shown = _SHOWN + textwrap.indent(yaml.safe_dump(values), "    ") if values else ""
     name = f"repository: {repository}\n" if repository else "# repository: OWNER/NAME\n"
-    prunes = any(one.options.get("prune") for _tool, one in kept) if kept else tools[0] == USUAL_TOOL
-    parts = [_HEAD, _REPOSITORY + name if prunes else "", stacks if kept else _no_stacks(tools[0]), left_out, ignore]
+    prunes = (
+        any(one.options.get("prune") for _tool, one in kept) if kept else tools[0] == USUAL_TOOL
+    )
+    parts = [
+        _HEAD,
+        _REPOSITORY + name if prunes else "",
+        stacks if kept else _no_stacks(tools[0]),
+        left_out,
+        ignore,
+    ]
     return "\n".join(filter(None, [*parts, _SETTINGS, shown]))
 
 
@@ -89,7 +105,12 @@ def _no_stacks(tool: str) -> str:
 def _dumped(items: list[dict[str, Any]]) -> str:
     plain = all(str(value).isprintable() for item in items for value in item.values())
     return yaml.dump(
-        items, Dumper=_Dumper, sort_keys=False, allow_unicode=plain, default_flow_style=None, width=sys.maxsize
+        items,
+        Dumper=_Dumper,
+        sort_keys=False,
+        allow_unicode=plain,
+        default_flow_style=None,
+        width=sys.maxsize,
     )
 
 
@@ -119,5 +140,7 @@ def _left_out(proposals: list[Proposal]) -> Iterator[str]:
 
 
 def _comment(lines: Iterable[str]) -> str:
-    wrapper = textwrap.TextWrapper(_WIDTH, "# ", "#   ", break_long_words=False, break_on_hyphens=False)
+    wrapper = textwrap.TextWrapper(
+        _WIDTH, "# ", "#   ", break_long_words=False, break_on_hyphens=False
+    )
     return "".join(f"{wrapper.fill(visible(line))}\n" for line in lines)

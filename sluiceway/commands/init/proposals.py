@@ -21,13 +21,25 @@ USUAL_TOOL = "kubectl"
 def proposed(root: Path) -> Proposed:
     """Return the stacks that the files look like and what is left out, by path; one path is one tool's."""
     adapters: dict[str, object] = {tool: find_adapter(tool) for tool in known_tools()}
-    embedding = {tool: adapter for tool, adapter in adapters.items() if isinstance(adapter, EmbedsFiles)}
+    embedding = {
+        tool: adapter for tool, adapter in adapters.items() if isinstance(adapter, EmbedsFiles)
+    }
     proposals = _searched(root)
-    projects = {proposal.path: tool for tool, proposal in proposals if proposal.left_out and proposal.path != "."}
+    projects = {
+        proposal.path: tool
+        for tool, proposal in proposals
+        if proposal.left_out and proposal.path != "."
+    }
     # Programs and root modules come first, because they may deploy the manifests that lie in their directories.
     proposals += _proposed_by(embedding, root, proposals)
-    programs = {proposal.path: tool for tool, proposal in proposals if not proposal.left_out and proposal.path != "."}
-    others = _proposed_by({tool: adapters[tool] for tool in adapters if tool not in embedding}, root, proposals)
+    programs = {
+        proposal.path: tool
+        for tool, proposal in proposals
+        if not proposal.left_out and proposal.path != "."
+    }
+    others = _proposed_by(
+        {tool: adapters[tool] for tool in adapters if tool not in embedding}, root, proposals
+    )
     if any(not proposal.left_out for _tool, proposal in others):
         others = _without_embedded(others, root, embedding)
         others = [(tool, _within(proposal, projects | programs)) for tool, proposal in others]
@@ -52,7 +64,9 @@ def _proposed_by(adapters: Mapping[str, object], root: Path, earlier: Proposed) 
     """Return what ``adapters`` propose at paths that are not an earlier stack's."""
     proposals: Proposed = []
     for tool, adapter in adapters.items():
-        taken = {proposal.path for _tool, proposal in (*earlier, *proposals) if not proposal.left_out}
+        taken = {
+            proposal.path for _tool, proposal in (*earlier, *proposals) if not proposal.left_out
+        }
         proposals += [
             (tool, replace(proposal, left_out=proposal.left_out or _refused(root, tool, proposal)))
             for proposal in (adapter.propose(root) if isinstance(adapter, Proposes) else [])
@@ -61,7 +75,9 @@ def _proposed_by(adapters: Mapping[str, object], root: Path, earlier: Proposed) 
     return proposals
 
 
-def _without_embedded(proposals: Proposed, root: Path, adapters: Mapping[str, EmbedsFiles]) -> Proposed:
+def _without_embedded(
+    proposals: Proposed, root: Path, adapters: Mapping[str, EmbedsFiles]
+) -> Proposed:
     """Leave out the stacks whose files another tool's code reads: two owners would undo each other's deploys."""
     reasons = {
         path: f"read by the {tool} code in {reader}, which probably deploys it"
@@ -71,7 +87,9 @@ def _without_embedded(proposals: Proposed, root: Path, adapters: Mapping[str, Em
     below = {parent: reason for path, reason in reasons.items() for parent in and_above(path)}
 
     def left_out(proposal: Proposal) -> str:
-        return proposal.left_out or (below if proposal.options.get("recursive") else reasons).get(proposal.path, "")
+        return proposal.left_out or (below if proposal.options.get("recursive") else reasons).get(
+            proposal.path, ""
+        )
 
     return [(tool, replace(proposal, left_out=left_out(proposal))) for tool, proposal in proposals]
 
@@ -84,11 +102,16 @@ def _without_parts_of(projects: Mapping[str, str], proposals: Proposed) -> Propo
         return path in parents or not projects.keys().isdisjoint(and_above(path))
 
     stacks = [(tool, proposal) for tool, proposal in proposals if not proposal.left_out]
-    is_program = any(isinstance(find_adapter(tool), (FindsStacks, EmbedsFiles)) for tool, _proposal in stacks)
+    is_program = any(
+        isinstance(find_adapter(tool), (FindsStacks, EmbedsFiles)) for tool, _proposal in stacks
+    )
     if is_program or not all(is_part(proposal.path) for _tool, proposal in stacks):
         return proposals
     reason = "files in or beside a project that has no stack yet, and whose program may deploy them"
-    return [(tool, replace(proposal, left_out=proposal.left_out or reason)) for tool, proposal in proposals]
+    return [
+        (tool, replace(proposal, left_out=proposal.left_out or reason))
+        for tool, proposal in proposals
+    ]
 
 
 def usual_values(proposals: Proposed) -> list[str]:
@@ -106,14 +129,20 @@ def _searched(root: Path) -> Proposed:
 
 def _from_search(root: Path, result: Found) -> Proposal:
     tool = result.tool
-    explained = (f"Stacks of {tool} are found without an entry too. With one, a missing tool or login fails.",)
+    explained = (
+        f"Stacks of {tool} are found without an entry too. With one, a missing tool or login fails.",
+    )
     proposal = Proposal(result.path, {}, name=result.seen.name, explained=explained)
     if not result.is_stack:
         left_out = f"files of {tool} that make no stack; `sluiceway check` says why"
         notice = f"Some files of {tool} make no stack: `sluiceway check` says what they lack."
         return replace(proposal, left_out=left_out, notices=(notice,))
     problem = _refused(root, tool, proposal)
-    return replace(proposal, unsure=f"`sluiceway check` names a file of it that {problem}") if problem else proposal
+    return (
+        replace(proposal, unsure=f"`sluiceway check` names a file of it that {problem}")
+        if problem
+        else proposal
+    )
 
 
 def _within(proposal: Proposal, programs: dict[str, str]) -> Proposal:
@@ -142,7 +171,9 @@ def _refused(root: Path, tool: str, proposal: Proposal) -> str:
 def _without_samples(root: Path, proposals: Proposed) -> Proposed:
     """Leave out tests, docs and examples, unless the repo has nothing else."""
     above = {proposal.path: samples_above(root, proposal.path) for _tool, proposal in proposals}
-    in_use = (proposal for _tool, proposal in proposals if proposal.notices or not proposal.left_out)
+    in_use = (
+        proposal for _tool, proposal in proposals if proposal.notices or not proposal.left_out
+    )
     if all(above[proposal.path] for proposal in in_use):
         return proposals
     return [
@@ -168,8 +199,23 @@ def _related(found: Proposed) -> Proposed:
     first: dict[str, tuple[str, str]] = {}
     related: Proposed = []
     for tool, one in found:
-        holders = [first.setdefault(name, (tool, one.path)) for name in sorted(one.applications) if not one.left_out]
-        twins = [f"may be the same application as {path}: if so, keep one" for other, path in holders if other != tool]
+        holders = [
+            first.setdefault(name, (tool, one.path))
+            for name in sorted(one.applications)
+            if not one.left_out
+        ]
+        twins = [
+            f"may be the same application as {path}: if so, keep one"
+            for other, path in holders
+            if other != tool
+        ]
         unsure = "\n".join([*twins[:1], *one.unsure.splitlines()])
-        related.append((tool, replace(one, unsure=unsure, depends_on=tuple(sorted(kept.intersection(one.depends_on))))))
+        related.append(
+            (
+                tool,
+                replace(
+                    one, unsure=unsure, depends_on=tuple(sorted(kept.intersection(one.depends_on)))
+                ),
+            )
+        )
     return related

@@ -22,7 +22,9 @@ _ABOUT_PREVIEWS = (
     "The two jobs below show in a comment what merging a pull request would deploy (docs/pull-requests.md of "
     "Sluiceway). To use them, take the first `# ` off each of their lines."
 )
-_NEEDS_ACCOUNT = "They need an account that can preview and can't write: examples/preview-account has one."
+_NEEDS_ACCOUNT = (
+    "They need an account that can preview and can't write: examples/preview-account has one."
+)
 _LEFT_OUT = (
     "Stacks of {} are only named there, and their credentials are left out: their preview runs any code that the "
     "branch holds, and can read the secrets in their state."
@@ -43,13 +45,19 @@ def job_steps(top: Path, paths: Mapping[str, Sequence[str]]) -> dict[str, JobSte
     return {
         tool: adapter.job_steps(top, paths.get(tool, ()))
         if isinstance(adapter, SetsUpJobs)
-        else JobSteps(f"# Here go {tool} and its credentials.\n", to_do=f"Give the job {tool} and its credentials.")
+        else JobSteps(
+            f"# Here go {tool} and its credentials.\n",
+            to_do=f"Give the job {tool} and its credentials.",
+        )
         for tool, adapter in adapters.items()
     }
 
 
 def workflow_text(
-    action: str | None = None, branch: str = BRANCH, root: str = ".", steps: Mapping[str, JobSteps] | None = None
+    action: str | None = None,
+    branch: str = BRANCH,
+    root: str = ".",
+    steps: Mapping[str, JobSteps] | None = None,
 ) -> str:
     """Return the workflow; ``branch`` is the one whose pushes it scans, ``root`` where ``sluiceway.yaml`` is."""
     steps = steps or job_steps(Path(), {})
@@ -66,8 +74,14 @@ def _pull_request_jobs(steps: Mapping[str, JobSteps]) -> str:
     """Return the jobs for pull requests, commented out, with the tools that have an account for those."""
     safe = {tool: one for tool, one in steps.items() if one.preview_credentials}
     left_out = " and ".join(tool for tool in steps if tool not in safe)
-    about = (_ABOUT_PREVIEWS, _NEEDS_ACCOUNT if safe else "", left_out and _LEFT_OUT.format(left_out))
-    prose = textwrap.fill(" ".join(filter(None, about)), 120, initial_indent="  # ", subsequent_indent="  # ")
+    about = (
+        _ABOUT_PREVIEWS,
+        _NEEDS_ACCOUNT if safe else "",
+        left_out and _LEFT_OUT.format(left_out),
+    )
+    prose = textwrap.fill(
+        " ".join(filter(None, about)), 120, initial_indent="  # ", subsequent_indent="  # "
+    )
     jobs = _filled(_template("pull_request_jobs.yml"), list(safe.values()))
     jobs = jobs.replace("<tools>", "".join(f" --tool {tool}" for tool in safe))
     return f"\n{prose}\n\n{textwrap.indent(jobs, '  # ')}"
@@ -77,7 +91,9 @@ def _filled(template: str, steps: Sequence[JobSteps]) -> str:
     """Put the tools' steps into the slots; what two tools have in common stands once."""
 
     def fill(slot: re.Match[str]) -> str:
-        return textwrap.indent("".join(dict.fromkeys(getattr(one, slot[2]) for one in steps)), slot[1])
+        return textwrap.indent(
+            "".join(dict.fromkeys(getattr(one, slot[2]) for one in steps)), slot[1]
+        )
 
     return _SLOT.sub(fill, template)
 

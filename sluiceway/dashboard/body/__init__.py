@@ -4,7 +4,16 @@
 ticked a box, and ``rebasing`` merges edits that crossed. See decisions 0100 to 0103 and 0116.
 """
 
-from sluiceway.dashboard.body.board import Board, Recent, Root, Scanned, missing, replaced, scanned, with_recent
+from sluiceway.dashboard.body.board import (
+    Board,
+    Recent,
+    Root,
+    Scanned,
+    missing,
+    replaced,
+    scanned,
+    with_recent,
+)
 from sluiceway.dashboard.body.building import TooLarge, build
 from sluiceway.dashboard.body.drawing import OpenReason, deploying, draw, failed_why, queued
 from sluiceway.dashboard.body.formatting import BodySettings

@@ -111,23 +111,44 @@ def scanned(  # noqa: PLR0913 - the facts of one scan, each named
     working = {row.stack: _standing(row, board.rows.get(row.stack)) for row in open_rows}
     rows = {**kept, **fresh, **working}
     full_at = root.scan_at if full else board.root.full_scan_at if board.root else None
-    damaged = () if full else tuple(stack for stack in board.damaged if stack in wanted and stack not in rows)
-    after = Board(replace(root, full_scan_at=full_at), rows, rescan=rescan, recent=board.recent, damaged=damaged)
+    damaged = (
+        ()
+        if full
+        else tuple(stack for stack in board.damaged if stack in wanted and stack not in rows)
+    )
+    after = Board(
+        replace(root, full_scan_at=full_at),
+        rows,
+        rescan=rescan,
+        recent=board.recent,
+        damaged=damaged,
+    )
     return Scanned(after, _stale(board, rows))
 
 
 def _with_old_tick(row: DashboardRow, old: DashboardRow | None) -> DashboardRow:
-    return row.with_tick(True) if old and old.deployable and old.ticked and old.hash == row.hash else row
+    return (
+        row.with_tick(True)
+        if old and old.deployable and old.ticked and old.hash == row.hash
+        else row
+    )
 
 
 def _standing(row: DashboardRow, old: DashboardRow | None) -> DashboardRow:
-    same = old is not None and old.state in WORKING and old.state == row.state and old.deployment == row.deployment
+    same = (
+        old is not None
+        and old.state in WORKING
+        and old.state == row.state
+        and old.deployment == row.deployment
+    )
     return old if old is not None and same else row
 
 
 def _stale(board: Board, rows: Mapping[str, DashboardRow]) -> tuple[str, ...]:
     ticked = (row for row in board.rows.values() if row.deployable and row.ticked)
-    return sorted_unique(row.stack for row in ticked if not is_ticked(rows.get(row.stack), row.hash))
+    return sorted_unique(
+        row.stack for row in ticked if not is_ticked(rows.get(row.stack), row.hash)
+    )
 
 
 def is_ticked(row: DashboardRow | None, diff_hash: str | None) -> bool:

@@ -8,7 +8,16 @@ from itertools import accumulate, pairwise
 from sluiceway.dashboard.body.board import VERSION, Board, Recent, Root
 from sluiceway.dashboard.body.formatting import BodySettings, code_span, link
 from sluiceway.dashboard.body.markers import OPENS, Marker, stamp
-from sluiceway.dashboard.body.rows import AIM, KNOWN_STATES, LIMIT, PLAIN, TICKED, UNTICKED, DashboardRow, units
+from sluiceway.dashboard.body.rows import (
+    AIM,
+    KNOWN_STATES,
+    LIMIT,
+    PLAIN,
+    TICKED,
+    UNTICKED,
+    DashboardRow,
+    units,
+)
 from sluiceway.model.order import by_code_unit
 from sluiceway.model.text import number
 from sluiceway.reports.view import state_words
@@ -66,21 +75,33 @@ class _Draft:
         self._board, self._settings = board, settings
         self._rows = by_code_unit(board.rows.values(), key=lambda row: row.stack)
         self._texts = {row.stack: row.texts[0] for row in self._rows}
-        self._recent = [_recent(found, settings) for found in board.recent[: settings.recently_deployed]]
+        self._recent = [
+            _recent(found, settings) for found in board.recent[: settings.recently_deployed]
+        ]
 
     def body(self, *, worst_head: bool = False) -> str:
         """Return the body; with ``worst_head`` as if its head had to say that all rows are shortened."""
         root, settings, rows = self._board.root or Root(), self._settings, self._rows
         parts = [str(_root_marker(root)), _opening(settings), _counts(rows), *_destroyed(rows)]
         parts += _scanned(root, settings)
-        if short := sum(worst_head or row.short or self._texts[row.stack] != row.texts[0] for row in rows):
+        if short := sum(
+            worst_head or row.short or self._texts[row.stack] != row.texts[0] for row in rows
+        ):
             # The run of a narrowed scan shows only the rows that it drew.
             is_whole = root.full_scan_at in (None, root.scan_at)
-            run = settings.run(root.scan_run, "run of the scan") if is_whole else "run of a scan of all stacks"
+            run = (
+                settings.run(root.scan_run, "run of the scan")
+                if is_whole
+                else "run of a scan of all stacks"
+            )
             verb = "is" if short == 1 else "are"
-            parts.append(f"{number(short, 'row')} {verb} shortened to fit here; the {run} shows all.")
+            parts.append(
+                f"{number(short, 'row')} {verb} shortened to fit here; the {run} shows all."
+            )
         if any(row.deployable for row in rows):
-            parts.append("A tick starts a run, which takes a while to begin: until then its row stays as it is.")
+            parts.append(
+                "A tick starts a run, which takes a while to begin: until then its row stays as it is."
+            )
         if not settings.read_only:
             parts.append(f"{TICKED if self._board.rescan else UNTICKED}{RESCAN} {Marker('rescan')}")
         parts += _sections(rows, settings, self._texts)
@@ -96,11 +117,15 @@ class _Draft:
         steps += [(size, None, "") for size in accumulate(units(line) + 1 for line in self._recent)]
         for _, shortened, text in sorted(steps, key=lambda step: -step[0]):
             if excess > 0:
-                excess -= self._take(shortened, text) if shortened else units(self._recent.pop()) + 1
+                excess -= (
+                    self._take(shortened, text) if shortened else units(self._recent.pop()) + 1
+                )
 
     def swap(self, text_of: Callable[[DashboardRow], str], excess: int) -> None:
         """Save ``excess`` units by another text of the rows that have one: those that we write, the biggest first."""
-        for row in sorted(self._rows, key=lambda row: (not row.brief, -units(self._texts[row.stack]))):
+        for row in sorted(
+            self._rows, key=lambda row: (not row.brief, -units(self._texts[row.stack]))
+        ):
             if excess > 0 and text_of(row):
                 excess -= self._take(row, text_of(row))
 
@@ -135,7 +160,10 @@ def _counts(rows: Sequence[DashboardRow]) -> str:
 def _destroyed(rows: Sequence[DashboardRow]) -> Iterator[str]:
     losing = [row for row in rows if row.destroys]
     if losing:
-        objects, stacks = number(sum(row.destroys for row in losing), "object"), number(len(losing), "stack")
+        objects, stacks = (
+            number(sum(row.destroys for row in losing), "object"),
+            number(len(losing), "stack"),
+        )
         yield f"**{objects} would be deleted or replaced**, in {stacks}."
 
 
@@ -173,21 +201,34 @@ def _opening(settings: BodySettings) -> str:
 def _tickers(settings: BodySettings) -> str:
     rule = settings.tickers
     if isinstance(rule, str):
-        return "anyone with write access" if rule == "write" else f"anyone with the right {code_span(rule)}"
+        return (
+            "anyone with write access"
+            if rule == "write"
+            else f"anyone with the right {code_span(rule)}"
+        )
     if rule and len(rule) <= _MOST_TICKERS and not settings.redact:
         return f"{' or '.join(map(code_span, rule))}, with write access,"
     return "anyone with write access whom the stack's `tickers` allows"
 
 
-def _sections(rows: Sequence[DashboardRow], settings: BodySettings, texts: Mapping[str, str]) -> Iterator[str]:
-    sections = {title: [row for state in states for row in rows if row.state == state] for title, states in _SECTIONS}
+def _sections(
+    rows: Sequence[DashboardRow], settings: BodySettings, texts: Mapping[str, str]
+) -> Iterator[str]:
+    sections = {
+        title: [row for state in states for row in rows if row.state == state]
+        for title, states in _SECTIONS
+    }
     sections["In another state"] = [row for row in rows if row.state not in KNOWN_STATES]
     sections["In sync, but not known to run"] = [row for row in rows if row.upkeep and row.unready]
-    sections["In sync, with something to put in order"] = [row for row in rows if row.upkeep and not row.unready]
+    sections["In sync, with something to put in order"] = [
+        row for row in rows if row.upkeep and not row.unready
+    ]
     for title, found in sections.items():
         if found:
             yield from (f"## {title}", "\n".join(row.with_box(texts[row.stack]) for row in found))
-    if in_sync := [row.with_box(texts[row.stack]) for row in rows if row.state == "in-sync" and not row.upkeep]:
+    if in_sync := [
+        row.with_box(texts[row.stack]) for row in rows if row.state == "in-sync" and not row.upkeep
+    ]:
         yield from _in_sync(in_sync) if settings.in_sync_section else _unlisted(in_sync)
 
 
@@ -210,5 +251,7 @@ def _recent(found: Recent, settings: BodySettings) -> str:
     facts += [f"by {code_span(found.by)}"] if found.by else []
     facts += [settings.run(found.run)] if found.run else []
     keys = {"stack": found.stack, "at": stamp(found.at), "by": found.by, "run": found.run}
-    marker = Marker("deployed", {key: value for key, value in keys.items() if value or key == "stack"})
+    marker = Marker(
+        "deployed", {key: value for key, value in keys.items() if value or key == "stack"}
+    )
     return f"{PLAIN}{', '.join(facts)} {marker}"

@@ -31,7 +31,8 @@ _MARKUP = re.compile(r"[<\[\]~$&!`]")
 _OUR_INVISIBLES = str.maketrans("", "", "\u200b\u200e")
 _COUNT = re.compile(r"(?:\*\*)?\d+ [a-z]+(?:\*\*)?")
 _NAMES_A_CHANGE = re.compile(
-    r"- \W*(?:\d+ \w+ )?(?:will be|create|update|delete|replace|take over|forget|move|gone|changed)\b", re.IGNORECASE
+    r"- \W*(?:\d+ \w+ )?(?:will be|create|update|delete|replace|take over|forget|move|gone|changed)\b",
+    re.IGNORECASE,
 )
 _MANAGER_REMARK = re.compile(r" \((?:held by|from) `[^`]*`\)$")
 _MANAGER_LINE = re.compile(r"(?<=- by )`[^`]*`$")
@@ -66,7 +67,9 @@ class _Shown:
         return all(map(_same_line, self.changes, other.changes))
 
 
-def misstatement(ticked: DashboardRow, fresh: Row, settings: BodySettings, body_size: int) -> str | None:
+def misstatement(
+    ticked: DashboardRow, fresh: Row, settings: BodySettings, body_size: int
+) -> str | None:
     """Return why ``ticked`` does not show what ``fresh`` would deploy, or None if it does.
 
     ``body_size`` is the size of the largest body that held the row: only a full one has rows of one line.
@@ -96,7 +99,8 @@ def is_hidden(body: str, ticked: DashboardRow) -> bool:
     for line in _CLOSED_COMMENT.sub("<br>", "\n".join(map(_without_marker, above))).split("\n"):
         text = _without_closed_html(line.rstrip())
         prose = "".join(_prose(text))
-        has_decoy = fence and _BOX.search(text)  # GitHub may count it when it looks for the box that was clicked
+        # GitHub may count it when it looks for the box that was clicked
+        has_decoy = fence and _BOX.search(text)
         # From a line of HTML to the next blank one, backticks make no code.
         is_raw = bool(text) and (is_raw or _HTML_BLOCK.match(line) is not None)
         if fence and text.startswith(fence) and not text.strip(fence[0]):
@@ -107,7 +111,12 @@ def is_hidden(body: str, ticked: DashboardRow) -> bool:
             open_folds += 1
         elif not fence and text in ("</details>", "  </details>"):
             open_folds = max(0, open_folds - 1)
-        elif "<!--" in text or _CODE_BLOCK.match(text) or _HTML.search(text if is_raw else prose) or has_decoy:
+        elif (
+            "<!--" in text
+            or _CODE_BLOCK.match(text)
+            or _HTML.search(text if is_raw else prose)
+            or has_decoy
+        ):
             return True
         else:  # a code span that is left open may end at any backtick of the next lines
             is_raw = is_raw or "`" in prose

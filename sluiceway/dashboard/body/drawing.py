@@ -34,7 +34,13 @@ from sluiceway.model.reasons import Kind, Reason
 from sluiceway.model.rows import Row
 from sluiceway.model.sealing import NOT_COVERED, NOT_TIED
 from sluiceway.model.text import number
-from sluiceway.reports.markdown import count_words, destination_words, object_list, relabelled_list, verb_words
+from sluiceway.reports.markdown import (
+    count_words,
+    destination_words,
+    object_list,
+    relabelled_list,
+    verb_words,
+)
 from sluiceway.reports.view import ObjectView, RowView
 
 _MOST_AWAITED = 3
@@ -69,9 +75,13 @@ def draw(
     through, or had nothing to do, gives a row that is in sync; one that failed a row without a hash, since what it
     showed no longer holds. A row has two shorter forms: a summary, and its first line alone (decision 0101).
     """
-    drawing = _Drawing(RowView(_after_deploy(row)), settings, preview_url, _redacted(failed, settings))
+    drawing = _Drawing(
+        RowView(_after_deploy(row)), settings, preview_url, _redacted(failed, settings)
+    )
     texts = drawing.texts()
-    return DashboardRow(drawing.marker(why=True), texts, False if drawing.has_box else None, least=drawing.least())
+    return DashboardRow(
+        drawing.marker(why=True), texts, False if drawing.has_box else None, least=drawing.least()
+    )
 
 
 def forms(row: Row, settings: BodySettings) -> tuple[str, ...]:
@@ -80,7 +90,11 @@ def forms(row: Row, settings: BodySettings) -> tuple[str, ...]:
 
 
 def deploying(
-    stack: str, deployment: Deployment, settings: BodySettings, *, failed: FailedDeploy | None = None
+    stack: str,
+    deployment: Deployment,
+    settings: BodySettings,
+    *,
+    failed: FailedDeploy | None = None,
 ) -> DashboardRow:
     """Return the row of a stack that is being deployed, as its record says."""
     run = f", {settings.run(deployment.run)}" if deployment.run else ""
@@ -88,12 +102,22 @@ def deploying(
 
 
 def queued(
-    stack: str, deployment: Deployment, settings: BodySettings, *, failed: FailedDeploy | None = None
+    stack: str,
+    deployment: Deployment,
+    settings: BodySettings,
+    *,
+    failed: FailedDeploy | None = None,
 ) -> DashboardRow:
     """Return the row of a stack that waits for others to be deployed, as its record says."""
     behind = deployment.behind
-    awaited = ", ".join(map(code_span, behind)) if len(behind) <= _MOST_AWAITED else number(len(behind), "stack")
-    return _open_record("queued", stack, deployment, f", waits for {awaited or 'its turn'}", settings, failed)
+    awaited = (
+        ", ".join(map(code_span, behind))
+        if len(behind) <= _MOST_AWAITED
+        else number(len(behind), "stack")
+    )
+    return _open_record(
+        "queued", stack, deployment, f", waits for {awaited or 'its turn'}", settings, failed
+    )
 
 
 def failed_why(reason: Reason, settings: BodySettings) -> str:
@@ -102,7 +126,12 @@ def failed_why(reason: Reason, settings: BodySettings) -> str:
 
 
 def _open_record(  # noqa: PLR0913, PLR0917 - those of its two callers
-    state: str, stack: str, deployment: Deployment, more: str, settings: BodySettings, failed: FailedDeploy | None
+    state: str,
+    stack: str,
+    deployment: Deployment,
+    more: str,
+    settings: BodySettings,
+    failed: FailedDeploy | None,
 ) -> DashboardRow:
     """Return a row whose shorter forms say no more than the state: whatever the record holds is asked from GitHub."""
     own = {"stack": stack, "state": state, "deployment": str(deployment.id)}
@@ -111,7 +140,8 @@ def _open_record(  # noqa: PLR0913, PLR0917 - those of its two callers
     marker = Marker("row", {**own, **known, **failure_keys(_redacted(failed, settings))})
     start = f"{PLAIN}**{code_span(stack)}**: {state}"
     whole = row_text(
-        f"{start} since {settings.when(deployment.at)}, ticked by {code_span(deployment.by)}{more}", marker
+        f"{start} since {settings.when(deployment.at)}, ticked by {code_span(deployment.by)}{more}",
+        marker,
     )
     brief = row_text(start, Marker("row", {**own, **failure_keys(failed, why=False)}), short=True)
     least = row_text(start, Marker("row", own), short=True) if failed else ""
@@ -121,7 +151,16 @@ def _open_record(  # noqa: PLR0913, PLR0917 - those of its two callers
 def _after_deploy(row: Row) -> Row:
     if row.outcome in {"deployed", "in-sync"}:
         notes = tuple(note for note in row.notes if not note.startswith((NOT_COVERED, NOT_TIED)))
-        return replace(row, state="in-sync", hash=None, changes=(), drift=None, reason=None, notes=notes, upkeep=False)
+        return replace(
+            row,
+            state="in-sync",
+            hash=None,
+            changes=(),
+            drift=None,
+            reason=None,
+            notes=notes,
+            upkeep=False,
+        )
     return replace(row, hash=None) if row.outcome == "failed" or row.reason else row
 
 
@@ -143,18 +182,32 @@ def _redacted(failed: FailedDeploy | None, settings: BodySettings) -> FailedDepl
 class _Drawing:
     """The texts of one previewed stack. A method with ``whole`` gives the row in full, else its summary."""
 
-    def __init__(self, view: RowView, settings: BodySettings, preview_url: str, failed: FailedDeploy | None) -> None:
-        self._view, self._settings, self._preview_url, self._failed = view, settings, preview_url, failed
+    def __init__(
+        self, view: RowView, settings: BodySettings, preview_url: str, failed: FailedDeploy | None
+    ) -> None:
+        self._view, self._settings, self._preview_url, self._failed = (
+            view,
+            settings,
+            preview_url,
+            failed,
+        )
         self._row = row = view.row
         # Only a deploy's own wait makes up for one that failed: a preview does not see all that it waits for.
-        self._unready = row.state in SYNCED and (row.running is False or (bool(row.running) and failed is not None))
+        self._unready = row.state in SYNCED and (
+            row.running is False or (bool(row.running) and failed is not None)
+        )
         self._upkeep = row.state == "in-sync" and (row.upkeep or self._unready)
         self._unlisted = row.state == "in-sync" and not (settings.in_sync_section or self._upkeep)
-        self.has_box = settings.boxes and row.hash is not None and (row.state in DEPLOYABLE or self._upkeep)
+        self.has_box = (
+            settings.boxes and row.hash is not None and (row.state in DEPLOYABLE or self._upkeep)
+        )
 
     def marker(self, *, why: bool, failure: bool = True) -> Marker:
         """Return the row's facts, with the ``failure`` of the last deploy and ``why`` it failed, or without."""
-        destroys, deletes = len(self._view.destructive), sum(it.op == "delete" for it in self._row.changes)
+        destroys, deletes = (
+            len(self._view.destructive),
+            sum(it.op == "delete" for it in self._row.changes),
+        )
         found = {
             "hash": self._row.hash if self.has_box else None,
             "destroys": destroys if destroys != deletes else None,
@@ -179,8 +232,14 @@ class _Drawing:
         line = self._line(*counts, destination, self._link())
         texts = [row_text(line, self.marker(why=True), list(self._below(whole=True, notes=True)))]
         # A summary gives up its notes before its deletes.
-        shorter = [row_text(line, marker, list(self._below(whole=False, notes=it)), short=True) for it in (True, False)]
-        for text in (*shorter, row_text(self._line(*counts, FAILED if self._failed else ""), marker, short=True)):
+        shorter = [
+            row_text(line, marker, list(self._below(whole=False, notes=it)), short=True)
+            for it in (True, False)
+        ]
+        for text in (
+            *shorter,
+            row_text(self._line(*counts, FAILED if self._failed else ""), marker, short=True),
+        ):
             if units(text) < units(texts[-1]):
                 texts.append(text)
         return tuple(texts)
@@ -188,7 +247,10 @@ class _Drawing:
     def forms(self) -> tuple[str, ...]:
         """Return the forms of :meth:`texts` and :meth:`least` without notes, also those that would save nothing."""
         marker, line = self.marker(why=False), self._line(*count_words(self._view.counts))
-        longer = (row_text(line, marker, list(self._below(whole=whole, notes=False))) for whole in (True, False))
+        longer = (
+            row_text(line, marker, list(self._below(whole=whole, notes=False)))
+            for whole in (True, False)
+        )
         return *longer, row_text(line, marker), self.least()
 
     def least(self) -> str:
@@ -199,7 +261,9 @@ class _Drawing:
         if self._view.drift:
             counts[-1] = f"{len(self._view.drift)} drifted"
         return row_text(
-            "" if self._unlisted else self._line(*counts), self.marker(why=False, failure=False), short=True
+            "" if self._unlisted else self._line(*counts),
+            self.marker(why=False, failure=False),
+            short=True,
         )
 
     def _line(self, *facts: str) -> str:
@@ -209,7 +273,10 @@ class _Drawing:
     def _link(self) -> str:
         if not self._preview_url or (self._row.state == "in-sync" and not self._upkeep):
             return ""
-        return link("log of the run" if self._row.state == "preview-failed" else "full preview", self._preview_url)
+        return link(
+            "log of the run" if self._row.state == "preview-failed" else "full preview",
+            self._preview_url,
+        )
 
     def _below(self, *, whole: bool, notes: bool) -> Iterator[str]:
         view, row = self._view, self._row
@@ -222,7 +289,9 @@ class _Drawing:
         if self._unready and self._upkeep and self.has_box:
             yield "- A tick waits until its workloads run. Stacks that depend on it wait for that."
         if row.hash is None and row.state in DEPLOYABLE and self._settings.boxes:
-            checked = row.state == "drift" and row.drift_checked and row.outcome in (None, "refused")
+            checked = (
+                row.state == "drift" and row.drift_checked and row.outcome in (None, "refused")
+            )
             why = "no deploy repairs this" if checked else "there is no whole preview to approve"
             yield f"- No box: {why}. The next scan draws this row anew."
         yield from self._notes(listed=notes and not self._settings.redact)
@@ -237,10 +306,15 @@ class _Drawing:
         lines = list(self._objects(self._view.destructive, _warning, fields=whole))
         if whole or units("\n  ".join(lines)) <= AIM:
             return lines
-        return [f"- **{number(len(self._view.destructive), 'object')} will be deleted or replaced**, not listed here."]
+        return [
+            f"- **{number(len(self._view.destructive), 'object')} will be deleted or replaced**, not listed here."
+        ]
 
     def _failure(self, failed: FailedDeploy, *, whole: bool) -> str:
-        when, run = f", {self._settings.when(failed.at)}", failed.run and f", {self._settings.run(failed.run)}"
+        when, run = (
+            f", {self._settings.when(failed.at)}",
+            failed.run and f", {self._settings.run(failed.run)}",
+        )
         if not whole:
             return f"{run or when}."
         return f"{when}{run}: {prose(failed.why)}" if failed.why else f"{when}{run}."
@@ -248,9 +322,15 @@ class _Drawing:
     def _notes(self, *, listed: bool) -> Iterator[str]:
         notes = self._row.notes
         if listed:
-            yield from (f"- Note: {prose(for_the_dashboard(note, self._settings))}" for note in notes)
+            yield from (
+                f"- Note: {prose(for_the_dashboard(note, self._settings))}" for note in notes
+            )
         elif notes:
-            unsealed = " A tick does not cover values." if any(note.startswith(NOT_COVERED) for note in notes) else ""
+            unsealed = (
+                " A tick does not cover values."
+                if any(note.startswith(NOT_COVERED) for note in notes)
+                else ""
+            )
             untied = " A tick is tied to no cluster." if NOT_TIED in notes else ""
             yield f"- {number(len(notes), 'note')}, not listed here.{unsealed}{untied}"
 
@@ -262,14 +342,20 @@ class _Drawing:
             yield f"- {unchecked} of them not checked yet"
 
     def _objects(
-        self, objects: Sequence[ObjectView], verb: Callable[[ObjectView], str] = verb_words, *, fields: bool = True
+        self,
+        objects: Sequence[ObjectView],
+        verb: Callable[[ObjectView], str] = verb_words,
+        *,
+        fields: bool = True,
     ) -> Iterable[str]:
         """Return a line for each object; on a redacted dashboard one for each type, with how many there are."""
         if not self._settings.redact:
             return object_list(objects, code_span, fields=fields, verb=verb)
         found = Counter((verb(it), it.change.type) for it in objects)
         ordered = sorted(found, key=lambda pair: (pair[0], code_units(pair[1])))
-        return [f"- {words} {found[words, kind]} of type {code_span(kind)}" for words, kind in ordered]
+        return [
+            f"- {words} {found[words, kind]} of type {code_span(kind)}" for words, kind in ordered
+        ]
 
 
 def _warning(it: ObjectView) -> str:

@@ -22,8 +22,14 @@ _TYPED = tuple(
         (r"\b[Rr]un it again\b", "{again}"),
         (r"\b[Pp]review again\b", "scan again"),
         (r"`sluiceway deploy [^`]{1,300}`", "a tick"),
-        (r"`sluiceway drift` gives the hash of a deploy with --repair-drift", "with `drift.enabled` the row has a box"),
-        (r"deploy the hash of `sluiceway drift [^`]{1,300}` with --repair-drift", "scan again and tick the row"),
+        (
+            r"`sluiceway drift` gives the hash of a deploy with --repair-drift",
+            "with `drift.enabled` the row has a box",
+        ),
+        (
+            r"deploy the hash of `sluiceway drift [^`]{1,300}` with --repair-drift",
+            "scan again and tick the row",
+        ),
         (
             r"check `sluiceway drift [^`]{1,300}` and deploy its hash with --repair-drift",
             "turn on `drift.enabled`, scan again and tick the row",
@@ -98,7 +104,9 @@ def link(words: str, url: str) -> str:
     """Return a link of ``words`` of ours, or the words alone where ``url`` is no web address."""
     if not url.startswith(("https://", "http://")):
         return words
-    plain = _UNSAFE.sub(lambda found: "".join(f"%{byte:02X}" for byte in found[0].encode("utf-8", "replace")), url)
+    plain = _UNSAFE.sub(
+        lambda found: "".join(f"%{byte:02X}" for byte in found[0].encode("utf-8", "replace")), url
+    )
     return f"[{words}]({plain})"
 
 

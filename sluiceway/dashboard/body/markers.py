@@ -54,7 +54,9 @@ def decoded(value: str) -> str | None:
     if b"%" in _ESCAPE.sub(b"", written):
         return None
     try:
-        return _ESCAPE.sub(lambda found: bytes([int(found[1], 16)]), written).decode("utf-8", "surrogatepass")
+        return _ESCAPE.sub(lambda found: bytes([int(found[1], 16)]), written).decode(
+            "utf-8", "surrogatepass"
+        )
     except UnicodeDecodeError:
         return None
 

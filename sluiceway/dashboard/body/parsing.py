@@ -6,7 +6,15 @@ from functools import lru_cache
 
 from sluiceway.dashboard.body.board import VERSION, Board, Recent, Root, newest_first
 from sluiceway.dashboard.body.markers import OPENS, Marker, ending, stamped, within
-from sluiceway.dashboard.body.rows import PLAIN, TICKED, UNTICKED, DashboardRow, is_sound, row_text, without_failure
+from sluiceway.dashboard.body.rows import (
+    PLAIN,
+    TICKED,
+    UNTICKED,
+    DashboardRow,
+    is_sound,
+    row_text,
+    without_failure,
+)
 from sluiceway.model.order import sorted_unique
 
 _BOXES = {UNTICKED: False, TICKED: True, "- [X] ": True}
@@ -115,7 +123,10 @@ class _Reader:
             self._take_in(self.rows[stack], lines)
 
     def _is_of_last(self, line: str, found: tuple[str, Marker] | None) -> bool:
-        is_below, shows_nothing = _BELOW.match(line) is not None, bool(found and not found[0].strip())
+        is_below, shows_nothing = (
+            _BELOW.match(line) is not None,
+            bool(found and not found[0].strip()),
+        )
         if not line.strip() or (shows_nothing and is_below):
             self._lazy = False
             return False
@@ -129,7 +140,9 @@ class _Reader:
         first, *below = row.texts[0].split("\n")
         found = ending(first)
         body = [*(text.removeprefix("  ") for text in below[:-1]), *lines]
-        text = row_text((found[0] if found else first).removesuffix(" "), row.marker, body, short=row.short)
+        text = row_text(
+            (found[0] if found else first).removesuffix(" "), row.marker, body, short=row.short
+        )
         self.rows[row.stack] = replace(row, texts=(text,))
 
     def drop_open(self) -> None:
@@ -161,7 +174,9 @@ class _Reader:
             self._open = (marker, [line])
 
     def _end(self, line: str, before: str, marker: Marker) -> None:
-        if self._open and (before != "  " or marker.keys.get("stack") != self._open[0].keys["stack"]):
+        if self._open and (
+            before != "  " or marker.keys.get("stack") != self._open[0].keys["stack"]
+        ):
             self.drop_open()
         elif self._open:
             self._keep(self._open[0], [*self._open[1], line.rstrip(" \t")])
@@ -174,7 +189,10 @@ class _Reader:
         start = next((start for start in _BOXES if lines[0].startswith(start)), None)
         if start:
             lines[0] = UNTICKED + lines[0].removeprefix(start)
-        facts = Marker("row", {key: value for key, value in marker.keys.items() if key not in {"lines", "short"}})
+        facts = Marker(
+            "row",
+            {key: value for key, value in marker.keys.items() if key not in {"lines", "short"}},
+        )
         text = "\n".join(lines)
         ticked, short = _BOXES[start] if start else None, "short" in marker.keys
         self.rows[stack] = DashboardRow(facts, (text,), ticked, short, least=without_failure(text))

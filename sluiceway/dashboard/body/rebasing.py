@@ -53,18 +53,24 @@ class _Merge:
             self.ours,
             root=self._root(),
             rows={stack: row for stack, row in merged.items() if row},
-            rescan=self.ours.rescan if self.theirs.rescan == self.base.rescan else self.theirs.rescan,
+            rescan=self.ours.rescan
+            if self.theirs.rescan == self.base.rescan
+            else self.theirs.rescan,
             recent=newest_first((*self.ours.recent, *self.theirs.recent)),
         )
 
     def stale(self, board: Board) -> tuple[str, ...]:
         ticked = [row for row in self.theirs.rows.values() if is_ticked(row, row.hash)]
         new = [row for row in ticked if not is_ticked(self.base.rows.get(row.stack), row.hash)]
-        return sorted_unique(row.stack for row in new if _hash(board.rows.get(row.stack)) != row.hash)
+        return sorted_unique(
+            row.stack for row in new if _hash(board.rows.get(row.stack)) != row.hash
+        )
 
     def taken(self, board: Board) -> tuple[str, ...]:
         return sorted_unique(
-            stack for stack, row in board.rows.items() if _facts(row) != _facts(self.ours.rows.get(stack))
+            stack
+            for stack, row in board.rows.items()
+            if _facts(row) != _facts(self.ours.rows.get(stack))
         )
 
     def _row(self, stack: str) -> DashboardRow | None:
@@ -74,9 +80,13 @@ class _Merge:
         if ours is None:
             return theirs if base is None else None
         changed = base is None or _facts(theirs) != _facts(base)
-        own_work = ours.state in WORKING and theirs.state not in WORKING and _facts(ours) != _facts(base)
+        own_work = (
+            ours.state in WORKING and theirs.state not in WORKING and _facts(ours) != _facts(base)
+        )
         # A note that another writer put on the old row says nothing newer than what we drew.
-        own_facts = _facts_without_note(theirs) == _facts_without_note(base) != _facts_without_note(ours)
+        own_facts = (
+            _facts_without_note(theirs) == _facts_without_note(base) != _facts_without_note(ours)
+        )
         row = theirs if changed and not own_work and not own_facts else ours
         return self._with_box(row, base, theirs, ours)
 

@@ -128,7 +128,9 @@ class DashboardRow:
         """The last deploy, if it failed."""
         keys = self.marker.keys
         at = stamped(keys["failed"]) if "failed" in keys else None
-        return FailedDeploy(at, keys.get("failed-run", ""), keys.get("failed-why", "")) if at else None
+        return (
+            FailedDeploy(at, keys.get("failed-run", ""), keys.get("failed-why", "")) if at else None
+        )
 
     @property
     def unready(self) -> bool:
@@ -153,7 +155,11 @@ class DashboardRow:
     @property
     def deployable(self) -> bool:
         """Whether a tick of this row is one: it has a box, a hash, and a state with something to deploy."""
-        return self.ticked is not None and self.hash is not None and (self.state in DEPLOYABLE or self.upkeep)
+        return (
+            self.ticked is not None
+            and self.hash is not None
+            and (self.state in DEPLOYABLE or self.upkeep)
+        )
 
     def text(self) -> str:
         """Return the row in full, as it stands in the body."""
@@ -225,11 +231,20 @@ def cleared(row: DashboardRow, note: str = "") -> DashboardRow:
     """
     if not row.deployable:
         texts = tuple(_without_box(text) for text in row.texts)
-        return replace(row, ticked=None, texts=texts, brief=_without_box(row.brief), least=_without_box(row.least))
+        return replace(
+            row,
+            ticked=None,
+            texts=texts,
+            brief=_without_box(row.brief),
+            least=_without_box(row.least),
+        )
     if not note:
         return row.with_tick(False)
     mark, brief = _marks(row, note)
-    noted = (_with_note(text, mark, note, short=row.short or level > 0) for level, text in enumerate(row.texts))
+    noted = (
+        _with_note(text, mark, note, short=row.short or level > 0)
+        for level, text in enumerate(row.texts)
+    )
     return replace(
         row,
         marker=Marker("row", {**row.marker.keys, "note": mark}),
@@ -292,7 +307,9 @@ def _with_note(text: str, mark: str, note: str = "", *, short: bool = True) -> s
     """Return a row's text with ``mark`` in its marker, and with the words of the ``note`` where they are given."""
     line, body = _parts(text)
     shown = [f"- Note: {prose(cut(note, end=_SIGNED))} {NOTE}"] if note else []
-    return row_text(line, Marker("row", {**_keys(text), "note": mark}), [*shown, *body], short=short)
+    return row_text(
+        line, Marker("row", {**_keys(text), "note": mark}), [*shown, *body], short=short
+    )
 
 
 def _keys(text: str) -> dict[str, str]:

@@ -22,8 +22,12 @@ _DEALT_WITH = "This tick was dealt with before, and an edit of the issue brought
 _NOT_ONLY = "The edit that ticked this changed more of the row than its box"
 _BROUGHT_BACK = "The edit that ticked this may have come from a page on which somebody else had ticked it. Tick again"
 _SCAN = "Scan all stacks, then tick it"
-_BY_HAND = f"Somebody edited this row by hand, so what it showed need not be what it deploys. {_SCAN}"
-_UNSEEN = f"An edit of the issue that may have changed this row was removed from its history. {_SCAN}"
+_BY_HAND = (
+    f"Somebody edited this row by hand, so what it showed need not be what it deploys. {_SCAN}"
+)
+_UNSEEN = (
+    f"An edit of the issue that may have changed this row was removed from its history. {_SCAN}"
+)
 _TOO_LONG = f"The issue was edited so often that it can't be told whether somebody changed this row by hand. {_SCAN}"
 
 _LONGEST_RUN = timedelta(days=1)
@@ -85,15 +89,21 @@ def ticks(body: str, edits: Sequence[IssueEdit], *, complete: bool) -> Ticks:
     board = parse(body)
     if board.root is None:
         return Ticks()
-    ticked = [row for row in by_code_unit(board.rows.values(), key=lambda row: row.stack) if row.ticked]
+    ticked = [
+        row for row in by_code_unit(board.rows.values(), key=lambda row: row.stack) if row.ticked
+    ]
     behind = not edits or edits[0].body is None or not same(edits[0].body, body)
     history = _History(edits, complete=complete)
     found = tuple(
-        _tick(row, None, f"{_BEHIND}.") if behind else _tick(row, *history.ticked_by(row.stack, row.hash or ""))
+        _tick(row, None, f"{_BEHIND}.")
+        if behind
+        else _tick(row, *history.ticked_by(row.stack, row.hash or ""))
         for row in ticked
         if row.deployable
     )
-    return Ticks(found, tuple(row.stack for row in ticked if not row.deployable), behind and bool(found))
+    return Ticks(
+        found, tuple(row.stack for row in ticked if not row.deployable), behind and bool(found)
+    )
 
 
 def _tick(row: DashboardRow, by: IssueEdit | None, why: str) -> Tick:
@@ -105,7 +115,9 @@ def repairs(row: DashboardRow) -> bool:
     return row.drift > 0 or "repair" in row.marker.keys
 
 
-def find_tick(edits: Sequence[IssueEdit], stack: str, diff_hash: str) -> tuple[IssueEdit | None, str]:
+def find_tick(
+    edits: Sequence[IssueEdit], stack: str, diff_hash: str
+) -> tuple[IssueEdit | None, str]:
     """Return the edit whose tick of this row is still unanswered after ``edits``, or None and why there is none.
 
     Who drew the row is not looked at: the caller compares its text with a fresh preview.
@@ -118,7 +130,9 @@ def find_tick(edits: Sequence[IssueEdit], stack: str, diff_hash: str) -> tuple[I
 
 def is_answered(row: DashboardRow, before: DashboardRow | None) -> bool:
     """Tell whether an edit dealt with a tick on ``before``: it left no box, or a new note (decision 0108)."""
-    return not row.deployable or ("note" in row.marker.keys and (before is None or row.texts != before.texts))
+    return not row.deployable or (
+        "note" in row.marker.keys and (before is None or row.texts != before.texts)
+    )
 
 
 class _History:
@@ -128,7 +142,9 @@ class _History:
         self._edits = edits
         self._complete = complete
         self._end = {True: _NOBODY, False: _CUT_OFF, None: _NOT_SHOWN}[complete]
-        self._boards: list[Board | None] = [None if edit.body is None else parse(edit.body) for edit in edits]
+        self._boards: list[Board | None] = [
+            None if edit.body is None else parse(edit.body) for edit in edits
+        ]
 
     def ticked_by(self, stack: str, diff_hash: str) -> tuple[IssueEdit | None, str]:
         """Return the edit that ticked the row with this hash, or None and why it can't be told.
@@ -151,9 +167,15 @@ class _History:
                 if self._dealt_with(index, stack, diff_hash):
                     return None, f"{_DEALT_WITH}."
                 continue
-            before, after = self._box(index + 1, stack, diff_hash), self._box(index, stack, diff_hash)
+            before, after = (
+                self._box(index + 1, stack, diff_hash),
+                self._box(index, stack, diff_hash),
+            )
             if after is None or before is None:
-                return None, f"{_REMOVED if after is None or index + 1 < len(self._edits) else self._end}."
+                return (
+                    None,
+                    f"{_REMOVED if after is None or index + 1 < len(self._edits) else self._end}.",
+                )
             if before != after:
                 why = self._why_no_tick(index, stack) if after == "ticked" else _TAKEN_BACK
                 return (None, f"{why}.") if why else (index, "")
@@ -161,7 +183,9 @@ class _History:
 
     def _why_no_tick(self, index: int, stack: str) -> str | None:
         """Return why an edit after which a box is ticked is not its editor's tick."""
-        if _marker_and_text(self._row(index + 1, stack)) != _marker_and_text(self._row(index, stack)):
+        if _marker_and_text(self._row(index + 1, stack)) != _marker_and_text(
+            self._row(index, stack)
+        ):
             return _NOT_ONLY
         return _BROUGHT_BACK if self._may_be_from_old_page(index, stack) else None
 
@@ -172,20 +196,34 @@ class _History:
         is about to click, they can make the edit look like a click on theirs.
         """
         edit, row = self._edits[index], self._row(index, stack)
-        recent = [at for at in range(index + 1, len(self._edits)) if edit.at - self._edits[at].at < _LONGEST_RUN]
+        recent = [
+            at
+            for at in range(index + 1, len(self._edits))
+            if edit.at - self._edits[at].at < _LONGEST_RUN
+        ]
         if self._differ_in_one_line(index, index + 1):
             pages = list(takewhile(lambda at: self._edits[at].editor != edit.editor, recent))
-            if any(self._boards[at] is None for at in pages) and (edit.body or "").lower().count(TICKED) > 1:
+            if (
+                any(self._boards[at] is None for at in pages)
+                and (edit.body or "").lower().count(TICKED) > 1
+            ):
                 return True
-            return any(self._row(at, stack) == row and self._differ_in_one_line(index, at) for at in pages)
+            return any(
+                self._row(at, stack) == row and self._differ_in_one_line(index, at) for at in pages
+            )
         return any(
             self._boards[at] is None
-            or (self._edits[at].editor != edit.editor and self._row(at, stack) == row != self._row(at + 1, stack))
+            or (
+                self._edits[at].editor != edit.editor
+                and self._row(at, stack) == row != self._row(at + 1, stack)
+            )
             for at in recent
         )
 
     def _differ_in_one_line(self, index: int, other: int) -> bool:
-        lines, other_lines = (plain_lines((self._edits[at].body or "").rstrip()) for at in (index, other))
+        lines, other_lines = (
+            plain_lines((self._edits[at].body or "").rstrip()) for at in (index, other)
+        )
         return len(lines) == len(other_lines) and sum(map(str.__ne__, lines, other_lines)) == 1
 
     def _dealt_with(self, index: int, stack: str, diff_hash: str) -> bool:
@@ -210,11 +248,22 @@ class _History:
         come and go, and a full body takes a failed deploy. So it has to hold for the row with and without these.
         """
         return next(
-            filter(None, (self._not_ours(index, stack, form) for form in (_marker_and_text, as_drawn, at_least))), None
+            filter(
+                None,
+                (
+                    self._not_ours(index, stack, form)
+                    for form in (_marker_and_text, as_drawn, at_least)
+                ),
+            ),
+            None,
         )
 
-    def _not_ours(self, index: int, stack: str, form: Callable[[DashboardRow], object]) -> str | None:
-        forms = [row and form(row) for row in (self._row(at, stack) for at in range(len(self._edits)))]
+    def _not_ours(
+        self, index: int, stack: str, form: Callable[[DashboardRow], object]
+    ) -> str | None:
+        forms = [
+            row and form(row) for row in (self._row(at, stack) for at in range(len(self._edits)))
+        ]
         having = [found is not None and found == forms[index] for found in forms]
         first = max(at for at, has in enumerate(having) if has)
         if not self._edits[first].ours and (self._complete or first + 1 < len(having)):
@@ -222,12 +271,18 @@ class _History:
         sources = self._sources(first)
         if len(having) in sources and not self._complete:
             return None if self._is_drawn_anew(having) else _TOO_LONG
-        return _UNSEEN if any(self._boards[at] is None for at in sources if at < len(having)) else None
+        return (
+            _UNSEEN if any(self._boards[at] is None for at in sources if at < len(having)) else None
+        )
 
     def _sources(self, index: int) -> list[int]:
         """Return the edits that a write of ours may have copied a row from: the last one, and any we just overwrote."""
         since = self._edits[index].at - _LONGEST_RETRY
-        ours = [at for at, edit in enumerate(self._edits) if at > index and edit.ours and edit.at > since]
+        ours = [
+            at
+            for at, edit in enumerate(self._edits)
+            if at > index and edit.ours and edit.at > since
+        ]
         return [at + 1 for at in (index, *ours)]
 
     def _is_drawn_anew(self, having: Sequence[bool]) -> bool:
@@ -235,13 +290,21 @@ class _History:
 
         Such a scan carries a row only where it was changed while the scan ran.
         """
-        return any(has and self._is_scan_of_all(at) and self._is_settled(at, having) for at, has in enumerate(having))
+        return any(
+            has and self._is_scan_of_all(at) and self._is_settled(at, having)
+            for at, has in enumerate(having)
+        )
 
     def _is_scan_of_all(self, index: int) -> bool:
         """Tell whether an edit is the first of ours that a scan of all stacks made."""
         board = self._boards[index]
         root = board.root if board else None
-        if not self._edits[index].ours or root is None or not root.scan_run or root.full_scan_at != root.scan_at:
+        if (
+            not self._edits[index].ours
+            or root is None
+            or not root.scan_run
+            or root.full_scan_at != root.scan_at
+        ):
             return False
         older = (board.root for board in self._boards[index + 1 :] if board)
         return all(root.scan_run != found.scan_run for found in older if found)
@@ -253,7 +316,9 @@ class _History:
         """
         since = self._edits[index].at - _LONGEST_RUN
         within = [at for at in range(index, len(having)) if self._edits[at].at >= since]
-        if within[-1] + 1 == len(having) or any(self._boards[at] is None for at in (*within, within[-1] + 1)):
+        if within[-1] + 1 == len(having) or any(
+            self._boards[at] is None for at in (*within, within[-1] + 1)
+        ):
             return False
         return all(self._edits[at].ours or having[at] == having[at + 1] for at in within)
 

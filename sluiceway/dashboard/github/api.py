@@ -33,7 +33,9 @@ PERMISSIONS_ADVICE = " `sluiceway check` says what the job's `permissions` lack.
 
 _A_YEAR = 3.2e7
 _LIMIT_TYPES = {"RATE_LIMIT", "RATE_LIMITED"}
-_LIMIT_WORDS = re.compile("rate limit|submitted too quickly|request again later|before you try again", re.IGNORECASE)
+_LIMIT_WORDS = re.compile(
+    "rate limit|submitted too quickly|request again later|before you try again", re.IGNORECASE
+)
 _LACKS_PERMISSION = "Resource not accessible by integration"
 _GRAPHQL_ERRORS = {"NOT_FOUND": NotFound, "FORBIDDEN": Denied, "INSUFFICIENT_SCOPES": Denied}
 
@@ -105,7 +107,9 @@ class Api:
                 if find and unsure and (found := find()) is not None:
                     return found
             except Unreachable:
-                raise Unreachable(f"{failure} Whether it was done all the same is not known.") from None
+                raise Unreachable(
+                    f"{failure} Whether it was done all the same is not known."
+                ) from None
             if is_last:
                 break
         raise Unreachable(failure)
@@ -115,7 +119,9 @@ class Api:
         request = Request("POST", None, body={"query": query, "variables": dict(variables)})
         return self.call(request, lambda response: parse(response.data["data"]))
 
-    def pages(self, request: Request, parse: Callable[[Any], T], most: int | None = None) -> list[T]:
+    def pages(
+        self, request: Request, parse: Callable[[Any], T], most: int | None = None
+    ) -> list[T]:
         """Return the items of all pages, or the first ``most``. One that moves between pages is given once."""
 
         def read(response: Response) -> tuple[dict[int, T], dict[str, str] | None]:
@@ -123,7 +129,10 @@ class Api:
             return items, _next_page(response.headers.get("link", ""))
 
         found: dict[int, T] = {}
-        parameters: Mapping[str, str | int] | None = {**request.parameters, "per_page": min(most or PAGE, PAGE)}
+        parameters: Mapping[str, str | int] | None = {
+            **request.parameters,
+            "per_page": min(most or PAGE, PAGE),
+        }
         while parameters is not None and (most is None or len(found) < most):
             page, parameters = self.call(Request(request.verb, request.path, parameters), read)
             if page.keys() <= found.keys():  # else pages that lead in a circle would never end
@@ -135,12 +144,16 @@ class Api:
         """Wait before asking again for what GitHub doesn't show yet; ``number`` counts from 0."""
         self._clock.sleep(self._clock.jitter(2.0**number))
 
-    def _judge(self, request: Request, response: Response | NoResponse, number: int) -> Response | _Retry:
+    def _judge(
+        self, request: Request, response: Response | NoResponse, number: int
+    ) -> Response | _Retry:
         """Return a good response, or when to try again. Raises where GitHub refuses for good."""
         pause = self._clock.jitter(2.0**number)
         if isinstance(response, NoResponse):
             return _Retry(response.why, pause, unsure=response.sent)
-        left, reset = (_number(response.headers.get(f"x-ratelimit-{name}")) for name in ("remaining", "reset"))
+        left, reset = (
+            _number(response.headers.get(f"x-ratelimit-{name}")) for name in ("remaining", "reset")
+        )
         if left is not None and reset is not None:
             until = datetime.fromtimestamp(min(reset, self._clock.now() + _A_YEAR), UTC)
             self._allowances[request.path is None] = Allowance(int(left), until)
@@ -156,7 +169,11 @@ class Api:
             return response
         # GraphQL answers 200 with errors. One without a type is GitHub's own trouble, and passes.
         errors = _errors(response)
-        if not errors and isinstance(response.data, dict) and isinstance(response.data.get("data"), dict):
+        if (
+            not errors
+            and isinstance(response.data, dict)
+            and isinstance(response.data.get("data"), dict)
+        ):
             return response
         if errors and (errors[0].get("type") or any("extensions" in error for error in errors)):
             kind = _GRAPHQL_ERRORS.get(str(errors[0].get("type")), Invalid)
@@ -164,7 +181,10 @@ class Api:
         return _Retry("GraphQL answers with an error of its own", pause, unsure=True)
 
     def _rate_limit_wait(self, headers: Mapping[str, str], number: int) -> float:
-        asked, reset = _number(headers.get("retry-after")), _number(headers.get("x-ratelimit-reset"))
+        asked, reset = (
+            _number(headers.get("retry-after")),
+            _number(headers.get("x-ratelimit-reset")),
+        )
         if asked is not None:
             return self._clock.jitter(asked)
         if headers.get("x-ratelimit-remaining") != "0" or reset is None:
@@ -182,12 +202,17 @@ class Api:
         if response.status in {401, 403}:
             return Denied(f"GitHub doesn't let this token do it: {quoted}")
         if response.status < HTTPStatus.BAD_REQUEST:
-            return Invalid(f"GitHub redirects, so the repository was renamed or moved ({request.name}).")
+            return Invalid(
+                f"GitHub redirects, so the repository was renamed or moved ({request.name})."
+            )
         return Invalid(f"GitHub refuses with {response.status}: {quoted}")
 
     def _quoted(self, request: Request, data: Any) -> str:
         """Return GitHub's message on one line, cut and without the token, and what to do about a missing permission."""
-        words = self._conceal(" ".join(_message(data).split()))[:LONGEST_MESSAGE].rstrip(".") or "without a word"
+        words = (
+            self._conceal(" ".join(_message(data).split()))[:LONGEST_MESSAGE].rstrip(".")
+            or "without a word"
+        )
         advice = PERMISSIONS_ADVICE if words == _LACKS_PERMISSION else ""
         return f"{words} ({request.name}).{advice}"
 
@@ -205,9 +230,15 @@ def _is_rate_limit(response: Response) -> bool:
         return True
     if response.status == HTTPStatus.FORBIDDEN:
         headers = response.headers
-        by_headers = headers.get("x-ratelimit-remaining") == "0" or _number(headers.get("retry-after")) is not None
+        by_headers = (
+            headers.get("x-ratelimit-remaining") == "0"
+            or _number(headers.get("retry-after")) is not None
+        )
         return by_headers or bool(_LIMIT_WORDS.search(_message(response.data)))
-    return any(error.get("type") in _LIMIT_TYPES or _LIMIT_WORDS.search(_message(error)) for error in _errors(response))
+    return any(
+        error.get("type") in _LIMIT_TYPES or _LIMIT_WORDS.search(_message(error))
+        for error in _errors(response)
+    )
 
 
 def _message(data: Any) -> str:
@@ -216,7 +247,9 @@ def _message(data: Any) -> str:
 
 def _errors(response: Response) -> list[dict[str, Any]]:
     errors = response.data.get("errors") if isinstance(response.data, dict) else None
-    return [error for error in errors if isinstance(error, dict)] if isinstance(errors, list) else []
+    return (
+        [error for error in errors if isinstance(error, dict)] if isinstance(errors, list) else []
+    )
 
 
 def _number(text: str | None) -> float | None:

@@ -6,7 +6,15 @@ from typing import Any, TypeVar
 from urllib.parse import quote
 
 import sluiceway
-from sluiceway.dashboard.errors import DashboardError, Denied, Invalid, NoHistory, NotFound, Outdated, Unreachable
+from sluiceway.dashboard.errors import (
+    DashboardError,
+    Denied,
+    Invalid,
+    NoHistory,
+    NotFound,
+    Outdated,
+    Unreachable,
+)
 from sluiceway.dashboard.github import queries
 from sluiceway.dashboard.github.api import PAGE, PERMISSIONS_ADVICE, TRIES, Api, Clock
 from sluiceway.dashboard.github.endpoint import Endpoint
@@ -72,7 +80,8 @@ class GitHub:
     def viewer(self) -> Actor:
         """Return who the token is: ``github-actions[bot]`` for a job's own, ``<slug>[bot]`` for an app's."""
         login = self._api.graphql(queries.VIEWER, {}, lambda data: text(data["viewer"]["login"]))
-        return Actor(login, Kind.BOT if login.endswith("[bot]") else Kind.PERSON)  # GraphQL calls each viewer a user
+        # GraphQL calls each viewer a user
+        return Actor(login, Kind.BOT if login.endswith("[bot]") else Kind.PERSON)
 
     def allowance(self) -> Allowance | None:
         """Return what the last answers said is left of the hour's requests; None where they name no limit."""
@@ -116,26 +125,45 @@ class GitHub:
     def open_issues(self, creator: str, label: str | None = None) -> list[Issue]:
         """Return the open issues of an author, by number."""
         labels = {} if label is None else {"labels": label}
-        found = self._issues(None, creator=creator, state="open", sort="created", direction="asc", **labels)
+        found = self._issues(
+            None, creator=creator, state="open", sort="created", direction="asc", **labels
+        )
         return sorted(found, key=lambda issue: issue.number)
 
     def closed_issues(self, creator: str, label: str) -> list[Issue]:
         """Return the closed issues of an author, the last closed first."""
-        found = self._issues(None, creator=creator, state="closed", sort="updated", direction="desc", labels=label)
-        return sorted(found, key=lambda issue: (issue.closed_at or issue.updated_at, issue.number), reverse=True)
+        found = self._issues(
+            None, creator=creator, state="closed", sort="updated", direction="desc", labels=label
+        )
+        return sorted(
+            found,
+            key=lambda issue: (issue.closed_at or issue.updated_at, issue.number),
+            reverse=True,
+        )
 
     def create_issue(self, *, title: str, body: str, labels: Sequence[str]) -> Issue:
         """Create an issue. Where the answer is lost, a new one with this title and body is looked for first."""
 
         def equals() -> dict[int, Issue]:
             newest = self._issues(LOOKED_THROUGH, state="all", sort="created", direction="desc")
-            return {issue.number: issue for issue in newest if issue.title == title and _alike(issue.body, body)}
+            return {
+                issue.number: issue
+                for issue in newest
+                if issue.title == title and _alike(issue.body, body)
+            }
 
         def find() -> Issue | None:
-            return next((issue for number, issue in sorted(equals().items()) if number not in known), None)
+            return next(
+                (issue for number, issue in sorted(equals().items()) if number not in known), None
+            )
 
         known = equals()
-        return self._write("POST /issues", {"title": title, "body": body, "labels": list(labels)}, Issue.parse, find)
+        return self._write(
+            "POST /issues",
+            {"title": title, "body": body, "labels": list(labels)},
+            Issue.parse,
+            find,
+        )
 
     def write_body(self, number: int, body: str, *, was: str) -> Issue:
         """Write a body that was built from ``was``. It is only sent again while the issue still holds ``was``.
@@ -152,7 +180,9 @@ class GitHub:
             raise Outdated("The issue was edited while it was written; nothing was overwritten.")
 
         request = Request("PATCH", self._path(f"/issues/{number}"), body={"body": body})
-        return self._api.call(request, lambda response: Issue.parse(response.data), find, always_find=True)
+        return self._api.call(
+            request, lambda response: Issue.parse(response.data), find, always_find=True
+        )
 
     def update_issue(self, number: int, **fields: str) -> Issue:
         """Set an issue's ``title``, ``body``, ``state`` or ``state_reason``."""
@@ -166,13 +196,17 @@ class GitHub:
         """Make a label unless there is one of this name. ``color`` is six hexadecimal digits."""
         if self._get_or_none(f"/labels/{_part(name)}", dict) is None:
             try:
-                self._write("POST /labels", {"name": name, "color": color, "description": description}, dict)
+                self._write(
+                    "POST /labels", {"name": name, "color": color, "description": description}, dict
+                )
             except Invalid:  # somebody else was quicker, or an answer was lost
                 self._get(f"/labels/{_part(name)}", dict)
 
     def pin(self, issue: Issue) -> None:
         """Pin an issue unless it is pinned. Raises :class:`Invalid` where as many are pinned as GitHub takes."""
-        if not self._query(queries.PINNED, lambda data: data["issue"]["isPinned"] is True, number=issue.number):
+        if not self._query(
+            queries.PINNED, lambda data: data["issue"]["isPinned"] is True, number=issue.number
+        ):
             self._api.graphql(queries.PIN, {"issue": issue.node_id}, dict)
 
     def last_comments(self, number: int) -> dict[int, str]:
@@ -191,9 +225,16 @@ class GitHub:
             return {one for one, said in self.last_comments(number).items() if _alike(said, body)}
 
         known, route = equals(), f"POST /issues/{number}/comments"
-        self._write(route, {"body": body}, lambda data: int(data["id"]), lambda: max(equals() - known, default=None))
+        self._write(
+            route,
+            {"body": body},
+            lambda data: int(data["id"]),
+            lambda: max(equals() - known, default=None),
+        )
 
-    def history(self, number: int, *, most: int = 50, again: int = 0, page_size: int = REVISIONS_A_PAGE) -> History:
+    def history(
+        self, number: int, *, most: int = 50, again: int = 0, page_size: int = REVISIONS_A_PAGE
+    ) -> History:
         """Return an issue's body and up to ``most`` revisions; the body and the first page are read at one moment.
 
         ``again`` is how often it was asked for before and lacked the newest revision: it waits so much longer first.
@@ -211,7 +252,9 @@ class GitHub:
             try:
                 return self._query(queries.HISTORY, parse, number=number, first=first, after=after)
             except (Denied, Invalid) as error:
-                raise NoHistory(f"{NO_HISTORY} {str(error).removesuffix(PERMISSIONS_ADVICE)}") from None
+                raise NoHistory(
+                    f"{NO_HISTORY} {str(error).removesuffix(PERMISSIONS_ADVICE)}"
+                ) from None
 
         if again:
             self._api.pause(again - 1)
@@ -233,7 +276,9 @@ class GitHub:
 
     def comments(self, number: int) -> list[Comment]:
         """Return all comments of a pull request or an issue, the oldest first."""
-        return self._api.pages(Request("GET", self._path(f"/issues/{number}/comments")), Comment.parse)
+        return self._api.pages(
+            Request("GET", self._path(f"/issues/{number}/comments")), Comment.parse
+        )
 
     def add_comment(self, number: int, body: str) -> Comment:
         """Comment on a pull request. Where the answer is lost, an equal comment is looked for: name the run in it."""
@@ -256,10 +301,18 @@ class GitHub:
         """Return the last revisions of a comment, newest first; none unless it is among a pull request's last 100."""
 
         def parse(data: Json) -> list[Revision]:
-            found = (one for one in data["pullRequest"]["comments"]["nodes"] if one["fullDatabaseId"] == str(comment))
-            return [Revision.parse(edit) for one in found for edit in one["userContentEdits"]["nodes"]]
+            found = (
+                one
+                for one in data["pullRequest"]["comments"]["nodes"]
+                if one["fullDatabaseId"] == str(comment)
+            )
+            return [
+                Revision.parse(edit) for one in found for edit in one["userContentEdits"]["nodes"]
+            ]
 
-        return self._query(queries.COMMENT_HISTORY, parse, number=number, last=PAGE, first=TRIES + 1)
+        return self._query(
+            queries.COMMENT_HISTORY, parse, number=number, last=PAGE, first=TRIES + 1
+        )
 
     # Deployments.
 
@@ -269,20 +322,32 @@ class GitHub:
 
     def deployments(self, most: int, **filters: str) -> list[Deployment]:
         """Return the newest deployments of a ``task``, ``environment`` or ``sha``, newest first."""
-        found = self._api.pages(Request("GET", self._path("/deployments"), filters), Deployment.parse, most)
+        found = self._api.pages(
+            Request("GET", self._path("/deployments"), filters), Deployment.parse, most
+        )
         return sorted(found, key=lambda deployment: deployment.id, reverse=True)
 
-    def latest_statuses(self, environment: str, most: int) -> list[tuple[Deployment, Status | None]]:
+    def latest_statuses(
+        self, environment: str, most: int
+    ) -> list[tuple[Deployment, Status | None]]:
         """Return an environment's newest deployments, each with its newest status: a hundred in one request."""
 
         def pair(data: Json) -> tuple[Deployment, Status | None]:
-            return Deployment.parse(data), None if data["latestStatus"] is None else Status.parse(data["latestStatus"])
+            return Deployment.parse(data), None if data["latestStatus"] is None else Status.parse(
+                data["latestStatus"]
+            )
 
         found: list[tuple[Deployment, Status | None]] = []
         after = None
         while True:
-            wanted = {"environments": [environment], "first": min(most - len(found), PAGE), "after": after}
-            page, after = self._query(queries.RECORDS, lambda data: _connection(data["deployments"], pair), **wanted)
+            wanted = {
+                "environments": [environment],
+                "first": min(most - len(found), PAGE),
+                "after": after,
+            }
+            page, after = self._query(
+                queries.RECORDS, lambda data: _connection(data["deployments"], pair), **wanted
+            )
             found += page
             if after is None or len(found) >= most:
                 return found
@@ -308,7 +373,9 @@ class GitHub:
 
         def find() -> Deployment | None:
             similar = self.deployments(PAGE, task=task, environment=environment, sha=sha)
-            return next((deployment for deployment in similar if deployment.payload == payload), None)
+            return next(
+                (deployment for deployment in similar if deployment.payload == payload), None
+            )
 
         return self._write("POST /deployments", body, Deployment.parse, find)
 
@@ -318,9 +385,13 @@ class GitHub:
 
     def statuses(self, deployment: int) -> list[Status]:
         """Return the statuses of a deployment, newest first."""
-        return self._api.pages(Request("GET", self._path(f"/deployments/{deployment}/statuses")), Status.parse)
+        return self._api.pages(
+            Request("GET", self._path(f"/deployments/{deployment}/statuses")), Status.parse
+        )
 
-    def create_status(self, deployment: int, state: State, description: str, log_url: str = "") -> Status:
+    def create_status(
+        self, deployment: int, state: State, description: str, log_url: str = ""
+    ) -> Status:
         """Add a status to a deployment; the others of its environment keep theirs.
 
         Where the answer is lost, an equal one is looked for first: this one must not come again after a newer one.
@@ -332,7 +403,9 @@ class GitHub:
 
         def find() -> Status | None:
             wanted, found = (state, description, log_url), self.statuses(deployment)
-            return next((one for one in found if (one.state, one.description, one.log_url) == wanted), None)
+            return next(
+                (one for one in found if (one.state, one.description, one.log_url) == wanted), None
+            )
 
         return self._write(f"POST /deployments/{deployment}/statuses", body, Status.parse, find)
 
@@ -340,7 +413,9 @@ class GitHub:
         return f"/repos/{self._name}{path}"
 
     def _get(self, path: str, parse: Callable[[Any], T], **parameters: str | int) -> T:
-        return self._api.call(Request("GET", self._path(path), parameters), lambda response: parse(response.data))
+        return self._api.call(
+            Request("GET", self._path(path), parameters), lambda response: parse(response.data)
+        )
 
     def _get_or_none(self, path: str, parse: Callable[[Any], T]) -> T | None:
         try:
@@ -349,10 +424,16 @@ class GitHub:
             return None
 
     def _write(
-        self, route: str, body: Json, parse: Callable[[Any], T], find: Callable[[], T | None] | None = None
+        self,
+        route: str,
+        body: Json,
+        parse: Callable[[Any], T],
+        find: Callable[[], T | None] | None = None,
     ) -> T:
         verb, path = route.split()
-        return self._api.call(Request(verb, self._path(path), body=body), lambda response: parse(response.data), find)
+        return self._api.call(
+            Request(verb, self._path(path), body=body), lambda response: parse(response.data), find
+        )
 
     def _delete(self, path: str) -> None:
         with suppress(NotFound):  # also where the answer to an earlier try was lost
@@ -366,22 +447,33 @@ class GitHub:
     def _issues(self, most: int | None, **parameters: str) -> list[Issue]:
         """Return issues without the pull requests, which GitHub lists among them."""
         request = Request("GET", self._path("/issues"), parameters)
-        found = self._api.pages(request, lambda data: None if "pull_request" in data else Issue.parse(data), most)
+        found = self._api.pages(
+            request, lambda data: None if "pull_request" in data else Issue.parse(data), most
+        )
         return [issue for issue in found if issue is not None]
 
 
-def connect(environment: Mapping[str, str], *, pacing: float = PACING, clock: Clock | None = None) -> GitHub:
+def connect(
+    environment: Mapping[str, str], *, pacing: float = PACING, clock: Clock | None = None
+) -> GitHub:
     """Return the client for a job's environment; nothing is sent yet.
 
     Raises :class:`DashboardError` where the token, the repository's name or the extra ``github`` is missing.
     """
     endpoint = Endpoint.of(environment)
     try:
-        from sluiceway.dashboard.github.transport import PyGithubTransport  # noqa: PLC0415  # heavy, and an extra
+        # heavy, and an extra
+        from sluiceway.dashboard.github.transport import PyGithubTransport  # noqa: PLC0415
     except ModuleNotFoundError as error:
-        if error.name is None or error.name.partition(".")[0] not in {"github", "requests", "urllib3"}:
+        if error.name is None or error.name.partition(".")[0] not in {
+            "github",
+            "requests",
+            "urllib3",
+        }:
             raise
-        advice = "What talks to GitHub needs more than was installed: pip install 'sluiceway[github]'."
+        advice = (
+            "What talks to GitHub needs more than was installed: pip install 'sluiceway[github]'."
+        )
         raise DashboardError(advice) from None
     transport = PyGithubTransport(endpoint, f"sluiceway/{sluiceway.__version__}", pacing)
     return GitHub(Api(transport, clock or Clock(), endpoint.token.conceal), endpoint.repository)
@@ -395,7 +487,9 @@ def revisions_a_page(body: str) -> int:
 def _connection(data: Json, parse: Callable[[Json], T]) -> tuple[list[T], str | None]:
     """Parse one page of a GraphQL connection: its items, and the cursor of the next page."""
     info = data["pageInfo"]
-    return [parse(node) for node in listed(data["nodes"])], info["endCursor"] if info["hasNextPage"] else None
+    return [parse(node) for node in listed(data["nodes"])], info["endCursor"] if info[
+        "hasNextPage"
+    ] else None
 
 
 def _part(name: str) -> str:

@@ -48,20 +48,28 @@ class Endpoint:
     @classmethod
     def of(cls, environment: Mapping[str, str]) -> Self:
         """Read it from a job's environment. Raises :class:`DashboardError` for what is missing or malformed."""
-        token = Token((environment.get("INPUT_TOKEN") or environment.get("GITHUB_TOKEN") or "").strip())
+        token = Token(
+            (environment.get("INPUT_TOKEN") or environment.get("GITHUB_TOKEN") or "").strip()
+        )
         repository = environment.get("GITHUB_REPOSITORY", "")
         api_url = (environment.get("GITHUB_API_URL") or API_URL).rstrip("/")
         # On GitHub Enterprise Server GraphQL is beside REST's /api/v3, elsewhere below REST's address.
-        graphql_url = (environment.get("GITHUB_GRAPHQL_URL") or f"{api_url.removesuffix('/v3')}/graphql").rstrip("/")
+        graphql_url = (
+            environment.get("GITHUB_GRAPHQL_URL") or f"{api_url.removesuffix('/v3')}/graphql"
+        ).rstrip("/")
         if not token.reveal():
             raise DashboardError("There is no token: the action hands it over as INPUT_TOKEN.")
         if not _PRINTABLE.fullmatch(token.reveal()):
-            raise DashboardError("The token holds characters that no token has: was more than the token pasted?")
+            raise DashboardError(
+                "The token holds characters that no token has: was more than the token pasted?"
+            )
         if not _REPOSITORY.fullmatch(repository):
             raise DashboardError("GITHUB_REPOSITORY must be owner/name.")
         for name, url in (("GITHUB_API_URL", api_url), ("GITHUB_GRAPHQL_URL", graphql_url)):
             if not _is_address(url):
-                raise DashboardError(f"{name} must be an http or https address without user, query or fragment.")
+                raise DashboardError(
+                    f"{name} must be an http or https address without user, query or fragment."
+                )
         return cls(token, repository, api_url, graphql_url)
 
 
@@ -71,4 +79,8 @@ def _is_address(url: str) -> bool:
         named = bool(parts.hostname) and (parts.port is None or parts.port > 0)
     except ValueError:
         return False
-    return parts.scheme in {"http", "https"} and named and not ("@" in parts.netloc or parts.query or parts.fragment)
+    return (
+        parts.scheme in {"http", "https"}
+        and named
+        and not ("@" in parts.netloc or parts.query or parts.fragment)
+    )

@@ -69,7 +69,11 @@ class EtagCache:
 
     def __call__(self, request: Request) -> Response | NoResponse:
         """Send a request once; a 304 becomes the response that it confirms."""
-        url = f"{request.path}?{urlencode(sorted(request.parameters.items()))}" if request.verb == "GET" else ""
+        url = (
+            f"{request.path}?{urlencode(sorted(request.parameters.items()))}"
+            if request.verb == "GET"
+            else ""
+        )
         entry = self._entries.get(url)
         response = self._transport(replace(request, etag=entry.etag) if entry else request)
         if isinstance(response, NoResponse):
@@ -77,7 +81,9 @@ class EtagCache:
         if response.status == HTTPStatus.NOT_MODIFIED:
             if entry is None:
                 return NoResponse("it answers 304 to what was asked without a condition", sent=True)
-            return Response(HTTPStatus.OK, {"link": entry.link, **response.headers}, json.loads(entry.text))
+            return Response(
+                HTTPStatus.OK, {"link": entry.link, **response.headers}, json.loads(entry.text)
+            )
         if url and response.status == HTTPStatus.OK:
             self._store(url, request, response)
         return response
@@ -85,7 +91,11 @@ class EtagCache:
     def _store(self, url: str, request: Request, response: Response) -> None:
         self._entries.pop(url, None)
         etag, link = response.headers.get("etag", ""), response.headers.get("link", "")
-        if etag and response.data is not None and not _is_full_last_page(request, response.data, link):
+        if (
+            etag
+            and response.data is not None
+            and not _is_full_last_page(request, response.data, link)
+        ):
             self._entries[url] = _Entry(etag, link, json.dumps(response.data))
         while sum(len(entry.text) for entry in self._entries.values()) > CACHE_CHARACTERS:
             del self._entries[next(iter(self._entries))]

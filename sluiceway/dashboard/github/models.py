@@ -70,8 +70,15 @@ class Permission:
     def parse(cls, data: Json) -> Self:
         """Parse the role from the flags where there are any: they also tell what a custom role may do."""
         flags = (data["user"] or {}).get("permissions")
-        names = [data["role_name"]] if flags is None else [name for name, may in flags.items() if may is True]
-        return cls(max((_ROLES.get(name, Role.NONE) for name in names), default=Role.NONE), Actor.parse(data["user"]))
+        names = (
+            [data["role_name"]]
+            if flags is None
+            else [name for name, may in flags.items() if may is True]
+        )
+        return cls(
+            max((_ROLES.get(name, Role.NONE) for name in names), default=Role.NONE),
+            Actor.parse(data["user"]),
+        )
 
 
 @dataclass(frozen=True, slots=True)
@@ -110,7 +117,9 @@ class Issue:
             title=text(data["title"]),
             body=_optional(data["body"]),
             locked=_flag(data["locked"]),
-            labels=tuple(label if isinstance(label, str) else text(label["name"]) for label in data["labels"]),
+            labels=tuple(
+                label if isinstance(label, str) else text(label["name"]) for label in data["labels"]
+            ),
             url=text(data["html_url"]),
             updated_at=_time(data["updated_at"]),
             closed_at=None if data["closed_at"] is None else _time(data["closed_at"]),
@@ -146,7 +155,12 @@ class Comment:
     @classmethod
     def parse(cls, data: Json) -> Self:
         """Parse a comment."""
-        return cls(int(data["id"]), Actor.parse(data["user"]), _optional(data.get("body")), text(data["html_url"]))
+        return cls(
+            int(data["id"]),
+            Actor.parse(data["user"]),
+            _optional(data.get("body")),
+            text(data["html_url"]),
+        )
 
 
 @dataclass(frozen=True, slots=True)
@@ -277,7 +291,11 @@ class Run:
 
 def content(data: Any) -> bytes:
     """Return the bytes of a file; none where GitHub sends none, as of a directory or a file over 1 MB."""
-    return b64decode(text(data["content"])) if isinstance(data, dict) and data.get("encoding") == "base64" else b""
+    return (
+        b64decode(text(data["content"]))
+        if isinstance(data, dict) and data.get("encoding") == "base64"
+        else b""
+    )
 
 
 @dataclass(frozen=True, slots=True)

@@ -31,13 +31,22 @@ class PyGithubTransport:
         self._graphql_url = endpoint.graphql_url
         self._rest = _client(endpoint, endpoint.api_url, user_agent, pacing)
         same = _origin(endpoint.api_url) == _origin(endpoint.graphql_url)
-        self._graphql = self._rest if same else _client(endpoint, _origin(endpoint.graphql_url), user_agent, pacing)
+        self._graphql = (
+            self._rest
+            if same
+            else _client(endpoint, _origin(endpoint.graphql_url), user_agent, pacing)
+        )
 
     def __call__(self, request: Request) -> Response | NoResponse:
         """Send a request once, whatever comes of it."""
-        client, url = (self._rest, request.path) if request.path else (self._graphql, self._graphql_url)
+        client, url = (
+            (self._rest, request.path) if request.path else (self._graphql, self._graphql_url)
+        )
         body = None if request.body is None else dict(request.body)
-        headers = {"X-GitHub-Api-Version": API_VERSION, **({"If-None-Match": request.etag} if request.etag else {})}
+        headers = {
+            "X-GitHub-Api-Version": API_VERSION,
+            **({"If-None-Match": request.etag} if request.etag else {}),
+        }
         try:
             status, answered, text = client.requester.requestJson(
                 request.verb, url, dict(request.parameters), headers, body
@@ -49,7 +58,8 @@ class PyGithubTransport:
             return NoResponse(_why(error), sent=_was_sent(error))
         except OSError:  # what requests raises, beside its own errors, where there is no such file
             return NoResponse(
-                "the certificates that REQUESTS_CA_BUNDLE or CURL_CA_BUNDLE names aren't there", sent=False
+                "the certificates that REQUESTS_CA_BUNDLE or CURL_CA_BUNDLE names aren't there",
+                sent=False,
             )
         except RuntimeError:
             return NoResponse("it redirects to another address", sent=False)

@@ -37,12 +37,21 @@ def attribute(merged: Seen, base: Seen | None) -> tuple[Row | None, Row | None]:
         return (None if row.state == "in-sync" else replace(row, notes=(note, *row.notes))), None
 
     before = {change.address: change for change in base.row.changes}
-    same = {it.address for it in row.changes if before.get(it.address) == it and _same_values(it, merged, base)}
+    same = {
+        it.address
+        for it in row.changes
+        if before.get(it.address) == it and _same_values(it, merged, base)
+    }
     own = tuple(change for change in row.changes if change.address not in same)
     old_notes = tuple(note for note in row.notes if note in base.row.notes)
     notes = (
         *_overlap([change for change in own if change.address in before]),
-        *_taken_back([before[address] for address in sorted(before.keys() - {it.address for it in row.changes})]),
+        *_taken_back(
+            [
+                before[address]
+                for address in sorted(before.keys() - {it.address for it in row.changes})
+            ]
+        ),
         *(note for note in row.notes if note not in old_notes or (own and not same)),
     )
     others = tuple(change for change in row.changes if change.address in same)
@@ -56,19 +65,38 @@ def _same_values(change: Change, merged: Seen, base: Seen) -> bool:
     """Tell whether two changes that read alike are alike: both sides may set one field, each to another value."""
     ours, theirs = ((it.seals.digests or {}).get(change.address) for it in (merged, base))
     has_values = change.op not in ("delete", "none")
-    return merged.seals.target == base.seals.target and ours == theirs and (ours is not None or not has_values)
+    return (
+        merged.seals.target == base.seals.target
+        and ours == theirs
+        and (ours is not None or not has_values)
+    )
 
 
 def _overlap(changes: Sequence[Change]) -> list[str]:
     names = _named([change.address for change in changes])
-    return [f"the default branch has a change of {names} waiting too: this row shows both as one"] if changes else []
+    return (
+        [f"the default branch has a change of {names} waiting too: this row shows both as one"]
+        if changes
+        else []
+    )
 
 
 def _taken_back(changes: Sequence[Change]) -> list[str]:
     what = number(len(changes), "change")
-    names = _named([f"{change.tracking if change.op == 'none' else change.op} {change.address}" for change in changes])
-    return [f"takes back {what} that the default branch has not deployed yet: {names}"] if changes else []
+    names = _named(
+        [
+            f"{change.tracking if change.op == 'none' else change.op} {change.address}"
+            for change in changes
+        ]
+    )
+    return (
+        [f"takes back {what} that the default branch has not deployed yet: {names}"]
+        if changes
+        else []
+    )
 
 
 def _named(names: Sequence[str]) -> str:
-    return ", ".join(names[:_MOST_NAMED]) + (f" and {len(names) - _MOST_NAMED} more" if names[_MOST_NAMED:] else "")
+    return ", ".join(names[:_MOST_NAMED]) + (
+        f" and {len(names) - _MOST_NAMED} more" if names[_MOST_NAMED:] else ""
+    )

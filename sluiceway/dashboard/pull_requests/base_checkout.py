@@ -34,7 +34,12 @@ class Base:
         """Copy those ``files`` of the project at ``root`` that no commit holds: an earlier step made them."""
         for file in files:
             is_new = os.path.normpath(Path(self.directory, file)) in self.changed
-            _copy(root / file, self.root, file, wanted=not is_new and not os.path.lexists(self.root / file))
+            _copy(
+                root / file,
+                self.root,
+                file,
+                wanted=not is_new and not os.path.lexists(self.root / file),
+            )
 
 
 @contextmanager
@@ -43,22 +48,30 @@ def base_of(context: CommandContext, pull: Pull) -> Iterator[Base]:
     root = context.project.root.resolve()
     top = top_of(root)
     if top is None:
-        raise DashboardError(f"There is no git checkout here, as where the runner lacks git. {_ADVICE}")
+        raise DashboardError(
+            f"There is no git checkout here, as where the runner lacks git. {_ADVICE}"
+        )
 
     def relay(text: str) -> None:
         context.log.tool_line("git", text)
 
     with private_directory() as private:
         tree, environment = private / "base", tool_environment(context.args.environ)
-        with ProcessRunner(environment=environment, relay=relay, shown=relay, limit=_MINUTES) as runner:
+        with ProcessRunner(
+            environment=environment, relay=relay, shown=relay, limit=_MINUTES
+        ) as runner:
             git = _Git(runner, top, private / "index")
             commit = _base_commit(git, pull)
-            differing = git.read("diff-tree", "-r", "-z", "--name-only", "--no-renames", commit, "HEAD")
+            differing = git.read(
+                "diff-tree", "-r", "-z", "--name-only", "--no-renames", commit, "HEAD"
+            )
             git.read("read-tree", commit)
             git.read("checkout-index", "--all", f"--prefix={tree}/")
             entries = git.read("ls-files", "--stage", "-z").split("\0")
         changed = frozenset(filter(None, differing.split("\0")))
-        for module in (entry.partition("\t")[2] for entry in entries if entry.startswith(_SUBMODULE)):
+        for module in (
+            entry.partition("\t")[2] for entry in entries if entry.startswith(_SUBMODULE)
+        ):
             _copy(top / module, tree, module, wanted=module not in changed)
         directory = root.relative_to(top)
         tree.mkdir(exist_ok=True)
@@ -77,9 +90,13 @@ class _Git:
         """Return what git printed, or None where it failed."""
         # In a job's container the checkout belongs to another user.
         argv = ("git", "-c", f"safe.directory={self.top}", *words)
-        outcome = self.runner.run(Command(argv, self.top, {"GIT_INDEX_FILE": str(self.index)}, tried=quiet))
+        outcome = self.runner.run(
+            Command(argv, self.top, {"GIT_INDEX_FILE": str(self.index)}, tried=quiet)
+        )
         if outcome.ended == "not-started":
-            raise DashboardError("git can't be started: a preview of a pull request needs it on PATH.")
+            raise DashboardError(
+                "git can't be started: a preview of a pull request needs it on PATH."
+            )
         return os.fsdecode(outcome.stdout) if outcome.exit_code == 0 else None
 
     def read(self, *words: str) -> str:
@@ -103,17 +120,26 @@ def _base_commit(git: _Git, pull: Pull) -> str:
         )
     if parents[1:] == [pull.head]:
         return parents[0]
-    if all(git.tried("merge-base", "--is-ancestor", sha, "HEAD") is not None for sha in (pull.base_sha, pull.head)):
+    if all(
+        git.tried("merge-base", "--is-ancestor", sha, "HEAD") is not None
+        for sha in (pull.base_sha, pull.head)
+    ):
         return pull.base_sha
-    raise DashboardError(f"The checkout lacks the merge of this pull request, or the commit before it. {_ADVICE}")
+    raise DashboardError(
+        f"The checkout lacks the merge of this pull request, or the commit before it. {_ADVICE}"
+    )
 
 
 def _copy(source: Path, tree: Path, name: str, *, wanted: bool) -> None:
     target = tree / name
-    if not (wanted and source.exists() and Path(os.path.realpath(target)).is_relative_to(tree.resolve())):
+    if not (
+        wanted and source.exists() and Path(os.path.realpath(target)).is_relative_to(tree.resolve())
+    ):
         return
     if source.is_dir():
-        shutil.copytree(source, target, symlinks=True, dirs_exist_ok=True, ignore=shutil.ignore_patterns(".git"))
+        shutil.copytree(
+            source, target, symlinks=True, dirs_exist_ok=True, ignore=shutil.ignore_patterns(".git")
+        )
     else:
         target.parent.mkdir(parents=True, exist_ok=True)
         shutil.copyfile(source, target)

@@ -46,7 +46,11 @@ def comment(args: Arguments, github: GitHub, pull: Pull, file: Path, log: JobLog
     config = _default_branch_config(args, github, log)
     keys = config.dashboard
     settings = BodySettings(
-        run.repository_url, ZoneInfo(keys.time_zone), keys.redact, read_only=keys.read_only, deploys=config.deploys
+        run.repository_url,
+        ZoneInfo(keys.time_zone),
+        keys.redact,
+        read_only=keys.read_only,
+        deploys=config.deploys,
     )
     try:
         forecast = read_part(Forecast, file, run.sha, option="--rows", writer="pr-preview")
@@ -54,7 +58,9 @@ def comment(args: Arguments, github: GitHub, pull: Pull, file: Path, log: JobLog
         log.annotate("warning", f"The job that previews left no result: {problem}.")
         text = no_result_text(settings, pull.head, run.url)
     else:
-        text = comment_text(_restricted(forecast, ShowValues(keys.show_values)), settings, pull.head, run.url)
+        text = comment_text(
+            _restricted(forecast, ShowValues(keys.show_values)), settings, pull.head, run.url
+        )
     if github.pull_request(pull.number).base != run.default_branch:
         text = ""
     said, url = thread.keep(text)
@@ -69,10 +75,14 @@ def _default_branch_config(args: Arguments, github: GitHub, log: JobLog) -> Conf
     with private_directory() as private:
         for name in NAMES:
             if (held := github.file(os.path.normpath(Path(directory, name)))) is not None:
-                (private / name).write_bytes(held or b"?")  # GitHub sends nothing of a file that is too large
+                # GitHub sends nothing of a file that is too large
+                (private / name).write_bytes(held or b"?")
         reading = read(private)
     if reading.findings:
-        log.annotate("warning", f"{reading.file} of the default branch has problems: the comment names no objects.")
+        log.annotate(
+            "warning",
+            f"{reading.file} of the default branch has problems: the comment names no objects.",
+        )
         return Config(dashboard=DashboardKeys(redact=True))
     return reading.config
 
@@ -81,7 +91,10 @@ def _restricted(forecast: Forecast, shows: Callable[[str], bool]) -> Forecast:
     """Return ``forecast`` without the values that may not be shown."""
 
     def rows(found: Iterable[Row]) -> tuple[Row, ...]:
-        return tuple(replace(row, changes=tuple(_without_values(it, shows) for it in row.changes)) for row in found)
+        return tuple(
+            replace(row, changes=tuple(_without_values(it, shows) for it in row.changes))
+            for row in found
+        )
 
     return replace(forecast, rows=rows(forecast.rows), anyway=rows(forecast.anyway))
 
@@ -92,9 +105,16 @@ def _without_values(change: Change, shows: Callable[[str], bool]) -> Change:
     allowed = {(value.old, value.new) for value in by_index.values()}
 
     def may(value: ShownValue, edit: Edit) -> bool:
-        return shows(value.path) or (value.old, value.new) in allowed or not by_index.keys().isdisjoint(edit.keys)
+        return (
+            shows(value.path)
+            or (value.old, value.new) in allowed
+            or not by_index.keys().isdisjoint(edit.keys)
+        )
 
-    edits = tuple(replace(edit, values=tuple(it for it in edit.values if may(it, edit))) for edit in change.edits)
+    edits = tuple(
+        replace(edit, values=tuple(it for it in edit.values if may(it, edit)))
+        for edit in change.edits
+    )
     return replace(change, values=tuple(by_index.values()), edits=edits)
 
 
@@ -151,11 +171,14 @@ class _Thread:
             for other, _stamp in ours[:-1]:
                 self.github.delete_comment(other.id)
             if head != self.pull.head or (stamp and stamp.rank(head) > self.stamp.rank(head)):
-                if best and done == "added" and stamp == self.stamp:  # the later run may have had nothing to say
+                # the later run may have had nothing to say
+                if best and done == "added" and stamp == self.stamp:
                     self.github.delete_comment(best.id)
                 return _LEFT, ""
             if not text:
-                return self._delete(best) if best else "Merging would deploy nothing: no comment.", ""
+                return self._delete(
+                    best
+                ) if best else "Merging would deploy nothing: no comment.", ""
             if best and (best.body == body or (done and stamp == self.stamp)):
                 return "The comment is up to date:", best.url
             if best:
@@ -163,11 +186,17 @@ class _Thread:
             else:
                 self.github.add_comment(self.pull.number, body)
             done = "edited" if best else "added"
-        raise DashboardError("Others keep changing the comment of this pull request. Run this job again.")
+        raise DashboardError(
+            "Others keep changing the comment of this pull request. Run this job again."
+        )
 
     def _look(self) -> tuple[list[tuple[Comment, _Stamp]], str]:
         """Return our comments, the highest rank last, and the commit that the branch is at after they were read."""
-        found = [(it, _Stamp.of(it.body)) for it in self.github.comments(self.pull.number) if it.author == self.bot]
+        found = [
+            (it, _Stamp.of(it.body))
+            for it in self.github.comments(self.pull.number)
+            if it.author == self.bot
+        ]
         head = self.github.pull_request(self.pull.number).head
         stamped = ((it, stamp) for it, stamp in found if stamp)
         return sorted(stamped, key=lambda pair: (pair[1].rank(head), -pair[0].id)), head
@@ -175,7 +204,10 @@ class _Thread:
     def _delete(self, found: Comment) -> str:
         """Delete the comment. Nothing undoes that, so after a push meanwhile, say that nothing is known."""
         self.github.delete_comment(found.id)
-        if self.github.pull_request(self.pull.number).head != self.pull.head and not self._look()[0]:
+        if (
+            self.github.pull_request(self.pull.number).head != self.pull.head
+            and not self._look()[0]
+        ):
             self.github.add_comment(self.pull.number, self.stamp.on(overtaken_text()))
             return _LEFT
         return "Merging would deploy nothing: the comment is deleted."

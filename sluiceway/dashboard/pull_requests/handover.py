@@ -60,19 +60,27 @@ def pull_of(run: WorkflowRun, actor: str) -> Pull | Skip:
     """
     if run.event != "pull_request":
         event = visible(run.event) or "(none)"
-        raise DashboardError(why_unsafe(run) or f"This command works on the event pull_request only, not on {event}.")
+        raise DashboardError(
+            why_unsafe(run) or f"This command works on the event pull_request only, not on {event}."
+        )
     match run.payload.get("pull_request"):
         case {
             "number": int(number),
             "head": {"sha": str(head), "repo": {"full_name": str(source)}},
             "base": {"sha": str(base_sha), "ref": str(base), "repo": {"full_name": str(target)}},
             **rest,
-        } if source == target and not run.fork and _SHA.fullmatch(head) and _SHA.fullmatch(base_sha):
+        } if (
+            source == target and not run.fork and _SHA.fullmatch(head) and _SHA.fullmatch(base_sha)
+        ):
             author = rest.get("user")
         case _:  # also where the fork is gone, or the event does not tell
-            return Skip("The branch is in a fork: a preview would run what it holds with this repository's secrets.")
+            return Skip(
+                "The branch is in a fork: a preview would run what it holds with this repository's secrets."
+            )
     if _DEPENDABOT in (actor, author.get("login") if isinstance(author, dict) else None):
-        return Skip("Dependabot's runs get no secrets of Actions: its pull requests are not previewed.")
+        return Skip(
+            "Dependabot's runs get no secrets of Actions: its pull requests are not previewed."
+        )
     match run.payload.get("changes"):
         case {"base": {"sha": {"from": str(former)}}}:
             return Pull(number, head, base, base_sha, former)

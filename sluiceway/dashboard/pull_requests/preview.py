@@ -46,14 +46,22 @@ class Request:
         """Return why ``stack`` is not previewed, or None where it is."""
         if stack.tool not in self.tools:
             return Unseen(stack.id, stack.tool, "tool")
-        return Unseen(stack.id, stack.tool, "skip") if any(glob_matches(it, stack.id) for it in self.skip) else None
+        return (
+            Unseen(stack.id, stack.tool, "skip")
+            if any(glob_matches(it, stack.id) for it in self.skip)
+            else None
+        )
 
 
-def preview(args: Arguments, output: Output, pull: Pull, request: Request, now: Callable[[], datetime]) -> int:
+def preview(
+    args: Arguments, output: Output, pull: Pull, request: Request, now: Callable[[], datetime]
+) -> int:
     """Write what merging would deploy to the request's file. A preview that fails is in it, and ends the job red."""
     for tool in request.tools:
         if find_adapter(tool) is None:
-            raise UsageProblem(f"--tool {visible(tool)}: there is no such tool; write it as sluiceway.yaml does")
+            raise UsageProblem(
+                f"--tool {visible(tool)}: there is no such tool; write it as sluiceway.yaml does"
+            )
     run, began = WorkflowRun.of(args), now()
     forecast = Forecast((), began, began, run.sha)
     with open_context(args, output, "pr-preview") as context:
@@ -62,7 +70,9 @@ def preview(args: Arguments, output: Output, pull: Pull, request: Request, now: 
                 forecast = _forecast(context, base, request, forecast)
         else:
             context.log.say(
-                visible(f"Only {run.default_branch} is deployed: merging into {pull.base} deploys nothing.")
+                visible(
+                    f"Only {run.default_branch} is deployed: merging into {pull.base} deploys nothing."
+                )
             )
     write_part(request.file, replace(forecast, done=now()))
     return Exit.FAILED if any(row.state == "preview-failed" for row in forecast.rows) else Exit.DONE
@@ -71,27 +81,52 @@ def preview(args: Arguments, output: Output, pull: Pull, request: Request, now: 
 def _forecast(context: CommandContext, base: Base, request: Request, empty: Forecast) -> Forecast:
     merged, before = context.project, _project_before(context, base)
     if not (merged.stacks or merged.config.file or (before and before.stacks)):
-        raise DashboardError(f"{merged.why_no_stacks()} Where it lies elsewhere, say so by the action's `root`.")
+        raise DashboardError(
+            f"{merged.why_no_stacks()} Where it lies elsewhere, say so by the action's `root`."
+        )
     old = {stack.id: stack for stack in (before or merged).stacks}
     touched, shared, all_may_differ = _touched(merged, before, base)
-    stacks = [it for it in merged.stacks if (all_may_differ or it.id in touched) and not request.unseen(it)]
-    context.log.say(f"{number(len(stacks), 'stack')} to preview, with this pull request and without it.")
+    stacks = [
+        it
+        for it in merged.stacks
+        if (all_may_differ or it.id in touched) and not request.unseen(it)
+    ]
+    context.log.say(
+        f"{number(len(stacks), 'stack')} to preview, with this pull request and without it."
+    )
 
     sides = _Sides(context, ShowValues(before.config.dashboard.show_values if before else ()))
-    known = [old[it.id] for it in stacks if it.id in old and not request.unseen(old[it.id])] if before else []
+    known = (
+        [old[it.id] for it in stacks if it.id in old and not request.unseen(old[it.id])]
+        if before
+        else []
+    )
     context.progress.expect(len(stacks) + len(known))
     with context.signals.deferred():
-        after, without = sides.preview(merged, stacks), sides.preview(before, known) if before else {}
+        after, without = (
+            sides.preview(merged, stacks),
+            sides.preview(before, known) if before else {},
+        )
     untold = Seen(Row("", "", "preview-failed"))
-    pairs = [attribute(seen, without.get(it, untold) if it in old else None) for it, seen in after.items()]
-    own, anyway = [row for row, _ in pairs if row and not row.skipped], [row for _, row in pairs if row]
+    pairs = [
+        attribute(seen, without.get(it, untold) if it in old else None)
+        for it, seen in after.items()
+    ]
+    own, anyway = (
+        [row for row, _ in pairs if row and not row.skipped],
+        [row for _, row in pairs if row],
+    )
     if own:
         own = report(context, own, "pr-preview")
     if anyway:
-        context.log.say(f"Not from this pull request: changes that wait in {number(len(anyway), 'stack')}.")
+        context.log.say(
+            f"Not from this pull request: changes that wait in {number(len(anyway), 'stack')}."
+        )
     ids = {stack.id for stack in merged.stacks}
     removed = [stack for stack in old if stack not in ids]
-    unseen = list(filter(None, (request.unseen(stack) for stack in merged.stacks if stack.id in touched)))
+    unseen = list(
+        filter(None, (request.unseen(stack) for stack in merged.stacks if stack.id in touched))
+    )
     asked_for = {stack.id for stack in (*old.values(), *merged.stacks) if stack.origin != "unasked"}
     # Stacks that were only found, and that nobody asked for, are no reason for a comment.
     if not own and asked_for.isdisjoint((*removed, *(it.stack for it in unseen))):
@@ -103,7 +138,10 @@ def _forecast(context: CommandContext, base: Base, request: Request, empty: Fore
         anyway=tuple(anyway),
         added=tuple(stack.id for stack in merged.stacks if stack.id not in old),
         removed=tuple(removed),
-        unseen=(*unseen, *(Unseen(row.stack, row.tool, "set-up") for row, _ in pairs if row and row.skipped)),
+        unseen=(
+            *unseen,
+            *(Unseen(row.stack, row.tool, "set-up") for row, _ in pairs if row and row.skipped),
+        ),
         shared=shared,
     )
 
@@ -116,7 +154,9 @@ def _project_before(context: CommandContext, base: Base) -> Project | None:
     try:
         before = open_project(replace(context.args, root=base.root))
     except Problems as found:
-        context.log.say(f"The default branch has {found} in what sluiceway.yaml says: it is not previewed.")
+        context.log.say(
+            f"The default branch has {found} in what sluiceway.yaml says: it is not previewed."
+        )
         return None
     base.borrow(merged.root, {stack.env_file for stack in before.stacks if stack.env_file})
     return before
@@ -129,7 +169,9 @@ def _touched(merged: Project, before: Project | None, base: Base) -> tuple[set[s
     prunes by what its neighbours deploy; but they are not worth naming where it can't.
     """
     configs = {os.path.normpath(Path(base.directory, name)) for name in NAMES}
-    touched, shared = touched_stacks([*filter(None, [before]), merged], base.directory, base.changed - configs)
+    touched, shared = touched_stacks(
+        [*filter(None, [before]), merged], base.directory, base.changed - configs
+    )
     old = {stack.id: stack for stack in before.stacks} if before else {}
     touched |= {stack.id for stack in merged.stacks if old.get(stack.id) != stack}
     return touched, shared or "", not configs.isdisjoint(base.changed)

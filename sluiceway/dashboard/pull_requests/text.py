@@ -47,7 +47,11 @@ def comment_text(forecast: Forecast, settings: BodySettings, head: str, run_url:
     parts = [TITLE, _counts(forecast), *_destroyed(forecast.rows)]
     then = " After the merge, a tick on the dashboard deploys it." if settings.boxes else ""
     parts.append(f"{when} ({link('full preview', run_url)}).{then}")
-    if short := sum(bool(it.text and it.row and it.text != it.row.texts[0]) for it in items if it.section != _ANYWAY):
+    if short := sum(
+        bool(it.text and it.row and it.text != it.row.texts[0])
+        for it in items
+        if it.section != _ANYWAY
+    ):
         parts.append(
             f"{number(short, 'row')} {'is' if short == 1 else 'are'} shortened to fit here; the run shows all."
         )
@@ -83,7 +87,10 @@ def _items(forecast: Forecast, settings: BodySettings, run_url: str) -> Iterator
         drawn = draw(row, settings, preview_url=run_url if section == _FAILED else "")
         name = f"**{code_span(row.stack)}**"
         # As a part of the first line it outlasts shortening and redaction.
-        texts = (_ROW_MARKER.sub("", it).replace(name, " ".join((name, *first_notes)), 1) for it in drawn.texts)
+        texts = (
+            _ROW_MARKER.sub("", it).replace(name, " ".join((name, *first_notes)), 1)
+            for it in drawn.texts
+        )
         drawn = replace(drawn, texts=tuple(texts))
         return _Item(section, drawn.texts[0], drawn)
 
@@ -95,7 +102,10 @@ def _items(forecast: Forecast, settings: BodySettings, run_url: str) -> Iterator
     for stack in by_code_unit(forecast.removed):
         yield _Item(_REMOVED, f"- **{code_span(stack)}**")
     for it in by_code_unit(forecast.unseen, key=lambda it: it.stack):
-        yield _Item(_UNSEEN, f"- {' '.join((f'**{code_span(it.stack)}**', *new(it.stack)))}: {_why_unseen(it)}")
+        yield _Item(
+            _UNSEEN,
+            f"- {' '.join((f'**{code_span(it.stack)}**', *new(it.stack)))}: {_why_unseen(it)}",
+        )
     for row in by_code_unit(forecast.anyway, key=lambda row: row.stack):
         yield item(_ANYWAY, row)
 
@@ -121,7 +131,9 @@ def _fit(items: Sequence[_Item]) -> None:
     # What can never fit goes before all else: it must not cost the others their lines.
     huge = [it for it in items if units(it.row.texts[-1] if it.row else it.text) > AIM - _HEAD]
     # Each section gives way from its end.
-    last = sorted(items, key=lambda it: (_holds_own_deletes(it), _GIVE_WAY.index(it.section)), reverse=True)[::-1]
+    last = sorted(
+        items, key=lambda it: (_holds_own_deletes(it), _GIVE_WAY.index(it.section)), reverse=True
+    )[::-1]
     for item, text in (
         *((it, "") for it in huge),
         *((it, text) for it, _size, text in steps),
@@ -137,7 +149,11 @@ def _holds_own_deletes(item: _Item) -> bool:
 
 def _listed(items: Iterable[_Item], section: str) -> str:
     texts = [it.text for it in items if it.section == section]
-    rest = [f"- {number(texts.count(''), 'more stack')}, for which there is no room here"] if "" in texts else []
+    rest = (
+        [f"- {number(texts.count(''), 'more stack')}, for which there is no room here"]
+        if "" in texts
+        else []
+    )
     return "\n".join([*filter(None, texts), *rest])
 
 
@@ -166,7 +182,9 @@ def _counts(forecast: Forecast) -> str:
 
 def _losses(rows: Iterable[Row]) -> list[int]:
     """Return how many objects each row deletes or replaces, of those that do."""
-    return [count for row in rows if (count := sum(change.op in DESTRUCTIVE for change in row.changes))]
+    return [
+        count for row in rows if (count := sum(change.op in DESTRUCTIVE for change in row.changes))
+    ]
 
 
 def _destroyed(rows: Iterable[Row]) -> Iterator[str]:

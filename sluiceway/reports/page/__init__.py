@@ -32,7 +32,9 @@ def page(title: str, *content: Element | None) -> str:
         whole("style", style),
     )
     skip = element("a", "Skip to the report", class_="skip", href="#report")
-    made = element("html", head, element("body", skip, *content, whole("script", script)), lang="en")
+    made = element(
+        "html", head, element("body", skip, *content, whole("script", script)), lang="en"
+    )
     return "<!DOCTYPE html>\n" + tostring(made, encoding="unicode", method="html")
 
 
@@ -64,7 +66,11 @@ def element(tag: str, *content: "str | Element | None", **attributes: str | None
 
     All text passes :func:`~sluiceway.model.text.visible`.
     """
-    given = {name.rstrip("_").replace("_", "-"): visible(text) for name, text in attributes.items() if text is not None}
+    given = {
+        name.rstrip("_").replace("_", "-"): visible(text)
+        for name, text in attributes.items()
+        if text is not None
+    }
     made = Element(tag, given)
     for part in content:
         _append(made, part)

@@ -22,7 +22,9 @@ from sluiceway.model.stacks import Stack
 from sluiceway.processes import Runner
 
 
-def build(stacks: Sequence[Stack], root: Path, runner: Runner, private: Path) -> dict[str, Path | Failure]:
+def build(
+    stacks: Sequence[Stack], root: Path, runner: Runner, private: Path
+) -> dict[str, Path | Failure]:
     """Build every local chart of ``stacks`` that needs it, lowest level first, and in path order within one.
 
     Returns the copy in ``private`` for each stack whose chart can't be used as it stands, and a failure for exactly the
@@ -42,7 +44,9 @@ def build(stacks: Sequence[Stack], root: Path, runner: Runner, private: Path) ->
         elif made is not None:
             built[chart.path] = made
     found = {
-        stack: next((failures[path] for path in failures if path in tree), built.get(next(reversed(tree))))
+        stack: next(
+            (failures[path] for path in failures if path in tree), built.get(next(reversed(tree)))
+        )
         for stack, tree in trees.items()
     }
     return {stack: made for stack, made in found.items() if made is not None}
@@ -61,16 +65,22 @@ def in_order(trees: Iterable[dict[str, Chart]]) -> list[Chart]:
     return sorted(charts_by_path.values(), key=lambda chart: (chart.level, code_units(chart.path)))
 
 
-def _build(chart: Chart, root: Path, runner: Runner, private: Path, built: Mapping[str, Path]) -> Path | Failure | None:
+def _build(
+    chart: Chart, root: Path, runner: Runner, private: Path, built: Mapping[str, Path]
+) -> Path | Failure | None:
     """Return the chart's copy, or None where it needs none."""
     directory, needs = root / chart.path, dependencies.needs(chart.path, root)
     if isinstance(needs, Reason):
         return Failure(needs)
     if not needs.missing and not needs.stale:
         return None
-    copy = _begin_copy(private, (_from_anywhere(it, directory, root, built) for it in needs.missing))
+    copy = _begin_copy(
+        private, (_from_anywhere(it, directory, root, built) for it in needs.missing)
+    )
     if needs.missing:
-        originals = {str(made): str(root / path) for path, made in {**built, chart.path: copy}.items()}
+        originals = {
+            str(made): str(root / path) for path, made in {**built, chart.path: copy}.items()
+        }
         outcome = runner.run(commands.build_dependencies(copy, originals))
         if not succeeded(outcome):
             return Failure(dependency_build_failed(outcome, chart.path))
@@ -78,7 +88,9 @@ def _build(chart: Chart, root: Path, runner: Runner, private: Path, built: Mappi
     return copy
 
 
-def _from_anywhere(dependency: Dependency, directory: Path, root: Path, built: Mapping[str, Path]) -> Dependency:
+def _from_anywhere(
+    dependency: Dependency, directory: Path, root: Path, built: Mapping[str, Path]
+) -> Dependency:
     """Return a dependency with the whole path of its local chart, or of that one's copy."""
     place = dependency.place(directory)
     if place is None:
@@ -97,7 +109,9 @@ def _begin_copy(private: Path, missing: Iterable[Dependency]) -> Path:
         for number, dependency in enumerate(dict.fromkeys(missing))
     ]
     metadata = {"apiVersion": "v2", "name": "missing", "version": "1.0.0", "dependencies": entries}
-    (copy / charts.FILE).write_text(json.dumps(metadata, ensure_ascii=False), "utf-8", "surrogateescape")
+    (copy / charts.FILE).write_text(
+        json.dumps(metadata, ensure_ascii=False), "utf-8", "surrogateescape"
+    )
     (copy / dependencies.SUBCHARTS).mkdir()
     return copy
 
@@ -106,7 +120,10 @@ def _finish_copy(copy: Path, chart: Path, stale: Collection[str]) -> None:
     """Keep the packages that helm put into ``copy``, and add all of ``chart`` but its ``stale`` subcharts."""
     for file in (charts.FILE, charts.LOCK):
         (copy / file).unlink(missing_ok=True)
-    for entry in (*chart.iterdir(), *(it for it in dependencies.subchart_files(chart) if it.name not in stale)):
+    for entry in (
+        *chart.iterdir(),
+        *(it for it in dependencies.subchart_files(chart) if it.name not in stale),
+    ):
         link = copy / entry.relative_to(chart)
         if not link.exists():
             link.symlink_to(entry.absolute())

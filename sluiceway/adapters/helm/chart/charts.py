@@ -96,11 +96,17 @@ def _decoded(data: bytes) -> str | Unread:
     try:
         return data.decode("utf-8-sig")
     except UnicodeDecodeError as error:
-        return Unread("is not UTF-8 text: save it as UTF-8", error.object.count(b"\n", 0, error.start) + 1)
+        return Unread(
+            "is not UTF-8 text: save it as UTF-8", error.object.count(b"\n", 0, error.start) + 1
+        )
 
 
 def _first_line(text: str) -> int:
-    said = (number for number, line in enumerate(text.split("\n"), 1) if line.strip() and not _NOTHING.match(line))
+    said = (
+        number
+        for number, line in enumerate(text.split("\n"), 1)
+        if line.strip() and not _NOTHING.match(line)
+    )
     return next(said, 1)
 
 
@@ -171,7 +177,8 @@ def tree(directory: Path, root: Path) -> dict[str, Chart]:
     """
     done: dict[str, Chart] = {}
     opened: dict[str, tuple[Chart, list[Path]]] = {}
-    ahead = [(directory, False)]  # a stack of our own: a chain of charts may be longer than Python's
+    # a stack of our own: a chain of charts may be longer than Python's
+    ahead = [(directory, False)]
     while ahead:
         place, is_followed = ahead.pop()
         path = within(place, root)
@@ -179,8 +186,14 @@ def tree(directory: Path, root: Path) -> dict[str, Chart]:
             continue
         if is_followed:
             chart, places = opened[path]
-            needs = {found.path: found.level for it in places if (found := done.get(within(it, root) or ""))}
-            done[path] = replace(chart, needs=tuple(needs), level=1 + max(needs.values(), default=0))
+            needs = {
+                found.path: found.level
+                for it in places
+                if (found := done.get(within(it, root) or ""))
+            }
+            done[path] = replace(
+                chart, needs=tuple(needs), level=1 + max(needs.values(), default=0)
+            )
         elif path not in opened and not isinstance(says := read(place, root), Unread):
             dependencies = _dependencies(mapping_of(place / OLDER_FILE, root), says)
             places = [there for it in dependencies if (there := it.place(root / path))]
@@ -196,7 +209,9 @@ def listed(directory: Path, root: Path) -> list[Dependency]:
 
 def locked(directory: Path, root: Path) -> list[Dependency]:
     """Return the entries of its lock file, if it has one."""
-    return _dependencies(mapping_of(directory / OLDER_LOCK, root), mapping_of(directory / LOCK, root))
+    return _dependencies(
+        mapping_of(directory / OLDER_LOCK, root), mapping_of(directory / LOCK, root)
+    )
 
 
 def stated(says: Mapping[str, Any], key: str) -> str:
@@ -209,7 +224,10 @@ def _dependencies(*files: dict[str, Any] | Unread) -> list[Dependency]:
     """Return the list of the first of ``files`` that has one."""
     lists = (_value(says, "dependencies") for says in files if not isinstance(says, Unread))
     entries = map(mapping, items(next((found for found in lists if found is not None), None)))
-    return [Dependency(stated(it, "name"), stated(it, "version"), stated(it, "repository")) for it in entries]
+    return [
+        Dependency(stated(it, "name"), stated(it, "version"), stated(it, "repository"))
+        for it in entries
+    ]
 
 
 def _value(says: Mapping[str, Any], key: str) -> Any:

@@ -21,10 +21,14 @@ def check(stack: Stack, root: Path) -> list[FileProblem]:
     """
     chart, values_files = stack.options.get("chart", ""), stack.options.get("valuesFiles", ())
     directory = root / stack.path
-    problems = list(_local_chart(directory, chart, root) if is_local(chart) else _reference(directory, chart))
+    problems = list(
+        _local_chart(directory, chart, root) if is_local(chart) else _reference(directory, chart)
+    )
     for index, file in enumerate(values_files):
         if unread := _unread_values(directory / file, root):
-            problems.append(_problem(f"options.valuesFiles[{index}]", directory / file, root, unread))
+            problems.append(
+                _problem(f"options.valuesFiles[{index}]", directory / file, root, unread)
+            )
     return problems
 
 

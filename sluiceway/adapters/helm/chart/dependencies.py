@@ -49,11 +49,14 @@ def needs(path: str, root: Path) -> Needs | Reason:
     for subchart in held:
         if _is_left_over(subchart, listed, lock):
             return _left_over(path, subchart.file)
-    unpacked = [it for it in held if not it.packed]  # somebody put these there, whatever the lock says
+    # somebody put these there, whatever the lock says
+    unpacked = [it for it in held if not it.packed]
     missing, used = [], set()
     for dependency in listed:
         pin = _pin(dependency, listed, lock)
-        found = _serving(pin or dependency, held, directory) or _serving(dependency, unpacked, directory)
+        found = _serving(pin or dependency, held, directory) or _serving(
+            dependency, unpacked, directory
+        )
         if found is not None:
             used.add(found)
         elif not dependency.repository:
@@ -63,7 +66,9 @@ def needs(path: str, root: Path) -> Needs | Reason:
         else:
             missing.append(pin or dependency)
     names = {dependency.name for dependency in listed}
-    return Needs(tuple(missing), frozenset(it.file for it in held if it.name in names and it not in used))
+    return Needs(
+        tuple(missing), frozenset(it.file for it in held if it.name in names and it not in used)
+    )
 
 
 def subchart_files(chart: Path) -> list[Path]:
@@ -73,7 +78,11 @@ def subchart_files(chart: Path) -> list[Path]:
 
 def held_by(chart: Path) -> list[Subchart]:
     """Return the subcharts of ``chart``. One that can't be read is left to helm, which says so."""
-    found = {entry.name: _says(entry) for entry in subchart_files(chart) if not entry.name.startswith(("_", "."))}
+    found = {
+        entry.name: _says(entry)
+        for entry in subchart_files(chart)
+        if not entry.name.startswith(("_", "."))
+    }
     return [
         Subchart(file, charts.stated(says, "name"), charts.stated(says, "version"))
         for file, says in found.items()
@@ -83,7 +92,8 @@ def held_by(chart: Path) -> list[Subchart]:
 
 def _says(entry: Path) -> Any:
     if not entry.name.endswith(_PACKAGE):
-        return charts.read(entry, Path(entry.absolute().anchor))  # helm follows a link wherever it leads
+        # helm follows a link wherever it leads
+        return charts.read(entry, Path(entry.absolute().anchor))
     return _packed(entry) if entry.is_file() else None
 
 
@@ -93,17 +103,35 @@ def _packed(package: Path) -> Any:
 
     try:
         with tarfile.open(package, "r:gz") as archive:
-            member = next((it for it in archive if it.isfile() and it.name.partition("/")[2] == charts.FILE), None)
+            member = next(
+                (it for it in archive if it.isfile() and it.name.partition("/")[2] == charts.FILE),
+                None,
+            )
             file = archive.extractfile(member) if member else None
-            return goyaml.load(file.read(LARGEST_MIB * 1024 * 1024).decode("utf-8-sig")) if file else None
-    except (OSError, EOFError, UnicodeDecodeError, zlib.error, tarfile.TarError, goyaml.UnreadableYAML):
+            return (
+                goyaml.load(file.read(LARGEST_MIB * 1024 * 1024).decode("utf-8-sig"))
+                if file
+                else None
+            )
+    except (
+        OSError,
+        EOFError,
+        UnicodeDecodeError,
+        zlib.error,
+        tarfile.TarError,
+        goyaml.UnreadableYAML,
+    ):
         return None
 
 
-def _pin(dependency: Dependency, listed: Sequence[Dependency], lock: Sequence[Dependency]) -> Dependency | None:
+def _pin(
+    dependency: Dependency, listed: Sequence[Dependency], lock: Sequence[Dependency]
+) -> Dependency | None:
     """Return a remote dependency at its locked version. A lock has the order of the list: aliases may differ."""
     place = listed.index(dependency)
-    entry = next((entry for entry in (*lock[place : place + 1], *lock) if _locks(entry, dependency)), None)
+    entry = next(
+        (entry for entry in (*lock[place : place + 1], *lock) if _locks(entry, dependency)), None
+    )
     return replace(dependency, version=entry.version) if entry and dependency.is_remote else None
 
 
@@ -122,10 +150,20 @@ def _allows(dependency: Dependency, version: str) -> bool:
     return dependency.version in ("", version) or semver.allows(dependency.version, version)
 
 
-def _is_left_over(subchart: Subchart, listed: Sequence[Dependency], lock: Sequence[Dependency]) -> bool:
+def _is_left_over(
+    subchart: Subchart, listed: Sequence[Dependency], lock: Sequence[Dependency]
+) -> bool:
     """Tell whether a build wrote a package for a dependency that is listed no more: only the lock knows."""
-    built = [it for it in lock if it.repository and (it.name, it.version) == (subchart.name, subchart.version)]
-    return subchart.packed and bool(built) and not any(_same_source(entry, it) for entry in built for it in listed)
+    built = [
+        it
+        for it in lock
+        if it.repository and (it.name, it.version) == (subchart.name, subchart.version)
+    ]
+    return (
+        subchart.packed
+        and bool(built)
+        and not any(_same_source(entry, it) for entry in built for it in listed)
+    )
 
 
 def _serving(dependency: Dependency, held: Sequence[Subchart], directory: Path) -> Subchart | None:
@@ -138,7 +176,9 @@ def _serving(dependency: Dependency, held: Sequence[Subchart], directory: Path) 
     if source is not None:
         held = [] if os.path.lexists(source) else [it for it in held if not it.packed]
     fitting = (it for it in held if it.name == dependency.name and _allows(dependency, it.version))
-    return max(fitting, key=lambda it: (semver.order(it.version) or (), not it.packed), default=None)
+    return max(
+        fitting, key=lambda it: (semver.order(it.version) or (), not it.packed), default=None
+    )
 
 
 def _left_over(chart: str, file: str) -> Reason:
@@ -171,12 +211,19 @@ def _not_locked(chart: str, name: str) -> Reason:
 
 def not_copied(chart: str, error: OSError) -> Reason:
     """Return the reason for a chart whose directories can't be read, or whose copy can't be written."""
-    return _reason(chart, f"can't be copied ({error.strerror})", "See who may read it, and that TMPDIR has room.")
+    return _reason(
+        chart,
+        f"can't be copied ({error.strerror})",
+        "See who may read it, and that TMPDIR has room.",
+    )
 
 
 def _reason(chart: str, what: str, next_step: str) -> Reason:
     return Reason(
-        "preparation-failed", f"the chart in {_shown(chart)} {what}", next_step, names={"chart": _shown(chart)}
+        "preparation-failed",
+        f"the chart in {_shown(chart)} {what}",
+        next_step,
+        names={"chart": _shown(chart)},
     )
 
 

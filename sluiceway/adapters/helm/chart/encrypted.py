@@ -30,25 +30,38 @@ def in_values(stack: Stack, root: Path, local_charts: Iterable[str]) -> Iterator
     The render is not enough: a template may turn ciphertext into a number, a hash or a condition that is always true.
     """
     named = (root / stack.path / name for name in stack.options.get("valuesFiles", ()))
-    return encrypted_among([*named, *(chart / values.FILE for chart in _with_subcharts(root, local_charts))], root)
+    return encrypted_among(
+        [*named, *(chart / values.FILE for chart in _with_subcharts(root, local_charts))], root
+    )
 
 
 def in_chart_files(root: Path, local_charts: Iterable[str]) -> Iterator[Reason]:
     """Yield a refusal for each encrypted template, and each encrypted file that a template reads by a fixed name."""
     for chart in _with_subcharts(root, local_charts):
         templates = sorted(chart.glob("templates/**/*"))
-        for file in dict.fromkeys([*templates, *(read for path in templates for read in _read_by(path, chart, root))]):
+        for file in dict.fromkeys(
+            [*templates, *(read for path in templates for read in _read_by(path, chart, root))]
+        ):
             content = content_with_ciphertext(file, root)
-            if sops.is_encrypted_file(content) and ciphertext.is_refused_file(content) and not _is_sops_kind(content):
+            if (
+                sops.is_encrypted_file(content)
+                and ciphertext.is_refused_file(content)
+                and not _is_sops_kind(content)
+            ):
                 yield sops.encrypted_file_reason(from_root(file, root))
 
 
-def in_render(items: Sequence[Manifest], printed: str, root: Path, local_charts: Iterable[str]) -> Reason | None:
+def in_render(
+    items: Sequence[Manifest], printed: str, root: Path, local_charts: Iterable[str]
+) -> Reason | None:
     """Return the refusal of the first object that a deploy would apply with ciphertext, or None."""
     search_strings = ciphertext.may_hold_ciphertext(printed)
     for item in items:
         if not item.only_a_test and ciphertext.is_refused(item.tree, search_strings=search_strings):
-            return next(in_chart_files(root, local_charts), ciphertext.refusal(item.tree, item.source or "the render"))
+            return next(
+                in_chart_files(root, local_charts),
+                ciphertext.refusal(item.tree, item.source or "the render"),
+            )
     return None
 
 

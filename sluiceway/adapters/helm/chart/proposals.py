@@ -24,7 +24,13 @@ from sluiceway.adapters.source_tree import directories
 from sluiceway.model.sops import is_metadata
 from sluiceway.model.stacks import Stack
 
-_PLACES = ("*values*.y*ml", "values/*.y*ml", "values/*/*.y*ml", "env*/*.y*ml", "env*/*/*values*.y*ml")
+_PLACES = (
+    "*values*.y*ml",
+    "values/*.y*ml",
+    "values/*/*.y*ml",
+    "env*/*.y*ml",
+    "env*/*/*values*.y*ml",
+)
 _SECRETS = ("*secret*.y*ml", "secrets/*.y*ml", "env*/*/*secret*.y*ml")
 
 _ValuesFiles = dict[str, str]
@@ -33,14 +39,18 @@ _ValuesFiles = dict[str, str]
 
 def _values_inside(root: Path, chart: str) -> _ValuesFiles:
     """Return the values files in the directory of a chart, but for its defaults."""
-    bare = {file: name for file, name in _at(root, chart, ("*.y*ml",)).items() if _is_environment(name)}
+    bare = {
+        file: name for file, name in _at(root, chart, ("*.y*ml",)).items() if _is_environment(name)
+    }
     return {file: name for file, name in (bare | _at(root, chart, _PLACES)).items() if name}
 
 
 def _values_above(root: Path, charts: list[str]) -> _ValuesFiles:
     """Return the values files that belong to the directories above some charts."""
     places = {place for chart in charts for place in and_above(chart)}.difference(charts)
-    return {file: name for place in sorted(places) for file, name in _at(root, place, _PLACES).items()}
+    return {
+        file: name for place in sorted(places) for file, name in _at(root, place, _PLACES).items()
+    }
 
 
 def _plainly_named(files: _ValuesFiles) -> _ValuesFiles:
@@ -68,25 +78,36 @@ def _at(root: Path, directory: str, patterns: tuple[str, ...]) -> _ValuesFiles:
         file = path.relative_to(root / directory)
         if re.fullmatch(r"\w[\w./-]*", file.as_posix(), re.ASCII) and _may_be_values(path, root):
             words = words_of(file.with_suffix("").as_posix().split("/", 1)[-1])
-            found[path.relative_to(root).as_posix()] = "-".join(dict.fromkeys(it for it in words if it != "values"))
+            found[path.relative_to(root).as_posix()] = "-".join(
+                dict.fromkeys(it for it in words if it != "values")
+            )
     return found
 
 
 def _may_be_values(path: Path, root: Path) -> bool:
     says = mapping_of(path, root)
-    return isinstance(says, Unread) or not (is_metadata(says.get("sops")) or {"apiVersion", "kind"} <= says.keys())
+    return isinstance(says, Unread) or not (
+        is_metadata(says.get("sops")) or {"apiVersion", "kind"} <= says.keys()
+    )
 
 
 def _encrypted_values(root: Path, chart: str) -> list[str]:
     """Return the encrypted files in and above a chart that look like values, as helm-secrets names them too."""
     patterns: dict[str, tuple[str, ...]] = dict.fromkeys(and_above(chart), (*_PLACES, *_SECRETS))
     patterns[chart] += ("*.y*ml",)
-    paths = (path for place, globs in patterns.items() for glob in globs for path in (root / place).glob(glob))
+    paths = (
+        path
+        for place, globs in patterns.items()
+        for glob in globs
+        for path in (root / place).glob(glob)
+    )
     trees = {path: mapping_of(path, root) for path in paths if content_with_ciphertext(path, root)}
     return sorted(
         from_root(path, root)
         for path, tree in trees.items()
-        if not isinstance(tree, Unread) and is_metadata(tree.get("sops")) and not {"apiVersion", "kind"} <= tree.keys()
+        if not isinstance(tree, Unread)
+        and is_metadata(tree.get("sops"))
+        and not {"apiVersion", "kind"} <= tree.keys()
     )
 
 
@@ -95,9 +116,15 @@ _EXPLAINED = (
     "valuesFiles: they must hold all values of an installed release (`helm get values`); a deploy keeps no others.",
     "createNamespace: the first deploy makes the namespace.",
 )
-_UNUSED = "values that no stack above reads: add each to `valuesFiles`, or give it a release of its own"
-_ENCRYPTED = "values encrypted with SOPS: decrypt them before Sluiceway runs, and add them to `valuesFiles`"
-_LACKS_VALUES = "values that are encrypted with SOPS are left out below, and this release may need them"
+_UNUSED = (
+    "values that no stack above reads: add each to `valuesFiles`, or give it a release of its own"
+)
+_ENCRYPTED = (
+    "values encrypted with SOPS: decrypt them before Sluiceway runs, and add them to `valuesFiles`"
+)
+_LACKS_VALUES = (
+    "values that are encrypted with SOPS are left out below, and this release may need them"
+)
 
 
 def propose(root: Path) -> list[Proposal]:
@@ -119,7 +146,11 @@ def propose(root: Path) -> list[Proposal]:
         if chart is None:
             proposals.append(Proposal(path, {}, left_out=f"its {charts.FILE} can't be read"))
         elif path in needed or _is_library(root / path, root) or "base" in path.split("/")[:-1]:
-            proposals.append(Proposal(path, {}, left_out="library charts, and charts that are part of something else"))
+            proposals.append(
+                Proposal(
+                    path, {}, left_out="library charts, and charts that are part of something else"
+                )
+            )
         elif flaw := _flaw(root, path):
             proposals.append(Proposal(path, {}, left_out=flaw))
         elif (other := first.setdefault((chart.name, environment_of(path)), path)) != path:
@@ -136,7 +167,9 @@ def _flaw(root: Path, path: str) -> str:
 
 def _is_held(path: str, found: Iterable[str]) -> bool:
     """Tell whether a chart lies in the ``charts`` of another."""
-    return any(path.startswith("charts/" if other == "." else f"{other}/charts/") for other in found)
+    return any(
+        path.startswith("charts/" if other == "." else f"{other}/charts/") for other in found
+    )
 
 
 def _is_library(directory: Path, root: Path) -> bool:
@@ -164,7 +197,10 @@ def _with_values(root: Path, releases: dict[str, str], samples: set[str]) -> Ite
             else:
                 proposal = _release(path, release, environment_of(posixpath.dirname(path)), values)
             yield replace(proposal, unsure=_LACKS_VALUES if encrypted_files[path] else "")
-    yield from (Proposal(file, {}, left_out=_ENCRYPTED) for file in sorted(set().union(*encrypted_files.values())))
+    yield from (
+        Proposal(file, {}, left_out=_ENCRYPTED)
+        for file in sorted(set().union(*encrypted_files.values()))
+    )
     yield from (Proposal(file, {}, left_out=_UNUSED) for file in sorted(seen - used))
 
 
@@ -191,8 +227,13 @@ def reads(stack: Stack, root: Path) -> tuple[str, ...]:
     directory, local = root / stack.path, charts.tree_of(stack, root)
     needed = (it.place(root / path) for path in local for it in charts.listed(root / path, root))
     above = [need for need in needed if need and within(need, root) is None]
-    values = [within(Path(os.path.normpath(directory / file)), root) for file in stack.options.get("valuesFiles", ())]
+    values = [
+        within(Path(os.path.normpath(directory / file)), root)
+        for file in stack.options.get("valuesFiles", ())
+    ]
     anywhere = Path(root.absolute().anchor)
     above += [anywhere / path for need in tuple(above) for path in charts.tree(need, anywhere)]
     places = {*local, *(os.path.relpath(need.resolve(), root.resolve()) for need in above)}
-    return tuple(sorted({*(f"{path}/**" for path in places), *(path for path in values if path is not None)}))
+    return tuple(
+        sorted({*(f"{path}/**" for path in places), *(path for path in values if path is not None)})
+    )

@@ -24,7 +24,9 @@ def allows(wanted: str, version: str) -> bool:
     found = order(version)
     if found is None or len(wanted) > _LONGEST:
         return False
-    choices = [re.sub(r"([^\s,]+)\s+-\s+", r">=\1 <=", choice.strip()) for choice in wanted.split("||")]
+    choices = [
+        re.sub(r"([^\s,]+)\s+-\s+", r">=\1 <=", choice.strip()) for choice in wanted.split("||")
+    ]
     readable = all(re.fullmatch(f"(?:{_TERM})+", choice) for choice in choices)
     return readable and any(_meets_all(re.findall(_TERM, choice), found) for choice in choices)
 
@@ -32,7 +34,9 @@ def allows(wanted: str, version: str) -> bool:
 def _meets_all(terms: list[tuple[str, str, str]], version: Order) -> bool:
     """Hold a version against terms; a pre-release counts only where one of them names a pre-release."""
     counts = version[1] or any(early for _, _, early in terms)
-    return counts and all(_meets(sign, _stated(numbers), early, version) for sign, numbers, early in terms)
+    return counts and all(
+        _meets(sign, _stated(numbers), early, version) for sign, numbers, early in terms
+    )
 
 
 def _meets(sign: str, stated: tuple[int, ...], early: str, version: Order) -> bool:
@@ -63,5 +67,7 @@ def _stated(numbers: str) -> tuple[int, ...]:
 
 
 def _order(stated: tuple[int, ...], early: str) -> Order:
-    parts = ((False, int(part), "") if part.isdigit() else (True, 0, part) for part in early.split("."))
+    parts = (
+        (False, int(part), "") if part.isdigit() else (True, 0, part) for part in early.split(".")
+    )
     return (*stated, 0, 0, 0)[:3], not early, tuple(parts)

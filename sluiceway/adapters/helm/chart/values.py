@@ -30,10 +30,15 @@ def values_of(place: Workplace, tree: Mapping[str, Chart]) -> list[str]:
     can't be read holds nothing. The stack's own names (release, namespace, chart) are left out.
     """
     target = Target.of(place.stack)
-    files = [*(place.directory / it for it in target.values_files), *(place.root / path / FILE for path in tree)]
+    files = [
+        *(place.directory / it for it in target.values_files),
+        *(place.root / path / FILE for path in tree),
+    ]
     own = {target.release, target.namespace, target.chart, target.chart.rpartition("/")[2]}
     own |= {chart.name for chart in list(tree.values())[-1:]}
-    found = dict.fromkeys(value for file in files for value in _scalars(documents_of(file, place.root)))
+    found = dict.fromkeys(
+        value for file in files for value in _scalars(documents_of(file, place.root))
+    )
     return [MaybeSecret(value) for value in found if value not in own]
 
 
@@ -42,7 +47,9 @@ def with_cause(reason: Reason, place: Workplace) -> Reason:
     target, file = Target.of(place.stack), reason.names.get("file", "")
     places = [file] if file in target.values_files else []
     places += [f"{target.chart}/{FILE}"] if file == FILE and target.is_local else []
-    unread = next((unread for path in places for unread in _unread(place.directory / path, place.root)), None)
+    unread = next(
+        (unread for path in places for unread in _unread(place.directory / path, place.root)), None
+    )
     return replace(reason, next_step=f"Line {unread.line} {unread.problem}.") if unread else reason
 
 

@@ -22,7 +22,9 @@ _MOST = 12
 """How many files the command in a note names."""
 
 
-def crds_for_upgrade(client: HelmClient, compared: Iterable[ObjectDiff], mode: RenderMode) -> Crds | Reason:
+def crds_for_upgrade(
+    client: HelmClient, compared: Iterable[ObjectDiff], mode: RenderMode
+) -> Crds | Reason:
     """Read the ``crds`` where an upgrade changes a custom object, or anything of a chart that plainly has some."""
     changed = [it.either for it in compared if it.op != "same"]
     plainly = client.target.is_local and (client.chart_directory / "crds").is_dir()
@@ -33,7 +35,9 @@ def crds_for_upgrade(client: HelmClient, compared: Iterable[ObjectDiff], mode: R
 def definitions_wanted(compared: Iterable[ObjectDiff], brought: Crds) -> Iterator[ObjectRef]:
     """Yield the definitions that have to be read from the cluster."""
     yield from (item.ref for item in brought.items)
-    kinds = {it.either.group_kind for it in compared if it.op in ("create", "update")} - brought.kinds.keys()
+    kinds = {
+        it.either.group_kind for it in compared if it.op in ("create", "update")
+    } - brought.kinds.keys()
     for group, kind in sorted(kinds):
         names = () if is_built_in(group) else crd.likely_names(group, kind)
         yield from (ObjectRef(crd.API_VERSION, crd.KIND, "", name) for name in names)
@@ -52,7 +56,10 @@ def _with_command(client: HelmClient, reason: Reason, brought: Crds, mode: Rende
         return reason
     needed = [it for it in brought.items if it.address == definition.address]
     command = apply_command(client, [*needed, *brought.missing(ClusterState())], mode)
-    return replace(reason, next_step=f"The chart's crds have it, and helm upgrades none. Apply them first: {command}.")
+    return replace(
+        reason,
+        next_step=f"The chart's crds have it, and helm upgrades none. Apply them first: {command}.",
+    )
 
 
 @dataclass(frozen=True, slots=True)
@@ -91,7 +98,12 @@ class CustomKinds:
 
     def refusal(self) -> Reason | None:
         """Return why the cluster would not take an object as the chart renders it, or None."""
-        return next(self._unserved(), None) or self._newer() or next(self._unknown(), None) or self._taken_along()
+        return (
+            next(self._unserved(), None)
+            or self._newer()
+            or next(self._unknown(), None)
+            or self._taken_along()
+        )
 
     def marked(self, changes: Iterable[Change]) -> tuple[Change, ...]:
         """Return the changes, those as unchecked whose kinds the cluster does not serve yet."""
@@ -122,7 +134,9 @@ class CustomKinds:
 
     def _deleted(self) -> dict[tuple[str, str], LiveObject]:
         dropped = (it.either for it in self.compared if it.after is None and not it.either.hook)
-        return crd.by_kind(it.object for it in dropped if not says_keep((self.live.get(it.ref) or it).tree))
+        return crd.by_kind(
+            it.object for it in dropped if not says_keep((self.live.get(it.ref) or it).tree)
+        )
 
     def _taken_along(self) -> Reason | None:
         """Return the reason where an object that the row lets stay would go with the definition of its kind."""
@@ -145,7 +159,9 @@ class CustomKinds:
         later = first | crd.by_kind(item.object for item in self._applied())
         for item in self._applied():
             named, definition = item.ref, (later if item.hook else first).get(item.group_kind)
-            if named not in self.live.unserved or (definition and named.api_version in crd.schemas(definition)):
+            if named not in self.live.unserved or (
+                definition and named.api_version in crd.schemas(definition)
+            ):
                 continue
             if item.hook and item.group_kind not in self.brought.kinds:
                 continue  # an operator of the chart may make the kind before the hook runs
@@ -161,7 +177,10 @@ class CustomKinds:
                 own = charts.get(item.group_kind)
                 has_version = own and item.object.api_version in crd.schemas(own)
                 still = crd.misfits(item.object, own) if own and has_version else found
-                newer, unknown = [at for at in found if at not in still], [at for at in found if still.get(at)]
+                newer, unknown = (
+                    [at for at in found if at not in still],
+                    [at for at in found if still.get(at)],
+                )
                 yield _Misfit(item, newer, unknown)
 
     def _newer(self) -> Reason | None:
@@ -170,7 +189,9 @@ class CustomKinds:
         if not found:
             return None
         needed = {brought[it.item.group_kind].address for it in found}
-        command = apply_command(self.client, (item for item in self.brought.items if item.address in needed), self.mode)
+        command = apply_command(
+            self.client, (item for item in self.brought.items if item.address in needed), self.mode
+        )
         return Reason(
             "preparation-failed",
             f"the chart's crds are newer than the cluster's, which would drop or refuse {found[0].at(found[0].newer)}",
@@ -181,7 +202,9 @@ class CustomKinds:
     def _unknown(self) -> Iterator[Reason]:
         """Yield the fields that fail a server-side apply. Any other one loses them, which a note says."""
         for it in self._misfits():
-            if encrypted := ciphertext.undeclared_metadata(it.item.tree, it.unknown, it.item.source or "the render"):
+            if encrypted := ciphertext.undeclared_metadata(
+                it.item.tree, it.unknown, it.item.source or "the render"
+            ):
                 yield encrypted
             if it.unknown and self.method.ask(self.client) is True:
                 yield Reason(
@@ -193,7 +216,11 @@ class CustomKinds:
 
     def _left_alone(self) -> Iterator[str]:
         """Say where the cluster is not as the chart's ``crds`` are, and stays so."""
-        other = [(item, "not there") for item in self.brought.missing(self.live) if self.event == "upgrade"]
+        other = [
+            (item, "not there")
+            for item in self.brought.missing(self.live)
+            if self.event == "upgrade"
+        ]
         for item in self.brought.items:
             there = self.live.get(item.ref)
             if there and (differences := crd.differences(item.object, there)):
@@ -212,4 +239,10 @@ class CustomKinds:
 
 def _no_such_kind(named: ObjectRef) -> Reason:
     known, names = ERRORS["kind-unknown"], {"kind": named.kind, "version": named.api_version}
-    return Reason("preparation-failed", ERRORS.what(known, names), known.next, detail=known.detail, names=names)
+    return Reason(
+        "preparation-failed",
+        ERRORS.what(known, names),
+        known.next,
+        detail=known.detail,
+        names=names,
+    )

@@ -68,7 +68,8 @@ def read_crds(client: HelmClient, asked: Running | None, mode: RenderMode) -> Cr
     shown = asked.wait() if asked else None
     if shown is not None and not succeeded(shown):
         return client.failed(shown, "helm show crds")
-    if shown is None or b"apiVersion" not in shown.stdout:  # of a registry, helm also prints what it pulled
+    # of a registry, helm also prints what it pulled
+    if shown is None or b"apiVersion" not in shown.stdout:
         return Crds()
     cluster = unserved.capabilities(client, mode)
     if not isinstance(cluster, Capabilities):
@@ -115,7 +116,12 @@ def apply_command(client: HelmClient, items: Iterable[Manifest], mode: RenderMod
     if all(files):
         return f"`{_APPLY}{''.join(f' -f {shlex.quote(file)}' for file in files)}`"
     written = "".join(f' -f "$d"/{shlex.quote(name)}' for name in names)
-    steps = ("d=$(mktemp -d)", "trap 'rm -r \"$d\"' EXIT", *_rendering(client, mode), f"{_APPLY}{written}")
+    steps = (
+        "d=$(mktemp -d)",
+        "trap 'rm -r \"$d\"' EXIT",
+        *_rendering(client, mode),
+        f"{_APPLY}{written}",
+    )
     return f"`({' && '.join(steps)})`"
 
 
@@ -142,4 +148,6 @@ def _in_the_repo(client: HelmClient, name: str) -> str:
     below = name.partition("/")[2]
     subchart, _, rest = below.rpartition("charts/")[2].partition("/")
     others = (root / it.path / rest for it in client.charts.values() if it.name == subchart)
-    return next((os.path.relpath(file, root) for file in (chart / below, *others) if file.exists()), "")
+    return next(
+        (os.path.relpath(file, root) for file in (chart / below, *others) if file.exists()), ""
+    )

@@ -49,7 +49,9 @@ def capabilities(client: HelmClient, mode: RenderMode) -> Capabilities | Reason 
     return Capabilities(version, tuple(served))
 
 
-def crd_files(client: HelmClient, mode: RenderMode, then: Callable[[], Capabilities]) -> dict[str, str] | Outcome:
+def crd_files(
+    client: HelmClient, mode: RenderMode, then: Callable[[], Capabilities]
+) -> dict[str, str] | Outcome:
     """Return the files in the ``crds`` of the chart and of the subcharts that are switched on, the chart's first."""
     files = _files(client, mode, "--include-crds")
     if isinstance(files, Outcome):  # the chart may insist on its kinds, or `lookup` one
@@ -69,7 +71,9 @@ def render(client: HelmClient, mode: RenderMode, now: Capabilities, then: Capabi
         return after if succeeded(after) else _fail_aloud(client, mode, asking)
     printed = "".join(asking[name] for name in sorted(asking))
     if succeeded(before) and succeeded(after) and before.stdout != after.stdout:
-        printed = merge_renders(printed, manifests.decoded(before.stdout), manifests.decoded(after.stdout))
+        printed = merge_renders(
+            printed, manifests.decoded(before.stdout), manifests.decoded(after.stdout)
+        )
     return Outcome("exited", 0, printed.encode(), after.stderr)
 
 
@@ -84,19 +88,28 @@ def _files(
 ) -> dict[str, str] | Outcome:
     """Render into files; return their texts by name, or how it failed. Helm prints them, for a recording to hold."""
     output = client.place.private / "output"
-    outcome = client.run(client.commands.trial_render(mode, *flags, f"--output-dir={output}", told=told))
+    outcome = client.run(
+        client.commands.trial_render(mode, *flags, f"--output-dir={output}", told=told)
+    )
     written = sorted(file for file in output.rglob("*") if file.is_file())
-    texts = [f"---\n{_MARK}{file.relative_to(output)}\n{manifests.decoded(file.read_bytes())}" for file in written]
+    texts = [
+        f"---\n{_MARK}{file.relative_to(output)}\n{manifests.decoded(file.read_bytes())}"
+        for file in written
+    ]
     shutil.rmtree(output, ignore_errors=True)
     if not succeeded(outcome):
         return outcome
-    chart = client.write_chart("files", {f"crds/{number}.yaml": text for number, text in enumerate(texts)})
+    chart = client.write_chart(
+        "files", {f"crds/{number}.yaml": text for number, text in enumerate(texts)}
+    )
     outcome = client.run(client.commands.crds_of(chart))
     shutil.rmtree(chart)
     if not succeeded(outcome):
         return outcome
     parts = _FILE.split(manifests.decoded(outcome.stdout))
-    return {name: text.removesuffix("\n") for name, text in zip(parts[1::2], parts[2::2], strict=True)}
+    return {
+        name: text.removesuffix("\n") for name, text in zip(parts[1::2], parts[2::2], strict=True)
+    }
 
 
 class _Part(NamedTuple):
@@ -125,7 +138,8 @@ def merge_renders(asking: str, before: str, after: str) -> str:
     drawn = Counter(part.origin for keys, part in sides[1].items() if keys not in named)
     for keys in named:
         ours, old, new = (side.get(keys, _Part([], [])) for side in sides)
-        if not ours.documents and not old.documents and drawn[new.origin]:  # no new object, only another name
+        # no new object, only another name
+        if not ours.documents and not old.documents and drawn[new.origin]:
             drawn[new.origin] -= 1
             continue
         trees = _merged(ours.trees, old.trees, new.trees)
@@ -133,7 +147,10 @@ def merge_renders(asking: str, before: str, after: str) -> str:
         if whole is not None:
             texts += (document.text for document in whole.documents)
         else:
-            texts += (f"# Source: {ours.documents[0].source}\n{json.dumps(it, ensure_ascii=False)}\n" for it in trees)
+            texts += (
+                f"# Source: {ours.documents[0].source}\n{json.dumps(it, ensure_ascii=False)}\n"
+                for it in trees
+            )
     return "".join(f"---\n{text}" for text in texts)
 
 

@@ -24,7 +24,9 @@ def other_render(client: HelmClient, planned: Readings) -> Failure | None:
     items, drawn = client.read_render(template.run(client, planned.mode)), planned.drawn
     if isinstance(items, Reason):
         return Failure(items)
-    objects = _differing(planned.items, drawn.marked(manifests.placed(items, planned.mode.cluster_kinds)))
+    objects = _differing(
+        planned.items, drawn.marked(manifests.placed(items, planned.mode.cluster_kinds))
+    )
     if not objects and drawn.paths and drawn.inputs != inputs.digest(client):
         objects = sorted_unique(address for address, _ in drawn.paths)
     return Failure(_other_objects(objects), moved=True) if objects else None
@@ -41,7 +43,11 @@ def chance(place: Workplace, plan: HelmPlan) -> Failure | None:
 def _differing(planned: Iterable[Manifest], rendered: Iterable[Manifest]) -> tuple[str, ...]:
     """Return the addresses of what is other, new, gone or there twice. No deploy makes the hooks of tests."""
     left = {item.key: item.tree for item in planned if not item.only_a_test}
-    other = [item.key for item in rendered if not item.only_a_test and not same(left.pop(item.key, None), item.tree)]
+    other = [
+        item.key
+        for item in rendered
+        if not item.only_a_test and not same(left.pop(item.key, None), item.tree)
+    ]
     return sorted_unique(address for address, _ in (*other, *left))
 
 
@@ -59,8 +65,15 @@ def _other_objects(objects: tuple[str, ...]) -> Reason:
 def check_cluster(client: HelmClient, plan: HelmPlan, now: Readings) -> HelmPlan | Failure:
     """Return the plan as helm will carry it out, or why it must not start: a person may take long to agree."""
     then = plan.readings
-    if now.history.told and (now.history.last, now.history.state) != (then.history.last, then.history.state):
-        reason = Reason("preparation-failed", "somebody worked on the release since the preview", "Preview again.")
+    if now.history.told and (now.history.last, now.history.state) != (
+        then.history.last,
+        then.history.state,
+    ):
+        reason = Reason(
+            "preparation-failed",
+            "somebody worked on the release since the preview",
+            "Preview again.",
+        )
         return Failure(reason, moved=True)
     hooked = then.hooks.foresee(client, now.live, plan.changes)
     if isinstance(hooked, Reason):
@@ -71,7 +84,9 @@ def check_cluster(client: HelmClient, plan: HelmPlan, now: Readings) -> HelmPlan
     dropped = [it.either.ref for it in then.compared if it.after is None and not it.either.hook]
     unseen = {
         "what the deploy would delete was made anew since the preview": [
-            named.address for named in dropped if now.live.uid(named) not in (then.live.uid(named), "")
+            named.address
+            for named in dropped
+            if now.live.uid(named) not in (then.live.uid(named), "")
         ],
         # The hooks of a repair are the drift check's.
         "a hook would delete what was not there at the preview": (
@@ -92,12 +107,18 @@ def _destroyed(changes: Iterable[Change]) -> set[str]:
 
 
 def _effects(found: Forecast) -> set[tuple[str, str, tuple[str, ...]]]:
-    return {(it.address, it.op, it.changed_keys) for it in (*found.changes, *found.taken, *found.conflicts)}
+    return {
+        (it.address, it.op, it.changed_keys)
+        for it in (*found.changes, *found.taken, *found.conflicts)
+    }
 
 
 def _moved(what: str, addresses: tuple[str, ...]) -> Failure:
     names = {"objects": ", ".join(addresses)}
     reason = Reason(
-        "preparation-failed", f"{what}: {listed(addresses)}", "See what it is now, and preview again.", names=names
+        "preparation-failed",
+        f"{what}: {listed(addresses)}",
+        "See what it is now, and preview again.",
+        names=names,
     )
     return Failure(reason, moved=True)

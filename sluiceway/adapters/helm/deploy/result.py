@@ -53,12 +53,17 @@ def read_state(client: HelmClient, plan: HelmPlan) -> Readings | Reason:
     history, then = read_history(client), plan.readings
     if isinstance(history, Reason):
         return history
-    live = lookup.read(client, [*_touched(client.target, then), *then.hooks.wanted(client), key_ref(client.target)])
+    live = lookup.read(
+        client, [*_touched(client.target, then), *then.hooks.wanted(client), key_ref(client.target)]
+    )
     return live if isinstance(live, Reason) else replace(then, history=history, live=live)
 
 
 def _touched(target: Target, then: Readings) -> Iterator[ObjectRef]:
-    revisions = (revision_ref(target, then.history.last + 1), revision_ref(target, then.history.last))
+    revisions = (
+        revision_ref(target, then.history.last + 1),
+        revision_ref(target, then.history.last),
+    )
     aside = (key_ref(target), lookup.FALLBACK_KEY, *revisions)
     yield from (ref for ref in (*then.live.objects, *then.live.denied) if ref not in aside)
     yield from (item.ref for item in (*then.items, *then.stored) if not item.only_a_test)
@@ -67,13 +72,16 @@ def _touched(target: Target, then: Readings) -> Iterator[ObjectRef]:
         yield namespace_ref(target)
 
 
-def result_of(client: HelmClient, plan: HelmPlan, before: Readings, outcome: Outcome) -> Deployed | Failure:
+def result_of(
+    client: HelmClient, plan: HelmPlan, before: Readings, outcome: Outcome
+) -> Deployed | Failure:
     """Return what the upgrade did, given how helm ended."""
     if succeeded(outcome):
         found = _went_through(client, plan, before)
         return replace(found, notes=(*found.notes, *dropped_fields(outcome.stderr)))
     reason = client.failed(outcome, "helm upgrade")
-    if outcome.exit_code is None or reason.detail == "release-pending":  # helm never started, or refused to
+    # helm never started, or refused to
+    if outcome.exit_code is None or reason.detail == "release-pending":
         return Failure(reason, notes=(NOTHING,))
     after = read_state(client, plan)
     if isinstance(after, Reason) or not after.history.told:
@@ -84,7 +92,9 @@ def result_of(client: HelmClient, plan: HelmPlan, before: Readings, outcome: Out
 
 def _state(client: HelmClient, history: History) -> str:
     if history.blocks:
-        return rollback.blocked(client, history, release.read_revision(client)).text.removesuffix(".")
+        return rollback.blocked(client, history, release.read_revision(client)).text.removesuffix(
+            "."
+        )
     revision = f" (revision {history.last})" if history.states else ""
     return f"the release {client.target.release} is {history.state} now{revision}"
 
@@ -95,30 +105,50 @@ def _went_through(client: HelmClient, plan: HelmPlan, before: Readings) -> Deplo
     after = read_state(client, plan)
     if isinstance(after, Reason):
         unsure = f", nor that {', '.join(deletes)} is gone" if deletes else ""
-        return Deployed(applied, (f"helm ended well, but the release could not be checked{unsure}: {after.what}",))
+        return Deployed(
+            applied,
+            (f"helm ended well, but the release could not be checked{unsure}: {after.what}",),
+        )
     staying = dict(_staying(set(deletes), before.live, after.live))
     lost = not_arrived(client, plan.readings.compared, after.live, plan.readings.method)
-    untouched = {f"applied {it.address}" for it in lost} - {f"applied {it.address}" for it in plan.changes}
+    untouched = {f"applied {it.address}" for it in lost} - {
+        f"applied {it.address}" for it in plan.changes
+    }
     applied = tuple(done for done in applied if done not in untouched)
     deployed = Deployed(
         (*applied, *(f"deleted {address}" for address in deletes if address not in staying)),
         (
             *(f"{address} should go, and {why}" for address, why in staying.items()),
-            *([f"in the release, and not so in the cluster: {fields_and_holders(lost)}"] if lost else ()),
+            *(
+                [f"in the release, and not so in the cluster: {fields_and_holders(lost)}"]
+                if lost
+                else ()
+            ),
         ),
     )
     if missing := _missing(plan, before.live, after.live, set(deletes)):
         step = f"Then `sluiceway drift {shlex.quote(client.place.stack.id)}` gives the repair that creates it again."
         not_done = {f"applied {address}" for address in missing}
         done = tuple(line for line in deployed.done if line not in not_done)
-        return Failure(missing_after_deploy(missing, step), (*deployed.notes, _state(client, after.history)), done)
-    if after.history.blocks and after.history.last == before.history.last + 1:  # a later one is somebody else's
+        return Failure(
+            missing_after_deploy(missing, step),
+            (*deployed.notes, _state(client, after.history)),
+            done,
+        )
+    # a later one is somebody else's
+    if after.history.blocks and after.history.last == before.history.last + 1:
         reason = rollback.blocked(client, after.history, release.read_revision(client))
-        return Failure(replace(reason, what=f"helm ended well, but {reason.what}"), deployed.notes, deployed.done)
+        return Failure(
+            replace(reason, what=f"helm ended well, but {reason.what}"),
+            deployed.notes,
+            deployed.done,
+        )
     return deployed
 
 
-def _missing(plan: HelmPlan, before: ClusterState, after: ClusterState, deletes: set[str]) -> list[str]:
+def _missing(
+    plan: HelmPlan, before: ClusterState, after: ClusterState, deletes: set[str]
+) -> list[str]:
     """Return the addresses of the applied objects that are gone, or whose deletion began during the deploy.
 
     Hooks and Jobs with a time to live may go. Of a kind that isn't served yet, or a random name, nothing is known.
@@ -135,7 +165,9 @@ def _missing(plan: HelmPlan, before: ClusterState, after: ClusterState, deletes:
     return missing
 
 
-def _staying(deletes: set[str], before: ClusterState, after: ClusterState) -> Iterator[tuple[str, str]]:
+def _staying(
+    deletes: set[str], before: ClusterState, after: ClusterState
+) -> Iterator[tuple[str, str]]:
     """Yield what was to be deleted and is not gone, and why: Helm 3 goes on in silence where it can't delete."""
     for named in (it for it in (*after.objects, *after.denied) if it.address in deletes):
         old, new = before.get(named), after.get(named)
@@ -158,7 +190,9 @@ class Leftovers:
     unread: set[str] = field(default_factory=set)
 
     @classmethod
-    def between(cls, before: ClusterState, after: ClusterState, names: Iterable[ObjectRef]) -> "Leftovers":
+    def between(
+        cls, before: ClusterState, after: ClusterState, names: Iterable[ObjectRef]
+    ) -> "Leftovers":
         """Compare two readings of these objects."""
         found = cls()
         for named in names:
@@ -170,7 +204,9 @@ class Leftovers:
                 found.deleted.add(old.address)
                 old = None
             if new and (not old or _content(old) != _content(new)):
-                (found.going if new.deletion_time else found.changed if old else found.made).add(new.address)
+                (found.going if new.deletion_time else found.changed if old else found.made).add(
+                    new.address
+                )
         return found
 
     def done(self) -> tuple[str, ...]:
@@ -188,12 +224,18 @@ class Leftovers:
             "being deleted": self.going,
             "may not be read, so what became of it can't be told": self.unread,
         }
-        fields_and_holders = [f"{what}: {', '.join(by_code_unit(found))}" for what, found in lists.items() if found]
+        fields_and_holders = [
+            f"{what}: {', '.join(by_code_unit(found))}" for what, found in lists.items() if found
+        ]
         return fields_and_holders or ["no object of the chart differs from before this deploy"]
 
 
 def _content(live: LiveObject) -> dict[str, Any]:
-    annotations = {key: it for key, it in mapping(live.metadata.get("annotations")).items() if key not in _COUNTERS}
+    annotations = {
+        key: it
+        for key, it in mapping(live.metadata.get("annotations")).items()
+        if key not in _COUNTERS
+    }
     return {**live.tree, "metadata": (live.metadata.get("labels"), annotations, live.deletion_time)}
 
 

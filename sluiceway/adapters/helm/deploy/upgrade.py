@@ -10,7 +10,12 @@ from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.commands import CRDS_MADE
 from sluiceway.adapters.helm.deploy.preflight import check_cluster, other_render
 from sluiceway.adapters.helm.deploy.result import NOTHING, read_state, result_of
-from sluiceway.adapters.helm.deploy.waiting import patience_of, read_before, wait_for, with_blocked_rollout
+from sluiceway.adapters.helm.deploy.waiting import (
+    patience_of,
+    read_before,
+    wait_for,
+    with_blocked_rollout,
+)
 from sluiceway.adapters.helm.ignore_differences import PostRendering, by_address, set_up
 from sluiceway.adapters.helm.live.forecast import Forecast
 from sluiceway.adapters.helm.live.lookup import has_namespace
@@ -53,7 +58,11 @@ def deploy(place: Workplace, plan: HelmPlan, *, repair_drift: bool) -> Deployed 
     ended = _create_crds(client, checked) or _run_upgrade(client, checked, now, upgrade, timeout)
     if isinstance(ended, Deployed):
         waited = wait_for(client, checked, patience, before)
-        stays = ["helm has deployed the release, and it is not rolled back"] if isinstance(waited, Failure) else []
+        stays = (
+            ["helm has deployed the release, and it is not rolled back"]
+            if isinstance(waited, Failure)
+            else []
+        )
         ended = replace(waited, done=ended.done, notes=(*ended.notes, *waited.notes, *stays))
     return replace(ended, notes=(*rollback.notes(client.target, objection), *ended.notes))
 
@@ -68,7 +77,9 @@ def _with_timeout(upgrade: Command, timeout: StepTimeout) -> Command:
     if timeout.seconds is None:
         return upgrade
     flag = f"--timeout={timeout.seconds}s"
-    return replace(upgrade, argv=(*upgrade.argv, flag), newer=(*upgrade.newer, flag), formerly=upgrade.argv)
+    return replace(
+        upgrade, argv=(*upgrade.argv, flag), newer=(*upgrade.newer, flag), formerly=upgrade.argv
+    )
 
 
 def _run_upgrade(
@@ -86,7 +97,9 @@ def _stopped(why: Failure | Reason) -> Failure:
     return replace(why if isinstance(why, Failure) else Failure(why), notes=(NOTHING,))
 
 
-def _flags(client: HelmClient, now: Readings, expected: Forecast, *, undo: bool, repair: bool) -> list[str] | Reason:
+def _flags(
+    client: HelmClient, now: Readings, expected: Forecast, *, undo: bool, repair: bool
+) -> list[str] | Reason:
     """Find out which flags the helm that runs, and the release, want."""
     version = client.run(client.commands.version())
     if unfit := versions.unfit(version):
@@ -103,7 +116,8 @@ def _flags(client: HelmClient, now: Readings, expected: Forecast, *, undo: bool,
         "--atomic" if helm_3 else "--rollback-on-failure": undo,  # Helm 4 warns of the old name
         "--wait": target.wait and not undo,
         "--force-conflicts": force,
-        "--create-namespace": target.create_namespace and not namespace_exists,  # Helm 4 writes to one that is there
+        # Helm 4 writes to one that is there
+        "--create-namespace": target.create_namespace and not namespace_exists,
     }
     return [flag for flag, given in wanted.items() if given]
 
@@ -133,11 +147,21 @@ def _create_crds(client: HelmClient, plan: HelmPlan) -> Failure | None:
             stderr = stderr.replace(f" {file}: ", f" {item.source}: ")
         reason = client.failed(replace(outcome, stderr=stderr), "helm install of the chart's crds")
         return Failure(reason, notes=(_left("may have been", plan.crds),))
-    stopped = other_render(client, replace(plan.readings, mode=replace(plan.readings.mode, new_kinds=None)))
+    stopped = other_render(
+        client, replace(plan.readings, mode=replace(plan.readings.mode, new_kinds=None))
+    )
     if stopped is None:
         return None
-    again = replace(stopped.reason, next_step="Preview again: the cluster serves the chart's kinds now.", detail=None)
-    return replace(stopped, reason=again if stopped.moved else stopped.reason, notes=(_left("were", plan.crds),))
+    again = replace(
+        stopped.reason,
+        next_step="Preview again: the cluster serves the chart's kinds now.",
+        detail=None,
+    )
+    return replace(
+        stopped,
+        reason=again if stopped.moved else stopped.reason,
+        notes=(_left("were", plan.crds),),
+    )
 
 
 def _left(were: str, items: Sequence[Manifest]) -> str:

@@ -31,14 +31,21 @@ def patience_of(client: HelmClient) -> Patience:
 
 def read_before(client: HelmClient, now: Readings) -> list[LiveObject] | Reason:
     """Read the objects that are waited for, before the upgrade: ``now.live`` has neither status nor generation."""
-    wanted = (item for item in _waited_for(client, now) if client.place.wait or not is_plain_job(item))
-    there = [item.object for item in wanted if now.live.get(item.ref) or item.ref in now.live.denied]
+    wanted = (
+        item for item in _waited_for(client, now) if client.place.wait or not is_plain_job(item)
+    )
+    there = [
+        item.object for item in wanted if now.live.get(item.ref) or item.ref in now.live.denied
+    ]
     objects = _Reader(client, patience_of(client)).read(there) if there else []
     return [] if isinstance(objects, Reason) and _may_go_unread(client, objects) else objects
 
 
 def wait_for(
-    client: HelmClient, plan: HelmPlan, patience: Patience, before: Sequence[LiveObject] | None = None
+    client: HelmClient,
+    plan: HelmPlan,
+    patience: Patience,
+    before: Sequence[LiveObject] | None = None,
 ) -> Deployed | Failure:
     """Wait until the objects of the release run; its hooks are over by then. ``before`` is None without an upgrade.
 
@@ -54,12 +61,15 @@ def wait_for(
             Awaited(
                 seen.get(item.address, item.object),
                 new=item.address not in seen,
-                changed=upgraded and (is_required or item.address in written or item.address not in seen),
+                changed=upgraded
+                and (is_required or item.address in written or item.address not in seen),
                 stated=item.tree if item.object.deletes_itself else {},
                 may_be_remade=True,
                 may_be_over=not upgraded,
                 is_optional=not is_required,
-                note_if_running=_STILL_RUNS if is_plain_job(item) and not (must_end or is_required) else "",
+                note_if_running=_STILL_RUNS
+                if is_plain_job(item) and not (must_end or is_required)
+                else "",
             )
         )
     if not awaited:
@@ -71,18 +81,32 @@ def wait_for(
         return Deployed()
     if isinstance(result, Failure) and _may_go_unread(client, result.reason):
         unread = result.reason.names.get("resource", "them")
-        return Deployed(notes=(f"Jobs and custom resources were not checked: this account may not get {unread}",))
+        return Deployed(
+            notes=(
+                f"Jobs and custom resources were not checked: this account may not get {unread}",
+            )
+        )
     return result
 
 
 def with_blocked_rollout(client: HelmClient, plan: HelmPlan, failure: Failure) -> Failure:
     """Add a note to a failed upgrade if a StatefulSet waits for an old pod: neither time nor a fix helps then."""
-    workloads = [item for item in plan.readings.items if item.group_kind == ("apps", "StatefulSet") and not item.hook]
+    workloads = [
+        item
+        for item in plan.readings.items
+        if item.group_kind == ("apps", "StatefulSet") and not item.hook
+    ]
     if not workloads:
         return failure
     awaited = [Awaited(item.object, new=True) for item in workloads]
-    findings = Watch(awaited, _Reader(client, patience_of(client)), client.place.holds_secret, acts=True).look()
-    blocked = [] if isinstance(findings, Reason) else [finding for finding in findings if finding.blocking_pods]
+    findings = Watch(
+        awaited, _Reader(client, patience_of(client)), client.place.holds_secret, acts=True
+    ).look()
+    blocked = (
+        []
+        if isinstance(findings, Reason)
+        else [finding for finding in findings if finding.blocking_pods]
+    )
     notes = (
         f"{finding.live.address}: {finding.cause}. {unblocking_step([finding]).removesuffix('.')}"
         for finding in blocked
@@ -123,11 +147,17 @@ class _Reader:
             self.may_list = False
         return self._read(refs, is_needed=True)
 
-    def listed(self, api_version: str, kind: str, namespaces: Collection[str | None]) -> list[LiveObject] | Reason:
-        return self._read((ObjectRef(api_version, kind, space or "", "") for space in namespaces), is_needed=False)
+    def listed(
+        self, api_version: str, kind: str, namespaces: Collection[str | None]
+    ) -> list[LiveObject] | Reason:
+        return self._read(
+            (ObjectRef(api_version, kind, space or "", "") for space in namespaces), is_needed=False
+        )
 
     def _read(self, refs: Iterable[ObjectRef], *, is_needed: bool) -> list[LiveObject] | Reason:
-        reading = StatusRead.start(self.client, "status", refs, look=self.look, seconds=self.patience.seconds_left)
+        reading = StatusRead.start(
+            self.client, "status", refs, look=self.look, seconds=self.patience.seconds_left
+        )
         answer = reading.finish()
         self.replayed = answer.replayed
         self.is_unrecorded |= is_needed and answer.is_unrecorded

@@ -78,7 +78,9 @@ def _matches(text: str, field: str, before: Any, after: Any) -> Iterator[tuple[P
 
     def below(start: int, at: Path, before: Any, after: Any) -> Iterator[tuple[Path, Any, Any]]:
         if start == len(text):
-            yield from (((*at, step), old, new) for step, old, new in _children(field, before, after))
+            yield from (
+                ((*at, step), old, new) for step, old, new in _children(field, before, after)
+            )
         for _, (key, end) in zip(tries, _next_keys(text, start), strict=False):
             for step, old, new in _children(key, before, after):
                 yield from below(end, (*at, step), old, new)
@@ -93,13 +95,17 @@ def _next_keys(text: str, start: int) -> Iterator[tuple[str, int]]:
         yield index[1], index.end()
     if not start or text.startswith(".", start):
         first = start + 1 if start else 0
-        keys = ((text[first : mark.start()], mark.start()) for mark in _KEY_END.finditer(text, first))
+        keys = (
+            (text[first : mark.start()], mark.start()) for mark in _KEY_END.finditer(text, first)
+        )
         yield from ((key, end) for key, end in keys if key and not _DIGITS.fullmatch(key))
 
 
 def _children(key: str, before: Any, after: Any) -> Iterator[tuple[Segment, Any, Any]]:
     """Yield what either side has under that key of a map, or at that index of a list."""
-    steps: tuple[Segment, ...] = (key, int(key)) if _is_short(key) and str(int(key)) == key else (key,)
+    steps: tuple[Segment, ...] = (
+        (key, int(key)) if _is_short(key) and str(int(key)) == key else (key,)
+    )
     for step in steps:
         old, new = at_path(before, (step,)), at_path(after, (step,))
         if old is not MISSING or new is not MISSING:
@@ -113,7 +119,9 @@ def _rank(found: tuple[Path, Any, Any]) -> tuple[bool, bool]:
 
 def _split(path_text: str, field: str) -> Path:
     """Read a path from its text alone."""
-    path: list[Segment] = [segment for part in path_text.split(".") if part for segment in _indexed(part)]
+    path: list[Segment] = [
+        segment for part in path_text.split(".") if part for segment in _indexed(part)
+    ]
     of_a_list = _is_short(field) and not (path and path[-1] in TEXT_MAPS)
     return (*path, int(field) if of_a_list else field)
 

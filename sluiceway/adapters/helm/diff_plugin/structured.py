@@ -14,7 +14,9 @@ ChangeType = Literal["ADD", "MODIFY", "REMOVE"]
 
 _STEP = re.compile(r"[A-Z][A-Z_]{0,39}")
 _SURROGATE = re.compile("[\ud800-\udfff]")
-_NEXT_STEP = "Nothing was concluded from it. Report it, with the versions of helm and of its diff plugin."
+_NEXT_STEP = (
+    "Nothing was concluded from it. Report it, with the versions of helm and of its diff plugin."
+)
 _SECRET_DATA = ("data", "stringData")
 _SECRET_FIELDS = frozenset({"apiVersion", "immutable", "kind", "metadata", "type", *_SECRET_DATA})
 
@@ -63,7 +65,11 @@ def read_structured(stdout: bytes, namespace: str) -> list[Entry] | Reason:
     """
     try:
         printed = _parsed(stdout)
-        entries = [entry for number, node in enumerate(printed, 1) for entry in _entries(node, number, namespace)]
+        entries = [
+            entry
+            for number, node in enumerate(printed, 1)
+            for entry in _entries(node, number, namespace)
+        ]
         return one_each(entries, lambda _first, second: Entry(second.object, "MODIFY"))
     except RefusedOutput as refused:
         return refused.reason
@@ -126,7 +132,9 @@ def _entries(node: Any, number: int, namespace: str) -> Iterator[Entry]:
         yield Entry(found, "REMOVE")
         yield Entry(renamed, "ADD")
     else:
-        yield _of_a_secret(entry, fields) if found.is_secret else replace(entry, fields=tuple(fields))
+        yield (
+            _of_a_secret(entry, fields) if found.is_secret else replace(entry, fields=tuple(fields))
+        )
 
 
 def _object(node: dict[str, Any], place: str, namespace: str) -> LiveObject:
@@ -174,9 +182,17 @@ def _text(node: dict[str, Any], key: str, place: str) -> str:
 def _renamed(node: dict[str, Any], found: LiveObject) -> LiveObject | None:
     """Return the object under its new name: by the annotation ``helm-diff/base-name`` two names are one object."""
     for change in node["changes"]:
-        if (change.get("path"), change.get("field"), change["change"]) == ("metadata", "name", "replace"):
+        if (change.get("path"), change.get("field"), change["change"]) == (
+            "metadata",
+            "name",
+            "replace",
+        ):
             new = change.get("newValue")
-            return named(found.api_version, found.kind, found.namespace or "-", new) if isinstance(new, str) else None
+            return (
+                named(found.api_version, found.kind, found.namespace or "-", new)
+                if isinstance(new, str)
+                else None
+            )
     return None
 
 
@@ -191,7 +207,9 @@ def _of_a_secret(entry: Entry, fields: Iterable[Field]) -> Entry:
     return replace(entry, fields=tuple(cut))
 
 
-def one_each(printed: Iterable[_Printed], both: Callable[[_Printed, _Printed], _Printed]) -> list[_Printed]:
+def one_each(
+    printed: Iterable[_Printed], both: Callable[[_Printed, _Printed], _Printed]
+) -> list[_Printed]:
     """Return one entry for each address; ``both`` joins a removal and an addition of what is one object to the cluster.
 
     A cluster-scoped object under two namespaces is one, and so is one that takes or loses a ``helm-diff/base-name``.

@@ -34,7 +34,11 @@ _OTHER_STEPS = {
 }
 _HEADER = re.compile(rf"(.+) ({'|'.join(re.escape(said) for said in (*_STEPS, *_OTHER_STEPS))})")
 _MASK = re.compile(r"(REDACTED|-{8}|\+{8}) # \(([0-9]{1,12}) bytes\)")
-_STAND_INS = {"REDACTED": "as on the other side", "-" * 8: "the value before", "+" * 8: "the value after"}
+_STAND_INS = {
+    "REDACTED": "as on the other side",
+    "-" * 8: "the value before",
+    "+" * 8: "the value after",
+}
 """What a stand-in becomes: it tells whether both sides have one value, and of its length only whether it is empty."""
 
 _SECRET = "Secret"  # noqa: S105  # the name of a kind
@@ -69,7 +73,10 @@ def read_diff_output(stdout: bytes, namespace: str) -> list[ObjectSides] | Reaso
     found.
     """
     try:
-        return one_each((sides for block in _blocks(stdout.decode()) for sides in _sides(block, namespace)), _both)
+        return one_each(
+            (sides for block in _blocks(stdout.decode()) for sides in _sides(block, namespace)),
+            _both,
+        )
     except UnicodeDecodeError:
         return unreadable("the diff", "UTF-8")
     except RefusedOutput as error:
@@ -111,7 +118,11 @@ def _sides(block: _Block, namespace: str) -> Iterator[ObjectSides]:
 def _is_error(block: _Block) -> bool:
     """Tell whether the plugin printed an error in the place of a Secret. It may quote a value: it is not read."""
     sides = (block.before, block.after)
-    return any(line.startswith(("Error parsing ", "Error encoding ")) for side in sides for line in side[:2])
+    return any(
+        line.startswith(("Error parsing ", "Error encoding "))
+        for side in sides
+        for line in side[:2]
+    )
 
 
 def _tree(lines: list[str], place: str) -> dict[str, Any] | None:
@@ -130,7 +141,11 @@ def _concealed(tree: dict[str, Any], place: str) -> dict[str, Any]:
     """Return a Secret with words for its stand-ins, all of them under ``data``."""
     held = {**mapping(tree.get("data")), **mapping(tree.get("stringData"))}
     rest = {key: node for key, node in tree.items() if key not in ("data", "stringData")}
-    return {**rest, "data": {key: _word(value, place) for key, value in held.items()}} if held else rest
+    return (
+        {**rest, "data": {key: _word(value, place) for key, value in held.items()}}
+        if held
+        else rest
+    )
 
 
 def _word(value: Any, place: str) -> str:
@@ -142,7 +157,9 @@ def _word(value: Any, place: str) -> str:
 
 def _named(sides: ObjectSides) -> Iterator[ObjectSides]:
     """Yield an object under the name that stands in it; one that takes another name is one that goes and one new."""
-    names = [_own_name(sides.object, tree) for tree in (sides.before, sides.after) if tree is not None]
+    names = [
+        _own_name(sides.object, tree) for tree in (sides.before, sides.after) if tree is not None
+    ]
     if len(names) == 1 or names[0].address == names[1].address:
         yield replace(sides, object=names[0])
         return

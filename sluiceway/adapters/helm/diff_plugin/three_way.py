@@ -57,22 +57,38 @@ def drift_in(diffs: Diffs, changes: Sequence[Change]) -> DriftFound | Failure:
         _by_address(diffs.live, known),
         _by_address(diffs.sides, known),
     )
-    shown = {it: _Shown(plain.get(it), live.get(it), sides.get(it), row.get(it)) for it in (*live, *sides)}
-    odd = next((address for address, it in live.items() if it.change == "REMOVE" and not _goes(shown[address])), None)
+    shown = {
+        it: _Shown(plain.get(it), live.get(it), sides.get(it), row.get(it))
+        for it in (*live, *sides)
+    }
+    odd = next(
+        (
+            address
+            for address, it in live.items()
+            if it.change == "REMOVE" and not _goes(shown[address])
+        ),
+        None,
+    )
     if odd is not None:
-        return Failure(unreadable(f"the three-way diff: {odd}", "a removal that the plain diff shows too"))
+        return Failure(
+            unreadable(f"the three-way diff: {odd}", "a removal that the plain diff shows too")
+        )
     moving = [address for address, change in row.items() if "apiVersion" in change.changed_keys]
     found = (_drifted(diffs, address, it) for address, it in shown.items() if address not in moving)
     note = (
         "what changed outside the code can't be told where the code changes the apiVersion: helm's diff plugin "
         f"does not look at the object as it is in the cluster ({', '.join(by_code_unit(moving))})"
     )
-    return DriftFound(sort_changes([change for change in found if change]), (note,) if moving else ())
+    return DriftFound(
+        sort_changes([change for change in found if change]), (note,) if moving else ()
+    )
 
 
 def _by_address(printed: Iterable[_Printed], known: Collection[str]) -> dict[str, _Printed]:
     """Return what the plugin printed, under the addresses that the row and the release have."""
-    return {it.address: it for it in (replace(it, object=placed(it.object, known)) for it in printed)}
+    return {
+        it.address: it for it in (replace(it, object=placed(it.object, known)) for it in printed)
+    }
 
 
 def _goes(shown: _Shown) -> bool:
@@ -94,7 +110,8 @@ def _drifted(diffs: Diffs, address: str, shown: _Shown) -> Change | None:
     if stored and all(item.hook for item in stored):
         return None  # a hook is made anew by every deploy, and may be gone in between
     if live and live.change == "ADD":
-        return object_changes.delete(live.object) if stored else None  # else its name is one that this render drew
+        # else its name is one that this render drew
+        return object_changes.delete(live.object) if stored else None
     seen = sides or live
     if seen is None or (live and live.change == "REMOVE"):
         return None
@@ -104,7 +121,10 @@ def _drifted(diffs: Diffs, address: str, shown: _Shown) -> Change | None:
     paths = [
         path
         for path in _paths(live, sides, tree)
-        if not any(ignored.cover(path, side) for side in ((sides.before, sides.after) if sides else (tree,)))
+        if not any(
+            ignored.cover(path, side)
+            for side in ((sides.before, sides.after) if sides else (tree,))
+        )
         and not _follows(path, sides, tree)
         and not _explained(path, seen.object, plain, sides, of_the_code)
     ]
@@ -115,17 +135,26 @@ def _drifted(diffs: Diffs, address: str, shown: _Shown) -> Change | None:
         return change
     there = (diffs.cluster.get(stored[-1].ref) if stored else None) or seen.object
     return replace(
-        change, edits=Edits(there, stated(sides.before), stated(sides.after)).at(change.changed_keys, "both")
+        change,
+        edits=Edits(there, stated(sides.before), stated(sides.after)).at(
+            change.changed_keys, "both"
+        ),
     )
 
 
 def _paths(live: Entry | None, sides: ObjectSides | None, stored: Mapping[str, Any]) -> list[Path]:
     """Return the paths that the three-way diff changes, from both of its forms; ``stored`` is the release's object."""
     if sides is None or sides.before is None or sides.after is None:
-        return [resolve(it.path, it.field, {}, {}) for it in live.fields] if live is not None else []
+        return (
+            [resolve(it.path, it.field, {}, {}) for it in live.fields] if live is not None else []
+        )
     before, after = (stated(_unset(side, stored)) for side in (sides.before, sides.after))
     differing = list(changed_paths(before, after))
-    printed = [resolve(it.path, it.field, before, after) for it in live.fields] if live is not None else []
+    printed = (
+        [resolve(it.path, it.field, before, after) for it in live.fields]
+        if live is not None
+        else []
+    )
     told = [path for path in printed if any(path == found[: len(path)] for found in differing)]
     return [*told, *(path for path in differing if not covers(told, path))]
 
@@ -136,7 +165,9 @@ def _follows(path: Path, sides: ObjectSides | None, stored: Mapping[str, Any]) -
         return False
     if path[-1] != "nodePort" and any(isinstance(step, int) for step in path):
         return False  # a deploy may write the list as a whole, over what somebody added
-    having = [side for side in (sides.before, sides.after) if at_path(side, path) not in (MISSING, {}, [])]
+    having = [
+        side for side in (sides.before, sides.after) if at_path(side, path) not in (MISSING, {}, [])
+    ]
     return bool(having) and all(is_filled_in(side, path) for side in having)
 
 
@@ -147,8 +178,16 @@ def _unset(live: Any, stored: Any) -> Any:
     """
     if not isinstance(live, dict) or not isinstance(stored, Mapping):
         return live
-    left = {key: _unset(node, stored.get(key)) for key, node in live.items() if not _is_null(node, stored, key)}
-    return {key: node for key, node in left.items() if node != {} or None not in mapping(stored.get(key)).values()}
+    left = {
+        key: _unset(node, stored.get(key))
+        for key, node in live.items()
+        if not _is_null(node, stored, key)
+    }
+    return {
+        key: node
+        for key, node in left.items()
+        if node != {} or None not in mapping(stored.get(key)).values()
+    }
 
 
 def _is_null(live: Any, stored: Mapping[str, Any], key: str) -> bool:
@@ -156,11 +195,17 @@ def _is_null(live: Any, stored: Mapping[str, Any], key: str) -> bool:
 
 
 def _explained(
-    path: Path, live: LiveObject, plain: Entry | None, sides: ObjectSides | None, of_the_code: Change | None
+    path: Path,
+    live: LiveObject,
+    plain: Entry | None,
+    sides: ObjectSides | None,
+    of_the_code: Change | None,
 ) -> bool:
     """Tell whether the code changes the path too: the deploy sets it to the code's value either way."""
     before, after = (sides.before or {}, sides.after or {}) if sides is not None else ({}, {})
-    if plain is not None and covers([resolve(it.path, it.field, before, after) for it in plain.fields], path):
+    if plain is not None and covers(
+        [resolve(it.path, it.field, before, after) for it in plain.fields], path
+    ):
         return True
     if of_the_code is None or (live.is_secret and plain is not None):
         return False

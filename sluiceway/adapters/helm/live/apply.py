@@ -62,7 +62,9 @@ class ObjectApply:
     @cached_property
     def differing(self) -> list[Field]:
         """Those of them that mean something else. A null says something only of what somebody put there."""
-        found = [it for it in self.unequal if not it.alike and (it.stated is not None or it.holders)]
+        found = [
+            it for it in self.unequal if not it.alike and (it.stated is not None or it.holders)
+        ]
         return [it for it in found if not self._says_nothing(it)]
 
     @property
@@ -83,10 +85,14 @@ class ObjectApply:
         stored = {it.there for it in self._stored if it.alike}
         lacking = {_shape(it) for it in self._stored if it.live is MISSING and not it.alike}
         found = (
-            it for it in self.differing if (_shape(it) in lacking if it.live is MISSING else it.there not in stored)
+            it
+            for it in self.differing
+            if (_shape(it) in lacking if it.live is MISSING else it.there not in stored)
         )
         found = (it for it in found if not self._is_left_over(it) and not self._is_a_default(it))
-        return [it for it in found if others(it.holders) or not it.holders or self.is_left_by_helm(it)]
+        return [
+            it for it in found if others(it.holders) or not it.holders or self.is_left_by_helm(it)
+        ]
 
     def _is_a_default(self, one: Field) -> bool:
         """Tell whether the cluster filled in a value: nobody holds it, and the release stated none in its place."""
@@ -97,7 +103,9 @@ class ObjectApply:
         """The fields that somebody else changed and any deploy puts back."""
         conflicts = {it.path for it in self.contested}
         found = [it for it in self.outside if it.path not in conflicts and it.stated is not None]
-        return [it for it in found if (self.built_in and not self.is_of_twins(it)) or self.server_side()]
+        return [
+            it for it in found if (self.built_in and not self.is_of_twins(it)) or self.server_side()
+        ]
 
     @property
     def conflicts(self) -> list[Field]:
@@ -128,8 +136,16 @@ class ObjectApply:
     @cached_property
     def contested(self) -> list[Field]:
         """The fields on which a deploy fails unless it is forced."""
-        held = [it for it in self.unequal if not it.has_parts and not self._as_string_data(self.after, it)]
-        found = [it for it in held if others(it.holders) or (self.before is None and _by_a_patch(it.holders))]
+        held = [
+            it
+            for it in self.unequal
+            if not it.has_parts and not self._as_string_data(self.after, it)
+        ]
+        found = [
+            it
+            for it in held
+            if others(it.holders) or (self.before is None and _by_a_patch(it.holders))
+        ]
         return found if found and self.server_side() else []
 
     @property
@@ -152,9 +168,15 @@ class ObjectApply:
         """The fields that the chart drops and the object keeps."""
         if not self._others and not self.live.is_secret:
             return []
-        dropped = [it for it in self._stored if it.there not in self.stated and MISSING not in (it.live, it.stated)]
+        dropped = [
+            it
+            for it in self._stored
+            if it.there not in self.stated and MISSING not in (it.live, it.stated)
+        ]
         return [
-            it for it in dropped if self._as_string_data(self.before, it) or (others(it.holders) and self.server_side())
+            it
+            for it in dropped
+            if self._as_string_data(self.before, it) or (others(it.holders) and self.server_side())
         ]
 
     @cached_property
@@ -162,7 +184,9 @@ class ObjectApply:
         """The fields that the deploy sets although the chart is as it was there, or was not there at all."""
         found = self.differing
         if self.before is not None:
-            found = [it for it in found if it.stated is None and others(it.holders) and not it.has_parts]
+            found = [
+                it for it in found if it.stated is None and others(it.holders) and not it.has_parts
+            ]
         return [] if found and self.is_patched_blindly else found
 
     @cached_property
@@ -176,16 +200,27 @@ class ObjectApply:
         if not self._others:
             return []
         before = {
-            it.there[:length] for it in self._stored if it.stated is not None for length in range(len(it.there) + 1)
+            it.there[:length]
+            for it in self._stored
+            if it.stated is not None
+            for length in range(len(it.there) + 1)
         }
         nulls = {it.there for it in self._fields if it.stated is None and it.has_parts}
         going = (before - self.stated - _HELMS_OWN) | (nulls if self.built_in else nulls & before)
         if self.live.is_secret:  # the patch knows nothing of stringData
             had = self.before is not None and "data" in self.before.tree
-            going = going | {_DATA} if self.after.tree.get("data", None if had else {}) is None else going - {_DATA}
-        held = (path for entry in self._others if going for path in Held.of(entry, self.live).leaves)
+            going = (
+                going | {_DATA}
+                if self.after.tree.get("data", None if had else {}) is None
+                else going - {_DATA}
+            )
+        held = (
+            path for entry in self._others if going for path in Held.of(entry, self.live).leaves
+        )
         theirs = (
-            path for path in held if path not in before and path not in self.stated and not self.ignored.cover(path)
+            path
+            for path in held
+            if path not in before and path not in self.stated and not self.ignored.cover(path)
         )
         found = [path for path in theirs if covers(going, path)]
         return [] if found and self.server_side() else found
@@ -202,19 +237,30 @@ class ObjectApply:
         """Whether the object is as the chart has it since somebody changed it so."""
         if not self._others:
             return False
-        by_hand = any(not it.alike and it.stated not in (None, MISSING) and others(it.holders) for it in self._stored)
-        return by_hand and not self.differing and all(it.there in self.stated for it in self._stored)
+        by_hand = any(
+            not it.alike and it.stated not in (None, MISSING) and others(it.holders)
+            for it in self._stored
+        )
+        return (
+            by_hand and not self.differing and all(it.there in self.stated for it in self._stored)
+        )
 
     @property
     def shared(self) -> list[Field]:
         """The fields with the chart's value that others go on holding, of whom only a repair takes them."""
-        found = [it for it in self._fields if it.equal and not all(map(deploys, others(it.holders)))]
+        found = [
+            it for it in self._fields if it.equal and not all(map(deploys, others(it.holders)))
+        ]
         return found if found and self.server_side() else []
 
     @property
     def falls_to_one(self) -> bool:
         """Whether the deploy takes the replicas of a workload away, so that the server fills in its default."""
-        if not self.built_in or self.live.kind not in _SCALED or at_path(self.live.tree, REPLICAS) == 1:
+        if (
+            not self.built_in
+            or self.live.kind not in _SCALED
+            or at_path(self.live.tree, REPLICAS) == 1
+        ):
             return False
         stated = at_path(self.after.tree, REPLICAS)
         if stated is not MISSING:
@@ -225,19 +271,29 @@ class ObjectApply:
     @cached_property
     def twins(self) -> set[Path]:
         """The lists that hold two items which a client-side patch takes for one."""
-        sides = (self.before, self.after) if self.built_in and self.live.kind != "NetworkPolicy" else ()
+        sides = (
+            (self.before, self.after) if self.built_in and self.live.kind != "NetworkPolicy" else ()
+        )
         return {path for side in sides if side for path in _twins(side.tree, ())}
 
     @property
     def mixed_up(self) -> list[Path]:
         """Those of them that such a patch changes."""
         was = self.before.tree if self.before else {}
-        found = [path for path in self.twins if not same(at_path(was, path), at_path(self.after.tree, path))]
+        found = [
+            path
+            for path in self.twins
+            if not same(at_path(was, path), at_path(self.after.tree, path))
+        ]
         return [] if found and self.server_side() else found
 
     def is_unseen(self, one: Field) -> bool:
         """Tell whether the diff plugin's three-way merge is blind to a field."""
-        return not self.built_in or self.live.kind == "CustomResourceDefinition" or self.is_of_twins(one)
+        return (
+            not self.built_in
+            or self.live.kind == "CustomResourceDefinition"
+            or self.is_of_twins(one)
+        )
 
     def is_of_twins(self, one: Field) -> bool:
         """Tell whether a field lies in such a list."""
@@ -255,7 +311,11 @@ class ObjectApply:
     @cached_property
     def stated(self) -> set[Path]:
         """Every node of the live object that the chart states, or passes through."""
-        return {("metadata",), *(it.there[:length] for it in self._fields for length in range(len(it.there) + 1)), ()}
+        return {
+            ("metadata",),
+            *(it.there[:length] for it in self._fields for length in range(len(it.there) + 1)),
+            (),
+        }
 
     @cached_property
     def _stored(self) -> list[Field]:
@@ -266,12 +326,16 @@ class ObjectApply:
     def _beside(self, item: Manifest) -> list[Field]:
         stated, live = item.tree, self.live
         if live.is_secret:
-            stated = {**({"data": stated["data"]} if "data" in stated else {}), **decoded_secret(stated)}
+            stated = {
+                **({"data": stated["data"]} if "data" in stated else {}),
+                **decoded_secret(stated),
+            }
             live = LiveObject(decoded_secret(dict(live.tree)))
         return [
             stated_field
             for stated_field in stated_fields(stated, live)
-            if stated_field.path not in _HELMS_OWN and not self.ignored.cover(stated_field.path, stated)
+            if stated_field.path not in _HELMS_OWN
+            and not self.ignored.cover(stated_field.path, stated)
         ]
 
     def _as_string_data(self, item: Manifest | None, one: Field) -> bool:
@@ -287,9 +351,19 @@ class ObjectApply:
             unstated = field_sets.compare(
                 self.after.tree, entry.fields, self.live.tree, built_in=self.built_in
             ).unstated
-            for path in (leaf for top in unstated for leaf in leaves(at_path(self.live.tree, top), top)):
-                stays = path in MARKS or self.ignored.cover(path) or any(held.holds(path) for held in theirs)
-                if not stays and not (self.built_in and is_filled_in(self.live.tree, path)) and self.server_side():
+            for path in (
+                leaf for top in unstated for leaf in leaves(at_path(self.live.tree, top), top)
+            ):
+                stays = (
+                    path in MARKS
+                    or self.ignored.cover(path)
+                    or any(held.holds(path) for held in theirs)
+                )
+                if (
+                    not stays
+                    and not (self.built_in and is_filled_in(self.live.tree, path))
+                    and self.server_side()
+                ):
                     yield path
 
 
@@ -313,7 +387,12 @@ def _twins(node: Any, at: Path) -> Iterator[Path]:
         for key, child in node.items():
             yield from _twins(child, (*at, key))
     elif isinstance(node, list):
-        keys = [str(item[key]) for key in _MERGE_KEYS.get(str(at[-1]), ()) for item in node if key in mapping(item)]
+        keys = [
+            str(item[key])
+            for key in _MERGE_KEYS.get(str(at[-1]), ())
+            for item in node
+            if key in mapping(item)
+        ]
         if len(set(keys)) < len(keys):
             yield at
         for number, child in enumerate(node):
@@ -333,19 +412,38 @@ def as_change(
     places = dict(_places(one, fields))
     nodes = {place: it.stated for place, it in places.items()} | {**(more or {})}
     after = _with(one.live.tree, nodes)
-    change = object_changes.update(one.live, after, [*nodes, *object_changes.differing(one.live, after)], shows)
-    key = {_key(one, place): _key(one, places[place].path if place in places else place) for place in nodes}
-    edits = tuple(replace(it, keys=sorted_unique(key[at] for at in it.keys if at in key)) for it in change.edits)
+    change = object_changes.update(
+        one.live, after, [*nodes, *object_changes.differing(one.live, after)], shows
+    )
+    key = {
+        _key(one, place): _key(one, places[place].path if place in places else place)
+        for place in nodes
+    }
+    edits = tuple(
+        replace(it, keys=sorted_unique(key[at] for at in it.keys if at in key))
+        for it in change.edits
+    )
     held: dict[Holder, set[str]] = defaultdict(set)
     for it in fields:
         for entry in others(it.holders):
             held[entry.holder()].add(_key(one, it.path))
     holders = tuple(
-        replace(who, keys=sorted_unique(own), edits=tuple(it for it in edits if not own.isdisjoint(it.keys)))
+        replace(
+            who,
+            keys=sorted_unique(own),
+            edits=tuple(it for it in edits if not own.isdisjoint(it.keys)),
+        )
         for who, own in held.items()
     )
     named, keys = one.after.object, sorted_unique(key.values())
-    return replace(change, address=named.address, name=named.place, changed_keys=keys, edits=edits, holders=holders)
+    return replace(
+        change,
+        address=named.address,
+        name=named.place,
+        changed_keys=keys,
+        edits=edits,
+        holders=holders,
+    )
 
 
 def taken_over(one: ObjectApply, change: Change) -> Change:
@@ -353,7 +451,10 @@ def taken_over(one: ObjectApply, change: Change) -> Change:
     named = {it.manager for it in change.holders}
     rest = (entry.holder() for entry in one.authors if entry.manager not in named)
     return replace(
-        change, op="update" if change.changed_keys else "none", tracking="import", holders=(*change.holders, *rest)
+        change,
+        op="update" if change.changed_keys else "none",
+        tracking="import",
+        holders=(*change.holders, *rest),
     )
 
 
@@ -393,14 +494,31 @@ def stand_ins(one: ObjectApply) -> list[Field]:
     """
     tree = one.live.tree
     lost = (it for it in one.outside if it.live is MISSING and not it.in_whole_list)
-    places = dict.fromkeys(path for it in lost for path in _next_to(it, tree) if path not in one.stated)
-    held = [(entry, Held.of(entry, one.live)) for entry in others(entries_of(one.live))] if places else []
+    places = dict.fromkeys(
+        path for it in lost for path in _next_to(it, tree) if path not in one.stated
+    )
+    held = (
+        [(entry, Held.of(entry, one.live)) for entry in others(entries_of(one.live))]
+        if places
+        else []
+    )
     found = []
     for path in places:
         node = at_path(tree, path)
         holders = tuple(entry for entry, its in held if any(map(its.holds, leaves(node, path))))
         if holders and not one.ignored.cover(path):
-            found.append(Field(path, path, MISSING, node, holders, alike=False, has_parts=False, in_whole_list=False))
+            found.append(
+                Field(
+                    path,
+                    path,
+                    MISSING,
+                    node,
+                    holders,
+                    alike=False,
+                    has_parts=False,
+                    in_whole_list=False,
+                )
+            )
     return found
 
 
@@ -410,6 +528,10 @@ def _next_to(lost: Field, tree: Tree) -> Iterator[Path]:
     while (node := at_path(tree, above)) is MISSING:
         above = above[:-1]
     name = mapping(lost.stated).get("name")
-    yield from ((*above, number) for number, item in enumerate(items(node)) if mapping(item).get("name") == name)
+    yield from (
+        (*above, number)
+        for number, item in enumerate(items(node))
+        if mapping(item).get("name") == name
+    )
     if any(isinstance(step, int) for step in above):
         yield from ((*above, key) for key in mapping(node))

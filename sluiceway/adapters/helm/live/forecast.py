@@ -8,7 +8,13 @@ from dataclasses import dataclass, replace
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.comparison import ObjectDiff, changed
 from sluiceway.adapters.helm.errors import ERRORS
-from sluiceway.adapters.helm.live.apply import REPLICAS, ObjectApply, as_change, stand_ins, taken_over
+from sluiceway.adapters.helm.live.apply import (
+    REPLICAS,
+    ObjectApply,
+    as_change,
+    stand_ins,
+    taken_over,
+)
 from sluiceway.adapters.helm.live.lookup import ClusterState, deleted_claims
 from sluiceway.adapters.helm.manifests import MARK, POLICY, Manifest, says_keep
 from sluiceway.adapters.helm.release import ApplyMethod
@@ -100,7 +106,9 @@ def forecast(
         return refusal
     shows, objects = client.place.shows, list(_objects(client, plain, live, method))
     own = [it for it in objects if it.before]
-    turned = [changed(new, (), shows) for old, new in zip(plain, settled, strict=True) if new.op != old.op]
+    turned = [
+        changed(new, (), shows) for old, new in zip(plain, settled, strict=True) if new.op != old.op
+    ]
     try:
         found = Forecast(
             (*turned, *filter(None, (_change(it, shows) for it in objects))),
@@ -117,7 +125,9 @@ def forecast(
             unseen=_each(own, lambda it: [one for one in it.outside if it.is_unseen(one)], shows),
             in_the_way=_each(own, stand_ins),
             spared=_each(own, lambda it: it.spared),
-            lost_by_rollback=tuple(it.after.address for it in own if (back := it.undone) and back.wiped),
+            lost_by_rollback=tuple(
+                it.after.address for it in own if (back := it.undone) and back.wiped
+            ),
         )
     except UnreadableFields:
         return unreadable("a live object", "managed fields")
@@ -136,7 +146,9 @@ def not_arrived(
 
 
 def _is_lost(one: ObjectApply, field: Field) -> bool:
-    return field.stated != MARK and (field.live is MISSING or one.is_of_twins(field) or one.is_left_by_helm(field))
+    return field.stated != MARK and (
+        field.live is MISSING or one.is_of_twins(field) or one.is_left_by_helm(field)
+    )
 
 
 def _objects(
@@ -147,7 +159,9 @@ def _objects(
 
     for one in compared:
         if one.after and (there := live.get(one.after.ref)):
-            yield ObjectApply(one.before, one.after, there, server_side, client.target.ignored.of(there))
+            yield ObjectApply(
+                one.before, one.after, there, server_side, client.target.ignored.of(there)
+            )
 
 
 def _change(one: ObjectApply, shows: Callable[[str], bool]) -> Change | None:
@@ -188,7 +202,11 @@ def _of_fields(one: ObjectApply) -> Iterator[str]:
         )
     if one.staying:
         stays = as_change(one, one.staying)
-        why = "another manager holds it" if stays.holders else "a key of stringData is never taken out"
+        why = (
+            "another manager holds it"
+            if stays.holders
+            else "a key of stringData is never taken out"
+        )
         yield f"no longer in the chart, and stays in the cluster, since {why}: {fields_and_holders([stays])}"
     if one.is_done_by_hand:
         yield f"{address} is in the cluster as the chart has it now: somebody has made this change there already"
@@ -211,13 +229,17 @@ def _of_fields(one: ObjectApply) -> Iterator[str]:
     elif (
         one.before is None
         and one.live.is_secret
-        and "data" in object_changes.keys_of(one.live, [*(it.path for it in one.written), *one.removed])
+        and "data"
+        in object_changes.keys_of(one.live, [*(it.path for it in one.written), *one.removed])
     ):
         yield f"{address} is there already and holds other values than the chart: the deploy writes over them"
 
 
 def ownership_refusal(
-    compared: Sequence[ObjectDiff], live: ClusterState, target: Target, hooks: Sequence[LiveObject] = ()
+    compared: Sequence[ObjectDiff],
+    live: ClusterState,
+    target: Target,
+    hooks: Sequence[LiveObject] = (),
 ) -> Reason | None:
     """Return why helm must not start: an object is another release's, or the chart adds some that are nobody's.
 
@@ -235,9 +257,16 @@ def ownership_refusal(
             return reason if one.before else replace(reason, next_step=f"{reason.next_step} {move}")
         if owner and not _is_kept(one, there):
             return _would_go(there, owner)
-        if one.after is None and not _is_kept(one, there) and (manager := _taken_over_by(one.either, there)):
+        if (
+            one.after is None
+            and not _is_kept(one, there)
+            and (manager := _taken_over_by(one.either, there))
+        ):
             return _applied_by_another(there, manager)
-        marked = release_of(there) == (target.release, target.namespace) and at_path(there.tree, LABEL) == "Helm"
+        marked = (
+            release_of(there) == (target.release, target.namespace)
+            and at_path(there.tree, LABEL) == "Helm"
+        )
         if one.op == "create" and not marked:
             unmarked.append(there)
     return _unmarked([*unmarked, *hooks], target) if unmarked else None
@@ -245,8 +274,14 @@ def ownership_refusal(
 
 def deleted_live_objects(compared: Iterable[ObjectDiff], live: ClusterState) -> list[LiveObject]:
     """Return what helm deletes because the chart drops it; as it is stored, if the account may not read it."""
-    dropped = (diff.either for diff in compared if not diff.either.hook and _settled(diff, live).op == "delete")
-    return [live.get(stored.ref) or stored.object for stored in dropped if not live.lacks(stored.ref)]
+    dropped = (
+        diff.either
+        for diff in compared
+        if not diff.either.hook and _settled(diff, live).op == "delete"
+    )
+    return [
+        live.get(stored.ref) or stored.object for stored in dropped if not live.lacks(stored.ref)
+    ]
 
 
 def keep_or_delete(objects: Sequence[LiveObject]) -> str:
@@ -255,13 +290,19 @@ def keep_or_delete(objects: Sequence[LiveObject]) -> str:
 
 
 def _deleted_namespaces(settled: Iterable[ObjectDiff]) -> list[LiveObject]:
-    return [diff.either.object for diff in settled if diff.op == "delete" and diff.either.object.is_namespace]
+    return [
+        diff.either.object
+        for diff in settled
+        if diff.op == "delete" and diff.either.object.is_namespace
+    ]
 
 
 def _namespace_in_use(settled: Sequence[ObjectDiff], target: Target) -> Reason | None:
     """Return the reason if the chart drops the namespace of the release, or of an object that the row lets stay."""
     deleted = {namespace.name: namespace for namespace in _deleted_namespaces(settled)}
-    users = {diff.either.ref.namespace: diff.address for diff in reversed(settled) if diff.op != "delete"}
+    users = {
+        diff.either.ref.namespace: diff.address for diff in reversed(settled) if diff.op != "delete"
+    }
     users[target.namespace] = f"the release {target.release} itself"
     namespace = next((deleted[name] for name in deleted if name in users), None)
     if namespace is None:
@@ -284,7 +325,9 @@ def _taken_over_by(stored: Manifest, live: LiveObject) -> str | None:
         return None
     with suppress(UnreadableFields):
         fields = stated_fields(stored.tree, live)
-        owners = [owner for field in fields if field.path[0] != "metadata" for owner in field.holders]
+        owners = [
+            owner for field in fields if field.path[0] != "metadata" for owner in field.holders
+        ]
         appliers = [owner.manager for owner in owners if owner.applied_by(owner.manager)]
         if appliers and not any(map(is_helm, owners)):
             return appliers[0]
@@ -294,7 +337,11 @@ def _taken_over_by(stored: Manifest, live: LiveObject) -> str | None:
 def _settled(one: ObjectDiff, live: ClusterState) -> ObjectDiff:
     """Return a comparison as the cluster decides it: what the chart drops is kept or deleted as the live one says."""
     there = live.get(one.either.ref)
-    return replace(one, op="forget" if _is_kept(one, there) else "delete") if there and one.after is None else one
+    return (
+        replace(one, op="forget" if _is_kept(one, there) else "delete")
+        if there and one.after is None
+        else one
+    )
 
 
 def _is_kept(one: ObjectDiff, there: LiveObject) -> bool:
@@ -304,7 +351,11 @@ def _is_kept(one: ObjectDiff, there: LiveObject) -> bool:
 def _other_release(there: LiveObject, target: Target) -> str:
     release, namespace = release_of(there)
     ours = (release, namespace) == (target.release, target.namespace)
-    return f"{namespace}/{release}" if not ours and all(re.fullmatch(NAME, it) for it in (release, namespace)) else ""
+    return (
+        f"{namespace}/{release}"
+        if not ours and all(re.fullmatch(NAME, it) for it in (release, namespace))
+        else ""
+    )
 
 
 def _of_another(there: LiveObject, owner: str, *, installed: bool) -> Reason:
@@ -347,5 +398,10 @@ def _applied_by_another(live: LiveObject, manager: str) -> Reason:
 
 
 def _names(there: LiveObject, owner: str) -> dict[str, str]:
-    names = {"kind": there.kind, "object": there.name, "namespace": there.namespace, "owner": owner.partition("/")[2]}
+    names = {
+        "kind": there.kind,
+        "object": there.name,
+        "namespace": there.namespace,
+        "owner": owner.partition("/")[2],
+    }
     return {key: name for key, name in names.items() if name}

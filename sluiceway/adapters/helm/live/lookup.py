@@ -98,7 +98,9 @@ def read(client: HelmClient, wanted: Iterable[ObjectRef]) -> ClusterState | Reas
     denied: dict[ObjectRef, Reason] = {}
     while left:
         template = _HEAD + "".join(_ONE % number for number in range(len(left)))
-        chart = client.write_chart("live", {"templates/live.yaml": template, "wanted.json": json.dumps(left)})
+        chart = client.write_chart(
+            "live", {"templates/live.yaml": template, "wanted.json": json.dumps(left)}
+        )
         command = client.commands.lookup(chart)
         outcome = client.run(replace(command, tried=True))
         refused = _refused(outcome, left)
@@ -125,7 +127,9 @@ def _denied(named: ObjectRef) -> Reason:
 
 def _can_be(named: ObjectRef) -> bool:
     """Tell whether an object can have that name: ``lookup`` lists all for an empty one, and fails for the others."""
-    return named.name not in ("", ".", "..") and not any(sign in named.namespace + named.name for sign in "/%")
+    return named.name not in ("", ".", "..") and not any(
+        sign in named.namespace + named.name for sign in "/%"
+    )
 
 
 def _refused(outcome: Outcome, wanted: Sequence[ObjectRef]) -> list[ObjectRef]:
@@ -136,11 +140,15 @@ def _refused(outcome: Outcome, wanted: Sequence[ObjectRef]) -> list[ObjectRef]:
         return []
     first = wanted[number]
     return [
-        it for it in wanted[number:] if it[:3] == first[:3] and (it.name == KEY_OBJECT) == (first.name == KEY_OBJECT)
+        it
+        for it in wanted[number:]
+        if it[:3] == first[:3] and (it.name == KEY_OBJECT) == (first.name == KEY_OBJECT)
     ]
 
 
-def _found(client: HelmClient, printed: bytes, denied: Mapping[ObjectRef, Reason]) -> ClusterState | Reason:
+def _found(
+    client: HelmClient, printed: bytes, denied: Mapping[ObjectRef, Reason]
+) -> ClusterState | Reason:
     """Read what the chart rendered. A recording that is older than this reading has nothing: then nothing is known."""
     try:
         answers = map(JSON.decode, _FOUND.findall(printed.decode("utf-8", "replace")))
@@ -152,18 +160,28 @@ def _found(client: HelmClient, printed: bytes, denied: Mapping[ObjectRef, Reason
         return unreadable(_DOING, "a line for each object")
     secrets = (live for live in objects.values() if live and live.is_secret)
     client.place.conceal(value for live in secrets for value in values_of_secret(live.tree))
-    return ClusterState(objects, frozenset(named for named, tree in trees.items() if tree is None), denied)
+    return ClusterState(
+        objects, frozenset(named for named, tree in trees.items() if tree is None), denied
+    )
 
 
 def claims_of(rendered: Iterable[Manifest]) -> Iterator[ObjectRef]:
     """Yield the volume claims that the StatefulSets among some objects create. They are in no release."""
     for live in (item.object for item in _stateful_sets(rendered).values()):
         spec = mapping(live.tree.get("spec"))
-        first, count = _number(mapping(spec.get("ordinals")).get("start"), 0), _number(spec.get("replicas"), 1)
+        first, count = (
+            _number(mapping(spec.get("ordinals")).get("start"), 0),
+            _number(spec.get("replicas"), 1),
+        )
         for template in items(spec.get("volumeClaimTemplates")):
             name = text(mapping(mapping(template).get("metadata")).get("name"))
             for number in range(first, first + min(count, _MOST_REPLICAS)):
-                yield ObjectRef("v1", "PersistentVolumeClaim", live.namespace or "", f"{name}-{live.name}-{number}")
+                yield ObjectRef(
+                    "v1",
+                    "PersistentVolumeClaim",
+                    live.namespace or "",
+                    f"{name}-{live.name}-{number}",
+                )
 
 
 def deleted_claims(before: Iterable[Manifest], after: Iterable[Manifest]) -> Iterator[ObjectRef]:
@@ -171,7 +189,11 @@ def deleted_claims(before: Iterable[Manifest], after: Iterable[Manifest]) -> Ite
     later = _stateful_sets(after)
     for address, old in _stateful_sets(before).items():
         new = later.get(address)
-        policy = ("spec", "persistentVolumeClaimRetentionPolicy", "whenScaled" if new else "whenDeleted")
+        policy = (
+            "spec",
+            "persistentVolumeClaimRetentionPolicy",
+            "whenScaled" if new else "whenDeleted",
+        )
         if at_path((new or old).tree, policy) == "Delete":
             staying = set(claims_of([new] if new else []))
             yield from (claim for claim in claims_of([old]) if claim not in staying)
@@ -198,9 +220,13 @@ def key_ref(target: Target) -> ObjectRef:
 def has_namespace(target: Target, live: ClusterState) -> bool:
     """Tell whether the namespace was found, or anything in it: many accounts may not get namespaces."""
     found = (it for it in live.objects.values() if it)
-    return bool(live.get(namespace_ref(target))) or any(it.namespace == target.namespace for it in found)
+    return bool(live.get(namespace_ref(target))) or any(
+        it.namespace == target.namespace for it in found
+    )
 
 
 def revision_ref(target: Target, revision: int) -> ObjectRef:
     """Return the Secret in which helm stores a revision."""
-    return ObjectRef("v1", "Secret", target.namespace, f"sh.helm.release.v1.{target.release}.v{revision}")
+    return ObjectRef(
+        "v1", "Secret", target.namespace, f"sh.helm.release.v1.{target.release}.v{revision}"
+    )

@@ -37,7 +37,9 @@ data:
 {{- end }}
 """
 _ANSWER = re.compile(rb"^    list (.*)$", re.MULTILINE)
-_FORBIDDEN = re.compile(r'error calling lookup: (?P<resource>[a-z0-9.-]{1,320})(?P<name> "[^\n]{1,253}")? is forbidden')
+_FORBIDDEN = re.compile(
+    r'error calling lookup: (?P<resource>[a-z0-9.-]{1,320})(?P<name> "[^\n]{1,253}")? is forbidden'
+)
 _DOING = "helm's dry run of the chart that reads the status"
 
 
@@ -51,11 +53,19 @@ class StatusRead:
 
     @classmethod
     def start(
-        cls, client: HelmClient, name: str, refs: Iterable[ObjectRef], *, look: int = 0, seconds: float | None = None
+        cls,
+        client: HelmClient,
+        name: str,
+        refs: Iterable[ObjectRef],
+        *,
+        look: int = 0,
+        seconds: float | None = None,
     ) -> "StatusRead":
         """Begin to read. Recordings tell readings apart by ``name``. ``look`` and ``seconds`` are the command's."""
         wanted = sorted(set(refs))
-        chart = client.write_chart(name, {"templates/status.yaml": _TEMPLATE, "wanted.json": json.dumps(wanted)})
+        chart = client.write_chart(
+            name, {"templates/status.yaml": _TEMPLATE, "wanted.json": json.dumps(wanted)}
+        )
         command = replace(client.commands.lookup(chart), look=look, tried=True, seconds=seconds)
         return cls(client, wanted, client.start(command))
 
@@ -63,9 +73,13 @@ class StatusRead:
         """Wait for helm, and return what it read."""
         outcome = self.running.wait()
         if refused := _FORBIDDEN.search(outcome.stderr):
-            what = f"this account may not {'get' if refused['name'] else 'list'} {refused['resource']}"
+            what = (
+                f"this account may not {'get' if refused['name'] else 'list'} {refused['resource']}"
+            )
             names = {"resource": refused["resource"]}
-            denied = Reason("tool-error", what, "Give it that permission.", detail="denied", names=names)
+            denied = Reason(
+                "tool-error", what, "Give it that permission.", detail="denied", names=names
+            )
             return StatusAnswer(denied, outcome.replayed)
         if not succeeded(outcome):
             return StatusAnswer(self.client.failed(outcome, _DOING), outcome.replayed)
@@ -74,7 +88,9 @@ class StatusRead:
         try:
             answers = map(_decoded, _ANSWER.findall(outcome.stdout))
             pairs = zip(self.wanted, answers, strict=True)
-            return StatusAnswer([live for ref, answer in pairs for live in _objects(ref, answer)], outcome.replayed)
+            return StatusAnswer(
+                [live for ref, answer in pairs for live in _objects(ref, answer)], outcome.replayed
+            )
         except (ValueError, RecursionError):
             return StatusAnswer(unreadable(_DOING, "a line for each kind"), outcome.replayed)
 
@@ -95,6 +111,10 @@ def _decoded(line: bytes) -> object:
 
 def _objects(ref: ObjectRef, answer: object) -> Iterator[LiveObject]:
     """Yield the objects as the render names them: that has a namespace also if a custom kind has none."""
-    for tree in map(mapping, filter(None, [answer] if ref.name else items(mapping(answer).get("items")))):
+    for tree in map(
+        mapping, filter(None, [answer] if ref.name else items(mapping(answer).get("items")))
+    ):
         metadata = {**mapping(tree.get("metadata")), "namespace": ref.namespace}
-        yield LiveObject({**tree, "apiVersion": ref.api_version, "kind": ref.kind, "metadata": metadata})
+        yield LiveObject(
+            {**tree, "apiVersion": ref.api_version, "kind": ref.kind, "metadata": metadata}
+        )

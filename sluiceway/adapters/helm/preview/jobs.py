@@ -33,7 +33,9 @@ def start_reading_jobs(client: HelmClient, stored: Sequence[Manifest]) -> Status
     return StatusRead.start(client, "jobs", refs) if refs else None
 
 
-def report_on_jobs(client: HelmClient, reading: StatusRead | None, rendered: Sequence[Manifest]) -> JobReport:
+def report_on_jobs(
+    client: HelmClient, reading: StatusRead | None, rendered: Sequence[Manifest]
+) -> JobReport:
     """Finish that reading, and report on the Jobs that the chart still has."""
     if reading is None:
         return JobReport()
@@ -50,5 +52,7 @@ def report_on_jobs(client: HelmClient, reading: StatusRead | None, rendered: Seq
     causes = not_running(client.place, jobs if target.wait_for_jobs else failed)
     if not causes:
         return JobReport()
-    note = f"not running: {causes}. {RERUN.removesuffix('.')}" if failed else f"not running: {causes}"
+    note = (
+        f"not running: {causes}. {RERUN.removesuffix('.')}" if failed else f"not running: {causes}"
+    )
     return JobReport((note,), False if target.wait else None)

@@ -60,7 +60,11 @@ def _loose_ends(readings: Readings, last: Release) -> Iterator[str]:
             f"set by revision {last.revision} and not in the chart, and helm may leave it (take it out by hand): "
             f"{listed(fields)}"
         )
-    skipped = [item.address for item in readings.items if item.made_by("install") and not item.made_by(readings.event)]
+    skipped = [
+        item.address
+        for item in readings.items
+        if item.made_by("install") and not item.made_by(readings.event)
+    ]
     if skipped and readings.history.newest(DEPLOYED, SUPERSEDED) is None:
         yield f"the install never ended, and this deploy is an upgrade, which does not run: {', '.join(skipped)}"
 
@@ -74,7 +78,9 @@ def _added_fields(readings: Readings, last: Release) -> Iterator[str]:
         if not item or not live or is_applied(live):
             continue
         known = [comparable(side) for side in (it.before, it.after) if side]
-        there = (path for path in leaves(comparable(item)) if at_path(live.tree, path) is not MISSING)
+        there = (
+            path for path in leaves(comparable(item)) if at_path(live.tree, path) is not MISSING
+        )
         added = (path for path in there if all(at_path(tree, path) is MISSING for tree in known))
         written = dict.fromkeys(write_path(path[:1] if live.is_secret else path) for path in added)
         yield from (f"{path} of {it.address}" for path in written)
@@ -83,14 +89,28 @@ def _added_fields(readings: Readings, last: Release) -> Iterator[str]:
 def dropped_values(client: HelmClient, start: Release, *, helm_3: bool) -> Iterator[str]:
     """Name the values of revision ``start`` that no values file sets: every deploy resets the values."""
     given = [path for path in leaves(start.given) if at_path(start.given, path) != {}]
-    read = (documents_of(client.place.directory / file, client.place.root) for file in client.target.values_files)
-    files = [it for found in (read if given else ()) for it in islice(filter(None, found), 1 if helm_3 else None)]
+    read = (
+        documents_of(client.place.directory / file, client.place.root)
+        for file in client.target.values_files
+    )
+    files = [
+        it
+        for found in (read if given else ())
+        for it in islice(filter(None, found), 1 if helm_3 else None)
+    ]
     lost = [path for path in given if all(at_path(file, path) is MISSING for file in files)]
     if not lost:
         return
     # A chart may make the keys of a Secret of a map of values, and no row shows those.
-    secret = {key for it in start.items if it.object.is_secret for key in decoded_secret(it.tree).get("data", ())}
-    names = sorted_unique(write_path((top, *takewhile(lambda key: key not in secret, rest))) for top, *rest in lost)
+    secret = {
+        key
+        for it in start.items
+        if it.object.is_secret
+        for key in decoded_secret(it.tree).get("data", ())
+    }
+    names = sorted_unique(
+        write_path((top, *takewhile(lambda key: key not in secret, rest))) for top, *rest in lost
+    )
     yield (
         f"this deploy drops values that the release was given and the stack lacks: {listed(names)}. To keep them, copy "
         f"them from `helm get values {client.target.release} {client.target.namespace_flag()} "
@@ -125,7 +145,9 @@ def row_notes(client: HelmClient, readings: Readings) -> Iterator[str]:
             "revision changes an object"
         )
     if not readings.crds.items and all(item.only_a_test for item in readings.items):
-        yield "the chart renders no object with these values" + ("" if readings.start else ": no release is installed")
+        yield "the chart renders no object with these values" + (
+            "" if readings.start else ": no release is installed"
+        )
 
 
 def _hook_notes(readings: Readings) -> Iterator[str]:
@@ -144,4 +166,6 @@ def _hook_notes(readings: Readings) -> Iterator[str]:
 def only_stored_hooks(readings: Readings) -> list[str]:
     """Return the addresses of the new and changed hooks that this deploy does not run."""
     changed = (it.after for it in readings.compared if it.op in ("create", "update"))
-    return [item.address for item in changed if item is not None and not item.made_by(readings.event)]
+    return [
+        item.address for item in changed if item is not None and not item.made_by(readings.event)
+    ]

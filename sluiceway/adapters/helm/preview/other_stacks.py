@@ -27,7 +27,11 @@ def check_deletes(client: HelmClient, readings: Readings) -> list[str] | Reason:
     if not deleted:
         return []
     release = release_of_stack(place.stack)
-    stacks = (stack for stack in stacks_in_cluster(place, KUBECTL, HELM) if release_of_stack(stack) != release)
+    stacks = (
+        stack
+        for stack in stacks_in_cluster(place, KUBECTL, HELM)
+        if release_of_stack(stack) != release
+    )
     neighbours = render_neighbours(place, stacks)
     for other in neighbours:
         if moved := [live for live in deleted if other.has(live)]:
@@ -60,7 +64,9 @@ def list_objects(place: Workplace) -> tuple[str, ...] | Failure:
     if not succeeded(outcome):  # the cluster may not serve the chart's kinds yet
         capabilities = unserved.capabilities(client, mode)
         if isinstance(capabilities, Capabilities):
-            outcome = client.run(client.commands.trial_render(mode, "--include-crds", told=capabilities))
+            outcome = client.run(
+                client.commands.trial_render(mode, "--include-crds", told=capabilities)
+            )
     rendered = client.read_render(outcome)
     if isinstance(rendered, Reason):
         return Failure(rendered)

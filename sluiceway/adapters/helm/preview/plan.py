@@ -20,7 +20,9 @@ from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.changes import Change
 from sluiceway.model.sealing import Seals
 
-_UNREADABLE_UID = "this account may not get an object that the row deletes, or a Secret that it changes"
+_UNREADABLE_UID = (
+    "this account may not get an object that the row deletes, or a Secret that it changes"
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -45,17 +47,28 @@ class HelmPlan:
     @property
     def applied(self) -> tuple[str, ...]:
         """The addresses of all that a deploy applies: the whole release, hooks included."""
-        made = (item.address for item in (*self.crds, *self.readings.items) if item.made_by(self.readings.event))
+        made = (
+            item.address
+            for item in (*self.crds, *self.readings.items)
+            if item.made_by(self.readings.event)
+        )
         return tuple(address for address in dict.fromkeys(made) if address not in self.idle)
 
 
 def rollback_objection(client: HelmClient, readings: Readings, expected: Forecast) -> str | None:
     """Return why helm must not undo this deploy if it fails; None where that loses nothing."""
-    stored, items, live, lost = readings.stored, readings.items, readings.live, expected.lost_by_rollback
+    stored, items, live, lost = (
+        readings.stored,
+        readings.items,
+        readings.live,
+        expected.lost_by_rollback,
+    )
     return (
         rollback.objection(readings.history, stored, items, live)
         or reset_by_rollback(client.target.ignored, stored, items, live, helm_3=readings.helm_3)
-        or (f"helm's rollback would take away what others put into {listed(lost)}" if lost else None)
+        or (
+            f"helm's rollback would take away what others put into {listed(lost)}" if lost else None
+        )
     )
 
 
@@ -65,7 +78,11 @@ def seals(client: HelmClient, readings: Readings, changes: Sequence[Change]) -> 
     key_uid = readings.live.uid(key_ref(client.target)) or readings.live.uid(FALLBACK_KEY)
     client.place.conceal([own_key, key_uid])
     stated = _stated(client.target, readings, changes)
-    return without_values(key_uid, _UNREADABLE_UID) if stated is None else seal(key_uid, stated, own_key)
+    return (
+        without_values(key_uid, _UNREADABLE_UID)
+        if stated is None
+        else seal(key_uid, stated, own_key)
+    )
 
 
 def other_seals(readings: Readings, place: Workplace, changes: Sequence[Change]) -> Iterator[Seals]:
@@ -84,22 +101,35 @@ def _stated(target: Target, readings: Readings, changes: Sequence[Change]) -> li
     live, inputs = readings.live, readings.drawn.inputs
     stated, deleted = _objects_at(readings, changes), deleted_objects(readings.compared, changes)
     plain = (item.object for items in stated.values() for item in items if not item.hook)
-    secrets = {it.address: ObjectRef.of(it) for it in plain if it.is_secret and it.namespace == target.namespace}
+    secrets = {
+        it.address: ObjectRef.of(it)
+        for it in plain
+        if it.is_secret and it.namespace == target.namespace
+    }
     if not live.denied.keys().isdisjoint([*deleted.values(), *secrets.values()]):
         return None
-    uids, salts = ({address: live.uid(ref) for address, ref in side.items()} for side in (deleted, secrets))
+    uids, salts = (
+        {address: live.uid(ref) for address, ref in side.items()} for side in (deleted, secrets)
+    )
     return [
         Stated(
             address,
-            [[item.tree for item in sorted(items, key=lambda item: item.key)], uids.get(address), inputs],
-            secret=bool(inputs) or any(item.object.is_secret for item in items),  # the inputs may hold secrets
+            [
+                [item.tree for item in sorted(items, key=lambda item: item.key)],
+                uids.get(address),
+                inputs,
+            ],
+            # the inputs may hold secrets
+            secret=bool(inputs) or any(item.object.is_secret for item in items),
             salt=salts.get(address, ""),
         )
         for address, items in sorted(stated.items())
     ]
 
 
-def deleted_objects(compared: Iterable[ObjectDiff], changes: Iterable[Change]) -> dict[str, ObjectRef]:
+def deleted_objects(
+    compared: Iterable[ObjectDiff], changes: Iterable[Change]
+) -> dict[str, ObjectRef]:
     """Return the objects of the release that a row deletes, by address. A hook has no uid that lasts."""
     deleted = {change.address for change in changes if change.op == "delete"}
     dropped = (it.either for it in compared if it.after is None and it.address in deleted)

@@ -100,7 +100,11 @@ class Readings:
     @property
     def is_pending(self) -> bool:
         """Whether a deploy may have something to do."""
-        return not self.same_start or any(it.op != "same" for it in self.compared) or bool(self.crds.items)
+        return (
+            not self.same_start
+            or any(it.op != "same" for it in self.compared)
+            or bool(self.crds.items)
+        )
 
 
 def read_all(client: HelmClient) -> Readings | Reason:
@@ -127,11 +131,16 @@ def with_live(client: HelmClient, readings: Readings) -> Readings | Reason:
     """Return the readings with the live objects, which the preview of a stack in sync does without."""
     if readings.live.objects:
         return readings
-    fallback = [lookup.FALLBACK_KEY] if readings.start is None else []  # last: older recordings lack it
-    live = lookup.read(client, [*_wanted(client, readings), *readings.hooks.wanted(client), *fallback])
+    # last: older recordings lack it
+    fallback = [lookup.FALLBACK_KEY] if readings.start is None else []
+    live = lookup.read(
+        client, [*_wanted(client, readings), *readings.hooks.wanted(client), *fallback]
+    )
     if isinstance(live, Reason):
         return live
-    return rollback.unread_revision(client.target, readings.history, live) or replace(readings, live=live)
+    return rollback.unread_revision(client.target, readings.history, live) or replace(
+        readings, live=live
+    )
 
 
 def _which_helm(client: HelmClient) -> Callable[[], Outcome]:
@@ -163,10 +172,14 @@ def _revisions(client: HelmClient, stored: Outcome) -> Readings | Reason:
         return Readings(release=last, history=history)
     deployed = history.newest(DEPLOYED)
     start = last if deployed in (None, history.last) else read_revision(client, deployed)
-    return start if isinstance(start, Reason) else Readings(release=last, start=start, history=history)
+    return (
+        start if isinstance(start, Reason) else Readings(release=last, start=start, history=history)
+    )
 
 
-def _with_render(client: HelmClient, readings: Readings, version: Outcome, chart: Running | None) -> Readings | Reason:
+def _with_render(
+    client: HelmClient, readings: Readings, version: Outcome, chart: Running | None
+) -> Readings | Reason:
     """Render the chart, and compare it with the revision that an upgrade starts from."""
     upgrade, stored = readings.start is not None, readings.stored
     rendered = template.as_deployed(client, version, upgrade=upgrade)
@@ -186,7 +199,8 @@ def _with_render(client: HelmClient, readings: Readings, version: Outcome, chart
     crds = custom_objects.crds_for_upgrade(client, compared, mode) if upgrade else brought
     if isinstance(crds, Reason):
         return crds
-    if kinds := manifests.clusterwide(crds.items):  # only now is it known that their objects have no namespace
+    # only now is it known that their objects have no namespace
+    if kinds := manifests.clusterwide(crds.items):
         items, mode = manifests.placed(items, kinds), replace(mode, cluster_kinds=kinds)
         compared = compare(manifests.placed(stored, kinds), items, client.target.ignored)
     method = ApplyMethod.of(helm_3=mode.validate, upgrade=upgrade)
@@ -199,7 +213,11 @@ def _with_drawn_and_live(client: HelmClient, readings: Readings) -> Readings | R
     """Where a deploy has something to do: read the cluster, and side by side with that find what the chart draws."""
     ignored, pending = client.target.ignored, readings.is_pending
     start, release = readings.start, client.target.release
-    suspect = pending and start is not None and may_hide_revision(readings.compared, start.revision, release)
+    suspect = (
+        pending
+        and start is not None
+        and may_hide_revision(readings.compared, start.revision, release)
+    )
     # A drawn value in an ignored field is no change, but a repair renders it.
     second = SecondRender.start(
         client, readings.items, readings.mode, pending=pending or bool(ignored), suspect=suspect
@@ -216,7 +234,9 @@ def _with_drawn_and_live(client: HelmClient, readings: Readings) -> Readings | R
     if drawn.paths or drawn.by_revision:
         stored = drawn.stored(manifests.placed(found.stored, found.mode.cluster_kinds))
         found = replace(found, items=drawn.items, compared=compare(stored, drawn.items, ignored))
-    new_names = {item.ref for item in found.items if ANY not in item.ref.name} - {item.ref for item in readings.items}
+    new_names = {item.ref for item in found.items if ANY not in item.ref.name} - {
+        item.ref for item in readings.items
+    }
     if found.is_pending and (second.numbered or new_names):  # only now are the names known
         return with_live(client, replace(found, live=ClusterState()))
     return found

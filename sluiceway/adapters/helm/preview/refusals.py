@@ -22,7 +22,12 @@ from sluiceway.adapters.helm.live.lookup import ClusterState
 from sluiceway.adapters.helm.manifests import Manifest
 from sluiceway.adapters.helm.target import Target
 from sluiceway.adapters.kubernetes import goyaml
-from sluiceway.adapters.kubernetes.helm_ownership import HAND_OVER, move_between_releases, name_the_release, release_of
+from sluiceway.adapters.kubernetes.helm_ownership import (
+    HAND_OVER,
+    move_between_releases,
+    name_the_release,
+    release_of,
+)
 from sluiceway.adapters.kubernetes.objects import LiveObject, is_built_in, mapping, text
 from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.reasons import Reason
@@ -53,12 +58,15 @@ def rendered_twice(items: Iterable[Manifest]) -> Reason | None:
 def unnamed_object(compared: Iterable[ObjectDiff]) -> Reason | None:
     """Return the reason for a new or changed object that leaves its name to the cluster."""
     changed = (it.after for it in compared if it.after and it.op != "same")
-    item = next((it for it in changed if it.object.name == it.object.metadata.get("generateName")), None)
+    item = next(
+        (it for it in changed if it.object.name == it.object.metadata.get("generateName")), None
+    )
     if item is None:
         return None
     return Reason(
         "preparation-failed",
-        f"the chart renders a {item.object.kind} with generateName" + (f" ({item.source})" if item.source else ""),
+        f"the chart renders a {item.object.kind} with generateName"
+        + (f" ({item.source})" if item.source else ""),
         "Give it a name: without one, what a deploy changes can't be told.",
         names={"file": item.source} if item.source else {},
     )
@@ -69,8 +77,14 @@ def lost_by_this_helm(version: Outcome, compared: Iterable[ObjectDiff]) -> Reaso
     faulty = versions.deleting_on_new_api_version(version)
     if faulty is None:
         return None
-    pairs = ((diff.before, diff.after) for diff in compared if diff.before and diff.after and not diff.after.hook)
-    addresses = [after.address for before, after in pairs if before.ref.api_version != after.ref.api_version]
+    pairs = (
+        (diff.before, diff.after)
+        for diff in compared
+        if diff.before and diff.after and not diff.after.hook
+    )
+    addresses = [
+        after.address for before, after in pairs if before.ref.api_version != after.ref.api_version
+    ]
     if not addresses:
         return None
     return Reason(
@@ -94,7 +108,9 @@ def failed_install(client: HelmClient, reason: Reason, mode: RenderMode) -> Reas
         if {"kind", "object"} <= reason.names.keys():
             metadata = {"name": reason.names["object"], "namespace": reason.names.get("namespace")}
             owned = LiveObject({"kind": reason.names["kind"], "metadata": metadata})
-            step += f" {move_between_releases(owned, client.target.release, client.target.namespace)}"
+            step += (
+                f" {move_between_releases(owned, client.target.release, client.target.namespace)}"
+            )
         return replace(reason, next_step=step)
     told = unserved.capabilities(client, mode) if reason.next_step.startswith(HAND_OVER) else None
     if not isinstance(told, Capabilities):
@@ -160,16 +176,25 @@ def too_large(client: HelmClient) -> Reason | None:
 def _ignore_rules(chart: Path) -> list[str]:
     """Return patterns that match at least what helm leaves out: everything, where a rule is not a plain one."""
     file = chart / ".helmignore"
-    lines = map(str.strip, file.read_text(encoding="utf-8-sig").split("\n") if file.is_file() else ())
+    lines = map(
+        str.strip, file.read_text(encoding="utf-8-sig").split("\n") if file.is_file() else ()
+    )
     rules = [line.removesuffix("/") for line in lines if line and not line.startswith("#")]
-    return ["*"] if any(sign in rule for rule in rules for sign in "!^\\") else [*rules, *_NOT_AS_FILES]
+    return (
+        ["*"]
+        if any(sign in rule for rule in rules for sign in "!^\\")
+        else [*rules, *_NOT_AS_FILES]
+    )
 
 
 def _stored_files(chart: Path, below: str, rules: Sequence[str]) -> Iterator[tuple[str, int]]:
     """Yield name and size of the files, in helm's order. No link is followed."""
     for entry in sorted(os.scandir(chart / below), key=lambda entry: entry.name):
         name = below + entry.name
-        if any(fnmatchcase(name if "/" in rule else entry.name, rule.removeprefix("/")) for rule in rules):
+        if any(
+            fnmatchcase(name if "/" in rule else entry.name, rule.removeprefix("/"))
+            for rule in rules
+        ):
             continue
         if entry.is_dir(follow_symlinks=False):
             yield from _stored_files(chart, f"{name}/", rules)
@@ -179,12 +204,16 @@ def _stored_files(chart: Path, below: str, rules: Sequence[str]) -> Iterator[tup
 
 def _too_much(files: Sequence[Path]) -> bool:
     """Pack them as helm does; first in the quick way, which is enough to see that most fit."""
-    return all(_packed(files, level) > _SURELY for level in (zlib.Z_BEST_SPEED, zlib.Z_BEST_COMPRESSION))
+    return all(
+        _packed(files, level) > _SURELY for level in (zlib.Z_BEST_SPEED, zlib.Z_BEST_COMPRESSION)
+    )
 
 
 def _packed(files: Sequence[Path], level: int) -> int:
     packer = zlib.compressobj(level)
-    return sum(len(packer.compress(base64.b64encode(file.read_bytes()))) for file in files) + len(packer.flush())
+    return sum(len(packer.compress(base64.b64encode(file.read_bytes()))) for file in files) + len(
+        packer.flush()
+    )
 
 
 def unserved_version(
@@ -199,7 +228,9 @@ def unserved_version(
     if is_built_in(old.object.group):
         how = f"`{command}`"
     else:
-        new = next((item.object.api_version for item in rendered if item.group_kind == old.group_kind), "")
+        new = next(
+            (item.object.api_version for item in rendered if item.group_kind == old.group_kind), ""
+        )
         how = f"`{command} --mapfile=map.yaml`, where map.yaml holds `{_map(kind, version, new)}`"
         how += "" if new else f". That takes each {kind} out of the release, and deletes none"
     return Reason(
@@ -214,5 +245,8 @@ def unserved_version(
 def _map(kind: str, old: str, new: str) -> str:
     """Return a map for a kind that the plugin does not know. It replaces text, so the lines come in both orders."""
     forms = (rf"apiVersion: %s\nkind: {kind}\n", rf"kind: {kind}\napiVersion: %s\n")
-    entries = (f'{{deprecatedAPI: "{it % old}", newAPI: "{new and it % new}", removedInVersion: v1.0}}' for it in forms)
+    entries = (
+        f'{{deprecatedAPI: "{it % old}", newAPI: "{new and it % new}", removedInVersion: v1.0}}'
+        for it in forms
+    )
     return f"mappings: [{', '.join(entries)}]"

@@ -52,7 +52,9 @@ def _preview(client: HelmClient, *, keep: bool) -> Preview | Reason:
 
 def _row(client: HelmClient, readings: Readings, *, keep: bool) -> Preview | Reason:
     live, method = readings.live, readings.method
-    kinds = CustomKinds(client, readings.mode, readings.event, readings.compared, readings.crds, live, method)
+    kinds = CustomKinds(
+        client, readings.mode, readings.event, readings.compared, readings.crds, live, method
+    )
     made = (object_changes.create(item.object) for item in kinds.made)
     differing = changes_of(readings.compared, client.place.shows, live.get)
     changes = (*differing, *made, *_of_the_release(client, readings.release))
@@ -60,7 +62,8 @@ def _row(client: HelmClient, readings: Readings, *, keep: bool) -> Preview | Rea
     found = forecast(client, readings.compared, live, method)
     if isinstance(found, Reason) and changes:
         return found
-    expected = Forecast() if isinstance(found, Reason) else found  # without changes, the drift check gives the reason
+    # without changes, the drift check gives the reason
+    expected = Forecast() if isinstance(found, Reason) else found
     if changes:
         hooked = (
             unserved_version(client.target, readings.stored, readings.items, live)
@@ -77,11 +80,23 @@ def _row(client: HelmClient, readings: Readings, *, keep: bool) -> Preview | Rea
         changes = kinds.marked(with_holders(with_lines, expected.held))
         drawn = readings.drawn.notes(readings.event, readings.stored, live, client.target.ignored)
         on_objects = (*expected.notes(), *on_other_stacks)
-        notes = [*hooked.notes, *drawn, *on_objects, *deploy_notes(client, readings, expected), *notes]
-    job_notes = () if keep and client.target.wait else readings.jobs.notes  # a deploy's wait says it
+        notes = [
+            *hooked.notes,
+            *drawn,
+            *on_objects,
+            *deploy_notes(client, readings, expected),
+            *notes,
+        ]
+    # a deploy's wait says it
+    job_notes = () if keep and client.target.wait else readings.jobs.notes
     return HelmPreview(
         Diff(client.place.stack.id, changes),
-        notes=(*surprises(client.place.stack, client.place.environment), *job_notes, *notes, *kinds.notes()),
+        notes=(
+            *surprises(client.place.stack, client.place.environment),
+            *job_notes,
+            *notes,
+            *kinds.notes(),
+        ),
         fingerprint=hashlib.sha256(readings.render.stdout).hexdigest(),
         plan=HelmPlan(readings, changes, expected, kinds.made) if keep else None,
         shape=tuple(_shape(item) for item in readings.items),
@@ -95,14 +110,22 @@ def _row(client: HelmClient, readings: Readings, *, keep: bool) -> Preview | Rea
     )
 
 
-def _in_the_cluster(changes: Sequence[Change], readings: Readings, expected: Forecast) -> list[Change]:
+def _in_the_cluster(
+    changes: Sequence[Change], readings: Readings, expected: Forecast
+) -> list[Change]:
     """Return the changes as the live objects make them. A failed revision may have made only some of its objects."""
     if readings.same_start:  # what a deployed one lacks is drift
         return joined(changes, expected.changes)
     never_made = {
-        address for address, named in deleted_objects(readings.compared, changes).items() if readings.live.lacks(named)
+        address
+        for address, named in deleted_objects(readings.compared, changes).items()
+        if readings.live.lacks(named)
     }
-    return [it for it in joined(changes, expected.changes, expected.gone) if it.address not in never_made]
+    return [
+        it
+        for it in joined(changes, expected.changes, expected.gone)
+        if it.address not in never_made
+    ]
 
 
 def _of_the_release(client: HelmClient, release: Release | None) -> Iterator[Change]:
@@ -110,19 +133,36 @@ def _of_the_release(client: HelmClient, release: Release | None) -> Iterator[Cha
     if release is not None and release.state not in ("deployed", "uninstalled"):
         name = f"{client.target.namespace}/{client.target.release}"
         yield Change(
-            f"{RELEASE}/{name}", RELEASE, name, "update", ("status",), edits=(Edit("change", "status", ("status",)),)
+            f"{RELEASE}/{name}",
+            RELEASE,
+            name,
+            "update",
+            ("status",),
+            edits=(Edit("change", "status", ("status",)),),
         )
 
 
 def _with_stored_hooks(changes: Iterable[Change], readings: Readings) -> Iterator[Change]:
     """Yield the changes with those hooks marked, unless the deploy makes another object of the same name."""
-    idle = set(only_stored_hooks(readings)) - {item.address for item in readings.items if item.made_by(readings.event)}
-    return (replace(it, only_stored=True) if it.address in idle and it.op != "delete" else it for it in changes)
+    idle = set(only_stored_hooks(readings)) - {
+        item.address for item in readings.items if item.made_by(readings.event)
+    }
+    return (
+        replace(it, only_stored=True) if it.address in idle and it.op != "delete" else it
+        for it in changes
+    )
 
 
 def _footprint(place: Workplace, items: Sequence[Manifest]) -> Footprint:
-    cluster = cluster_of(place, chosen_context(place.stack, place.environment), place.environment.get(SERVER_VARIABLE))
-    return Footprint(cluster, tuple(it.address for it in items if not it.only_a_test and ANY not in it.object.name))
+    cluster = cluster_of(
+        place,
+        chosen_context(place.stack, place.environment),
+        place.environment.get(SERVER_VARIABLE),
+    )
+    return Footprint(
+        cluster,
+        tuple(it.address for it in items if not it.only_a_test and ANY not in it.object.name),
+    )
 
 
 def _shape(item: Manifest) -> str:

@@ -16,7 +16,9 @@ _LARGEST = LARGEST_MIB * 1024 * 1024
 _PACKAGE, _GZIP = ".tgz", 31
 _RENDERED = (charts.FILE, charts.OLDER_FILE, values.FILE, "templates", "charts")
 _NEVER_READ = frozenset({".git", "README.md", "NOTES.txt"})
-_ACTION = re.compile(rb'\{\{(?:-?\s?/\*.*?(?:\*/|\Z)|((?:"(?:[^"\\\n]|\\.)*+"?|[^}]|\}(?!\}))*+))', re.DOTALL)
+_ACTION = re.compile(
+    rb'\{\{(?:-?\s?/\*.*?(?:\*/|\Z)|((?:"(?:[^"\\\n]|\\.)*+"?|[^}]|\}(?!\}))*+))', re.DOTALL
+)
 _WORD = re.compile(rb"[.$]?\w+")
 _REVISION = re.compile(rb'[."]Revision\b')
 
@@ -41,7 +43,11 @@ def words(client: HelmClient) -> frozenset[str] | None:
 def names_revision(client: HelmClient) -> bool | None:
     """Tell whether the inputs name the revision. None if those that can be read don't, and others can't be read."""
     files = [*_of_the_chart(client), *_of_the_stack(client)]
-    texts = (data for path, data in files if data and b"Revision" in data and path.name not in _NEVER_READ)
+    texts = (
+        data
+        for path, data in files
+        if data and b"Revision" in data and path.name not in _NEVER_READ
+    )
     if any(_REVISION.search(action) for data in texts for action in _ACTION.findall(data)):
         return True
     return False if _are_readable(files) and not _is_remote(client) else None
@@ -50,7 +56,9 @@ def names_revision(client: HelmClient) -> bool | None:
 def _is_remote(client: HelmClient) -> bool:
     """Tell whether the chart, or one that it depends on, comes from a repository."""
     tree, root = client.charts, client.place.root
-    return not tree or any(listed.is_remote for chart in tree for listed in charts.listed(root / chart, root))
+    return not tree or any(
+        listed.is_remote for chart in tree for listed in charts.listed(root / chart, root)
+    )
 
 
 def _are_readable(files: Iterable[File]) -> bool:
@@ -60,15 +68,22 @@ def _are_readable(files: Iterable[File]) -> bool:
 def digest(client: HelmClient) -> str:
     """Return a digest of all inputs; of a chart from elsewhere, its name and version. It never leaves the process."""
     chart = sorted(
-        [str(path), _digested(data, parsed=path.name == values.FILE)] for path, data in _of_the_chart(client)
+        [str(path), _digested(data, parsed=path.name == values.FILE)]
+        for path, data in _of_the_chart(client)
     )
     given = [_digested(data, parsed=True) for _, data in _of_the_stack(client)]
-    return hashlib.sha256(canonical([client.target.chart, client.target.version, chart, given])).hexdigest()
+    return hashlib.sha256(
+        canonical([client.target.chart, client.target.version, chart, given])
+    ).hexdigest()
 
 
 def _digested(data: bytes | None, *, parsed: bool) -> str:
     held = (data or b"").replace(b"\r\n", b"\n")
-    said = [it for it in values.documents(held.decode("utf-8-sig", "replace")) if it is not None] if parsed else []
+    said = (
+        [it for it in values.documents(held.decode("utf-8-sig", "replace")) if it is not None]
+        if parsed
+        else []
+    )
     readable = parsed and not any(isinstance(it, Unread) for it in said)
     return hashlib.sha256(canonical(said) if readable else held).hexdigest()
 
@@ -112,8 +127,14 @@ def _unpacked(path: PurePosixPath, data: bytes | None) -> list[File]:
     import tarfile  # noqa: PLC0415 - few charts hold a package
 
     try:
-        with tarfile.open(fileobj=BytesIO(zlib.decompressobj(_GZIP).decompress(data, _LARGEST)), mode="r:") as package:
-            files = ((it.name, package.extractfile(it)) for it in package if it.isfile() and not it.issparse())
+        with tarfile.open(
+            fileobj=BytesIO(zlib.decompressobj(_GZIP).decompress(data, _LARGEST)), mode="r:"
+        ) as package:
+            files = (
+                (it.name, package.extractfile(it))
+                for it in package
+                if it.isfile() and not it.issparse()
+            )
             return [(path / name, file.read()) for name, file in files if file]
     except (tarfile.TarError, zlib.error):
         return [(path, data)]

@@ -48,19 +48,32 @@ class DrawnValues:
         That is in the name, labels and annotations of a hook, and in all of one that only an install runs.
         """
         return [
-            _like(own, item, [path for path in paths if own.hook and (own.only_at_install or "metadata" in path)])
+            _like(
+                own,
+                item,
+                [
+                    path
+                    for path in paths
+                    if own.hook and (own.only_at_install or "metadata" in path)
+                ],
+            )
             for own, item, paths in self._beside(release)
         ]
 
     def notes(
-        self, event: Event, release: Sequence[Manifest], live: ClusterState, ignored: IgnoreRules = NO_IGNORE_RULES
+        self,
+        event: Event,
+        release: Sequence[Manifest],
+        live: ClusterState,
+        ignored: IgnoreRules = NO_IGNORE_RULES,
     ) -> Iterator[str]:
         """Say what a deploy draws, and what of it takes the place of a value that is in use."""
         stored = {item.key: item for item in release if not item.hook}
         new, anew = list[str](), list[str]()
         for item in (item for item in self.items if item.key in self.paths and item.made_by(event)):
             paths, named = self.paths[item.key], item.ref
-            there = live.get(named) or stored.get(item.key)  # a database still wants the password of a lost Secret
+            # a database still wants the password of a lost Secret
+            there = live.get(named) or stored.get(item.key)
             if there and not item.hook:
                 paths = tuple(filterfalse(ignored.of(item.object).cover, paths))
             held = [path for path in paths if there and _holds(item, there.tree, path)]
@@ -75,15 +88,22 @@ class DrawnValues:
                 "existing Secret there. A stack is pending as long as its chart draws anew"
             )
 
-    def _beside(self, others: Sequence[Manifest]) -> Iterator[tuple[Manifest, Manifest, tuple[Path, ...]]]:
+    def _beside(
+        self, others: Sequence[Manifest]
+    ) -> Iterator[tuple[Manifest, Manifest, tuple[Path, ...]]]:
         """Yield each of ``others`` behind the object of ours that it stands for, with the marked paths of that."""
         for own, item in _paired(self.items, others):
             paths = self.paths.get(own.key, ()) if own else ()
-            alike = own and (own.key == item.key or (NAME in paths and _may_be(own.object.name, item.object.name)))
+            alike = own and (
+                own.key == item.key
+                or (NAME in paths and _may_be(own.object.name, item.object.name))
+            )
             yield (own, item, paths) if own and alike else (item, item, ())
 
 
-def between(first: Sequence[Manifest], second: Sequence[Manifest], revision: int = 1) -> DrawnValues | Reason:
+def between(
+    first: Sequence[Manifest], second: Sequence[Manifest], revision: int = 1
+) -> DrawnValues | Reason:
     """Return what differs between two renders of one chart, of which the second is for that ``revision``."""
     items: list[Manifest] = []
     paths: dict[Key, tuple[Path, ...]] = {}
@@ -91,7 +111,9 @@ def between(first: Sequence[Manifest], second: Sequence[Manifest], revision: int
     odd = [item for other, item in _paired(first, second) if other is None and not item.only_a_test]
     for other, item in _paired(second, first):
         found = tuple(changed_paths(item.tree, other.tree)) if other else ()
-        if other is None or not all(_is_value(side.tree, path) for path in found for side in (item, other)):
+        if other is None or not all(
+            _is_value(side.tree, path) for path in found for side in (item, other)
+        ):
             odd += [] if item.only_a_test else [item]
             items.append(item)
             continue
@@ -106,7 +128,9 @@ def between(first: Sequence[Manifest], second: Sequence[Manifest], revision: int
     return _no_shape(odd) if odd else DrawnValues(items, paths)
 
 
-def _paired(ours: Sequence[Manifest], others: Sequence[Manifest]) -> Iterator[tuple[Manifest | None, Manifest]]:
+def _paired(
+    ours: Sequence[Manifest], others: Sequence[Manifest]
+) -> Iterator[tuple[Manifest | None, Manifest]]:
     """Yield each of ``others`` behind the one of ``ours`` of its name, or else the next one of its kind and events."""
     named = {item.key: item for item in ours if not item.only_a_test}
     taken = {item.key for item in others}
@@ -116,7 +140,12 @@ def _paired(ours: Sequence[Manifest], others: Sequence[Manifest]) -> Iterator[tu
             rest[item.group_kind, item.events].append(item)
     for item in others:
         alike = rest[item.group_kind, item.events]
-        yield None if item.only_a_test else named.get(item.key) or (alike.popleft() if alike else None), item
+        yield (
+            None
+            if item.only_a_test
+            else named.get(item.key) or (alike.popleft() if alike else None),
+            item,
+        )
 
 
 def is_renumbered(first: str, second: str, revision: int) -> bool:
@@ -147,7 +176,9 @@ def _is_value(tree: Any, path: Path) -> bool:
 
 
 def _like(own: Manifest, item: Manifest, paths: Iterable[Path]) -> Manifest:
-    return _with(item, {path: at_path(own.tree, path) for path in paths if _is_value(item.tree, path)})
+    return _with(
+        item, {path: at_path(own.tree, path) for path in paths if _is_value(item.tree, path)}
+    )
 
 
 def _with(item: Manifest, marks: Mapping[Path, str]) -> Manifest:
@@ -169,7 +200,9 @@ def _holds(item: Manifest, there: Mapping[str, Any], path: Path) -> bool:
 
 def _told(item: Manifest, paths: Iterable[Path]) -> list[str]:
     """Write an object with its paths, nothing where there are none. A Secret's are ``data``, as on the row."""
-    cut = (("data",) if item.object.is_secret and path[0] in SECRET_PARTS else path for path in paths)
+    cut = (
+        ("data",) if item.object.is_secret and path[0] in SECRET_PARTS else path for path in paths
+    )
     written = sorted_unique(map(write_path, cut))
     return [f"{item.address} ({', '.join(written)})"] if written else []
 

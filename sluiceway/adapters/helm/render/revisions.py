@@ -24,7 +24,11 @@ class Render:
 
 def has_numbered_run(first: Iterable[Manifest], release: str) -> bool:
     """Tell whether a hook or Job of an upgrade has a name that looks as if it held revision 1."""
-    runs = (manifest for manifest in first if manifest.made_by("upgrade") and (manifest.hook or _is_job(manifest)))
+    runs = (
+        manifest
+        for manifest in first
+        if manifest.made_by("upgrade") and (manifest.hook or _is_job(manifest))
+    )
     return any(_is_numbered(manifest, release) for manifest in runs)
 
 
@@ -37,7 +41,9 @@ def may_hide_revision(compared: Iterable[ObjectDiff], stored_revision: int, rele
     plain = [diff for diff in compared if not diff.either.hook]
     if any(diff.after is None for diff in plain):
         return True
-    return stored_revision == 1 and any(_is_job(diff.either) or _is_numbered(diff.either, release) for diff in plain)
+    return stored_revision == 1 and any(
+        _is_job(diff.either) or _is_numbered(diff.either, release) for diff in plain
+    )
 
 
 def _is_job(manifest: Manifest) -> bool:
@@ -59,12 +65,17 @@ def changes_objects(first: Iterable[Manifest], upgrade: Render, *, may_draw: boo
         return True
     for address, manifest in before.items():
         old, new = (
-            decoded_secret(side.tree) if side.object.is_secret else side.tree for side in (manifest, after[address])
+            decoded_secret(side.tree) if side.object.is_secret else side.tree
+            for side in (manifest, after[address])
         )
         for path in changed_paths(old, new):
             values = at_path(old, path), at_path(new, path)
             is_shape = any(value is MISSING or isinstance(value, dict | list) for value in values)
-            if not may_draw or is_shape or is_renumbered(str(values[0]), str(values[1]), upgrade.revision):
+            if (
+                not may_draw
+                or is_shape
+                or is_renumbered(str(values[0]), str(values[1]), upgrade.revision)
+            ):
                 return True
     return False
 
@@ -81,8 +92,12 @@ def with_first_hooks(upgrade: Sequence[Manifest], first: Sequence[Manifest]) -> 
 
 def differing_objects(first: Iterable[Manifest], upgrade: Iterable[Manifest]) -> tuple[str, ...]:
     """Return the addresses of what only one of the two renders has, or what they have with different content."""
-    before, after = ({item.key: item.tree for item in side if not item.only_a_test} for side in (first, upgrade))
-    return sorted_unique(key[0] for key in before.keys() | after.keys() if not same(before.get(key), after.get(key)))
+    before, after = (
+        {item.key: item.tree for item in side if not item.only_a_test} for side in (first, upgrade)
+    )
+    return sorted_unique(
+        key[0] for key in before.keys() | after.keys() if not same(before.get(key), after.get(key))
+    )
 
 
 def _plain(render: Iterable[Manifest]) -> dict[str, Manifest]:
@@ -90,4 +105,6 @@ def _plain(render: Iterable[Manifest]) -> dict[str, Manifest]:
 
 
 def _hook_kinds(render: Iterable[Manifest]) -> Counter[object]:
-    return Counter((hook.group_kind, hook.events) for hook in render if hook.hook and not hook.only_a_test)
+    return Counter(
+        (hook.group_kind, hook.events) for hook in render if hook.hook and not hook.only_a_test
+    )

@@ -27,18 +27,23 @@ _DRAWING = re.compile(
     r"rand(?:Alpha|AlphaNum|Ascii|Numeric|Bytes|Int)|gen(?:PrivateKey|(?:CA|SelfSignedCert|SignedCert)(?:WithKey)?)"
     r"|uuidv4|shuffle|bcrypt|htpasswd|encryptAES|now|ago"
 )
-_A_TIME = re.compile(r"\d:\d\d:\d\d|(?<![0-9a-f])(?:20\d\d(?:\D?\d\d){5}|(?:1[7-9]|20)\d{8})(?![0-9a-f])")
+_A_TIME = re.compile(
+    r"\d:\d\d:\d\d|(?<![0-9a-f])(?:20\d\d(?:\D?\d\d){5}|(?:1[7-9]|20)\d{8})(?![0-9a-f])"
+)
 """A time of day, a date with its seconds, or the seconds since 1970."""
 _NO_RELEASE = (ValueError, TypeError, KeyError, IndexError, RecursionError)
 
 
-def as_deployed(client: HelmClient, version: Outcome, *, upgrade: bool) -> tuple[Outcome, RenderMode, Crds] | Reason:
+def as_deployed(
+    client: HelmClient, version: Outcome, *, upgrade: bool
+) -> tuple[Outcome, RenderMode, Crds] | Reason:
     """Render the chart as a deploy by the helm of that ``version`` does, and return how that is.
 
     A chart may ask ``.Release.IsUpgrade`` and ``.Capabilities``: the values of another render are not what goes out.
     For a first install its ``crds`` are read too: helm renders when it has made them.
     """
-    if succeeded(version) and not version.stdout:  # an older recording, which holds the plain render
+    # an older recording, which holds the plain render
+    if succeeded(version) and not version.stdout:
         return *plainly(client, client.start(client.commands.first_render())), Crds()
     if warning := versions.warning(version):
         client.place.warn(warning)
@@ -54,7 +59,9 @@ def as_deployed(client: HelmClient, version: Outcome, *, upgrade: bool) -> tuple
     return run(client, mode) if mode.new_kinds else running.wait(), mode, brought
 
 
-def of_an_older_recording(client: HelmClient, mode: RenderMode, *, upgrade: bool) -> list[Manifest] | Reason | None:
+def of_an_older_recording(
+    client: HelmClient, mode: RenderMode, *, upgrade: bool
+) -> list[Manifest] | Reason | None:
     """Return what an older recording holds beside its plain render: the render of a deploy, or a refused install."""
     if not mode.schemas:
         return None
@@ -74,9 +81,14 @@ def run(client: HelmClient, mode: RenderMode) -> Outcome:
         return client.run(client.commands.render(mode))
     outcome = client.run(client.commands.dry_upgrade())
     try:
-        return replace(outcome, stdout=_of_release(outcome.stdout)[0]) if succeeded(outcome) else outcome
+        return (
+            replace(outcome, stdout=_of_release(outcome.stdout)[0])
+            if succeeded(outcome)
+            else outcome
+        )
     except _NO_RELEASE:
-        return replace(outcome, stdout=b"")  # no objects, so it differs from the render that was previewed
+        # no objects, so it differs from the render that was previewed
+        return replace(outcome, stdout=b"")
 
 
 def plainly(client: HelmClient, running: Running) -> tuple[Outcome, RenderMode]:
@@ -107,7 +119,13 @@ class SecondRender:
 
     @classmethod
     def start(
-        cls, client: HelmClient, first: Sequence[Manifest], mode: RenderMode, *, pending: bool, suspect: bool = False
+        cls,
+        client: HelmClient,
+        first: Sequence[Manifest],
+        mode: RenderMode,
+        *,
+        pending: bool,
+        suspect: bool = False,
     ) -> "SecondRender":
         """Begin to render, if the chart may give something else than ``first``.
 
@@ -115,7 +133,9 @@ class SecondRender:
         """
         names_revision = inputs.names_revision(client) if mode.upgrade else False
         numbered = (
-            revisions.has_numbered_run(first, client.target.release) if names_revision is None else names_revision
+            revisions.has_numbered_run(first, client.target.release)
+            if names_revision is None
+            else names_revision
         )
         if not numbered and not pending:
             return cls(client, first, mode)
@@ -129,7 +149,11 @@ class SecondRender:
         if mode.new_kinds:
             return cls(client, first, mode, lambda: run(client, mode))
         probe = not numbered and names_revision is None and suspect
-        command = client.commands.dry_upgrade() if numbered or probe else client.commands.second_render(mode)
+        command = (
+            client.commands.dry_upgrade()
+            if numbered or probe
+            else client.commands.second_render(mode)
+        )
         running = client.start(replace(command, tried=probe))
         return cls(client, first, mode, running.wait, numbered, probe, may_draw, reads_clock)
 
@@ -139,13 +163,16 @@ class SecondRender:
         if self.probe and outcome is not None and not (succeeded(outcome) and outcome.stdout):
             stand_in = self.client.start(self.client.commands.second_render(self.mode))
             return replace(self, wait=stand_in.wait, probe=False).finish()
-        if outcome is None or (succeeded(outcome) and not outcome.stdout):  # an older recording holds no second render
+        # an older recording holds no second render
+        if outcome is None or (succeeded(outcome) and not outcome.stdout):
             return DrawnValues(self.first)
         second = self._read(outcome)
         if isinstance(second, Reason):
             return second
         drawn = random_values.between(self.first, second.items, second.revision)
-        if (self.numbered or self.probe) and revisions.changes_objects(self.first, second, may_draw=self.may_draw):
+        if (self.numbered or self.probe) and revisions.changes_objects(
+            self.first, second, may_draw=self.may_draw
+        ):
             drawn = self._for_revision(second) or drawn
         if isinstance(drawn, DrawnValues) and drawn.paths:
             return replace(drawn, inputs=inputs.digest(self.client))
@@ -168,7 +195,9 @@ class SecondRender:
         )
         if isinstance(drawn, Reason):
             return drawn
-        return replace(drawn, by_revision=revisions.differing_objects(drawn.marked(self.first), drawn.items))
+        return replace(
+            drawn, by_revision=revisions.differing_objects(drawn.marked(self.first), drawn.items)
+        )
 
     def _read(self, outcome: Outcome) -> Render | Reason:
         is_dry_run = self.numbered or self.probe
@@ -185,7 +214,11 @@ class SecondRender:
 
 
 def _holds_a_time(items: Sequence[Manifest]) -> bool:
-    return any(_A_TIME.search(str(item.tree)) for item in items if item.object.kind != "CustomResourceDefinition")
+    return any(
+        _A_TIME.search(str(item.tree))
+        for item in items
+        if item.object.kind != "CustomResourceDefinition"
+    )
 
 
 def _of_release(printed: bytes) -> tuple[bytes, int]:

@@ -84,7 +84,9 @@ class Migration:
     @property
     def open_to_defaults(self) -> frozenset[Path]:
         """The doomed paths at which a default could stand afterwards."""
-        return frozenset(p for p in self.doomed if not (self.live.is_secret or _without_default(self.live, p)))
+        return frozenset(
+            p for p in self.doomed if not (self.live.is_secret or _without_default(self.live, p))
+        )
 
 
 def _without_default(live: LiveObject, path: Path) -> bool:
@@ -96,7 +98,9 @@ def _without_default(live: LiveObject, path: Path) -> bool:
 def migration_of(live: LiveObject, manifest: Manifest, manager: str) -> Migration | None:
     """Return what the deploy would migrate of ``live``, or None. Raises :class:`~.managed_fields.UnreadableFields`."""
     entries = entries_of(live)
-    names = {entry.manager for entry in entries if is_client_side(entry) and entry.subresource is None}
+    names = {
+        entry.manager for entry in entries if is_client_side(entry) and entry.subresource is None
+    }
     if not names:
         return None
     moved = [
@@ -104,23 +108,36 @@ def migration_of(live: LiveObject, manifest: Manifest, manager: str) -> Migratio
         for entry in entries
         if entry.operation == "Update" and entry.subresource is None and entry.manager in names
     ]
-    same_version = [Held.of(entry, live) for entry in moved if entry.api_version == manifest.api_version]
-    others = [Held.of(entry, live) for entry in entries if entry not in moved and not entry.applied_by(manager)]
+    same_version = [
+        Held.of(entry, live) for entry in moved if entry.api_version == manifest.api_version
+    ]
+    others = [
+        Held.of(entry, live)
+        for entry in entries
+        if entry not in moved and not entry.applied_by(manager)
+    ]
     stated = with_string_data(manifest.tree) if live.is_secret else manifest.tree
     # kubectl keeps its copy of the manifest up to date, as long as it applies under its own name.
-    kept = (_KEPT.get((live.group, live.kind), ()), LAST_APPLIED_PATH if manager == DEFAULT_MANAGER else ())
+    kept = (
+        _KEPT.get((live.group, live.kind), ()),
+        LAST_APPLIED_PATH if manager == DEFAULT_MANAGER else (),
+    )
     fields = tuple(held.entry.fields for held in same_version)
     in_manifest = Counterparts(fields, live.tree, stated)
     doomed = frozenset(
         path
         for held in same_version
         for path in held.explicit
-        if path not in kept and not any(other.holds(path) for other in others) and in_manifest.find(path) is MISSING
+        if path not in kept
+        and not any(other.holds(path) for other in others)
+        and in_manifest.find(path) is MISSING
     )
     if not doomed:
         return None
     everyone = [Held.of(entry, live) for entry in entries]
-    unheld = frozenset(p for p in _below_metadata(live.tree) if not any(held.holds(p) for held in everyone))
+    unheld = frozenset(
+        p for p in _below_metadata(live.tree) if not any(held.holds(p) for held in everyone)
+    )
     staying = (*kept, *(path for other in others for path in other.explicit))
     shared = {path[:length] for path in staying for length in range(1, len(path))}
     whole = doomed - shared
@@ -150,18 +167,28 @@ def after_migration(migration: Migration, merged: Any, probe: Any) -> Any:
         if default is not MISSING and _is_allocated(migration.live, path):
             continue
         actions[place] = _Action(default, whole=path in migration.whole)
-        if default is not MISSING and default is not None and not same(default, at_path(merged, place)):
+        if (
+            default is not MISSING
+            and default is not None
+            and not same(default, at_path(merged, place))
+        ):
             retyped.add(place[:-1])
     if retyped:
         actions.update(_consequences(migration, merged, probe))
     after = _rebuilt(merged, (), actions)
-    for path in retyped:  # the server sets more along with such a default: a rolling update, node ports
+    # the server sets more along with such a default: a rolling update, node ports
+    for path in retyped:
         _fill(at_path(after, path), at_path(probe, path), reduce(_below, path, fields))
-    return _counted(after, merged) if (migration.live.group, migration.live.kind) == _DAEMON_SET else after
+    return (
+        _counted(after, merged)
+        if (migration.live.group, migration.live.kind) == _DAEMON_SET
+        else after
+    )
 
 
 def _is_allocated(live: LiveObject, path: Path) -> bool:
-    if (live.group, live.kind) == ("batch", "Job"):  # one without labels has those of its template, its uid among them
+    # one without labels has those of its template, its uid among them
+    if (live.group, live.kind) == ("batch", "Job"):
         return path[:2] == ("metadata", "labels") and same(
             at_path(live.tree, path), at_path(live.tree, _TEMPLATE + path)
         )
@@ -191,7 +218,9 @@ def _consequences(migration: Migration, merged: Any, probe: Any) -> dict[Path, "
     # The probe leaves out what only one object can have.
     kept = [Counterparts(fields, live, tree) for tree in (probe, migration.manifest.tree)]
     gone = (path for path in migration.unheld if all(tree.find(path) is MISSING for tree in kept))
-    places = [place for place in map(Counterparts(fields, live, merged).place, gone) if place is not None]
+    places = [
+        place for place in map(Counterparts(fields, live, merged).place, gone) if place is not None
+    ]
     rest = {key: node for key, node in comparable(merged).items() if key not in _IDENTITY}
     places.extend(_filled_in(rest, [live, migration.manifest.tree, probe], fields))
     return {place: _Action(MISSING, whole=True) for place in places}
@@ -202,10 +231,14 @@ def _filled_in(node: Any, others: list[Any], fields: _Fields, at: Path = ()) -> 
     if isinstance(node, dict):
         for key, child in node.items():
             there = [other[key] for other in others if isinstance(other, dict) and key in other]
-            yield from _filled_in(child, there, _below(fields, key), (*at, key)) if there else [(*at, key)]
+            yield from (
+                _filled_in(child, there, _below(fields, key), (*at, key)) if there else [(*at, key)]
+            )
     elif isinstance(node, list) and (keys := _keys_of_items(fields)):
         for number, item in enumerate(node):
-            there = [match for other in others if (match := _same_item(item, other, keys)) is not None]
+            there = [
+                match for other in others if (match := _same_item(item, other, keys)) is not None
+            ]
             yield from _filled_in(item, there, _below(fields, 0), (*at, number)) if there else ()
 
 
@@ -225,7 +258,12 @@ def _below(fields: _Fields, step: str | int) -> _Fields:
     """Return the managed fields below a field, or below any item of a list."""
     if isinstance(step, str):
         return [dict(mapping(known[f"f:{step}"])) for known in fields if f"f:{step}" in known]
-    return [dict(mapping(below)) for known in fields for name, below in known.items() if name.startswith("k:")]
+    return [
+        dict(mapping(below))
+        for known in fields
+        for name, below in known.items()
+        if name.startswith("k:")
+    ]
 
 
 def _keys_of_items(fields: _Fields) -> tuple[str, ...]:
@@ -237,7 +275,14 @@ def _keys_of_items(fields: _Fields) -> tuple[str, ...]:
 def _same_item(item: Any, other: Any, keys: tuple[str, ...]) -> Any:
     """Return the item of another list that has the same keys; a key that is left out has its default."""
     values = [mapping(item).get(key, KEY_DEFAULTS.get(key)) for key in keys]
-    return next((m for m in items(other) if [mapping(m).get(k, KEY_DEFAULTS.get(k)) for k in keys] == values), None)
+    return next(
+        (
+            m
+            for m in items(other)
+            if [mapping(m).get(k, KEY_DEFAULTS.get(k)) for k in keys] == values
+        ),
+        None,
+    )
 
 
 @dataclass(frozen=True, slots=True)
@@ -254,10 +299,16 @@ def _rebuilt(node: Any, at: Path, actions: dict[Path, _Action]) -> Any:
         return action.default
     if isinstance(node, dict):
         rest: Any = {
-            key: new for key, child in node.items() if (new := _rebuilt(child, (*at, key), actions)) is not MISSING
+            key: new
+            for key, child in node.items()
+            if (new := _rebuilt(child, (*at, key), actions)) is not MISSING
         }
     elif isinstance(node, list):
-        rest = [new for n, child in enumerate(node) if (new := _rebuilt(child, (*at, n), actions)) is not MISSING]
+        rest = [
+            new
+            for n, child in enumerate(node)
+            if (new := _rebuilt(child, (*at, n), actions)) is not MISSING
+        ]
     else:
         return node
     return action.default if action is not None and not rest else rest

@@ -32,10 +32,17 @@ def ask_defaults(kubectl: Kubectl, migrations: list[Migration]) -> dict[str, Liv
             break
         group = waiting.pop(0)
         found, refused = _asked(kubectl, [item.manifest for item in group])
-        answers |= {item.live.address: found[number] for number, item in enumerate(group) if number in found}
+        answers |= {
+            item.live.address: found[number] for number, item in enumerate(group) if number in found
+        }
         if not found and len(group) > 1:
-            others, half = [item for number, item in enumerate(group) if number not in refused], len(group) // 2
-            waiting += filter(None, [others] if len(others) < len(group) else [group[:half], group[half:]])
+            others, half = (
+                [item for number, item in enumerate(group) if number not in refused],
+                len(group) // 2,
+            )
+            waiting += filter(
+                None, [others] if len(others) < len(group) else [group[:half], group[half:]]
+            )
     return answers
 
 
@@ -46,11 +53,17 @@ def are_valid_alone(kubectl: Kubectl, manifests: list[Manifest]) -> bool:
 
 def _asked(kubectl: Kubectl, manifests: list[Manifest]) -> tuple[dict[int, LiveObject], set[int]]:
     """Return the answers by the numbers of their probes, and the numbers that an error names."""
-    documents = (json.dumps(probe_of(manifest, number)) + "\n" for number, manifest in enumerate(manifests))
+    documents = (
+        json.dumps(probe_of(manifest, number)) + "\n" for number, manifest in enumerate(manifests)
+    )
     kubectl.commands.write(PROBE, "---\n".join(documents).encode())
     outcome = kubectl.run(kubectl.commands.probe_defaults())
     kubectl.commands.remove(PROBE)
-    found = {int(name[1]): live for live in read_stream(outcome.stdout) if (name := _NUMBERED.match(live.name))}
+    found = {
+        int(name[1]): live
+        for live in read_stream(outcome.stdout)
+        if (name := _NUMBERED.match(live.name))
+    }
     errors = (line for line in outcome.stderr.splitlines() if not line.startswith("Warning:"))
     return found, {int(number) for line in errors for number in _NUMBERED.findall(line)}
 
@@ -79,7 +92,10 @@ def _unallocated(spec: Tree) -> Tree:
     if "None" not in (spec.get("clusterIP"), *items(spec.get("clusterIPs"))):
         spec = _without(spec, "clusterIP", "clusterIPs")
     if spec.get("type") in ("NodePort", "LoadBalancer"):
-        spec = {**spec, "ports": [_without(mapping(port), "nodePort") for port in items(spec.get("ports"))]}
+        spec = {
+            **spec,
+            "ports": [_without(mapping(port), "nodePort") for port in items(spec.get("ports"))],
+        }
     if (spec.get("type"), spec.get("externalTrafficPolicy")) == ("LoadBalancer", "Local"):
         spec = _without(spec, "healthCheckNodePort")
     return spec

@@ -19,7 +19,12 @@ from sluiceway.adapters.kubernetes.managed_fields import (
     entries_of,
     with_entries,
 )
-from sluiceway.adapters.kubernetes.object_changes import LAST_APPLIED, LAST_APPLIED_PATH, differing, was_applied
+from sluiceway.adapters.kubernetes.object_changes import (
+    LAST_APPLIED,
+    LAST_APPLIED_PATH,
+    differing,
+    was_applied,
+)
 from sluiceway.adapters.kubernetes.objects import LiveObject, is_built_in, items, mapping
 from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.paths import Path
@@ -49,7 +54,9 @@ class Removals:
     def sides_of(self, live: LiveObject, diff: ObjectDiff | None) -> tuple[Any, Any]:
         """Return any object before and after the deploy, with the removals."""
         if diff is None or diff.live is None:
-            return live.tree, self.sides[live.address][1] if live.address in self.sides else live.tree
+            return live.tree, self.sides[live.address][
+                1
+            ] if live.address in self.sides else live.tree
         shown = (diff.live.tree, diff.either.tree)
         return shown if live.is_secret else self.sides.get(live.address, shown)
 
@@ -86,16 +93,26 @@ def _with_managed_fields(kubectl: Kubectl, pairs: list[Pair]) -> list[Pair] | Fa
     diffs = run_diff(kubectl, Commands.diff_with_holders) if bare else []
     if isinstance(diffs, Failure):
         return diffs
-    entries = {diff.merged.address: diff.merged.metadata.get("managedFields") for diff in diffs if diff.merged}
+    entries = {
+        diff.merged.address: diff.merged.metadata.get("managedFields")
+        for diff in diffs
+        if diff.merged
+    }
 
     def tracked(live: LiveObject) -> LiveObject:
-        made_up = [entry for entry in items(entries.get(live.address)) if mapping(entry).get("manager") == MADE_UP]
+        made_up = [
+            entry
+            for entry in items(entries.get(live.address))
+            if mapping(entry).get("manager") == MADE_UP
+        ]
         return with_entries(live, made_up)
 
     return [replace(p, live=tracked(p.live)) if p.live and p.address in bare else p for p in pairs]
 
 
-def _migrations(pairs: list[Pair], manager: str, notes: list[str]) -> Iterator[tuple[Migration, ObjectDiff | None]]:
+def _migrations(
+    pairs: list[Pair], manager: str, notes: list[str]
+) -> Iterator[tuple[Migration, ObjectDiff | None]]:
     """Yield each object that the deploy migrates, with its diff where that has both sides."""
     for each in pairs:
         try:
@@ -112,7 +129,8 @@ def _without_what_comes_back(item: Migration, shown: ObjectDiff | None) -> Migra
     """Spare the probe where it is known what it would say: all that goes was filled in, and is filled in alike."""
     live = item.live
     known = (
-        item.managers == {_CLIENT_SIDE}  # another one may hold what somebody wrote and the annotation lacks
+        # another one may hold what somebody wrote and the annotation lacks
+        item.managers == {_CLIENT_SIDE}
         and is_built_in(live.group)
         and live.kind not in _INTERTWINED
         and not (shown and any(path[0] != "metadata" for path in shown.changed_paths()))
@@ -127,7 +145,9 @@ def _may_lose(item: Migration, merged: Any) -> bool:
     if paths & (migration.was_stated(item) | _added_by_others(item)):
         return True
     places = map(Counterparts(item.fields, item.live.tree, merged).place, paths)
-    return is_built_in(item.live.group) and not all(is_filled_in(merged, place) for place in places if place)
+    return is_built_in(item.live.group) and not all(
+        is_filled_in(merged, place) for place in places if place
+    )
 
 
 def _added_by_others(item: Migration) -> set[Path]:
@@ -140,7 +160,9 @@ def _added_by_others(item: Migration) -> set[Path]:
 
 def _would_jam(item: Migration) -> bool:
     """Tell whether the stack would come to hold what it can't let go: the deploy would fail, and each preview since."""
-    return (item.live.group, item.live.kind) in _FIXED and any(path[0] == "spec" for path in _added_by_others(item))
+    return (item.live.group, item.live.kind) in _FIXED and any(
+        path[0] == "spec" for path in _added_by_others(item)
+    )
 
 
 def _jammed(objects: str) -> Reason:
@@ -153,7 +175,9 @@ def _jammed(objects: str) -> Reason:
     )
 
 
-def _settle(item: Migration, shown: ObjectDiff | None, probes: Mapping[str, LiveObject], result: Removals) -> None:
+def _settle(
+    item: Migration, shown: ObjectDiff | None, probes: Mapping[str, LiveObject], result: Removals
+) -> None:
     live, by_others = item.live, _added_by_others(item)
     probe = probes[live.address].tree if live.address in probes else MISSING
     before, merged = shown.whole() if shown and not live.is_secret else (live.tree, live.tree)

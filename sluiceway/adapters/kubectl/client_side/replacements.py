@@ -31,10 +31,16 @@ _KEEPS_THE_ANNOTATION: Tree = {
 """The entry that kubectl adds when it moves a client-side one to its own name."""
 
 
-def find_replacements(kubectl: Kubectl, refused: Iterable[Pair]) -> Iterator[tuple[Manifest, ObjectDiff]]:
+def find_replacements(
+    kubectl: Kubectl, refused: Iterable[Pair]
+) -> Iterator[tuple[Manifest, ObjectDiff]]:
     """Yield those of the refused objects that only their client-side entry makes invalid, each with its diff."""
     manager = kubectl.target.manager
-    asked = [(it.manifest, it.live) for it in refused if it.live and not it.live.is_secret and _moved(it.live, manager)]
+    asked = [
+        (it.manifest, it.live)
+        for it in refused
+        if it.live and not it.live.is_secret and _moved(it.live, manager)
+    ]
     if not asked:
         return
     command = kubectl.only(manifest for manifest, _ in asked).commands.apply_dry_client_side()
@@ -45,9 +51,13 @@ def find_replacements(kubectl: Kubectl, refused: Iterable[Pair]) -> Iterator[tup
                 yield manifest, ObjectDiff(live, after, forced=True)
 
 
-def move_entries(kubectl: Kubectl, manifests: Sequence[Manifest], shown: Mapping[str, frozenset[str]]) -> Reason | None:
+def move_entries(
+    kubectl: Kubectl, manifests: Sequence[Manifest], shown: Mapping[str, frozenset[str]]
+) -> Reason | None:
     """Give the stack the client-side entries, and compare the diff that is possible then with the fields ``shown``."""
-    if reason := patch_managed_fields(kubectl, manifests, lambda live: _moved(live, kubectl.target.manager)):
+    if reason := patch_managed_fields(
+        kubectl, manifests, lambda live: _moved(live, kubectl.target.manager)
+    ):
         return reason
     kubectl = kubectl.only(manifests)
     diffs = run_diff(kubectl, Commands.diff_with_holders)
@@ -56,7 +66,9 @@ def move_entries(kubectl: Kubectl, manifests: Sequence[Manifest], shown: Mapping
     for diff in diffs:
         address, real = diff.either.address, set(map(write_path, diff.changed_paths()))
         if fields := listed(
-            sorted(real.symmetric_difference(shown.get(address, ())) - set(map(write_path, FOLLOWERS)))
+            sorted(
+                real.symmetric_difference(shown.get(address, ())) - set(map(write_path, FOLLOWERS))
+            )
         ):
             return Reason(
                 "preparation-failed",
@@ -70,14 +82,24 @@ def move_entries(kubectl: Kubectl, manifests: Sequence[Manifest], shown: Mapping
 def _others_keep_more(live: LiveObject, after: LiveObject) -> bool:
     """Tell whether another manager holds something that goes: only a client-side apply would take that out."""
     others = (entry for entry in entries_of(live) if not is_client_side(entry))
-    return any(compare(after.tree, entry.fields, live.tree, built_in=False).unstated for entry in others)
+    return any(
+        compare(after.tree, entry.fields, live.tree, built_in=False).unstated for entry in others
+    )
 
 
 def _moved(live: LiveObject, manager: str) -> list[Tree] | None:
     """Return the managed fields with the client-side entry as the stack's; None unless that is a plain renaming."""
     entries, nodes = entries_of(live), list(items(live.metadata.get("managedFields")))
     found = [entry for entry in entries if is_client_side(entry) and deploys(entry)]
-    if len(found) != 1 or found[0].api_version != live.api_version or any(it.applied_by(manager) for it in entries):
+    if (
+        len(found) != 1
+        or found[0].api_version != live.api_version
+        or any(it.applied_by(manager) for it in entries)
+    ):
         return None
     own = {**nodes.pop(entries.index(found[0])), "manager": manager, "operation": "Apply"}
-    return [*nodes, own, *([{**own, **_KEEPS_THE_ANNOTATION}] if manager == DEFAULT_MANAGER else [])]
+    return [
+        *nodes,
+        own,
+        *([{**own, **_KEEPS_THE_ANNOTATION}] if manager == DEFAULT_MANAGER else []),
+    ]

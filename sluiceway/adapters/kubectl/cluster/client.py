@@ -36,7 +36,11 @@ class Kubectl:
     def at(cls, place: Workplace) -> "Kubectl":
         """Set kubectl up for the stack of ``place``."""
         target = Target.of(place.stack)
-        return cls(place, target, Commands(target, working_directory(place.stack, place.root), place.private))
+        return cls(
+            place,
+            target,
+            Commands(target, working_directory(place.stack, place.root), place.private),
+        )
 
     @property
     def objects(self) -> tuple[Manifest, ...]:
@@ -49,7 +53,9 @@ class Kubectl:
 
     def forcing(self) -> "Kubectl":
         """Return the same with ``--force-conflicts``."""
-        return replace(self, commands=replace(self.commands, target=replace(self.target, force_conflicts=True)))
+        return replace(
+            self, commands=replace(self.commands, target=replace(self.target, force_conflicts=True))
+        )
 
     def only(self, objects: Iterable[ObjectRef]) -> "Kubectl":
         """Write some of the objects to a file, byte for byte, and return a kubectl for it until the next call."""
@@ -67,14 +73,18 @@ class Kubectl:
         """Run a command to its end."""
         return self.place.runner.run(command)
 
-    def get(self, command: Command, what: str, doing: str = "kubectl get") -> list[LiveObject] | Reason:
+    def get(
+        self, command: Command, what: str, doing: str = "kubectl get"
+    ) -> list[LiveObject] | Reason:
         """Run a ``get`` and return its objects. ``what`` and ``doing`` name them and the command in an error."""
         outcome = self.run(command)
         return read_objects(outcome.stdout, what) if succeeded(outcome) else failed(outcome, doing)
 
     def conceal_live(self, objects: Iterable[LiveObject]) -> None:
         """Conceal what live Secrets hold: an old value can stand in an annotation that kubectl does not mask."""
-        self.place.conceal(value for live in objects if live.is_secret for value in values_of_secret(live.tree))
+        self.place.conceal(
+            value for live in objects if live.is_secret for value in values_of_secret(live.tree)
+        )
 
     def content(self) -> str:
         """Return the text of the file that ``commands`` name."""

@@ -101,14 +101,18 @@ def read_hunks(content: str) -> Iterator[Hunk]:
 def _expect_header(lines: list[str], at: int, number: int) -> None:
     for offset, start in enumerate(("--- ", "+++ ")):
         if at + offset >= len(lines) or not lines[at + offset].startswith(start):
-            raise UnreadableDiff(_place(at + offset, number), f"a line that starts with {start.strip()!r}")
+            raise UnreadableDiff(
+                _place(at + offset, number), f"a line that starts with {start.strip()!r}"
+            )
 
 
 def _hunk(lines: list[str], at: int, number: int) -> tuple[int, Hunk]:
     header = _HUNK.match(lines[at]) if at < len(lines) else None
     if header is None:
         raise UnreadableDiff(_place(at, number), "the header of a hunk")
-    old_start, old_left, new_start, new_left = (int(group) if group else 1 for group in header.groups())
+    old_start, old_left, new_start, new_left = (
+        int(group) if group else 1 for group in header.groups()
+    )
     if old_start != (1 if old_left else 0) or new_start != (1 if new_left else 0):
         raise UnreadableDiff(_place(at, number), "a hunk that holds the whole object, from line 1")
     live: list[str] = []
@@ -164,5 +168,7 @@ def _side(tree: Any, number: int, name: str) -> LiveObject | None:
     if tree is None:
         return None
     if not isinstance(tree, dict) or not LiveObject(tree).is_object:
-        raise UnreadableDiff(f"object {number} of the diff, {name} side", "an object with apiVersion, kind and name")
+        raise UnreadableDiff(
+            f"object {number} of the diff, {name} side", "an object with apiVersion, kind and name"
+        )
     return LiveObject(tree)

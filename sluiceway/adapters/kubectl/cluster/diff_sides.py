@@ -35,9 +35,14 @@ _BELOW = frozenset({"  ", " ", ""})
 def load_sides(live: str, merged: str) -> tuple[Any, Any]:
     """Return both sides as trees, without the blocks that are equal. Raises ``UnreadableYAML``."""
     try:
-        narrowed = _narrowed((_lines(live), _lines(merged)), 0, _KEPT) if _plain(live) and _plain(merged) else None
+        narrowed = (
+            _narrowed((_lines(live), _lines(merged)), 0, _KEPT)
+            if _plain(live) and _plain(merged)
+            else None
+        )
     except goyaml.UnreadableYAML:
-        narrowed = None  # the block alone can't be read; the whole text says whether it can, and at which line not
+        # the block alone can't be read; the whole text says whether it can, and at which line not
+        narrowed = None
     return narrowed if narrowed is not None else (load_whole(live), load_whole(merged))
 
 
@@ -54,7 +59,9 @@ def _lines(content: str) -> list[str]:
     return content.removesuffix("\n").split("\n")
 
 
-def _narrowed(sides: tuple[_Block, _Block], indent: int, kept: _Keep) -> tuple[dict[str, Any], dict[str, Any]] | None:
+def _narrowed(
+    sides: tuple[_Block, _Block], indent: int, kept: _Keep
+) -> tuple[dict[str, Any], dict[str, Any]] | None:
     """Return two maps without their equal blocks; None when the text is not plain blocks of this indentation."""
     old, new = _blocks(sides[0], indent), _blocks(sides[1], indent)
     if old is None or new is None:
@@ -72,7 +79,9 @@ def _narrowed(sides: tuple[_Block, _Block], indent: int, kept: _Keep) -> tuple[d
     return before, after
 
 
-def _read(key: str, blocks: tuple[_Block | None, _Block | None], indent: int, kept: _Keep) -> tuple[Any, Any]:
+def _read(
+    key: str, blocks: tuple[_Block | None, _Block | None], indent: int, kept: _Keep
+) -> tuple[Any, Any]:
     mine, theirs = blocks
     if mine and theirs and _is_map(mine, indent) and _is_map(theirs, indent):
         narrowed = _narrowed((mine[1:], theirs[1:]), indent + 2, kept)
@@ -104,7 +113,9 @@ def _blocks(lines: list[str], indent: int) -> dict[str, _Block] | None:
     block: _Block = []
     for line in lines:
         edge = line[indent - 1 : indent + 1] if indent else f" {line[:1]}"
-        if block and (edge in _BELOW or (edge == " -" and line[indent + 1 : indent + 2] in ("", " "))):
+        if block and (
+            edge in _BELOW or (edge == " -" and line[indent + 1 : indent + 2] in ("", " "))
+        ):
             block.append(line)
             continue
         found = _KEY.match(line)

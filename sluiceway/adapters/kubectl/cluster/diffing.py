@@ -37,7 +37,9 @@ T = TypeVar("T")
 def at_once(kubectl: Kubectl) -> int:
     """Return how many objects a diff asks about at once: as the options say, else by the size of the set."""
     count = len(kubectl.objects)
-    return kubectl.target.concurrency or (min(count, MOST, kubectl.place.requests) if count >= FEW else 1)
+    return kubectl.target.concurrency or (
+        min(count, MOST, kubectl.place.requests) if count >= FEW else 1
+    )
 
 
 def diff(kubectl: Kubectl, ask: Ask, *, any_conflict: bool = False) -> Outcome:
@@ -45,7 +47,9 @@ def diff(kubectl: Kubectl, ask: Ask, *, any_conflict: bool = False) -> Outcome:
     return diff_beside(kubectl, ask, lambda: None, any_conflict=any_conflict)[0]
 
 
-def diff_beside(kubectl: Kubectl, ask: Ask, read: Callable[[], T], *, any_conflict: bool = False) -> tuple[Outcome, T]:
+def diff_beside(
+    kubectl: Kubectl, ask: Ask, read: Callable[[], T], *, any_conflict: bool = False
+) -> tuple[Outcome, T]:
     """Run a diff of the set, and meanwhile ``read``; return what both gave.
 
     Of several errors kubectl prints the fastest, so a diff that fails is taken again one by one. With ``any_conflict``
@@ -84,7 +88,10 @@ def _first_refusal(kubectl: Kubectl, ask: Ask, count: int) -> Outcome | None:
     while size > _SEARCHED_IN_TURN:
         first, *rest = documents.cut(content, 2)
         with _in_parts(kubectl, ask, first, count) as command:
-            passed = kubectl.run(replace(command, tried=True, shown=False)).exit_code in (0, _DIFFERS)
+            passed = kubectl.run(replace(command, tried=True, shown=False)).exit_code in (
+                0,
+                _DIFFERS,
+            )
         content, size = "".join(rest) if passed and rest else first, size // 2
     with _in_parts(kubectl, ask, content, 1) as command:
         outcome = kubectl.run(replace(command, shown=False))
@@ -94,5 +101,7 @@ def _first_refusal(kubectl: Kubectl, ask: Ask, count: int) -> Outcome | None:
 @contextmanager
 def _in_parts(kubectl: Kubectl, ask: Ask, content: str, count: int) -> Iterator[Command]:
     """Keep ``content`` in ``count`` files, and give the diff of them."""
-    with kubectl.commands.holding(PARTS, [part.encode() for part in documents.deal(content, count)]):
+    with kubectl.commands.holding(
+        PARTS, [part.encode() for part in documents.deal(content, count)]
+    ):
         yield ask(replace(kubectl.commands.at_once(count), file=PARTS))

@@ -43,7 +43,9 @@ PATCH_TRIES = 5
 """Right after an apply controllers write the status, and each write makes the cluster refuse a patch."""
 
 
-def to_list(manifests: Iterable[Manifest], concurrency: int | None = None) -> dict[str | None, list[Manifest]]:
+def to_list(
+    manifests: Iterable[Manifest], concurrency: int | None = None
+) -> dict[str | None, list[Manifest]]:
     """Return the objects that are read by listing their kinds, by the namespace as written."""
     groups: dict[tuple[str | None, str], list[Manifest]] = {}
     for manifest in manifests:
@@ -71,15 +73,24 @@ def read_set(kubectl: Kubectl) -> Readings | Failure:
     if count == 1:
         return _with_key(kubectl, [kubectl.run(commands.get_set(key=True))], [])
     # Pieces of the set itself, not its names: what kubectl finds in it is held against what we found.
-    with commands.holding(PIECES, [piece.encode() for piece in documents.cut(kubectl.content(), count)]) as files:
+    with commands.holding(
+        PIECES, [piece.encode() for piece in documents.cut(kubectl.content(), count)]
+    ) as files:
         return _with_key(kubectl, _side_by_side(kubectl, _gets(kubectl, files, key=True)), [])
 
 
-def _by_lists(kubectl: Kubectl, groups: dict[str | None, list[Manifest]]) -> Readings | Failure | None:
+def _by_lists(
+    kubectl: Kubectl, groups: dict[str | None, list[Manifest]]
+) -> Readings | Failure | None:
     """List ``groups``, and read the other objects by name; None where a list is refused."""
-    lists = [kubectl.commands.get_list(dict.fromkeys(map(resource_of, group)), at) for at, group in groups.items()]
+    lists = [
+        kubectl.commands.get_list(dict.fromkeys(map(resource_of, group)), at)
+        for at, group in groups.items()
+    ]
     in_lists = {manifest.identity for group in groups.values() for manifest in group}
-    with _naming(kubectl, [manifest for manifest in kubectl.manifests if manifest.identity not in in_lists]) as files:
+    with _naming(
+        kubectl, [manifest for manifest in kubectl.manifests if manifest.identity not in in_lists]
+    ) as files:
         outcomes = _side_by_side(kubectl, [*lists, *_gets(kubectl, files, key=True)])
         found: list[LiveObject] = []
         for group, outcome in zip(groups.values(), outcomes, strict=False):
@@ -87,11 +98,15 @@ def _by_lists(kubectl: Kubectl, groups: dict[str | None, list[Manifest]]) -> Rea
             if isinstance(objects, Reason):
                 return None
             wanted = {(m.api_version, m.kind, m.name) for m in group}
-            found.extend(live for live in objects if (live.api_version, live.kind, live.name) in wanted)
+            found.extend(
+                live for live in objects if (live.api_version, live.kind, live.name) in wanted
+            )
         return _with_key(kubectl, outcomes, found)
 
 
-def _with_key(kubectl: Kubectl, outcomes: Iterable[Outcome], listed: list[LiveObject]) -> Readings | Failure:
+def _with_key(
+    kubectl: Kubectl, outcomes: Iterable[Outcome], listed: list[LiveObject]
+) -> Readings | Failure:
     others = _joined(kubectl, outcomes)
     if isinstance(others, Failure):
         return others
@@ -128,7 +143,10 @@ def read_named(
 ) -> list[LiveObject] | Failure:
     """Read some objects, and conceal what the Secrets among them hold. ``tried`` and ``newer``: see ``Command``."""
     with _naming(kubectl, named) as files:
-        gets = [replace(get, tried=tried, newer=get.argv if newer else ()) for get in _gets(kubectl, files, key=False)]
+        gets = [
+            replace(get, tried=tried, newer=get.argv if newer else ())
+            for get in _gets(kubectl, files, key=False)
+        ]
         return read_live(kubectl, *gets)
 
 
@@ -203,7 +221,10 @@ def _patch(kubectl: Kubectl, live: LiveObject, entries: list[Tree] | None) -> Re
     if entries is None:
         return None
     values = {"managedFields": entries, "resourceVersion": live.resource_version}
-    patch = [{"op": "replace", "path": f"/metadata/{key}", "value": value} for key, value in values.items()]
+    patch = [
+        {"op": "replace", "path": f"/metadata/{key}", "value": value}
+        for key, value in values.items()
+    ]
     kubectl.commands.write(NAMED, names_file([ObjectRef.of(live)]))
     kubectl.commands.write(PATCH, json.dumps(patch).encode())
     outcome = kubectl.run(kubectl.commands.patch_named())
@@ -212,7 +233,9 @@ def _patch(kubectl: Kubectl, live: LiveObject, entries: list[Tree] | None) -> Re
 
 def names_file(named: Iterable[ObjectRef]) -> bytes:
     """Return a file that names objects and says nothing else of them."""
-    return json.dumps({"apiVersion": "v1", "kind": "List", "items": list(map(_stub, named))}).encode()
+    return json.dumps(
+        {"apiVersion": "v1", "kind": "List", "items": list(map(_stub, named))}
+    ).encode()
 
 
 def key_file(namespace: str | None, manifests: Iterable[Manifest]) -> bytes:
@@ -221,14 +244,20 @@ def key_file(namespace: str | None, manifests: Iterable[Manifest]) -> bytes:
     It is the one of the stack's ``namespace``, else of the first that the manifests write: the context's, which may be
     another where someone else deploys, counts only where the code names none.
     """
-    written = (m.namespace for m in manifests if m.namespace and not is_of_the_cluster(m.group, m.kind))
+    written = (
+        m.namespace for m in manifests if m.namespace and not is_of_the_cluster(m.group, m.kind)
+    )
     found = None if namespace else min(written, default=None)
     return json.dumps(_stub(ObjectRef("v1", "ConfigMap", found, KEY_OBJECT))).encode()
 
 
 def _stub(ref: ObjectRef) -> Tree:
     place = {"namespace": ref.namespace} if ref.namespace else {}
-    return {"apiVersion": ref.api_version, "kind": ref.kind, "metadata": {"name": ref.name, **place}}
+    return {
+        "apiVersion": ref.api_version,
+        "kind": ref.kind,
+        "metadata": {"name": ref.name, **place},
+    }
 
 
 def _objects(outcome: Outcome) -> list[LiveObject] | Reason:
@@ -239,8 +268,16 @@ def _objects(outcome: Outcome) -> list[LiveObject] | Reason:
 
 def _lacks_only_the_key(outcome: Outcome) -> bool:
     """Tell whether kubectl read all but the key of the seals, which this account may not read."""
-    errors = [line for line in outcome.stderr.splitlines() if line.startswith(("Error", "error", "Unable", "The "))]
-    return outcome.exit_code == 1 and bool(errors) and all(line.startswith(KEY_DENIED) for line in errors)
+    errors = [
+        line
+        for line in outcome.stderr.splitlines()
+        if line.startswith(("Error", "error", "Unable", "The "))
+    ]
+    return (
+        outcome.exit_code == 1
+        and bool(errors)
+        and all(line.startswith(KEY_DENIED) for line in errors)
+    )
 
 
 def resource_of(found: ObjectRef | LiveObject) -> str:

@@ -54,13 +54,20 @@ class Readings:
     def renewed(self, addresses: Collection[str], again: "Readings") -> "Readings":
         """Return these readings with what was read ``again`` of some objects, each in its old place."""
 
-        def merged(old: Iterable[T], new: Iterable[T], address: Callable[[T], str]) -> tuple[T, ...]:
+        def merged(
+            old: Iterable[T], new: Iterable[T], address: Callable[[T], str]
+        ) -> tuple[T, ...]:
             fresh = {address(each): each for each in new}
-            kept = (fresh.pop(address(each), None) if address(each) in addresses else each for each in old)
+            kept = (
+                fresh.pop(address(each), None) if address(each) in addresses else each
+                for each in old
+            )
             return (*filter(None, kept), *fresh.values())
 
         diffs = merged(self.diffs, again.diffs, lambda diff: diff.either.address)
-        return replace(self, diffs=diffs, live=merged(self.live, again.live, lambda live: live.address))
+        return replace(
+            self, diffs=diffs, live=merged(self.live, again.live, lambda live: live.address)
+        )
 
     def with_unchecked(self, diffs: Collection[ObjectDiff]) -> "Readings":
         """Return these readings with our own diffs of objects that kubectl was not asked about."""
@@ -83,9 +90,15 @@ def run_diff(kubectl: Kubectl, ask: diffing.Ask) -> list[ObjectDiff] | Failure:
     return read_diff_outcome(diffing.diff(kubectl, ask), kubectl.manifests)
 
 
-def read_diff_outcome(outcome: Outcome, manifests: tuple[Manifest, ...]) -> list[ObjectDiff] | Failure:
+def read_diff_outcome(
+    outcome: Outcome, manifests: tuple[Manifest, ...]
+) -> list[ObjectDiff] | Failure:
     """Read what ``kubectl diff`` ended with: 0 no differences, 1 differences, above 1 an error."""
-    if outcome.ended != "exited" or outcome.exit_code not in (0, 1) or (outcome.exit_code == 1 and not outcome.stdout):
+    if (
+        outcome.ended != "exited"
+        or outcome.exit_code not in (0, 1)
+        or (outcome.exit_code == 1 and not outcome.stdout)
+    ):
         return Failure(locate(failed(outcome, "kubectl diff"), manifests))
     if outcome.exit_code == 0:
         return Failure(unreadable("kubectl diff exited 0", "no output")) if outcome.stdout else []
@@ -129,24 +142,34 @@ class Pairing:
         """Return an object that the set holds twice, the later one first: with and without its namespace written."""
         seen: dict[str, Manifest] = {}
         for each in self.pairs:
-            if (each.live or each.created) and seen.setdefault(each.address, each.manifest) is not each.manifest:
+            if (each.live or each.created) and seen.setdefault(
+                each.address, each.manifest
+            ) is not each.manifest:
                 return each.manifest, seen[each.address]
         return None
 
 
 def pair(manifests: Sequence[Manifest], readings: Readings, home: str | None) -> Pairing:
     """Pair manifests with what was read. Where ``home`` is None only kubectl knows it, and its answers tell."""
-    new = tuple(diff.merged for diff in readings.diffs if diff.live is None and diff.merged is not None)
+    new = tuple(
+        diff.merged for diff in readings.diffs if diff.live is None and diff.merged is not None
+    )
     home = home or _home(manifests, by_name((*readings.live, *new)))
-    sides = [{ObjectRef.of(each).identity: each for each in reversed(side)} for side in (readings.live, new)]
+    sides = [
+        {ObjectRef.of(each).identity: each for each in reversed(side)}
+        for side in (readings.live, new)
+    ]
     diffs = {diff.either.address: diff for diff in readings.diffs}
     pairs = []
     for manifest in manifests:
         group, kind, namespace, name = manifest.identity
         live, created = (
-            side.get((group, kind, namespace or home, name)) or side.get((group, kind, None, name)) for side in sides
+            side.get((group, kind, namespace or home, name)) or side.get((group, kind, None, name))
+            for side in sides
         )
-        address = address_of(manifest.group, manifest.kind, manifest.namespace or home, manifest.name)
+        address = address_of(
+            manifest.group, manifest.kind, manifest.namespace or home, manifest.name
+        )
         address = found.address if (found := live or created) else address
         pairs.append(Pair(manifest, live, created, address, diffs.get(address)))
     return Pairing(tuple(pairs), readings, home)
@@ -166,8 +189,15 @@ def by_name(objects: Iterable[LiveObject]) -> _Named:
 def _home(manifests: Sequence[Manifest], named: _Named) -> str | None:
     """Return the namespace in which kubectl found an object that writes none, beside those that write one."""
     written = {(m.group, m.kind, m.name, m.namespace) for m in manifests}
-    silent = [live for m in manifests if not m.namespace for live in named.get((m.group, m.kind, m.name), [])]
+    silent = [
+        live
+        for m in manifests
+        if not m.namespace
+        for live in named.get((m.group, m.kind, m.name), [])
+    ]
     found = [live for live in silent if live.namespace]
-    free = [live for live in found if (live.group, live.kind, live.name, live.namespace) not in written]
+    free = [
+        live for live in found if (live.group, live.kind, live.name, live.namespace) not in written
+    ]
     places = {live.namespace for live in free or found}
     return places.pop() if len(places) == 1 else None

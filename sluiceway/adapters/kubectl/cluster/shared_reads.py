@@ -12,7 +12,12 @@ from dataclasses import dataclass, field
 from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
 from sluiceway.adapters.kubectl.cluster.json_output import read_objects
-from sluiceway.adapters.kubectl.cluster.live_objects import is_listable, key_file, resource_of, to_list
+from sluiceway.adapters.kubectl.cluster.live_objects import (
+    is_listable,
+    key_file,
+    resource_of,
+    to_list,
+)
 from sluiceway.adapters.kubectl.cluster.readings import Readings
 from sluiceway.adapters.kubectl.manifests.documents import Manifest
 from sluiceway.adapters.kubernetes.object_changes import was_applied
@@ -49,7 +54,11 @@ def shared_read(kubectl: Kubectl) -> Readings | None:
 
     So it has where a live object can put a change on the row that no diff shows: nothing would bear that out.
     """
-    if not kubectl.shares or to_list(kubectl.manifests) or not all(map(is_listable, kubectl.objects)):
+    if (
+        not kubectl.shares
+        or to_list(kubectl.manifests)
+        or not all(map(is_listable, kubectl.objects))
+    ):
         return None
     key = kubectl.place.shared.get(_key_of(kubectl))
     groups: dict[str | None, list[Manifest]] = {}
@@ -57,16 +66,23 @@ def shared_read(kubectl: Kubectl) -> Readings | None:
         groups.setdefault(each.namespace or kubectl.target.namespace, []).append(each)
     found: dict[object, LiveObject | None] = {}
     for namespace, group in groups.items():
-        there = kubectl.place.shared.setdefault(("lists", kubectl.target.context, namespace), _Namespace())
+        there = kubectl.place.shared.setdefault(
+            ("lists", kubectl.target.context, namespace), _Namespace()
+        )
         with there.lock:
             there.saved += PROCESS // len(groups)
             if key is not None and _has_listed(kubectl, there, namespace, map(resource_of, group)):
-                found |= {each.identity: there.lists[resource_of(each)][1].get(each.name) for each in group}
+                found |= {
+                    each.identity: there.lists[resource_of(each)][1].get(each.name)
+                    for each in group
+                }
     if key is None or len(found) < len(kubectl.objects):
         return None
     live = tuple(it for each in kubectl.objects if (it := found[each.identity]))
     return (
-        None if any(it.deletion_time or was_applied(it) for it in live) else Readings(live=live, key=key, shared=True)
+        None
+        if any(it.deletion_time or was_applied(it) for it in live)
+        else Readings(live=live, key=key, shared=True)
     )
 
 
@@ -77,14 +93,22 @@ def share_key(kubectl: Kubectl, key: str) -> None:
 
 
 def _key_of(kubectl: Kubectl) -> object:
-    return ("key", kubectl.target.cluster_flags(), key_file(kubectl.target.namespace, kubectl.manifests))
+    return (
+        "key",
+        kubectl.target.cluster_flags(),
+        key_file(kubectl.target.namespace, kubectl.manifests),
+    )
 
 
-def _has_listed(kubectl: Kubectl, there: _Namespace, namespace: str | None, kinds: Iterable[str]) -> bool:
+def _has_listed(
+    kubectl: Kubectl, there: _Namespace, namespace: str | None, kinds: Iterable[str]
+) -> bool:
     """Tell whether there are fresh lists of these kinds, after asking for those that are missing where that pays."""
     now = time.monotonic()
     there.lists = {kind: listed for kind, listed in there.lists.items() if now - listed[0] < FRESH}
-    missing: dict[str, dict[str, LiveObject]] = {kind: {} for kind in kinds if kind not in there.lists}
+    missing: dict[str, dict[str, LiveObject]] = {
+        kind: {} for kind in kinds if kind not in there.lists
+    }
     if not missing or there.saved < 0:
         return not missing
     outcome = kubectl.run(kubectl.commands.get_list(missing, namespace))

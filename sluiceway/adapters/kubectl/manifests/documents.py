@@ -23,7 +23,9 @@ RENDERED = " (rendered)"
 
 SEPARATOR = "---"
 _MARK = "\ufeff"
-_GO_SPACE = " \t\n\v\f\r\x85\xa0\u1680\u2028\u2029\u202f\u205f\u3000" + "".join(map(chr, range(0x2000, 0x200B)))
+_GO_SPACE = " \t\n\v\f\r\x85\xa0\u1680\u2028\u2029\u202f\u205f\u3000" + "".join(
+    map(chr, range(0x2000, 0x200B))
+)
 """What Go trims. Python's ``strip`` takes more, and YAML less."""
 _LINE_END = re.compile(rb"\r(?:\r?\n)?")
 """kubectl takes one CR from the end of a line, and its parser another."""
@@ -35,7 +37,11 @@ _COMMENTS = re.compile("(?:[ \t\r\n\x85\u2028\u2029]++|#[^\r\n\x85\u2028\u2029]*
 _END = re.compile(r"^\.\.\.(?=[ \t\n])", re.MULTILINE)
 _NO_OBJECT = "holds a document that is no object"
 _MORE = "holds more behind the end of a document: kubectl would drop it in silence"
-_BOMS = ((b"\xff\xfe", "UTF-16 or UTF-32"), (b"\xfe\xff", "UTF-16"), (b"\x00\x00\xfe\xff", "UTF-32"))
+_BOMS = (
+    (b"\xff\xfe", "UTF-16 or UTF-32"),
+    (b"\xfe\xff", "UTF-16"),
+    (b"\x00\x00\xfe\xff", "UTF-32"),
+)
 
 
 class RefusedManifest(Exception):
@@ -54,7 +60,12 @@ class RefusedManifest(Exception):
         """Return the failure of a preview that met it."""
         names = {"file": self.file, **({"line": str(self.line)} if self.line else {})}
         return Failure(
-            Reason("preparation-failed", str(self), "Mend the file; nothing was sent anywhere.", names=names)
+            Reason(
+                "preparation-failed",
+                str(self),
+                "Mend the file; nothing was sent anywhere.",
+                names=names,
+            )
         )
 
 
@@ -190,7 +201,9 @@ def decode(file: str, data: bytes) -> str:
     data = _LINE_END.sub(b"\n", data)
     nul = data.find(b"\0")
     if nul >= 0:
-        raise RefusedManifest(file, data.count(b"\n", 0, nul) + 1, "holds a NUL byte: save it as UTF-8 text")
+        raise RefusedManifest(
+            file, data.count(b"\n", 0, nul) + 1, "holds a NUL byte: save it as UTF-8 text"
+        )
     try:
         return data.decode("utf-8")
     except UnicodeDecodeError as error:
@@ -219,7 +232,8 @@ def split(file: str, content: str) -> Iterator[Document]:
     line = 1 + first.count("\n")
     for chunk in others:
         separator, _, body = chunk.partition("\n")
-        if not body.lstrip(_MARK).startswith(SEPARATOR):  # else the mark hides a separator, and is refused
+        # else the mark hides a separator, and is refused
+        if not body.lstrip(_MARK).startswith(SEPARATOR):
             body = body.lstrip(_MARK)
         yield Document(file, line + 1, body, _separator(file, line, separator))
         line += chunk.count("\n")
@@ -268,7 +282,9 @@ def _separator(file: str, line: int, written: str) -> str:
         raise RefusedManifest(file, line, _beside_separator(found[0]))
     rest = rest.lstrip(_GO_SPACE)
     if rest and not rest.startswith("#"):
-        raise RefusedManifest(file, line, "has a document separator with more than a comment behind it")
+        raise RefusedManifest(
+            file, line, "has a document separator with more than a comment behind it"
+        )
     if not rest.isprintable():
         _read_yaml(Document(file, line, rest))  # refuses a control character
     return f"{SEPARATOR} {rest}\n" if rest else f"{SEPARATOR}\n"
@@ -292,7 +308,9 @@ def read(document: Document) -> Reading:
     Behind a separator kubectl reads JSON as YAML, which makes a difference where it holds one of YAML's line breaks.
     """
     content = document.text
-    if content.lstrip(" \t\n").startswith("{") and not (document.separator and _ODD_BREAK.search(content)):
+    if content.lstrip(" \t\n").startswith("{") and not (
+        document.separator and _ODD_BREAK.search(content)
+    ):
         try:
             values = list(gojson.values(content))
         except RecursionError:
@@ -319,7 +337,8 @@ def _read_json(document: Document, values: list[gojson.Value]) -> Reading:
         reading.anew.extend([manifest.tree for manifest in manifests] or [value.tree])
         if value.repeats:
             repeated: list[goyaml.RepeatedKey] = []
-            with suppress(goyaml.UnreadableYAML):  # what only JSON can say is noted at the value's first line
+            # what only JSON can say is noted at the value's first line
+            with suppress(goyaml.UnreadableYAML):
                 goyaml.load(content[value.start : value.end], repeated=repeated)
             reading.repeated.extend([line + key.line - 1 for key in repeated] or [line])
     return reading
@@ -340,7 +359,9 @@ def _read_yaml(document: Document) -> Reading:
     except goyaml.UnreadableYAML as error:
         raise unparsable(document, error) from None
     if isinstance(tree, str) and (cause := yaml_errors.foreign(content)):
-        raise RefusedManifest(document.file, document.line + cause.line - 1, f"{_NO_OBJECT}: {cause.words}")
+        raise RefusedManifest(
+            document.file, document.line + cause.line - 1, f"{_NO_OBJECT}: {cause.words}"
+        )
     manifests = _objects(document.file, document.line_at(begin), tree)
     lines = [document.line + key.line - 1 for key in repeated]
     # Where a byte order mark in a text falls on the start of its buffer, Go's parser skips letters of later lines.
@@ -352,9 +373,13 @@ def _read_yaml(document: Document) -> Reading:
 def _refuse_invisible(document: Document) -> None:
     content = document.text
     if found := _HIDDEN_SEPARATOR.search(content):
-        raise RefusedManifest(document.file, document.line_at(found.start()), _beside_separator(found[0][0]))
+        raise RefusedManifest(
+            document.file, document.line_at(found.start()), _beside_separator(found[0][0])
+        )
     if found := _MARKED_LINE.search("\n" + content):
-        problem = "has a byte order mark (U+FEFF) within it, as where files were joined: take it out"
+        problem = (
+            "has a byte order mark (U+FEFF) within it, as where files were joined: take it out"
+        )
         raise RefusedManifest(document.file, document.line_at(found.start()), problem)
 
 
@@ -374,13 +399,19 @@ def unparsable(document: Document, error: goyaml.UnreadableYAML) -> RefusedManif
         return RefusedManifest(document.file, document.line_at(begin), problem)
     if cause := error.cause or yaml_errors.foreign(document.text, error.line):
         return not_yaml(document, cause)
-    problem = _MORE if error.expected == goyaml.NOTHING_MORE else f"can't be read as YAML: expected {error.expected}"
+    problem = (
+        _MORE
+        if error.expected == goyaml.NOTHING_MORE
+        else f"can't be read as YAML: expected {error.expected}"
+    )
     return RefusedManifest(document.file, document.line + error.line - 1, problem)
 
 
 def not_yaml(document: Document, cause: yaml_errors.Cause) -> RefusedManifest:
     """Return the refusal of a document for a cause whose line counts from its beginning."""
-    return RefusedManifest(document.file, document.line + cause.line - 1, f"can't be read as YAML: {cause.words}")
+    return RefusedManifest(
+        document.file, document.line + cause.line - 1, f"can't be read as YAML: {cause.words}"
+    )
 
 
 def _objects(file: str, line: int, tree: Any) -> list[Manifest]:
@@ -397,7 +428,9 @@ def _objects(file: str, line: int, tree: Any) -> list[Manifest]:
     if not tree["items"] and whole.name and not whole.kind.endswith("List"):
         raise RefusedManifest(file, line, f"has an empty top-level items: {lost}")
     if not whole.api_version or not whole.kind:  # `kubectl get` prints the kind behind the items
-        raise RefusedManifest(file, line, "holds a list without its apiVersion or kind: see whether it is cut off")
+        raise RefusedManifest(
+            file, line, "holds a list without its apiVersion or kind: see whether it is cut off"
+        )
     return [_item(file, line, item, tree) for item in tree["items"]]
 
 
@@ -406,7 +439,9 @@ def _item(file: str, line: int, item: Any, whole: dict[str, Any]) -> Manifest:
     if not isinstance(item, dict):
         raise RefusedManifest(file, line, "holds a list with an item that is no object")
     if "items" in item:
-        raise RefusedManifest(file, line, "holds a list in a list: kubectl reads the outer one only")
+        raise RefusedManifest(
+            file, line, "holds a list in a list: kubectl reads the outer one only"
+        )
     if not text(item.get("apiVersion")) and not text(item.get("kind")):
         kind = text(whole.get("kind")).removesuffix("List")
         item = {**item, "apiVersion": whole.get("apiVersion"), "kind": kind}
@@ -416,4 +451,6 @@ def _item(file: str, line: int, item: Any, whole: dict[str, Any]) -> Manifest:
 def _manifest(file: str, line: int, tree: dict[str, Any]) -> Manifest:
     metadata = mapping(tree.get("metadata"))
     namespace, name = text(metadata.get("namespace")) or None, text(metadata.get("name"))
-    return Manifest(text(tree.get("apiVersion")), text(tree.get("kind")), namespace, name, file, line, tree)
+    return Manifest(
+        text(tree.get("apiVersion")), text(tree.get("kind")), namespace, name, file, line, tree
+    )

@@ -44,7 +44,9 @@ def _in_manifest_file(file: Path, root: Path) -> Iterator[Reason]:
     name = from_root(file, root)
     try:
         parts = documents.split(name, documents.decode(name, content.encode()))
-        yield from in_manifests([manifest for part in parts for manifest in documents.read(part).manifests], content)
+        yield from in_manifests(
+            [manifest for part in parts for manifest in documents.read(part).manifests], content
+        )
     except RefusedManifest:
         if sops.is_encrypted_file(content):
             yield sops.encrypted_file_reason(name)
@@ -80,13 +82,24 @@ def _in_generators(tree: Tree, kustomization: Path, root: Path) -> Iterator[Reas
     }
     for key, kind in _GENERATORS.items():
         for generator in map(mapping, items(tree.get(key))):
-            annotations = {**shared, **mapping(mapping(generator.get("options")).get("annotations"))}
+            annotations = {
+                **shared,
+                **mapping(mapping(generator.get("options")).get("annotations")),
+            }
             if annotations.get(ciphertext.ALLOW) == "true":
                 continue
-            entries = (*items(generator.get("envs")), generator.get("env"), *items(generator.get("files")))
+            entries = (
+                *items(generator.get("envs")),
+                generator.get("env"),
+                *items(generator.get("files")),
+            )
             files = [kustomization.parent / text(entry).rpartition("=")[2] for entry in entries]
-            contents = {from_root(file, root): content_with_ciphertext(file, root) for file in files}
-            encrypted = [file for file, content in contents.items() if sops.is_encrypted_file(content)]
+            contents = {
+                from_root(file, root): content_with_ciphertext(file, root) for file in files
+            }
+            encrypted = [
+                file for file, content in contents.items() if sops.is_encrypted_file(content)
+            ]
             yield from map(sops.encrypted_file_reason, encrypted)
             literals = map(text, items(generator.get("literals")))
             if not encrypted and any(map(sops.holds_ciphertext, literals)):

@@ -91,7 +91,10 @@ class KustomizeFiles:
                 data = opened.read(SIZE_LIMIT)
         except OSError:
             return []
-        file, wide = self._relative(path), data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
+        file, wide = (
+            self._relative(path),
+            data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)),
+        )
         text = data.decode("utf-16" if wide else "utf-8-sig", "replace").replace("\r\n", "\n")
         pieces = [Document(file, 1, text)] if wide or whole else list(_pieces(file, text))
         for piece in pieces:
@@ -101,7 +104,11 @@ class KustomizeFiles:
 
     def _relative(self, path: Path) -> str:
         shown = Path(os.path.normpath(path))
-        return shown.relative_to(self.root).as_posix() if shown.is_relative_to(self.root) else path.name
+        return (
+            shown.relative_to(self.root).as_posix()
+            if shown.is_relative_to(self.root)
+            else path.name
+        )
 
 
 def _parse(kustomization: list[Document]) -> Tree:
@@ -109,7 +116,8 @@ def _parse(kustomization: list[Document]) -> Tree:
         try:
             return _fields(goyaml.load(piece.text))
         except goyaml.UnreadableYAML as error:
-            if error.cause is None:  # kustomize may well read it, and then bases that nobody has followed
+            # kustomize may well read it, and then bases that nobody has followed
+            if error.cause is None:
                 raise documents.unparsable(piece, error) from None
     return {}
 
@@ -139,7 +147,12 @@ def _literals(tree: Tree) -> Iterator[str]:
 def looks_remote(entry: str) -> bool:
     """Tell whether an entry of a kustomization that names no file names something to fetch."""
     host, slash, _rest = entry.partition("/")
-    return "://" in entry or entry.startswith("git@") or "?ref=" in entry or bool(slash and "." in host.strip("."))
+    return (
+        "://" in entry
+        or entry.startswith("git@")
+        or "?ref=" in entry
+        or bool(slash and "." in host.strip("."))
+    )
 
 
 def _pieces(file: str, text: str) -> Iterator[Document]:
@@ -166,12 +179,16 @@ def _refuse_loss(piece: Document, *, wide: bool) -> None:
     else:
         cause = "a document has ended before it; check the indentation, and that `---` stands between objects only"
     raise RefusedManifest(
-        piece.file, piece.line + line - 1, f"kustomize would drop what stands here in silence: {cause}"
+        piece.file,
+        piece.line + line - 1,
+        f"kustomize would drop what stands here in silence: {cause}",
     )
 
 
 def _begin(text: str) -> int:
-    return documents.comments_end(text, len(documents.SEPARATOR) if text.startswith(documents.SEPARATOR) else 0)
+    return documents.comments_end(
+        text, len(documents.SEPARATOR) if text.startswith(documents.SEPARATOR) else 0
+    )
 
 
 def _is_one_map(text: str) -> bool:

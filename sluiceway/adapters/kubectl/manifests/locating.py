@@ -23,14 +23,17 @@ def locate(reason: Reason, manifests: Sequence[Manifest]) -> Reason:
     names = {**reason.names, "file": meant[0].file, "line": str(meant[0].line)}
     if UNUSUAL in what:
         names["object"] = meant[0].name
-        what = what.replace(UNUSUAL, repr(meant[0].name[:300]))  # with escapes for what can't be seen
+        # with escapes for what can't be seen
+        what = what.replace(UNUSUAL, repr(meant[0].name[:300]))
     return replace(reason, what=f"{ended}{colon}{meant[0].place}: {what}", names=names)
 
 
 def _exported(reason: Reason, manifests: Sequence[Manifest]) -> Reason:
     """Tell an object that was written in between from a manifest that states a version: another preview ends alike."""
     named = (manifest for manifest in manifests if manifest.name == reason.names["object"])
-    stated = next((m for m in named if mapping(m.tree.get("metadata")).get("resourceVersion")), None)
+    stated = next(
+        (m for m in named if mapping(m.tree.get("metadata")).get("resourceVersion")), None
+    )
     if stated is None:
         return reason
     ended = reason.what.partition(": ")[0]
@@ -43,14 +46,26 @@ def _meant(reason: Reason, manifests: Sequence[Manifest]) -> list[Manifest]:
     """Return the manifests that an error is about; where kubectl names no object, the first that it may be about."""
     names = reason.names
     if {"kind", "object"} <= names.keys():
-        return [one for one in manifests if (one.kind, one.name) == (names["kind"], names["object"])]
+        return [
+            one for one in manifests if (one.kind, one.name) == (names["kind"], names["object"])
+        ]
     if {"resource", "object"} <= names.keys():
         plural, _, group = names["resource"].partition(".")  # kubectl names no group with a policy
-        found = [one for one in manifests if one.name == names["object"] and group in ("", one.group)]
+        found = [
+            one for one in manifests if one.name == names["object"] and group in ("", one.group)
+        ]
         if reason.detail != "kind-unknown":
-            return [one for one in found if re.fullmatch(f"{re.escape(one.kind.lower()[:-1])}.{{1,3}}", plural)]
+            return [
+                one
+                for one in found
+                if re.fullmatch(f"{re.escape(one.kind.lower()[:-1])}.{{1,3}}", plural)
+            ]
     elif names.keys() == {"kind", "version"}:
-        found = [one for one in manifests if (one.kind, one.api_version) == (names["kind"], names["version"])]
+        found = [
+            one
+            for one in manifests
+            if (one.kind, one.api_version) == (names["kind"], names["version"])
+        ]
     elif names.keys() == {"found", "namespace"}:
         found = [one for one in manifests if one.namespace == names["found"]]
     elif names.keys() == {"field", "expected"}:
@@ -58,7 +73,9 @@ def _meant(reason: Reason, manifests: Sequence[Manifest]) -> list[Manifest]:
         found = [
             one
             for one in manifests
-            if not all(isinstance(value, str | None) for value in mapping(_metadata(one).get(key)).values())
+            if not all(
+                isinstance(value, str | None) for value in mapping(_metadata(one).get(key)).values()
+            )
         ]
     else:
         found = [one for one in manifests if _has_the_flaw(one, reason)]

@@ -41,7 +41,11 @@ def manifest_names(directory: Path, root: Path, *, recursive: bool) -> list[str]
         return list(_walk(directory, ""))
     own = _OWN_FILES if directory.resolve() == root.resolve() else frozenset[str]()
     with os.scandir(directory) as entries:
-        names = [e.name for e in entries if e.name.endswith(_EXTENSIONS) and not e.is_dir(follow_symlinks=False)]
+        names = [
+            e.name
+            for e in entries
+            if e.name.endswith(_EXTENSIONS) and not e.is_dir(follow_symlinks=False)
+        ]
     return by_code_unit(name for name in names if name not in own)
 
 
@@ -82,7 +86,12 @@ def check(stack: Stack, root: Path) -> list[FileProblem]:
             wrong = f"{stack.path} holds a kustomization, which lists its own files: leave recursive out"
             return [FileProblem("options.recursive", wrong)] if target.recursive else []
         if target.recursive and stack.path == ".":
-            return [FileProblem("options.recursive", "would read every file of the repo: give the stack a directory")]
+            return [
+                FileProblem(
+                    "options.recursive",
+                    "would read every file of the repo: give the stack a directory",
+                )
+            ]
         nested = _nested_kustomizations(stack, directory) if target.recursive else []
         return [*nested, *_check_manifests(stack, directory, root, target)]
     except OSError as error:
@@ -93,12 +102,18 @@ def check_path(stack: Stack, root: Path) -> list[FileProblem]:
     """Return what is wrong with a stack whose path is no directory."""
     path, target = root / stack.path, Target.of(stack)
     if path.name in KUSTOMIZATIONS:
-        return [FileProblem("path", f"names a kustomization: write its directory, `{Path(stack.path).parent}`")]
+        return [
+            FileProblem(
+                "path", f"names a kustomization: write its directory, `{Path(stack.path).parent}`"
+            )
+        ]
     if not path.exists():
         wrong = f"there is no such file or directory: mend the path, {_IF_MEANT}"
         return [] if target.allow_empty else [FileProblem("path", wrong)]
     if target.recursive:
-        return [FileProblem("options.recursive", f"{stack.path} is a single file: leave recursive out")]
+        return [
+            FileProblem("options.recursive", f"{stack.path} is a single file: leave recursive out")
+        ]
     problem = file_problem(path, root)
     return [FileProblem("path", problem)] if problem else []
 
@@ -119,11 +134,19 @@ def _nested_kustomizations(stack: Stack, directory: Path) -> list[FileProblem]:
     ]
 
 
-def _check_manifests(stack: Stack, directory: Path, root: Path, target: Target) -> list[FileProblem]:
+def _check_manifests(
+    stack: Stack, directory: Path, root: Path, target: Target
+) -> list[FileProblem]:
     names = manifest_names(directory, root, recursive=target.recursive)
     if not names and not target.allow_empty:
         where = "and below " if target.recursive else ""
-        wrong = f"{stack.path} {where}holds no kustomization and no manifest (*.yaml, *.yml or *.json)"
+        wrong = (
+            f"{stack.path} {where}holds no kustomization and no manifest (*.yaml, *.yml or *.json)"
+        )
         return [FileProblem("path", f"{wrong}: add one, {_IF_MEANT}")]
     problems = ((name, file_problem(directory / name, root)) for name in names)
-    return [FileProblem("path", f"{stack.path}/{name} {problem}") for name, problem in problems if problem]
+    return [
+        FileProblem("path", f"{stack.path}/{name} {problem}")
+        for name, problem in problems
+        if problem
+    ]

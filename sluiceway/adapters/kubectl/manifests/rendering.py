@@ -9,9 +9,18 @@ from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.kubectl.commands import Commands, Target
 from sluiceway.adapters.kubectl.errors import failed
 from sluiceway.adapters.kubectl.manifests import documents, encrypted
-from sluiceway.adapters.kubectl.manifests.documents import SIZE_LIMIT, Document, Manifest, RefusedManifest
+from sluiceway.adapters.kubectl.manifests.documents import (
+    SIZE_LIMIT,
+    Document,
+    Manifest,
+    RefusedManifest,
+)
 from sluiceway.adapters.kubectl.manifests.kustomize import KustomizeFiles
-from sluiceway.adapters.kubectl.manifests.paths import file_problem, kustomization_in, manifest_files
+from sluiceway.adapters.kubectl.manifests.paths import (
+    file_problem,
+    kustomization_in,
+    manifest_files,
+)
 from sluiceway.adapters.kubernetes import gojson
 from sluiceway.adapters.kubernetes.secrets import values_of_secret
 from sluiceway.git_checkout import is_sparse, lacks_submodule
@@ -48,7 +57,10 @@ def render(place: Workplace, commands: Commands) -> Rendered | Failure:
         place.conceal(secret_values(result.manifests))
         if refusal := next(encrypted.in_manifests(result.manifests, result.content.decode()), None):
             refusal = _encrypted_source(place) or refusal
-            if any(not manifest.readable or sops.MARKER in repr(manifest.identity) for manifest in result.manifests):
+            if any(
+                not manifest.readable or sops.MARKER in repr(manifest.identity)
+                for manifest in result.manifests
+            ):
                 return Failure(refusal)
             result = replace(result, refusal=refusal)
         _refuse_repeats(result.manifests, commands.target.namespace)
@@ -58,7 +70,9 @@ def render(place: Workplace, commands: Commands) -> Rendered | Failure:
     except OSError as error:
         path = place.stack.path
         what = f"{path} can't be read ({error.strerror})"
-        return Failure(Reason("preparation-failed", what, "Check that it is there.", names={"path": path}))
+        return Failure(
+            Reason("preparation-failed", what, "Check that it is there.", names={"path": path})
+        )
     return result if result.manifests else _empty(place, commands.target, result)
 
 
@@ -76,13 +90,19 @@ def _kustomized(place: Workplace, commands: Commands) -> Rendered | Failure | No
             files.refuse_syntax()
         return Failure(_encrypted_source(place) or failed(outcome, "kubectl kustomize"))
     result = from_kustomize(outcome.stdout, f"{place.stack.path}/{kustomization}")
-    notes = tuple(f"{where} reads a remote base: what it holds is not in this repo" for where in files.remote)
+    notes = tuple(
+        f"{where} reads a remote base: what it holds is not in this repo" for where in files.remote
+    )
     return replace(result, notes=(*result.notes, *notes), empty_files=tuple(files.empty_files))
 
 
 def _encrypted_source(place: Workplace) -> Reason | None:
     """Return the refusal of the first encrypted file that a kustomization reads: its output names no files."""
-    return next(encrypted.in_files(place.directory, place.root), None) if kustomization_in(place.directory) else None
+    return (
+        next(encrypted.in_files(place.directory, place.root), None)
+        if kustomization_in(place.directory)
+        else None
+    )
 
 
 def from_files(path: Path, root: Path, *, recursive: bool) -> Rendered:
@@ -126,7 +146,9 @@ def _read(path: Path, shown: str, root: Path, room: int) -> bytes:
 
 
 def _too_large(file: str) -> RefusedManifest:
-    return RefusedManifest(file, 0, f"makes the stack larger than {SIZE_LIMIT >> 20} MiB of manifests: split it")
+    return RefusedManifest(
+        file, 0, f"makes the stack larger than {SIZE_LIMIT >> 20} MiB of manifests: split it"
+    )
 
 
 class _Collected:
@@ -138,7 +160,9 @@ class _Collected:
         self._room = SIZE_LIMIT
 
     def add(self, file: str, data: bytes) -> None:
-        self._files.append("".join(map(self._take, documents.split(file, documents.decode(file, data)))))
+        self._files.append(
+            "".join(map(self._take, documents.split(file, documents.decode(file, data))))
+        )
 
     def _take(self, document: Document) -> str:
         """Keep what a document holds, and return it as it stands in the set."""
@@ -150,7 +174,9 @@ class _Collected:
         )
         texts = [self._written(document, tree) for tree in reading.anew]
         anew = dict(zip(map(id, reading.anew), texts, strict=True))
-        self.manifests.extend(replace(each, text=anew.get(id(each.tree), reading.kept)) for each in reading.manifests)
+        self.manifests.extend(
+            replace(each, text=anew.get(id(each.tree), reading.kept)) for each in reading.manifests
+        )
         return document.separator + _BREAK.join(filter(None, [*texts, reading.kept]))
 
     def _written(self, document: Document, tree: object) -> str:
@@ -168,7 +194,12 @@ class _Collected:
         content = _BREAK.join(self._files)
         if content.lstrip().startswith("{"):
             content = _BREAK + content  # else kubectl would begin to read the set as JSON
-        return Rendered(content.encode("utf-8"), tuple(self.manifests), tuple(self._notes), tuple(self.empty_files))
+        return Rendered(
+            content.encode("utf-8"),
+            tuple(self.manifests),
+            tuple(self._notes),
+            tuple(self.empty_files),
+        )
 
 
 def _refuse_repeats(manifests: Iterable[Manifest], namespace: str | None = None) -> None:
@@ -176,7 +207,8 @@ def _refuse_repeats(manifests: Iterable[Manifest], namespace: str | None = None)
     seen: dict[tuple[str, str, str | None, str], Manifest] = {}
     for manifest in (each for each in manifests if each.readable):
         first = seen.setdefault(
-            (manifest.group, manifest.kind, manifest.namespace or namespace, manifest.name), manifest
+            (manifest.group, manifest.kind, manifest.namespace or namespace, manifest.name),
+            manifest,
         )
         if first is not manifest:
             raise documents.stands_twice(manifest, first)
@@ -185,8 +217,14 @@ def _refuse_repeats(manifests: Iterable[Manifest], namespace: str | None = None)
 def _refuse_nameless(manifests: Iterable[Manifest]) -> None:
     """Refuse an object without a name: kubectl does too, but does not say where it stands."""
     if found := next((each for each in manifests if not each.readable), None):
-        lacks = "has a generateName and no name, which no apply takes" if found.generated_name else "lacks one of them"
-        raise RefusedManifest(found.file, found.line, f"an object needs its apiVersion, kind and name: this {lacks}")
+        lacks = (
+            "has a generateName and no name, which no apply takes"
+            if found.generated_name
+            else "lacks one of them"
+        )
+        raise RefusedManifest(
+            found.file, found.line, f"an object needs its apiVersion, kind and name: this {lacks}"
+        )
 
 
 def secret_values(manifests: tuple[Manifest, ...]) -> Iterator[str]:
@@ -205,12 +243,20 @@ def _empty(place: Workplace, target: Target, rendered: Rendered) -> Rendered | F
         return rendered
     found = f"{shown} holds no manifest" if path.exists() else f"{shown} is not there"
     if lacks_submodule(path):
-        return Failure(_in_doubt(shown, "its submodule is not checked out", "Run `git submodule update --init`"))
+        return Failure(
+            _in_doubt(
+                shown, "its submodule is not checked out", "Run `git submodule update --init`"
+            )
+        )
     if is_sparse(path):
         return Failure(_in_doubt(shown, "the checkout is sparse", "Run it in a full checkout"))
     if shown != "." and manifest_files(path, place.root, recursive=True):
         found += " (those in its subdirectories are read only with recursive: true)"
-    effect = "a deploy prunes what it had" if target.prune else "without prune, what it deployed stays in the cluster"
+    effect = (
+        "a deploy prunes what it had"
+        if target.prune
+        else "without prune, what it deployed stays in the cluster"
+    )
     return replace(rendered, notes=(f"{found}, so the stack is empty (allowEmpty): {effect}",))
 
 

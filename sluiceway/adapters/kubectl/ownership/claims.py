@@ -51,7 +51,9 @@ class Claims:
     def holders(self, held: Iterable[tuple[Entry, Iterable[Path]]]) -> tuple[Holder, ...]:
         """Return some entries, each with some paths, as a row names them."""
         found = (it.holder(keys_of(self.before, paths)) for it, paths in held)
-        return tuple(by_code_unit(found, key=lambda it: f"{it.manager}\0{it.subresource}\0{it.keys}"))
+        return tuple(
+            by_code_unit(found, key=lambda it: f"{it.manager}\0{it.subresource}\0{it.keys}")
+        )
 
 
 def losing(diff: ObjectDiff | None) -> list[Entry]:
@@ -63,25 +65,45 @@ def losing(diff: ObjectDiff | None) -> list[Entry]:
 
 
 def claims_on(
-    live: LiveObject, sides: tuple[Any, Any], diff: ObjectDiff | None, manager: str, *, taken_over: bool
+    live: LiveObject,
+    sides: tuple[Any, Any],
+    diff: ObjectDiff | None,
+    manager: str,
+    *,
+    taken_over: bool,
 ) -> Claims:
     """Return the claims on an object that changes. Unlike the ``diff``, ``sides`` have what the dry run hides."""
     tracked = diff.live if diff and diff.live and diff.forced else live
-    before, after = with_entries(LiveObject(sides[0]), tracked.metadata.get("managedFields")), LiveObject(sides[1])
+    before, after = (
+        with_entries(LiveObject(sides[0]), tracked.metadata.get("managedFields")),
+        LiveObject(sides[1]),
+    )
     result = Claims(before, after, taken_over)
     changed = tuple(path for path in differing(before, after.tree) if path not in FOLLOWERS)
-    entries = [entry for entry in entries_of(before) if entry.subresource != "status" or entry in losing(diff)]
+    entries = [
+        entry
+        for entry in entries_of(before)
+        if entry.subresource != "status" or entry in losing(diff)
+    ]
     own = next((entry for entry in entries if entry.applied_by(manager)), None)
     others = [entry for entry in entries if entry is not own]
     if not changed or (own and not others):
         return result
     try:
         held = _resolved(entries, before)
-        changing = _ChangingObject(result, live, changed, next((it for it in held if it.entry is own), None), diff)
-        found = [claim for it in held if it.entry is not own and (claim := changing.claim(it)).paths]
+        changing = _ChangingObject(
+            result, live, changed, next((it for it in held if it.entry is own), None), diff
+        )
+        found = [
+            claim for it in held if it.entry is not own and (claim := changing.claim(it)).paths
+        ]
     except UnreadableFields:
-        found = [Claim(entry, changed, contested=changed) for entry in losing(diff) if entry in others]
-        return replace(result, claims=tuple(found), doubt=f"its managed fields can't be read, {_UNTOLD}")
+        found = [
+            Claim(entry, changed, contested=changed) for entry in losing(diff) if entry in others
+        ]
+        return replace(
+            result, claims=tuple(found), doubt=f"its managed fields can't be read, {_UNTOLD}"
+        )
     return replace(result, claims=tuple(found), doubt=_doubt(live, own, others))
 
 
@@ -96,10 +118,10 @@ def _doubt(live: LiveObject, own: Entry | None, others: list[Entry]) -> str | No
     if not others:
         return f"it has no managed fields, {_UNTOLD}"
     if own and own.api_version != live.api_version:
-        return (
-            "the manifests last applied it in another API version, so what of it changed outside the code can't be told"
-        )
-    if names := sorted_unique(entry.manager for entry in others if entry.api_version != live.api_version):
+        return "the manifests last applied it in another API version, so what of it changed outside the code can't be told"  # noqa: E501
+    if names := sorted_unique(
+        entry.manager for entry in others if entry.api_version != live.api_version
+    ):
         return (
             f"{', '.join(names)} holds fields of it in another API version than {live.api_version}, "
             "so whether those drifted can't be told"
@@ -123,21 +145,33 @@ class _ChangingObject:
             return Claim(entry, paths)
         alone = self._not_ours(paths)
         readable = all(it.api_version == self.live.api_version for it in (entry, own) if it)
-        unchecked = self.diff is not None and self.diff.unchecked  # then the server could name no conflict
+        # then the server could name no conflict
+        unchecked = self.diff is not None and self.diff.unchecked
         # The server itself lets kubectl override a client-side apply, also one of a controller.
-        conflicts = not person if field_managers.is_client_side(entry) else entry in losing(self.diff) or unchecked
+        conflicts = (
+            not person
+            if field_managers.is_client_side(entry)
+            else entry in losing(self.diff) or unchecked
+        )
         contested = (alone if person else paths) if conflicts else ()
         return Claim(entry, paths, alone if readable else (), contested)
 
     def _changing(self, held: Held) -> tuple[Path, ...]:
         entry = held.entry
         after = Counterparts([entry.fields], self.sides.before.tree, self.sides.after.tree)
-        paths = tuple(path for path in self.changed if held.holds(path) and self._differs(path, after))
+        paths = tuple(
+            path for path in self.changed if held.holds(path) and self._differs(path, after)
+        )
         if entry not in losing(self.diff):
             # Who once patched a Secret holds its data for ever, beside the stack's stringData.
-            overwritten = self.live.is_secret and self.own and (entry.time or "") <= (self.own.entry.time or "")
+            overwritten = (
+                self.live.is_secret
+                and self.own
+                and (entry.time or "") <= (self.own.entry.time or "")
+            )
             return self._not_ours(paths) if overwritten else paths
-        if not paths and entry.api_version != self.live.api_version:  # it may call any of them otherwise
+        # it may call any of them otherwise
+        if not paths and entry.api_version != self.live.api_version:
             return self._not_ours(self.changed) or self.changed
         return paths
 

@@ -48,7 +48,11 @@ class Ownership:
 
 
 def ownership_of(
-    kubectl: Kubectl, changes: list[Change], pairing: Pairing, removals: Removals, listed: Sequence[ObjectRef] | None
+    kubectl: Kubectl,
+    changes: list[Change],
+    pairing: Pairing,
+    removals: Removals,
+    listed: Sequence[ObjectRef] | None,
 ) -> Ownership:
     """Find who holds the fields that ``changes`` touch. ``listed`` is what the inventory lists; None without one."""
     target, row = kubectl.target, {change.address for change in changes}
@@ -56,19 +60,32 @@ def ownership_of(
     found: dict[str, Claims] = {}
     for each in pairing.pairs:
         if (live := each.live) and each.address in row:
-            new = each.address not in deployed and is_taken_over(each.manifest.tree, live, target.manager)
+            new = each.address not in deployed and is_taken_over(
+                each.manifest.tree, live, target.manager
+            )
             found[each.address] = claims_on(
                 live, removals.sides_of(live, each.diff), each.diff, target.manager, taken_over=new
             )
-    contested = [] if target.force_conflicts else _updates(found.values(), lambda claim: claim.contested)
+    contested = (
+        [] if target.force_conflicts else _updates(found.values(), lambda claim: claim.contested)
+    )
     gone = deleted(listed, [each.created for each in pairing.pairs if each.created], pairing.home)
     edited = changed(list(found.values()), force_conflicts=target.force_conflicts)
-    unchecked = [found[each.address] for each in pairing.pairs if each.unchecked and each.address in found]
+    unchecked = [
+        found[each.address] for each in pairing.pairs if each.unchecked and each.address in found
+    ]
     return Ownership(
-        sort_changes([takeover.with_holders(it, found[it.address]) if it.address in found else it for it in changes]),
+        sort_changes(
+            [
+                takeover.with_holders(it, found[it.address]) if it.address in found else it
+                for it in changes
+            ]
+        ),
         DriftFound(sort_changes((*gone.drift, *edited.drift)), (*gone.notes, *edited.notes)),
         _hindrance(kubectl.place.stack.id, contested) if contested else None,
-        force=target.force_conflicts or pairing.readings.forced or any(it.claims or it.taken_over for it in unchecked),
+        force=target.force_conflicts
+        or pairing.readings.forced
+        or any(it.claims or it.taken_over for it in unchecked),
         notes=tuple(_respelled(pairing, found, target.manager)),
     )
 
@@ -83,7 +100,9 @@ def _deployed(kubectl: Kubectl, listed: Sequence[ObjectRef], pairing: Pairing) -
     return {it.address for it in _among(listed, live, pairing.home)}
 
 
-def deleted(listed: Iterable[ObjectRef] | None, created: Sequence[LiveObject], home: str | None) -> DriftFound:
+def deleted(
+    listed: Iterable[ObjectRef] | None, created: Sequence[LiveObject], home: str | None
+) -> DriftFound:
     """Return which of the objects that a deploy creates were there before; ``listed`` is None without an inventory.
 
     That a Job deleted itself is what the code asks for.
@@ -94,9 +113,15 @@ def deleted(listed: Iterable[ObjectRef] | None, created: Sequence[LiveObject], h
     return DriftFound(tuple(Change(it.address, it.kind, it.place, "delete") for it in found))
 
 
-def _among(listed: Iterable[ObjectRef], objects: Iterable[LiveObject], home: str | None) -> list[LiveObject]:
+def _among(
+    listed: Iterable[ObjectRef], objects: Iterable[LiveObject], home: str | None
+) -> list[LiveObject]:
     """Return the objects that an inventory lists; one of the cluster may be listed with any namespace."""
-    names = {(it.group, it.kind, namespace, it.name) for it in listed for namespace in (it.namespace or home, None)}
+    names = {
+        (it.group, it.kind, namespace, it.name)
+        for it in listed
+        for namespace in (it.namespace or home, None)
+    }
     return [it for it in objects if (it.group, it.kind, it.namespace, it.name) in names]
 
 
@@ -110,14 +135,18 @@ def changed(objects: Sequence[Claims], *, force_conflicts: bool) -> DriftFound:
         notes.append(
             f"listed only because another manager sets the same value as the last deploy: {fields_and_holders(shared)}"
         )
-    return DriftFound(tuple(_updates(objects, lambda claim: claim.contested or claim.outside)), tuple(notes))
+    return DriftFound(
+        tuple(_updates(objects, lambda claim: claim.contested or claim.outside)), tuple(notes)
+    )
 
 
 def _updates(objects: Iterable[Claims], paths: Callable[[Claim], Collection[Path]]) -> list[Change]:
     """Return some ``paths`` of the claims on each object as an update, with their holders."""
     found = []
     for it in objects:
-        if holders := it.holders((claim.entry, held) for claim in it.claims if (held := paths(claim))):
+        if holders := it.holders(
+            (claim.entry, held) for claim in it.claims if (held := paths(claim))
+        ):
             live, keys = it.before, sorted_unique(key for holder in holders for key in holder.keys)
             change = Change(live.address, live.kind, live.place, "update", keys, holders=holders)
             found.append(edits_of(live, it.after.tree).drift(change, "before"))
@@ -139,7 +168,9 @@ def _respelled(pairing: Pairing, found: dict[str, Claims], manager: str) -> Iter
     """Say who loses a field of which no value changes: to the server `1000m` conflicts with `1`."""
     objects: dict[str, list[str]] = {}
     for each in (each for each in pairing.pairs if each.live):
-        named = [claim.entry for claim in found[each.address].claims] if each.address in found else []
+        named = (
+            [claim.entry for claim in found[each.address].claims] if each.address in found else []
+        )
         for entry in losing(each.diff):
             if entry not in named and not entry.applied_by(manager) and not is_a_person(entry):
                 said = f"a deploy takes from {entry.manager} what the manifest only spells differently; the value stays"

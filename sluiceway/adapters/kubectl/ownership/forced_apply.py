@@ -9,7 +9,11 @@ from sluiceway.adapters.kubectl.cluster.readings import Pair
 from sluiceway.adapters.kubectl.commands import Target
 from sluiceway.adapters.kubernetes.field_managers import is_client_side
 from sluiceway.adapters.kubernetes.field_sets import compare
-from sluiceway.adapters.kubernetes.managed_fields import UnreadableFields, entries_of, with_string_data
+from sluiceway.adapters.kubernetes.managed_fields import (
+    UnreadableFields,
+    entries_of,
+    with_string_data,
+)
 from sluiceway.adapters.kubernetes.object_changes import differing
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.adapters.kubernetes.wording import listed
@@ -18,10 +22,16 @@ from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
 
 
-def written_since(kubectl: Kubectl, pairs: Iterable[Pair], shown: Mapping[str, frozenset[str]]) -> Failure | None:
+def written_since(
+    kubectl: Kubectl, pairs: Iterable[Pair], shown: Mapping[str, frozenset[str]]
+) -> Failure | None:
     """Read the objects again, and return why they must not be applied by force; ``shown`` are the row's fields."""
-    pairs = [each for each in pairs if not (each.created and each.unchecked)]  # their namespace or kind is not there
-    named = [replace(it.manifest, api_version=it.live.api_version) if it.live else it.manifest for it in pairs]
+    # their namespace or kind is not there
+    pairs = [each for each in pairs if not (each.created and each.unchecked)]
+    named = [
+        replace(it.manifest, api_version=it.live.api_version) if it.live else it.manifest
+        for it in pairs
+    ]
     objects = read_named(kubectl, named, newer=True)
     if isinstance(objects, Failure):
         return objects
@@ -50,7 +60,9 @@ def _is_touched(target: Target, pair: Pair | None, now: LiveObject, shown: Colle
         return True
     ignored = target.ignored.of(now)
     paths = [
-        path for path in differing(pair.live, now.tree) if not ignored.cover(path) and write_path(path) not in shown
+        path
+        for path in differing(pair.live, now.tree)
+        if not ignored.cover(path) and write_path(path) not in shown
     ]
     stated = with_string_data(pair.manifest.tree) if now.is_secret else pair.manifest.tree
     try:

@@ -30,7 +30,11 @@ from sluiceway.model.trees import MISSING, at_path
 def hand_over(kubectl: Kubectl, pairs: Iterable[Pair]) -> tuple[str, ...]:
     """After an apply, patch the managed fields so that the stack alone holds what it states. A failure is a note."""
     manager = kubectl.target.manager
-    shared = [each.manifest for each in pairs if each.live and will_share(each.manifest.tree, each.live, manager)]
+    shared = [
+        each.manifest
+        for each in pairs
+        if each.live and will_share(each.manifest.tree, each.live, manager)
+    ]
     if reason := patch_managed_fields(kubectl, shared, lambda live: unshared(live, manager)):
         note = (
             f"the takeover is not complete ({reason.what}). Deploy again before you take a field out of the manifests: "
@@ -43,7 +47,12 @@ def hand_over(kubectl: Kubectl, pairs: Iterable[Pair]) -> tuple[str, ...]:
 def is_former(entry: Entry, manager: str) -> bool:
     """Tell whether an entry is to give way. kubectl moves a client-side one itself; its own name may be a stack's."""
     of_a_stack = entry.applied_by(manager) or entry.applied_by(DEFAULT_MANAGER)
-    return deploys(entry) and entry.subresource is None and not is_client_side(entry) and not of_a_stack
+    return (
+        deploys(entry)
+        and entry.subresource is None
+        and not is_client_side(entry)
+        and not of_a_stack
+    )
 
 
 def will_share(manifest: dict[str, Any], live: LiveObject, manager: str) -> bool:

@@ -12,7 +12,12 @@ from dataclasses import dataclass, field
 from sluiceway.adapters.kubectl.cluster.readings import Pair
 from sluiceway.adapters.kubectl.manifests.documents import Manifest
 from sluiceway.adapters.kubernetes.defaults import is_filled_in
-from sluiceway.adapters.kubernetes.field_managers import LIKE_A_CONTROLLER, deploys, is_client_side, is_taken_over
+from sluiceway.adapters.kubernetes.field_managers import (
+    LIKE_A_CONTROLLER,
+    deploys,
+    is_client_side,
+    is_taken_over,
+)
 from sluiceway.adapters.kubernetes.field_sets import compare
 from sluiceway.adapters.kubernetes.helm_ownership import MARKS
 from sluiceway.adapters.kubernetes.ignore_differences import NO_IGNORE_RULES, IgnoreRules
@@ -39,7 +44,12 @@ _OTHER_DEPLOYERS = re.compile(
 """Field managers that deploy whole objects, beside those that a person runs (``field_managers.deploys``)."""
 
 _CONTROLLERS = frozenset(
-    {"kube-controller-manager", "kube-scheduler", "clusterrole-aggregation-controller", "cert-manager-cainjector"}
+    {
+        "kube-controller-manager",
+        "kube-scheduler",
+        "clusterrole-aggregation-controller",
+        "cert-manager-cainjector",
+    }
 )
 """Field managers that only ever add to what others deploy."""
 
@@ -82,7 +92,11 @@ def find_leftovers(
         others = [entry for entry in entries if entry is not own]
         theirs = ignored.of(live)
         with suppress(UnreadableFields):
-            for said in () if live.address in changing else _unheld(pair.manifest, live, own, others, theirs):
+            for said in (
+                ()
+                if live.address in changing
+                else _unheld(pair.manifest, live, own, others, theirs)
+            ):
                 if own is None and is_taken_over(pair.manifest.tree, live, manager):
                     result.taken_over.append(live)
                 else:
@@ -93,15 +107,28 @@ def find_leftovers(
 
 
 def _unheld(
-    manifest: Manifest, live: LiveObject, own: Entry | None, others: list[Entry], theirs: IgnoredPaths
+    manifest: Manifest,
+    live: LiveObject,
+    own: Entry | None,
+    others: list[Entry],
+    theirs: IgnoredPaths,
 ) -> Iterator[str]:
     fields = [entry.fields for entry in others if entry.api_version == manifest.api_version]
     found = compare(
-        manifest.tree, own.fields if own else {}, live.tree, others=fields, built_in=is_built_in(live.group)
+        manifest.tree,
+        own.fields if own else {},
+        live.tree,
+        others=fields,
+        built_in=is_built_in(live.group),
     )
-    unheld, unstated = ([path for path in paths if not theirs.cover(path)] for paths in (found.unheld, found.unstated))
+    unheld, unstated = (
+        [path for path in paths if not theirs.cover(path)]
+        for paths in (found.unheld, found.unstated)
+    )
     if unheld and own is None:
-        holders = listed(sorted_unique(_holder(entry) for entry in others if entry.manager not in _CONTROLLERS))
+        holders = listed(
+            sorted_unique(_holder(entry) for entry in others if entry.manager not in _CONTROLLERS)
+        )
         yield f"the stack does not hold it yet{holders and f'; it is held by {holders}'}"
     # Whoever fills a map that the manifest leaves empty takes it over.
     elif filled := [path for path in unheld if at_path(manifest.tree, path) != {}]:
@@ -112,16 +139,26 @@ def _unheld(
 
 
 def _left(
-    manifest: Manifest, live: LiveObject, own: Entry | None, others: list[Entry], theirs: IgnoredPaths
+    manifest: Manifest,
+    live: LiveObject,
+    own: Entry | None,
+    others: list[Entry],
+    theirs: IgnoredPaths,
 ) -> Iterator[str]:
     if live.is_secret and own:
         yield from _stranded_keys(manifest, live, own, others, theirs)
     for entry in others:
         if entry.manager in _CONTROLLERS or migrates(entry, manifest):
             continue
-        paths = [path for path in _kept_by(entry, manifest, live, own) if not theirs.cover(path) and path not in MARKS]
+        paths = [
+            path
+            for path in _kept_by(entry, manifest, live, own)
+            if not theirs.cover(path) and path not in MARKS
+        ]
         if paths:
-            fields, are, stay = ("field", "is", "stays") if len(paths) == 1 else ("fields", "are", "stay")
+            fields, are, stay = (
+                ("field", "is", "stays") if len(paths) == 1 else ("fields", "are", "stay")
+            )
             yield (
                 f"{len(paths)} {fields} that no manifest states {are} held by {_holder(entry)} and {stay}: "
                 f"{_paths(live, paths)}. Take out by hand what should go, and state what should stay"
@@ -140,14 +177,28 @@ def _kept_by(entry: Entry, manifest: Manifest, live: LiveObject, own: Entry | No
     if entry.manager == MADE_UP and not (found.shared or found.unheld):
         return []  # a manifest that states nothing, applied twice
     with_defaults = entry.operation == "Update" and is_built_in(live.group)
-    paths = [p for p in found.unstated if not (with_defaults and (p[:2] in _BOUND or is_filled_in(live.tree, p)))]
+    paths = [
+        p
+        for p in found.unstated
+        if not (with_defaults and (p[:2] in _BOUND or is_filled_in(live.tree, p)))
+    ]
     # Who made an object holds its maps themselves, also when all that is stated in them has changed hands.
     made = entry.operation == "Update" and any(
         "." in mapping(entry.fields.get(f"f:{key}")) for key in stated if stated[key]
     )
-    if not paths or found.shared or made or deploys(entry) or _OTHER_DEPLOYERS.fullmatch(entry.manager):
+    if (
+        not paths
+        or found.shared
+        or made
+        or deploys(entry)
+        or _OTHER_DEPLOYERS.fullmatch(entry.manager)
+    ):
         return paths
-    leaving = set(compare(stated, own.fields_in(live), live.tree, built_in=False).unstated) if own else set()
+    leaving = (
+        set(compare(stated, own.fields_in(live), live.tree, built_in=False).unstated)
+        if own
+        else set()
+    )
     applies = entry.operation == "Apply" and not LIKE_A_CONTROLLER.search(entry.manager)
     return [path for path in paths if applies or path in leaving]
 
@@ -166,11 +217,18 @@ def _stranded_keys(
     manifest: Manifest, live: LiveObject, own: Entry, others: list[Entry], theirs: IgnoredPaths
 ) -> Iterator[str]:
     """Count the keys that stay in a Secret: the server merges ``stringData`` into ``data``, which nobody owns."""
-    if not manifest.tree.get("data") and own.fields.get("f:data") and not any("f:data" in e.fields for e in others):
-        return  # the deploy takes out the last key that anybody holds, and the whole map goes with it
+    if (
+        not manifest.tree.get("data")
+        and own.fields.get("f:data")
+        and not any("f:data" in e.fields for e in others)
+    ):
+        # the deploy takes out the last key that anybody holds, and the whole map goes with it
+        return
     holders = (own.fields, *(entry.fields_in(live) for entry in others))
     held = {name for fields in holders for name in mapping(fields.get("f:data"))}
-    unstated = mapping(live.tree.get("data")).keys() - with_string_data(manifest.tree)["data"].keys()
+    unstated = (
+        mapping(live.tree.get("data")).keys() - with_string_data(manifest.tree)["data"].keys()
+    )
     count = sum(f"f:{key}" not in held and not theirs.cover(("data", key)) for key in unstated)
     if count:
         keys, stay, them = ("key", "stays", "it") if count == 1 else ("keys", "stay", "them")

@@ -23,13 +23,21 @@ from sluiceway.model.text import number
 def with_holders(change: Change, found: Claims) -> Change:
     """Return a change with who holds its fields, and as a takeover where it is one."""
     held = [(claim.entry, claim.paths) for claim in found.claims]
-    former = [it for it in _deployers(found.before) if found.taken_over or field_managers.is_client_side(it)]
+    former = [
+        it
+        for it in _deployers(found.before)
+        if found.taken_over or field_managers.is_client_side(it)
+    ]
     bare = change.changed_keys == (write_path(LAST_APPLIED_PATH),)
     if found.taken_over or (bare and former):
         change = replace(change, op="none" if bare else change.op, tracking="import")
-        held += [(entry, ()) for entry in former if all(entry != claim.entry for claim in found.claims)]
+        held += [
+            (entry, ()) for entry in former if all(entry != claim.entry for claim in found.claims)
+        ]
     change = replace(change, holders=found.holders(held))
-    return edits_of(found.before, found.after.tree).held(change, "before") if found.claims else change
+    return (
+        edits_of(found.before, found.after.tree).held(change, "before") if found.claims else change
+    )
 
 
 def notes(
@@ -52,7 +60,9 @@ def _of_unchanged(objects: Iterable[LiveObject], deploy: str) -> Iterator[str]:
     groups: dict[str, list[str]] = {}
     for live in objects:
         names = listed(sorted_unique(entry.manager for entry in _deployers(live)))
-        groups.setdefault(f"from {names}" if names else "without managed fields", []).append(live.address)
+        groups.setdefault(f"from {names}" if names else "without managed fields", []).append(
+            live.address
+        )
     for whose, addresses in groups.items():
         which = listed(sorted_unique(addresses))
         yield f"{deploy} takes over {number(len(addresses), 'unchanged object')} {whose}: {which}"
@@ -65,7 +75,11 @@ def _of_releases(place: Workplace, objects: Sequence[LiveObject]) -> Iterator[st
         for release in dict.fromkeys(map(release_of, objects))
         if all(re.fullmatch(NAME, part) for part in release)
     ]
-    stacks = {release_of_stack(stack): stack.id for stack in stacks_in_cluster(place, HELM)} if releases else {}
+    stacks = (
+        {release_of_stack(stack): stack.id for stack in stacks_in_cluster(place, HELM)}
+        if releases
+        else {}
+    )
     at_risk = {release_of(live) for live in objects if not is_kept(live)}
     for name, namespace in releases:
         stack = stacks.get((name, namespace))
@@ -83,4 +97,8 @@ def _of_releases(place: Workplace, objects: Sequence[LiveObject]) -> Iterator[st
 
 
 def _deployers(live: LiveObject) -> list[Entry]:
-    return [entry for entry in entries_of(live) if field_managers.deploys(entry) and entry.manager != MADE_UP]
+    return [
+        entry
+        for entry in entries_of(live)
+        if field_managers.deploys(entry) and entry.manager != MADE_UP
+    ]

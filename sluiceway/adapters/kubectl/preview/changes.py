@@ -20,7 +20,11 @@ _ONLY_LAST_APPLIED = (write_path(LAST_APPLIED_PATH),)
 
 def changes_of(kubectl: Kubectl, readings: Readings, removals: Removals) -> list[Change]:
     """Return the change of each object that has one, the inventory aside."""
-    diffs = {diff.either.address: diff for diff in readings.diffs if not kubectl.is_inventory(diff.either)}
+    diffs = {
+        diff.either.address: diff
+        for diff in readings.diffs
+        if not kubectl.is_inventory(diff.either)
+    }
     objects = {live.address: live for live in readings.live if not kubectl.is_inventory(live)}
     changes = []
     for address in diffs | objects:
@@ -28,7 +32,12 @@ def changes_of(kubectl: Kubectl, readings: Readings, removals: Removals) -> list
         change = _change(diff, live, removals, kubectl.place.shows)
         if live and live.deletion_time:
             change = _being_deleted(live, change)
-        if change and live and change.changed_keys == _ONLY_LAST_APPLIED and kubectl.target.ignored.of(live):
+        if (
+            change
+            and live
+            and change.changed_keys == _ONLY_LAST_APPLIED
+            and kubectl.target.ignored.of(live)
+        ):
             continue  # the server's copy of what was applied follows the ignored fields
         if change:
             changes.append(change)
@@ -36,7 +45,10 @@ def changes_of(kubectl: Kubectl, readings: Readings, removals: Removals) -> list
 
 
 def _change(
-    diff: ObjectDiff | None, live: LiveObject | None, removals: Removals, shows: Callable[[str], bool]
+    diff: ObjectDiff | None,
+    live: LiveObject | None,
+    removals: Removals,
+    shows: Callable[[str], bool],
 ) -> Change | None:
     unchecked = diff is not None and diff.unchecked
     if diff and diff.live is None:
@@ -48,8 +60,15 @@ def _change(
         return None
     before, after = removals.sides_of(known, diff)
     tracked = with_entries(LiveObject(before), live.metadata.get("managedFields") if live else None)
-    paths = [*differing(tracked, after), *(removals.secret_paths.get(known.address, ()) if diff else ())]
-    return replace(object_changes.update(tracked, after, paths, shows), unchecked=unchecked) if paths else None
+    paths = [
+        *differing(tracked, after),
+        *(removals.secret_paths.get(known.address, ()) if diff else ()),
+    ]
+    return (
+        replace(object_changes.update(tracked, after, paths, shows), unchecked=unchecked)
+        if paths
+        else None
+    )
 
 
 def _being_deleted(live: LiveObject, change: Change | None) -> Change:
@@ -58,4 +77,6 @@ def _being_deleted(live: LiveObject, change: Change | None) -> Change:
         change = Change(live.address, live.kind, live.place, "update")
     if change.op != "update":
         return change
-    return replace(change, changed_keys=sorted_unique([*change.changed_keys, "metadata.deletionTimestamp"]))
+    return replace(
+        change, changed_keys=sorted_unique([*change.changed_keys, "metadata.deletionTimestamp"])
+    )

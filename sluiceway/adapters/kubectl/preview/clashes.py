@@ -47,17 +47,27 @@ def find_clashes(kubectl: Kubectl, refusal: Reason) -> Clashes | None:
         return None
     outcome = kubectl.run(kubectl.forcing().commands.apply_dry())
     reasons = [failed(error, "kubectl apply") for error in each_error(outcome)]
-    places = {(it.names["kind"], it.names["object"]): at for it in reasons if (at := _refused_places(it))}
-    if any(it.next_step == ERRORS["same-node-port"].next for it in reasons):  # that error names no object
+    places = {
+        (it.names["kind"], it.names["object"]): at for it in reasons if (at := _refused_places(it))
+    }
+    # that error names no object
+    if any(it.next_step == ERRORS["same-node-port"].next for it in reasons):
         taken = set(applied_words(outcome.stdout))
-        services = (it.name for it in kubectl.manifests if it.kind == "Service" and f"service/{it.name}" not in taken)
+        services = (
+            it.name
+            for it in kubectl.manifests
+            if it.kind == "Service" and f"service/{it.name}" not in taken
+        )
         places = {("Service", name): {"spec.ports"} for name in services} | places
     named = [it for it in kubectl.manifests if (it.kind, it.name) in places]
     live = read_named(kubectl, named)
     if isinstance(live, Failure) or not live:
         return None
     pairs = pair(named, Readings(live=tuple(live)), kubectl.target.namespace).pairs
-    found, moving = list(_clashing(pairs, places, kubectl.target.manager)), list(find_replacements(kubectl, pairs))
+    found, moving = (
+        list(_clashing(pairs, places, kubectl.target.manager)),
+        list(find_replacements(kubectl, pairs)),
+    )
     diffs = {manifest.identity: diff for manifest, diff in (*moving, *found)}
     if not diffs or (found and not are_valid_alone(kubectl, [manifest for manifest, _ in found])):
         return None
@@ -65,7 +75,11 @@ def find_clashes(kubectl: Kubectl, refusal: Reason) -> Clashes | None:
         f"No apply can undo what was changed by hand in {listed([diff.either.address for _, diff in found])}: "
         "put it back with `kubectl edit`, or state it in the manifests."
     )
-    return Clashes(diffs, replace(refusal, next_step=step) if found else None, tuple(each for each, _ in moving))
+    return Clashes(
+        diffs,
+        replace(refusal, next_step=step) if found else None,
+        tuple(each for each, _ in moving),
+    )
 
 
 def _refused_places(reason: Reason) -> set[str]:
@@ -86,16 +100,26 @@ def _clashing(
                 yield each.manifest, ObjectDiff(each.live, after, unchecked=True)
 
 
-def _as_stated(manifest: Manifest, live: LiveObject, places: set[str], manager: str) -> LiveObject | None:
+def _as_stated(
+    manifest: Manifest, live: LiveObject, places: set[str], manager: str
+) -> LiveObject | None:
     """Return an object as its manifest has it; None unless a person has written within the refused ``places``."""
     if live.is_secret or is_taken_over(manifest.tree, live, manager):
         return None
     entries = entries_of(live)
     own = next((entry for entry in entries if entry.applied_by(manager)), None)
-    people = [it for it in entries if it is not own and is_a_person(it) and not came_before(it, own, live)]
-    differing = [it for it in stated_fields(manifest.tree, live) if not it.alike and it.stated is not None]
+    people = [
+        it for it in entries if it is not own and is_a_person(it) and not came_before(it, own, live)
+    ]
+    differing = [
+        it for it in stated_fields(manifest.tree, live) if not it.alike and it.stated is not None
+    ]
     changed = [it.there for it in differing if any(holder in people for holder in it.holders)]
-    added = [path for it in people for path in compare(manifest.tree, it.fields, live.tree, built_in=False).unstated]
+    added = [
+        path
+        for it in people
+        for path in compare(manifest.tree, it.fields, live.tree, built_in=False).unstated
+    ]
     clashing = {path for path in (*changed, *added) if is_within(write_path(path), places)}
     if not clashing:
         return None
@@ -103,8 +127,12 @@ def _as_stated(manifest: Manifest, live: LiveObject, places: set[str], manager: 
     for field in differing:
         if field.stated is not MISSING:
             _put(tree, field)
-    gone: set[Path] = clashing.difference(changed) | {it.there for it in differing if it.stated is MISSING}
-    gone.update(compare(manifest.tree, own.fields, live.tree, built_in=False).unstated if own else ())
+    gone: set[Path] = clashing.difference(changed) | {
+        it.there for it in differing if it.stated is MISSING
+    }
+    gone.update(
+        compare(manifest.tree, own.fields, live.tree, built_in=False).unstated if own else ()
+    )
     return LiveObject(without_paths(tree, gone))
 
 

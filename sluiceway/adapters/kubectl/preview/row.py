@@ -52,7 +52,11 @@ def preview(place: Workplace, *, keep: bool) -> Preview | Failure:
 def _preview(saved: SavedSet, *, keep: bool) -> Preview | Failure:
     kubectl = saved.kubectl
     if not kubectl.objects:
-        return Preview(Diff(kubectl.place.stack.id), notes=saved.rendered.notes, fingerprint=digest(saved.content))
+        return Preview(
+            Diff(kubectl.place.stack.id),
+            notes=saved.rendered.notes,
+            fingerprint=digest(saved.content),
+        )
     prunes = saved.pruning is not None and bool(saved.pruning.deletes or saved.pruning.generated)
     surveyed = survey(replace(kubectl, shares=kubectl.place.scanning and not keep and not prunes))
     if isinstance(surveyed, Failure):
@@ -70,23 +74,30 @@ def _preview(saved: SavedSet, *, keep: bool) -> Preview | Failure:
         return Failure(settled)
     changes += map(object_changes.delete, settled.deletes)
     shown = Counter(diff.either.address for diff in readings.diffs)
-    if twice := next((address for address in shown if shown[address] > 1), None) or repeated_address(changes):
+    if twice := next(
+        (address for address in shown if shown[address] > 1), None
+    ) or repeated_address(changes):
         return Failure(unreadable("the diff", f"{twice} once"))
     saved, inventory = settled, settled.pruning.inventory.listed if settled.pruning else None
     owners = ownership_of(kubectl, changes, pairing, removals, inventory)
     owners = owners.blocked_by(surveyed.clash) if surveyed.clash else owners
     upkeep, upkeep_notes = _upkeep(saved, pairing, owners, keep=keep)
-    running, running_notes = _running(saved, pairing, keep=keep) if kubectl.target.wait else (None, [])
+    running, running_notes = (
+        _running(saved, pairing, keep=keep) if kubectl.target.wait else (None, [])
+    )
     stated = _stated(saved, pairing, changes)
     return Preview(
         Diff(kubectl.place.stack.id, owners.changes),
-        notes=tuple(dict.fromkeys((*running_notes, *_notes(saved, pairing), *removals.notes, *upkeep_notes))),
+        notes=tuple(
+            dict.fromkeys((*running_notes, *_notes(saved, pairing), *removals.notes, *upkeep_notes))
+        ),
         fingerprint=digest(saved.content),
         plan=_plan(saved, pairing, surveyed, owners) if keep else None,
         upkeep=upkeep,
         shape=_shape(saved),
         footprint=Footprint(
-            cluster_of(kubectl.place, kubectl.target.context), tuple(it.address for it in pairing.pairs)
+            cluster_of(kubectl.place, kubectl.target.context),
+            tuple(it.address for it in pairing.pairs),
         ),
         seals=_seals(kubectl, readings.key, stated),
         other_seals=partial(_other_seals, readings.key, stated) if keep else None,
@@ -103,7 +114,8 @@ def _running(saved: SavedSet, pairing: Pairing, *, keep: bool) -> tuple[bool, li
     causes = not_running(saved.kubectl.place, pairing.live)
     is_missing = any(each.created and has_readiness(each.created) for each in pairing.pairs)
     way_out = [f"the deletes come after the wait. {WAY_OUT}"] if saved.deletes else []
-    notes = [f"not running: {causes}", *way_out] if causes and not keep else []  # a deploy's wait says it
+    # a deploy's wait says it
+    notes = [f"not running: {causes}", *way_out] if causes and not keep else []
     return not (causes or is_missing), notes
 
 
@@ -111,29 +123,49 @@ def _home(saved: SavedSet, readings: Readings) -> str | None:
     """Return the namespace of the objects that state none, as far as the options or the inventory tell."""
     if saved.kubectl.target.namespace or saved.pruning is None:
         return saved.kubectl.target.namespace
-    shown = (diff.either.namespace for diff in readings.diffs if saved.kubectl.is_inventory(diff.either))
+    shown = (
+        diff.either.namespace for diff in readings.diffs if saved.kubectl.is_inventory(diff.either)
+    )
     return next(shown, saved.pruning.inventory.home)
 
 
 def _with_deletes(saved: SavedSet, pairing: Pairing, *, changes: bool) -> SavedSet | Reason:
-    pruning = saved.pruning and settle_deletes(saved.kubectl, saved.pruning, pairing, changes=changes)
+    pruning = saved.pruning and settle_deletes(
+        saved.kubectl, saved.pruning, pairing, changes=changes
+    )
     if isinstance(pruning, Reason):
         return pruning
-    differs = disagreement_on_names(saved.kubectl, pairing.readings) if pruning and pruning.deletes else None
+    differs = (
+        disagreement_on_names(saved.kubectl, pairing.readings)
+        if pruning and pruning.deletes
+        else None
+    )
     return differs or replace(saved, pruning=pruning)
 
 
-def _upkeep(saved: SavedSet, pairing: Pairing, owners: Ownership, *, keep: bool) -> tuple[bool, list[str]]:
+def _upkeep(
+    saved: SavedSet, pairing: Pairing, owners: Ownership, *, keep: bool
+) -> tuple[bool, list[str]]:
     """Tell whether a deploy has work even where no object changes (decision 0121), and give the notes on ownership."""
     kubectl, target = saved.kubectl, saved.kubectl.target
-    found = find_leftovers(pairing.pairs, target.manager, {change.address for change in owners.changes}, target.ignored)
-    deploy = "the deploy" if owners.changes or keep else f"`sluiceway deploy {shlex.quote(kubectl.place.stack.id)}`"
+    found = find_leftovers(
+        pairing.pairs, target.manager, {change.address for change in owners.changes}, target.ignored
+    )
+    deploy = (
+        "the deploy"
+        if owners.changes or keep
+        else f"`sluiceway deploy {shlex.quote(kubectl.place.stack.id)}`"
+    )
     notes = [*grouped_notes(found.left), *owners.notes]
-    notes += takeover.notes(kubectl.place, owners.changes, pairing.readings.live, found.taken_over, deploy)
+    notes += takeover.notes(
+        kubectl.place, owners.changes, pairing.readings.live, found.taken_over, deploy
+    )
     unowned = bool(found.unheld or found.taken_over)
     stale = any(kubectl.is_inventory(diff.either) for diff in pairing.readings.diffs)
     if keep:  # this deploy sees to the rest
-        return unowned or stale or any(unshared(live, target.manager) for live in pairing.live), notes
+        return unowned or stale or any(
+            unshared(live, target.manager) for live in pairing.live
+        ), notes
     notes += (f"{said}; {deploy} puts that in order" for said in grouped_notes(found.unheld))
     behind = stale and saved.pruning is not None and saved.pruning.behind
     if behind and not owners.changes:
@@ -147,7 +179,9 @@ def _notes(saved: SavedSet, pairing: Pairing) -> Iterator[str]:
     if saved.deletes and (empty := listed(saved.rendered.empty_files)):
         yield f"{empty}: empty, no object in it. If that is a mistake, this row deletes what it held"
     yield from pairing.readings.notes
-    yield from kubectl.target.ignored.unmatched(it for each in pairing.pairs if (it := each.live or each.created))
+    yield from kubectl.target.ignored.unmatched(
+        it for each in pairing.pairs if (it := each.live or each.created)
+    )
     if saved.pruning and not kubectl.place.repository:
         yield (
             "the repository has no name, so prune can't tell its objects from those of another repo with this stack. "
@@ -156,12 +190,18 @@ def _notes(saved: SavedSet, pairing: Pairing) -> Iterator[str]:
         if saved.deletes:
             yield "the deletes on this row may be objects of another repo that was deployed without a name"
     for live in (live for live in pairing.readings.live if live.deletion_time):
-        waits = f" and waits for its finalizers ({', '.join(live.finalizers)})" if live.finalizers else ""
+        waits = (
+            f" and waits for its finalizers ({', '.join(live.finalizers)})"
+            if live.finalizers
+            else ""
+        )
         yield (
             f"{live.address} is being deleted since {live.deletion_time}{waits}; no deploy can take that back, "
             "and the first one after it is gone makes it anew"
         )
-    for new in (each.created for each in pairing.pairs if each.created and each.created.deletes_itself):
+    for new in (
+        each.created for each in pairing.pairs if each.created and each.created.deletes_itself
+    ):
         yield (
             f"{new.address} deletes itself when it is done (ttlSecondsAfterFinished): from then on it is a create "
             "on the row, and each deploy runs it again"
@@ -171,7 +211,9 @@ def _notes(saved: SavedSet, pairing: Pairing) -> Iterator[str]:
 def _stated(saved: SavedSet, pairing: Pairing, changes: list[Change]) -> list[Stated]:
     """Return what the code states of the objects on the row, and which ones are deleted."""
     stated = {
-        each.address: Stated(each.address, manifest.tree, manifest.is_secret, each.live.uid if each.live else "")
+        each.address: Stated(
+            each.address, manifest.tree, manifest.is_secret, each.live.uid if each.live else ""
+        )
         for each, manifest in zip(pairing.pairs, saved.rendered.manifests, strict=True)
     }
     stated |= {live.address: Stated(live.address, live.uid) for live in saved.deletes}
@@ -185,15 +227,23 @@ def _seals(kubectl: Kubectl, key_uid: str, stated: list[Stated]) -> Seals:
     return seal(key_uid, stated, kubectl.place.seal_key)
 
 
-def _other_seals(key_uid: str, stated: list[Stated], place: Workplace, _changes: Sequence[Change]) -> Iterator[Seals]:
+def _other_seals(
+    key_uid: str, stated: list[Stated], place: Workplace, _changes: Sequence[Change]
+) -> Iterator[Seals]:
     return equivalent_seals(place.seal_key, (key_uid, fallback_key(Kubectl.at(place))), stated)
 
 
 def _shape(saved: SavedSet) -> tuple[str, ...]:
     """Return what the set and its prune file hold, names only."""
     return (
-        *(f"{m.api_version} {m.kind} {m.namespace or '-'} {m.name}" for m in saved.rendered.manifests),
-        *(f"inventory {line}" for line in (saved.pruning.objects.splitlines() if saved.pruning else ())),
+        *(
+            f"{m.api_version} {m.kind} {m.namespace or '-'} {m.name}"
+            for m in saved.rendered.manifests
+        ),
+        *(
+            f"inventory {line}"
+            for line in (saved.pruning.objects.splitlines() if saved.pruning else ())
+        ),
         *(f"prune {live.api_version} {live.kind} {live.place}" for live in saved.deletes),
     )
 
@@ -203,4 +253,6 @@ def _plan(saved: SavedSet, pairing: Pairing, surveyed: Survey, owners: Ownership
     commands.remove(PRUNE)
     prune_digest = commands.write(PRUNE, delete_file(saved.deletes)) if saved.deletes else None
     shown = {change.address: frozenset(change.changed_keys) for change in owners.changes}
-    return KubectlPlan(saved, pairing.pairs, shown, owners.force, prune_digest, surveyed.split, surveyed.replacing)
+    return KubectlPlan(
+        saved, pairing.pairs, shown, owners.force, prune_digest, surveyed.split, surveyed.replacing
+    )

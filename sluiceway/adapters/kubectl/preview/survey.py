@@ -50,7 +50,11 @@ def survey(kubectl: Kubectl) -> Survey | Failure:
     if not isinstance(split, Split):
         return split or _around_clashes(kubectl, readings)
     rest = _around_clashes(split.checked, _agreed(split.checked))
-    return rest if isinstance(rest, Failure) else replace(rest, readings=split.completed(rest.readings), split=split)
+    return (
+        rest
+        if isinstance(rest, Failure)
+        else replace(rest, readings=split.completed(rest.readings), split=split)
+    )
 
 
 def _around_clashes(kubectl: Kubectl, tried: Readings | Failure) -> Survey | Failure:
@@ -62,12 +66,19 @@ def _around_clashes(kubectl: Kubectl, tried: Readings | Failure) -> Survey | Fai
     if others := [each for each in kubectl.objects if each.identity not in clashes.diffs]:
         kubectl = kubectl.only(others)
         rest = _agreed(kubectl)
-    else:  # nothing is left to diff, and the seals of a row that can be deployed still need their key
+    # nothing is left to diff, and the seals of a row that can be deployed still need their key
+    else:
         live = read_set(kubectl) if clashes.replacing else Readings()
         rest = live if isinstance(live, Failure) else Readings(key=live.key)
     if isinstance(rest, Failure):
         return rest
-    return Survey(kubectl, rest.with_unchecked(clashes.diffs.values()), None, clashes.reason, clashes.replacing)
+    return Survey(
+        kubectl,
+        rest.with_unchecked(clashes.diffs.values()),
+        None,
+        clashes.reason,
+        clashes.replacing,
+    )
 
 
 def _agreed(kubectl: Kubectl) -> Readings | Failure:
@@ -105,7 +116,11 @@ def _raced_again(kubectl: Kubectl, readings: Readings) -> Readings | None:
 
     So they must in a recording, in a part of the set, whose file this would take, and where a conflict forces the diff.
     """
-    if kubectl.place.requests == 1 or len(kubectl.objects) < FEW or kubectl.commands.file != MANIFESTS:
+    if (
+        kubectl.place.requests == 1
+        or len(kubectl.objects) < FEW
+        or kubectl.commands.file != MANIFESTS
+    ):
         return None
     raced = set(readings.raced)
     pairs = pair(kubectl.objects, readings, kubectl.target.namespace).pairs
@@ -117,7 +132,9 @@ def _raced_again(kubectl: Kubectl, readings: Readings) -> Readings | None:
 
 
 def _once(kubectl: Kubectl) -> Readings | Failure:
-    outcome, found = diff_beside(kubectl, Commands.diff, partial(_read_and_conceal, kubectl), any_conflict=True)
+    outcome, found = diff_beside(
+        kubectl, Commands.diff, partial(_read_and_conceal, kubectl), any_conflict=True
+    )
     diffs = read_diff_outcome(outcome, kubectl.manifests)
     if isinstance(diffs, Failure) and diffs.reason.detail == "conflict":
         kubectl = kubectl.forcing()
@@ -125,7 +142,9 @@ def _once(kubectl: Kubectl) -> Readings | Failure:
     if not isinstance(found, Failure) and found.shared and not _bears_out(kubectl, diffs, found):
         found = _read_and_conceal(replace(kubectl, shares=False))
     if isinstance(diffs, Failure):
-        return Failure(explain_diff(kubectl, diffs.reason, () if isinstance(found, Failure) else found.live))
+        return Failure(
+            explain_diff(kubectl, diffs.reason, () if isinstance(found, Failure) else found.live)
+        )
     return found if isinstance(found, Failure) else replace(found, diffs=tuple(diffs))
 
 
@@ -143,7 +162,10 @@ def _bears_out(kubectl: Kubectl, diffs: list[ObjectDiff] | Failure, shared: Read
     if isinstance(diffs, Failure) or disagreement(kubectl, replace(shared, diffs=tuple(diffs))):
         return False
     versions = {live.address: live.resource_version for live in shared.live}
-    return all(versions.get(diff.either.address) == (diff.live and diff.live.resource_version) for diff in diffs)
+    return all(
+        versions.get(diff.either.address) == (diff.live and diff.live.resource_version)
+        for diff in diffs
+    )
 
 
 def _forced_diff(kubectl: Kubectl) -> list[ObjectDiff] | Failure:
@@ -163,7 +185,9 @@ def disagreement(kubectl: Kubectl, readings: Readings) -> Reason | None:
     What our parser misses in the manifests would be pruned, and what only it sees would be called in sync.
     """
     manifests = kubectl.manifests
-    found = {each.address: each for each in (*readings.live, *(diff.either for diff in readings.diffs))}
+    found = {
+        each.address: each for each in (*readings.live, *(diff.either for diff in readings.diffs))
+    }
     ours = {manifest.identity for manifest in manifests}
     anywhere = {(m.group, m.kind, m.name) for m in manifests}
     silent = {(m.group, m.kind, m.name) for m in manifests if m.namespace is None}
@@ -177,7 +201,9 @@ def disagreement(kubectl: Kubectl, readings: Readings) -> Reason | None:
             unknown.append(live.address)
         silent.discard(name)  # a manifest that writes no namespace stands for one object
     unnamed = [
-        m for m in manifests if not any((m.group, m.kind, m.name, at) in answers for at in (m.namespace or "", None))
+        m
+        for m in manifests
+        if not any((m.group, m.kind, m.name, at) in answers for at in (m.namespace or "", None))
     ]
     return _disagreed(unknown, (f"{m.kind} {m.name} ({m.place})" for m in unnamed))
 

@@ -35,8 +35,12 @@ def _shown(kubectl: Kubectl) -> ToolDiff | Failure:
     split = split_set(kubectl, result) if isinstance(result, Failure) else None
     if not isinstance(split, Split):
         return split or result
-    if names := listed([at for at, diff in split.unchecked.items() if not kubectl.is_inventory(diff.either)]):
-        kubectl.place.warn(f"left out, because the cluster can't check it before a part of the set is there: {names}")
+    if names := listed(
+        [at for at, diff in split.unchecked.items() if not kubectl.is_inventory(diff.either)]
+    ):
+        kubectl.place.warn(
+            f"left out, because the cluster can't check it before a part of the set is there: {names}"
+        )
     return _past_conflicts(split.checked)
 
 
@@ -55,7 +59,11 @@ def _past_conflicts(kubectl: Kubectl) -> ToolDiff | Failure:
         if isinstance(live, Failure):
             return live
     result = _run(kubectl)
-    return _run(kubectl.forcing()) if isinstance(result, Failure) and result.reason.detail == "conflict" else result
+    return (
+        _run(kubectl.forcing())
+        if isinstance(result, Failure) and result.reason.detail == "conflict"
+        else result
+    )
 
 
 def _run(kubectl: Kubectl) -> ToolDiff | Failure:
@@ -63,4 +71,6 @@ def _run(kubectl: Kubectl) -> ToolDiff | Failure:
     differs = outcome.exit_code == 1 and bool(outcome.stdout)
     if outcome.ended == "exited" and (outcome.exit_code == 0 or differs):
         return ToolDiff(differs=differs)
-    return Failure(explain_diff(kubectl, locate(failed(outcome, "kubectl diff"), kubectl.manifests)))
+    return Failure(
+        explain_diff(kubectl, locate(failed(outcome, "kubectl diff"), kubectl.manifests))
+    )

@@ -8,7 +8,13 @@ from sluiceway.adapters.kubectl.proposals.overlays import Kustomizations
 from sluiceway.adapters.kubectl.proposals.plain import plain_sets
 from sluiceway.adapters.kubectl.proposals.readme import Instructions, instructions
 from sluiceway.adapters.kubectl.proposals.scanner import Scanner
-from sluiceway.adapters.layout import SAMPLES, and_above, environment_of, is_go_source, samples_above
+from sluiceway.adapters.layout import (
+    SAMPLES,
+    and_above,
+    environment_of,
+    is_go_source,
+    samples_above,
+)
 from sluiceway.adapters.source_tree import directories
 
 __all__ = ["propose"]
@@ -22,7 +28,8 @@ def propose(root: Path) -> list[Proposal]:
     charts = {path for path, names in found.items() if "Chart.yaml" in names}
     has_dev_tooling = _has_dev_tooling(found)
     samples = {
-        path: samples_above(root, path) or (_DEV if has_dev_tooling and path.startswith(f"{_DEV}/") else "")
+        path: samples_above(root, path)
+        or (_DEV if has_dev_tooling and path.startswith(f"{_DEV}/") else "")
         for path, names in found.items()
         if names and charts.isdisjoint(and_above(path)) and not is_go_source(path, names)
     }
@@ -32,7 +39,11 @@ def propose(root: Path) -> list[Proposal]:
         return _among(list(samples), scanner, told)
     skipped: set[str] = set()
     for path, above in samples.items():
-        if above and above not in skipped and any(scanner.read(file).objects for file in scanner.files(path)):
+        if (
+            above
+            and above not in skipped
+            and any(scanner.read(file).objects for file in scanner.files(path))
+        ):
             skipped.add(above)
     return [*proposals, *(Proposal(path, {}, left_out=SAMPLES) for path in sorted(skipped))]
 

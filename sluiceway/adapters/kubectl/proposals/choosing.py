@@ -23,12 +23,16 @@ def choose(sets: list[ObjectSet], told: Instructions) -> list[Proposal]:
     }
     chosen = _Chosen()
     sharing: dict[str, str] = {}
-    for one in sorted((one for one in sets if one.path not in left_out), key=lambda one: _rank(one, told.paths)):
+    for one in sorted(
+        (one for one in sets if one.path not in left_out), key=lambda one: _rank(one, told.paths)
+    ):
         if other := _published_default(one, told) or chosen.alternative_to(one):
             left_out[one.path] = f"alternatives to {other}"
         else:
             sharing[one.path] = chosen.add(one)
-    proposals = [_proposal(one, sharing[path], chosen.providers(one)) for path, one in chosen.sets.items()]
+    proposals = [
+        _proposal(one, sharing[path], chosen.providers(one)) for path, one in chosen.sets.items()
+    ]
     proposals += [Proposal(path, {}, left_out=why) for path, why in left_out.items()]
     return sorted(proposals, key=lambda proposal: proposal.path)
 
@@ -37,7 +41,9 @@ def _published_default(one: ObjectSet, told: Instructions) -> str:
     """Return the ``default`` beside an overlay, if others install that: a product's overlays are no environments."""
     path = PurePosixPath(one.path)
     default = str(path.parent / "default")
-    is_variant = path.parent.name == "overlays" and one.path != default and not environment_of(path.name)
+    is_variant = (
+        path.parent.name == "overlays" and one.path != default and not environment_of(path.name)
+    )
     return default if is_variant and default in told.published else ""
 
 
@@ -70,8 +76,11 @@ class _Chosen:
         """Return the chief holder, where others hold half of its workloads or objects. Other environments are none."""
         for objects in (one.workloads, [held for held in one.objects if held.kind != "Namespace"]):
             holders = filter(None, (self._holders.get(_placed(held)) for held in objects))
-            rivals = Counter(path for path in holders if one.environment in {"", self.sets[path].environment})
-            enough = max(len(objects) / 2, min(len(objects), 2))  # one of two may be a common name, such as redis
+            rivals = Counter(
+                path for path in holders if one.environment in {"", self.sets[path].environment}
+            )
+            # one of two may be a common name, such as redis
+            enough = max(len(objects) / 2, min(len(objects), 2))
             if rivals and rivals.total() >= enough:
                 return rivals.most_common(1)[0][0]
         return ""
@@ -82,7 +91,8 @@ class _Chosen:
             need: other.path
             for need in one.needs
             for other in reversed(self._bringing[need])
-            if other.environment in {"", one.environment} and not any(self._bringing[own] for own in other.needs)
+            if other.environment in {"", one.environment}
+            and not any(self._bringing[own] for own in other.needs)
         }
 
 
@@ -97,7 +107,9 @@ def _proposal(one: ObjectSet, sharing: str, providers: dict[str, str]) -> Propos
         "\n".join([*one.doubts, *_doubts(sharing, one.needs - providers.keys())]),
         depends_on=tuple(sorted(set(providers.values()))),
         explained=tuple(_explained(one)),
-        applications=frozenset(held.name for held in one.objects if held.kind in {*WORKLOADS, "ServiceAccount"}),
+        applications=frozenset(
+            held.name for held in one.objects if held.kind in {*WORKLOADS, "ServiceAccount"}
+        ),
     )
 
 
@@ -115,5 +127,7 @@ def _explained(one: ObjectSet) -> Iterator[str]:
         yield "recursive: the subdirectories belong to the stack too."
     if one.environment:
         yield "context: add it to a kubectl stack that belongs on another cluster than your current one."
-    if any(is_built_in(held.group) and held.namespaced and not held.namespace for held in one.objects):
+    if any(
+        is_built_in(held.group) and held.namespaced and not held.namespace for held in one.objects
+    ):
         yield "namespace: add it where you run `kubectl apply -n`; else objects that name none go into your context's."

@@ -13,7 +13,14 @@ from sluiceway.adapters.kubectl.manifests.paths import kustomization_in, outside
 from sluiceway.adapters.kubectl.proposals.scanner import RETIRED, Scanner
 from sluiceway.adapters.kubectl.proposals.sets import DEFINITION, Form, Identity, ObjectSet
 from sluiceway.adapters.kubernetes.objects import Tree, items, mapping, text
-from sluiceway.adapters.layout import UNINSTALLERS, and_above, environment_of, is_base, is_uninstaller, words_of
+from sluiceway.adapters.layout import (
+    UNINSTALLERS,
+    and_above,
+    environment_of,
+    is_base,
+    is_uninstaller,
+    words_of,
+)
 
 _PART = "parts of kustomizations (bases, components, patches)"
 _MISSING = "it reads a file that is not in the repo"
@@ -23,14 +30,18 @@ _GENERATORS = {"configMapGenerator": "ConfigMap", "secretGenerator": "Secret"}
 class Kustomizations:
     """The kustomizations among some directories, followed through their bases. The README names ``documented``."""
 
-    def __init__(self, directories: list[str], scanner: Scanner, documented: tuple[str, ...]) -> None:
+    def __init__(
+        self, directories: list[str], scanner: Scanner, documented: tuple[str, ...]
+    ) -> None:
         self._documented = documented
         self._scanner = scanner
         self._root = scanner.root
         self._built: dict[str, ObjectSet] = {}
         self._parts: set[str] = set()
         self._used: set[str] = set()
-        self._found = [self._build(path) for path in directories if kustomization_in(self._root / path)]
+        self._found = [
+            self._build(path) for path in directories if kustomization_in(self._root / path)
+        ]
 
     def sets(self) -> list[ObjectSet]:
         """Return what each builds, and the directories elsewhere whose files they read."""
@@ -46,7 +57,9 @@ class Kustomizations:
             return _PART
         if is_uninstaller(built.path):
             return UNINSTALLERS
-        return built.left_out or left_out_for(encrypted.in_files(self._root / built.path, self._root))
+        return built.left_out or left_out_for(
+            encrypted.in_files(self._root / built.path, self._root)
+        )
 
     def use(self, directory: str) -> bool:
         """Tell whether a directory holds a kustomization, or a file that one reads."""
@@ -60,13 +73,24 @@ class Kustomizations:
         if tree.get("kind") == "Component":
             self._parts.add(path)
         self._note_used(path, tree)
-        listed = [text(entry) for key in ("resources", "bases", "components") for entry in items(tree.get(key))]
-        parts = [*(self._entry(path, entry) for entry in listed if entry), *self._generated(path, tree)]
-        objects = tuple(dict.fromkeys(_renamed(one, tree) for part in parts for one in part.objects))
+        listed = [
+            text(entry)
+            for key in ("resources", "bases", "components")
+            for entry in items(tree.get(key))
+        ]
+        parts = [
+            *(self._entry(path, entry) for entry in listed if entry),
+            *self._generated(path, tree),
+        ]
+        objects = tuple(
+            dict.fromkeys(_renamed(one, tree) for part in parts for one in part.objects)
+        )
         flaw = next((part.left_out for part in parts if part.left_out), "")
         if tree.get("helmCharts"):
             flaw = "`helmCharts`, which kubectl does not build by itself"
-        self._built[path] = ObjectSet(path, Form.KUSTOMIZATION, objects, flaw, any(part.remote for part in parts))
+        self._built[path] = ObjectSet(
+            path, Form.KUSTOMIZATION, objects, flaw, any(part.remote for part in parts)
+        )
         return self._built[path]
 
     def _note_used(self, path: str, tree: Tree) -> None:
@@ -84,7 +108,9 @@ class Kustomizations:
             # Whatever else is wrong with a file, an overlay may mend it.
             return replace(file, left_out=f"{place} {RETIRED}" if file.left_out == RETIRED else "")
         if not kustomization_in(self._root / place):
-            return ObjectSet(place, Form.DIRECTORY, left_out=f"it lists {place}, which holds no kustomization")
+            return ObjectSet(
+                place, Form.DIRECTORY, left_out=f"it lists {place}, which holds no kustomization"
+            )
         place = os.path.relpath((self._root / place).resolve(), self._root.resolve())
         if not (_are_stages(path, place) or self._is_variant(path, place) or is_uninstaller(path)):
             self._parts.add(place)
@@ -96,16 +122,27 @@ class Kustomizations:
         beside = here == there
         meant = base in self._documented or (other == "default" and beside)
         gathers = overlay in and_above(base)
-        return meant and not (gathers or is_base(other) or environment_of(name if beside else overlay))
+        return meant and not (
+            gathers or is_base(other) or environment_of(name if beside else overlay)
+        )
 
     def _generated(self, path: str, tree: Tree) -> Iterator[ObjectSet]:
         for key, kind in _GENERATORS.items():
             for generator in map(mapping, items(tree.get(key))):
-                files = [text(one).rpartition("=")[2] for key in ("files", "envs") for one in items(generator.get(key))]
-                made = Identity("", kind, text(generator.get("namespace")), text(generator.get("name")))
+                files = [
+                    text(one).rpartition("=")[2]
+                    for key in ("files", "envs")
+                    for one in items(generator.get(key))
+                ]
+                made = Identity(
+                    "", kind, text(generator.get("namespace")), text(generator.get("name"))
+                )
                 whole = all(self._holds(f"{path}/{file}") for file in files)
                 yield ObjectSet(
-                    path, Form.FILE, () if generator.get("behavior") else (made,), "" if whole else _MISSING
+                    path,
+                    Form.FILE,
+                    () if generator.get("behavior") else (made,),
+                    "" if whole else _MISSING,
                 )
 
     def _holds(self, path: str) -> bool:
@@ -127,4 +164,6 @@ def _renamed(one: Identity, tree: Tree) -> Identity:
     if one.kind in {DEFINITION, "APIService"}:
         return one
     name = f"{text(tree.get('namePrefix'))}{one.name}{text(tree.get('nameSuffix'))}"
-    return one._replace(name=name, namespace=namespace if namespace and one.namespaced else one.namespace)
+    return one._replace(
+        name=name, namespace=namespace if namespace and one.namespaced else one.namespace
+    )

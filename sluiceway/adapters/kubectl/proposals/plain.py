@@ -8,11 +8,19 @@ from pathlib import PurePosixPath
 from sluiceway.adapters.kubectl.proposals.scanner import NO_MANIFEST, Scanner
 from sluiceway.adapters.kubectl.proposals.sets import DEFINITION, WORKLOADS, Form, ObjectSet
 from sluiceway.adapters.kubernetes.objects import is_built_in
-from sluiceway.adapters.layout import UNINSTALLERS, and_above, environment_of, is_uninstaller, words_of
+from sluiceway.adapters.layout import (
+    UNINSTALLERS,
+    and_above,
+    environment_of,
+    is_uninstaller,
+    words_of,
+)
 
 _TWICE = "one object stands twice in it"
 _EXAMPLE = frozenset({"example", "sample", "template", "tmpl", "dist"})
-_FOR_ALL = "the environments beside it seem to share this file: declare it once for each, with a `name`"
+_FOR_ALL = (
+    "the environments beside it seem to share this file: declare it once for each, with a `name`"
+)
 _FEW = 5
 """So many manifests among other files are each a stack; more are better moved into a directory."""
 
@@ -20,7 +28,11 @@ _FEW = 5
 def plain_sets(directories: list[str], scanner: Scanner) -> Iterator[ObjectSet]:
     """Yield the sets of directories that no kustomization uses."""
     files = {path: [scanner.read(file) for file in scanner.files(path)] for path in directories}
-    found = {path: _joined(path, Form.DIRECTORY, held) for path, held in files.items() if _are_meant(path, held)}
+    found = {
+        path: _joined(path, Form.DIRECTORY, held)
+        for path, held in files.items()
+        if _are_meant(path, held)
+    }
     below = defaultdict[str, list[ObjectSet]](list)
     for path, directory in found.items():
         for above in and_above(path)[:-1]:
@@ -40,7 +52,9 @@ def plain_sets(directories: list[str], scanner: Scanner) -> Iterator[ObjectSet]:
 def _are_meant(path: str, files: list[ObjectSet]) -> bool:
     """Tell whether files are meant for a cluster. In the root, unknown kinds alone are the settings of some program."""
     if path == ".":
-        return any(is_built_in(one.group) or one.namespace for file in files for one in file.objects)
+        return any(
+            is_built_in(one.group) or one.namespace for file in files for one in file.objects
+        )
     return any(map(_is_manifest, files))
 
 
@@ -55,7 +69,9 @@ def _holds_patches(path: str) -> bool:
 
 def _joined(path: str, form: Form, files: list[ObjectSet]) -> ObjectSet:
     objects = tuple(one for file in files for one in file.objects)
-    flaw = next((f"{PurePosixPath(file.path).name} {file.left_out}" for file in files if file.left_out), "")
+    flaw = next(
+        (f"{PurePosixPath(file.path).name} {file.left_out}" for file in files if file.left_out), ""
+    )
     if _holds_patches(path):
         flaw = "patches"
     if is_uninstaller(str(PurePosixPath(path).parent) if form is Form.FILE else path):
@@ -65,18 +81,33 @@ def _joined(path: str, form: Form, files: list[ObjectSet]) -> ObjectSet:
         for file in files
         if file.objects and _EXAMPLE.intersection(words_of(PurePosixPath(file.path).stem)[-1:])
     )
-    return ObjectSet(path, form, objects, _TWICE if len(set(objects)) < len(objects) else flaw, doubts=doubts)
+    return ObjectSet(
+        path, form, objects, _TWICE if len(set(objects)) < len(objects) else flaw, doubts=doubts
+    )
 
 
 def _tree(path: str, parts: list[ObjectSet], scanner: Scanner) -> ObjectSet | None:
     """Return the directories below ``path`` as one set, where they are one application and ``-R`` reads no more."""
     branches = {PurePosixPath(part.path).relative_to(path).parts[:1] for part in parts}
-    if len(branches) == 1 or len({part.environment for part in parts}) > 1 or any(part.left_out for part in parts):
+    if (
+        len(branches) == 1
+        or len({part.environment for part in parts}) > 1
+        or any(part.left_out for part in parts)
+    ):
         return None
-    if not (_share_a_namespace(parts) or all(_is_named_by_kind(part) for part in parts if part.path != path)):
+    if not (
+        _share_a_namespace(parts)
+        or all(_is_named_by_kind(part) for part in parts if part.path != path)
+    ):
         return None
-    tree = _joined(path, Form.TREE, [scanner.read(file) for file in scanner.files(path, recursive=True)])
-    return tree if not tree.left_out and len(tree.objects) == sum(len(part.objects) for part in parts) else None
+    tree = _joined(
+        path, Form.TREE, [scanner.read(file) for file in scanner.files(path, recursive=True)]
+    )
+    return (
+        tree
+        if not tree.left_out and len(tree.objects) == sum(len(part.objects) for part in parts)
+        else None
+    )
 
 
 def _share_a_namespace(parts: list[ObjectSet]) -> bool:
@@ -99,10 +130,19 @@ def _by_environment(directory: ObjectSet, files: list[ObjectSet]) -> list[Object
     own = [file for file in manifests if environment_of(PurePosixPath(file.path).stem)]
     shared = [file for file in manifests if not environment_of(PurePosixPath(file.path).stem)]
     stated = [one for file in own for one in {(held.kind, held.name) for held in file.objects}]
-    if len(set(stated)) == len(stated) or _holds_patches(directory.path) or (shared and not directory.left_out):
+    if (
+        len(set(stated)) == len(stated)
+        or _holds_patches(directory.path)
+        or (shared and not directory.left_out)
+    ):
         return []
     if len(shared) > _FEW:
-        return [replace(directory, left_out="files of several environments: give each environment a kustomization")]
+        return [
+            replace(
+                directory,
+                left_out="files of several environments: give each environment a kustomization",
+            )
+        ]
     return [*own, *(replace(file, doubts=(*file.doubts, _FOR_ALL)) for file in shared)]
 
 
@@ -117,14 +157,18 @@ def _instead_of(directory: ObjectSet, files: list[ObjectSet]) -> list[ObjectSet]
     part = "single parts in a directory that can't be applied as a whole"
     times = Counter(one for file in manifests for one in file.objects)
 
-    def goes_with_each(file: ObjectSet) -> bool:  # such as the rights beside two variants of a workload
+    # such as the rights beside two variants of a workload
+    def goes_with_each(file: ObjectSet) -> bool:
         return len(manifests) <= _FEW and all(times[one] == 1 for one in file.objects)
 
     return [
-        it if it.left_out or _is_whole(it) or goes_with_each(it) else replace(it, left_out=part) for it in manifests
+        it if it.left_out or _is_whole(it) or goes_with_each(it) else replace(it, left_out=part)
+        for it in manifests
     ]
 
 
 def _is_whole(file: ObjectSet) -> bool:
     """Tell whether a file installs something alone, as an ``install.yaml`` does."""
-    return len(file.objects) > 1 and any(one.kind in WORKLOADS or one.kind == DEFINITION for one in file.objects)
+    return len(file.objects) > 1 and any(
+        one.kind in WORKLOADS or one.kind == DEFINITION for one in file.objects
+    )

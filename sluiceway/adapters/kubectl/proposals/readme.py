@@ -16,7 +16,9 @@ _PAGE = re.compile(
 _MOST_PAGES, _MOST_CHARACTERS = 20, 256 << 10
 _COMMAND = re.compile(r"\b(?:kubectl|kustomize) [^\n|;&`]{1,1000}")
 _VERBS = frozenset({"apply", "create", "kustomize"})
-_ARGUMENT = re.compile(r""" (?:-R?[fk]|--filename|--kustomize|kustomize|build)[ =]++["']?([^\s"'?]+)""")
+_ARGUMENT = re.compile(
+    r""" (?:-R?[fk]|--filename|--kustomize|kustomize|build)[ =]++["']?([^\s"'?]+)"""
+)
 _URL = re.compile(r"(?:https?://)?[\w-]+\.[\w.-]+/[^/]+/[^/]+/+(.+)")
 
 
@@ -30,7 +32,11 @@ class Instructions:
 
 def instructions(root: Path, directories: Mapping[str, list[str]]) -> Instructions:
     """Return what the pages among the files of ``directories`` name."""
-    files = [posixpath.normpath(f"{path}/{name}") for path, names in directories.items() for name in names]
+    files = [
+        posixpath.normpath(f"{path}/{name}")
+        for path, names in directories.items()
+        for name in names
+    ]
     known = {*directories, *files} - {"."}  # `-f .` mostly follows a `cd`
     paths, published = [], set()
     for page in islice((file for file in files if _PAGE.fullmatch(file.lower())), _MOST_PAGES):

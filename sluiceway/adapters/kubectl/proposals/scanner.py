@@ -11,7 +11,13 @@ from sluiceway.adapters.encrypted_files import DECRYPT_FIRST
 from sluiceway.adapters.kubectl.manifests import documents
 from sluiceway.adapters.kubectl.manifests.documents import Document, Manifest, RefusedManifest
 from sluiceway.adapters.kubectl.manifests.paths import file_problem, manifest_names
-from sluiceway.adapters.kubectl.proposals.sets import DEFINITION, WORKLOADS, Form, Identity, ObjectSet
+from sluiceway.adapters.kubectl.proposals.sets import (
+    DEFINITION,
+    WORKLOADS,
+    Form,
+    Identity,
+    ObjectSet,
+)
 from sluiceway.adapters.kubernetes import ciphertext
 from sluiceway.adapters.kubernetes.objects import is_built_in, mapping
 from sluiceway.adapters.layout import is_uninstaller
@@ -57,7 +63,9 @@ class Scanner:
         if file not in self._read:
             # Of a file that can't be opened the check of the stack tells.
             unread = file_problem(self.root / file, self.root)
-            self._read[file] = ObjectSet(file, Form.FILE) if unread else _scan(file, self.root / file)
+            self._read[file] = (
+                ObjectSet(file, Form.FILE) if unread else _scan(file, self.root / file)
+            )
         return self._read[file]
 
 
@@ -72,12 +80,20 @@ def _scan(file: str, path: Path) -> ObjectSet:
     if sops.MARKER.encode() in data and _is_encrypted(data):
         return ObjectSet(file, Form.FILE, left_out=f"{sops.ENCRYPTED}: {DECRYPT_FIRST}")
     if b"apiVersion" not in data.replace(b"\0", b""):  # UTF-16 is a manifest that is saved wrongly
-        return no_manifest if _CONTENT.search(data.removeprefix(BOM_UTF8)) else ObjectSet(file, Form.FILE)
+        return (
+            no_manifest
+            if _CONTENT.search(data.removeprefix(BOM_UTF8))
+            else ObjectSet(file, Form.FILE)
+        )
     try:
         found = list(_manifests(file, documents.decode(file, data)))
     except RefusedManifest as refused:
         flaw = _TEMPLATE if b"{{" in data else f"{refused.problem} (line {refused.line})"
-        return replace(no_manifest, left_out=flaw) if _MEANT.search(data.replace(b"\0", b"")) else no_manifest
+        return (
+            replace(no_manifest, left_out=flaw)
+            if _MEANT.search(data.replace(b"\0", b""))
+            else no_manifest
+        )
     objects = tuple(_identity(manifest) for manifest, flaw in found if flaw != NO_MANIFEST)
     flaws = [flaw for _manifest, flaw in found if flaw]
     if is_uninstaller(Path(file).stem) and any(held.kind in {"Job", "Pod"} for held in objects):
@@ -88,7 +104,11 @@ def _scan(file: str, path: Path) -> ObjectSet:
 def _is_encrypted(data: bytes) -> bool:
     """Tell whether a file is an encrypted manifest. Encrypted values of a chart are none."""
     content = data.decode("utf-8-sig", "replace")
-    return "apiVersion" in content and sops.holds_ciphertext(content) and ciphertext.is_refused_file(content)
+    return (
+        "apiVersion" in content
+        and sops.holds_ciphertext(content)
+        and ciphertext.is_refused_file(content)
+    )
 
 
 def _manifests(file: str, content: str) -> Iterator[tuple[Manifest, str]]:
@@ -114,7 +134,12 @@ def _flaw(manifest: Manifest, document: Document) -> str:
         return "uses generateName, which `kubectl apply` refuses"
     kubeconfig = (manifest.api_version, manifest.kind) == ("v1", "Config")
     settings = posixpath.basename(manifest.file).startswith(".") and not is_built_in(manifest.group)
-    if not manifest.readable or kubeconfig or settings or _FOR_A_PROGRAM.match(manifest.api_version):
+    if (
+        not manifest.readable
+        or kubeconfig
+        or settings
+        or _FOR_A_PROGRAM.match(manifest.api_version)
+    ):
         return NO_MANIFEST
     if _RETIRED.match(manifest.api_version):
         return RETIRED
@@ -126,4 +151,8 @@ def _flaw(manifest: Manifest, document: Document) -> str:
     if workload and "selector" not in mapping(manifest.tree.get("spec")):
         return "is a patch"
     is_encrypted = "sops" in manifest.tree and is_built_in(manifest.group)
-    return sops.ENCRYPTED if is_encrypted or ciphertext.is_refused(manifest.tree, search_strings=False) else ""
+    return (
+        sops.ENCRYPTED
+        if is_encrypted or ciphertext.is_refused(manifest.tree, search_strings=False)
+        else ""
+    )

@@ -60,13 +60,20 @@ class ObjectSet:
     @cached_property
     def brings(self) -> set[str]:
         """The namespaces and API groups that it makes, in the words of ``needs``."""
-        groups = {_kinds_of(one.name.partition(".")[2]) for one in self.objects if one.kind == DEFINITION}
+        groups = {
+            _kinds_of(one.name.partition(".")[2]) for one in self.objects if one.kind == DEFINITION
+        }
         return groups | {_namespace(one.name) for one in self.objects if one.kind == "Namespace"}
 
     @cached_property
     def needs(self) -> set[str]:
         """The namespaces and API groups that it uses, and that neither it nor an empty cluster has."""
-        namespaces = {one.namespace for one in self.objects} - {"", "default", "kube-system", "kube-public"}
+        namespaces = {one.namespace for one in self.objects} - {
+            "",
+            "default",
+            "kube-system",
+            "kube-public",
+        }
         groups = {one.group for one in self.objects if not is_built_in(one.group)}
         return {*map(_namespace, namespaces), *map(_kinds_of, groups)} - self.brings
 

@@ -17,7 +17,14 @@ from sluiceway.adapters.kubectl.errors import failed
 from sluiceway.adapters.kubectl.manifests.documents import ObjectRef
 from sluiceway.adapters.kubectl.pruning.inventory import quoted
 from sluiceway.adapters.kubectl.pruning.rules import Candidate
-from sluiceway.adapters.kubernetes.objects import LiveObject, is_built_in, items, mapping, place_of, text
+from sluiceway.adapters.kubernetes.objects import (
+    LiveObject,
+    is_built_in,
+    items,
+    mapping,
+    place_of,
+    text,
+)
 from sluiceway.model.reasons import Reason
 
 _STABLE = re.compile(r"(?:.*/)?v\d+")
@@ -49,7 +56,8 @@ def delete_file(objects: Iterable[LiveObject]) -> bytes:
 
 def read_candidates(kubectl: Kubectl, gone: Sequence[ObjectRef]) -> Found | Reason:
     """Read what left the manifests: first those that state no namespace, then the others."""
-    live: dict[str, Candidate] = {}  # an inventory that someone edited can name one object in two ways
+    # an inventory that someone edited can name one object in two ways
+    live: dict[str, Candidate] = {}
     notes: list[str] = []
     for namespaced in (False, True):
         group = [ref for ref in gone if (ref.namespace is not None) is namespaced]
@@ -63,7 +71,9 @@ def read_candidates(kubectl: Kubectl, gone: Sequence[ObjectRef]) -> Found | Reas
 
 def _read_group(kubectl: Kubectl, group: list[ObjectRef], *, namespaced: bool) -> Found | Reason:
     kubectl.commands.write(PRUNE, prune_file(group))
-    objects = kubectl.get(kubectl.commands.get_pruned(namespaced=namespaced), "the live objects of the inventory")
+    objects = kubectl.get(
+        kubectl.commands.get_pruned(namespaced=namespaced), "the live objects of the inventory"
+    )
     if isinstance(objects, Reason):
         return read_one_by_one(kubectl, group) if objects.detail == "kind-unknown" else objects
     found = matched(group, objects)
@@ -80,7 +90,8 @@ def matched(asked: Iterable[ObjectRef], answers: Iterable[LiveObject]) -> list[C
     found = []
     for ref in asked:
         alike = rest.get((ref.group, ref.kind, ref.name), {})
-        namespace = ref.namespace or next(iter(alike), None)  # without one, it is where kubectl found it
+        # without one, it is where kubectl found it
+        namespace = ref.namespace or next(iter(alike), None)
         if answer := alike.pop(namespace, None) or alike.pop(None, None):
             found.append(Candidate(ref, answer))
     return found
@@ -89,14 +100,20 @@ def matched(asked: Iterable[ObjectRef], answers: Iterable[LiveObject]) -> list[C
 def read_unserved(kubectl: Kubectl, not_found: Iterable[ObjectRef]) -> Found | Reason:
     """Read again what kubectl did not find at a version that the cluster does not serve; the others are gone."""
     # Kubernetes never takes a stable version of its own groups away.
-    doubtful = [ref for ref in not_found if not (is_built_in(ref.group) and _STABLE.fullmatch(ref.api_version))]
+    doubtful = [
+        ref
+        for ref in not_found
+        if not (is_built_in(ref.group) and _STABLE.fullmatch(ref.api_version))
+    ]
     kinds: dict[str, list[str]] = {}
     for version in dict.fromkeys(ref.api_version for ref in doubtful):
         answer = _discover(kubectl, version, "resources", "kind")
         if isinstance(answer, Reason):
             return answer
         kinds[version] = answer
-    return read_one_by_one(kubectl, [ref for ref in doubtful if ref.kind not in kinds[ref.api_version]])
+    return read_one_by_one(
+        kubectl, [ref for ref in doubtful if ref.kind not in kinds[ref.api_version]]
+    )
 
 
 def read_one_by_one(kubectl: Kubectl, named: Iterable[ObjectRef]) -> Found | Reason:
@@ -119,7 +136,9 @@ def read_one_by_one(kubectl: Kubectl, named: Iterable[ObjectRef]) -> Found | Rea
             return silent
         else:
             answering.add(ref.group)
-            notes.append(f"{ref.resource} {place_of(ref.namespace, ref.name)} is gone with its kind")
+            notes.append(
+                f"{ref.resource} {place_of(ref.namespace, ref.name)} is gone with its kind"
+            )
     return Found(tuple(live), tuple(notes))
 
 
@@ -136,5 +155,13 @@ def _discover(kubectl: Kubectl, part: str, key: str, name: str) -> list[str] | R
     """Return the ``name`` of each item in the list ``key`` of ``/apis/<part>``; none where there is no such part."""
     outcome = kubectl.run(kubectl.commands.discover(part))
     if not succeeded(outcome):
-        return [] if NOT_SERVED in outcome.stderr else failed(outcome, f"kubectl get --raw=/apis/{part}")
-    return [text(mapping(item).get(name)) for it in read_stream(outcome.stdout) for item in items(it.tree.get(key))]
+        return (
+            []
+            if NOT_SERVED in outcome.stderr
+            else failed(outcome, f"kubectl get --raw=/apis/{part}")
+        )
+    return [
+        text(mapping(item).get(name))
+        for it in read_stream(outcome.stdout)
+        for item in items(it.tree.get(key))
+    ]

@@ -11,7 +11,11 @@ from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
 from sluiceway.adapters.kubectl.commands import PRUNE
 from sluiceway.adapters.kubectl.errors import failed
-from sluiceway.adapters.kubectl.pruning.candidates import delete_file, read_one_by_one, read_unserved
+from sluiceway.adapters.kubectl.pruning.candidates import (
+    delete_file,
+    read_one_by_one,
+    read_unserved,
+)
 from sluiceway.adapters.kubectl.pruning.inventory import objects_text
 from sluiceway.adapters.kubectl.pruning.other_stacks import listed_uses, read_inventories
 from sluiceway.adapters.kubectl.pruning.planning import Pruning
@@ -64,7 +68,9 @@ def _kept_now(live: LiveObject, rules: Rules) -> str | None:
     return None if live.deletion_time else rules.kept_because(live)
 
 
-def delete(kubectl: Kubectl, pruning: Pruning, before: _ByAddress, done: tuple[str, ...]) -> Deployed | Failure:
+def delete(
+    kubectl: Kubectl, pruning: Pruning, before: _ByAddress, done: tuple[str, ...]
+) -> Deployed | Failure:
     """Delete, and tell what is gone. ``before`` is what :func:`recheck` returned, ``done`` what was applied."""
     planned = {candidate.live.address: candidate.live for candidate in pruning.deletes}
     if any(live.api_version != planned[address].api_version for address, live in before.items()):
@@ -94,7 +100,9 @@ def delete(kubectl: Kubectl, pruning: Pruning, before: _ByAddress, done: tuple[s
     )
     if stuck := ", ".join(address for address, live in left.items() if not live.deletion_time):
         return Failure(_stuck(stuck), notes=(*notes, *also), done=done)
-    return Failure(lost, notes=(*notes, *said), done=done) if lost else Deployed(done, (*notes, *said))
+    return (
+        Failure(lost, notes=(*notes, *said), done=done) if lost else Deployed(done, (*notes, *said))
+    )
 
 
 def _stuck(objects: str) -> Reason:
@@ -108,35 +116,48 @@ def _stuck(objects: str) -> Reason:
 
 
 def _waits(objects: Iterable[LiveObject]) -> Iterator[str]:
-    return (f"{it.address} waits for its finalizers ({', '.join(it.finalizers)})" for it in objects if it.finalizers)
+    return (
+        f"{it.address} waits for its finalizers ({', '.join(it.finalizers)})"
+        for it in objects
+        if it.finalizers
+    )
 
 
 def _made_anew(address: str) -> str:
     return f"{address} was deleted, and someone made it anew since"
 
 
-def taken_over(kubectl: Kubectl, pruning: Pruning, gone: list[LiveObject]) -> tuple[Reason | None, list[str]]:
+def taken_over(
+    kubectl: Kubectl, pruning: Pruning, gone: list[LiveObject]
+) -> tuple[Reason | None, list[str]]:
     """Return why the deploy failed after all, and notes: an inventory lists now what is ``gone``. Undoes nothing."""
     if not gone:
         return None, []
     inventories = read_inventories(kubectl, pruning.inventory)
     if isinstance(inventories, Reason):
         names = ", ".join(live.address for live in gone)
-        return None, [f"whether someone took over {names} meanwhile could not be looked at again: {inventories.what}"]
+        return None, [
+            f"whether someone took over {names} meanwhile could not be looked at again: {inventories.what}"
+        ]
     own, others = inventories
-    if own.mark != pruning.mark:  # with the same mark it lists them because its deploy deletes them too
+    # with the same mark it lists them because its deploy deletes them too
+    if own.mark != pruning.mark:
         others += listed_uses(own, "another deploy of this stack")
     uses = by_object(others)
     if not any(map(uses.of, gone)):
         return None, []
-    again = _read(kubectl, pruning)  # who came after the delete has made them anew, and lost nothing
+    # who came after the delete has made them anew, and lost nothing
+    again = _read(kubectl, pruning)
     still = gone if isinstance(again, Reason) else _gone(pruning, again)
     lost = {live.address for live in still}
     notes = [_made_anew(live.address) for live in gone if live.address not in lost]
     taken = {live.address: other.by for live in still if (other := uses.of(live))}
     reason = Reason(
         "tool-error",
-        "; ".join(f"{address} was deleted, and {by} took it over in that moment" for address, by in taken.items()),
+        "; ".join(
+            f"{address} was deleted, and {by} took it over in that moment"
+            for address, by in taken.items()
+        ),
         "Preview that stack, which shows a create, and deploy it again.",
         names={"objects": ", ".join(taken), "holders": ", ".join(dict.fromkeys(taken.values()))},
     )
@@ -161,12 +182,19 @@ def _read(kubectl: Kubectl, pruning: Pruning) -> _ByAddress | Reason:
     if not isinstance(objects, Reason):
         there = {live.address: live for live in objects}
         missing = (each for each in pruning.deletes if each.live.address not in there)
-        found = read_unserved(kubectl, (replace(each.listed, api_version=each.live.api_version) for each in missing))
-    elif objects.detail == "kind-unknown":  # a definition among them took its kind along, and kubectl read none
+        found = read_unserved(
+            kubectl, (replace(each.listed, api_version=each.live.api_version) for each in missing)
+        )
+    # a definition among them took its kind along, and kubectl read none
+    elif objects.detail == "kind-unknown":
         there, found = {}, read_one_by_one(kubectl, (each.listed for each in pruning.deletes))
     else:
         return objects
     if isinstance(found, Reason):
         return found
     there |= {each.live.address: each.live for each in found.live}
-    return {address: there[address] for each in pruning.deletes if (address := each.live.address) in there}
+    return {
+        address: there[address]
+        for each in pruning.deletes
+        if (address := each.live.address) in there
+    }

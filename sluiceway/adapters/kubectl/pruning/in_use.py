@@ -15,7 +15,11 @@ from sluiceway.adapters.kubectl.commands import NAMED
 from sluiceway.adapters.kubectl.manifests.documents import Manifest, ObjectRef
 from sluiceway.adapters.kubectl.pruning.rules import Candidate
 from sluiceway.adapters.kubernetes.objects import LiveObject, mapping, text
-from sluiceway.adapters.kubernetes.waiting.readiness import may_have_old_pods, owners_of, replaces_pods
+from sluiceway.adapters.kubernetes.waiting.readiness import (
+    may_have_old_pods,
+    owners_of,
+    replaces_pods,
+)
 from sluiceway.model.reasons import Reason
 
 _HASHED = re.compile(r"(.+)-(?:([2456789bcdfghkmt]{10})|(?=\d*[a-f])[0-9a-f]{8,64})")
@@ -30,7 +34,9 @@ _LATER = "It goes with the next deploy that has something else to do"
 _AFTERWARDS = "It goes with a later deploy, when nothing does"
 _REFERENCES = {
     **dict.fromkeys(("configMap", "configMapRef", "configMapKeyRef"), "ConfigMap"),
-    **dict.fromkeys(("secret", "secretRef", "secretKeyRef", "secretName", "imagePullSecrets"), "Secret"),
+    **dict.fromkeys(
+        ("secret", "secretRef", "secretKeyRef", "secretName", "imagePullSecrets"), "Secret"
+    ),
     "nodePublishSecretRef": "Secret",
     "serviceAccountName": "ServiceAccount",
     "claimName": "PersistentVolumeClaim",
@@ -40,15 +46,25 @@ _REFERENCES = {
 
 def generated_from(live: LiveObject) -> str | None:
     """Return the address of a generated ConfigMap or Secret without its hash; None of any other object."""
-    found = _HASHED.fullmatch(live.address) if live.kind in ("ConfigMap", "Secret") and not live.group else None
+    found = (
+        _HASHED.fullmatch(live.address)
+        if live.kind in ("ConfigMap", "Secret") and not live.group
+        else None
+    )
     return found[1] if found else None
 
 
 def generated_among(candidates: Iterable[Candidate], manifests: Iterable[Manifest]) -> set[str]:
     """Return the addresses of the generated ones. People end names in hex too: such a one needs a successor."""
     stems = {(m.kind, found[1]) for m in manifests if (found := _HASHED.fullmatch(m.name))}
-    hashed = ((c.live, _HASHED.fullmatch(c.live.name)) for c in candidates if generated_from(c.live))
-    return {live.address for live, found in hashed if found and (found[2] or (live.kind, found[1]) in stems)}
+    hashed = (
+        (c.live, _HASHED.fullmatch(c.live.name)) for c in candidates if generated_from(c.live)
+    )
+    return {
+        live.address
+        for live, found in hashed
+        if found and (found[2] or (live.kind, found[1]) in stems)
+    }
 
 
 def generated_due(
@@ -61,7 +77,10 @@ def generated_due(
     for candidate in generated:
         if user := users.get(candidate.live.address):
             notes.append(
-                _kept(candidate, f"it is generated, and the pods that {user} had so far read it. {_AFTERWARDS}")
+                _kept(
+                    candidate,
+                    f"it is generated, and the pods that {user} had so far read it. {_AFTERWARDS}",
+                )
             )
         elif not busy or candidate.live.address in replaced:
             notes.append(_kept(candidate, f"it is generated, and pods may still read it. {_LATER}"))
@@ -80,9 +99,15 @@ def generated_after_wait(
     if not kubectl.manifests:
         return list(generated), []
     users = _users(_as_stated(each.manifest, each.live or each.created) for each in pairing.pairs)
-    notes = [_kept(it, f"{user} refers to it") for it in generated if (user := users.get(it.live.address))]
+    notes = [
+        _kept(it, f"{user} refers to it")
+        for it in generated
+        if (user := users.get(it.live.address))
+    ]
     ending = _rolled_out(pairing) | {each.live.address for each in deletes}
-    unread = _unread(kubectl, [each for each in generated if each.live.address not in users], pairing, ending)
+    unread = _unread(
+        kubectl, [each for each in generated if each.live.address not in users], pairing, ending
+    )
     return unread if isinstance(unread, Reason) else (unread[0], [*notes, *unread[1]])
 
 
@@ -98,18 +123,26 @@ def still_read(
 
     Where pods may not be listed, the set's ``workloads`` are read again: one may have been paused during the wait.
     """
-    readers = _readers(kubectl, generated if kubectl.manifests else (), {live.address for live in deletes})
+    readers = _readers(
+        kubectl, generated if kubectl.manifests else (), {live.address for live in deletes}
+    )
     if isinstance(readers, Reason):
         return readers
     pods, denied = readers
     unsure = [each for each in generated if each.live.namespace in denied]
     if waited:
-        now = _read_again(kubectl, [live for live in workloads if live.group == "apps" and live.namespace in denied])
+        now = _read_again(
+            kubectl,
+            [live for live in workloads if live.group == "apps" and live.namespace in denied],
+        )
         if isinstance(now, Reason):
             return now
         kept = _in_doubt(unsure, now, {})
     else:
-        kept = {it.live.address: _kept(it, f"old pods may still read it. {_AFTERWARDS}") for it in unsure}
+        kept = {
+            it.live.address: _kept(it, f"old pods may still read it. {_AFTERWARDS}")
+            for it in unsure
+        }
     return kept | {
         it.live.address: _kept(it, f"{pod} still reads it. {_AFTERWARDS}")
         for it in generated
@@ -144,9 +177,15 @@ def _unread(
         return readers
     pods, denied = readers
     safe = _rolled_out(pairing)
-    lasting = [live for live in pairing.live if live.namespace in denied and live.address not in safe]
+    lasting = [
+        live for live in pairing.live if live.namespace in denied and live.address not in safe
+    ]
     kept = _in_doubt(generated, lasting, _users(lasting))
-    due = [each for each in generated if each.live.address not in pods and each.live.address not in kept]
+    due = [
+        each
+        for each in generated
+        if each.live.address not in pods and each.live.address not in kept
+    ]
     going = {each.live.namespace for each in due}
     notes = [
         f"the pods of {namespace} can't be listed, so whether one still reads a generated object that goes "
@@ -155,19 +194,25 @@ def _unread(
         if namespace in going
     ]
     notes += (
-        _kept(it, f"{pod} still reads it. {_AFTERWARDS}") for it in generated if (pod := pods.get(it.live.address))
+        _kept(it, f"{pod} still reads it. {_AFTERWARDS}")
+        for it in generated
+        if (pod := pods.get(it.live.address))
     )
     return due, [*notes, *kept.values()]
 
 
-def _in_doubt(generated: Iterable[Candidate], workloads: Iterable[LiveObject], users: dict[str, str]) -> dict[str, str]:
+def _in_doubt(
+    generated: Iterable[Candidate], workloads: Iterable[LiveObject], users: dict[str, str]
+) -> dict[str, str]:
     """Return a note, by address, for each that has a user, or a workload with old pods beside it.
 
     What old pods read no longer stands in their workload, so it may be any object of their namespace.
     """
     behind = {live.namespace: live.address for live in workloads if may_have_old_pods(live)}
     return {
-        it.live.address: _kept(it, f"pods can't be listed, and old ones of {user} may still read it. {_AFTERWARDS}")
+        it.live.address: _kept(
+            it, f"pods can't be listed, and old ones of {user} may still read it. {_AFTERWARDS}"
+        )
         for it in generated
         if (user := users.get(it.live.address) or behind.get(it.live.namespace))
     }
@@ -192,7 +237,11 @@ def _readers(
     for namespace in dict.fromkeys(candidate.live.namespace or "" for candidate in generated):
         pods = kubectl.get(kubectl.commands.get_pods(namespace), "the pods", "kubectl get pods")
         if not isinstance(pods, Reason):
-            staying = (pod for pod in pods if not any(it in ending for it in (pod.address, *owners_of(pod))))
+            staying = (
+                pod
+                for pod in pods
+                if not any(it in ending for it in (pod.address, *owners_of(pod)))
+            )
             readers |= _users(pod for pod in staying if not pod.deletion_time)
         elif pods.detail == "denied":
             denied.append(namespace)
@@ -203,8 +252,16 @@ def _readers(
 
 def _rolled_out(pairing: Pairing) -> set[str]:
     """Return the addresses of the workloads of which no old pod is left after the wait."""
-    known = ((each.address, each.live, LiveObject(each.manifest.tree)) for each in pairing.pairs if each.live)
-    return {address for address, live, stated in known if live and replaces_pods(live) and replaces_pods(stated)}
+    known = (
+        (each.address, each.live, LiveObject(each.manifest.tree))
+        for each in pairing.pairs
+        if each.live
+    )
+    return {
+        address
+        for address, live, stated in known
+        if live and replaces_pods(live) and replaces_pods(stated)
+    }
 
 
 def _as_stated(manifest: Manifest, live: LiveObject | None) -> LiveObject:
@@ -216,9 +273,16 @@ def _replaced(generated: Iterable[Candidate], pairing: Pairing, users: dict[str,
     """Return those whose successor this deploy makes: of each generator the one in use, else the newest."""
 
     def age(live: LiveObject) -> tuple[bool, str, str]:
-        return live.address in users, text(live.metadata.get("creationTimestamp")), live.resource_version.zfill(20)
+        return (
+            live.address in users,
+            text(live.metadata.get("creationTimestamp")),
+            live.resource_version.zfill(20),
+        )
 
-    newest = {generated_from(live): live.address for live in sorted((each.live for each in generated), key=age)}
+    newest = {
+        generated_from(live): live.address
+        for live in sorted((each.live for each in generated), key=age)
+    }
     made = {generated_from(pair.created) for pair in pairing.pairs if pair.created}
     return {address for generator, address in newest.items() if generator in made}
 

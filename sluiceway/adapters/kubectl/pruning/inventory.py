@@ -70,7 +70,9 @@ class Inventory:
 
 def inventory_name(repository: str, stack_id: str) -> str:
     """Return the name of a stack's inventory: two repos with a stack of one id never share one."""
-    digest = hashlib.sha256(f"{repository}\n{stack_id}".encode("utf-8", "surrogateescape")).hexdigest()
+    digest = hashlib.sha256(
+        f"{repository}\n{stack_id}".encode("utf-8", "surrogateescape")
+    ).hexdigest()
     return f"sluiceway-{digest[:16]}"
 
 
@@ -86,11 +88,16 @@ def is_inventory(found: LiveObject | ObjectRef, name: str) -> bool:
 
 def objects_text(listed: Iterable[ObjectRef]) -> str:
     """Return ``data.objects``: a line of JSON for each object, sorted."""
-    values = (zip(_KEYS, (ref.api_version, ref.kind, ref.namespace, ref.name), strict=True) for ref in listed)
+    values = (
+        zip(_KEYS, (ref.api_version, ref.kind, ref.namespace, ref.name), strict=True)
+        for ref in listed
+    )
     nodes = ({key: value for key, value in pairs if value is not None} for pairs in values)
     return "".join(
         f"{line}\n"
-        for line in sorted_unique(json.dumps(node, ensure_ascii=False, separators=(",", ":")) for node in nodes)
+        for line in sorted_unique(
+            json.dumps(node, ensure_ascii=False, separators=(",", ":")) for node in nodes
+        )
     )
 
 
@@ -106,11 +113,17 @@ def leaving_mark(listed: Iterable[ObjectRef]) -> str:
     to delete would apply the very same inventory, and leave no trace (decision 0098).
     """
     lines = objects_text(listed)
-    return hashlib.sha256(lines.encode("utf-8", "surrogateescape")).hexdigest()[:16] if lines else ""
+    return (
+        hashlib.sha256(lines.encode("utf-8", "surrogateescape")).hexdigest()[:16] if lines else ""
+    )
 
 
 def inventory_manifest(
-    found: Inventory, stack_id: str, objects: str, mark: str, metadata: Mapping[str, Mapping[str, str]]
+    found: Inventory,
+    stack_id: str,
+    objects: str,
+    mark: str,
+    metadata: Mapping[str, Mapping[str, str]],
 ) -> Manifest:
     """Return the inventory to apply in the place of ``found``; ``metadata`` are the user's labels and annotations.
 
@@ -119,7 +132,10 @@ def inventory_manifest(
     """
 
     def given(part: str) -> list[str]:
-        return [f"    {quoted(key)}: {quoted(value)}" for key, value in sorted(metadata.get(part, {}).items())]
+        return [
+            f"    {quoted(key)}: {quoted(value)}"
+            for key, value in sorted(metadata.get(part, {}).items())
+        ]
 
     lines = [
         "apiVersion: v1",
@@ -137,8 +153,15 @@ def inventory_manifest(
         "data:",
         f"  objects: {quoted(objects)}",
     ]
-    tree = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": found.name}, "data": {"objects": objects}}
-    return Manifest("v1", "ConfigMap", None, found.name, "the set", 1, tree, "\n".join(lines) + "\n")
+    tree = {
+        "apiVersion": "v1",
+        "kind": "ConfigMap",
+        "metadata": {"name": found.name},
+        "data": {"objects": objects},
+    }
+    return Manifest(
+        "v1", "ConfigMap", None, found.name, "the set", 1, tree, "\n".join(lines) + "\n"
+    )
 
 
 def quoted(word: str) -> str:
@@ -167,7 +190,9 @@ def _listed(number: int, line: str) -> ObjectRef:
         raise UnreadableInventory(number, "texts that are not empty")
     if any(_NO_WORD.search(value) for value in node.values()) or node["kind"].startswith("-"):
         raise UnreadableInventory(number, "the names of an object")
-    return ObjectRef(node["apiVersion"], node["kind"], text(node.get("namespace")) or None, node["name"])
+    return ObjectRef(
+        node["apiVersion"], node["kind"], text(node.get("namespace")) or None, node["name"]
+    )
 
 
 def get_with_former(kubectl: Kubectl) -> Inventory | Reason:
@@ -175,14 +200,18 @@ def get_with_former(kubectl: Kubectl) -> Inventory | Reason:
     place, own = kubectl.place, get_inventory(kubectl)
     if isinstance(own, Reason):
         return own
-    for repository in dict.fromkeys(name for name in place.former_repositories if name != place.repository):
+    for repository in dict.fromkeys(
+        name for name in place.former_repositories if name != place.repository
+    ):
         old = get_inventory(kubectl, inventory_name(repository, place.stack.id))
         if isinstance(old, Reason):
             return old
         if old.live:
             listed = (*old.listed, ObjectRef("v1", "ConfigMap", None, old.name), *own.listed)
             own = replace(
-                own, listed=tuple({ref.identity: ref for ref in listed}.values()), former=(*own.former, old.live)
+                own,
+                listed=tuple({ref.identity: ref for ref in listed}.values()),
+                former=(*own.former, old.live),
             )
     return own
 
@@ -190,7 +219,9 @@ def get_with_former(kubectl: Kubectl) -> Inventory | Reason:
 def get_inventory(kubectl: Kubectl, name: str = "") -> Inventory | Reason:
     """Read an inventory, by default the stack's own. One that can't be read is a failure, never an empty one."""
     name = name or own_name(kubectl.place)
-    objects = kubectl.get(kubectl.commands.get_inventory(name), f"the inventory {name}", "kubectl get configmap")
+    objects = kubectl.get(
+        kubectl.commands.get_inventory(name), f"the inventory {name}", "kubectl get configmap"
+    )
     if isinstance(objects, Reason):
         return objects
     if not objects:

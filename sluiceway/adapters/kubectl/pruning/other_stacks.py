@@ -53,7 +53,9 @@ class OtherUses:
     neighbours: Sequence[Neighbour] = ()
 
 
-def read_other_uses(kubectl: Kubectl, own: Inventory, candidates: Sequence[Candidate]) -> OtherUses | Reason:
+def read_other_uses(
+    kubectl: Kubectl, own: Inventory, candidates: Sequence[Candidate]
+) -> OtherUses | Reason:
     """Read the other inventories, render the other stacks, and read the releases that candidates are marked for."""
     objects = _list_inventories(kubectl)
     if isinstance(objects, Reason):
@@ -62,7 +64,9 @@ def read_other_uses(kubectl: Kubectl, own: Inventory, candidates: Sequence[Candi
     stated, rendered = _in_manifests(kubectl, own, live)
     needed = {use.ref.identity for use in stated}
     uses = [
-        replace(use, advice=_LET_GO) if use.inventory in rendered and use.ref.identity not in needed else use
+        replace(use, advice=_LET_GO)
+        if use.inventory in rendered and use.ref.identity not in needed
+        else use
         for use in _in_inventories(kubectl.place, objects or (), own)
     ]
     charts = render_neighbours(kubectl.place, stacks_in_cluster(kubectl.place, HELM))
@@ -83,7 +87,9 @@ def _addresses(stated: Iterable[ObjectRef], home: str | None) -> tuple[str, ...]
     return tuple(address_of(ref.group, ref.kind, ref.namespace or home, ref.name) for ref in stated)
 
 
-def read_inventories(kubectl: Kubectl, planned: Inventory) -> tuple[Inventory, list[OtherUse]] | Reason:
+def read_inventories(
+    kubectl: Kubectl, planned: Inventory
+) -> tuple[Inventory, list[OtherUse]] | Reason:
     """Return the stack's inventory and what the others list, by one read: a delete follows, and time matters.
 
     The own one is read by its name where the list does not hold it: it may not be listed, or its label is gone.
@@ -94,21 +100,35 @@ def read_inventories(kubectl: Kubectl, planned: Inventory) -> tuple[Inventory, l
         return objects
     live = next((live for live in objects if is_inventory(live, own_name(kubectl.place))), None)
     own = inventory_of(live) if live else get_inventory(kubectl)
-    return own if isinstance(own, Reason) else (own, list(_in_inventories(kubectl.place, objects, planned)))
+    return (
+        own
+        if isinstance(own, Reason)
+        else (own, list(_in_inventories(kubectl.place, objects, planned)))
+    )
 
 
-def earlier_inventories(kubectl: Kubectl, own: Inventory, live: Sequence[LiveObject]) -> Iterator[str]:
+def earlier_inventories(
+    kubectl: Kubectl, own: Inventory, live: Sequence[LiveObject]
+) -> Iterator[str]:
     """Yield a note for each inventory that this stack may have had under another name of the repository or id.
 
     They are looked for only where the stack has none, though its field manager has applied some of its ``live``
     objects. Nothing in the cluster tells a renamed repo from another one, so none is taken over unasked.
     """
-    applied = [one for one in live if any(entry.applied_by(kubectl.target.manager) for entry in entries_of(one))]
+    applied = [
+        one
+        for one in live
+        if any(entry.applied_by(kubectl.target.manager) for entry in entries_of(one))
+    ]
     if own.live or own.former or not applied:
         return
     objects = kubectl.get(kubectl.commands.look_for_inventories(), "the inventories")
     uses = [
-        use for use in _in_inventories(kubectl.place, () if isinstance(objects, Reason) else objects, own) if use.advice
+        use
+        for use in _in_inventories(
+            kubectl.place, () if isinstance(objects, Reason) else objects, own
+        )
+        if use.advice
     ]
     there = {ObjectRef.of(one).identity for one in live}
     for other in {use.inventory: use for use in map(by_object(uses).of, applied) if use}.values():
@@ -125,19 +145,28 @@ def earlier_inventories(kubectl: Kubectl, own: Inventory, live: Sequence[LiveObj
 def listed_uses(inventory: Inventory, by: str, advice: str = "") -> Iterator[OtherUse]:
     """Yield what an inventory lists, each in the namespace where it lives."""
     for ref in inventory.listed:
-        yield OtherUse(replace(ref, namespace=ref.namespace or inventory.home), by, inventory.name, advice)
+        yield OtherUse(
+            replace(ref, namespace=ref.namespace or inventory.home), by, inventory.name, advice
+        )
 
 
 def _list_inventories(kubectl: Kubectl) -> list[LiveObject] | Reason | None:
     """List the inventories of the namespace; None when that is denied. Any other error stops: too much would go."""
-    objects = kubectl.get(kubectl.commands.get_inventories(), "the inventories", "kubectl get configmaps")
+    objects = kubectl.get(
+        kubectl.commands.get_inventories(), "the inventories", "kubectl get configmaps"
+    )
     return None if isinstance(objects, Reason) and objects.detail == "denied" else objects
 
 
-def _in_inventories(place: Workplace, objects: Iterable[LiveObject], own: Inventory) -> Iterator[OtherUse]:
+def _in_inventories(
+    place: Workplace, objects: Iterable[LiveObject], own: Inventory
+) -> Iterator[OtherUse]:
     ours = {own.name, *(live.name for live in own.former)}
-    for other in (inventory_of(live) for live in objects if live.kind == "ConfigMap" and live.name not in ours):
-        if isinstance(other, Inventory):  # one that can't be read fails the preview of its own stack
+    for other in (
+        inventory_of(live) for live in objects if live.kind == "ConfigMap" and live.name not in ours
+    ):
+        # one that can't be read fails the preview of its own stack
+        if isinstance(other, Inventory):
             stack = text(other.metadata("annotations").get(STACK_ANNOTATION))
             by = f"the inventory {other.name}" + (f" (stack {stack})" if stack else "")
             yield from listed_uses(other, by, _advice(place, other.name, stack))
@@ -153,7 +182,11 @@ def _advice(place: Workplace, inventory: str, stack: str) -> str:
         return f"; it is of another repository name. {_IF_RENAMED}" if is_declared else ""
     if not is_declared:
         return f"; this sluiceway.yaml has no stack {stack}: if it is gone or has a new id, delete that ConfigMap"
-    return f"; it is of a former name of the repository: deploy {stack}, which takes it over" if is_former else ""
+    return (
+        f"; it is of a former name of the repository: deploy {stack}, which takes it over"
+        if is_former
+        else ""
+    )
 
 
 def _in_manifests(
@@ -166,15 +199,26 @@ def _in_manifests(
         stated = _stated_by(other)
         if isinstance(stated, Failure):
             by = f"the stack {stack.id}, which can't be rendered, perhaps"
-            uses += (OtherUse(ObjectRef.of(live), by) for live in candidates if stated.reason.detail != "empty-set")
+            uses += (
+                OtherUse(ObjectRef.of(live), by)
+                for live in candidates
+                if stated.reason.detail != "empty-set"
+            )
             continue
-        home = own.home if other.target.namespace == kubectl.target.namespace else other.target.namespace
+        home = (
+            own.home
+            if other.target.namespace == kubectl.target.namespace
+            else other.target.namespace
+        )
         rendered[own_name(other.place)] = Neighbour(stack, _addresses(stated, home))
         for ref in (replace(each, namespace=each.namespace or home) for each in stated):
             uses.append(OtherUse(ref, f"the stack {stack.id}"))
             if ref.namespace is None:  # it may be any
                 by = f"the stack {stack.id}, which names no namespace, perhaps"
-                uses += (OtherUse(ObjectRef.of(live), by) for live in alike.get((ref.group, ref.kind, ref.name), ()))
+                uses += (
+                    OtherUse(ObjectRef.of(live), by)
+                    for live in alike.get((ref.group, ref.kind, ref.name), ())
+                )
     return uses, rendered
 
 
@@ -183,12 +227,17 @@ def _in_charts(charts: Sequence[Neighbour], candidates: Iterable[LiveObject]) ->
         if chart := next((chart for chart in charts if chart.has(live)), None):
             yield OtherUse(ObjectRef.of(live), f"the stack {chart.stack.id}")
         elif chart := next((chart for chart in charts if chart.may_have(live)), None):
-            yield OtherUse(ObjectRef.of(live), f"the stack {chart.stack.id}, which can't be rendered, perhaps")
+            yield OtherUse(
+                ObjectRef.of(live), f"the stack {chart.stack.id}, which can't be rendered, perhaps"
+            )
 
 
 def _stated_by(other: Kubectl) -> list[ObjectRef] | Failure:
     """Return what another stack states. A scan renders it once, however many stacks have something to delete."""
-    known, key = other.place.shared if other.place.scanning else {}, ("stated", other.place.stack.id)
+    known, key = (
+        other.place.shared if other.place.scanning else {},
+        ("stated", other.place.stack.id),
+    )
     if key not in known:
         rendered = render(other.place, other.commands)
         if isinstance(rendered, Failure):

@@ -40,7 +40,9 @@ def release_uses(kubectl: Kubectl, candidates: Iterable[LiveObject]) -> Iterator
             stored[release] = _stored_objects(kubectl, name, namespace)
         objects = stored[release]
         if objects is None:
-            yield OtherUse(ObjectRef.of(live), f"{owner}, which can't be read, perhaps", advice=advice)
+            yield OtherUse(
+                ObjectRef.of(live), f"{owner}, which can't be read, perhaps", advice=advice
+            )
         elif any(ObjectRef.of(manifest).matches(live, namespace) for manifest in objects):
             yield OtherUse(ObjectRef.of(live), owner)
 
@@ -48,7 +50,9 @@ def release_uses(kubectl: Kubectl, candidates: Iterable[LiveObject]) -> Iterator
 def _is_handed_over(live: LiveObject, manager: str) -> bool:
     """Tell whether someone other than helm and the stack wrote the annotation that names the release."""
     writers = helm_ownership.release_writers(live)
-    return any(not entry.applied_by(manager) and not helm_ownership.is_helm(entry) for entry in writers)
+    return any(
+        not entry.applied_by(manager) and not helm_ownership.is_helm(entry) for entry in writers
+    )
 
 
 def _stored_objects(kubectl: Kubectl, name: str, namespace: str) -> list[LiveObject] | None:
@@ -58,10 +62,18 @@ def _stored_objects(kubectl: Kubectl, name: str, namespace: str) -> list[LiveObj
         return None
     try:
         manifests = [_manifest_of(revision) for revision in revisions]
-        trees = [goyaml.load(document) for manifest in manifests for document in _SEPARATOR.split(manifest)]
+        trees = [
+            goyaml.load(document)
+            for manifest in manifests
+            for document in _SEPARATOR.split(manifest)
+        ]
     except (ValueError, TypeError, KeyError, RecursionError, zlib.error, goyaml.UnreadableYAML):
         return None
-    return [LiveObject(mapping(tree)) for top in trees for tree in (top, *items(mapping(top).get("items")))]
+    return [
+        LiveObject(mapping(tree))
+        for top in trees
+        for tree in (top, *items(mapping(top).get("items")))
+    ]
 
 
 def _manifest_of(revision: LiveObject) -> str:

@@ -53,13 +53,17 @@ class Rules:
     inventory: Inventory
     others: Sequence[OtherUse] = ()
 
-    def sort(self, candidates: Iterable[Candidate]) -> tuple[list[Candidate], list[Candidate], list[str]]:
+    def sort(
+        self, candidates: Iterable[Candidate]
+    ) -> tuple[list[Candidate], list[Candidate], list[str]]:
         """Return those that go, those that stay listed, and the notes. One that the set still holds is in neither."""
         deletes, kept, notes = [], [], []
         for candidate in (each for each in candidates if not self.still_in_set(each.live)):
             if why := self.kept_because(candidate.live):
                 kept.append(candidate)
-                notes.append(f"{candidate.live.address} is no longer in the manifests and is kept: {why}")
+                notes.append(
+                    f"{candidate.live.address} is no longer in the manifests and is kept: {why}"
+                )
             else:
                 deletes.append(candidate)
                 notes.extend(_warnings(candidate.live))
@@ -72,7 +76,11 @@ class Rules:
     def kept_because(self, live: LiveObject) -> str | None:
         """Return why an object is not deleted, or None."""
         if live.deletion_time:
-            waits = f", and waits for the finalizers {', '.join(live.finalizers)}" if live.finalizers else ""
+            waits = (
+                f", and waits for the finalizers {', '.join(live.finalizers)}"
+                if live.finalizers
+                else ""
+            )
             return f"it is being deleted already, since {live.deletion_time}{waits}"
         if why := self._protected(live) or self._not_ours(live) or self._needed(live):
             return why
@@ -111,7 +119,10 @@ class Rules:
                 f"it has no managed fields, so nothing shows that the field manager {self.manager} applied it. "
                 "An object that sets a field of its own, a label for example, can be pruned; delete this one by hand"
             )
-        names = ", ".join(dict.fromkeys(entry.manager for entry in entries if entry.manager)) or "someone else"
+        names = (
+            ", ".join(dict.fromkeys(entry.manager for entry in entries if entry.manager))
+            or "someone else"
+        )
         return f"the field manager {self.manager} no longer applies it; it is held by {names}"
 
     def _applied_by_another(self, live: LiveObject) -> str | None:
@@ -120,7 +131,11 @@ class Rules:
         An apply that changes no value leaves no time, so such an entry came after the one that set the values. An
         earlier one is the stack's own former ``fieldManager``. Whether helm still has the object, its release tells.
         """
-        appliers = [entry for entry in entries_of(live) if entry.applied_by(entry.manager) and not is_helm(entry)]
+        appliers = [
+            entry
+            for entry in entries_of(live)
+            if entry.applied_by(entry.manager) and not is_helm(entry)
+        ]
         own = next((entry for entry in appliers if entry.manager == self.manager), None)
         if own is None or own.time is None:
             return None
@@ -158,5 +173,12 @@ def changed_since(planned: LiveObject, now: LiveObject, manager: str) -> str | N
     """Return why an object is no longer the one that the preview saw, or None."""
     if planned.uid != now.uid:
         return "it was made anew since the preview"
-    before, after = ([entry for entry in entries_of(live) if entry.applied_by(manager)] for live in (planned, now))
-    return f"the field manager {manager} applied it again since the preview" if before != after else None
+    before, after = (
+        [entry for entry in entries_of(live) if entry.applied_by(manager)]
+        for live in (planned, now)
+    )
+    return (
+        f"the field manager {manager} applied it again since the preview"
+        if before != after
+        else None
+    )

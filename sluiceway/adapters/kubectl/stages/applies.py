@@ -37,7 +37,9 @@ def stages_of(kubectl: Kubectl, split: Split) -> Iterator[Kubectl | Reason]:
 
 def _check(kubectl: Kubectl, split: Split) -> Reason | None:
     tries = 1
-    while isinstance(diffs := run_diff(kubectl, _quiet_diff), Failure) and tries < _patience(diffs, split):
+    while isinstance(diffs := run_diff(kubectl, _quiet_diff), Failure) and tries < _patience(
+        diffs, split
+    ):
         kubectl.place.next_second()
         tries += 1
     if isinstance(diffs, Failure):
@@ -62,7 +64,8 @@ def _patience(failure: Failure, split: Split) -> int:
     detail, names = failure.reason.detail, failure.reason.names
     if detail in ("kind-unknown", "namespace-missing"):
         return SERVED_WITHIN
-    if detail == "needs-earlier-object":  # a controller gives each new namespace its ServiceAccount `default`
+    # a controller gives each new namespace its ServiceAccount `default`
+    if detail == "needs-earlier-object":
         return SERVED_WITHIN if names["object"] in {"default", *split.missing.names} else 0
     return SCHEMA_WITHIN if names.get("kind") in split.missing.kinds else 0
 
@@ -77,14 +80,20 @@ def _renew_entries(kubectl: Kubectl, split: Split) -> Reason | None:
     for manifest in kubectl.manifests:
         diff, definition = split.unchecked[needs.address(manifest)], needs.definition(manifest)
         if diff.live and definition and not crd.has_webhook(definition):
-            old, known = {entry.api_version for entry in entries_of(diff.live)}, crd.versions(definition)
+            old, known = (
+                {entry.api_version for entry in entries_of(diff.live)},
+                crd.versions(definition),
+            )
             if any(it not in known or crd.undeclared(diff.either, definition, it) for it in old):
                 held_back.append(manifest)
     return patch_managed_fields(kubectl, held_back, _renewed)
 
 
 def _renewed(live: LiveObject) -> list[Tree]:
-    return [{**entry, "apiVersion": live.api_version} for entry in items(live.metadata.get("managedFields"))]
+    return [
+        {**entry, "apiVersion": live.api_version}
+        for entry in items(live.metadata.get("managedFields"))
+    ]
 
 
 def _beyond_the_row(diffs: list[ObjectDiff], split: Split) -> Reason | None:
@@ -94,7 +103,9 @@ def _beyond_the_row(diffs: list[ObjectDiff], split: Split) -> Reason | None:
         if ours is None or ours.live is None:
             continue
         shown = {LAST_APPLIED_PATH, *differing(ours.live, ours.either.tree)}
-        if fields := listed([write_path(path) for path in diff.changed_paths() if path not in shown]):
+        if fields := listed(
+            [write_path(path) for path in diff.changed_paths() if path not in shown]
+        ):
             return Reason(
                 "preparation-failed",
                 f"Now that the cluster can check {ours.live.address}, it would change more than the row showed: "

@@ -14,13 +14,23 @@ from sluiceway.adapters.kubectl.stages.needs import Needs
 from sluiceway.adapters.kubernetes import crd
 from sluiceway.adapters.kubernetes.field_sets import compare, hashable
 from sluiceway.adapters.kubernetes.managed_fields import Held, UnreadableFields, entries_of
-from sluiceway.adapters.kubernetes.object_changes import LAST_APPLIED, LAST_APPLIED_PATH, comparable, was_applied
+from sluiceway.adapters.kubernetes.object_changes import (
+    LAST_APPLIED,
+    LAST_APPLIED_PATH,
+    comparable,
+    was_applied,
+)
 from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, items, mapping
 from sluiceway.model.paths import Path
 from sluiceway.model.trees import MISSING, Float, same, without_paths
 
 _LIST_TYPE, _KEYS = "x-kubernetes-list-type", "x-kubernetes-list-map-keys"
-_METADATA = {"properties": {"finalizers": {_LIST_TYPE: "set"}, "ownerReferences": {_LIST_TYPE: "map", _KEYS: ["uid"]}}}
+_METADATA = {
+    "properties": {
+        "finalizers": {_LIST_TYPE: "set"},
+        "ownerReferences": {_LIST_TYPE: "map", _KEYS: ["uid"]},
+    }
+}
 
 
 def forecast(pair: Pair, needs: Needs, manager: str) -> LiveObject:
@@ -32,19 +42,29 @@ def forecast(pair: Pair, needs: Needs, manager: str) -> LiveObject:
     return LiveObject({**manifest.tree, "metadata": metadata})
 
 
-def applied(manifest: Manifest, live: LiveObject, definition: LiveObject | None, manager: str) -> LiveObject:
+def applied(
+    manifest: Manifest, live: LiveObject, definition: LiveObject | None, manager: str
+) -> LiveObject:
     """Return ``live`` after the apply. Raises :class:`~.managed_fields.UnreadableFields`."""
     schema = crd.schemas(definition)[manifest.api_version] if definition else {}
     schema = {**schema, "properties": {**mapping(schema.get("properties")), "metadata": _METADATA}}
     stated = comparable(manifest.tree)
     stated["metadata"].pop("namespace", None)
-    if "status" in manifest.tree and definition and not crd.has_own_status(definition, manifest.api_version):
+    if (
+        "status" in manifest.tree
+        and definition
+        and not crd.has_own_status(definition, manifest.api_version)
+    ):
         stated["status"] = manifest.tree["status"]
     tree = _merged(without_paths(live.tree, set(_let_go(manifest, live, manager))), stated, schema)
     if definition:  # the server drops what the new schema does not declare
         tree = without_paths(tree, set(crd.undeclared(LiveObject(tree), definition)))
     if "status" not in stated:
-        tree = {key: node for key, node in {**tree, "status": live.tree.get("status")}.items() if node is not None}
+        tree = {
+            key: node
+            for key, node in {**tree, "status": live.tree.get("status")}.items()
+            if node is not None
+        }
     if was_applied(live) and manager == DEFAULT_MANAGER:  # the server writes it anew
         tree = _merged(tree, {"metadata": {"annotations": {LAST_APPLIED: ""}}}, {})
     return LiveObject(tree)
@@ -55,7 +75,9 @@ def depends_on_schema(pair: Pair, old: LiveObject, new: LiveObject, manager: str
     if pair.live is None or pair.manifest.api_version not in crd.schemas(old):
         return False
     try:
-        return not same(*(applied(pair.manifest, pair.live, each, manager).tree for each in (old, new)))
+        return not same(
+            *(applied(pair.manifest, pair.live, each, manager).tree for each in (old, new))
+        )
     except UnreadableFields:
         return True
 
@@ -74,9 +96,13 @@ def _let_go(manifest: Manifest, live: LiveObject, manager: str) -> Iterator[Path
 
 def _merged(live: Any, stated: Any, schema: Tree) -> Any:
     if isinstance(stated, dict):
-        return _merged_map({} if schema.get("x-kubernetes-map-type") == "atomic" else mapping(live), stated, schema)
+        return _merged_map(
+            {} if schema.get("x-kubernetes-map-type") == "atomic" else mapping(live), stated, schema
+        )
     if isinstance(stated, list):
-        return _merged_list(items(live) if schema.get(_LIST_TYPE) in ("map", "set") else [], stated, schema)
+        return _merged_list(
+            items(live) if schema.get(_LIST_TYPE) in ("map", "set") else [], stated, schema
+        )
     if isinstance(stated, Float):  # the server writes 1.0 as 1, and 0.50 as 0.5
         return int(float(stated)) if float(stated).is_integer() else Float(float(stated))
     return stated

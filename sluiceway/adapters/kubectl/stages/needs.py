@@ -10,7 +10,13 @@ from sluiceway.adapters.kubectl.cluster.live_objects import key_file, read_named
 from sluiceway.adapters.kubectl.commands import NAMED
 from sluiceway.adapters.kubectl.manifests.documents import Manifest
 from sluiceway.adapters.kubernetes import crd
-from sluiceway.adapters.kubernetes.objects import LiveObject, address_of, is_of_the_cluster, mapping, text
+from sluiceway.adapters.kubernetes.objects import (
+    LiveObject,
+    address_of,
+    is_of_the_cluster,
+    mapping,
+    text,
+)
 from sluiceway.model.results import Failure
 
 _RBAC = "rbac.authorization.k8s.io"
@@ -33,7 +39,9 @@ class Needs:
     def namespace(self, manifest: Manifest) -> str | None:
         """Return the namespace that an object goes to; None for one of the cluster, whatever it writes."""
         own = self.definition(manifest)
-        has_none = crd.is_of_the_cluster(own) if own else is_of_the_cluster(manifest.group, manifest.kind)
+        has_none = (
+            crd.is_of_the_cluster(own) if own else is_of_the_cluster(manifest.group, manifest.kind)
+        )
         return None if has_none else manifest.namespace or self._home
 
     def address(self, manifest: Manifest) -> str:
@@ -42,12 +50,22 @@ class Needs:
 
     def of(self, manifest: Manifest) -> dict[str, Manifest]:
         """Return what an object needs of the set, by address."""
-        return {address: self._by_address[address] for address in self._named(manifest) if address in self._by_address}
+        return {
+            address: self._by_address[address]
+            for address in self._named(manifest)
+            if address in self._by_address
+        }
 
     def needed(self) -> dict[str, Manifest]:
         """Return all that some object may need, by address. Any Namespace may be the one of the context."""
-        found = {address: each for manifest in self.manifests for address, each in self.of(manifest).items()}
-        return found | {address: each for address, each in self._by_address.items() if is_namespace(address)}
+        found = {
+            address: each
+            for manifest in self.manifests
+            for address, each in self.of(manifest).items()
+        }
+        return found | {
+            address: each for address, each in self._by_address.items() if is_namespace(address)
+        }
 
     def _named(self, manifest: Manifest) -> Iterator[str]:
         namespace = self.namespace(manifest)
@@ -57,13 +75,21 @@ class Needs:
             yield self.definition_address(definition)
         if (manifest.group, manifest.kind) == ("", "Pod"):
             spec = mapping(manifest.tree.get("spec"))
-            account = text(spec.get("serviceAccountName") or spec.get("serviceAccount")) or "default"
+            account = (
+                text(spec.get("serviceAccountName") or spec.get("serviceAccount")) or "default"
+            )
             yield address_of("", "ServiceAccount", namespace, account)
-            yield address_of("scheduling.k8s.io", "PriorityClass", None, text(spec.get("priorityClassName")))
-            yield address_of("node.k8s.io", "RuntimeClass", None, text(spec.get("runtimeClassName")))
+            yield address_of(
+                "scheduling.k8s.io", "PriorityClass", None, text(spec.get("priorityClassName"))
+            )
+            yield address_of(
+                "node.k8s.io", "RuntimeClass", None, text(spec.get("runtimeClassName"))
+            )
         if manifest.group == _RBAC and manifest.kind in ("RoleBinding", "ClusterRoleBinding"):
             role = mapping(manifest.tree.get("roleRef"))
-            kind, where = ("Role", namespace) if role.get("kind") == "Role" else ("ClusterRole", None)
+            kind, where = (
+                ("Role", namespace) if role.get("kind") == "Role" else ("ClusterRole", None)
+            )
             yield address_of(_RBAC, kind, where, text(role.get("name")))
 
     @staticmethod
@@ -88,11 +114,17 @@ def expecting(kubectl: Kubectl) -> Kubectl:
     for manifest in Needs(kubectl.manifests, kubectl.target.namespace).needed().values():
         if manifest.kind == crd.KIND:
             _, kind = crd.defined(LiveObject(manifest.tree))
-            words += [f'no matches for kind "{kind}"', "ensure CRDs are installed first", f" {manifest.name} "]
+            words += [
+                f'no matches for kind "{kind}"',
+                "ensure CRDs are installed first",
+                f" {manifest.name} ",
+            ]
             words += [f"Kind={kind}): ", "  .spec."]
         else:
             words += [f'"{manifest.name}" not found', f"with name {manifest.name} was found"]
-    return replace(kubectl, commands=replace(kubectl.commands, expected=tuple(dict.fromkeys(words))))
+    return replace(
+        kubectl, commands=replace(kubectl.commands, expected=tuple(dict.fromkeys(words)))
+    )
 
 
 @dataclass(frozen=True)
@@ -106,7 +138,9 @@ class Missing:
     @classmethod
     def read(cls, kubectl: Kubectl) -> "Missing | None":
         """Ask the cluster; None where it lacks nothing, or does not tell."""
-        home = _home(kubectl) if Needs(kubectl.manifests, kubectl.target.namespace).needed() else None
+        home = (
+            _home(kubectl) if Needs(kubectl.manifests, kubectl.target.namespace).needed() else None
+        )
         if home is None:
             return None
         needs = Needs(kubectl.manifests, home)
@@ -115,7 +149,9 @@ class Missing:
         if isinstance(found, Failure):
             return None
         live = {each.address: each for each in found}
-        objects = {address: each for address, each in needed.items() if _differs(each, live.get(address))}
+        objects = {
+            address: each for address, each in needed.items() if _differs(each, live.get(address))
+        }
         return cls(needs, objects, live) if objects else None
 
     @cached_property
@@ -126,11 +162,17 @@ class Missing:
     @cached_property
     def kinds(self) -> set[str]:
         """The kinds whose definitions are missing."""
-        return {kind for _, kind in crd.by_kind(LiveObject(each.tree) for each in self.objects.values())}
+        return {
+            kind for _, kind in crd.by_kind(LiveObject(each.tree) for each in self.objects.values())
+        }
 
     def of(self, manifest: Manifest) -> dict[str, Manifest]:
         """Return what an object needs and the cluster lacks, by address."""
-        return {address: each for address, each in self.needs.of(manifest).items() if address in self.objects}
+        return {
+            address: each
+            for address, each in self.needs.of(manifest).items()
+            if address in self.objects
+        }
 
     def served_version(self, manifest: Manifest) -> str | None:
         """Return an apiVersion at which the cluster serves an object's kind now, its own if it can."""
@@ -139,12 +181,18 @@ class Missing:
             return manifest.api_version
         live = self.live.get(Needs.definition_address(stated))
         served = crd.schemas(live) if live else {}
-        return manifest.api_version if manifest.api_version in served else next(reversed(served), None)
+        return (
+            manifest.api_version if manifest.api_version in served else next(reversed(served), None)
+        )
 
     def readable(self, manifests: Iterable[Manifest]) -> list[Manifest]:
         """Return those that may be in the cluster, each at a version at which it can be read now."""
         placed = (each for each in manifests if not any(map(is_namespace, self.of(each))))
-        return [replace(each, api_version=version) for each in placed if (version := self.served_version(each))]
+        return [
+            replace(each, api_version=version)
+            for each in placed
+            if (version := self.served_version(each))
+        ]
 
 
 def _home(kubectl: Kubectl) -> str | None:

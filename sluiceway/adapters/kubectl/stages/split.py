@@ -13,7 +13,13 @@ from sluiceway.adapters.kubectl.errors import each_error, failed
 from sluiceway.adapters.kubectl.manifests.documents import Manifest
 from sluiceway.adapters.kubectl.manifests.locating import locate
 from sluiceway.adapters.kubectl.stages.forecast import depends_on_schema, forecast
-from sluiceway.adapters.kubectl.stages.needs import Missing, Needs, expecting, is_namespace, namespace_address
+from sluiceway.adapters.kubectl.stages.needs import (
+    Missing,
+    Needs,
+    expecting,
+    is_namespace,
+    namespace_address,
+)
 from sluiceway.adapters.kubectl.stages.validation import namespace_error, schema_error
 from sluiceway.adapters.kubernetes import crd
 from sluiceway.adapters.kubernetes.managed_fields import UnreadableFields
@@ -39,20 +45,33 @@ class Split:
     @property
     def stages(self) -> list[list[Manifest]]:
         """The objects of each apply: what others need, as early as it can go, and then the rest."""
-        first = {at: it for each in filter(self.waits, self.objects) for at, it in self.missing.of(each).items()}
+        first = {
+            at: it
+            for each in filter(self.waits, self.objects)
+            for at, it in self.missing.of(each).items()
+        }
         stages, left = [], first
-        while ready := {at: it for at, it in left.items() if self.missing.of(it).keys().isdisjoint(left.keys())}:
+        while ready := {
+            at: it for at, it in left.items() if self.missing.of(it).keys().isdisjoint(left.keys())
+        }:
             stages.append(list(ready.values()))
             left = {at: it for at, it in left.items() if at not in ready}
-        return [*stages, [each for each in self.objects if self.missing.needs.address(each) not in first]]
+        return [
+            *stages,
+            [each for each in self.objects if self.missing.needs.address(each) not in first],
+        ]
 
     def completed(self, readings: Readings) -> Readings:
         """Return the readings of the whole set, given those of the checked objects."""
         kinds: dict[str, list[str]] = {}
         for each in (each for stage in self.stages[:-1] for each in stage):
             kinds.setdefault(each.kind, []).append(each.name)
-        first = "; ".join(f"{kind} {listed(sorted_unique(names), most=2)}" for kind, names in kinds.items())
-        note = f"the deploy first applies what the cluster needs before it can check the rest: {first}"
+        first = "; ".join(
+            f"{kind} {listed(sorted_unique(names), most=2)}" for kind, names in kinds.items()
+        )
+        note = (
+            f"the deploy first applies what the cluster needs before it can check the rest: {first}"
+        )
         whole = readings.with_unchecked(self.unchecked.values())
         return replace(whole, key=self._key() or readings.key, notes=(note, *readings.notes))
 
@@ -63,7 +82,11 @@ class Split:
 
 def split_set(kubectl: Kubectl, tried: Readings | Failure) -> Split | Failure | None:
     """Split the set after its diff was ``tried``; None where that diff holds, or no order of applies would help."""
-    may_help = tried.reason.kind == "tool-error" if isinstance(tried, Failure) else _is_outdated(kubectl, tried)
+    may_help = (
+        tried.reason.kind == "tool-error"
+        if isinstance(tried, Failure)
+        else _is_outdated(kubectl, tried)
+    )
     missing = Missing.read(kubectl) if may_help else None
     late = _waiting(kubectl, missing) if missing else None
     if isinstance(late, Failure):
@@ -88,8 +111,18 @@ def _is_outdated(kubectl: Kubectl, readings: Readings) -> bool:
     home, manager = kubectl.target.namespace, kubectl.target.manager
     needs, live = Needs(kubectl.manifests, home), crd.by_kind(readings.live)
     for each in pair(kubectl.manifests, readings, home).pairs:
-        old, new = live.get((each.manifest.group, each.manifest.kind)), needs.definition(each.manifest)
-        if old and new and (schema_error(each.manifest, each.live, new) or depends_on_schema(each, old, new, manager)):
+        old, new = (
+            live.get((each.manifest.group, each.manifest.kind)),
+            needs.definition(each.manifest),
+        )
+        if (
+            old
+            and new
+            and (
+                schema_error(each.manifest, each.live, new)
+                or depends_on_schema(each, old, new, manager)
+            )
+        ):
             return True
     return False
 
@@ -101,7 +134,9 @@ def _waiting(kubectl: Kubectl, missing: Missing) -> list[Pair] | Failure:
     if isinstance(objects, Failure):
         return objects
     live = {each.address: each for each in objects}
-    pairs = [Pair(each, live.get(needs.address(each)), address=needs.address(each)) for each in in_need]
+    pairs = [
+        Pair(each, live.get(needs.address(each)), address=needs.address(each)) for each in in_need
+    ]
     unserved = [each for each in in_need if missing.served_version(each) != each.api_version]
     late = {each.identity for each in unserved}
     for each in pairs:

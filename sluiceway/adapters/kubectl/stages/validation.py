@@ -16,9 +16,15 @@ from sluiceway.model.reasons import Detail, Reason
 from sluiceway.model.results import Failure
 
 
-def schema_error(manifest: Manifest, live: LiveObject | None, definition: LiveObject) -> Reason | None:
+def schema_error(
+    manifest: Manifest, live: LiveObject | None, definition: LiveObject
+) -> Reason | None:
     """Check a manifest and its live object against the set's own definition of their kind."""
-    stated, version, stored = LiveObject(manifest.tree), manifest.api_version, crd.stored_version(definition)
+    stated, version, stored = (
+        LiveObject(manifest.tree),
+        manifest.api_version,
+        crd.stored_version(definition),
+    )
     undeclared = crd.undeclared(stated, definition)
     if encrypted := ciphertext.undeclared_metadata(manifest.tree, undeclared, manifest.place):
         return encrypted
@@ -26,17 +32,24 @@ def schema_error(manifest: Manifest, live: LiveObject | None, definition: LiveOb
         what = f"has the field {field}, which its CustomResourceDefinition in this stack does not declare"
         return _wrong(manifest, what, "Take the field out, or correct its name.", field=field)
     if field := _fields(crd.mistyped(stated, definition, version)):
-        what = f"has another type in {field} than its CustomResourceDefinition in this stack declares"
+        what = (
+            f"has another type in {field} than its CustomResourceDefinition in this stack declares"
+        )
         return _wrong(manifest, what, ERRORS["wrong-type-of-field"].next, field=field)
     if crd.has_webhook(definition):
         return _stranded(manifest, live, definition) if live else None
     if field := _fields(crd.undeclared(stated, definition, stored)):
         what = f"would lose {field}: it is stored as {stored}, which does not declare that"
-        return _wrong(manifest, what, f"Declare it there too, or give {version} storage: true.", field=field)
+        return _wrong(
+            manifest, what, f"Declare it there too, or give {version} storage: true.", field=field
+        )
     if live and (field := _fields(crd.mistyped(live, definition, version))):
         what = f"has {field} in the cluster with the old type, and can't be applied once its definition has the new one"
         return _wrong(
-            manifest, what, "Deploy the object without that field first, or give the new one another name.", field=field
+            manifest,
+            what,
+            "Deploy the object without that field first, or give the new one another name.",
+            field=field,
         )
     return None
 
@@ -47,7 +60,9 @@ def _fields(paths: list[Path]) -> str:
 
 def _stranded(manifest: Manifest, live: LiveObject, definition: LiveObject) -> Reason | None:
     """Refuse to drop a version that an object's managed fields name: the server would fail each apply from then on."""
-    version = listed(sorted({entry.api_version for entry in entries_of(live)} - crd.versions(definition).keys()))
+    version = listed(
+        sorted({entry.api_version for entry in entries_of(live)} - crd.versions(definition).keys())
+    )
     what = f"was last written as {version}, and can't be applied once its CustomResourceDefinition drops that version"
     step = "Keep the version listed, with served: false, until the object's managed fields no longer name it."
     return _wrong(manifest, what, step, version=version) if version else None
@@ -61,7 +76,9 @@ def namespace_error(kubectl: Kubectl, manifests: Sequence[Manifest], needs: Need
         namespace = needs.namespace(manifest)
         if namespace and option and namespace != option:
             what = f"names the namespace {namespace}, and the stack's option is {option}"
-            return _wrong(manifest, what, ERRORS["other-namespace"].next, found=namespace, namespace=option)
+            return _wrong(
+                manifest, what, ERRORS["other-namespace"].next, found=namespace, namespace=option
+            )
         if namespace and not any(map(is_namespace, needs.of(manifest))):
             elsewhere.setdefault(namespace, manifest)
     named = [ObjectRef("v1", "Namespace", None, name) for name in elsewhere]
@@ -71,17 +88,28 @@ def namespace_error(kubectl: Kubectl, manifests: Sequence[Manifest], needs: Need
     for namespace in sorted(elsewhere.keys() - {each.name for each in found}):
         what = f"goes to the namespace {namespace}, which is not there"
         return _wrong(
-            elsewhere[namespace], what, ERRORS["namespace-missing"].next, "namespace-missing", namespace=namespace
+            elsewhere[namespace],
+            what,
+            ERRORS["namespace-missing"].next,
+            "namespace-missing",
+            namespace=namespace,
         )
     return None
 
 
-def _wrong(manifest: Manifest, what: str, step: str, detail: Detail | None = None, /, **names: str) -> Reason:
+def _wrong(
+    manifest: Manifest, what: str, step: str, detail: Detail | None = None, /, **names: str
+) -> Reason:
     return Reason(
         "preparation-failed",
         f"{manifest.place}: {manifest.kind} {manifest.name} {what}",
         step,
         detail=detail,
-        names={"kind": manifest.kind, "object": manifest.name, "file": manifest.file, "line": str(manifest.line)}
+        names={
+            "kind": manifest.kind,
+            "object": manifest.name,
+            "file": manifest.file,
+            "line": str(manifest.line),
+        }
         | names,
     )

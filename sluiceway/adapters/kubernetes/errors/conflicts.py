@@ -45,4 +45,9 @@ def managers_and_fields(objects: Iterable[tuple[str, Iterable[str]]]) -> dict[st
 def _as_on_a_row(field: str, kind: str) -> str:
     """Quote a key with a dot or a slash, which the API server writes like several names."""
     maps = rf"{_FLAT_MAP}|^\.(?:data|binaryData)" if kind == "ConfigMap" else _FLAT_MAP
-    return re.sub(rf"({maps})\.([^\[]*[./][^\[]*)\Z", lambda key: key[1] + write_path([key[2]]), field, count=1)[1:]
+    return re.sub(
+        rf"({maps})\.([^\[]*[./][^\[]*)\Z",
+        lambda key: key[1] + write_path([key[2]]),
+        field,
+        count=1,
+    )[1:]

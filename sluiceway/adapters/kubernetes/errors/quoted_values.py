@@ -20,12 +20,16 @@ _REFUSED = r'(?:(?:Invalid|Unsupported|Duplicate) value|: Not found): (?!null\b|
 
 _CLOSED = (
     r'"[{\[]{1,9}\\"',  # a text that holds JSON
-    r"""\{\s*+\\*+(?:"[^"]{0,400}"|"(?:[^"\\]|\\.){0,400}+"|'[^']{0,400}')\s*+:""",  # a map in JSON or Python
-    rf"""{_ALONE}(?<!drop=)\[[\[{{ ]{{0,9}}\\*+["']""",  # a list; drop=["ALL"] is Pod Security's advice
+    # a map in JSON or Python
+    r"""\{\s*+\\*+(?:"[^"]{0,400}"|"(?:[^"\\]|\\.){0,400}+"|'[^']{0,400}')\s*+:""",
+    # a list; drop=["ALL"] is Pod Security's advice
+    rf"""{_ALONE}(?<!drop=)\[[\[{{ ]{{0,9}}\\*+["']""",
     r"(?:(?<=\w\w)|(?<=\{\}))\{(?![{}])",  # Go's %#v, behind the name of a type
     rf"{_ALONE}\[{{1,9}}(?:-?\d[\d.]*+|true|false|null|\]|\{{\}})\]*+,",
-    rf"{_ALONE}\[[^\s\[\]{{'\",]++(?<!:)(?: [^\s\[\]{{'\",]++(?<!:))++\]",  # Go's %v of a list of words
-    rf"{_ALONE}\[[^\s\[\],]++(?:, ?[^\s\[\],]++)++\](?![*+{{])",  # the same with commas, as in a policy's message
+    # Go's %v of a list of words
+    rf"{_ALONE}\[[^\s\[\]{{'\",]++(?<!:)(?: [^\s\[\]{{'\",]++(?<!:))++\]",
+    # the same with commas, as in a policy's message
+    rf"{_ALONE}\[[^\s\[\],]++(?:, ?[^\s\[\],]++)++\](?![*+{{])",
 )
 """How a value begins that ends at its closing bracket."""
 
@@ -34,7 +38,8 @@ _OPEN = (
     rf"&\{{|{_ALONE}(?:\[\{{|\{{[\w./-]++[:= ])",
     r"%!\w\(|(?<=can't iterate over )|(?<=are not identical: )|(?<=in patch list:)|(?<=in merging list:)",
     r"[{\[](?:$|\\+n)",  # JSON of several lines
-    r"(?:^ *+|(?<=: )|(?<=\\n))(?:apiVersion: [\w./-]++|(?:data|stringData|metadata|spec):)(?:$|\\+n)",  # YAML
+    # YAML
+    r"(?:^ *+|(?<=: )|(?<=\\n))(?:apiVersion: [\w./-]++|(?:data|stringData|metadata|spec):)(?:$|\\+n)",
     r"\\n@@ -\d",
 )
 """How a value begins whose end can't be told: Go's ``%v`` writes brackets and line breaks of a text as they are."""
@@ -69,11 +74,16 @@ class QuotedValues:
         if self._within == "warning":
             self._within = "end of warning" if line.endswith(")") else "warning"
             return None
-        if self._within == "error" or (self._within == "end of warning" and not re.match(_OF_HELM, line)):
+        if self._within == "error" or (
+            self._within == "end of warning" and not re.match(_OF_HELM, line)
+        ):
             return None
-        if line.startswith("@@ -") or (self._within == "diff" and re.match(r"[+-]| (?!&& )|$", line)):
+        if line.startswith("@@ -") or (
+            self._within == "diff" and re.match(r"[+-]| (?!&& )|$", line)
+        ):
             self._within = "diff"
-            changed = re.match(r'[+-] *"\w+": ', line)  # nothing else says which field of a Pod it is
+            # nothing else says which field of a Pod it is
+            changed = re.match(r'[+-] *"\w+": ', line)
             return [Gap(changed.end(), len(line))] if changed else None
         self._within = None
         return list(self._gaps(line))
@@ -84,7 +94,9 @@ class QuotedValues:
         while found := re.compile(_VALUE).search(line, at):
             form = found.lastgroup
             start = found.end() if form in ("refused", "ignored") else found.start()
-            if form == "refused" and not re.compile(rf'["\\\d-]|{_SCALAR}|{_GO_TYPE}').match(line, start):
+            if form == "refused" and not re.compile(rf'["\\\d-]|{_SCALAR}|{_GO_TYPE}').match(
+                line, start
+            ):
                 at = start  # the server left the value out, and says why it refuses
                 continue
             end = _end(line, start) if form in ("refused", "closed") and not logged else None

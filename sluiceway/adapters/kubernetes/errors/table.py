@@ -24,7 +24,9 @@ NAME = r"[A-Za-z0-9][A-Za-z0-9.:_-]{0,252}"
 KEYS = r'\[(?:[^\]"\n]|"(?:[^"\\\n]|\\.)*")*\]'
 """How a field path names an item of a list (``[name="web"]``). The key can be a value, and is never shown."""
 
-LOGIN_FAILED = r"getting credentials: exec: executable [^\n]{1,1000} failed with exit code -?\d+[^\n]*+\s*+\Z"
+LOGIN_FAILED = (
+    r"getting credentials: exec: executable [^\n]{1,1000} failed with exit code -?\d+[^\n]*+\s*+\Z"
+)
 """How stderr ends where a login program failed. Its own words come first, and may look like the tool's error."""
 
 _SHARED = Path(__file__).with_name("cluster.yaml")
@@ -91,7 +93,9 @@ class ErrorTables:
                 else:
                     yield KnownError(**{**entry, "pattern": expanded(entry["pattern"])})
 
-        return {table: list(entries(table)) for table in written if table not in ("parts", "phrases")}
+        return {
+            table: list(entries(table)) for table in written if table not in ("parts", "phrases")
+        }
 
     def __getitem__(self, name: str) -> KnownError:
         """Return an entry of ``errors`` by its id: for code that foresees that error, or can say more about it."""
@@ -101,9 +105,15 @@ class ErrorTables:
         """Return the first entry of a table that matches at the start of ``text``."""
         for entry in self.tables[table]:
             if found := re.match(entry.pattern, text, re.MULTILINE):
-                names = {key: re.sub(KEYS, "[]", value) for key, value in found.groupdict().items() if value}
+                names = {
+                    key: re.sub(KEYS, "[]", value)
+                    for key, value in found.groupdict().items()
+                    if value
+                }
                 rest = text[found.end() :]
-                if entry.id == "invalid" and (fields := _invalid_fields(rest, secret=names["kind"] == "Secret")):
+                if entry.id == "invalid" and (
+                    fields := _invalid_fields(rest, secret=names["kind"] == "Secret")
+                ):
                     names["field"] = listed(fields)
                 return Match(entry, names, rest)
         return None
@@ -115,7 +125,9 @@ class ErrorTables:
             if placeholder[1] in names:
                 return names[placeholder[1]]
             texts = self.phrases.get(placeholder[1], ())
-            return next((it for it in texts if names.keys() >= {*re.findall(_PLACEHOLDER, it)}), "?").format_map(names)
+            return next(
+                (it for it in texts if names.keys() >= {*re.findall(_PLACEHOLDER, it)}), "?"
+            ).format_map(names)
 
         return re.sub(_PLACEHOLDER, filled, entry.what)
 
@@ -137,7 +149,13 @@ def _invalid_fields(rest: str, *, secret: bool) -> list[str]:
         ]  # helm goes on with the next object
         fields = re.findall(rf"(?:^: \[|, ){_INVALID_FIELD}", own)
     else:
-        causes = takewhile(lambda line: line.startswith("* "), lines) if first.strip() == ":" else [first]
-        fields = [found[1] for cause in causes if (found := re.match(rf"[:*] {_INVALID_FIELD}", cause))]
+        causes = (
+            takewhile(lambda line: line.startswith("* "), lines)
+            if first.strip() == ":"
+            else [first]
+        )
+        fields = [
+            found[1] for cause in causes if (found := re.match(rf"[:*] {_INVALID_FIELD}", cause))
+        ]
     fields = [re.sub(r"\[(?!\d{1,3}\])[^\]]*\]", "[]", it) for it in fields]
     return sorted({re.sub(r"^(data|stringData)\b.*", r"\1", it) if secret else it for it in fields})

@@ -19,7 +19,17 @@ from sluiceway.adapters.kubernetes.objects import (
 )
 from sluiceway.model.text import number
 
-DECIDING = ("Ready", "Available", "Succeeded", "Complete", "Healthy", "Established", "Programmed", "Accepted", "Synced")
+DECIDING = (
+    "Ready",
+    "Available",
+    "Succeeded",
+    "Complete",
+    "Healthy",
+    "Established",
+    "Programmed",
+    "Accepted",
+    "Synced",
+)
 """The conditions that say whether a custom resource is ready. The first one that it has must be true."""
 
 _NOT_FALSE = (*DECIDING, "Installed", "Reconciled", "ResolvedRefs")
@@ -67,15 +77,20 @@ def has_readiness(live: LiveObject) -> bool:
 def standing_of(live: LiveObject) -> Standing:
     """Return how far an object is that :func:`has_readiness`."""
     found = _RULES.get((live.group, live.kind), _custom)(live)
-    has_ended = live.kind == "Job" and found.state in ("ready", "failed")  # its time to live may be over
-    return Standing("failed", "it is being deleted") if live.deletion_time and not has_ended else found
+    # its time to live may be over
+    has_ended = live.kind == "Job" and found.state in ("ready", "failed")
+    return (
+        Standing("failed", "it is being deleted") if live.deletion_time and not has_ended else found
+    )
 
 
 def replaces_pods(live: LiveObject) -> bool:
     """Tell whether none of a workload's old pods is left once it is ready."""
     if live.group != "apps" or live.kind not in ("Deployment", "StatefulSet", "DaemonSet"):
         return False
-    return not (_spec(live).get("paused") or _is_on_delete(live) or _partition(live) or _replicas(live) == 0)
+    return not (
+        _spec(live).get("paused") or _is_on_delete(live) or _partition(live) or _replicas(live) == 0
+    )
 
 
 def may_have_old_pods(live: LiveObject) -> bool:
@@ -85,7 +100,8 @@ def may_have_old_pods(live: LiveObject) -> bool:
             there, new = _counts(live, "replicas", "updatedReplicas")
         case "apps", "DaemonSet":
             there, new = _counts(live, "currentNumberScheduled", "updatedNumberScheduled")
-        case ("apps", "ReplicaSet") | ("", "ReplicationController"):  # they replace no pod, and count no new ones
+        # they replace no pod, and count no new ones
+        case ("apps", "ReplicaSet") | ("", "ReplicationController"):
             there, new = *_counts(live, "replicas"), 0
         case "batch", "CronJob":
             return bool(status_of(live).get("active"))
@@ -117,7 +133,8 @@ def pod_trouble(pod: LiveObject) -> str:
     if reason := text(status.get("reason")):  # it was evicted, or its node is lost
         return reason
     for container in map(
-        mapping, (*items(status.get("initContainerStatuses")), *items(status.get("containerStatuses")))
+        mapping,
+        (*items(status.get("initContainerStatuses")), *items(status.get("containerStatuses"))),
     ):
         state = mapping(container.get("state"))
         reason = text(mapping(state.get("waiting") or state.get("terminated")).get("reason"))
@@ -137,7 +154,9 @@ def revision_of(pod: LiveObject) -> str:
 def blocks_rollout(workload: LiveObject, pod: LiveObject) -> bool:
     """Tell whether a StatefulSet's pod is of an older revision and not ready. Its controller waits for such a pod."""
     wanted = text(status_of(workload).get("updateRevision"))
-    if (workload.group, workload.kind) != ("apps", "StatefulSet") or not (wanted and _is_observed(workload)):
+    if (workload.group, workload.kind) != ("apps", "StatefulSet") or not (
+        wanted and _is_observed(workload)
+    ):
         return False
     ordinal = pod.name.rpartition("-")[2]
     first = _whole(mapping(_spec(workload).get("ordinals")).get("start"), 0)
@@ -149,7 +168,11 @@ def owners_of(pod: LiveObject) -> Iterator[str]:
     """Yield the addresses of the workloads that a pod belongs to. A Deployment's ReplicaSet is named after it."""
     suffix = "-" + text(mapping(pod.metadata.get("labels")).get("pod-template-hash"))
     for owner in map(mapping, items(pod.metadata.get("ownerReferences"))):
-        group, kind, name = group_of(text(owner.get("apiVersion"))), text(owner.get("kind")), text(owner.get("name"))
+        group, kind, name = (
+            group_of(text(owner.get("apiVersion"))),
+            text(owner.get("kind")),
+            text(owner.get("name")),
+        )
         yield address_of(group, kind, pod.namespace, name)
         if kind == "ReplicaSet" and name.endswith(suffix):
             yield address_of(group, "Deployment", pod.namespace, name.removesuffix(suffix))
@@ -167,7 +190,9 @@ def _deployment(live: LiveObject) -> Standing:
     words = _pods(wanted, up=up, new=new, old=there - new)
     progress = conditions.get("Progressing", {})
     if progress.get("reason") == "ProgressDeadlineExceeded":
-        return Standing("failed", words, "ProgressDeadlineExceeded", text(progress.get("lastUpdateTime")))
+        return Standing(
+            "failed", words, "ProgressDeadlineExceeded", text(progress.get("lastUpdateTime"))
+        )
     return Standing("waiting", words, text(conditions.get("ReplicaFailure", {}).get("reason")))
 
 
@@ -186,7 +211,12 @@ def _stateful_set(live: LiveObject) -> Standing:
 def _daemon_set(live: LiveObject) -> Standing:
     if not _is_observed(live):
         return _UNSEEN
-    names = ("desiredNumberScheduled", "currentNumberScheduled", "updatedNumberScheduled", "numberAvailable")
+    names = (
+        "desiredNumberScheduled",
+        "currentNumberScheduled",
+        "updatedNumberScheduled",
+        "numberAvailable",
+    )
     wanted, there, new, up = _counts(live, *names)
     if not wanted:
         return Standing("exempt", "no node is to run it")
@@ -260,7 +290,9 @@ def _claim(live: LiveObject) -> Standing:
 
 
 def _service(live: LiveObject) -> Standing:
-    if _spec(live).get("type") != "LoadBalancer" or mapping(status_of(live).get("loadBalancer")).get("ingress"):
+    if _spec(live).get("type") != "LoadBalancer" or mapping(
+        status_of(live).get("loadBalancer")
+    ).get("ingress"):
         return READY
     return Standing("waiting", "its load balancer has no address")
 
@@ -270,7 +302,9 @@ def _definition(live: LiveObject) -> Standing:
     names = conditions.get("NamesAccepted", {})
     if names.get("status") == "False":
         words = "its names are taken, so it is not served"
-        return Standing("failed", words, text(names.get("reason")), text(names.get("lastTransitionTime")))
+        return Standing(
+            "failed", words, text(names.get("reason")), text(names.get("lastTransitionTime"))
+        )
     return READY if _is_true(conditions, "Established") else Standing("waiting", "not served yet")
 
 
@@ -279,7 +313,9 @@ def _custom(live: LiveObject) -> Standing:
         return exemption
     conditions = _conditions(live)
     # A condition may be left from an earlier version, so one that says so counts for nothing.
-    current = {name: condition for name, condition in conditions.items() if not _is_behind(live, condition)}
+    current = {
+        name: condition for name, condition in conditions.items() if not _is_behind(live, condition)
+    }
     outdated = conditions.keys() - current.keys()
     deciding = next((name for name in DECIDING if name in conditions), None)
     standing = _by_conditions(current, deciding if deciding in current else None)
@@ -289,7 +325,9 @@ def _custom(live: LiveObject) -> Standing:
     if deciding in outdated:
         return standing if standing.state == "failed" and tells_its_version(live) else _UNSEEN
     # Crossplane dates Synced, and not Ready.
-    return _UNSEEN if outdated.intersection(_NOT_FALSE) and not tells_its_version(live) else standing
+    return (
+        _UNSEEN if outdated.intersection(_NOT_FALSE) and not tells_its_version(live) else standing
+    )
 
 
 def _exemption(live: LiveObject) -> Standing | None:
@@ -302,14 +340,19 @@ def _exemption(live: LiveObject) -> Standing | None:
     # Crossplane and Strimzi are paused by an annotation. Once that is gone, the condition is about to go too.
     says_paused = conditions.get("Synced", {}).get("reason") == "ReconcilePaused"
     annotations = mapping(live.metadata.get("annotations"))
-    if (says_paused or _is_true(conditions, "ReconciliationPaused")) and "true" in map(annotations.get, _PAUSING):
+    if (says_paused or _is_true(conditions, "ReconciliationPaused")) and "true" in map(
+        annotations.get, _PAUSING
+    ):
         return _PAUSED
     return _AT_ZERO if _replicas(live) == 0 else None
 
 
 def _by_conditions(conditions: Mapping[str, Tree], deciding: str | None) -> Standing:
     failures = [name for name in _FAILURES if _is_true(conditions, name)]
-    if _is_false(conditions, "Progressing") and conditions["Progressing"].get("reason") in _FAILED_PROGRESS:
+    if (
+        _is_false(conditions, "Progressing")
+        and conditions["Progressing"].get("reason") in _FAILED_PROGRESS
+    ):
         failures.append("Progressing")
     blockers = [name for name in _NOT_TRUE if _is_true(conditions, name)]
     if _is_false(conditions, "Succeeded") and "Reconciling" not in blockers:
@@ -321,7 +364,13 @@ def _by_conditions(conditions: Mapping[str, Tree], deciding: str | None) -> Stan
         return READY if deciding else _SILENT
     name = (failures or blockers)[0]
     condition = conditions[name]
-    status = "True" if _is_true(conditions, name) else "False" if _is_false(conditions, name) else "Unknown"
+    status = (
+        "True"
+        if _is_true(conditions, name)
+        else "False"
+        if _is_false(conditions, name)
+        else "Unknown"
+    )
     reason, since = text(condition.get("reason")), text(condition.get("lastTransitionTime"))
     return Standing("failed" if failures else "waiting", f"{name} is {status}", reason, since)
 
@@ -340,7 +389,10 @@ def _argo_rollout(live: LiveObject) -> Standing:
 
 def _awaits_promotion(rollout: LiveObject) -> bool:
     """Tell whether a paused Rollout goes on only when a person says so."""
-    strategy, index = mapping(_spec(rollout).get("strategy")), status_of(rollout).get("currentStepIndex")
+    strategy, index = (
+        mapping(_spec(rollout).get("strategy")),
+        status_of(rollout).get("currentStepIndex"),
+    )
     if "blueGreen" in strategy:
         return mapping(strategy["blueGreen"]).get("autoPromotionEnabled") is False
     steps = items(mapping(strategy.get("canary")).get("steps"))
@@ -391,7 +443,9 @@ def _is_on_delete(live: LiveObject) -> bool:
 
 
 def _partition(live: LiveObject) -> int:
-    return _whole(mapping(mapping(_spec(live).get("updateStrategy")).get("rollingUpdate")).get("partition"), 0)
+    return _whole(
+        mapping(mapping(_spec(live).get("updateStrategy")).get("rollingUpdate")).get("partition"), 0
+    )
 
 
 def _replicas(live: LiveObject) -> int:
@@ -411,7 +465,10 @@ def _spec(live: LiveObject) -> Tree:
 
 
 def _conditions(live: LiveObject) -> dict[str, Tree]:
-    return {text(found.get("type")): found for found in map(mapping, items(status_of(live).get("conditions")))}
+    return {
+        text(found.get("type")): found
+        for found in map(mapping, items(status_of(live).get("conditions")))
+    }
 
 
 def _is_true(conditions: Mapping[str, Tree], name: str) -> bool:

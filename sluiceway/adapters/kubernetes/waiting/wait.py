@@ -8,7 +8,13 @@ from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.adapters.kubernetes.waiting.patience import Patience
 from sluiceway.adapters.kubernetes.waiting.readiness import has_readiness, standing_of
-from sluiceway.adapters.kubernetes.waiting.watch import UNTOLD_END, Finding, Watch, cause_of, is_refusal
+from sluiceway.adapters.kubernetes.waiting.watch import (
+    UNTOLD_END,
+    Finding,
+    Watch,
+    cause_of,
+    is_refusal,
+)
 from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Deployed, Failure
@@ -22,7 +28,9 @@ _DESCRIBE = "`kubectl describe` tells more."
 _RUN_AGAIN = "It does not run again by itself: mend the cause, delete it, and deploy anew."
 
 
-def until_running(place: Workplace, watch: Watch, patience: Patience, rerun: str = _RUN_AGAIN) -> Deployed | Failure:
+def until_running(
+    place: Workplace, watch: Watch, patience: Patience, rerun: str = _RUN_AGAIN
+) -> Deployed | Failure:
     """Wait until all objects run at once. The notes of the result name what was not waited for.
 
     ``rerun`` says how a failed Job or Pod is run again with this tool.
@@ -40,8 +48,11 @@ def until_running(place: Workplace, watch: Watch, patience: Patience, rerun: str
                 return Deployed(notes=tuple(_exemptions(found)))
             place.tell([f"waiting for {watch.name_of(each.live)}: {each.cause}" for each in late])
         elif is_refusal(found):
-            return Failure(replace(found, what=f"Whether the workloads run can't be told: {found.what}"))
-        elif found.kind == "timed-out" or interrupted_by():  # that is the end of the wait, and no news
+            return Failure(
+                replace(found, what=f"Whether the workloads run can't be told: {found.what}")
+            )
+        # that is the end of the wait, and no news
+        elif found.kind == "timed-out" or interrupted_by():
             trouble = None
         else:
             place.tell([f"waiting for the cluster: {found.what}"])
@@ -52,8 +63,15 @@ def until_running(place: Workplace, watch: Watch, patience: Patience, rerun: str
 def not_running(place: Workplace, objects: Iterable[LiveObject]) -> str:
     """Say which of the objects that a preview has read don't run, as far as they tell it themselves; else nothing."""
     judged = ((live, standing_of(live)) for live in objects if has_readiness(live))
-    late = [(live, standing) for live, standing in judged if standing.state in ("waiting", "failed")]
-    return _causes([Finding(live, standing.state, cause_of(standing, place.holds_secret)) for live, standing in late])
+    late = [
+        (live, standing) for live, standing in judged if standing.state in ("waiting", "failed")
+    ]
+    return _causes(
+        [
+            Finding(live, standing.state, cause_of(standing, place.holds_secret))
+            for live, standing in late
+        ]
+    )
 
 
 def unblocking_step(findings: Iterable[Finding]) -> str:
@@ -61,7 +79,9 @@ def unblocking_step(findings: Iterable[Finding]) -> str:
     blocked = next((finding for finding in findings if finding.blocking_pods), None)
     if blocked is None:
         return ""
-    pods = shlex.join([*blocked.blocking_pods[:_MOST_NAMED], f"--namespace={blocked.live.namespace}"])
+    pods = shlex.join(
+        [*blocked.blocking_pods[:_MOST_NAMED], f"--namespace={blocked.live.namespace}"]
+    )
     return (
         f"A StatefulSet does not replace an old pod that is not ready. Delete it with `kubectl delete pod {pods}`, "
         "and deploy again."
@@ -72,7 +92,13 @@ def ended(patience: Patience, cause: str, step: str, names: Mapping[str, str]) -
     """Return the reason of a wait that a signal or the time limit has ended."""
     if interrupted_by():
         what = f"The wait was ended because Sluiceway was asked to end: {cause}"
-        return Reason("tool-error", what, "Deploy again to wait for the rest.", detail="not-ready", names=names)
+        return Reason(
+            "tool-error",
+            what,
+            "Deploy again to wait for the rest.",
+            detail="not-ready",
+            names=names,
+        )
     minutes = f"{patience.minutes:g}"
     what = f"Not ready after {minutes} minute{'' if patience.minutes == 1 else 's'}: {cause}"
     step = f"{step} If it only needs longer, raise deployTimeout."
@@ -84,10 +110,16 @@ def _failed(failed: Sequence[Finding], rerun: str) -> Reason:
     if first.cause == UNTOLD_END:
         step = "Give it a ttlSecondsAfterFinished of 60 or more, or the account the right to list events."
     elif first.live.kind in ("Job", "Pod") and first.cause.startswith("it failed"):
-        step = "Mend the cause, and deploy anew." if first.live.deletes_itself else f"Its logs say why. {rerun}"
+        step = (
+            "Mend the cause, and deploy anew."
+            if first.live.deletes_itself
+            else f"Its logs say why. {rerun}"
+        )
     elif "(ProgressDeadlineExceeded)" in first.cause:
         step += " If it only needs longer, raise its progressDeadlineSeconds."
-    return Reason("tool-error", _causes(failed), step, detail="workload-failed", names=_names(failed))
+    return Reason(
+        "tool-error", _causes(failed), step, detail="workload-failed", names=_names(failed)
+    )
 
 
 def _gave_up(late: Sequence[Finding], trouble: Reason | None, patience: Patience) -> Reason:
@@ -100,7 +132,11 @@ def _gave_up(late: Sequence[Finding], trouble: Reason | None, patience: Patience
 
 def _names(findings: Sequence[Finding]) -> dict[str, str]:
     objects = listed([each.live.address for each in findings], _MOST_NAMED)
-    return {"object": findings[0].live.address, "cause": findings[0].cause, "objects": objects} if findings else {}
+    return (
+        {"object": findings[0].live.address, "cause": findings[0].cause, "objects": objects}
+        if findings
+        else {}
+    )
 
 
 def _causes(findings: Sequence[Finding]) -> str:
@@ -112,4 +148,6 @@ def _exemptions(findings: Iterable[Finding]) -> Iterable[str]:
     by_cause: dict[str, list[str]] = {}
     for each in findings:
         by_cause.setdefault(each.cause, []).append(each.live.address)
-    return (f"not waited for: {listed(addresses)} ({cause})" for cause, addresses in by_cause.items())
+    return (
+        f"not waited for: {listed(addresses)} ({cause})" for cause, addresses in by_cause.items()
+    )

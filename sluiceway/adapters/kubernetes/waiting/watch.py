@@ -44,12 +44,27 @@ _MISSING = Standing("failed", "it is not in the cluster any more")
 
 _WORD = re.compile(r"[A-Z][A-Za-z]{1,63}")
 """The form of a ``reason`` that is shown. A custom resource can have any text there."""
-_COLUMN = re.compile(rf"""\.status\.conditions\[\?\(@\.type ?== ?["'](?:{"|".join(DECIDING)})["']\)\]""")
+_COLUMN = re.compile(
+    rf"""\.status\.conditions\[\?\(@\.type ?== ?["'](?:{"|".join(DECIDING)})["']\)\]"""
+)
 _JOB_ENDS = (
     "Completed",
-    *("BackoffLimitExceeded", "DeadlineExceeded", "PodFailurePolicy", "FailedIndexes", "MaxFailedIndexesExceeded"),
+    *(
+        "BackoffLimitExceeded",
+        "DeadlineExceeded",
+        "PodFailurePolicy",
+        "FailedIndexes",
+        "MaxFailedIndexesExceeded",
+    ),
 )
-_POD_OWNERS = ("Deployment", "StatefulSet", "DaemonSet", "ReplicaSet", "ReplicationController", "Job")
+_POD_OWNERS = (
+    "Deployment",
+    "StatefulSet",
+    "DaemonSet",
+    "ReplicaSet",
+    "ReplicationController",
+    "Job",
+)
 _TEMPLATE = ("spec", "template")
 _MOST_NAMESPACES = 3
 """In how many namespaces pods are read only to say why they are not ready."""
@@ -68,7 +83,9 @@ class Cluster(Protocol):
         """Return those of ``wanted`` that are there, with their status; other objects may be among them."""
         ...
 
-    def listed(self, api_version: str, kind: str, namespaces: Collection[str | None]) -> list[LiveObject] | Reason:
+    def listed(
+        self, api_version: str, kind: str, namespaces: Collection[str | None]
+    ) -> list[LiveObject] | Reason:
         """Return all objects of a kind in some namespaces; it may well be denied."""
         ...
 
@@ -124,9 +141,19 @@ class Watch:
     """
 
     def __init__(
-        self, awaited: Sequence[Awaited], cluster: Cluster, is_secret: Callable[[str], bool], *, acts: bool
+        self,
+        awaited: Sequence[Awaited],
+        cluster: Cluster,
+        is_secret: Callable[[str], bool],
+        *,
+        acts: bool,
     ) -> None:
-        self._awaited, self._cluster, self._is_secret, self._acts = awaited, cluster, is_secret, acts
+        self._awaited, self._cluster, self._is_secret, self._acts = (
+            awaited,
+            cluster,
+            is_secret,
+            acts,
+        )
         self._is_spread = len({each.seen.namespace for each in awaited} - {None}) > 1
         self._first: dict[str, LiveObject] = {}
         self._ended: dict[str, Standing] = {}
@@ -146,9 +173,17 @@ class Watch:
         if isinstance(found, Reason):
             return found
         there = {live.address: live for live in found}
-        gone = [each for each in self._awaited if each.deletes_itself and each.seen.address not in there]
-        self._ended |= {it.seen.address: READY for it in gone if it.may_be_over and it.seen.address not in self._first}
-        if trouble := self._find_ends([each for each in gone if each.seen.address not in self._ended]):
+        gone = [
+            each for each in self._awaited if each.deletes_itself and each.seen.address not in there
+        ]
+        self._ended |= {
+            it.seen.address: READY
+            for it in gone
+            if it.may_be_over and it.seen.address not in self._first
+        }
+        if trouble := self._find_ends(
+            [each for each in gone if each.seen.address not in self._ended]
+        ):
             return trouble
         judged = []
         for awaited in self._awaited:
@@ -161,7 +196,9 @@ class Watch:
     def _judge(self, each: Awaited, live: LiveObject | None) -> Standing:
         address = each.seen.address
         if live is None and each.deletes_itself:
-            return self._ended.get(address) or Standing("waiting", "it is gone, and how it ended is not known yet")
+            return self._ended.get(address) or Standing(
+                "waiting", "it is gone, and how it ended is not known yet"
+            )
         if live is None:
             return _MISSING
         first = self._first.setdefault(address, live)
@@ -185,7 +222,10 @@ class Watch:
         """Judge a status that may be missing, or left from the version before, without saying so."""
         definition = self._definitions.get((live.group, live.kind))
         version = crd.versions(definition).get(live.api_version, {}) if definition else {}
-        columns = (text(mapping(column).get("jsonPath")) for column in items(version.get("additionalPrinterColumns")))
+        columns = (
+            text(mapping(column).get("jsonPath"))
+            for column in items(version.get("additionalPrinterColumns"))
+        )
         has_column = not each.is_optional and any(map(_COLUMN.match, columns))
         if standing.state == "silent" and (has_column or has_deciding_condition(each.seen)):
             return replace(standing, state="waiting")
@@ -202,12 +242,17 @@ class Watch:
 
     def _has_grace(self, address: str) -> bool:
         now = time.monotonic()
-        return not self._cluster.replayed and now - self._since.setdefault(address, now) < GRACE_SECONDS
+        return (
+            not self._cluster.replayed
+            and now - self._since.setdefault(address, now) < GRACE_SECONDS
+        )
 
     def _read_definitions(self) -> dict[tuple[str, str], LiveObject]:
         """Read what the cluster says of its custom kinds, where an object's conditions may not tell enough."""
         custom = (awaited for awaited in self._awaited if not is_built_in(awaited.seen.group))
-        unclear = (awaited for awaited in custom if awaited.new or not has_deciding_condition(awaited.seen))
+        unclear = (
+            awaited for awaited in custom if awaited.new or not has_deciding_condition(awaited.seen)
+        )
         if not any(awaited.changed or not awaited.is_optional for awaited in unclear):
             return {}
         found = self._cluster.listed("apiextensions.k8s.io/v1", "CustomResourceDefinition", [None])
@@ -221,18 +266,24 @@ class Watch:
         about: dict[str, list[LiveObject]] = {}
         for event in events:
             job = mapping(event.tree.get("involvedObject"))
-            address = address_of("batch", text(job.get("kind")), event.namespace, text(job.get("name")))
+            address = address_of(
+                "batch", text(job.get("kind")), event.namespace, text(job.get("name"))
+            )
             about.setdefault(address, []).append(event)
         for each in jobs:
             address = each.seen.address
             known = self._first.get(address) or (each.seen if each.is_the_one_seen else None)
             if end := _end_of(each.seen, known, about.get(address, [])):
-                self._ended[address] = READY if end == "Completed" else Standing("failed", "it failed", end)
+                self._ended[address] = (
+                    READY if end == "Completed" else Standing("failed", "it failed", end)
+                )
             elif not self._has_grace(address):
                 self._ended[address] = _UNTOLD
         return None
 
-    def _if_allowed(self, kind: str, namespaces: Collection[str | None]) -> list[LiveObject] | Reason:
+    def _if_allowed(
+        self, kind: str, namespaces: Collection[str | None]
+    ) -> list[LiveObject] | Reason:
         """List a core kind, the oldest first. The wait does without what it may not read."""
         found = self._cluster.listed("v1", kind, namespaces) if namespaces else []
         if isinstance(found, Reason):
@@ -242,13 +293,24 @@ class Watch:
     def _with_pods(self, judged: Sequence[tuple[LiveObject, Standing]]) -> list[Finding] | Reason:
         """Add what pods tell: why a workload is not ready, and whether a claim is used."""
         needed = {seen.namespace for seen, standing in judged if standing.state == "unbound"}
-        troubled = (seen for seen, it in judged if seen.kind in _POD_OWNERS and it.state in ("waiting", "failed"))
-        wanted = needed | set(list(dict.fromkeys(seen.namespace for seen in troubled))[:_MOST_NAMESPACES])
+        troubled = (
+            seen
+            for seen, it in judged
+            if seen.kind in _POD_OWNERS and it.state in ("waiting", "failed")
+        )
+        wanted = needed | set(
+            list(dict.fromkeys(seen.namespace for seen in troubled))[:_MOST_NAMESPACES]
+        )
         found = self._if_allowed("Pod", wanted)
         if isinstance(found, Reason):
             return found
         pods = [pod for pod in found if not pod.deletion_time]
-        used = {claim for pod in pods if status_of(pod).get("phase") == "Pending" for claim in _claims(pod)}
+        used = {
+            claim
+            for pod in pods
+            if status_of(pod).get("phase") == "Pending"
+            for claim in _claims(pod)
+        }
         by_owner: dict[str, list[LiveObject]] = {}
         for pod in pods:
             for owner in owners_of(pod):
@@ -266,7 +328,11 @@ class Watch:
         """Word a standing with what the object's ``pods``, the oldest first, add to it."""
         state = "waiting" if standing.state == "unbound" else standing.state
         if blocking := [pod for pod in pods if blocks_rollout(live, pod)]:
-            stuck = Standing("waiting", f"its pod {blocking[0].name} is of an older revision", pod_trouble(blocking[0]))
+            stuck = Standing(
+                "waiting",
+                f"its pod {blocking[0].name} is of an older revision",
+                pod_trouble(blocking[0]),
+            )
             cause = f"{cause_of(standing, self._is_secret)}, {cause_of(stuck, self._is_secret)}"
             return Finding(live, state, cause, tuple(pod.name for pod in blocking))
         newest = (pod for pod in reversed(pods) if revision_of(pod) == revision_of(pods[-1]))
@@ -282,9 +348,14 @@ def is_refusal(reason: Reason) -> bool:
 def cause_of(standing: Standing, is_secret: Callable[[str], bool], newest: str = "") -> str:
     """Word a standing, with the trouble of the ``newest`` pod. Of the cluster's words only plain ones are shown."""
     reason, newest = (
-        word if _WORD.fullmatch(word) and not is_secret(word) else "" for word in (standing.reason, newest)
+        word if _WORD.fullmatch(word) and not is_secret(word) else ""
+        for word in (standing.reason, newest)
     )
-    return standing.words + (f" ({reason})" if reason else "") + (f", newest: {newest}" if newest else "")
+    return (
+        standing.words
+        + (f" ({reason})" if reason else "")
+        + (f", newest: {newest}" if newest else "")
+    )
 
 
 def _excused(each: Awaited, live: LiveObject | None, standing: Standing) -> Standing:
@@ -314,13 +385,21 @@ def _is_overwritten(stated: Tree, first: LiveObject, live: LiveObject) -> bool:
     if live.group != "apps" or at_path(first.tree, _TEMPLATE) == at_path(live.tree, _TEMPLATE):
         return False
     paths = leaves(at_path(stated, _TEMPLATE), _TEMPLATE)
-    return any(at_path(stated, path) == at_path(first.tree, path) != at_path(live.tree, path) for path in paths)
+    return any(
+        at_path(stated, path) == at_path(first.tree, path) != at_path(live.tree, path)
+        for path in paths
+    )
 
 
 def _end_of(seen: LiveObject, known: LiveObject | None, events: Iterable[LiveObject]) -> str:
     """Return the reason of the event with which a Job ended. Earlier Jobs of its name have left events too."""
-    began = "" if known else _age(seen)[0]  # the dry run of the preview dated it, by the server's clock
-    runs = [(text(at_path(it.tree, ("involvedObject", "uid"))), it) for it in events if _age(it)[0] >= began]
+    # the dry run of the preview dated it, by the server's clock
+    began = "" if known else _age(seen)[0]
+    runs = [
+        (text(at_path(it.tree, ("involvedObject", "uid"))), it)
+        for it in events
+        if _age(it)[0] >= began
+    ]
     uid = known.uid if known else runs[-1][0] if runs else ""
     reasons = (text(event.tree.get("reason")) for run, event in runs if run == uid)
     return next((reason for reason in reasons if reason in _JOB_ENDS), "")

@@ -15,7 +15,11 @@ Scope = tuple[str, ...]
 
 INSTANCE_KEY = re.compile(r'\[(?:"(?:[^"\\]|\\.)*+"|[0-9]++)\]')
 _REPEATS = ("for_each", "count")
-_WITHOUT_VALUE = {"variable": ("description",), "output": ("description", "depends_on"), "local": ()}
+_WITHOUT_VALUE = {
+    "variable": ("description",),
+    "output": ("description", "depends_on"),
+    "local": (),
+}
 """By type of block, the attributes whose value goes into no object. For any other type that is ``depends_on``."""
 
 
@@ -37,7 +41,9 @@ class Node(NamedTuple):
     @property
     def address(self) -> str:
         """The name that the tools give it, without instance keys."""
-        head = {"variable": ("var", *self.head[1:]), "resource": self.head[1:]}.get(self.kind, self.head)
+        head = {"variable": ("var", *self.head[1:]), "resource": self.head[1:]}.get(
+            self.kind, self.head
+        )
         return ".".join([*(f"module.{name}" for name in self.scope), *head])
 
 
@@ -93,19 +99,28 @@ class Configuration:
         if not node.attribute:
             return blocks
         name = node.attribute
-        return [Block(attributes={name: block.attributes[name]}) for block in blocks if name in block.attributes]
+        return [
+            Block(attributes={name: block.attributes[name]})
+            for block in blocks
+            if name in block.attributes
+        ]
 
     def attributes(self, node: Node) -> Iterator[tuple[str, Expression]]:
         """Yield the attributes of a node at any depth, except those whose value goes into no object."""
         skipped = _WITHOUT_VALUE.get(node.kind, ("depends_on",))
         for block in self.blocks(node):
-            yield from ((name, value) for name, value in block.attributes.items() if name not in skipped)
+            yield from (
+                (name, value) for name, value in block.attributes.items() if name not in skipped
+            )
             for inner in block.blocks if node.kind != "variable" else ():
                 yield from inner.all_attributes()
 
     def setting(self, node: Node, name: str) -> str:
         """Return an attribute that is one string or word, as the last override has it."""
-        return next((block.text(name) for block in reversed(self.blocks(node)) if name in block.attributes), "")
+        return next(
+            (block.text(name) for block in reversed(self.blocks(node)) if name in block.attributes),
+            "",
+        )
 
     def reach(self, roots: Iterable[Node]) -> Reach:
         """Return ``roots`` with all that their values are computed from."""
@@ -126,7 +141,9 @@ class Configuration:
     def names_in(self, nodes: Iterable[Node]) -> frozenset[str]:
         """Return the words and literal strings in the code of ``nodes``. Any of them may select an attribute."""
         expressions = (expression for node in nodes for _, expression in self.attributes(node))
-        return frozenset(token.text for expression in expressions for token in hcl.flatten(expression))
+        return frozenset(
+            token.text for expression in expressions for token in hcl.flatten(expression)
+        )
 
     def argument_of(self, variable: Node) -> Node:
         """Return the attribute of the module call that sets a called module's variable."""
@@ -139,12 +156,20 @@ class Configuration:
                 references.append(Reference(self.argument_of(node)))
             for name, expression in self.attributes(node):
                 tokens = hcl.flatten(expression)
-                if name in ("provider", "providers"):  # JSON has `aws.by[var.region]` as a string, without `${`
-                    tokens += [token for part in expression if isinstance(part, Quoted) for token, _ in scan(part)]
+                # JSON has `aws.by[var.region]` as a string, without `${`
+                if name in ("provider", "providers"):
+                    tokens += [
+                        token
+                        for part in expression
+                        if isinstance(part, Quoted)
+                        for token, _ in scan(part)
+                    ]
                 closing = hcl.closing_indexes(tokens)
                 for index in range(len(tokens)):
                     if starts_reference(tokens, index):
-                        references += self.resolve(node, tokens[index].text, steps_at(tokens, index + 1, closing))
+                        references += self.resolve(
+                            node, tokens[index].text, steps_at(tokens, index + 1, closing)
+                        )
         return self._references[node]
 
     def resolve(self, user: Node, root: str, steps: Steps) -> list[Reference]:
@@ -170,7 +195,9 @@ class Configuration:
         inner = (*call.scope, call.head[1])
         if self.modules.get(inner) is None:
             return [Reference(call)]
-        repeats = [node for name in _REPEATS if self.blocks(node := Node(call.scope, call.head, name))]
+        repeats = [
+            node for name in _REPEATS if self.blocks(node := Node(call.scope, call.head, name))
+        ]
         path = attribute_path(steps, has_instances=bool(repeats))
         if path and ("output", path[0]) in self._index(inner):
             outputs = [Node(inner, ("output", path[0]))]
@@ -185,10 +212,15 @@ class Configuration:
             for block in (block for body in module.bodies("") for block in body.blocks):
                 if block.type == "locals":
                     for name, expression in block.attributes.items():
-                        index.setdefault(("local", name), []).append(Block(attributes={name: expression}))
-                elif block.labels or block.type not in ("module", "output", "variable"):  # else the tool refuses it
+                        index.setdefault(("local", name), []).append(
+                            Block(attributes={name: expression})
+                        )
+                # else the tool refuses it
+                elif block.labels or block.type not in ("module", "output", "variable"):
                     alias = (block.text("alias"),) if block.type == "provider" else ()
-                    index.setdefault(tuple(map(str, (block.type, *block.labels, *alias))), []).append(block)
+                    index.setdefault(
+                        tuple(map(str, (block.type, *block.labels, *alias))), []
+                    ).append(block)
         return self._indexes[module]
 
 
@@ -207,7 +239,8 @@ def steps_at(tokens: list[Token], start: int, closing: Mapping[int, int]) -> Ste
         if token.kind == "newline":
             index += 1
         elif token == ("sign", ".") and (following.kind == "word" or following == ("sign", "*")):
-            steps += following.text.split(".") if following.kind == "word" else [Index.SPLAT]  # `.0.1` is one number
+            # `.0.1` is one number
+            steps += following.text.split(".") if following.kind == "word" else [Index.SPLAT]
             index += 2
         elif token == ("open", "["):
             steps.append(_bracket_step(tokens[index + 1 : min(closing[index], index + 5)]))

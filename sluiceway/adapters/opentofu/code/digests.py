@@ -39,18 +39,28 @@ def _parts_of_file(text: str, *, is_json: bool) -> list[str] | None:
     if is_json:
         try:
             # Pairs, because a key may appear twice and the order of keys is that of blocks.
-            return [digest(json.loads(text, object_pairs_hook=tuple, parse_int=str.encode, parse_float=str.encode))]
+            return [
+                digest(
+                    json.loads(
+                        text, object_pairs_hook=tuple, parse_int=str.encode, parse_float=str.encode
+                    )
+                )
+            ]
         except (ValueError, RecursionError):
             return None
     body = body_of(text, is_json=False)
-    return list(map(block_digest, body.blocks)) if body.is_complete and not body.attributes else None
+    return (
+        list(map(block_digest, body.blocks)) if body.is_complete and not body.attributes else None
+    )
 
 
 def block_digest(block: Block) -> str:
     """Return a digest of a block. The order of the blocks inside it counts: provisioners run in it."""
     outline = []
     for inner in block.all_blocks():
-        attributes = sorted((name, expression_digest(expression)) for name, expression in inner.attributes.items())
+        attributes = sorted(
+            (name, expression_digest(expression)) for name, expression in inner.attributes.items()
+        )
         outline.append((inner.type, inner.labels, attributes, len(inner.blocks)))
     return digest(outline)
 
@@ -74,7 +84,8 @@ class _Bracket:
     def digest(self) -> str:
         items = [item for item in self.items if item]
         if self._is_object() and _have_plain_keys(items):
-            items.sort(key=lambda item: item[0])  # stable: of two items with one key, the later one wins
+            # stable: of two items with one key, the later one wins
+            items.sort(key=lambda item: item[0])
         return digest((self.opener.rstrip(), [list(map(tuple, item)) for item in items]))
 
 

@@ -56,11 +56,21 @@ def _patterns(module: Module) -> Iterator[str]:
         filesets = list(calls(tokens, "fileset"))
         for arguments in filesets:
             for directory in scope.strings(arguments[0]):
-                yield from (f"{directory}/{glob}" for glob in scope.strings(arguments[-1]) if UNKNOWN not in directory)
+                yield from (
+                    f"{directory}/{glob}"
+                    for glob in scope.strings(arguments[-1])
+                    if UNKNOWN not in directory
+                )
         if name not in ("source", "description", "error_message"):
             globs = {token for arguments in filesets for token in arguments[-1]}
-            texts: list[Expression] = [(token,) for token in tokens if isinstance(token, Quoted) and token not in globs]
-            texts += [arguments[0] for function in ("file", "templatefile") for arguments in calls(tokens, function)]
+            texts: list[Expression] = [
+                (token,) for token in tokens if isinstance(token, Quoted) and token not in globs
+            ]
+            texts += [
+                arguments[0]
+                for function in ("file", "templatefile")
+                for arguments in calls(tokens, function)
+            ]
             for string in (string for text in texts for string in scope.strings(text)):
                 yield from filter(_is_path, _WORD.findall(string))
 
@@ -69,7 +79,9 @@ def _is_path(word: str) -> bool:
     """Tell whether a word names YAML files or a directory. ``./${var.name}`` could be anything, so it does not."""
     if word.startswith((UNKNOWN, "/")):
         return False
-    return word.endswith(_YAML) or (word.startswith(("./", "../")) and bool(word.strip(f"./{UNKNOWN}")))
+    return word.endswith(_YAML) or (
+        word.startswith(("./", "../")) and bool(word.strip(f"./{UNKNOWN}"))
+    )
 
 
 def _search(directory: Path, pattern: str) -> tuple[Path, str]:

@@ -30,12 +30,21 @@ class Scope:
         self._evaluated: dict[str, list[str]] = {}
 
     @classmethod
-    def of(cls, module: Module, variables: Mapping[str, Expression], root: str = UNKNOWN) -> "Scope":
+    def of(
+        cls, module: Module, variables: Mapping[str, Expression], root: str = UNKNOWN
+    ) -> "Scope":
         """Return the scope of a module. Paths count from its directory; ``root`` is that of the root module."""
         names = {f"var.{name}": value for name, value in variables.items()}
         for block in module.blocks("locals"):
             names |= {f"local.{name}": value for name, value in block.attributes.items()}
-        return cls(names | {"path.module": (Quoted("."),), "path.root": (Quoted(root),), "path.cwd": (Quoted(root),)})
+        return cls(
+            names
+            | {
+                "path.module": (Quoted("."),),
+                "path.root": (Quoted(root),),
+                "path.cwd": (Quoted(root),),
+            }
+        )
 
     def string(self, expression: Expression) -> str | None:
         """Return the only string that an expression can give; None if that is not certain."""
@@ -59,8 +68,14 @@ class Scope:
             tokens = tokens[1:-1]
         # The tokens of JSON have no commas either, so an entry ends where the next key begins.
         starts = [index - 1 for index in _assignments(tokens)]
-        values = (tokens[start + 2 : end] for start, end in zip(starts, [*starts[1:], len(tokens)], strict=False))
-        return {str(tokens[start]): split(value, ",")[0] for start, value in zip(starts, values, strict=False)}
+        values = (
+            tokens[start + 2 : end]
+            for start, end in zip(starts, [*starts[1:], len(tokens)], strict=False)
+        )
+        return {
+            str(tokens[start]): split(value, ",")[0]
+            for start, value in zip(starts, values, strict=False)
+        }
 
     def _evaluate(self, tokens: Expression, depth: int) -> Iterator[str]:
         signs = list(_outer_signs(tokens))
@@ -92,12 +107,17 @@ class Scope:
         for index, token in enumerate(tokens):
             if isinstance(token, Quoted):
                 yield from self._template(token, depth)
-            elif token in ("var", "local") and (name := _name_of(tokens[index : index + 3])) in self._names:
+            elif (
+                token in ("var", "local")
+                and (name := _name_of(tokens[index : index + 3])) in self._names
+            ):
                 yield from self._named(name, depth)
 
     def _template(self, template: str, depth: int) -> Iterator[str]:
         parts = [
-            self.strings(tuple(word for word in tokens_of(text) if word != "\n"), depth) if is_code else [text]
+            self.strings(tuple(word for word in tokens_of(text) if word != "\n"), depth)
+            if is_code
+            else [text]
             for text, is_code in _template_parts(template)
         ]
         return map("".join, product(*parts))
@@ -107,7 +127,10 @@ class Scope:
             first, *literals = _FORMAT_VERB.split(specification)
             parts = [[first]]
             for index, literal in enumerate(literals, 1):
-                parts += [self.strings(arguments[index] if index < len(arguments) else (), depth), [literal]]
+                parts += [
+                    self.strings(arguments[index] if index < len(arguments) else (), depth),
+                    [literal],
+                ]
             yield from map("".join, product(*parts))
 
 
@@ -122,7 +145,10 @@ def one_of(strings: Collection[str]) -> Expression:
 def split(tokens: Expression, separator: str) -> list[Expression]:
     """Split tokens at each ``separator`` outside of brackets."""
     cuts = [index for index, sign in _outer_signs(tokens) if sign == separator]
-    return [tokens[start + 1 : end] for start, end in zip([-1, *cuts], [*cuts, len(tokens)], strict=True)]
+    return [
+        tokens[start + 1 : end]
+        for start, end in zip([-1, *cuts], [*cuts, len(tokens)], strict=True)
+    ]
 
 
 def calls(tokens: Expression, function: str) -> Iterator[list[Expression]]:
@@ -162,7 +188,11 @@ def _assignments(tokens: Expression) -> Iterator[int]:
             open_conditionals += 1
         elif sign == ":" and open_conditionals:
             open_conditionals -= 1
-        elif sign in ("=", ":") and index and {signs.get(index - 1), signs.get(index + 1)}.isdisjoint("=!<>"):
+        elif (
+            sign in ("=", ":")
+            and index
+            and {signs.get(index - 1), signs.get(index + 1)}.isdisjoint("=!<>")
+        ):
             yield index
 
 

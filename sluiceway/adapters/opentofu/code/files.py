@@ -15,7 +15,9 @@ from sluiceway.adapters.opentofu.tools import TOOLS
 from sluiceway.model.stacks import Stack
 
 _FILE_OPTIONS = ("varFiles", "backendConfigFiles")
-_UPWARDS = re.compile(r"""(?:^|["'\s=]|\$\{path\.(?:module|root|cwd)\}/)((?:\./)?\.\.(?:/[^"'\s$*?{\0]*+|$))""")
+_UPWARDS = re.compile(
+    r"""(?:^|["'\s=]|\$\{path\.(?:module|root|cwd)\}/)((?:\./)?\.\.(?:/[^"'\s$*?{\0]*+|$))"""
+)
 """A path that leads out of a module's directory, as far as it is written out."""
 
 
@@ -47,7 +49,9 @@ def _check_code(stack: Stack, root: Path) -> Iterator[FileProblem]:
     suffixes, names = TOOLS[stack.tool].suffixes, names_in(root / stack.path)
     if files := [root / stack.path / name for name in code_files(names, suffixes)]:
         for file in (it for it in files if os.path.isfile(it) and it.stat().st_size > LARGEST):  # noqa: PTH113 - no raise
-            yield FileProblem("path", f"{file.name} is larger than {LARGEST >> 20} MiB, and is not read: split it")
+            yield FileProblem(
+                "path", f"{file.name} is larger than {LARGEST >> 20} MiB, and is not read: split it"
+            )
         return
     wanted = ", ".join(f"*{suffix}" for suffix in suffixes)
     remedy = "name the directory of a root module"
@@ -76,19 +80,27 @@ def reads(stack: Stack, root: Path) -> tuple[str, ...]:
         for place in {_from_root(path, root), _from_root(path, root, follow=False)}:
             if place is not None and not Path(os.path.normpath(root / place)).is_relative_to(own):
                 # What a push took away may have been a file or a directory.
-                globs.update([place] if os.path.isfile(path) else [f"{place}/**".removeprefix("./")])  # noqa: PTH113
+                globs.update(
+                    [place] if os.path.isfile(path) else [f"{place}/**".removeprefix("./")]  # noqa: PTH113
+                )
                 globs.update([] if os.path.exists(path) else [place])  # noqa: PTH110 - Path's own raises
     return tuple(sorted(globs))
 
 
 def _read(stack: Stack, root: Path) -> Iterator[Path]:
     directory = root / stack.path
-    yield from (directory / name for option in _FILE_OPTIONS for name in stack.options.get(option, ()))
+    yield from (
+        directory / name for option in _FILE_OPTIONS for name in stack.options.get(option, ())
+    )
     modules, searched = possible_modules(stack, root)
     yield from searched
     for module in modules:
         yield module.directory
-        yield from (path for name in names_in(module.directory) if (path := module.directory / name).is_symlink())
+        yield from (
+            path
+            for name in names_in(module.directory)
+            if (path := module.directory / name).is_symlink()
+        )
         for name in _upwards(module):
             # A bare path counts from the root module, one behind path.module from its own.
             yield from (module.directory / name, directory / name)
@@ -101,7 +113,12 @@ def _upwards(module: Module) -> Iterator[str]:
             if block.type not in ("terraform", "module"):
                 texts = [token for _, tokens in block.all_attributes() for token in tokens]
             else:
-                texts = [token for name, tokens in block.attributes.items() if name != "source" for token in tokens]
+                texts = [
+                    token
+                    for name, tokens in block.attributes.items()
+                    if name != "source"
+                    for token in tokens
+                ]
             for text in (text for text in texts if isinstance(text, Quoted)):
                 for found in _UPWARDS.finditer(text):
                     whole = text[found.end() : found.end() + 1] not in ("$", "*", "?", "{")

@@ -102,7 +102,12 @@ def _expression(tokens: Iterator[str]) -> tuple[Expression, str]:
             continue
         if previous == "{" and sign == "for":
             brackets[-1] = "for"
-        if starts_line and brackets[-1] == "{" and previous not in ("{", ",") and sign not in ("}", ","):
+        if (
+            starts_line
+            and brackets[-1] == "{"
+            and previous not in ("{", ",")
+            and sign not in ("}", ",")
+        ):
             expression.append(",")
         if sign in _OPENING:
             brackets.append(sign)
@@ -147,7 +152,11 @@ def flatten(expression: Expression) -> list[Token]:
         elif part.tokens:
             tokens += part.tokens
         else:
-            tokens += [Token("open", '"'), *(token for token, _ in scan(part, is_template=True)), Token("close", '"')]
+            tokens += [
+                Token("open", '"'),
+                *(token for token, _ in scan(part, is_template=True)),
+                Token("close", '"'),
+            ]
     return tokens
 
 
@@ -156,7 +165,9 @@ def _kind_of(text: str) -> Kind:
         return "open"
     if text in _CLOSING:
         return "close"
-    return "word" if len(text) > 1 or text.isalnum() or text == "_" or not text.isascii() else "sign"
+    return (
+        "word" if len(text) > 1 or text.isalnum() or text == "_" or not text.isascii() else "sign"
+    )
 
 
 def closing_indexes(tokens: list[Token]) -> dict[int, int]:

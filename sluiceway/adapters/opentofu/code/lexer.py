@@ -20,7 +20,9 @@ class Token(NamedTuple):
 TEXT_KINDS = ("quoted text", "plain text")
 """The literal parts of a template. Only quoted text has backslash escapes."""
 
-_SPACES = "\t\n\v\f\r \x85\xa0\u1680\u2028\u2029\u202f\u205f\u3000" + "".join(map(chr, range(0x2000, 0x200B)))
+_SPACES = "\t\n\v\f\r \x85\xa0\u1680\u2028\u2029\u202f\u205f\u3000" + "".join(
+    map(chr, range(0x2000, 0x200B))
+)
 """What Go trims from a line before HCL compares it with a heredoc's marker."""
 
 _NAME = r"(?:[^\W\d]|[^\x00-\x7f\s])(?:[\w-]|[^\x00-\x7f\s])*+"
@@ -35,8 +37,18 @@ _CODE = re.compile(
 )
 _QUOTED_TEXT = re.compile(r'(?:[^\\"\n$%]++|\\.?|\$\$\{|%%\{|[$%](?!\{))*+')
 _LINE_OF_TEXT = re.compile(r"(?:[^\n$%]++|\$\$\{|%%\{|[$%](?!\{))*+\n?")
-_ESCAPE = re.compile(r'\\(?:u[0-9A-Fa-f]{4}|U00(?:0[0-9A-Fa-f]|10)[0-9A-Fa-f]{4}|[nrt"\\])|\$\$\{|%%\{')
-_ESCAPED = {r"\n": "\n", r"\r": "\r", r"\t": "\t", r"\"": '"', "\\\\": "\\", "$${": "${", "%%{": "%{"}
+_ESCAPE = re.compile(
+    r'\\(?:u[0-9A-Fa-f]{4}|U00(?:0[0-9A-Fa-f]|10)[0-9A-Fa-f]{4}|[nrt"\\])|\$\$\{|%%\{'
+)
+_ESCAPED = {
+    r"\n": "\n",
+    r"\r": "\r",
+    r"\t": "\t",
+    r"\"": '"',
+    "\\\\": "\\",
+    "$${": "${",
+    "%%{": "%{",
+}
 
 _IN_CODE, _IN_QUOTES, _IN_JSON_STRING = "", '"', "\n"
 """What a bracket holds. For a heredoc it is the marker."""
@@ -71,10 +83,16 @@ def _template_token(text: str, offset: int, mode: str) -> Token:
         return Token("open", text[offset : offset + 2])
     if mode == _IN_QUOTES:
         literal = _QUOTED_TEXT.match(text, offset)
-        return Token("quoted text", literal[0]) if literal and literal[0] else Token("close", text[offset])
+        return (
+            Token("quoted text", literal[0])
+            if literal and literal[0]
+            else Token("close", text[offset])
+        )
     match = _LINE_OF_TEXT.match(text, offset)
     line = match[0] if match else text[offset]
-    is_whole_line = text[offset - 1 : offset] == "\n" and (line.endswith("\n") or offset + len(line) == len(text))
+    is_whole_line = text[offset - 1 : offset] == "\n" and (
+        line.endswith("\n") or offset + len(line) == len(text)
+    )
     if is_whole_line and line.strip(_SPACES) == mode:
         return Token("close", line.removesuffix("\n"))
     return Token("plain text", line)
@@ -94,4 +112,6 @@ def text_value(token: Token) -> str:
 
 def unescape(text: str) -> str:
     """Replace the escapes of a quoted string."""
-    return _ESCAPE.sub(lambda escape: _ESCAPED.get(escape[0]) or chr(int(escape[0].lstrip("\\uU"), 16)), text)
+    return _ESCAPE.sub(
+        lambda escape: _ESCAPED.get(escape[0]) or chr(int(escape[0].lstrip("\\uU"), 16)), text
+    )

@@ -28,13 +28,17 @@ def locate(code: str, line_numbers: Collection[int]) -> dict[int, Location]:
         for number, line in enumerate(code.split("\n"), 1)
     )
     locations: dict[int, Location] = {}
-    pending: list[tuple[Block, Block, tuple[Block, ...]]] = [(hcl.parse(marked_code), hcl.parse(code), ())]
+    pending: list[tuple[Block, Block, tuple[Block, ...]]] = [
+        (hcl.parse(marked_code), hcl.parse(code), ())
+    ]
     while pending:
         marked, original, path = pending.pop()
         locations |= dict.fromkeys(_marked_lines(marked.type), Location(path))
         for name, expression in marked.attributes.items():
             if path and (argument := _MARKER.sub("", name)) in original.attributes:
-                locations |= dict.fromkeys(_marked_lines(name, *expression), Location(path, argument))
+                locations |= dict.fromkeys(
+                    _marked_lines(name, *expression), Location(path, argument)
+                )
         if len(marked.blocks) == len(original.blocks):
             pairs = zip(marked.blocks, original.blocks, strict=True)
             pending += [(marked_inner, inner, (*path, inner)) for marked_inner, inner in pairs]

@@ -61,7 +61,12 @@ class Module:
 
     def settings(self, *kinds: str) -> list[Block]:
         """Return the blocks of these types inside ``terraform`` blocks."""
-        return [block for body in self.bodies(*kinds) for outer in body.of("terraform") for block in outer.of(*kinds)]
+        return [
+            block
+            for body in self.bodies(*kinds)
+            for outer in body.of("terraform")
+            for block in outer.of(*kinds)
+        ]
 
     @cached_property
     def backend(self) -> Block | None:
@@ -71,12 +76,16 @@ class Module:
     @cached_property
     def sources(self) -> list[str]:
         """The ``source`` of each module that this one calls; empty where it is no plain text."""
-        return [block.text("source") for block in self.blocks("module") if "source" in block.attributes]
+        return [
+            block.text("source") for block in self.blocks("module") if "source" in block.attributes
+        ]
 
     @cached_property
     def computes_a_source(self) -> bool:
         """Whether the ``source`` or ``version`` of a module call is more than a plain string."""
-        settings = ((block, name) for block in self.blocks("module") for name in ("source", "version"))
+        settings = (
+            (block, name) for block in self.blocks("module") for name in ("source", "version")
+        )
         strings = (block.text(name) for block, name in settings if name in block.attributes)
         return any(not string or "${" in string or "%{" in string for string in strings)
 
@@ -95,7 +104,12 @@ class Module:
 
 def is_local(source: str) -> bool:
     """Tell whether a module's source is a path, which the tools read in place."""
-    return f"{source}/".startswith(("./", "../")) and "\0" not in source and "${" not in source and source.isprintable()
+    return (
+        f"{source}/".startswith(("./", "../"))
+        and "\0" not in source
+        and "${" not in source
+        and source.isprintable()
+    )
 
 
 def is_override(name: str) -> bool:
@@ -115,7 +129,11 @@ def names_in(directory: Path) -> list[str]:
 def code_files(names: Sequence[str], suffixes: Sequence[str]) -> list[str]:
     """Return the names that a tool reads as code. For OpenTofu ``a.tofu`` takes the place of ``a.tf``."""
     found = [name for name in names if name.endswith(tuple(suffixes)) and not name.startswith(".")]
-    hidden = {".tf".join(name.rsplit(".tofu", 1)) for name in found if name.endswith((".tofu", ".tofu.json"))}
+    hidden = {
+        ".tf".join(name.rsplit(".tofu", 1))
+        for name in found
+        if name.endswith((".tofu", ".tofu.json"))
+    }
     return [name for name in found if name not in hidden]
 
 
@@ -132,7 +150,11 @@ def installed_modules(directory: Path) -> dict[str, dict[str, Any]]:
     """Return the entries of the manifest that ``init`` keeps in ``directory``, by key, such as ``vpc.subnets``."""
     try:
         entries = json.loads(text_of(directory / MANIFEST))["Modules"]
-        return {entry["Key"]: entry for entry in entries if type(entry["Key"]) is type(entry["Dir"]) is str}
+        return {
+            entry["Key"]: entry
+            for entry in entries
+            if type(entry["Key"]) is type(entry["Dir"]) is str
+        }
     except (ValueError, LookupError, TypeError, RecursionError):
         return {}
 
@@ -183,7 +205,10 @@ def _block(kind: str, labels: tuple[str, ...], node: Any, label_counts: dict[str
     for name, value in _pairs(node):
         if name in label_counts:
             inner = _IN_TERRAFORM if name == "terraform" else {}
-            block.blocks += [_block(name, names, body, inner) for names, body in _labelled(value, label_counts[name])]
+            block.blocks += [
+                _block(name, names, body, inner)
+                for names, body in _labelled(value, label_counts[name])
+            ]
         else:
             attributes.setdefault(name, []).extend(_tokens(value))
     block.attributes = {name: tuple(tokens) for name, tokens in attributes.items()}

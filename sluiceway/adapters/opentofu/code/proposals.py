@@ -25,18 +25,22 @@ _ALL = TOOLS["opentofu"].suffixes
 _FROM_OPENTOFU = re.compile(r'provider\s+"\w+\.opentofu\.org/')
 
 _NO_BACKEND = "it has no backend: add one, or set localState: true if the state is meant to stay on this machine"
-_ENVIRONMENTS = (
-    "varFiles: each environment needs a stack of its own, with a name, and its own workspace or backend settings."
-)
+_ENVIRONMENTS = "varFiles: each environment needs a stack of its own, with a name, and its own workspace or backend settings."  # noqa: E501
 _NO_ROOT = "code of OpenTofu or Terraform with neither a backend nor a lock file"
 _TERRAGRUNT_UNIT = "run by Terragrunt, which is not supported"
 _TERRAGRUNT_MODULE = (
     "modules that Terragrunt calls, or that have no backend settings of their own. As a stack, such a module would "
     "not find Terragrunt's state, and would create everything again"
 )
-_TERRAGRUNT_NOTICE = "Terragrunt is not supported: its units, and the modules that they call, are left out."
-_TERRAGRUNT_DOUBT = "a source in Terragrunt's files could not be worked out: if Terragrunt calls this, take it out"
-_PARTIAL_NOTICE = "Some backends are partial: add the settings that the comments name before you preview."
+_TERRAGRUNT_NOTICE = (
+    "Terragrunt is not supported: its units, and the modules that they call, are left out."
+)
+_TERRAGRUNT_DOUBT = (
+    "a source in Terragrunt's files could not be worked out: if Terragrunt calls this, take it out"
+)
+_PARTIAL_NOTICE = (
+    "Some backends are partial: add the settings that the comments name before you preview."
+)
 _CLOUD_NOTICE = (
     "A cloud block or remote backend is untested with Sluiceway, which saves each plan and applies that file: use the "
     "workspace's local execution mode, and give the job its TF_TOKEN_* variable."
@@ -65,12 +69,19 @@ class _Repo:
         self._root = root
         self._tree = dict(directories(root))
         self._terragrunt = Terragrunt(root, self._tree)
-        modules = {path: Module(root / path, _ALL) for path, names in self._tree.items() if code_files(names, _ALL)}
-        called = {directory for path, module in modules.items() for directory in _called_by(path, module)}
+        modules = {
+            path: Module(root / path, _ALL)
+            for path, names in self._tree.items()
+            if code_files(names, _ALL)
+        }
+        called = {
+            directory for path, module in modules.items() for directory in _called_by(path, module)
+        }
         self._uncalled = {
             path: module
             for path, module in modules.items()
-            if os.path.realpath(module.directory) not in called and path not in self._terragrunt.units
+            if os.path.realpath(module.directory) not in called
+            and path not in self._terragrunt.units
         }
 
     def tool_of(self, path: str) -> str:
@@ -97,10 +108,20 @@ class _Repo:
         variables = {path: _variables(path, module) for path, module in roots.items()}
         depends_on = dependencies(roots, variables)
         files = SettingsFiles(self._root, self._tree, roots)
-        doubts = [_TERRAGRUNT_DOUBT] if self._terragrunt.is_used and self._terragrunt.has_unknown_source else []
+        doubts = (
+            [_TERRAGRUNT_DOUBT]
+            if self._terragrunt.is_used and self._terragrunt.has_unknown_source
+            else []
+        )
         for path, module in roots.items():
             var_files = files.var_files(path, _unset_variables(module, variables[path]))
-            yield _proposal(path, module, [*doubts, *_backend_doubts(path, module, files)], var_files, depends_on[path])
+            yield _proposal(
+                path,
+                module,
+                [*doubts, *_backend_doubts(path, module, files)],
+                var_files,
+                depends_on[path],
+            )
 
     def _looks_like_root(self, path: str) -> bool:
         return self._uncalled[path].backend is not None or LOCK_FILE in self._tree[path]
@@ -133,14 +154,23 @@ def _tool_of(module: Module, names: Sequence[str]) -> str:
     """Return ``terraform`` unless OpenTofu was here: its first apply rewrites the providers' addresses in a state."""
     is_locked_by_tofu = _FROM_OPENTOFU.search(text_of(module.directory / LOCK_FILE))
     has_own_files = bool(code_files(names, (".tofu", ".tofu.json")))
-    return "opentofu" if is_locked_by_tofu or has_own_files or module.settings("encryption") else "terraform"
+    return (
+        "opentofu"
+        if is_locked_by_tofu or has_own_files or module.settings("encryption")
+        else "terraform"
+    )
 
 
-def _proposal(path: str, module: Module, doubts: list[str], var_files: list[str], depends_on: Dependencies) -> Proposal:
+def _proposal(
+    path: str, module: Module, doubts: list[str], var_files: list[str], depends_on: Dependencies
+) -> Proposal:
     remote = (_CLOUD_NOTICE,) if backend_kind(module) in ("cloud", "remote") else ()
     partial = (_PARTIAL_NOTICE,) if partial_backend(_bare_stack(path), module, {}) else ()
     if var_files:
-        doubts = [*doubts, f"these are read only if options.varFiles names them: {_listed(var_files)}"]
+        doubts = [
+            *doubts,
+            f"these are read only if options.varFiles names them: {_listed(var_files)}",
+        ]
     return Proposal(
         path,
         {},
@@ -160,7 +190,11 @@ def _backend_doubts(path: str, module: Module, files: SettingsFiles) -> Iterator
     if partial:
         yield f"{partial.description}: {partial.remedy}"
     settings = dict(module.backend.all_attributes())
-    if backend_kind(module) in ("cloud", "remote") and "name" not in settings and {"tags", "prefix"} & settings.keys():
+    if (
+        backend_kind(module) in ("cloud", "remote")
+        and "name" not in settings
+        and {"tags", "prefix"} & settings.keys()
+    ):
         yield "its code does not name one workspace: set options.workspace, in one stack for each"
     candidates = files.backend_files(path, partial.missing if partial else ())
     if candidates and backend_kind(module) != "cloud":

@@ -71,7 +71,12 @@ def dependencies(
             named = by_name[state.kind, state.settings[-1]]
             similar = [] if len(named) > _MAX_CANDIDATES else list(filter(state.may_be, named))
             matches = [state] if state in writers else similar
-            candidates = [writer for match in matches for writer in writers[match][:_MAX_CANDIDATES] if writer != path]
+            candidates = [
+                writer
+                for match in matches
+                for writer in writers[match][:_MAX_CANDIDATES]
+                if writer != path
+            ]
             is_certain = matches == [state] and None not in state.settings and len(candidates) == 1
             _add(result[path], _nearest(candidates, path), is_certain=is_certain)
     _break_circles(result)
@@ -98,10 +103,14 @@ def _add(dependencies: Dependencies, candidates: list[str], *, is_certain: bool)
 
 def _states_read(root: Module, root_scope: Scope) -> Iterator[_State]:
     for module in root.with_local_modules():
-        blocks = [block for body in module.bodies("terraform_remote_state") for block in body.of("data")]
+        blocks = [
+            block for body in module.bodies("terraform_remote_state") for block in body.of("data")
+        ]
         scope = root_scope if module is root or not blocks else Scope.of(module, {}, ".")
         for block in blocks:
-            if block.labels[:1] == ("terraform_remote_state",) and (state := _state_read(block, scope, root.directory)):
+            if block.labels[:1] == ("terraform_remote_state",) and (
+                state := _state_read(block, scope, root.directory)
+            ):
                 yield state
 
 
@@ -110,10 +119,14 @@ def _state_read(block: Block, scope: Scope, directory: Path) -> _State | None:
         return None  # the proposed stacks are in the default workspace
     settings = scope.entries(block.attributes.get("config", ()))
     settings |= scope.entries(settings.get("workspaces", ()))
-    return _state(scope.string(block.attributes.get("backend", ())) or "", settings, scope, directory)
+    return _state(
+        scope.string(block.attributes.get("backend", ())) or "", settings, scope, directory
+    )
 
 
-def _state(kind: str, settings: Mapping[str, Expression], scope: Scope, directory: Path) -> _State | None:
+def _state(
+    kind: str, settings: Mapping[str, Expression], scope: Scope, directory: Path
+) -> _State | None:
     kind = "remote" if kind == "cloud" else kind
     values = [
         (scope.string(settings[name]) or None) if name in settings else default
@@ -137,6 +150,8 @@ def _break_circles(result: Mapping[str, Dependencies]) -> None:
                 done.add(trail.popitem()[0])
             elif dependency in trail:
                 result[path].paths.remove(dependency)
-                result[path].doubts.append(f"it reads the state of {dependency} too, but dependsOn allows no circle")
+                result[path].doubts.append(
+                    f"it reads the state of {dependency} too, but dependsOn allows no circle"
+                )
             elif dependency not in done:
                 trail[dependency] = iter(list(result[dependency].paths))

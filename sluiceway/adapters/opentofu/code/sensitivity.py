@@ -30,7 +30,9 @@ _VERBATIM_FUNCTIONS = frozenset({
 })  # fmt: skip
 """Functions whose result holds a string whole or not at all, and the keywords that may precede a parenthesis."""
 
-_NOT_SENT = frozenset({"count", "for_each", "depends_on", "provider", "lifecycle", "provisioner", "connection"})
+_NOT_SENT = frozenset(
+    {"count", "for_each", "depends_on", "provider", "lifecycle", "provisioner", "connection"}
+)
 """The arguments and blocks of a resource that its provider never gets."""
 
 _IDENTIFIERS = frozenset({"id", "arn", "name"})
@@ -65,20 +67,29 @@ class Value:
 
 def arguments(module: Module, block: Block) -> Iterator[tuple[str, Value]]:
     """Yield the arguments that a block hands to its provider. Those of nested blocks have their own names."""
-    attributes = {name: expression for name, expression in block.attributes.items() if name not in _NOT_SENT}
-    sent = Block(attributes=attributes, blocks=[inner for inner in block.blocks if inner.type not in _NOT_SENT])
+    attributes = {
+        name: expression for name, expression in block.attributes.items() if name not in _NOT_SENT
+    }
+    sent = Block(
+        attributes=attributes,
+        blocks=[inner for inner in block.blocks if inner.type not in _NOT_SENT],
+    )
     pending: list[tuple[Block, Expression]] = [(sent, ())]
     while pending:
         body, outer = pending.pop()
         iterated = (*outer, *iterated_by(body))
-        yield from ((name, Value(module, block, (*own, *iterated))) for name, own in body.attributes.items())
+        yield from (
+            (name, Value(module, block, (*own, *iterated))) for name, own in body.attributes.items()
+        )
         pending += [(inner, iterated) for inner in body.blocks]
 
 
 def iterated_by(*blocks: Block) -> Expression:
     """Return what the dynamic blocks among ``blocks`` iterate over, to append to an argument inside them."""
     dynamic = (block for block in blocks if block.type == "dynamic")
-    return tuple(token for block in dynamic for token in (",", *block.attributes.get("for_each", ())))
+    return tuple(
+        token for block in dynamic for token in (",", *block.attributes.get("for_each", ()))
+    )
 
 
 class Sensitivity:
@@ -104,7 +115,10 @@ class Sensitivity:
         if module not in self._declarations:
             blocks = self._declarations[module] = {}
             for body in module.bodies(""):
-                for block in (*body.blocks, *(data for check in body.of("check") for data in check.of("data"))):
+                for block in (
+                    *body.blocks,
+                    *(data for check in body.of("check") for data in check.of("data")),
+                ):
                     blocks.setdefault((block.type, *block.labels), []).append(block)
         return self._declarations[module].get(key, [])
 
@@ -125,10 +139,16 @@ class Sensitivity:
                         pending.append(source)
         return traits
 
-    def _sources(self, value: Value, reference: re.Match[str], marked: SensitiveNames) -> Iterable[Traits | Value]:
+    def _sources(
+        self, value: Value, reference: re.Match[str], marked: SensitiveNames
+    ) -> Iterable[Traits | Value]:
         """Return the traits that one reference adds, and the values that it leads to."""
         module, block = value.module, value.block
-        root, name, attribute = reference["root"], reference["name"] or "", reference["attribute"] or ""
+        root, name, attribute = (
+            reference["root"],
+            reference["name"] or "",
+            reference["attribute"] or "",
+        )
         kind = (reference["kind"] or "resource").rstrip(".")
         sources: Iterable[Traits | Value] = ()
         if reference["call"] and root not in _VERBATIM_FUNCTIONS:
@@ -175,7 +195,8 @@ class Sensitivity:
         yield Traits.READ if kind == "data" else Traits.APPLIED
         if kind == "ephemeral":
             yield Traits.SECRET | Traits.EPHEMERAL
-        elif resource_type == "terraform_remote_state":  # the other stack's marks are lost on the way
+        # the other stack's marks are lost on the way
+        elif resource_type == "terraform_remote_state":
             yield Traits.SECRET
         elif sensitive is None:
             yield Traits.NONE if name in _IDENTIFIERS else Traits.SECRET
@@ -192,28 +213,40 @@ class Sensitivity:
     @cached_property
     def _callers(self) -> dict[Module, set[tuple[Module, str]]]:
         """For each module, the modules that call it and the names of those calls."""
-        installed = [(key, entry["Dir"]) for key, entry in installed_modules(self._data_directory / "modules").items()]
-        directories = {"": self.root} | {key: self.module_in(self.root.directory / path) for key, path in installed}
+        installed = [
+            (key, entry["Dir"])
+            for key, entry in installed_modules(self._data_directory / "modules").items()
+        ]
+        directories = {"": self.root} | {
+            key: self.module_in(self.root.directory / path) for key, path in installed
+        }
         callers: dict[Module, set[tuple[Module, str]]] = {}
         for key, module in directories.items():
             parent, _, call = key.rpartition(".")
             if key and parent in directories:
                 callers.setdefault(module, set()).add((directories[parent], call))
-        for module in map(self.module_in, [local.directory for local in self.root.with_local_modules()]):
+        for module in map(
+            self.module_in, [local.directory for local in self.root.with_local_modules()]
+        ):
             for block in module.blocks("module"):
                 if block.labels and is_local(source := block.text("source")):
-                    callers.setdefault(self.module_in(module.directory / source), set()).add((module, block.labels[0]))
+                    callers.setdefault(self.module_in(module.directory / source), set()).add(
+                        (module, block.labels[0])
+                    )
         return callers
 
 
 def _named(module: Module, blocks: Iterable[Block], name: str) -> list[Value]:
-    return [Value(module, block, block.attributes[name]) for block in blocks if name in block.attributes]
+    return [
+        Value(module, block, block.attributes[name]) for block in blocks if name in block.attributes
+    ]
 
 
 def _declared_traits(block: Block) -> Traits:
     """Return what a variable or an output says of itself."""
     is_sensitive, is_ephemeral = (
-        name in block.attributes and block.text(name) != "false" for name in ("sensitive", "ephemeral")
+        name in block.attributes and block.text(name) != "false"
+        for name in ("sensitive", "ephemeral")
     )
     if is_ephemeral:
         return Traits.SECRET | Traits.APPLIED

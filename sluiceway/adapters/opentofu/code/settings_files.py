@@ -41,7 +41,9 @@ class _Index:
 class SettingsFiles:
     """The files of a repo that a tool reads only if a flag names them. Results count from the root module."""
 
-    def __init__(self, root: Path, tree: Mapping[str, Sequence[str]], roots: Collection[str]) -> None:
+    def __init__(
+        self, root: Path, tree: Mapping[str, Sequence[str]], roots: Collection[str]
+    ) -> None:
         self._own_vars = defaultdict[str, list[str]](list)
         self._own_backends = defaultdict[str, list[str]](list)
         self._shared_vars, self._shared_backends, self._named_after = _Index(), _Index(), _Index()
@@ -52,7 +54,9 @@ class SettingsFiles:
                 file = f"{path}/{name}".removeprefix("./")
                 if _is_backend_file(path, name):
                     self._add_backend_file(file, owner, settings_in(root / file))
-                elif not _VAR_FILE.fullmatch(name) or (path == owner and _LOADED_ANYWAY.fullmatch(name)):
+                elif not _VAR_FILE.fullmatch(name) or (
+                    path == owner and _LOADED_ANYWAY.fullmatch(name)
+                ):
                     continue
                 elif owner is not None:
                     self._own_vars[owner].append(file)
@@ -75,12 +79,16 @@ class SettingsFiles:
 
     def backend_files(self, path: str, missing: Collection[str]) -> list[str]:
         """Return the backend files in a root module, or else the nearest that set one of ``missing``."""
-        return _relative(self._own_backends[path] or self._shared_backends.nearest(path, missing), path)
+        return _relative(
+            self._own_backends[path] or self._shared_backends.nearest(path, missing), path
+        )
 
 
 def _is_backend_file(path: str, name: str) -> bool:
     is_named_so = "backend" in name or "backend" in posixpath.basename(path)
-    return name.endswith(".tfbackend") or (is_named_so and name.endswith(_BACKEND_SUFFIXES) and name[0] != ".")
+    return name.endswith(".tfbackend") or (
+        is_named_so and name.endswith(_BACKEND_SUFFIXES) and name[0] != "."
+    )
 
 
 def _relative(files: Iterable[str], path: str) -> list[str]:

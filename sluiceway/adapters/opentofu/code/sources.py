@@ -34,17 +34,29 @@ def possible_modules(stack: Stack, root: Path) -> tuple[list[Module], set[Path]]
             called = [caller.directory / source] if is_local(source) else []
             if unknown and (parent := _parent(caller, start, root, top)) and parent not in searched:
                 searched.add(parent)
-                called = [parent / path for path, names in directories(parent) if code_files(names, suffixes)]
+                called = [
+                    parent / path
+                    for path, names in directories(parent)
+                    if code_files(names, suffixes)
+                ]
             for directory in map(os.path.realpath, called):
                 if directory not in modules:
                     modules[directory] = Module(Path(directory), suffixes)
                     waiting.append(modules[directory])
-    return list(modules.values()), {parent for parent in searched if not root.is_relative_to(parent)}
+    return list(modules.values()), {
+        parent for parent in searched if not root.is_relative_to(parent)
+    }
 
 
-def module_sources(module: Module, variables: Mapping[str, Expression], root: str = ".") -> list[str]:
+def module_sources(
+    module: Module, variables: Mapping[str, Expression], root: str = "."
+) -> list[str]:
     """Return what the sources of a module's calls can be with these ``variables``."""
-    sources = [block.attributes["source"] for block in module.blocks("module") if "source" in block.attributes]
+    sources = [
+        block.attributes["source"]
+        for block in module.blocks("module")
+        if "source" in block.attributes
+    ]
     if all(len(source) == 1 and "{" not in source[0] for source in sources):
         return [str(source[0]) for source in sources]
     scope = Scope.of(module, variables, root)

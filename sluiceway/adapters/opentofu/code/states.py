@@ -81,7 +81,9 @@ class PartialBackend:
         return "complete it with options.backendConfig or options.backendConfigFiles"
 
 
-def partial_backend(stack: Stack, module: Module, environment: Mapping[str, str]) -> PartialBackend | None:
+def partial_backend(
+    stack: Stack, module: Module, environment: Mapping[str, str]
+) -> PartialBackend | None:
     """Return what the backend lacks after the stack's options and ``environment``; None if nothing, or if unsure."""
     kind = backend_kind(module)
     if kind not in _REQUIRED or environment.get(_FROM_ENVIRONMENT.get(kind, "")):
@@ -89,7 +91,11 @@ def partial_backend(stack: Stack, module: Module, environment: Mapping[str, str]
     settings = dict(_settings(stack, module, environment))
     missing = tuple(name for name in _REQUIRED[kind] if _is_unset(settings.get(name, ())))
     # A file that can't be read here may hold the rest, and if not, the tool names it.
-    files = [module.directory / name for name in _all_backend_arguments(stack, environment) if "=" not in name]
+    files = [
+        module.directory / name
+        for name in _all_backend_arguments(stack, environment)
+        if "=" not in name
+    ]
     return PartialBackend(kind, missing) if missing and all(map(os.path.isfile, files)) else None
 
 
@@ -104,7 +110,9 @@ def with_missing_settings(place: Workplace, failure: Failure) -> Failure:
     module = Module(place.directory, TOOLS[place.stack.tool].suffixes)
     if partial := partial_backend(place.stack, module, place.environment):
         next_step = f"{partial.remedy[0].upper()}{partial.remedy[1:]}, or set {partial.variable} in the job."
-        reason = replace(reason, what=f"{reason.what}, and {partial.description}", next_step=next_step)
+        reason = replace(
+            reason, what=f"{reason.what}, and {partial.description}", next_step=next_step
+        )
     return replace(failure, reason=reason)
 
 
@@ -125,7 +133,10 @@ def workspace_of(stack: Stack, environment: Mapping[str, str]) -> str:
 def backend_arguments(stack: Stack) -> list[str]:
     """Return the values of the stack's ``-backend-config`` flags: its files, then ``key=value``, which wins."""
     settings = sorted(stack.options.get("backendConfig", {}).items())
-    return [*stack.options.get("backendConfigFiles", ()), *(f"{key}={value}" for key, value in settings)]
+    return [
+        *stack.options.get("backendConfigFiles", ()),
+        *(f"{key}={value}" for key, value in settings),
+    ]
 
 
 def clash(place: Workplace) -> Reason | None:
@@ -150,15 +161,21 @@ def _state(place: Workplace, stack: Stack) -> str:
     if ("state", stack.id) not in place.shared:
         # Where this job lacks a neighbour's env file, which may name a workspace, its state can't be told.
         environment = place.environment_of(stack)
-        described = ascii(stack.id if environment is None else _described(stack, place.root, environment))
+        described = ascii(
+            stack.id if environment is None else _described(stack, place.root, environment)
+        )
         place.shared["state", stack.id] = hashlib.sha256(described.encode()).hexdigest()
     return str(place.shared["state", stack.id])
 
 
-def backend_of(stack: Stack, module: Module, environment: Mapping[str, str]) -> tuple[str, dict[str, str]]:
+def backend_of(
+    stack: Stack, module: Module, environment: Mapping[str, str]
+) -> tuple[str, dict[str, str]]:
     """Return the type of a stack's backend, and its settings as far as they can be worked out."""
     values = _Values(stack, module, environment)
-    return backend_kind(module), {name: values.settled(value) for name, value in _settings(stack, module, environment)}
+    return backend_kind(module), {
+        name: values.settled(value) for name, value in _settings(stack, module, environment)
+    }
 
 
 def location(place: Workplace, module: Module) -> str:
@@ -167,7 +184,9 @@ def location(place: Workplace, module: Module) -> str:
     Of the backend only what the files say of the place counts, since each job may have its own way in.
     """
     kind, settings = backend_of(place.stack, module, {})
-    counted = set(_PLACES.get(kind, "path workspace_dir name organization bucket key prefix").split()) - {"conn_str"}
+    counted = set(
+        _PLACES.get(kind, "path workspace_dir name organization bucket key prefix").split()
+    ) - {"conn_str"}
     named = sorted(it for it in settings.items() if it[0] in counted)
     return ascii((workspace_of(place.stack, place.environment), kind, named))
 
@@ -186,11 +205,14 @@ def _described(stack: Stack, root: Path, environment: Mapping[str, str]) -> obje
     settings |= {f"${name}": value for name, value in environment.items()}
     counted = _PLACES[kind].split() if kind in _PLACES else sorted(settings)
     if kind == "cloud" and workspace == "default":
-        counted += ["tags", "project", "$TF_CLOUD_PROJECT"]  # without a name, these select the workspace
+        # without a name, these select the workspace
+        counted += ["tags", "project", "$TF_CLOUD_PROJECT"]
     return kind, workspace, [(name, settings[name]) for name in counted if name in settings]
 
 
-def _settings(stack: Stack, module: Module, environment: Mapping[str, str]) -> Iterator[tuple[str, Expression]]:
+def _settings(
+    stack: Stack, module: Module, environment: Mapping[str, str]
+) -> Iterator[tuple[str, Expression]]:
     """Yield the backend's settings; of two with one name the later one counts."""
     if module.backend is None:
         return
@@ -200,11 +222,17 @@ def _settings(stack: Stack, module: Module, environment: Mapping[str, str]) -> I
             yield "name", value
     for text in _all_backend_arguments(stack, environment):
         name, equals, setting = text.partition("=")
-        yield from [(name, (Quoted(setting),))] if equals else settings_in(module.directory / text).items()
+        yield from (
+            [(name, (Quoted(setting),))] if equals else settings_in(module.directory / text).items()
+        )
 
 
 def _all_backend_arguments(stack: Stack, environment: Mapping[str, str]) -> list[str]:
-    flags = [value for flag, value in flags_in(environment, "TF_CLI_ARGS_init") if flag == "-backend-config" and value]
+    flags = [
+        value
+        for flag, value in flags_in(environment, "TF_CLI_ARGS_init")
+        if flag == "-backend-config" and value
+    ]
     return [*flags, *backend_arguments(stack)]
 
 
@@ -224,18 +252,29 @@ class _Values:
             return self._named(text, depth)
         if is_text and "{" not in _INTERPOLATED.sub("", text):
             return _short(_INTERPOLATED.sub(lambda found: self._named(found[1], depth), text))
-        inputs = [self._named(name, depth) for name in _REFERENCE.findall(" ".join(value).replace(" . ", "."))]
-        return _short(repr([text, self._stack.path if "(" in text or "path." in text else "", *inputs]))
+        inputs = [
+            self._named(name, depth)
+            for name in _REFERENCE.findall(" ".join(value).replace(" . ", "."))
+        ]
+        return _short(
+            repr([text, self._stack.path if "(" in text or "path." in text else "", *inputs])
+        )
 
     def _named(self, name: str, depth: int) -> str:
         if not self._known:
-            self._known = {f"var.{key}": it for key, it in given(self._stack, self._module, self._environment)}
+            self._known = {
+                f"var.{key}": it for key, it in given(self._stack, self._module, self._environment)
+            }
             for block in self._module.blocks("locals"):
                 self._known |= {f"local.{key}": it for key, it in block.attributes.items()}
             self._known[""] = ()
         if name not in self._settled:
             known = name in self._known and depth < _DEEPEST
-            self._settled[name] = self.settled(self._known[name], depth + 1) if known else f"{name} of {self._stack.id}"
+            self._settled[name] = (
+                self.settled(self._known[name], depth + 1)
+                if known
+                else f"{name} of {self._stack.id}"
+            )
         return self._settled[name]
 
 

@@ -10,7 +10,12 @@ from itertools import product
 from math import prod
 
 from sluiceway.adapters.opentofu.code import hcl
-from sluiceway.adapters.opentofu.code.configuration import Configuration, Node, starts_reference, steps_at
+from sluiceway.adapters.opentofu.code.configuration import (
+    Configuration,
+    Node,
+    starts_reference,
+    steps_at,
+)
 from sluiceway.adapters.opentofu.code.hcl import Expression
 from sluiceway.adapters.opentofu.code.lexer import TEXT_KINDS, Token, starts_template, text_value
 
@@ -32,7 +37,9 @@ _SELECTING = frozenset(
     optional object map list set tuple""".split()  # noqa: SIM905 - a paragraph of names
 )
 """Functions that return some of the strings that they are given, and the constructors of types."""
-_TESTING = frozenset({"alltrue", "anytrue", "can", "contains", "endswith", "fileexists", "startswith"})
+_TESTING = frozenset(
+    {"alltrue", "anytrue", "can", "contains", "endswith", "fileexists", "startswith"}
+)
 _KEYWORDS = frozenset({"for", "in", "if", "null", "string", "number", "bool", "any"})
 _ARITHMETIC = frozenset("+-*/%")
 _FILE_FUNCTION = re.compile(r"templatefile|file(?:exists|set|md5|(?:base64)?(?:sha[0-9]+)?)")
@@ -46,7 +53,9 @@ class StringValues:
     Paths are relative to the root module, as the tools have them.
     """
 
-    def __init__(self, configuration: Configuration, variables: Mapping[str, set[str]], workspace: str) -> None:
+    def __init__(
+        self, configuration: Configuration, variables: Mapping[str, set[str]], workspace: str
+    ) -> None:
         self.configuration, self.variables, self.workspace = configuration, variables, workspace
         self._by_node: dict[Node, set[str]] = {}
 
@@ -61,10 +70,19 @@ class StringValues:
         """Yield each path that ``file()`` and its relatives can be called with, or ``only`` one of them."""
         reader = _Reader(self, node, expression, depth=0)
         for index, token in enumerate(reader.tokens):
-            if reader.is_call(index) and _FILE_FUNCTION.fullmatch(token.text) and only in ("", token.text):
-                paths, *others = reader.arguments(index + 1, count=2 if token.text == "fileset" else 1)
+            if (
+                reader.is_call(index)
+                and _FILE_FUNCTION.fullmatch(token.text)
+                and only in ("", token.text)
+            ):
+                paths, *others = reader.arguments(
+                    index + 1, count=2 if token.text == "fileset" else 1
+                )
                 if others:
-                    paths = {f"{path}/{pattern}" for path, pattern in product(paths, map(_without_globs, others[0]))}
+                    paths = {
+                        f"{path}/{pattern}"
+                        for path, pattern in product(paths, map(_without_globs, others[0]))
+                    }
                 yield from paths
 
     def of_node(self, node: Node, depth: int) -> set[str]:
@@ -128,7 +146,9 @@ def _joined(parts: Sequence[set[str]]) -> set[str]:
 class _Reader:
     """Reads one expression."""
 
-    def __init__(self, values: StringValues, node: Node, expression: Expression, depth: int) -> None:
+    def __init__(
+        self, values: StringValues, node: Node, expression: Expression, depth: int
+    ) -> None:
         self._values, self._node, self._depth = values, node, depth
         self.tokens = hcl.flatten(expression)
         self._closing = hcl.closing_indexes(self.tokens)
@@ -140,14 +160,18 @@ class _Reader:
         """Map each name that a ``for`` binds to where its collection starts."""
         collections: dict[str, list[int]] = {}
         for index, token in enumerate(self.tokens):
-            if token == ("word", "for") and ("word", "in") in (following := self.tokens[index + 1 : index + 5]):
+            if token == ("word", "for") and ("word", "in") in (
+                following := self.tokens[index + 1 : index + 5]
+            ):
                 names = following[: following.index(Token("word", "in"))]
                 for name in names[::2]:
                     collections.setdefault(name.text, []).append(index + len(names) + 2)
         return collections
 
     def is_call(self, index: int) -> bool:
-        return self.tokens[index].kind == "word" and self.tokens[index + 1 : index + 2] == [("open", "(")]
+        return self.tokens[index].kind == "word" and self.tokens[index + 1 : index + 2] == [
+            ("open", "(")
+        ]
 
     def arguments(self, bracket: int, count: int) -> Sequence[set[str]]:
         """Return the strings of the first ``count`` arguments in the bracket at that index."""
@@ -197,12 +221,17 @@ class _Reader:
             return set(map(_without_globs, self.arguments(index + 1, count=2)[1]))
         if function == "format":
             specifications, *arguments = self.arguments(index + 1, count=_FORMAT_ARGUMENTS + 1)
-            return {string for specification in specifications for string in _formatted(specification, arguments)}
+            return {
+                string
+                for specification in specifications
+                for string in _formatted(specification, arguments)
+            }
         return set() if function in _TESTING else {UNKNOWN}
 
     def _reference(self, index: int) -> set[str]:
         name, steps = self.tokens[index].text, steps_at(self.tokens, index + 1, self._closing)
-        is_path = name == "path" and steps[:1] in (("module",), ("root",), ("cwd",))  # also beside `for path in`
+        # also beside `for path in`
+        is_path = name == "path" and steps[:1] in (("module",), ("root",), ("cwd",))
         if name in self._collections and not is_path:
             return self._bound(name)
         if not steps:
@@ -211,7 +240,9 @@ class _Reader:
             return {self._values.module_path(self._node) if steps[0] == "module" else "."}
         if name == "terraform":
             return {self._values.workspace}
-        references = [] if name == "count" else self._values.configuration.resolve(self._node, name, steps)
+        references = (
+            [] if name == "count" else self._values.configuration.resolve(self._node, name, steps)
+        )
         strings = [self._values.of_node(reference.target, self._depth) for reference in references]
         return set[str]().union(*strings) if strings else {UNKNOWN}
 
@@ -220,7 +251,8 @@ class _Reader:
             self._by_name[name] = set()  # ends a cycle
             starts = self._collections[name]
             collections = [self.strings(start, self._end_of_item(start, ":")) for start in starts]
-            self._by_name[name] = set[str]().union(*collections, map(str, range(10)))  # or the index in a list
+            # or the index in a list
+            self._by_name[name] = set[str]().union(*collections, map(str, range(10)))
         return self._by_name[name]
 
     def template(self, start: int) -> set[str]:
@@ -237,6 +269,8 @@ class _Reader:
             if token.kind in TEXT_KINDS:
                 parts.append({text_value(token)})
             else:
-                parts.append(_bounded(self.strings(index + 1, end) if token.text == "${" else set()))
+                parts.append(
+                    _bounded(self.strings(index + 1, end) if token.text == "${" else set())
+                )
             index = end + 1
         return _joined(parts)

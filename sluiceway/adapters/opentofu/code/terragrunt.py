@@ -27,7 +27,9 @@ class Terragrunt:
         self.is_used = any(not samples_above(root, path) for path in self.units)
         """Whether there is a unit outside of tests and examples."""
         self.has_unknown_source = False
-        self._innermost = self.units - {parent for path in self.units for parent in and_above(path)[1:]}
+        self._innermost = self.units - {
+            parent for path in self.units for parent in and_above(path)[1:]
+        }
         """Units without units below them. A ``terragrunt.hcl`` further up is one that others include."""
         self._paths: set[str] = set()
         self._endings: set[_Names] = set()
@@ -57,7 +59,9 @@ class Terragrunt:
                 return
         # An included file's paths count from the unit, and functions such as get_repo_root() are not evaluated: only
         # the names that are written out can be compared.
-        written = "/".join(UNKNOWN if UNKNOWN in name else name for name in source.split("/") if name.strip("."))
+        written = "/".join(
+            UNKNOWN if UNKNOWN in name else name for name in source.split("/") if name.strip(".")
+        )
         runs = [tuple(filter(None, run.split("/"))) for run in written.split(UNKNOWN)]
         last = next((run for run in reversed(runs) if run), ())
         if not last:
@@ -70,7 +74,11 @@ class Terragrunt:
 
 def _sources(root: Path, tree: Mapping[str, Sequence[str]]) -> Iterator[tuple[str, str]]:
     """Yield what each ``source`` can be, with the directory of its file."""
-    bodies = [(path, _body(root / path / name)) for path, names in tree.items() for name in filter(_is_config, names)]
+    bodies = [
+        (path, _body(root / path / name))
+        for path, names in tree.items()
+        for name in filter(_is_config, names)
+    ]
     # Which file an `include` names is not worked out, so a local of another file is looked up by its name alone.
     values = defaultdict[str, dict[str, None]](dict)
     for _, body in bodies:
@@ -87,7 +95,9 @@ def _sources(root: Path, tree: Mapping[str, Sequence[str]]) -> Iterator[tuple[st
 
 
 def _is_config(name: str) -> bool:
-    return name.endswith((".hcl", ".hcl.json")) and not name.startswith(".") and ".tftest." not in name
+    return (
+        name.endswith((".hcl", ".hcl.json")) and not name.startswith(".") and ".tftest." not in name
+    )
 
 
 def _body(file: Path) -> Block:
@@ -95,4 +105,8 @@ def _body(file: Path) -> Block:
 
 
 def _locals(body: Block) -> dict[str, Expression]:
-    return {f"local.{name}": value for block in body.of("locals") for name, value in block.attributes.items()}
+    return {
+        f"local.{name}": value
+        for block in body.of("locals")
+        for name, value in block.attributes.items()
+    }

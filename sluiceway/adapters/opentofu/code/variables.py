@@ -12,7 +12,9 @@ from sluiceway.job_log.masking import MaybeSecret
 from sluiceway.model.reasons import Reason
 from sluiceway.model.stacks import Stack
 
-_SECRET_NAME = re.compile(r"(?:passw(?:or)?d|passphrase|secret|token|(?:private|access|api|secret)_?key)(?:_wo)?$")
+_SECRET_NAME = re.compile(
+    r"(?:passw(?:or)?d|passphrase|secret|token|(?:private|access|api|secret)_?key)(?:_wo)?$"
+)
 _SECRET_WORDS = ("sensitive", "passw", "passphrase", "secret", "token", "key")
 _WORDS_OF_HCL = frozenset({"true", "false", "null"})
 
@@ -23,7 +25,9 @@ def flags_in(environment: Mapping[str, str], *variables: str) -> list[tuple[str,
     A text that can't be split into words is one flag without a name.
     """
     try:
-        words = iter([word for name in variables for word in shlex.split(environment.get(name, ""))])
+        words = iter(
+            [word for name in variables for word in shlex.split(environment.get(name, ""))]
+        )
     except ValueError:
         return [("", None)]
     flags: list[tuple[str, str | None]] = []
@@ -34,7 +38,9 @@ def flags_in(environment: Mapping[str, str], *variables: str) -> list[tuple[str,
     return flags
 
 
-def given(stack: Stack, module: Module, environment: Mapping[str, str]) -> Iterator[tuple[str, Expression]]:
+def given(
+    stack: Stack, module: Module, environment: Mapping[str, str]
+) -> Iterator[tuple[str, Expression]]:
     """Yield each value that a variable is given, with its name; of two for one name the later one counts."""
     for block in module.blocks("variable"):
         if block.labels and "default" in block.attributes:
@@ -49,14 +55,24 @@ def given(stack: Stack, module: Module, environment: Mapping[str, str]) -> Itera
             yield from _raw(*text.partition("=")[::2])
 
 
-def encrypted_settings(stack: Stack, root: Path, environment: Mapping[str, str]) -> Iterator[Reason]:
+def encrypted_settings(
+    stack: Stack, root: Path, environment: Mapping[str, str]
+) -> Iterator[Reason]:
     """Yield a refusal for each var file or backend file that SOPS encrypted. The tool would take one in JSON as is."""
     directory = root / stack.path
-    names = [text for flag, text in _plan_flags(stack, directory, environment) if flag == "-var-file" and text]
-    return encrypted_among((directory / name for name in (*names, *stack.options.get("backendConfigFiles", ()))), root)
+    names = [
+        text
+        for flag, text in _plan_flags(stack, directory, environment)
+        if flag == "-var-file" and text
+    ]
+    return encrypted_among(
+        (directory / name for name in (*names, *stack.options.get("backendConfigFiles", ()))), root
+    )
 
 
-def _plan_flags(stack: Stack, directory: Path, environment: Mapping[str, str]) -> list[tuple[str, str | None]]:
+def _plan_flags(
+    stack: Stack, directory: Path, environment: Mapping[str, str]
+) -> list[tuple[str, str | None]]:
     """Return the flags of a plan in their order, with a ``-var-file`` for each file that the tool loads by itself."""
     names = names_in(directory)
     files = [name for name in names if name in ("terraform.tfvars", "terraform.tfvars.json")]
@@ -75,7 +91,9 @@ def _raw(name: str, value: str) -> Iterator[tuple[str, Expression]]:
     yield name, (Quoted(value),)
 
 
-def known_values(stack: Stack, modules: list[Module], environment: Mapping[str, str]) -> tuple[set[str], set[str]]:
+def known_values(
+    stack: Stack, modules: list[Module], environment: Mapping[str, str]
+) -> tuple[set[str], set[str]]:
     """Return the texts that are secret, and those of all other variables. The first of ``modules`` is the root."""
     marked = {
         block.labels[0]
@@ -89,7 +107,12 @@ def known_values(stack: Stack, modules: list[Module], environment: Mapping[str, 
             secret.update(_texts(value))
         else:
             plain.update(token for token in value if isinstance(token, Quoted))
-    stated = [pair for module in modules for body in module.bodies(*_SECRET_WORDS) for pair in body.all_attributes()]
+    stated = [
+        pair
+        for module in modules
+        for body in module.bodies(*_SECRET_WORDS)
+        for pair in body.all_attributes()
+    ]
     for name in stack.options.get("backendConfigFiles", ()):
         stated += settings_in(modules[0].directory / name).items()
     for name, value in stated:

@@ -64,10 +64,18 @@ class Choice:
 
 def choose(tool: str, top: Path, paths: Sequence[str]) -> Choice:
     """Return the version that fits most of the root modules at ``paths``, and of those a tested one if possible."""
-    wanted = {path: (*_pinned(tool, top, path), *_required(tool, top / path)) for path in sorted(set(paths))}
+    wanted = {
+        path: (*_pinned(tool, top, path), *_required(tool, top / path))
+        for path in sorted(set(paths))
+    }
     counts = Counter(wanted.values())
-    suggested = Counter(constraint.lowest for constraint in chain(*wanted.values()) if constraint.sign != "<")
-    candidates = [*_TESTED[tool], *sorted(dict(suggested.most_common(_MAX_CANDIDATES)), reverse=True)]
+    suggested = Counter(
+        constraint.lowest for constraint in chain(*wanted.values()) if constraint.sign != "<"
+    )
+    candidates = [
+        *_TESTED[tool],
+        *sorted(dict(suggested.most_common(_MAX_CANDIDATES)), reverse=True),
+    ]
 
     def fitting(version: Version) -> int:
         return sum(count for constraints, count in counts.items() if _allow(constraints, version))
@@ -80,7 +88,9 @@ def choose(tool: str, top: Path, paths: Sequence[str]) -> Choice:
         for constraint in constraints
         if constraint.sign == "=" or not constraint.allows(_TESTED[tool][0])
     )
-    misfits = tuple(path for path, constraints in wanted.items() if not _allow(constraints, version))
+    misfits = tuple(
+        path for path, constraints in wanted.items() if not _allow(constraints, version)
+    )
     return Choice(version, next(origins, ""), misfits)
 
 
@@ -90,13 +100,20 @@ def _allow(constraints: Sequence[_Constraint], version: Version) -> bool:
 
 def _pinned(tool: str, top: Path, path: str) -> list[_Constraint]:
     """Return what the nearest version file says. Words such as ``latest`` pin nothing."""
-    files = {f".{tool}-version": rf"\A\s*+{_NUMBERS}\s*+$", ".tool-versions": rf"^{tool}[ \t]++{_NUMBERS}(?!\S)"}
+    files = {
+        f".{tool}-version": rf"\A\s*+{_NUMBERS}\s*+$",
+        ".tool-versions": rf"^{tool}[ \t]++{_NUMBERS}(?!\S)",
+    }
     for directory in and_above(path):
         for name, pattern in files.items():
             text = text_of(top / directory / name)
             if match := re.search(pattern, text, re.MULTILINE):
                 numbers = _numbers(match[1])
-                return [_Constraint("=", numbers, name) if numbers[2:] else _Constraint("~>", (*numbers, 0), name)]
+                return [
+                    _Constraint("=", numbers, name)
+                    if numbers[2:]
+                    else _Constraint("~>", (*numbers, 0), name)
+                ]
             if text.strip() and name != ".tool-versions":
                 return []
     return []
@@ -109,11 +126,17 @@ def _required(tool: str, directory: Path) -> Iterator[_Constraint]:
         # Since 1.12 it ignores required_version in *.tf, which is often about an old Terraform.
         supported = [
             *_TESTED[tool],
-            *(constraint.lowest for constraint in constraints if constraint.lowest >= TOOLS[tool].floor),
+            *(
+                constraint.lowest
+                for constraint in constraints
+                if constraint.lowest >= TOOLS[tool].floor
+            ),
         ]
         if not any(_allow(constraints, version) for version in supported[:_MAX_CANDIDATES]):
             constraints = _required_versions(Module(directory, (".tofu", ".tofu.json")))
-        for block in (inner for outer in module.blocks("language") for inner in outer.of("compatible_with")):
+        for block in (
+            inner for outer in module.blocks("language") for inner in outer.of("compatible_with")
+        ):
             yield from _parsed(block.text("opentofu"), "compatible_with")
     yield from constraints
 
@@ -121,7 +144,9 @@ def _required(tool: str, directory: Path) -> Iterator[_Constraint]:
 def _required_versions(module: Module) -> list[_Constraint]:
     blocks = (block for body in module.bodies("required_version") for block in body.of("terraform"))
     return [
-        constraint for block in blocks for constraint in _parsed(block.text("required_version"), "required_version")
+        constraint
+        for block in blocks
+        for constraint in _parsed(block.text("required_version"), "required_version")
     ]
 
 

@@ -32,7 +32,9 @@ def selections_in(directory: Path) -> dict[str, Selection]:
     """Return what the lock file of a root module selects, by the provider's address."""
     selections = {}
     for block in body_of(text_of(directory / LOCK_FILE), is_json=False).of("provider"):
-        hashes = [token for token in block.attributes.get("hashes", ()) if isinstance(token, Quoted)]
+        hashes = [
+            token for token in block.attributes.get("hashes", ()) if isinstance(token, Quoted)
+        ]
         checksums = frozenset(str(checksum) for checksum in hashes if checksum.startswith("h1:"))
         selections["".join(block.labels)] = Selection(str(block.text("version")), checksums)
     return selections

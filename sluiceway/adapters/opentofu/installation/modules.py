@@ -71,7 +71,10 @@ def load_configuration(commands: Commands, scopes: Iterable[Scope]) -> Configura
     modules: dict[Scope, Module | None] = {(): root}
     configuration = Configuration(modules)
     for scope in filter(None, scopes):
-        caller, source = modules[scope[:-1]], configuration.setting(Node(scope[:-1], ("module", scope[-1])), "source")
+        caller, source = (
+            modules[scope[:-1]],
+            configuration.setting(Node(scope[:-1], ("module", scope[-1])), "source"),
+        )
         if record := records.get(".".join(scope)):
             directory = real_path(root.directory / record["Dir"])
         elif caller is not None and is_local(source):  # a replay has no manifest
@@ -79,7 +82,9 @@ def load_configuration(commands: Commands, scopes: Iterable[Scope]) -> Configura
         else:
             modules[scope] = None
             continue
-        modules[scope] = by_directory.setdefault(directory, Module(directory, commands.tool.suffixes))
+        modules[scope] = by_directory.setdefault(
+            directory, Module(directory, commands.tool.suffixes)
+        )
     return configuration
 
 

@@ -26,7 +26,11 @@ class _Package(NamedTuple):
 
     def fits(self, selection: Selection | None) -> bool:
         """Tell whether ``init`` is sure to accept it as installed."""
-        return selection is not None and selection.version == self.version and selection.checksums >= {*self.checksums}
+        return (
+            selection is not None
+            and selection.version == self.version
+            and selection.checksums >= {*self.checksums}
+        )
 
 
 class SharedProviders:
@@ -44,14 +48,24 @@ class SharedProviders:
         selections = selections_in(self._directory)
         for package in self._in_use:
             if package.fits(selections.get(package.address)):
-                _link(self._installed / package.address / package.version / package.platform, Path(package.path))
+                _link(
+                    self._installed / package.address / package.version / package.platform,
+                    Path(package.path),
+                )
         if not from_checkout:
             return False
         in_use, has_linked = {package.path for package in self._in_use}, False
-        for address, version, package_path in _packages_in(self._directory / ".terraform" / "providers"):
+        for address, version, package_path in _packages_in(
+            self._directory / ".terraform" / "providers"
+        ):
             link = self._installed / address / version / package_path.name
             selection, target = selections.get(address), real_path(package_path)
-            if selection and selection.version == version and not link.exists() and str(target) not in in_use:
+            if (
+                selection
+                and selection.version == version
+                and not link.exists()
+                and str(target) not in in_use
+            ):
                 _link(link, target)
                 has_linked = True
         return has_linked
@@ -64,9 +78,13 @@ class SharedProviders:
             if Path(package.path).is_relative_to(real_path(self._commands.lasting)):
                 continue
             if selection := selections.get(package.address):
-                may_be_unpacked = selection.version == package.version and not package.fits(selection)
+                may_be_unpacked = selection.version == package.version and not package.fits(
+                    selection
+                )
             else:
-                may_be_unpacked = not selections or any(package.address.rpartition("/")[2] in text for text in texts)
+                may_be_unpacked = not selections or any(
+                    package.address.rpartition("/")[2] in text for text in texts
+                )
             if may_be_unpacked:
                 cache = self._commands.home / "plugin cache"
                 cache.mkdir(exist_ok=True)
@@ -81,11 +99,14 @@ class SharedProviders:
             twins = (
                 package
                 for package in self._in_use
-                if (package.address, package.version) == (address, version) and checksums & {*package.checksums}
+                if (package.address, package.version) == (address, version)
+                and checksums & {*package.checksums}
             )
             twin, target = next(twins, None), real_path(installed)
             if twin is None and checksums:
-                self._in_use.append(_Package(address, version, str(target), installed.name, sorted(checksums)))
+                self._in_use.append(
+                    _Package(address, version, str(target), installed.name, sorted(checksums))
+                )
             elif twin is not None and str(target) != twin.path:
                 if target.is_relative_to(real_path(self._commands.home)):
                     shutil.rmtree(target)

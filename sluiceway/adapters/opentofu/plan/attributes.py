@@ -22,7 +22,12 @@ class Sides(NamedTuple):
     @classmethod
     def of(cls, change: Tree) -> "Sides":
         """Return the whole object."""
-        return cls(*map(change.get, ("before", "after", "after_unknown", "before_sensitive", "after_sensitive")))
+        return cls(
+            *map(
+                change.get,
+                ("before", "after", "after_unknown", "before_sensitive", "after_sensitive"),
+            )
+        )
 
     def at(self, key: str | int) -> "Sides":
         """Return the node below this one."""
@@ -83,7 +88,9 @@ def _is_another_thing(sides: Sides, *, has_leaves: bool) -> bool:
     """Tell whether a node changes by itself: a scalar or an empty map or list stands against something else."""
     if type(sides.before) is type(sides.after):
         return False
-    return not has_leaves or any(it is not None and not (isinstance(it, dict | list) and it) for it in sides[:2])
+    return not has_leaves or any(
+        it is not None and not (isinstance(it, dict | list) and it) for it in sides[:2]
+    )
 
 
 def _as_a_whole(sides: Sides, path: Path) -> Iterator[Changed]:
@@ -99,7 +106,11 @@ def replace_paths(change: Tree, secrets: ObjectSecrets) -> Iterator[Path]:
         sides, path = Sides.of(change), list[str | int]()
         for step in items(written):
             # Only a key or an index that is there counts: an element of a set is named by its value.
-            key = int(step) if isinstance(step, Float) and step.isdecimal() and not step[9:] else text(step)
+            key = (
+                int(step)
+                if isinstance(step, Float) and step.isdecimal() and not step[9:]
+                else text(step)
+            )
             is_there = any(side is not None for side in sides.at(key)[:3])
             if path and (not is_there or sides.is_closed() or secrets.in_key(key)):
                 break

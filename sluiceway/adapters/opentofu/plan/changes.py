@@ -85,7 +85,11 @@ def named(entry: Tree, op: Op, tracking: Tracking | None = None) -> Change:
     address, kind, module = entry["address"], entry["type"], text(entry.get("module_address"))
     address += f" deposed {text(entry['deposed'])}" if entry.get("deposed") else ""
     above = f"{module}." if module else ""
-    name = above + address.removeprefix(f"{above}{kind}.") if address.startswith(f"{above}{kind}.") else address
+    name = (
+        above + address.removeprefix(f"{above}{kind}.")
+        if address.startswith(f"{above}{kind}.")
+        else address
+    )
     previous = text(entry.get("previous_address")) if tracking == "move" else None
     return Change(address, kind, name, op, tracking=tracking, previous_address=previous)
 
@@ -97,12 +101,18 @@ def _object(entry: Tree, secrets: Secrets, shows: Callable[[str], bool]) -> Plan
     op, tracking = _STEPS[steps], _tracking(entry, steps)
     if op == "none" and tracking is None:
         return None
-    change, sides, paths = named(entry, op, tracking), Sides.of(entry["change"]), tuple[Changed, ...]()
+    change, sides, paths = (
+        named(entry, op, tracking),
+        Sides.of(entry["change"]),
+        tuple[Changed, ...](),
+    )
     if op in ("update", "replace"):
         own = secrets.of(entry["change"])
         paths = tuple(it for it in changed(sides, own) if it.path)
         forcing = set(replace_paths(entry["change"], own)) if op == "replace" else set()
-        change = _with_keys(change, paths, forcing, lambda it, key: _shown(it, key, own) if shows(key) else None)
+        change = _with_keys(
+            change, paths, forcing, lambda it, key: _shown(it, key, own) if shows(key) else None
+        )
     return Planned(change, _stated(entry, op, paths), entry, paths)
 
 
@@ -115,10 +125,17 @@ def _tracking(entry: Tree, steps: tuple[str, ...]) -> Tracking | None:
 
 
 def _with_keys(
-    change: Change, paths: tuple[Changed, ...], forcing: set[Path], show: Callable[[Changed, str], ShownValue | None]
+    change: Change,
+    paths: tuple[Changed, ...],
+    forcing: set[Path],
+    show: Callable[[Changed, str], ShownValue | None],
 ) -> Change:
     edits = [edit(it, show(it, write_path(it.path))) for it in paths]
-    forced = {it.path: forcing.intersection(with_those_above(it.path)) for it in paths} if forcing else {}
+    forced = (
+        {it.path: forcing.intersection(with_those_above(it.path)) for it in paths}
+        if forcing
+        else {}
+    )
     # Where no changed key lies at or below a path that forces the replace, the path itself stands for it.
     replaced = [*(path for path, by in forced.items() if by), *forcing.difference(*forced.values())]
     replace_keys = sorted_unique(map(write_path, replaced))
@@ -139,7 +156,15 @@ def with_those_above(path: Path) -> Iterator[Path]:
 def edit(it: Changed, value: ShownValue | None = None) -> Edit:
     """Return the line of a row for a changed path."""
     key, before, after = write_path(it.path), it.sides.before, it.sides.after
-    op: EditOp = "change" if not it.known else "add" if before is None else "remove" if after is None else "change"
+    op: EditOp = (
+        "change"
+        if not it.known
+        else "add"
+        if before is None
+        else "remove"
+        if after is None
+        else "change"
+    )
     return Edit(op, key, (key,), (value,) if value else ())
 
 
@@ -158,17 +183,25 @@ def _stated(entry: Tree, op: Op, paths: tuple[Changed, ...]) -> str:
     values += [child(change.get("importing"), key) for key in ("id", "identity")]
     if op in ("create", "replace"):
         # Without unset attributes, which another version of the provider may not have.
-        attributes = {name: value for name, value in mapping(sides.after).items() if value is not None}
+        attributes = {
+            name: value for name, value in mapping(sides.after).items() if value is not None
+        }
         values += [attributes, _unknowns(sides.unknown), _unknowns(sides.is_marked)]
     if op in ("delete", "replace"):
-        values += [child(sides.before, "id")]  # the approval is for this object, not for the next one of its name
+        # the approval is for this object, not for the next one of its name
+        values += [child(sides.before, "id")]
     if op == "update":
         values += sorted(canonical(_new_side(changed), keep_null=True) for changed in paths)
     return canonical(values, keep_null=True)
 
 
 def _new_side(changed: Changed) -> list[Any]:
-    return [changed.path, changed.sides.after, _unknowns(changed.sides.unknown), _unknowns(changed.sides.is_marked)]
+    return [
+        changed.path,
+        changed.sides.after,
+        _unknowns(changed.sides.unknown),
+        _unknowns(changed.sides.is_marked),
+    ]
 
 
 def _unknowns(node: Any) -> Any:
@@ -191,8 +224,12 @@ def _outputs(plan: Tree) -> Iterator[Planned]:
             raise UnknownStep(address, steps)
         if _STEPS[steps] != "none":
             sides = Sides.of(change)
-            stated = canonical([sides.after, _unknowns(sides.unknown), sides.is_marked is True], keep_null=True)
-            yield Planned(Change(address, "output", name, _STEPS[steps]), stated, {"change": change})
+            stated = canonical(
+                [sides.after, _unknowns(sides.unknown), sides.is_marked is True], keep_null=True
+            )
+            yield Planned(
+                Change(address, "output", name, _STEPS[steps]), stated, {"change": change}
+            )
 
 
 def _actions(plan: Tree) -> Iterator[Planned]:
@@ -202,7 +239,10 @@ def _actions(plan: Tree) -> Iterator[Planned]:
     times = Counter(addresses)
     for entry, plain in zip(entries, addresses, strict=True):
         trigger = entry.get("lifecycle_action_trigger")
-        indexes = (text(child(trigger, key)) or "0" for key in ("action_trigger_block_index", "actions_list_index"))
+        indexes = (
+            text(child(trigger, key)) or "0"
+            for key in ("action_trigger_block_index", "actions_list_index")
+        )
         address = " ".join((plain, *indexes)) if times[plain] > 1 else plain
         name = address.replace(f"action.{entry['type']}.", "", 1)
         stated = canonical([entry.get("config_values"), _unknowns(entry.get("config_unknown"))])
@@ -213,5 +253,7 @@ def _invocation(entry: Tree) -> str:
     if not (text(entry.get("address")) and text(entry.get("type"))):
         raise Unreadable("action_invocations", "an address and a type in each entry")
     trigger = mapping(entry.get("lifecycle_action_trigger"))
-    cause = [text(trigger.get(key)) for key in ("triggering_resource_address", "action_trigger_event")]
+    cause = [
+        text(trigger.get(key)) for key in ("triggering_resource_address", "action_trigger_event")
+    ]
     return " ".join((entry["address"], "for", *cause)) if trigger else str(entry["address"])

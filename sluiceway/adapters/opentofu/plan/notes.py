@@ -15,18 +15,27 @@ _REPLACE_ORDERS = {
 }
 
 
-def notes(plan: Tree, changes: Sequence[Planned], workspace: str, provisioners: Provisioners) -> Iterator[str]:
+def notes(
+    plan: Tree, changes: Sequence[Planned], workspace: str, provisioners: Provisioners
+) -> Iterator[str]:
     """Yield the notes. None holds a value."""
     yield from failing_checks(plan)
     if changes and all(it.change.op == "create" for it in changes) and is_first(plan):
         yield f"workspace `{workspace}` holds nothing yet"
     yield from about((it for it in changes if _only_marks(it)), "only what is secret changes")
     tainted = (it for it in changes if it.entry.get("action_reason") == "replace_because_tainted")
-    yield from about(tainted, "replaced because it is tainted, as after a create that failed half-way")
+    yield from about(
+        tainted, "replaced because it is tainted, as after a create that failed half-way"
+    )
     replaces = [planned for planned in changes if planned.change.op == "replace"]
     for steps, order in _REPLACE_ORDERS.items():
-        yield from about((planned for planned in replaces if planned.entry["change"]["actions"] == list(steps)), order)
-    yield from about(filter(provisioners.run_for, changes), "runs commands of its own (a provisioner)")
+        yield from about(
+            (planned for planned in replaces if planned.entry["change"]["actions"] == list(steps)),
+            order,
+        )
+    yield from about(
+        filter(provisioners.run_for, changes), "runs commands of its own (a provisioner)"
+    )
 
 
 def failing_checks(plan: Tree) -> Iterator[str]:
@@ -44,7 +53,9 @@ def about(changes: Iterable[Planned], what: str) -> Iterator[str]:
 
 def is_first(plan: Tree) -> bool:
     """Tell whether the state is empty. ``prior_state`` also holds the data and outputs that the plan itself found."""
-    has_outputs = any(child(it, "actions") != ["create"] for it in mapping(plan.get("output_changes")).values())
+    has_outputs = any(
+        child(it, "actions") != ["create"] for it in mapping(plan.get("output_changes")).values()
+    )
     has_objects = any(it.get("mode") == "managed" for it in prior_resources(plan))
     return not (has_outputs or has_objects or plan.get("resource_drift"))
 
@@ -54,5 +65,7 @@ def _only_marks(it: Planned) -> bool:
         return False
     change = it.entry["change"]
     if it.change.type == "output" and not it.paths:
-        return not change.get("after_unknown") and canonical(change.get("before")) == canonical(change.get("after"))
+        return not change.get("after_unknown") and canonical(change.get("before")) == canonical(
+            change.get("after")
+        )
     return bool(it.paths) and all(path.only_mark for path in it.paths)

@@ -33,14 +33,18 @@ class Outline:
         kind = text(message.get("type"))
         if kind == "planned_change":
             change = message.get("change")
-            self._take_action(text(child(change, "action")), text(child(child(change, "resource"), "addr")))
+            self._take_action(
+                text(child(change, "action")), text(child(child(change, "resource"), "addr"))
+            )
         elif kind == "outputs":
             for output in mapping(message.get("outputs")).values():
                 self._take_action(text(child(output, "action")))
         elif kind == "change_summary":
             counts = mapping(message.get("changes"))
             self._has_summary = counts.get("operation") == "plan"
-            self._has_more |= any(count != "0" for name, count in counts.items() if name != "operation")
+            self._has_more |= any(
+                count != "0" for name, count in counts.items() if name != "operation"
+            )
         elif kind == "resource_drift":
             self.has_drift = True
         elif not kind.startswith(_PROGRESS):

@@ -28,7 +28,10 @@ class Secrets:
             node
             for name, variable in mapping(child(root, "variables")).items()
             if child(variable, "sensitive") is True
-            for node in (child(variable, "default"), child(child(plan.get("variables"), name), "value"))
+            for node in (
+                child(variable, "default"),
+                child(child(plan.get("variables"), name), "value"),
+            )
         ]
         self._attributes = set[str | int](_attribute_names(root))
         marked = {string for node in _all_marked(plan) for string in self.texts_in(node)}
@@ -37,7 +40,9 @@ class Secrets:
         if words:
             words.difference_update(_unmarked_copies(plan))
         self.texts = {
-            MaybeSecret(string) if string in words else string for string in marked | given if len(string) >= SHORTEST
+            MaybeSecret(string) if string in words else string
+            for string in marked | given
+            if len(string) >= SHORTEST
         }
 
     def texts_in(self, marked: Any) -> Iterator[str]:
@@ -46,7 +51,9 @@ class Secrets:
 
     def of(self, change: Tree) -> "ObjectSecrets":
         """Return what is secret in the object whose ``change`` this is."""
-        return ObjectSecrets(self, {text for node in _marked_sides(change) for text in self.texts_in(node)})
+        return ObjectSecrets(
+            self, {text for node in _marked_sides(change) for text in self.texts_in(node)}
+        )
 
     @cached_property
     def anywhere(self) -> Concealed:
@@ -68,7 +75,9 @@ class ObjectSecrets:
 
     def __init__(self, plan: Secrets, own: set[str]) -> None:
         self._plan, self._own = plan, own
-        self._own_words = [word for word in own if len(word) >= SHORTEST and _SHORT_WORD.fullmatch(word)]
+        self._own_words = [
+            word for word in own if len(word) >= SHORTEST and _SHORT_WORD.fullmatch(word)
+        ]
 
     def in_key(self, key: str | int) -> bool:
         """Tell whether a path has to end above ``key``."""
@@ -80,7 +89,11 @@ class ObjectSecrets:
         """Tell whether a scalar must not be shown."""
         if not isinstance(value, str):
             return False
-        if value in self._own or value in self._plan.texts or self._plan.anywhere.holds_secret(value):
+        if (
+            value in self._own
+            or value in self._plan.texts
+            or self._plan.anywhere.holds_secret(value)
+        ):
             return True
         return any(word in value for word in self._own_words)
 
@@ -126,14 +139,27 @@ def _state_texts(node: Any) -> Iterator[str]:
 
 def _unmarked_copies(plan: Tree) -> Iterator[str]:
     """Yield the marked texts that an object also has unmarked, at the same place of another attribute."""
-    objects = [(resource.get("values"), resource.get("sensitive_values")) for resource in prior_resources(plan)]
+    objects = [
+        (resource.get("values"), resource.get("sensitive_values"))
+        for resource in prior_resources(plan)
+    ]
     for entry in items(plan.get("resource_changes")):
         change = mapping(child(entry, "change"))
-        objects += [(change.get(side), change.get(f"{side}_sensitive")) for side in ("before", "after")]
+        objects += [
+            (change.get(side), change.get(f"{side}_sensitive")) for side in ("before", "after")
+        ]
     for values, marks in objects:
         if holds_true(marks):
-            leaves = {leaf for name in keys(values) for leaf in _leaves(child(values, name), _marks_at(marks, name))}
-            yield from (string for path, string, is_marked in leaves if is_marked and (path, string, False) in leaves)
+            leaves = {
+                leaf
+                for name in keys(values)
+                for leaf in _leaves(child(values, name), _marks_at(marks, name))
+            }
+            yield from (
+                string
+                for path, string, is_marked in leaves
+                if is_marked and (path, string, False) in leaves
+            )
 
 
 def _leaves(node: Any, marks: Any, path: Path = ()) -> Iterator[tuple[Path, str, bool]]:
@@ -155,7 +181,9 @@ def _attribute_names(root: Any) -> Iterator[str]:
     modules, bodies = [root], list[Any]()
     while modules:
         module = modules.pop()
-        modules += [child(call, "module") for call in mapping(child(module, "module_calls")).values()]
+        modules += [
+            child(call, "module") for call in mapping(child(module, "module_calls")).values()
+        ]
         bodies += [child(resource, "expressions") for resource in items(child(module, "resources"))]
     while bodies:
         for node in mapping(bodies.pop()).values():
@@ -204,4 +232,6 @@ def _texts(node: Any, attributes: Container[str | int] | None = None) -> Iterato
         is_attribute = attributes is not None and (key in attributes or node[key] is None)
         if isinstance(key, str) and not is_attribute:
             yield key
-        yield from _texts(node[key], attributes if isinstance(node[key], list) or isinstance(key, int) else None)
+        yield from _texts(
+            node[key], attributes if isinstance(node[key], list) or isinstance(key, int) else None
+        )

@@ -4,23 +4,36 @@ from collections.abc import Iterator, Sequence
 from typing import Any
 
 from sluiceway.adapters.json_trees import Tree, child, holds_true, items, mapping, text
-from sluiceway.adapters.opentofu.code.configuration import INSTANCE_KEY, Configuration, Node, scope_of
+from sluiceway.adapters.opentofu.code.configuration import (
+    INSTANCE_KEY,
+    Configuration,
+    Node,
+    scope_of,
+)
 from sluiceway.adapters.opentofu.code.hcl import Block, Quoted
 from sluiceway.adapters.opentofu.plan.changes import Planned
 
-_META_ARGUMENTS = frozenset({"count", "for_each", "provider", "depends_on", "lifecycle", "connection", "//"})
+_META_ARGUMENTS = frozenset(
+    {"count", "for_each", "provider", "depends_on", "lifecycle", "connection", "//"}
+)
 _RUNS_PROVISIONERS = ("create", "replace", "delete")
 
 
 def node_of(entry: Tree) -> Node:
     """Return the block of an object or a data source, from its entry in a plan."""
     kind = "data" if entry.get("mode") == "data" else "resource"
-    return Node(scope_of(text(entry.get("module_address"))), (kind, text(entry.get("type")), text(entry.get("name"))))
+    return Node(
+        scope_of(text(entry.get("module_address"))),
+        (kind, text(entry.get("type")), text(entry.get("name"))),
+    )
 
 
 def unknown_arguments(configuration: Configuration, entry: Tree) -> set[str]:
     """Return the attributes that the code sets and the plan does not know. The provider computes the other unknowns."""
-    blocks, unknown = configuration.blocks(node_of(entry)), mapping(child(entry.get("change"), "after_unknown"))
+    blocks, unknown = (
+        configuration.blocks(node_of(entry)),
+        mapping(child(entry.get("change"), "after_unknown")),
+    )
     return {name for name, marks in unknown.items() if _sets_unknown(blocks, name, marks)}
 
 
@@ -28,19 +41,38 @@ def _sets_unknown(blocks: Sequence[Block], name: str, marks: Any) -> bool:
     if not holds_true(marks):
         return False
     # JSON does not tell blocks from attributes, so there `dynamic` may make any block.
-    if not blocks or any(name in block.attributes or "dynamic" in block.attributes for block in blocks):
+    if not blocks or any(
+        name in block.attributes or "dynamic" in block.attributes for block in blocks
+    ):
         return True
-    inner = [child_block for block in blocks for inner_name, child_block in _inner_blocks(block) if inner_name == name]
+    inner = [
+        child_block
+        for block in blocks
+        for inner_name, child_block in _inner_blocks(block)
+        if inner_name == name
+    ]
     elements = marks if isinstance(marks, list) else [marks]
-    if not inner or any(block.labels for block in inner) or any(element is True for element in elements):
+    if (
+        not inner
+        or any(block.labels for block in inner)
+        or any(element is True for element in elements)
+    ):
         return bool(inner)
-    return any(_sets_unknown(inner, key, value) for element in elements for key, value in mapping(element).items())
+    return any(
+        _sets_unknown(inner, key, value)
+        for element in elements
+        for key, value in mapping(element).items()
+    )
 
 
 def argument_names(configuration: Configuration, node: Node) -> set[str]:
     """Return the attributes and nested blocks that the code sets for an object."""
     blocks = configuration.blocks(node)
-    return {name for block in blocks for name in (*block.attributes, *(name for name, _ in _inner_blocks(block)))}
+    return {
+        name
+        for block in blocks
+        for name in (*block.attributes, *(name for name, _ in _inner_blocks(block)))
+    }
 
 
 def _inner_blocks(block: Block) -> Iterator[tuple[str, Block]]:
@@ -53,7 +85,10 @@ def _inner_blocks(block: Block) -> Iterator[tuple[str, Block]]:
 
 def may_have_write_only(configuration: Configuration, entry: Tree) -> bool:
     """Tell whether the code sets an argument that is null in the plan, as a write-only one always is."""
-    pending = [(block, [child(entry.get("change"), "after")], True) for block in configuration.blocks(node_of(entry))]
+    pending = [
+        (block, [child(entry.get("change"), "after")], True)
+        for block in configuration.blocks(node_of(entry))
+    ]
     while pending:
         block, planned, is_top = pending.pop()
         for name, expression in block.attributes.items():
@@ -66,7 +101,9 @@ def may_have_write_only(configuration: Configuration, entry: Tree) -> bool:
                 return True
         for name, inner in _inner_blocks(block):
             values = [child(element, name) for element in planned]
-            elements = [element for value in values for element in (items(value) or [value]) if element]
+            elements = [
+                element for value in values for element in (items(value) or [value]) if element
+            ]
             if elements:
                 pending.append((inner, elements, False))
     return False
@@ -77,9 +114,18 @@ class Provisioners:
 
     def __init__(self, plan: Tree, configuration: Configuration) -> None:
         self._configuration = configuration
-        self._in_plan = {address for address, resource in configured_resources(plan) if resource.get("provisioners")}
+        self._in_plan = {
+            address
+            for address, resource in configured_resources(plan)
+            if resource.get("provisioners")
+        }
         self._removed = [
-            ".".join([*(f"module.{name}" for name in node.scope), "".join(block.attributes.get("from", ()))])
+            ".".join(
+                [
+                    *(f"module.{name}" for name in node.scope),
+                    "".join(block.attributes.get("from", ())),
+                ]
+            )
             for node in configuration.nodes("removed")  # which the plan's JSON leaves out
             for block in configuration.blocks(node)
             if _has_provisioner(block)
@@ -90,11 +136,17 @@ class Provisioners:
         if not planned.is_object or planned.change.op not in _RUNS_PROVISIONERS:
             return False
         node = node_of(planned.entry)
-        if node.address in self._in_plan or any(map(_has_provisioner, self._configuration.blocks(node))):
+        if node.address in self._in_plan or any(
+            map(_has_provisioner, self._configuration.blocks(node))
+        ):
             return True
-        targets = (INSTANCE_KEY.sub("", target).replace("resource.", "") for target in self._removed)
+        targets = (
+            INSTANCE_KEY.sub("", target).replace("resource.", "") for target in self._removed
+        )
         own = f"{node.address.replace('resource.', '')}."
-        return planned.change.op == "delete" and any(own.startswith(f"{target}.") for target in targets)
+        return planned.change.op == "delete" and any(
+            own.startswith(f"{target}.") for target in targets
+        )
 
     @property
     def are_in_removed_blocks(self) -> bool:
@@ -103,12 +155,16 @@ class Provisioners:
 
 
 def _has_provisioner(block: Block) -> bool:
-    return "provisioner" in block.attributes or any(inner.of("provisioner") for inner in block.all_blocks())
+    return "provisioner" in block.attributes or any(
+        inner.of("provisioner") for inner in block.all_blocks()
+    )
 
 
 def configured_modules(plan: Tree) -> Iterator[tuple[tuple[str, ...], Any]]:
     """Yield each module of the plan's ``configuration`` with the calls that lead to it, callers first."""
-    pending: list[tuple[tuple[str, ...], Any]] = [((), child(plan.get("configuration"), "root_module"))]
+    pending: list[tuple[tuple[str, ...], Any]] = [
+        ((), child(plan.get("configuration"), "root_module"))
+    ]
     while pending:
         scope, module = pending.pop()
         yield scope, module

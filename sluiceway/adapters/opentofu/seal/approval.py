@@ -12,7 +12,12 @@ from typing import Any
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.json_trees import Tree, canonical, child, mapping, text
 from sluiceway.adapters.opentofu.code.configuration import Configuration, Node, Reach
-from sluiceway.adapters.opentofu.code.digests import block_digest, digest, expression_digest, module_digest
+from sluiceway.adapters.opentofu.code.digests import (
+    block_digest,
+    digest,
+    expression_digest,
+    module_digest,
+)
 from sluiceway.adapters.opentofu.code.modules import Module
 from sluiceway.adapters.opentofu.code.states import backend_arguments, location, workspace_of
 from sluiceway.adapters.opentofu.code.string_values import StringValues
@@ -60,7 +65,8 @@ def target_of(stack: Stack, workspace: str, plan: Tree, changes: Sequence[Planne
     aliases = sorted(
         (address, key)
         for address, resource in unstated.configured_resources(plan)
-        if address in addresses and "." in (key := text(resource.get("provider_config_key"))).rpartition(":")[2]
+        if address in addresses
+        and "." in (key := text(resource.get("provider_config_key"))).rpartition(":")[2]
     )
     settings: list[Any] = [list(stack.options.get("varFiles", ())), backend_arguments(stack)]
     settings += [aliases] if aliases else []
@@ -70,7 +76,9 @@ def target_of(stack: Stack, workspace: str, plan: Tree, changes: Sequence[Planne
 class Sealer:
     """Works out the coverage of one plan."""
 
-    def __init__(self, place: Workplace, plan: Tree, configuration: Configuration, changes: Sequence[Planned]) -> None:
+    def __init__(
+        self, place: Workplace, plan: Tree, configuration: Configuration, changes: Sequence[Planned]
+    ) -> None:
         self._place, self._plan, self._configuration = place, plan, configuration
         self._values = PlanValues(plan)
         self._objects = [planned for planned in changes if planned.is_object]
@@ -82,11 +90,16 @@ class Sealer:
 
     def coverage(self) -> Coverage:
         """Return what an approval of the row covers."""
-        inputs = {"the state's location": location(self._place, self._root), **self.outputs.beside_row}
+        inputs = {
+            "the state's location": location(self._place, self._root),
+            **self.outputs.beside_row,
+        }
         inputs |= self._providers_chosen() | self._providers_configured()
         files = InputFiles(self._place, self._strings)
         for planned in self._objects:  # a provider may read these during the apply
-            files.add_named_by_values(strings_in(planned.entry["change"].get("after"), with_keys=False))
+            files.add_named_by_values(
+                strings_in(planned.entry["change"].get("after"), with_keys=False)
+            )
         if self._is_open:
             inputs |= self._everything(files)
         counted, untracked = files.collect()
@@ -94,7 +107,13 @@ class Sealer:
         names = sorted(map(files.name_of, untracked))
         varying = (*self._varying(), *(f"the untracked file {name}" for name in names))
         stated = {planned.change.address: planned.stated for planned in self.changes}
-        return Coverage(stated, inputs, tuple(self._gaps(files)), varying, lambda: files.digest(counted) != contents)
+        return Coverage(
+            stated,
+            inputs,
+            tuple(self._gaps(files)),
+            varying,
+            lambda: files.digest(counted) != contents,
+        )
 
     @cached_property
     def _root(self) -> Module:
@@ -106,10 +125,14 @@ class Sealer:
     def _unstated(self) -> set[Node]:
         """The blocks for which the apply does something that the plan does not state."""
         configuration = self._configuration
-        nodes = self.outputs.unknown.union(map(node_of, unstated.data_read_during_apply(self._plan)))
+        nodes = self.outputs.unknown.union(
+            map(node_of, unstated.data_read_during_apply(self._plan))
+        )
         for planned in self._objects:
             writes = planned.change.op in ("create", "update", "replace")
-            if self.provisioners.run_for(planned) or (writes and self._has_unstated_argument(planned.entry)):
+            if self.provisioners.run_for(planned) or (
+                writes and self._has_unstated_argument(planned.entry)
+            ):
                 nodes.add(node_of(planned.entry))
             if planned.change.op == "delete" and self.provisioners.are_in_removed_blocks:
                 nodes.update(configuration.nodes("removed"))
@@ -135,7 +158,10 @@ class Sealer:
         configuration = self._configuration
         roots = set(self._unstated)
         for node in configuration.nodes():
-            if node.kind == "module" and configuration.modules.get((*node.scope, node.head[1])) is not None:
+            if (
+                node.kind == "module"
+                and configuration.modules.get((*node.scope, node.head[1])) is not None
+            ):
                 roots.update(node._replace(attribute=name) for name in _CALL_SETTINGS)
             elif node.kind not in _NO_ROOTS or (node.kind == "output" and not node.scope):
                 roots.add(node)
@@ -144,7 +170,9 @@ class Sealer:
     @cached_property
     def _only_for_providers(self) -> set[str]:
         """The variables that only providers and the backend use. Each job may have its own credentials."""
-        used = self._configuration.reach(self._configuration.nodes("provider", "terraform")).root_variables()
+        used = self._configuration.reach(
+            self._configuration.nodes("provider", "terraform")
+        ).root_variables()
         return used and used - self._deployed.root_variables()
 
     def _is_ephemeral(self, variable: str) -> bool:
@@ -153,20 +181,34 @@ class Sealer:
     @cached_property
     def _strings(self) -> StringValues:
         variables = self._values.variables.items()
-        strings = {name: set(strings_in(value)) for name, value in variables if not self._is_ephemeral(name)}
-        return StringValues(self._configuration, strings, workspace_of(self._place.stack, self._place.environment))
+        strings = {
+            name: set(strings_in(value))
+            for name, value in variables
+            if not self._is_ephemeral(name)
+        }
+        return StringValues(
+            self._configuration, strings, workspace_of(self._place.stack, self._place.environment)
+        )
 
     def _variables(self, names: Iterable[str]) -> dict[str, Any]:
-        return {f"var.{name}": self._values.variables.get(name) for name in names if not self._is_ephemeral(name)}
+        return {
+            f"var.{name}": self._values.variables.get(name)
+            for name in names
+            if not self._is_ephemeral(name)
+        }
 
     def _code(self, reach: Reach) -> str:
         blocks = {node: self._configuration.blocks(node) for node in reach.nodes}
-        return digest(sorted((node, list(map(block_digest, own))) for node, own in blocks.items() if own))
+        return digest(
+            sorted((node, list(map(block_digest, own))) for node, own in blocks.items() if own)
+        )
 
     def _everything(self, files: InputFiles) -> dict[str, str]:
         """Return all that the plan was made from, and add its files to ``files``."""
         variables = self._variables(self._values.variables.keys() - self._only_for_providers)
-        data = self._values.read_by(read for read in self._deployed.reads if read.target.kind == "data")
+        data = self._values.read_by(
+            read for read in self._deployed.reads if read.target.kind == "data"
+        )
         behind = self._behind_unstated
         reads = (read for read in behind.reads if read.target.kind == "resource")
         objects = self._values.read_by(reads, self._configuration.names_in(behind.nodes))
@@ -175,8 +217,12 @@ class Sealer:
         files.add_named_by_values(strings_in(list(variables.values())), as_commands=True)
         files.add_named_by_values(strings_in(list(data.values())))
         modules = self._configuration.modules
-        digests = {module: module_digest(module) for module in set(modules.values()) if module is not None}
-        code = sorted((scope, digests[module] if module else "") for scope, module in modules.items())
+        digests = {
+            module: module_digest(module) for module in set(modules.values()) if module is not None
+        }
+        code = sorted(
+            (scope, digests[module] if module else "") for scope, module in modules.items()
+        )
         return {"the code": digest(code), **_written(variables | data | objects)}
 
     @cached_property
@@ -189,7 +235,9 @@ class Sealer:
         for node in (node_of(planned.entry) for planned in self._objects):
             roots.add(node._replace(attribute="provider"))
             calls = enumerate(node.scope)
-            roots.update(Node(node.scope[:depth], ("module", name), "providers") for depth, name in calls)
+            roots.update(
+                Node(node.scope[:depth], ("module", name), "providers") for depth, name in calls
+            )
         reach = self._configuration.reach(roots)
         values = self._variables(reach.root_variables()) | self._values.read_by(reach.reads)
         return {"the choice of providers": self._code(reach), **_written(values)}
@@ -199,11 +247,17 @@ class Sealer:
         """The code of the provider blocks, apart from those of providers that no change of the row uses."""
         used = {planned.entry.get("provider_name") for planned in self._objects}
         sources: dict[str, set[str]] = {}
-        for provider in map(mapping, mapping(child(self._plan.get("configuration"), "provider_config")).values()):
-            sources.setdefault(text(provider.get("name")), set()).add(text(provider.get("full_name")))
+        for provider in map(
+            mapping, mapping(child(self._plan.get("configuration"), "provider_config")).values()
+        ):
+            sources.setdefault(text(provider.get("name")), set()).add(
+                text(provider.get("full_name"))
+            )
         unused = {name for name, full_names in sources.items() if used.isdisjoint(full_names)}
         nodes = self._configuration.nodes("provider")
-        return self._configuration.reach(node for node in nodes if self._is_open or node.head[1] not in unused)
+        return self._configuration.reach(
+            node for node in nodes if self._is_open or node.head[1] not in unused
+        )
 
     @cached_property
     def _provider_files(self) -> tuple[str, list[str]]:
@@ -219,16 +273,28 @@ class Sealer:
         if not reach.nodes:
             return {}
         in_files = dict(given(self._place.stack, self._root, {}))
-        own = {name for name in reach.root_variables() & self._only_for_providers if not self._is_ephemeral(name)}
-        settings = [(name, expression_digest(in_files[name])) for name in sorted(own & in_files.keys())]
+        own = {
+            name
+            for name in reach.root_variables() & self._only_for_providers
+            if not self._is_ephemeral(name)
+        }
+        settings = [
+            (name, expression_digest(in_files[name])) for name in sorted(own & in_files.keys())
+        ]
         values = self._variables(reach.root_variables() - own)
         values |= self._values.read_by(reach.reads and reach.reads & self._deployed.reads)
         contents, _ = self._provider_files
-        return {"the providers' settings": digest((self._code(reach), settings, contents)), **_written(values)}
+        return {
+            "the providers' settings": digest((self._code(reach), settings, contents)),
+            **_written(values),
+        }
 
     def _from_environment(self, variables: Iterable[str]) -> list[str]:
         stack, root = self._place.stack, self._root
-        in_files, in_job = dict(given(stack, root, {})), dict(given(stack, root, self._place.environment))
+        in_files, in_job = (
+            dict(given(stack, root, {})),
+            dict(given(stack, root, self._place.environment)),
+        )
         names = (name for name in variables if in_job.get(name) != in_files.get(name))
         return sorted(name for name in names if not self._is_ephemeral(name))
 
@@ -243,7 +309,9 @@ class Sealer:
             yield f"ephemeral values ({listed(sorted(set(ephemeral)), _MOST)})"
         late = {node_of(entry) for entry in unstated.data_read_during_apply(self._plan)}
         # A policy document is made of its arguments alone.
-        if names := sorted(node.address for node in late if not node.head[1].endswith("_policy_document")):
+        if names := sorted(
+            node.address for node in late if not node.head[1].endswith("_policy_document")
+        ):
             yield f"what is read during the deploy ({listed(names, _MOST)})"
         if names := sorted({node.address for node in behind.nodes if files.may_miss_reads(node)}):
             yield f"files that are read by a computed path ({listed(names, _MOST)})"
@@ -255,7 +323,9 @@ class Sealer:
         variables = self._from_environment(of_providers & self._only_for_providers)
         variables += filter(self._is_ephemeral, of_providers)
         nodes = [Node((), ("variable", name)) for name in variables]
-        settings = [node.address for node in nodes if configuration.setting(node, "sensitive") != "true"]
+        settings = [
+            node.address for node in nodes if configuration.setting(node, "sensitive") != "true"
+        ]
         reads = self._behind_providers.reads and self._behind_providers.reads - self._deployed.reads
         settings += {read.target.address for read in reads if not self._values.callers([read])}
         settings += self._provider_files[1]
@@ -264,23 +334,37 @@ class Sealer:
 
     def _varying(self) -> Iterator[str]:
         """Yield the covered values that are known to differ between jobs."""
-        changed = [node_of(planned.entry) for planned in self._objects if planned.change.op != "delete"]
+        changed = [
+            node_of(planned.entry) for planned in self._objects if planned.change.op != "delete"
+        ]
         changed += [Node((), ("output", planned.change.name)) for planned in self.outputs.on_row]
         stated = self._configuration.reach(changed)
         yield from self._values.callers(stated.reads)
         reach = self._deployed if self._is_open else stated
         variables = (
-            self._values.variables.keys() - self._only_for_providers if self._is_open else stated.root_variables()
+            self._values.variables.keys() - self._only_for_providers
+            if self._is_open
+            else stated.root_variables()
         )
-        yield from (f"var.{name} from the environment" for name in self._from_environment(variables))
+        yield from (
+            f"var.{name} from the environment" for name in self._from_environment(variables)
+        )
         in_files = dict(given(self._place.stack, self._root, {}))
-        for name in sorted(self._behind_providers.root_variables() & self._only_for_providers & in_files.keys()):
+        for name in sorted(
+            self._behind_providers.root_variables() & self._only_for_providers & in_files.keys()
+        ):
             variable = Node((), ("variable", name))
-            if self._configuration.setting(variable, "sensitive") == "true" and not self._is_ephemeral(name):
+            if self._configuration.setting(
+                variable, "sensitive"
+            ) == "true" and not self._is_ephemeral(name):
                 yield f"{variable.address} if a var file sets it"
         data = {read.target for read in reach.reads if read.target.kind == "data"}
         yield from sorted(node.address for node in data if node.head[1] in _DIFFERS_BY_MACHINE)
-        code = ("".join(value) for node in stated.nodes for _, value in self._configuration.attributes(node))
+        code = (
+            "".join(value)
+            for node in stated.nodes
+            for _, value in self._configuration.attributes(node)
+        )
         if any("path.cwd" in expression or "abspath(" in expression for expression in code):
             yield "the checkout's path (path.cwd or abspath)"
 

@@ -24,9 +24,13 @@ _LONGEST_PATH = 4096
 _LARGEST_SCRIPT = 1 << 20
 """Bytes. A larger file is not searched for the names of other files."""
 
-_WORD = re.compile(r"""(?P<written>(?:>|\btee\s+(?:-a\s)?)\s*+["']?)?(?P<word>[^\s"'`;,=:()<>|&\[\]{}]++)""")
+_WORD = re.compile(
+    r"""(?P<written>(?:>|\btee\s+(?:-a\s)?)\s*+["']?)?(?P<word>[^\s"'`;,=:()<>|&\[\]{}]++)"""
+)
 _QUOTED = re.compile(r"""(?<!>)(?<!> )(["'])([^"'\n]{1,255}+)\1""")
-_COMPUTED_READ = re.compile(r'\b(?:templatefile|file(?:exists|set|md5|base64\w*|sha\w+)?)\(\s*+(?!"[^"$]*+"\s*+[,)])')
+_COMPUTED_READ = re.compile(
+    r'\b(?:templatefile|file(?:exists|set|md5|base64\w*|sha\w+)?)\(\s*+(?!"[^"$]*+"\s*+[,)])'
+)
 """A call of a file function in a template, unless its path is one plain string."""
 _PLACEHOLDER = re.compile(r"[\0%*?$]")
 _PATH_ATTRIBUTE = re.compile(r"(?:dir|directory|path|context|chart)s?$")
@@ -45,9 +49,13 @@ class InputFiles:
         self._place, self._strings = place, strings
         self._root = real_path(place.directory)
         self._top = top_of(place.directory) or real_path(place.root)
-        self._modules = {module for module in strings.configuration.modules.values() if module is not None}
+        self._modules = {
+            module for module in strings.configuration.modules.values() if module is not None
+        }
         self._module_directories = {real_path(module.directory) for module in self._modules}
-        self._code = {real_path(module.directory) / name for module in self._modules for name in module.files}
+        self._code = {
+            real_path(module.directory) / name for module in self._modules for name in module.files
+        }
         self._named: set[Path] = set()
         self._tracked_in: set[Path] = set()
         """Directories of which the tracked files count."""
@@ -100,7 +108,9 @@ class InputFiles:
 
     def _may_lead_anywhere(self, pattern: str) -> bool:
         fixed, unknown, rest = pattern.partition(UNKNOWN)
-        return bool(unknown) and (not fixed or "/../" in rest or self._is_above_top(self._fixed_directory(fixed)))
+        return bool(unknown) and (
+            not fixed or "/../" in rest or self._is_above_top(self._fixed_directory(fixed))
+        )
 
     def collect(self) -> tuple[set[Path], set[Path]]:
         """Return all files that count, and those of them that git does not track."""
@@ -113,12 +123,22 @@ class InputFiles:
                         self._add_word(word, base, directories=False)
                     self._add_path(f"{word}.py", base, directories=False)  # an import
         named = self._named
-        searched = self._tracked_in | {file.parent for file in named | self._guessed if not self._is_fetched(file)}
+        searched = self._tracked_in | {
+            file.parent for file in named | self._guessed if not self._is_fetched(file)
+        }
         tracked = tracked_files(self._place, searched) if searched else set()
         if tracked is None:
-            walked = {file for directory in self._named_directories for file in self._walk(directory)}
-            return named | self._guessed | set(filter(self._belongs, walked)), set(filter(self._is_outside, named))
-        below = {file for file in tracked if not self._tracked_in.isdisjoint(file.parents) and self._belongs(file)}
+            walked = {
+                file for directory in self._named_directories for file in self._walk(directory)
+            }
+            return named | self._guessed | set(filter(self._belongs, walked)), set(
+                filter(self._is_outside, named)
+            )
+        below = {
+            file
+            for file in tracked
+            if not self._tracked_in.isdisjoint(file.parents) and self._belongs(file)
+        }
         return named | below | (self._guessed & tracked), {
             file for file in named - tracked if not self._is_fetched(file)
         }
@@ -159,8 +179,14 @@ class InputFiles:
         for start in {top} if fixed else self._module_directories:
             for file in self._walk(start):
                 name = file.relative_to(start).as_posix()
-                is_guess = path.endswith(UNKNOWN) and (_LEFT_BY_A_JOB.fullmatch(file.name) or not self._belongs(file))
-                if (matches(name) or (not fixed and matches(f"./{name}"))) and not is_guess and file not in self._code:
+                is_guess = path.endswith(UNKNOWN) and (
+                    _LEFT_BY_A_JOB.fullmatch(file.name) or not self._belongs(file)
+                )
+                if (
+                    (matches(name) or (not fixed and matches(f"./{name}")))
+                    and not is_guess
+                    and file not in self._code
+                ):
                     yield file
 
     def _fixed_directory(self, fixed: str) -> Path:
@@ -169,9 +195,13 @@ class InputFiles:
     def _is_above_top(self, directory: Path) -> bool:
         return directory != self._top and self._top.is_relative_to(directory)
 
-    def _add_names_in(self, text: str, bases: set[Path], *, is_path: bool = False, directories: bool = True) -> None:
+    def _add_names_in(
+        self, text: str, bases: set[Path], *, is_path: bool = False, directories: bool = True
+    ) -> None:
         for base in bases:
-            self._add_path(f"{text}/" if is_path else text, base, is_whole=True, directories=directories)
+            self._add_path(
+                f"{text}/" if is_path else text, base, is_whole=True, directories=directories
+            )
             for word in _words(text):
                 self._add_word(word, base, directories=directories)
 
@@ -185,10 +215,15 @@ class InputFiles:
         if others or word.startswith("/"):
             self._add_path((others or [word])[-1].partition("/")[2], base, directories=directories)
 
-    def _add_path(self, text: str, base: Path, *, is_whole: bool = False, directories: bool = True) -> None:
+    def _add_path(
+        self, text: str, base: Path, *, is_whole: bool = False, directories: bool = True
+    ) -> None:
         if not text or len(text) >= _LONGEST_PATH or "\n" in text or UNKNOWN in text:
             return
-        if not self._may_start_in(text, base) or (text, base, is_whole and directories) in self._tried:
+        if (
+            not self._may_start_in(text, base)
+            or (text, base, is_whole and directories) in self._tried
+        ):
             return
         self._tried.add((text, base, is_whole and directories))
         path = base / text
@@ -205,7 +240,12 @@ class InputFiles:
         """Tell whether ``base`` has the first part of a path. Most words name nothing, and this saves a system call."""
         if base not in self._entries:
             try:
-                self._entries[base] = {"", ".", "..", *(entry.name.casefold() for entry in base.iterdir())}
+                self._entries[base] = {
+                    "",
+                    ".",
+                    "..",
+                    *(entry.name.casefold() for entry in base.iterdir()),
+                }
             except (OSError, ValueError):
                 self._entries[base] = {""}
         return text.partition("/")[0].casefold() in self._entries[base]
@@ -245,7 +285,12 @@ class InputFiles:
 
     def _belongs(self, file: Path) -> bool:
         """Tell whether a file counts although nothing names it. Code counts as code, and a var file by its values."""
-        if file in self._code or file in self._settings or _SETTINGS.fullmatch(file.name) or self._is_state(file):
+        if (
+            file in self._code
+            or file in self._settings
+            or _SETTINGS.fullmatch(file.name)
+            or self._is_state(file)
+        ):
             return False
         for directory in file.parents:
             if directory in self._module_directories or directory == self._top:
@@ -267,9 +312,15 @@ class InputFiles:
     def _settings(self) -> set[Path]:
         """The files that configure stacks, other stacks' too."""
         root = self._place.root
-        files = {root / "sluiceway.yaml", *(root / stack.env_file for stack in self._stacks if stack.env_file)}
+        files = {
+            root / "sluiceway.yaml",
+            *(root / stack.env_file for stack in self._stacks if stack.env_file),
+        }
         for stack in self._stacks:
-            names = (*stack.options.get("varFiles", ()), *stack.options.get("backendConfigFiles", ()))
+            names = (
+                *stack.options.get("varFiles", ()),
+                *stack.options.get("backendConfigFiles", ()),
+            )
             files.update(root / stack.path / name for name in names if stack.tool in TOOLS)
         return {real_path(file.parent) / file.name for file in files}
 
@@ -278,7 +329,9 @@ class InputFiles:
         """The state files of this directory's stacks that have a name of their own."""
         own = self._place.stack
         module = Module(self._root, TOOLS[own.tool].suffixes)
-        backends = (backend_of(stack, module, {}) for stack in self._stacks if stack.path == own.path)
+        backends = (
+            backend_of(stack, module, {}) for stack in self._stacks if stack.path == own.path
+        )
         paths = (settings.get("path", "") for kind, settings in backends if kind == "local")
         return {real_path(self._root / path) for path in paths if path.isprintable()}
 

@@ -20,7 +20,9 @@ class Outputs:
     for one job and not for the next, which must not keep the objects from being deployed.
     """
 
-    def __init__(self, configuration: Configuration, values: PlanValues, changes: Sequence[Planned]) -> None:
+    def __init__(
+        self, configuration: Configuration, values: PlanValues, changes: Sequence[Planned]
+    ) -> None:
         self._configuration, self._values = configuration, values
         self.on_row: list[Planned] = []
         self.beside_row: dict[str, str] = {}

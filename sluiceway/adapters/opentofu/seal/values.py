@@ -5,7 +5,13 @@ from collections.abc import Iterable, Iterator
 from typing import Any
 
 from sluiceway.adapters.json_trees import Tree, child, keys, mapping, text
-from sluiceway.adapters.opentofu.code.configuration import INSTANCE_KEY, Index, Node, Reference, attribute_path
+from sluiceway.adapters.opentofu.code.configuration import (
+    INSTANCE_KEY,
+    Index,
+    Node,
+    Reference,
+    attribute_path,
+)
 from sluiceway.adapters.opentofu.plan.changes import managed
 from sluiceway.adapters.opentofu.plan.secrets import prior_resources
 from sluiceway.adapters.opentofu.plan.unstated import node_of
@@ -16,16 +22,22 @@ class PlanValues:
     """Looks up values in a plan."""
 
     def __init__(self, plan: Tree) -> None:
-        self.variables = {name: child(entry, "value") for name, entry in mapping(plan.get("variables")).items()}
+        self.variables = {
+            name: child(entry, "value") for name, entry in mapping(plan.get("variables")).items()
+        }
         self._instances: dict[str, list[Tree]] = {}
         for instance in prior_resources(plan):
             if not instance.get("deposed_key"):
-                self._instances.setdefault(INSTANCE_KEY.sub("", text(instance.get("address"))), []).append(instance)
+                self._instances.setdefault(
+                    INSTANCE_KEY.sub("", text(instance.get("address"))), []
+                ).append(instance)
         self._drift: dict[Node, list[Tree]] = {}
         for entry in managed(plan, "resource_drift"):
             self._drift.setdefault(node_of(entry), []).append(mapping(entry.get("change")))
 
-    def read_by(self, reads: Iterable[Reference], names: frozenset[str] = frozenset()) -> dict[str, Any]:
+    def read_by(
+        self, reads: Iterable[Reference], names: frozenset[str] = frozenset()
+    ) -> dict[str, Any]:
         """Return what ``reads`` select, by instance and path, without who is calling.
 
         Of an object only named attributes count: as a whole it may have some that change by the minute. If it is
@@ -57,7 +69,11 @@ class PlanValues:
 
     def changed_in_refresh(self, read: Reference) -> set[str]:
         """Return the attributes that ``read`` selects and for which the refresh found another value."""
-        paths = {path[:1] for _, path in self._selections(read)} if read.target in self._drift else set()
+        paths = (
+            {path[:1] for _, path in self._selections(read)}
+            if read.target in self._drift
+            else set()
+        )
         changed = set[str]()
         for change in self._drift.get(read.target, ()):
             before, after = mapping(change.get("before")), mapping(change.get("after"))
@@ -74,8 +90,15 @@ class PlanValues:
 
     def _selections(self, read: Reference) -> Iterator[tuple[Tree, tuple[str, ...]]]:
         for instance in self._instances.get(read.target.address, ()):
-            is_splat_of_map = type(instance.get("index")) is str and read.steps[:1] == (Index.SPLAT,)
-            yield instance, () if is_splat_of_map else attribute_path(read.steps, has_instances="index" in instance)
+            is_splat_of_map = type(instance.get("index")) is str and read.steps[:1] == (
+                Index.SPLAT,
+            )
+            yield (
+                instance,
+                ()
+                if is_splat_of_map
+                else attribute_path(read.steps, has_instances="index" in instance),
+            )
 
 
 def _select(value: Any, path: tuple[str, ...]) -> tuple[tuple[str, ...], Any]:
