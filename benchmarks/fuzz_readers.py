@@ -16,6 +16,7 @@ from pathlib import Path
 from typing import Any
 
 from recorder.writing import dump
+from sluiceway.adapters.errors import Unreadable
 from sluiceway.adapters.helm import errors as helm_failures
 from sluiceway.adapters.helm import manifests, release
 from sluiceway.adapters.helm.chart import charts, semver
@@ -37,7 +38,6 @@ from sluiceway.adapters.pulumi import projects
 from sluiceway.adapters.pulumi.events import Stream
 from sluiceway.adapters.pulumi.properties import Secrets
 from sluiceway.adapters.pulumi.state import Config, State, secrets_of_state
-from sluiceway.adapters.unreadable import Unreadable
 from sluiceway.config import git_ignore, reading
 from sluiceway.model.reasons import Reason
 from sluiceway.model.stacks import Stack

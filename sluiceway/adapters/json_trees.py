@@ -4,7 +4,7 @@ import json
 from collections.abc import Iterator
 from typing import Any
 
-from sluiceway.adapters.unreadable import Unreadable
+from sluiceway.adapters.errors import Unreadable
 from sluiceway.model.trees import Float
 
 DEEPEST = 200

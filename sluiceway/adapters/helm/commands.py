@@ -8,7 +8,7 @@ from sluiceway.adapters.helm.destination import CONTEXT_VARIABLE
 from sluiceway.adapters.helm.target import Target
 from sluiceway.adapters.kubernetes.errors.quoted_values import QuotedValues
 from sluiceway.adapters.kubernetes.secrets import QUOTES
-from sluiceway.adapters.kubernetes.tool_versions import dotted
+from sluiceway.adapters.versions import dotted
 from sluiceway.processes import Command
 
 OLDEST_HELM = (3, 18, 0)

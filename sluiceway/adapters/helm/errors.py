@@ -16,8 +16,8 @@ from sluiceway.adapters.kubernetes.errors import conflicts
 from sluiceway.adapters.kubernetes.errors.table import LOGIN_FAILED, NAME, ErrorTables, Match
 from sluiceway.adapters.kubernetes.helm_ownership import hand_over
 from sluiceway.adapters.kubernetes.objects import LiveObject
-from sluiceway.adapters.kubernetes.tool_versions import dotted
 from sluiceway.adapters.kubernetes.wording import listed
+from sluiceway.adapters.versions import dotted
 from sluiceway.model.reasons import Reason
 from sluiceway.processes import Outcome
 

@@ -5,6 +5,7 @@ from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from typing import Any, Literal, NamedTuple
 
+from sluiceway.adapters.errors import Unreadable
 from sluiceway.adapters.helm.errors import FILE
 from sluiceway.adapters.kubernetes import goyaml, helm_ownership
 from sluiceway.adapters.kubernetes.objects import (
@@ -17,7 +18,6 @@ from sluiceway.adapters.kubernetes.objects import (
     text,
 )
 from sluiceway.adapters.kubernetes.secrets import from_base64, values_of_secret
-from sluiceway.adapters.unreadable import Unreadable
 from sluiceway.model.reasons import Reason, unreadable
 
 HOOK, HOOK_DELETE, POLICY = "helm.sh/hook", "helm.sh/hook-delete-policy", helm_ownership.POLICY

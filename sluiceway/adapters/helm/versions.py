@@ -6,7 +6,7 @@ from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.helm import commands
 from sluiceway.adapters.helm.errors import failed, how_to_install, no_plugin
-from sluiceway.adapters.kubernetes.tool_versions import Version, dotted, read
+from sluiceway.adapters.versions import Version, dotted, read
 from sluiceway.model.reasons import Reason
 from sluiceway.processes import Outcome, Runner
 

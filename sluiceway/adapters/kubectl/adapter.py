@@ -5,6 +5,7 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
+from sluiceway.adapters import versions as tool_versions
 from sluiceway.adapters.base import (
     FileProblem,
     JobSteps,
@@ -18,7 +19,7 @@ from sluiceway.adapters.kubectl import commands
 from sluiceway.adapters.kubectl.commands import waits
 from sluiceway.adapters.kubectl.errors import failed
 from sluiceway.adapters.kubectl.manifests import paths
-from sluiceway.adapters.kubernetes import kubeconfig, tool_versions
+from sluiceway.adapters.kubernetes import kubeconfig
 from sluiceway.adapters.kubernetes.objects import mapping, text
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import CannotCheck, Deployed, DriftFound, Failure, ToolDiff

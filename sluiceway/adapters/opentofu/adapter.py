@@ -22,8 +22,8 @@ _Result = TypeVar("_Result")
 
 def _result_of(step: Callable[[], _Result]) -> _Result | Failure:
     """Run a step, and return the failure that it raises as a value."""
+    from sluiceway.adapters.errors import Unreadable
     from sluiceway.adapters.opentofu.errors import StepFailed
-    from sluiceway.adapters.unreadable import Unreadable
 
     try:
         return step()

@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from sluiceway.adapters.base import Plan, Workplace
+from sluiceway.adapters.errors import Unreadable
 from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.input_files import FILES_CHANGED
 from sluiceway.adapters.opentofu.errors import StepFailed, failure, left_behind
@@ -14,7 +15,6 @@ from sluiceway.adapters.opentofu.reporting import report_diagnostics
 from sluiceway.adapters.opentofu.row import preview_of
 from sluiceway.adapters.opentofu.saved_plan import SavedPlan
 from sluiceway.adapters.private_files import PLAN_CHANGED, digest_of
-from sluiceway.adapters.unreadable import Unreadable
 from sluiceway.model.changes import Change
 from sluiceway.model.order import by_code_unit
 from sluiceway.model.reasons import Reason

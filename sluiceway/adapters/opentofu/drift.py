@@ -5,12 +5,12 @@ from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from typing import Any
 
+from sluiceway.adapters.errors import UnknownStep
 from sluiceway.adapters.json_trees import Tree, canonical, child
 from sluiceway.adapters.opentofu.plan.attributes import Changed, Sides, changed
 from sluiceway.adapters.opentofu.plan.changes import Planned, edit, managed, named, steps_of
 from sluiceway.adapters.opentofu.plan.unstated import node_of, unknown_arguments
 from sluiceway.adapters.opentofu.planning import PlanRun
-from sluiceway.adapters.unreadable import UnknownStep
 from sluiceway.model.changes import Change
 from sluiceway.model.order import naturally, sorted_unique
 from sluiceway.model.paths import Path

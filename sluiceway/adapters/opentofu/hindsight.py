@@ -4,13 +4,13 @@ from collections.abc import Iterator
 from dataclasses import replace
 from typing import Any
 
+from sluiceway.adapters.errors import Unreadable
 from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.json_trees import Tree, child, loaded, mapping
 from sluiceway.adapters.lazy import lazy
 from sluiceway.adapters.opentofu.commands import Commands
 from sluiceway.adapters.opentofu.plan.secrets import state_secrets
 from sluiceway.adapters.opentofu.tools import json_of
-from sluiceway.adapters.unreadable import Unreadable
 from sluiceway.processes import Command
 
 _SCHEMAS = {"resource": "resource_schemas", "data": "data_source_schemas"}

@@ -5,6 +5,7 @@ from contextlib import contextmanager
 from dataclasses import dataclass, field, replace
 
 from sluiceway.adapters.base import Workplace
+from sluiceway.adapters.errors import Unreadable
 from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.json_trees import Tree, loaded, text
 from sluiceway.adapters.lazy import lazy
@@ -20,7 +21,6 @@ from sluiceway.adapters.opentofu.reporting import report_diagnostics
 from sluiceway.adapters.opentofu.saved_plan import changes_a_provider
 from sluiceway.adapters.opentofu.tools import json_of
 from sluiceway.adapters.private_files import digest_of, new_file
-from sluiceway.adapters.unreadable import Unreadable
 from sluiceway.model.results import Failure
 
 

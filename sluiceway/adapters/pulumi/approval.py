@@ -7,6 +7,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from sluiceway.adapters.base import Workplace
+from sluiceway.adapters.errors import Unreadable
 from sluiceway.adapters.input_files import digest_of_files
 from sluiceway.adapters.json_trees import canonical, child, loaded, mapping, text
 from sluiceway.adapters.pulumi.changes import DYNAMIC_CODE, Planned
@@ -20,7 +21,6 @@ from sluiceway.adapters.pulumi.properties import SIGNATURE, is_hidden, is_marked
 from sluiceway.adapters.pulumi.random_names import RandomNames
 from sluiceway.adapters.pulumi.resource_options import ResourceOptions
 from sluiceway.adapters.pulumi.unstated import Unstated, find_unstated
-from sluiceway.adapters.unreadable import Unreadable
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.text import listed
 

@@ -5,11 +5,11 @@ from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, S
 from dataclasses import dataclass, field, replace
 from typing import NamedTuple
 
+from sluiceway.adapters.errors import UnknownStep, Unreadable
 from sluiceway.adapters.json_trees import Tree, child, items, mapping, text
 from sluiceway.adapters.pulumi.events import Step, is_provider, type_and_name
 from sluiceway.adapters.pulumi.properties import Secrets, has_unknown, marks, surely_differ
 from sluiceway.adapters.pulumi.resource_options import TRIGGER, ResourceOptions
-from sluiceway.adapters.unreadable import UnknownStep, Unreadable
 from sluiceway.model.changes import Change, Edit, EditOp, Op, ShownValue, Tracking
 from sluiceway.model.order import naturally, sorted_unique
 from sluiceway.model.paths import Path, write_path

@@ -6,6 +6,7 @@ from pathlib import Path
 from typing import Any
 
 from sluiceway.adapters.base import Workplace
+from sluiceway.adapters.errors import Unreadable
 from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.json_trees import Tree, child, loaded, text
 from sluiceway.adapters.private_files import new_file
@@ -13,7 +14,6 @@ from sluiceway.adapters.pulumi import commands
 from sluiceway.adapters.pulumi.properties import is_marked, nodes
 from sluiceway.adapters.pulumi.stack_file import encryption_settings
 from sluiceway.adapters.pulumi.state import outputs_of_state
-from sluiceway.adapters.unreadable import Unreadable
 
 
 def decrypt(place: Workplace, stack_file: Path, trees: Mapping[str, Tree]) -> dict[str, Tree]:

@@ -5,6 +5,7 @@ from dataclasses import replace
 from functools import partial
 
 from sluiceway.adapters.base import Plan, Workplace
+from sluiceway.adapters.errors import Unreadable
 from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.input_files import FILES_CHANGED
 from sluiceway.adapters.private_files import PLAN_CHANGED, digest_of
@@ -16,7 +17,6 @@ from sluiceway.adapters.pulumi.preview import Reading, read_preview
 from sluiceway.adapters.pulumi.properties import Secrets
 from sluiceway.adapters.pulumi.saved_plan import cannot_hold, outputs_differ, spared
 from sluiceway.adapters.pulumi.state import State, how_to_settle
-from sluiceway.adapters.unreadable import Unreadable
 from sluiceway.model.order import by_code_unit, sorted_unique
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Deployed, Failure

@@ -3,12 +3,12 @@
 from collections.abc import Iterator, Sequence
 
 from sluiceway.adapters.base import Preview, Workplace
+from sluiceway.adapters.errors import UnknownStep, Unreadable
 from sluiceway.adapters.pulumi import commands
 from sluiceway.adapters.pulumi.changes import lines_of, named, with_lines
 from sluiceway.adapters.pulumi.events import Step, is_provider
 from sluiceway.adapters.pulumi.preview import Reading, StackPreview, heard, preview_of, read_preview
 from sluiceway.adapters.pulumi.properties import Secrets
-from sluiceway.adapters.unreadable import UnknownStep, Unreadable
 from sluiceway.model.changes import Change, sort_changes
 from sluiceway.model.results import CannotCheck, DriftFound, Failure
 

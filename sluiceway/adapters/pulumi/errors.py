@@ -5,6 +5,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from sluiceway.adapters.base import Workplace
+from sluiceway.adapters.errors import Unreadable
 from sluiceway.adapters.exits import not_exited, succeeded, unexplained
 from sluiceway.adapters.json_trees import mapping
 from sluiceway.adapters.known_errors import known_errors
@@ -12,7 +13,6 @@ from sluiceway.adapters.pulumi import commands
 from sluiceway.adapters.pulumi.events import Diagnostic, Stream
 from sluiceway.adapters.pulumi.properties import Secrets
 from sluiceway.adapters.pulumi.state import secrets_of_state
-from sluiceway.adapters.unreadable import Unreadable
 from sluiceway.model.results import Failure
 from sluiceway.processes import Command, Outcome
 

@@ -3,8 +3,8 @@
 from collections import Counter
 from dataclasses import dataclass, field, replace
 
+from sluiceway.adapters.errors import Unreadable
 from sluiceway.adapters.json_trees import Tree, loaded, mapping, text
-from sluiceway.adapters.unreadable import Unreadable
 
 SECRET = "1b47061264138c4ac30d75fd1eb44270"  # noqa: S105 - the signature of one
 """What marks a map that stands for a secret."""

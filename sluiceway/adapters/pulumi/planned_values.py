@@ -5,6 +5,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 from sluiceway.adapters.base import Workplace
+from sluiceway.adapters.errors import Unreadable
 from sluiceway.adapters.json_trees import Tree, child, items, loaded, mapping, text
 from sluiceway.adapters.pulumi.decryption import decrypt, stack_outputs
 from sluiceway.adapters.pulumi.events import Step, is_provider
@@ -15,7 +16,6 @@ from sluiceway.adapters.pulumi.properties import (
     marks,
     surely_differ,
 )
-from sluiceway.adapters.unreadable import Unreadable
 
 _PLAN = "the saved plan"
 

@@ -7,6 +7,7 @@ from pathlib import Path
 from typing import Self
 
 from sluiceway.adapters.base import Preview, Workplace
+from sluiceway.adapters.errors import Unreadable
 from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.private_files import digest_of, new_file
 from sluiceway.adapters.pulumi import commands
@@ -24,7 +25,6 @@ from sluiceway.adapters.pulumi.resource_options import ResourceOptions
 from sluiceway.adapters.pulumi.saved_plan import leave_file_assets_open, leave_open
 from sluiceway.adapters.pulumi.stack_file import encrypted_with_sops, private_copy
 from sluiceway.adapters.pulumi.state import Config, State
-from sluiceway.adapters.unreadable import Unreadable
 from sluiceway.model.changes import Change, Diff, sort_changes
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure, ToolDiff

@@ -9,9 +9,9 @@ from typing import Any, NamedTuple
 
 import yaml
 
+from sluiceway.adapters.errors import Unreadable
 from sluiceway.adapters.json_trees import DEEPEST, child, keys, loaded
 from sluiceway.adapters.pulumi.events import SECRET, Step
-from sluiceway.adapters.unreadable import Unreadable
 from sluiceway.job_log.masking import Concealed
 from sluiceway.model.paths import Path, Segment
 from sluiceway.model.trees import MISSING, at_path

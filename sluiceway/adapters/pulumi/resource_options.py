@@ -7,10 +7,10 @@ has written them. Pulumi reports no change for them.
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
+from sluiceway.adapters.errors import Unreadable
 from sluiceway.adapters.json_trees import Tree, canonical, child, items, loaded, mapping, text
 from sluiceway.adapters.pulumi.events import Step
 from sluiceway.adapters.pulumi.properties import is_withheld
-from sluiceway.adapters.unreadable import Unreadable
 from sluiceway.model.changes import EditOp
 
 TRIGGER = "replacementTrigger"

@@ -6,12 +6,12 @@ from collections.abc import Iterable, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
+from sluiceway.adapters.errors import Unreadable
 from sluiceway.adapters.json_trees import Tree, child, mapping
 from sluiceway.adapters.pulumi.changes import DELETED_FIRST, Planned
 from sluiceway.adapters.pulumi.events import Step, Stream
 from sluiceway.adapters.pulumi.properties import UNKNOWN, holds_resource
 from sluiceway.adapters.pulumi.unstated import assets_without_hash
-from sluiceway.adapters.unreadable import Unreadable
 from sluiceway.model.reasons import Reason
 
 _NOT_NEEDED = re.compile(r"expected resource operations for (.+) but none were seen\s*", re.DOTALL)

@@ -5,12 +5,12 @@ from pathlib import Path
 
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.encrypted_files import encrypted_among
+from sluiceway.adapters.errors import Unreadable
 from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.json_trees import loaded, text
 from sluiceway.adapters.private_files import new_file
 from sluiceway.adapters.pulumi import commands
 from sluiceway.adapters.pulumi.projects import Project, content_of, read_mapping
-from sluiceway.adapters.unreadable import Unreadable
 from sluiceway.model.reasons import Reason
 from sluiceway.model.stacks import Stack
 

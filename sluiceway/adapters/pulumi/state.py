@@ -4,11 +4,11 @@ import hashlib
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 
+from sluiceway.adapters.errors import Unreadable
 from sluiceway.adapters.json_trees import Tree, child, items, loaded, mapping, text
 from sluiceway.adapters.pulumi.events import ROOT_TYPE, is_provider, type_and_name
 from sluiceway.adapters.pulumi.properties import is_marked, marks, nodes, texts
 from sluiceway.adapters.pulumi.resource_options import TRIGGER, options_of
-from sluiceway.adapters.unreadable import Unreadable
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.rows import Footprint
 from sluiceway.model.text import listed

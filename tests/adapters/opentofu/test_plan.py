@@ -4,10 +4,10 @@ import json
 
 import pytest
 
+from sluiceway.adapters.errors import UnknownStep, Unreadable
 from sluiceway.adapters.json_trees import loaded
 from sluiceway.adapters.opentofu.plan.changes import planned_changes
 from sluiceway.adapters.opentofu.plan.secrets import Secrets
-from sluiceway.adapters.unreadable import UnknownStep, Unreadable
 
 
 def planned(before, after, actions=("update",), **more):

@@ -4,13 +4,13 @@ import json
 
 import pytest
 
+from sluiceway.adapters.errors import Unreadable
 from sluiceway.adapters.pulumi.commands import SECRET_TRIGGER_PANIC
 from sluiceway.adapters.pulumi.events import Stream
 from sluiceway.adapters.pulumi.preview import OPTIONS_UNSEEN
 from sluiceway.adapters.pulumi.printout import Printout
 from sluiceway.adapters.pulumi.properties import EXPORTED, UNKNOWN
 from sluiceway.adapters.pulumi.resource_options import ResourceOptions
-from sluiceway.adapters.unreadable import Unreadable
 from sluiceway.processes.protocol import APPENDED
 from tests.adapters.pulumi.stand_in import (
     MARKED,

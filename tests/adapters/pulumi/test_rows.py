@@ -4,11 +4,11 @@ import json
 
 import pytest
 
+from sluiceway.adapters.errors import Unreadable
 from sluiceway.adapters.pulumi.changes import Hidden, planned, with_values
 from sluiceway.adapters.pulumi.events import Stream
 from sluiceway.adapters.pulumi.properties import EXPORTED, UNKNOWN, Secrets
 from sluiceway.adapters.pulumi.resource_options import ResourceOptions
-from sluiceway.adapters.unreadable import Unreadable
 from sluiceway.model.paths import write_path
 from tests.adapters.pulumi.stand_in import (
     MARKED,

@@ -5,11 +5,11 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 from typing import Any
 
+from sluiceway.adapters.errors import Unreadable
 from sluiceway.adapters.kubectl.cluster.diff_sides import load_sides, load_whole
 from sluiceway.adapters.kubernetes import goyaml
 from sluiceway.adapters.kubernetes.object_changes import differing
 from sluiceway.adapters.kubernetes.objects import LiveObject
-from sluiceway.adapters.unreadable import Unreadable
 from sluiceway.model.paths import Path
 
 _HUNK = re.compile(r"@@ -(\d+)(?:,(\d+))? \+(\d+)(?:,(\d+))? @@")

@@ -5,10 +5,10 @@ from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field, replace
 from typing import Any
 
+from sluiceway.adapters.errors import UnknownStep, Unreadable
 from sluiceway.adapters.json_trees import Tree, canonical, child, holds_true, mapping, text
 from sluiceway.adapters.opentofu.plan.attributes import Changed, Sides, changed, replace_paths
 from sluiceway.adapters.opentofu.plan.secrets import ObjectSecrets, Secrets
-from sluiceway.adapters.unreadable import UnknownStep, Unreadable
 from sluiceway.model.changes import Change, Edit, EditOp, Op, ShownValue, Tracking
 from sluiceway.model.order import naturally, sorted_unique
 from sluiceway.model.paths import Path, write_path

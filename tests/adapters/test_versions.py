@@ -1,6 +1,6 @@
 import pytest
 
-from sluiceway.adapters.kubernetes.tool_versions import dotted, read
+from sluiceway.adapters.versions import dotted, read
 
 FLOOR = (3, 18, 0)
 
