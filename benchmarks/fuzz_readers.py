@@ -16,7 +16,7 @@ from pathlib import Path
 from typing import Any
 
 from recorder.writing import dump
-from sluiceway.adapters.errors import Unreadable
+from sluiceway.adapters.errors import UnreadableOutput
 from sluiceway.adapters.helm import errors as helm_failures
 from sluiceway.adapters.helm import manifests, release
 from sluiceway.adapters.helm.chart import charts, semver
@@ -140,7 +140,7 @@ def _pulumi_events(data: bytes) -> Iterator[str]:
         for it in pulumi_changes.planned(stream.closed, secrets):
             pulumi_changes.with_values(it, secrets, lambda _path: True, lambda _value: False)
         stream.check_whole()
-    except Unreadable as error:
+    except UnreadableOutput as error:
         yield error.expected
 
 
@@ -148,7 +148,7 @@ def _pulumi_state(data: bytes) -> Iterator[str]:
     for read in (State.of, Config.of, lambda printed: list(secrets_of_state(printed))):
         try:
             read(data)
-        except Unreadable as error:
+        except UnreadableOutput as error:
             yield from _texts(error)
 
 

@@ -4,7 +4,7 @@ import json
 from collections.abc import Iterator
 from typing import Any
 
-from sluiceway.adapters.errors import Unreadable
+from sluiceway.adapters.errors import UnreadableOutput
 from sluiceway.model.trees import Float
 
 DEEPEST = 200
@@ -15,7 +15,7 @@ Tree = dict[str, Any]
 
 def loaded(printed: bytes | str, place: str) -> Tree:
     """Return the object that a command printed. Each number is a :class:`Float`: no two become one by rounding."""
-    too_deep = Unreadable(place, f"JSON that is nested at most {DEEPEST} levels deep")
+    too_deep = UnreadableOutput(place, f"JSON that is nested at most {DEEPEST} levels deep")
     try:
         tree = json.loads(printed, parse_int=Float, parse_float=Float)
     except ValueError:
@@ -23,7 +23,7 @@ def loaded(printed: bytes | str, place: str) -> Tree:
     except RecursionError:
         raise too_deep from None
     if not isinstance(tree, dict):
-        raise Unreadable(place, "one JSON object")
+        raise UnreadableOutput(place, "one JSON object")
     level: list[Any] = [tree]
     for _ in range(DEEPEST):
         level = [

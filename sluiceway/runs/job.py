@@ -226,7 +226,10 @@ class Job:
             self.open_private() as private,
             self.open_runner(stacks[0], minutes, private) as runner,
         ):
-            if tool not in self._unfit_tools and not isinstance(adapter, ChecksVersionInPreview):
+            checks_later = (
+                isinstance(adapter, ChecksVersionInPreview) and adapter.checks_version_in_preview
+            )
+            if tool not in self._unfit_tools and not checks_later:
                 self._unfit_tools[tool] = adapter.check_version(runner, self.root)
             reason = self._unfit_tools.get(tool)
             return self.prepare(stacks, runner) if reason is None else Failure(reason)

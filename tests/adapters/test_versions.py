@@ -1,6 +1,6 @@
 import pytest
 
-from sluiceway.adapters.versions import dotted, read
+from sluiceway.adapters.versions import format_version, parse_version
 
 FLOOR = (3, 18, 0)
 
@@ -22,19 +22,19 @@ FLOOR = (3, 18, 0)
     ],
 )
 def test_a_version_against_a_floor(written: str, older: bool) -> None:
-    version = read(written)
+    version = parse_version(written)
     assert version is not None
-    assert (version.written, version.older_than(FLOOR)) == (written, older)
+    assert (version.text, version.is_older_than(FLOOR)) == (written, older)
 
 
 @pytest.mark.parametrize(
     "written", ["", "v3", "v3.18", "v3.18.x", "3.18.0\n", " 3.18.0", "vv3.18.0", "v3.18.0-", "latest"]
 )
 def test_what_is_no_version(written: str) -> None:
-    assert read(written) is None
+    assert parse_version(written) is None
 
 
 def test_the_major_version_and_a_floor_as_it_is_written() -> None:
-    version = read("v4.3.0")
+    version = parse_version("v4.3.0")
     assert version is not None
-    assert (version.major, dotted(FLOOR)) == (4, "3.18.0")
+    assert (version.major, format_version(FLOOR)) == (4, "3.18.0")

@@ -1,5 +1,7 @@
 from dataclasses import replace
 
+import pytest
+
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
 from sluiceway.model.stacks import Destination
@@ -16,6 +18,15 @@ def test_each_tool_is_checked_once_and_its_stacks_prepared_together(world: World
     assert one.asked[:2] == ["version one", "prepare a c"]
     assert two.asked[:2] == ["version two", "prepare b"]
     assert sum("version" in step for step in one.asked + two.asked) == 2
+
+
+@pytest.mark.parametrize("in_preview", [False, True])
+def test_the_job_checks_the_version_unless_the_preview_does(world: World, in_preview: bool) -> None:
+    adapter = FakeAdapter("one")
+    adapter.checks_version_in_preview = in_preview
+    given = [stack("a", tool="one")]
+    preview_stack(world.job([adapter], given), given[0])
+    assert ("version one" in adapter.asked) is not in_preview
 
 
 def test_a_tool_no_stack_at_hand_needs_is_not_asked(world: World) -> None:

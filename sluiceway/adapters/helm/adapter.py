@@ -5,7 +5,8 @@ from pathlib import Path
 from typing import Any
 
 from sluiceway.adapters.base import FileProblem, JobSteps, Plan, Preview, Proposal, Workplace
-from sluiceway.model.reasons import Reason
+from sluiceway.adapters.builtin import BuiltInAdapter, expect_type
+from sluiceway.adapters.errors import returns_failure
 from sluiceway.model.results import CannotCheck, Deployed, DriftFound, Failure, ToolDiff
 from sluiceway.model.show_values import USUAL
 from sluiceway.model.stacks import Destination, Stack
@@ -15,7 +16,7 @@ from sluiceway.processes import Runner
 # ruff: noqa: PLC0415
 
 
-class HelmAdapter:
+class HelmAdapter(BuiltInAdapter):
     """``tool: helm``. It knows the world through the Runner and the stack's directory only."""
 
     tool = "helm"
@@ -45,15 +46,10 @@ class HelmAdapter:
 
         return [*as_problems(in_stack(stack, root)), *contradictions(stack)]
 
-    def check_version(self, runner: Runner, root: Path) -> Reason | None:
-        """Return why helm can't be used, or None. Only ``drift`` and ``tool_diff`` need the diff plugin."""
+    def require_version(self, runner: Runner, root: Path) -> None:
         from sluiceway.adapters.helm import versions
 
-        return versions.check(runner, root)
-
-    def prepare(self, stacks: Sequence[Stack], root: Path, runner: Runner) -> dict[str, Failure]:  # noqa: ARG002
-        """Do nothing: what charts need is made by :meth:`build`, outside of the checkout."""
-        return {}
+        versions.require_helm(runner, root)
 
     def build(
         self, stacks: Sequence[Stack], root: Path, runner: Runner, private: Path
@@ -63,31 +59,34 @@ class HelmAdapter:
 
         return build.build(stacks, root, runner, private)
 
+    @returns_failure
     def preview(self, place: Workplace, *, keep: bool = False) -> Preview | Failure:
         """Return what a deploy would change of what helm stored for the release."""
         from sluiceway.adapters.helm.preview.row import preview
 
         return preview(place, keep=keep)
 
+    @returns_failure
     def drift(self, place: Workplace, preview: Preview) -> DriftFound | CannotCheck | Failure:
         """Return what was changed outside the code."""
         from sluiceway.adapters.helm import versions
         from sluiceway.adapters.helm.drift import drift
         from sluiceway.adapters.helm.preview.row import HelmPreview
 
-        if not isinstance(preview, HelmPreview):
-            raise TypeError("a preview of another adapter")
-        reason = versions.check_plugin(place)
-        return Failure(reason) if reason else drift(place, preview)
+        preview = expect_type(preview, HelmPreview)
+        versions.require_plugin(place)
+        return drift(place, preview)
 
+    @returns_failure
     def tool_diff(self, place: Workplace) -> ToolDiff | Failure:
         """Show the diff plugin's own diff."""
         from sluiceway.adapters.helm import versions
         from sluiceway.adapters.helm.tool_diff import tool_diff
 
-        reason = versions.check_plugin(place)
-        return Failure(reason) if reason else tool_diff(place)
+        versions.require_plugin(place)
+        return tool_diff(place)
 
+    @returns_failure
     def deploy(
         self, place: Workplace, plan: Plan, *, repair_drift: bool = False
     ) -> Deployed | Failure:
@@ -95,28 +94,27 @@ class HelmAdapter:
         from sluiceway.adapters.helm.deploy.upgrade import deploy
         from sluiceway.adapters.helm.preview.plan import HelmPlan
 
-        if not isinstance(plan, HelmPlan):
-            raise TypeError("a plan of another adapter")
+        plan = expect_type(plan, HelmPlan)
         return deploy(place, plan, repair_drift=repair_drift)
 
+    @returns_failure
     def wait(self, place: Workplace, plan: Plan) -> Deployed | Failure:
         """Wait for a release in sync as after its upgrade, unless ``wait`` is off."""
         from sluiceway.adapters.helm.client import HelmClient
         from sluiceway.adapters.helm.deploy.waiting import patience_of, wait_for
         from sluiceway.adapters.helm.preview.plan import HelmPlan
 
-        if not isinstance(plan, HelmPlan):
-            raise TypeError("a plan of another adapter")
+        plan = expect_type(plan, HelmPlan)
         client = HelmClient.at(place)
         return wait_for(client, plan, patience_of(client))
 
+    @returns_failure
     def chance(self, place: Workplace, plan: Plan) -> Failure | None:
         """Return a failure if the chart renders something else than a moment ago, or None."""
         from sluiceway.adapters.helm.deploy.preflight import chance
         from sluiceway.adapters.helm.preview.plan import HelmPlan
 
-        if not isinstance(plan, HelmPlan):
-            raise TypeError("a plan of another adapter")
+        plan = expect_type(plan, HelmPlan)
         return chance(place, plan)
 
     def destination(
@@ -127,6 +125,7 @@ class HelmAdapter:
 
         return destination(stack, root, environment)
 
+    @returns_failure
     def list_objects(self, place: Workplace) -> Sequence[str] | Failure:
         """Return the addresses of what the chart renders."""
         from sluiceway.adapters.helm.preview.other_stacks import list_objects

@@ -8,7 +8,7 @@ from sluiceway.adapters.helm.destination import CONTEXT_VARIABLE
 from sluiceway.adapters.helm.target import Target
 from sluiceway.adapters.kubernetes.errors.quoted_values import QuotedValues
 from sluiceway.adapters.kubernetes.secrets import QUOTES
-from sluiceway.adapters.versions import dotted
+from sluiceway.adapters.versions import format_version
 from sluiceway.processes import Command
 
 OLDEST_HELM = (3, 18, 0)
@@ -20,9 +20,7 @@ PLUGIN_NAME = "helm diff plugin"
 SOUND_HELM = (3, 18, 5)
 """An older helm is served with a warning."""
 
-INSTALL = (
-    f"helm plugin install https://github.com/databus23/helm-diff --version v{dotted(OLDEST_PLUGIN)}"
-)
+INSTALL = f"helm plugin install https://github.com/databus23/helm-diff --version v{format_version(OLDEST_PLUGIN)}"
 UNSIGNED = "--verify=false"
 """Helm 4 asks for a plugin's signature, and a git repository has none. Helm 3 doesn't know the flag."""
 

@@ -17,7 +17,7 @@ from sluiceway.adapters.kubernetes.errors.table import LOGIN_FAILED, NAME, Error
 from sluiceway.adapters.kubernetes.helm_ownership import hand_over
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.adapters.kubernetes.wording import listed
-from sluiceway.adapters.versions import dotted
+from sluiceway.adapters.versions import format_version
 from sluiceway.model.reasons import Reason
 from sluiceway.processes import Outcome
 
@@ -143,7 +143,7 @@ def no_plugin(outcome: Outcome, major: int | None = None) -> Reason | None:
         "tool-missing",
         f"{commands.PLUGIN_NAME} can't be started: {cause}",
         f"Run {how_to_install(major)}; helm looks for it in HELM_PLUGINS.",
-        names={"tool": commands.PLUGIN_NAME, "needed": dotted(commands.OLDEST_PLUGIN)},
+        names={"tool": commands.PLUGIN_NAME, "needed": format_version(commands.OLDEST_PLUGIN)},
     )
 
 

@@ -5,7 +5,7 @@ from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from typing import Any, Literal, NamedTuple
 
-from sluiceway.adapters.errors import Unreadable
+from sluiceway.adapters.errors import UnreadableOutput
 from sluiceway.adapters.helm.errors import FILE
 from sluiceway.adapters.kubernetes import goyaml, helm_ownership
 from sluiceway.adapters.kubernetes.objects import (
@@ -43,7 +43,7 @@ _SEPARATOR = re.compile(r"^---[^\n]*\n?", re.MULTILINE)
 _NOTHING = re.compile(r"(?:[ \t\r\n\x85\u2028\u2029]++|#[^\r\n\x85\u2028\u2029]*+)*+")
 
 
-class UnreadableManifest(Unreadable):
+class UnreadableManifest(UnreadableOutput):
     """A document that is no YAML of an object. ``place`` names it; nothing of its text is carried."""
 
 

@@ -3,48 +3,75 @@
 from pathlib import Path
 
 from sluiceway.adapters.base import Workplace
+from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.helm import commands
 from sluiceway.adapters.helm.errors import failed, how_to_install, no_plugin
-from sluiceway.adapters.versions import Version, dotted, read
-from sluiceway.model.reasons import Reason
+from sluiceway.adapters.versions import (
+    ToolVersion,
+    VersionRequirement,
+    format_version,
+    parse_version,
+)
 from sluiceway.processes import Outcome, Runner
 
 _API_VERSION_FIX = (4, 1, 1)
-KEEPS_ON_NEW_API_VERSION = f"v{dotted(_API_VERSION_FIX)}"
+KEEPS_ON_NEW_API_VERSION = f"v{format_version(_API_VERSION_FIX)}"
 """Before this, Helm 4 took an object in another apiVersion for a new one, and deleted the old one after the update."""
 
+_REQUIRED_HELM = VersionRequirement(
+    tool="helm",
+    minimum=commands.OLDEST_HELM,
+    prefix="v",
+    expected_output=f"one like v{format_version(commands.OLDEST_HELM)}",
+    check_hint="Check that the helm on PATH is helm",
+    upgrade_hint="Install a newer helm.",
+    names={"tool": "helm"},
+)
 
-def check(runner: Runner, root: Path) -> Reason | None:
-    """Return why helm can't be used, or None: it can't be started, prints no version, or is too old."""
-    return unfit(runner.run(commands.helm_version(root)))
+
+def require_helm(runner: Runner, root: Path) -> None:
+    check_helm_version(runner.run(commands.helm_version(root)))
 
 
-def check_plugin(place: Workplace) -> Reason | None:
-    """Return why the diff plugin can't be used, or None. Stacks with the same environment ask once."""
+def check_helm_version(outcome: Outcome) -> None:
+    """Raise `StepFailed` unless `helm version` printed a supported version."""
+    if outcome.ended != "exited":
+        raise StepFailed(failed(outcome, "helm version"))
+    _REQUIRED_HELM.check(_version(outcome), outcome.exit_code)
+
+
+def require_plugin(place: Workplace) -> None:
+    """Raise `StepFailed` if the diff plugin is unusable. Stacks with one environment ask once."""
     command = commands.plugin_version(place.root)
     if command.argv in place.shared:
-        return None
+        return
     outcome = place.runner.run(command)
     is_unrecorded = outcome.replayed and succeeded(outcome) and not outcome.stdout
-    if is_unrecorded or _unfit_plugin(outcome, None) is None:
-        place.shared[command.argv] = True
-        return None
-    helm = place.runner.run(commands.helm_version(place.root))  # the install command depends on it
-    return _unfit_plugin(outcome, _version(helm))
-
-
-def unfit(outcome: Outcome) -> Reason | None:
-    """Return why the helm that printed its version can't be used, or None."""
-    if outcome.ended != "exited":
-        return failed(outcome, "helm version")
     version = _version(outcome)
-    needed = f"v{dotted(commands.OLDEST_HELM)}"
-    if version is None:
-        return _unreadable("helm", needed, "Check that the helm on PATH is helm", outcome)
-    if version.older_than(commands.OLDEST_HELM):
-        return _too_old("helm", version, needed, "Install a newer helm.")
-    return None
+    if is_unrecorded or (version and not version.is_older_than(commands.OLDEST_PLUGIN)):
+        place.shared[command.argv] = True
+        return
+
+    # The command that installs the plugin depends on helm's major version.
+    helm_version = _version(place.runner.run(commands.helm_version(place.root)))
+    helm_major = helm_version.major if helm_version else None
+    if outcome.ended != "exited":
+        raise StepFailed(failed(outcome, "helm diff version"))
+    if version is None and (reason := no_plugin(outcome, helm_major)):
+        raise StepFailed(reason)
+    _required_plugin(helm_major).check(version, outcome.exit_code)
+
+
+def _required_plugin(helm_major: int | None) -> VersionRequirement:
+    return VersionRequirement(
+        tool=commands.PLUGIN_NAME,
+        minimum=commands.OLDEST_PLUGIN,
+        expected_output=f"one like {format_version(commands.OLDEST_PLUGIN)}",
+        check_hint="Check that HELM_PLUGINS holds databus23/helm-diff",
+        upgrade_hint=f"Run `helm plugin uninstall diff`, then {how_to_install(helm_major)}.",
+        names={"tool": commands.PLUGIN_NAME},
+    )
 
 
 def is_helm_3(outcome: Outcome) -> bool:
@@ -59,10 +86,10 @@ def deleting_on_new_api_version(outcome: Outcome) -> str | None:
     if (
         version is None
         or version.major != _API_VERSION_FIX[0]
-        or not version.older_than(_API_VERSION_FIX)
+        or not version.is_older_than(_API_VERSION_FIX)
     ):
         return None
-    return f"v{dotted(version.numbers)}"
+    return f"v{format_version(version.numbers)}"
 
 
 def warning(outcome: Outcome) -> str:
@@ -73,56 +100,17 @@ def warning(outcome: Outcome) -> str:
             f"Install {KEEPS_ON_NEW_API_VERSION} or newer."
         )
     version = _version(outcome)
-    if version is None or not version.older_than(commands.SOUND_HELM):
+    if version is None or not version.is_older_than(commands.SOUND_HELM):
         return ""
     fault = (
         "renders some charts wrongly: it takes the number 0 in values for true"
         if version.numbers == (3, 18, 0)
         else "has known security faults in reading charts"
     )
-    return f"warning: helm v{dotted(version.numbers)} {fault}. Install v{dotted(commands.SOUND_HELM)} or newer."
+    return f"warning: helm v{format_version(version.numbers)} {fault}. Install v{format_version(commands.SOUND_HELM)} or newer."  # noqa: E501
 
 
-def _unfit_plugin(outcome: Outcome, helm: Version | None) -> Reason | None:
-    version, major = _version(outcome), helm.major if helm else None
-    needed = dotted(commands.OLDEST_PLUGIN)
-    if version is None:
-        if outcome.ended != "exited":
-            return failed(outcome, "helm diff version")
-        if missing := no_plugin(outcome, major):
-            return missing
-        return _unreadable(
-            commands.PLUGIN_NAME,
-            needed,
-            "Check that HELM_PLUGINS holds databus23/helm-diff",
-            outcome,
-        )
-    if version.older_than(commands.OLDEST_PLUGIN):
-        fix = f"Run `helm plugin uninstall diff`, then {how_to_install(major)}."
-        return _too_old(commands.PLUGIN_NAME, version, needed, fix)
-    return None
-
-
-def _version(outcome: Outcome) -> Version | None:
+def _version(outcome: Outcome) -> ToolVersion | None:
     if outcome.ended != "exited" or outcome.exit_code != 0:
         return None
-    return read(outcome.stdout.decode("utf-8", "replace").strip())
-
-
-def _unreadable(tool: str, needed: str, check_that: str, outcome: Outcome) -> Reason:
-    return Reason(
-        "unreadable-output",
-        f"{tool} prints no version: expected one like {needed}",
-        f"{check_that}, {needed} or newer.",
-        exit_code=outcome.exit_code,
-        names={"tool": tool, "needed": needed},
-    )
-
-
-def _too_old(tool: str, version: Version, needed: str, fix: str) -> Reason:
-    return Reason(
-        "tool-too-old",
-        f"{tool} {version.written} is too old: {needed} or newer is needed",
-        fix,
-        names={"tool": tool, "found": version.written, "needed": needed},
-    )
+    return parse_version(outcome.stdout.decode("utf-8", "replace").strip())

@@ -5,7 +5,6 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
-from sluiceway.adapters import versions as tool_versions
 from sluiceway.adapters.base import (
     FileProblem,
     JobSteps,
@@ -15,13 +14,17 @@ from sluiceway.adapters.base import (
     Workplace,
     working_directory,
 )
+from sluiceway.adapters.builtin import BuiltInAdapter, expect_type
+from sluiceway.adapters.errors import StepFailed, returns_failure
 from sluiceway.adapters.kubectl import commands
 from sluiceway.adapters.kubectl.commands import waits
 from sluiceway.adapters.kubectl.errors import failed
 from sluiceway.adapters.kubectl.manifests import paths
 from sluiceway.adapters.kubernetes import kubeconfig
-from sluiceway.adapters.kubernetes.objects import mapping, text
-from sluiceway.model.reasons import Reason
+from sluiceway.adapters.versions import (
+    VersionRequirement,
+    parse_version,
+)
 from sluiceway.model.results import CannotCheck, Deployed, DriftFound, Failure, ToolDiff
 from sluiceway.model.show_values import USUAL
 from sluiceway.model.stacks import Destination, Stack
@@ -30,8 +33,15 @@ from sluiceway.processes import Outcome, Runner
 # Each step loads what it needs when it is called: start-up is part of every preview.
 # ruff: noqa: PLC0415
 
-FLOOR = (1, 34, 0)
-"""The oldest kubectl that is served: the oldest Kubernetes release line still patched on 2026-09-22."""
+# The minimum is the oldest Kubernetes release line that was still patched on 2026-09-22.
+_REQUIRED_VERSION = VersionRequirement(
+    tool="kubectl",
+    minimum=(1, 34, 0),
+    prefix="v",
+    expected_output="clientVersion.gitVersion",
+    check_hint="Check that the kubectl on PATH is kubectl",
+    upgrade_hint="Install a newer kubectl.",
+)
 
 _INSTALL = """\
 # The runner's kubectl is used. It must be within one minor version of the cluster; to name one:
@@ -40,7 +50,7 @@ _INSTALL = """\
 """
 
 
-class KubectlAdapter:
+class KubectlAdapter(BuiltInAdapter):
     """``tool: kubectl``. It knows the world through the Runner and the stack's files only."""
 
     tool = "kubectl"
@@ -73,17 +83,13 @@ class KubectlAdapter:
             in_files(root / stack.path, root, recursive=commands.Target.of(stack).recursive)
         )
 
-    def check_version(self, runner: Runner, root: Path) -> Reason | None:
-        """Return why kubectl can't be used, or None: it can't be started, prints no version, or is too old."""
+    def require_version(self, runner: Runner, root: Path) -> None:
         running = runner.start(commands.version(root))
         import sluiceway.adapters.kubectl.preview.row  # noqa: F401 - loaded while kubectl starts, needed right after
 
-        return _version_problem(running.wait())
+        _check_version_output(running.wait())
 
-    def prepare(self, stacks: Sequence[Stack], root: Path, runner: Runner) -> dict[str, Failure]:  # noqa: ARG002
-        """Prepare nothing: kubectl needs nothing that several stacks share."""
-        return {}
-
+    @returns_failure
     def preview(self, place: Workplace, *, keep: bool = False) -> Preview | Failure:
         """Return what a deploy would change."""
         from sluiceway.adapters.kubectl.preview.row import preview
@@ -94,16 +100,19 @@ class KubectlAdapter:
 
         return once_webhooks_answer(place, lambda: preview(place, keep=True))
 
+    @returns_failure
     def drift(self, place: Workplace, preview: Preview) -> DriftFound | CannotCheck | Failure:  # noqa: ARG002
         """Return which changes came from outside the code: the preview has read all that tells."""
         return preview.drift
 
+    @returns_failure
     def tool_diff(self, place: Workplace) -> ToolDiff | Failure:
         """Show kubectl's own diff of the set, with the job's own diff program."""
         from sluiceway.adapters.kubectl.preview.tool_diff import tool_diff
 
         return tool_diff(place)
 
+    @returns_failure
     def deploy(
         self,
         place: Workplace,
@@ -115,10 +124,10 @@ class KubectlAdapter:
         from sluiceway.adapters.kubectl.deploy import deploy
         from sluiceway.adapters.kubectl.plan import KubectlPlan
 
-        if not isinstance(plan, KubectlPlan):
-            raise TypeError("a plan of another adapter")
+        plan = expect_type(plan, KubectlPlan)
         return deploy(place, plan)
 
+    @returns_failure
     def wait(self, place: Workplace, plan: Plan) -> Deployed | Failure:
         """Wait until the workloads of a stack in sync run, if it waits."""
         if not waits(place):
@@ -126,8 +135,7 @@ class KubectlAdapter:
         from sluiceway.adapters.kubectl.plan import KubectlPlan
         from sluiceway.adapters.kubectl.waiting import wait_in_sync
 
-        if not isinstance(plan, KubectlPlan):
-            raise TypeError("a plan of another adapter")
+        plan = expect_type(plan, KubectlPlan)
         return wait_in_sync(place, plan)
 
     def destination(
@@ -138,6 +146,7 @@ class KubectlAdapter:
             stack.options.get("context"), environment, working_directory(stack, root)
         )
 
+    @returns_failure
     def list_objects(self, place: Workplace) -> Sequence[str] | Failure:
         """Return the addresses of the manifests."""
         from sluiceway.adapters.kubectl.pruning.other_stacks import list_objects
@@ -167,29 +176,11 @@ class KubectlAdapter:
         return reads(stack, root)
 
 
-def _version_problem(outcome: Outcome) -> Reason | None:
+def _check_version_output(outcome: Outcome) -> None:
     if outcome.ended != "exited":
-        return failed(outcome, "kubectl version")
+        raise StepFailed(failed(outcome, "kubectl version"))
     try:
-        written = text(
-            mapping(mapping(json.loads(outcome.stdout)).get("clientVersion")).get("gitVersion")
-        )
-    except (ValueError, RecursionError):
-        written = ""
-    found, floor = tool_versions.read(written), f"v{tool_versions.dotted(FLOOR)}"
-    if found is None:
-        return Reason(
-            "unreadable-output",
-            "kubectl prints no version: expected clientVersion.gitVersion",
-            f"Check that the kubectl on PATH is kubectl, {floor} or newer.",
-            exit_code=outcome.exit_code,
-            names={"needed": floor},
-        )
-    if found.older_than(FLOOR):
-        return Reason(
-            "tool-too-old",
-            f"kubectl {written} is too old: {floor} or newer is needed",
-            "Install a newer kubectl.",
-            names={"found": written, "needed": floor},
-        )
-    return None
+        git_version = json.loads(outcome.stdout)["clientVersion"]["gitVersion"]
+    except (ValueError, LookupError, TypeError, RecursionError):
+        git_version = None
+    _REQUIRED_VERSION.check(parse_version(git_version), outcome.exit_code)

@@ -1,12 +1,14 @@
 """The adapter for root modules, with OpenTofu or Terraform."""
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
+from contextlib import AbstractContextManager
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any
 
 from sluiceway.adapters.base import FileProblem, JobSteps, Plan, Preview, Proposal, Workplace
+from sluiceway.adapters.builtin import BuiltInAdapter
+from sluiceway.adapters.errors import amend_failure, returns_failure
 from sluiceway.adapters.opentofu.tools import TOOLS
-from sluiceway.model.reasons import Reason
 from sluiceway.model.results import CannotCheck, Deployed, DriftFound, Failure, ToolDiff
 from sluiceway.model.stacks import Destination, Stack
 from sluiceway.processes import Runner
@@ -17,30 +19,8 @@ if TYPE_CHECKING:
 # Each step loads what it needs when it is called: start-up is part of every preview.
 # ruff: noqa: PLC0415, ARG002
 
-_Result = TypeVar("_Result")
 
-
-def _result_of(step: Callable[[], _Result]) -> _Result | Failure:
-    """Run a step, and return the failure that it raises as a value."""
-    from sluiceway.adapters.errors import Unreadable
-    from sluiceway.adapters.opentofu.errors import StepFailed
-
-    try:
-        return step()
-    except StepFailed as error:
-        return error.failure
-    except Unreadable as error:
-        return Failure(error.reason)
-
-
-def _explained(place: Workplace, result: _Result | Failure) -> _Result | Failure:
-    """Add the settings that a partial backend lacks to a failure of ``init``."""
-    from sluiceway.adapters.opentofu.code.states import with_missing_settings
-
-    return with_missing_settings(place, result) if isinstance(result, Failure) else result
-
-
-class OpenTofuAdapter:
+class OpenTofuAdapter(BuiltInAdapter):
     """``tool: opentofu`` or ``tool: terraform``. The two differ in little more than the program's name."""
 
     def __init__(self, tool: str) -> None:
@@ -89,17 +69,12 @@ class OpenTofuAdapter:
             *warnings(stack, root, environment),
         ]
 
-    def check_version(self, runner: Runner, root: Path) -> Reason | None:
-        """Return why the tool can't be used, or None: it can't be started, prints no version, or is too old."""
+    def require_version(self, runner: Runner, root: Path) -> None:
         tool = TOOLS[self.tool]
         running = runner.start(tool.version_command(root))
         import sluiceway.adapters.opentofu.preview  # noqa: F401 - loaded while the tool starts, needed right after
 
-        return tool.version_problem(running.wait())
-
-    def prepare(self, stacks: Sequence[Stack], root: Path, runner: Runner) -> dict[str, Failure]:
-        """Prepare nothing here: ``init`` needs each stack's own environment and time limit, and holds up no other."""
-        return {}
+        tool.check_version_output(running.wait())
 
     def build(
         self,
@@ -113,24 +88,30 @@ class OpenTofuAdapter:
         lasting.mkdir(parents=True, exist_ok=True)
         return {stack.id: lasting for stack in stacks}
 
+    @returns_failure
     def preview(self, place: Workplace, *, keep: bool = False) -> Preview | Failure:
         """Return what a deploy would change. No object is read if the code equals the state."""
         from sluiceway.adapters.opentofu.preview import preview
 
-        return _explained(place, _result_of(lambda: preview(place, keep=keep)))
+        with _explain_partial_backend(place):
+            return preview(place, keep=keep)
 
+    @returns_failure
     def drift(self, place: Workplace, preview: Preview) -> DriftFound | CannotCheck | Failure:
         """Return what a refreshing plan would put back, and that plan's preview in the place of ``preview``."""
         from sluiceway.adapters.opentofu.preview import drift
 
-        return _result_of(lambda: drift(place, preview))
+        return drift(place, preview)
 
+    @returns_failure
     def tool_diff(self, place: Workplace) -> ToolDiff | Failure:
         """Show the plan as the tool writes it for a person."""
         from sluiceway.adapters.opentofu.preview import tool_diff
 
-        return _explained(place, _result_of(lambda: tool_diff(place)))
+        with _explain_partial_backend(place):
+            return tool_diff(place)
 
+    @returns_failure
     def deploy(
         self,
         place: Workplace,
@@ -141,8 +122,9 @@ class OpenTofuAdapter:
         """Apply exactly ``plan``. It has refreshed, so it also repairs."""
         from sluiceway.adapters.opentofu.deploy import deploy
 
-        return _result_of(lambda: deploy(place, plan))
+        return deploy(place, plan)
 
+    @returns_failure
     def chance(self, place: Workplace, plan: Plan) -> Failure | None:
         """Plan once more, and name an object that the code states otherwise each time."""
         from sluiceway.adapters.opentofu.deploy import chance
@@ -184,3 +166,10 @@ class OpenTofuAdapter:
         from sluiceway.adapters.opentofu.recording import rules
 
         return rules(TOOLS[self.tool])
+
+
+def _explain_partial_backend(place: Workplace) -> AbstractContextManager[None]:
+    """Add the settings that a partial backend lacks to a failure of `init`."""
+    from sluiceway.adapters.opentofu.code.states import with_missing_settings
+
+    return amend_failure(lambda failure: with_missing_settings(place, failure))

@@ -12,8 +12,11 @@ from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.opentofu.code.modules import Module
 from sluiceway.adapters.opentofu.code.states import backend_arguments, workspace_of
 from sluiceway.adapters.opentofu.code.variables import flags_in
-from sluiceway.adapters.opentofu.tools import ALWAYS, LOGGING, TOOLS, release
+from sluiceway.adapters.opentofu.tools import ALWAYS, LOGGING, TOOLS
 from sluiceway.adapters.private_files import temporary_files_in
+from sluiceway.adapters.versions import (
+    parse_version,
+)
 from sluiceway.model.reasons import Reason
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import Command
@@ -121,7 +124,10 @@ class Commands:
 
     def show(self, file: Path, version: object, *, as_text: bool = False) -> Command:
         """Return the ``show`` of a saved plan, for the ``version`` of the tool that made it."""
-        takes = self.tool.program == "tofu" or (release(version) or ()) >= _SHOW_TAKES_VARIABLES
+        parsed = parse_version(version)
+        takes = self.tool.program == "tofu" or bool(
+            parsed and parsed.numbers >= _SHOW_TAKES_VARIABLES
+        )
         flags = ("-no-color" if as_text else "-json", *(self._variables if takes else ()))
         command = replace(self._command("show", *flags, str(file), file=file), shown=as_text)
         return self._only_variables(command, takes=takes)

@@ -4,10 +4,11 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from sluiceway.adapters.base import Plan, Workplace
-from sluiceway.adapters.errors import Unreadable
+from sluiceway.adapters.builtin import expect_type
+from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.input_files import FILES_CHANGED
-from sluiceway.adapters.opentofu.errors import StepFailed, failure, left_behind
+from sluiceway.adapters.opentofu.errors import failure, left_behind
 from sluiceway.adapters.opentofu.initialising import ReadyStack, initialised
 from sluiceway.adapters.opentofu.messages import Heard
 from sluiceway.adapters.opentofu.planning import planning
@@ -34,7 +35,7 @@ _CUT_SHORT = (
 
 def deploy(place: Workplace, plan: Plan) -> Deployed | Failure:
     """Apply exactly ``plan``, in the workspace and with the var files that it was made with."""
-    saved = _own(plan)
+    saved = expect_type(plan, SavedPlan)
     if not saved.refreshed:  # of a stack that is in sync
         return Deployed()
     with initialised(place) as ready:
@@ -70,12 +71,6 @@ def _apply(ready: ReadyStack, saved: SavedPlan) -> Deployed | Failure:
     )
 
 
-def _own(plan: Plan | None) -> SavedPlan:
-    if not isinstance(plan, SavedPlan):
-        raise TypeError("a plan of another adapter")
-    return plan
-
-
 def _done(finished: Sequence[tuple[str, str]], changes: Sequence[Change]) -> Iterator[str]:
     """Yield what the tool reported, by address. A planned update may have turned out to be none."""
     # The tool reports a deposed object, and each invocation of an action, without what tells it from the others.
@@ -104,14 +99,14 @@ def _unfinished(addresses: list[str]) -> Iterator[str]:
 
 def chance(place: Workplace, plan: Plan) -> Failure | None:
     """Plan once more, and return why no approval can hold if that states something else."""
-    first = _own(plan)
+    first = expect_type(plan, SavedPlan)
     try:
         with planning(place) as planner:
             modules = planner.ready.commands.modules
             if any("plantimestamp" in text for module in modules for text in module.files.values()):
                 place.next_second()
-            second = _own(preview_of(planner.refreshing_again()).plan)
-    except (StepFailed, Unreadable):
+            second = expect_type(preview_of(planner.refreshing_again()).plan, SavedPlan)
+    except StepFailed:
         return None
     before, after = {**first.stated, **first.inputs}, {**second.stated, **second.inputs}
     name = next((name for name, value in before.items() if after.get(name, value) != value), None)

@@ -15,14 +15,6 @@ _PREAMBLE = "encountered problems during initiali"
 """Terraform's ``init`` announces the errors in the code with one more."""
 
 
-class StepFailed(Exception):
-    """Ends the work on a stack. The adapter returns ``failure``."""
-
-    def __init__(self, failure: Failure) -> None:
-        super().__init__()
-        self.failure = failure
-
-
 def failure(command: Command, outcome: Outcome, said: Sequence[Diagnostic] = ()) -> Failure:
     """Return why ``command`` did not end well. ``said`` are the diagnostics on its stdout."""
     program, does = command.argv[:2]

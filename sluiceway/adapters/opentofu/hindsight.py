@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 from typing import Any
 
-from sluiceway.adapters.errors import Unreadable
+from sluiceway.adapters.errors import UnreadableOutput
 from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.json_trees import Tree, child, loaded, mapping
 from sluiceway.adapters.lazy import lazy
@@ -57,7 +57,7 @@ class Hindsight:
         try:
             # a stack without a state prints nothing
             return loaded(json_of(outcome).strip() or b"{}", "stdout")
-        except Unreadable:
+        except UnreadableOutput:
             return None
 
 

@@ -8,12 +8,13 @@ from contextlib import contextmanager
 from dataclasses import dataclass, replace
 
 from sluiceway.adapters.base import Workplace
+from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.opentofu.code import states
 from sluiceway.adapters.opentofu.code.modules import text_of
 from sluiceway.adapters.opentofu.code.variables import encrypted_settings, known_values
 from sluiceway.adapters.opentofu.commands import NO_SUCH_WORKSPACE, Commands
-from sluiceway.adapters.opentofu.errors import StepFailed, failure
+from sluiceway.adapters.opentofu.errors import failure
 from sluiceway.adapters.opentofu.installation.lock_file import LockFile, selections_in
 from sluiceway.adapters.opentofu.installation.modules import (
     keep_fetched_modules,

@@ -5,12 +5,12 @@ from contextlib import contextmanager
 from dataclasses import dataclass, field, replace
 
 from sluiceway.adapters.base import Workplace
-from sluiceway.adapters.errors import Unreadable
+from sluiceway.adapters.errors import StepFailed, UnreadableOutput
 from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.json_trees import Tree, loaded, text
 from sluiceway.adapters.lazy import lazy
 from sluiceway.adapters.opentofu.code.configuration import Configuration
-from sluiceway.adapters.opentofu.errors import StepFailed, failure
+from sluiceway.adapters.opentofu.errors import failure
 from sluiceway.adapters.opentofu.initialising import ReadyStack, initialised
 from sluiceway.adapters.opentofu.installation.modules import load_configuration
 from sluiceway.adapters.opentofu.messages import Heard
@@ -21,7 +21,7 @@ from sluiceway.adapters.opentofu.reporting import report_diagnostics
 from sluiceway.adapters.opentofu.saved_plan import changes_a_provider
 from sluiceway.adapters.opentofu.tools import json_of
 from sluiceway.adapters.private_files import digest_of, new_file
-from sluiceway.model.results import Failure
+from sluiceway.processes import Command, Outcome
 
 
 @dataclass(frozen=True, slots=True)
@@ -50,15 +50,20 @@ class PlanRun:
         commands = self.ready.commands
         command = commands.plan(self.file, self.heard.take, refresh=self.refreshed, lock=self._lock)
         outcome = self.ready.place.runner.run(command)
-        reason = None if self.heard.version is None else commands.tool.unfit(self.heard.version)
-        # A plan that failed may have written half a file, which `show` would print without a word.
-        if reason or not succeeded(outcome):
+        try:
+            self._check_outcome(command, outcome)
+        except StepFailed:
             if not is_quiet:
                 report_diagnostics(self.ready, self.heard.diagnostics, shown=False)
-            raise StepFailed(
-                Failure(reason) if reason else failure(command, outcome, self.heard.diagnostics)
-            )
+            raise
         self.digest, self.replayed = digest_of(self.file), outcome.replayed
+
+    def _check_outcome(self, command: Command, outcome: Outcome) -> None:
+        if self.heard.version is not None:
+            self.ready.commands.tool.check_version(self.heard.version)
+        # A plan that failed may have written half a file, which `show` would print without a word.
+        if not succeeded(outcome):
+            raise StepFailed(failure(command, outcome, self.heard.diagnostics))
 
     @lazy
     def reading(self) -> Reading:
@@ -67,12 +72,9 @@ class PlanRun:
             return Reading({}, Secrets({}), [])
         try:
             return self._show()
-        except Unreadable as error:
-            failed = Failure(error.reason)
-        except StepFailed as error:
-            failed = error.failure
-        report_diagnostics(self.ready, self.heard.diagnostics, shown=False)
-        raise StepFailed(failed)
+        except StepFailed:
+            report_diagnostics(self.ready, self.heard.diagnostics, shown=False)
+            raise
 
     def report(self) -> None:
         """Write the plan's warnings to the job log. They may quote secrets, which only its content tells."""
@@ -96,22 +98,21 @@ class PlanRun:
         secrets = Secrets(tree)
         place.conceal(secrets.texts)
         _check_whole(tree)
-        if reason := commands.tool.unfit(tree.get("terraform_version")):
-            raise StepFailed(Failure(reason))
+        commands.tool.check_version(tree.get("terraform_version"))
         return Reading(tree, secrets, planned_changes(tree, secrets, place.shows))
 
 
 def _check_whole(plan: Tree) -> None:
-    """Raise :class:`Unreadable` unless this is a whole plan in a format that we know."""
+    """Raise :class:`UnreadableOutput` unless this is a whole plan in a format that we know."""
     if not text(plan.get("format_version")).startswith("1."):
-        raise Unreadable("format_version of the plan", "1.x")
+        raise UnreadableOutput("format_version of the plan", "1.x")
     if plan.get("errored") is not False:
-        raise Unreadable("errored of the plan", "false")
+        raise UnreadableOutput("errored of the plan", "false")
     if plan.get("complete", True) is not True:
-        raise Unreadable("complete of the plan", "true")
+        raise UnreadableOutput("complete of the plan", "true")
     for key in ("deferred_changes", "deferred_action_invocations"):
         if plan.get(key):
-            raise Unreadable(f"{key} of the plan", "none: a part of the plan is put off")
+            raise UnreadableOutput(f"{key} of the plan", "none: a part of the plan is put off")
 
 
 class Planner:

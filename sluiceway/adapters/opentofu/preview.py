@@ -9,9 +9,10 @@ from collections import Counter
 from dataclasses import dataclass, field, replace
 
 from sluiceway.adapters.base import Preview, Workplace
+from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.opentofu.drift import drifted, drifted_inputs, is_only_a_repair
-from sluiceway.adapters.opentofu.errors import StepFailed, failure
+from sluiceway.adapters.opentofu.errors import failure
 from sluiceway.adapters.opentofu.plan.outline import DESTRUCTIVE
 from sluiceway.adapters.opentofu.planning import Planner, PlanRun, planning
 from sluiceway.adapters.opentofu.row import preview_of

@@ -4,9 +4,10 @@ from collections.abc import Mapping
 from dataclasses import replace
 
 from sluiceway.adapters.base import Preview, Workplace
+from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.opentofu.code.states import workspace_of
-from sluiceway.adapters.opentofu.errors import StepFailed, failure
+from sluiceway.adapters.opentofu.errors import failure
 from sluiceway.adapters.opentofu.plan import notes
 from sluiceway.adapters.opentofu.planning import PlanRun
 from sluiceway.adapters.opentofu.saved_plan import SavedPlan, lineage_in, lineage_of

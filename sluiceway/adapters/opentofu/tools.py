@@ -1,12 +1,15 @@
 """The two tools: their programs, their files, and the oldest versions that are served."""
 
 import json
-import re
 from dataclasses import dataclass
 from pathlib import Path
 
+from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.exits import not_exited
-from sluiceway.model.reasons import Reason
+from sluiceway.adapters.versions import (
+    VersionRequirement,
+    parse_version,
+)
 from sluiceway.processes import Command, Outcome
 
 ALWAYS = {"TF_IN_AUTOMATION": "1", "CHECKPOINT_DISABLE": "1"}
@@ -16,8 +19,6 @@ LOGGING = ("TF_LOG*", "TF_TEMP_LOG_PATH")
 """Removed for every command: with these the tools write marked values to stderr, or to a file that stays."""
 
 LOCK_FILE = ".terraform.lock.hcl"
-
-_VERSION = re.compile(r"v?([0-9]{1,9})\.([0-9]{1,9})\.([0-9]{1,9})(?:[-+][0-9A-Za-z.+-]{1,60})?")
 
 
 @dataclass(frozen=True, slots=True)
@@ -35,34 +36,28 @@ class Tool:
             (self.program, "version", "-json"), root, ALWAYS, without=(*LOGGING, "TF_CLI_ARGS*")
         )
 
-    def version_problem(self, outcome: Outcome) -> Reason | None:
-        """Return why the tool that answered :meth:`version_command` so can't be used, or None."""
+    def check_version_output(self, outcome: Outcome) -> None:
+        """Raise `StepFailed` unless `version_command` printed a supported version."""
         if reason := not_exited(outcome, f"{self.program} version", self.program):
-            return reason
+            raise StepFailed(reason)
         try:
-            written = json.loads(json_of(outcome))["terraform_version"]
+            version = json.loads(json_of(outcome))["terraform_version"]
         except (ValueError, LookupError, TypeError, RecursionError):
-            written = None
-        return self.unfit(written)
+            version = None
+        self.check_version(version)
 
-    def unfit(self, written: object) -> Reason | None:
-        """Return why a ``terraform_version``, the key of both tools, is no version that is served; else None."""
-        found, floor = release(written), ".".join(map(str, self.floor))
-        if found is None:
-            return Reason(
-                "unreadable-output",
-                f"{self.program} prints no version: expected terraform_version",
-                f"Check that the {self.program} on PATH is {self.name}, {floor} or newer.",
-                names={"needed": floor},
-            )
-        if found < self.floor:
-            return Reason(
-                "tool-too-old",
-                f"{self.name} {written} is too old: {floor} or newer is needed",
-                f"Install a newer {self.name}. A version manager may pick another one in the stack's directory.",
-                names={"found": str(written), "needed": floor},
-            )
-        return None
+    def check_version(self, terraform_version: object) -> None:
+        """Check the value of `terraform_version`, the key that both tools use in their JSON."""
+        requirement = VersionRequirement(
+            tool=self.name,
+            minimum=self.floor,
+            allows_prerelease=True,
+            expected_output="terraform_version",
+            check_hint=f"Check that the {self.program} on PATH is {self.name}",
+            upgrade_hint=f"Install a newer {self.name}. "
+            "A version manager may pick another one in the stack's directory.",
+        )
+        requirement.check(parse_version(terraform_version))
 
 
 TOOLS = {
@@ -76,9 +71,3 @@ def json_of(outcome: Outcome) -> bytes:
     """Return the JSON on stdout. OpenTofu 1.12 prints warnings about its CLI configuration there first."""
     before, brace, rest = (b"\n" + outcome.stdout).partition(b"\n{")
     return brace + rest if b"Warning: " in before else outcome.stdout
-
-
-def release(written: object) -> tuple[int, ...] | None:
-    """Return the three numbers of a version; None for anything else."""
-    found = _VERSION.fullmatch(written) if isinstance(written, str) else None
-    return tuple(map(int, found.groups())) if found else None

@@ -5,7 +5,8 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from sluiceway.adapters.base import FileProblem, JobSteps, Plan, Preview, Sighting, Workplace
-from sluiceway.model.reasons import Reason
+from sluiceway.adapters.builtin import BuiltInAdapter
+from sluiceway.adapters.errors import returns_failure
 from sluiceway.model.results import CannotCheck, Deployed, DriftFound, Failure, ToolDiff
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import Runner
@@ -17,7 +18,7 @@ if TYPE_CHECKING:
 # ruff: noqa: PLC0415
 
 
-class PulumiAdapter:
+class PulumiAdapter(BuiltInAdapter):
     """``tool: pulumi``. The stack's ``name`` is its name in Pulumi."""
 
     tool = "pulumi"
@@ -79,34 +80,33 @@ class PulumiAdapter:
 
         return reads(stack, root)
 
-    def prepare(self, stacks: Sequence[Stack], root: Path, runner: Runner) -> dict[str, Failure]:  # noqa: ARG002
-        """Prepare nothing: a program's packages are the workflow's to install."""
-        return {}
+    def require_version(self, runner: Runner, root: Path) -> None:
+        from sluiceway.adapters.pulumi.commands import check_version_output, version_command
 
-    def check_version(self, runner: Runner, root: Path) -> Reason | None:
-        """Return why Pulumi can't be used, or None: it can't be started, prints no version, or is too old."""
-        from sluiceway.adapters.pulumi.commands import version_command, version_problem
+        check_version_output(runner.run(version_command(root)))
 
-        return version_problem(runner.run(version_command(root)))
-
+    @returns_failure
     def preview(self, place: Workplace, *, keep: bool = False) -> Preview | Failure:
         """Return what a deploy would change, by the program and the state alone."""
         from sluiceway.adapters.pulumi.preview import preview
 
         return preview(place, keep=keep)
 
+    @returns_failure
     def drift(self, place: Workplace, preview: Preview) -> DriftFound | CannotCheck | Failure:
         """Return what a refresh would find, and then the preview of the repair in the place of ``preview``."""
         from sluiceway.adapters.pulumi.drift import drift
 
         return drift(place, preview)
 
+    @returns_failure
     def tool_diff(self, place: Workplace) -> ToolDiff | Failure:
         """Show the preview as Pulumi writes it for a person."""
         from sluiceway.adapters.pulumi.preview import tool_diff
 
         return tool_diff(place)
 
+    @returns_failure
     def deploy(
         self,
         place: Workplace,
@@ -119,6 +119,7 @@ class PulumiAdapter:
 
         return deploy(place, plan)
 
+    @returns_failure
     def chance(self, place: Workplace, plan: Plan) -> Failure | None:
         """Preview once more, and name a resource that the program states otherwise each time."""
         from sluiceway.adapters.pulumi.deploy import chance

@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from sluiceway.adapters.base import Workplace
-from sluiceway.adapters.errors import Unreadable
+from sluiceway.adapters.errors import UnreadableOutput
 from sluiceway.adapters.input_files import digest_of_files
 from sluiceway.adapters.json_trees import canonical, child, loaded, mapping, text
 from sluiceway.adapters.pulumi.changes import DYNAMIC_CODE, Planned
@@ -239,5 +239,5 @@ def _strings_of_config(value: str) -> list[str]:
         return (
             list(texts(loaded(f'{{"":{value}}}', ""))) if value.startswith(("{", "[")) else [value]
         )
-    except Unreadable:
+    except UnreadableOutput:
         return [value]

@@ -5,7 +5,7 @@ from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, S
 from dataclasses import dataclass, field, replace
 from typing import NamedTuple
 
-from sluiceway.adapters.errors import UnknownStep, Unreadable
+from sluiceway.adapters.errors import UnknownStep, UnreadableOutput
 from sluiceway.adapters.json_trees import Tree, child, items, mapping, text
 from sluiceway.adapters.pulumi.events import Step, is_provider, type_and_name
 from sluiceway.adapters.pulumi.properties import Secrets, has_unknown, marks, surely_differ
@@ -70,7 +70,7 @@ class Hidden:
 
 
 def planned(closed: Sequence[Step], secrets: Secrets, hidden: Hidden) -> list[Planned]:
-    """Return all that a deploy does. Raises :class:`Unreadable`."""
+    """Return all that a deploy does. Raises :class:`UnreadableOutput`."""
     steps, left_over = folded(step for step in closed if not _is_made_by_the_engine(step.urn))
     was_marked: dict[str, set[Path]] = defaultdict(set)
     for step in closed:  # a refresh may have dropped a mark that the state has
@@ -191,7 +191,7 @@ def _resource(
     if unknown := ops - {"create", "update", "replace", "delete", "import"}:
         raise UnknownStep(urn, tuple(sorted(unknown)))
     if len(ops - {"import"}) > 1 or (ops & {"create", "delete"} and "import" in ops):
-        raise Unreadable(urn, "steps that make one change")
+        raise UnreadableOutput(urn, "steps that make one change")
     if "create" in ops:
         return Planned(named(urn, "create"), own["create"], _of_unknowns(own["create"]))
     if "delete" in ops:

@@ -1,17 +1,18 @@
 """Every command line of a stack, the environment that it runs in, and the oldest Pulumi that is served."""
 
-import re
 from collections.abc import Callable
 from dataclasses import replace
 from pathlib import Path
 
 from sluiceway.adapters.base import Workplace
+from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.exits import not_exited
 from sluiceway.adapters.private_files import temporary_files_in
-from sluiceway.model.reasons import Reason
+from sluiceway.adapters.versions import (
+    VersionRequirement,
+    parse_version,
+)
 from sluiceway.processes import Command, Outcome
-
-FLOOR = (3, 229, 0)
 
 _ALWAYS = {"PULUMI_ENABLE_STREAMING_JSON_PREVIEW": "true", "PULUMI_SKIP_UPDATE_CHECK": "true"}
 """With the first, a preview prints its events like a deploy."""
@@ -37,8 +38,13 @@ _NEVER = (
 )
 """The first sets any flag, ``--target`` too. The last writes secrets to a file that stays."""
 
-_VERSION = re.compile(
-    rb"^v?(([0-9]{1,9})\.([0-9]{1,9})\.([0-9]{1,9})(?:[-+][0-9A-Za-z.+-]{1,60})?)\r?$", re.MULTILINE
+_REQUIRED_VERSION = VersionRequirement(
+    tool="Pulumi",
+    minimum=(3, 229, 0),
+    allows_prerelease=True,
+    expected_output="one such as v3.274.1",
+    check_hint="Check that the pulumi on PATH is Pulumi's CLI",
+    upgrade_hint="Install a newer Pulumi.",
 )
 
 
@@ -47,26 +53,13 @@ def version_command(root: Path) -> Command:
     return Command(("pulumi", "version"), root, _ALWAYS, without=_NEVER)
 
 
-def version_problem(outcome: Outcome) -> Reason | None:
-    """Return why the Pulumi that answered :func:`version_command` so can't be used, or None."""
+def check_version_output(outcome: Outcome) -> None:
+    """Raise `StepFailed` unless `version_command` printed a supported version on a line."""
     if reason := not_exited(outcome, "pulumi version", "pulumi"):
-        return reason
-    found, floor = _VERSION.search(outcome.stdout), ".".join(map(str, FLOOR))
-    if found is None:
-        return Reason(
-            "unreadable-output",
-            "pulumi prints no version: expected one such as v3.274.1",
-            f"Check that the pulumi on PATH is Pulumi's CLI, {floor} or newer.",
-            names={"needed": floor},
-        )
-    if tuple(map(int, found.groups()[1:])) < FLOOR:
-        return Reason(
-            "tool-too-old",
-            f"Pulumi {found[1].decode()} is too old: {floor} or newer is needed",
-            "Install a newer Pulumi.",
-            names={"found": found[1].decode(), "needed": floor},
-        )
-    return None
+        raise StepFailed(reason)
+    lines = outcome.stdout.decode("utf-8", "replace").splitlines()
+    versions = (parse_version(line) for line in lines)
+    _REQUIRED_VERSION.check(next((version for version in versions if version), None))
 
 
 def preview(

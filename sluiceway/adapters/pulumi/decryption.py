@@ -6,7 +6,7 @@ from pathlib import Path
 from typing import Any
 
 from sluiceway.adapters.base import Workplace
-from sluiceway.adapters.errors import Unreadable
+from sluiceway.adapters.errors import UnreadableOutput
 from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.json_trees import Tree, child, loaded, text
 from sluiceway.adapters.private_files import new_file
@@ -38,7 +38,7 @@ def decrypt(place: Workplace, stack_file: Path, trees: Mapping[str, Tree]) -> di
             identity: text(child(entries.get(key), "value")) for identity, key in keys.items()
         }
         return {name: _revealed(tree, plaintexts) for name, tree in trees.items()}
-    except Unreadable:
+    except UnreadableOutput:
         return dict(trees)
 
 
@@ -47,7 +47,7 @@ def stack_outputs(place: Workplace, stack: str) -> Tree | None:
     outcome = place.runner.run(commands.export_for_outputs(place, stack))
     try:
         return _revealed(outputs_of_state(outcome.stdout), {}) if succeeded(outcome) else None
-    except Unreadable:
+    except UnreadableOutput:
         return None
 
 

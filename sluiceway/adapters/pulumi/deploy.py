@@ -5,7 +5,8 @@ from dataclasses import replace
 from functools import partial
 
 from sluiceway.adapters.base import Plan, Workplace
-from sluiceway.adapters.errors import Unreadable
+from sluiceway.adapters.builtin import expect_type
+from sluiceway.adapters.errors import UnreadableOutput
 from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.input_files import FILES_CHANGED
 from sluiceway.adapters.private_files import PLAN_CHANGED, digest_of
@@ -46,7 +47,7 @@ _WORDS = {
 
 def deploy(place: Workplace, plan: Plan) -> Deployed | Failure:
     """Run the program again, and let it do only what ``plan`` has."""
-    reading = _own(plan)
+    reading = expect_type(plan, Reading)
     if reading.file and (reason := cannot_hold(reading.planned)):
         return Failure(reason, refused=True)
     if refusal := _refusal(place, reading):
@@ -99,12 +100,6 @@ def _result(
     )
 
 
-def _own(plan: Plan) -> Reading:
-    if not isinstance(plan, Reading):
-        raise TypeError("a plan of another adapter")
-    return plan
-
-
 def _refusal(place: Workplace, reading: Reading) -> Failure | None:
     """Look at the state once more, since a person may have thought for long, and return why nothing is deployed."""
     command = commands.export(place)
@@ -113,7 +108,7 @@ def _refusal(place: Workplace, reading: Reading) -> Failure | None:
         return failure(place, command, outcome)
     try:
         state = State.of(outcome.stdout)
-    except Unreadable as error:
+    except UnreadableOutput as error:
         return Failure(error.reason)
     if state.creating:
         reason = Reason(
@@ -196,7 +191,7 @@ def _cut_short(place: Workplace, outcome: Outcome) -> tuple[str, ...]:
 
 def chance(place: Workplace, plan: Plan) -> Failure | None:
     """Preview once more, and return why no approval can hold if that states something else."""
-    first = _own(plan)
+    first = expect_type(plan, Reading)
     again = read_preview(
         place, place.private / "plan-again", first.context, refresh=first.refreshed
     )

@@ -3,7 +3,8 @@
 from collections.abc import Iterator, Sequence
 
 from sluiceway.adapters.base import Preview, Workplace
-from sluiceway.adapters.errors import UnknownStep, Unreadable
+from sluiceway.adapters.builtin import expect_type
+from sluiceway.adapters.errors import UnknownStep, UnreadableOutput
 from sluiceway.adapters.pulumi import commands
 from sluiceway.adapters.pulumi.changes import lines_of, named, with_lines
 from sluiceway.adapters.pulumi.events import Step, is_provider
@@ -24,8 +25,7 @@ _ALL_GONE = (
 
 def drift(place: Workplace, first: Preview) -> DriftFound | CannotCheck | Failure:
     """Return what changed outside the code. If there is any, the repair's preview takes the place of ``first``."""
-    if not isinstance(first, StackPreview):
-        raise TypeError("a preview of another adapter")
+    first = expect_type(first, StackPreview)
     context = first.reading.context
     if context.project.refreshes_always:
         return _ALWAYS
@@ -46,7 +46,7 @@ def drift(place: Workplace, first: Preview) -> DriftFound | CannotCheck | Failur
             {step.identity: step for step in stream.closed if not step.old.get("external")}.values()
         )
         found = tuple(drifted(steps, secrets))
-    except Unreadable as error:
+    except UnreadableOutput as error:
         return Failure(error.reason)
     if not found:
         return DriftFound()
@@ -65,11 +65,11 @@ def drift(place: Workplace, first: Preview) -> DriftFound | CannotCheck | Failur
 
 
 def drifted(steps: Sequence[Step], secrets: Secrets) -> Iterator[Change]:
-    """Yield the objects that a refresh finds changed or gone. Raises :class:`Unreadable`."""
+    """Yield the objects that a refresh finds changed or gone. Raises :class:`UnreadableOutput`."""
     seen = set()
     for step in steps:
         if step.op == "refresh":
-            raise Unreadable(step.urn, "what the refresh found")
+            raise UnreadableOutput(step.urn, "what the refresh found")
         if step.op not in ("same", "read", "update", "delete"):
             raise UnknownStep(step.urn, (step.op,))
         # An old object that waits to be deleted is on the row as that, whatever became of it.

@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from sluiceway.adapters.base import Workplace
-from sluiceway.adapters.errors import Unreadable
+from sluiceway.adapters.errors import UnreadableOutput
 from sluiceway.adapters.exits import not_exited, succeeded, unexplained
 from sluiceway.adapters.json_trees import mapping
 from sluiceway.adapters.known_errors import known_errors
@@ -33,7 +33,7 @@ def conceal_state(place: Workplace, secrets: Secrets) -> list[str] | None:
     outcome = place.runner.run(commands.export(place, decrypted=True))
     try:
         found = list(secrets_of_state(outcome.stdout))
-    except Unreadable:
+    except UnreadableOutput:
         return None
     place.conceal(found)
     return found if succeeded(outcome) else None

@@ -3,7 +3,7 @@
 from collections import Counter
 from dataclasses import dataclass, field, replace
 
-from sluiceway.adapters.errors import Unreadable
+from sluiceway.adapters.errors import UnreadableOutput
 from sluiceway.adapters.json_trees import Tree, loaded, mapping, text
 
 SECRET = "1b47061264138c4ac30d75fd1eb44270"  # noqa: S105 - the signature of one
@@ -87,7 +87,7 @@ class Stream:
         self._source, self._lines, self._has_events = source, 0, False
         self._before: list[str] = []
         self._summary: Tree | None = None
-        self.fault: Unreadable | None = None
+        self.fault: UnreadableOutput | None = None
         """The first line that could not be read."""
         self._old: dict[tuple[str, str, str], Tree] = {}
         self.begun: list[Step] = []
@@ -113,9 +113,9 @@ class Stream:
         try:
             event = loaded(line, place)
             if not (self._has_events or any(key.endswith("Event") for key in event)):
-                raise Unreadable(place, "an event")  # noqa: TRY301 - handled like any other text
+                raise UnreadableOutput(place, "an event")  # noqa: TRY301 - handled like any other text
             self._take_event(event, place, has_marks=SECRET in line)
-        except Unreadable as error:
+        except UnreadableOutput as error:
             if self._has_events:
                 self.fault = self.fault or error
             else:  # the installers of plugins and policies print there
@@ -140,15 +140,15 @@ class Stream:
             self.diagnostics.append(said)
 
     def check_whole(self) -> None:
-        """Raise :class:`Unreadable` unless the command came to its end, and each change that it counts was read."""
+        """Raise :class:`UnreadableOutput` unless the command came to its end, and each change that it counts was read."""  # noqa: E501
         if self.fault:
             raise self.fault
         if self._summary is None:
-            raise Unreadable(self._source, "events, and a summary among them")
+            raise UnreadableOutput(self._source, "events, and a summary among them")
         if self._summary.get("result", "succeeded") != "succeeded":  # older versions have none
-            raise Unreadable(f"the summary in {self._source}", "the result succeeded")
+            raise UnreadableOutput(f"the summary in {self._source}", "the result succeeded")
         if self._summary.get("maybeCorrupt"):
-            raise Unreadable(f"the summary in {self._source}", "maybeCorrupt: false")
+            raise UnreadableOutput(f"the summary in {self._source}", "maybeCorrupt: false")
         read = Counter(
             op
             for _, op, _ in {step.identity for step in self.closed if not step.is_default_provider}
@@ -156,7 +156,7 @@ class Stream:
         counted = mapping(self._summary.get("resourceChanges"))
         for op in _COUNTED:
             if str(read[op]) != counted.get(op, "0"):
-                raise Unreadable(self._source, f"as many steps to {op} as the summary counts")
+                raise UnreadableOutput(self._source, f"as many steps to {op} as the summary counts")
 
     @property
     def has_summary(self) -> bool:
@@ -175,7 +175,7 @@ def _step(metadata: Tree, place: str, *, has_marks: bool) -> Step:
     op, urn = text(metadata.get("op")), text(metadata.get("urn"))
     old, new = mapping(metadata.get("old")), mapping(metadata.get("new"))
     if not (op and type_and_name(urn)[0] and (old or new)):
-        raise Unreadable(place, "a step with an op, a URN and a state")
+        raise UnreadableOutput(place, "a step with an op, a URN and a state")
     return Step(op, urn, old, new, metadata, has_marks)
 
 

@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 from sluiceway.adapters.base import Workplace
-from sluiceway.adapters.errors import Unreadable
+from sluiceway.adapters.errors import UnreadableOutput
 from sluiceway.adapters.json_trees import Tree, child, items, loaded, mapping, text
 from sluiceway.adapters.pulumi.decryption import decrypt, stack_outputs
 from sluiceway.adapters.pulumi.events import Step, is_provider
@@ -32,12 +32,12 @@ class PlannedValues:
     def read(
         cls, place: Workplace, plan: bytes | None, root: Step | None, stack_file: Path
     ) -> "PlannedValues":
-        """Read and decrypt a plan. Raises :class:`Unreadable`."""
+        """Read and decrypt a plan. Raises :class:`UnreadableOutput`."""
         if plan is None:
             return cls()
         resource_plans = loaded(plan, _PLAN).get("resourcePlans", {})
         if not isinstance(resource_plans, dict):
-            raise Unreadable(_PLAN, "resourcePlans")
+            raise UnreadableOutput(_PLAN, "resourcePlans")
         changed_keys, new_values = {}, {}
         for urn, resource_plan in resource_plans.items():
             if goal := mapping(child(resource_plan, "goal")):

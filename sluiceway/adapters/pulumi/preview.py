@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import Self
 
 from sluiceway.adapters.base import Preview, Workplace
-from sluiceway.adapters.errors import Unreadable
+from sluiceway.adapters.errors import UnreadableOutput
 from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.private_files import digest_of, new_file
 from sluiceway.adapters.pulumi import commands
@@ -142,7 +142,7 @@ def read_preview(
         request.create_files(unless_kept)
         try:
             reading = _run_and_read(place, request, context)
-        except Unreadable as error:
+        except UnreadableOutput as error:
             return Failure(error.reason)
         if isinstance(reading, Reading) and reading.file:
             commands.event_log(plan).unlink()
@@ -185,8 +185,8 @@ def _with_context(place: Workplace, request: _Request) -> tuple[Context, Outcome
     running = None if config_file else place.runner.start(command)
     side_commands = (commands.config(place, config_file), commands.export(place))
     started = [place.runner.start(side_command) for side_command in side_commands]
-    if version and (reason := commands.version_problem(version.wait())):
-        return Failure(reason)
+    if version:
+        commands.check_version_output(version.wait())
     place.shared[_VERSION_FITS] = ""
     outcomes = [process.wait() for process in started]
     config = Config.of(outcomes[0].stdout) if succeeded(outcomes[0]) else None
@@ -216,10 +216,10 @@ def heard(
     config: Config,
     earlier: Sequence[Step] = (),
 ) -> tuple[Stream, Secrets] | Failure:
-    """Return the whole stream of a command that ended well, and relay its diagnostics. Raises :class:`Unreadable`.
+    """Return the whole stream of a command that ended well, and relay its diagnostics. Raises :class:`UnreadableOutput`.
 
     What is marked in the ``earlier`` steps is secret here too.
-    """
+    """  # noqa: E501
     stream = Stream.of(Printout.of(outcome.stdout).events, f"stdout of pulumi {command.argv[1]}")
     secrets = Secrets((*earlier, *stream.begun, *stream.closed), config.secrets)
     tell(place, stream, secrets)

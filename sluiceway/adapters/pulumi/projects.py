@@ -33,7 +33,7 @@ _MOST_NAMED = 8
 
 
 @dataclass(frozen=True, slots=True)
-class Unreadable:
+class UnreadableOutput:
     """Why a file is of no use, and where; line 0 is the file as a whole. Quotes nothing of it."""
 
     problem: str
@@ -46,7 +46,7 @@ class Project:
 
     file: Path
     settings: Mapping[str, Any] = field(default_factory=dict, repr=False)
-    broken: Unreadable | None = None
+    broken: UnreadableOutput | None = None
 
     def text(self, *keys: str) -> str:
         """Return the text below ``keys``; empty where there is none."""
@@ -100,13 +100,13 @@ def read_project(directory: Path) -> Project | None:
     if file is None:
         return None
     settings = read_mapping(file)
-    if isinstance(settings, Unreadable):
+    if isinstance(settings, UnreadableOutput):
         return Project(file, broken=settings)
     project = Project(file, settings)
     return (
         project
         if project.text("name")
-        else Project(file, settings, Unreadable("has no `name`: give it one"))
+        else Project(file, settings, UnreadableOutput("has no `name`: give it one"))
     )
 
 
@@ -122,20 +122,20 @@ def content_of(file: Path) -> bytes:
         return b""
 
 
-def read_mapping(file: Path) -> dict[str, Any] | Unreadable:
+def read_mapping(file: Path) -> dict[str, Any] | UnreadableOutput:
     """Return the mapping in a JSON or YAML file, in YAML with every scalar as a string."""
     try:
         with file.open("rb") as stream:
             data = stream.read(LARGEST + 1)
     except OSError as error:
-        return Unreadable(f"can't be read ({error.strerror}): see who may read it")
+        return UnreadableOutput(f"can't be read ({error.strerror}): see who may read it")
     if len(data) > LARGEST:
-        return Unreadable(f"is larger than {LARGEST >> 20} MiB, and is not read: split it")
+        return UnreadableOutput(f"is larger than {LARGEST >> 20} MiB, and is not read: split it")
     document = _json(data) if file.suffix == ".json" else _yaml(data)
     return (
         document
-        if isinstance(document, (dict, Unreadable))
-        else Unreadable("expected a mapping with a `name`")
+        if isinstance(document, (dict, UnreadableOutput))
+        else UnreadableOutput("expected a mapping with a `name`")
     )
 
 
@@ -143,20 +143,20 @@ def _json(data: bytes) -> Any:
     try:
         return json.loads(data, parse_int=str)
     except json.JSONDecodeError as error:
-        return Unreadable("is not JSON: mend it", error.lineno)
+        return UnreadableOutput("is not JSON: mend it", error.lineno)
     except (ValueError, RecursionError):
-        return Unreadable("is not JSON in UTF-8, or is nested too deep: mend it")
+        return UnreadableOutput("is not JSON in UTF-8, or is nested too deep: mend it")
 
 
 def _yaml(data: bytes) -> Any:
     """Return the first document, which is all that Pulumi reads."""
     try:
         if line := _too_deep(data):
-            return Unreadable(f"is nested more than {DEEPEST} deep: nest it less", line)
+            return UnreadableOutput(f"is nested more than {DEEPEST} deep: nest it less", line)
         document = next(yaml.load_all(data, yaml.CBaseLoader), None)
     except yaml.YAMLError as error:
         cause = cause_of(data.decode("utf-8", "replace"), error)
-        return Unreadable(f"is not YAML: {cause.words}", cause.line)
+        return UnreadableOutput(f"is not YAML: {cause.words}", cause.line)
     if not isinstance(document, dict):
         return document
     merged = document.get("<<")

@@ -9,7 +9,7 @@ from typing import Any, NamedTuple
 
 import yaml
 
-from sluiceway.adapters.errors import Unreadable
+from sluiceway.adapters.errors import UnreadableOutput
 from sluiceway.adapters.json_trees import DEEPEST, child, keys, loaded
 from sluiceway.adapters.pulumi.events import SECRET, Step
 from sluiceway.job_log.masking import Concealed
@@ -187,7 +187,7 @@ class Secrets:
 
 def _values_in(document: str) -> Iterator[str]:
     """Yield the values of a map or list in JSON or YAML, as far as the text is one."""
-    with suppress(Unreadable):
+    with suppress(UnreadableOutput):
         yield from texts(loaded(f'{{"":{document}}}', ""))
         return
     is_value: list[Iterator[bool]] = []

@@ -7,7 +7,7 @@ has written them. Pulumi reports no change for them.
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
-from sluiceway.adapters.errors import Unreadable
+from sluiceway.adapters.errors import UnreadableOutput
 from sluiceway.adapters.json_trees import Tree, canonical, child, items, loaded, mapping, text
 from sluiceway.adapters.pulumi.events import Step
 from sluiceway.adapters.pulumi.properties import is_withheld
@@ -79,7 +79,7 @@ class ResourceOptions:
     def __init__(
         self, stored: Mapping[tuple[str, str], Tree], document: bytes | None, steps: Sequence[Step]
     ) -> None:
-        """Read the document. Raises :class:`Unreadable`."""
+        """Read the document. Raises :class:`UnreadableOutput`."""
         self._stored = stored
         self._declared = {} if document is None else _declared_options(document, steps)
         kept = [step for step in steps if step.old and step.new and step.op != "refresh"]
@@ -160,5 +160,5 @@ def _declared_options(document: bytes, steps: Sequence[Step]) -> dict[str, Tree]
             and step.urn not in declared
             and not step.is_default_provider
         ):
-            raise Unreadable(_DOCUMENT, f"the new state of {step.urn}")
+            raise UnreadableOutput(_DOCUMENT, f"the new state of {step.urn}")
     return declared

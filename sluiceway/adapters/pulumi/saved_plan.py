@@ -6,7 +6,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
-from sluiceway.adapters.errors import Unreadable
+from sluiceway.adapters.errors import UnreadableOutput
 from sluiceway.adapters.json_trees import Tree, child, mapping
 from sluiceway.adapters.pulumi.changes import DELETED_FIRST, Planned
 from sluiceway.adapters.pulumi.events import Step, Stream
@@ -60,7 +60,7 @@ def _read(file: Path) -> Tree:
     try:
         plan: Any = json.loads(file.read_bytes() or "{}")  # a recording leaves it empty
     except (OSError, ValueError, RecursionError):
-        raise Unreadable("the saved plan", "JSON") from None
+        raise UnreadableOutput("the saved plan", "JSON") from None
     return mapping(plan)
 
 

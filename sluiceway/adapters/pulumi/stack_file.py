@@ -5,7 +5,7 @@ from pathlib import Path
 
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.encrypted_files import encrypted_among
-from sluiceway.adapters.errors import Unreadable
+from sluiceway.adapters.errors import UnreadableOutput
 from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.json_trees import loaded, text
 from sluiceway.adapters.private_files import new_file
@@ -54,7 +54,7 @@ def _is_self_managed(place: Workplace, project: Project) -> bool:
         outcome = place.runner.run(commands.whoami(place))
         try:
             url = text(loaded(outcome.stdout, "").get("url")) if succeeded(outcome) else ""
-        except Unreadable:
+        except UnreadableOutput:
             url = ""
         if not url:  # the preview fails for the same reason, and explains it
             return False

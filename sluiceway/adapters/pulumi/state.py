@@ -4,7 +4,7 @@ import hashlib
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 
-from sluiceway.adapters.errors import Unreadable
+from sluiceway.adapters.errors import UnreadableOutput
 from sluiceway.adapters.json_trees import Tree, child, items, loaded, mapping, text
 from sluiceway.adapters.pulumi.events import ROOT_TYPE, is_provider, type_and_name
 from sluiceway.adapters.pulumi.properties import is_marked, marks, nodes, texts
@@ -34,7 +34,7 @@ class State:
 
     @classmethod
     def of(cls, stdout: bytes) -> "State":
-        """Read an export. Raises :class:`Unreadable`."""
+        """Read an export. Raises :class:`UnreadableOutput`."""
         deployment = _deployment(stdout)
         resources = items(deployment.get("resources"))
         objects = {
@@ -102,15 +102,15 @@ def _deployment(stdout: bytes) -> Tree:
     export = loaded(stdout, _EXPORT)
     deployment = export.get("deployment", [])
     if deployment is not None and not isinstance(deployment, dict):
-        raise Unreadable(_EXPORT, "a deployment")
+        raise UnreadableOutput(_EXPORT, "a deployment")
     for name in ("resources", "pending_operations"):
         if not isinstance(mapping(deployment).get(name) or [], list):
-            raise Unreadable(f"{name} in {_EXPORT}", "a list")
+            raise UnreadableOutput(f"{name} in {_EXPORT}", "a list")
     return mapping(deployment)
 
 
 def outputs_of_state(stdout: bytes) -> Tree:
-    """Return the stack's outputs in an export. Raises :class:`Unreadable`."""
+    """Return the stack's outputs in an export. Raises :class:`UnreadableOutput`."""
     for resource in items(_deployment(stdout).get("resources")):
         if type_and_name(text(child(resource, "urn")))[0] == ROOT_TYPE and not child(
             resource, "parent"
@@ -120,7 +120,7 @@ def outputs_of_state(stdout: bytes) -> Tree:
 
 
 def secrets_of_state(stdout: bytes) -> Iterator[str]:
-    """Yield the secrets of a decrypted export. Raises :class:`Unreadable`."""
+    """Yield the secrets of a decrypted export. Raises :class:`UnreadableOutput`."""
     trees = [_deployment(stdout)]
     while trees:
         for _, node in nodes(trees.pop()):
@@ -142,10 +142,10 @@ class Config:
 
     @classmethod
     def of(cls, stdout: bytes) -> "Config":
-        """Read what ``pulumi config`` printed. Raises :class:`Unreadable`."""
+        """Read what ``pulumi config`` printed. Raises :class:`UnreadableOutput`."""
         entries = loaded(stdout, _CONFIG)
         if not all(isinstance(child(entry, "value"), str) for entry in entries.values()):
-            raise Unreadable(_CONFIG, "a value for each key")
+            raise UnreadableOutput(_CONFIG, "a value for each key")
         secret = {key: entry for key, entry in entries.items() if entry.get("secret")}
         return cls(
             {key: entry["value"] for key, entry in entries.items()},

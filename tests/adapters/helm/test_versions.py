@@ -1,6 +1,7 @@
 from pathlib import Path
 
 from sluiceway.adapters.base import Workplace
+from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.helm import versions
 from sluiceway.model.reasons import Reason
 from sluiceway.model.stacks import Stack
@@ -20,7 +21,12 @@ INSTALL = {
 
 def check(helm: Outcome, plugin: Outcome) -> Reason | None:
     runner = Answering({"helm version": helm, "helm diff version": plugin})
-    return versions.check(runner, Path("/repo")) or versions.check_plugin(workplace(runner))
+    try:
+        versions.require_helm(runner, Path("/repo"))
+        versions.require_plugin(workplace(runner))
+    except StepFailed as error:
+        return error.reason
+    return None
 
 
 def workplace(runner: Answering) -> Workplace:
@@ -37,10 +43,11 @@ def of_plugin(version: str) -> Reason | None:
 
 def test_the_plugin_is_asked_only_when_it_is_needed_and_once() -> None:
     runner = Answering({"helm version": printed("v3.18.0"), "helm diff version": printed("3.15.11\n")})
-    assert versions.check(runner, Path("/repo")) is None
+    versions.require_helm(runner, Path("/repo"))
     assert runner.lines == ["helm version --template={{.Version}}"]
     place = workplace(runner)
-    assert (versions.check_plugin(place), versions.check_plugin(place)) == (None, None)
+    versions.require_plugin(place)
+    versions.require_plugin(place)
     assert runner.lines[1:] == ["helm diff version"]
     assert [command.cwd for command in runner.asked] == [Path("/repo")] * 2
     assert runner.asked[1].without == ("HELM_DIFF_*", "HELM_DEBUG")
@@ -137,7 +144,7 @@ def test_a_tool_that_does_not_answer_in_time() -> None:
 )
 def test_the_major_version_decides_the_flags_of_a_deploy(outcome: Outcome, major: int | None) -> None:
     assert major is None or versions.is_helm_3(outcome) == (major == 3)
-    assert (versions.unfit(outcome) is None) == (major is not None)
+    assert (check(outcome, printed("3.15.11")) is None) == (major is not None)
 
 
 def test_a_warning_names_only_the_fault_that_the_version_has() -> None:

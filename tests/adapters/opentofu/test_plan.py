@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from sluiceway.adapters.errors import UnknownStep, Unreadable
+from sluiceway.adapters.errors import UnknownStep, UnreadableOutput
 from sluiceway.adapters.json_trees import loaded
 from sluiceway.adapters.opentofu.plan.changes import planned_changes
 from sluiceway.adapters.opentofu.plan.secrets import Secrets
@@ -78,7 +78,7 @@ def test_an_unknown_step_is_never_in_sync(steps):
 
 @pytest.mark.parametrize("depth", [201, 100_000])
 def test_too_deep_a_plan_is_refused(depth):
-    with pytest.raises(Unreadable, match="200 levels"):
+    with pytest.raises(UnreadableOutput, match="200 levels"):
         loaded(b'{"a":' * depth + b"1" + b"}" * depth, "here")
 
 

@@ -1,5 +1,8 @@
 """What OpenTofu 1.12.6 prints on stdout before its JSON when TF_CLI_CONFIG_FILE names no file."""
 
+import pytest
+
+from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.opentofu.saved_plan import lineage_of
 from sluiceway.adapters.opentofu.tools import TOOLS, json_of
 from sluiceway.processes import Outcome
@@ -12,7 +15,8 @@ def printed(stdout):
 
 
 def test_the_version_is_read_behind_it():
-    assert TOOLS["opentofu"].version_problem(printed(WARNING + b'{\n  "terraform_version": "1.12.6"\n}\n')) is None
+    with pytest.raises(StepFailed, match=r"1\.10\.0 is too old"):
+        TOOLS["opentofu"].check_version_output(printed(WARNING + b'{\n  "terraform_version": "1.10.0"\n}\n'))
 
 
 def test_a_state_is_read_behind_it_and_no_state_stays_none():

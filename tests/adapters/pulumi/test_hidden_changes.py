@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from sluiceway.adapters.errors import Unreadable
+from sluiceway.adapters.errors import UnreadableOutput
 from sluiceway.adapters.pulumi.commands import SECRET_TRIGGER_PANIC
 from sluiceway.adapters.pulumi.events import Stream
 from sluiceway.adapters.pulumi.preview import OPTIONS_UNSEEN
@@ -143,7 +143,7 @@ def test_a_secret_output_is_compared_by_its_value_and_changes_if_that_fails(pulu
 
 @pytest.mark.parametrize("document", [b"", b"[]", b'{"steps": []}', b'{"steps": [{"op": "create"}]}'])
 def test_a_document_that_lacks_a_resource_fails_the_preview(document):
-    with pytest.raises(Unreadable):
+    with pytest.raises(UnreadableOutput):
         ResourceOptions({}, document, Stream.of(printed(create()).encode(), "").closed)
 
 

@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from sluiceway.adapters.errors import Unreadable
+from sluiceway.adapters.errors import UnreadableOutput
 from sluiceway.adapters.pulumi.changes import Hidden, planned, with_values
 from sluiceway.adapters.pulumi.events import Stream
 from sluiceway.adapters.pulumi.properties import EXPORTED, UNKNOWN, Secrets
@@ -176,7 +176,7 @@ GOOD = printed(create())
     ]
 )
 def test_what_is_not_a_whole_preview_is_never_in_sync(text, expected):
-    with pytest.raises(Unreadable) as caught:
+    with pytest.raises(UnreadableOutput) as caught:
         read(text)
     assert (expected in caught.value.reason.text, "CANARY" in caught.value.reason.text) == (True, False)
 
@@ -192,7 +192,7 @@ def test_an_event_with_anything_in_any_place_is_read_or_refused(dice):
     node[key] = dice.choice([None, 1, True, "", "x", [], [[]], {}, {"": None}, MARKED])
     try:
         found = read("\n".join(map(json.dumps, events)))
-    except Unreadable:
+    except UnreadableOutput:
         return
     assert {"replace", "update"} <= {it.op for it in found}
 

@@ -5,6 +5,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from sluiceway.adapters.base import Workplace
+from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.helm import rollback, versions
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.commands import CRDS_MADE
@@ -102,8 +103,10 @@ def _flags(
 ) -> list[str] | Reason:
     """Find out which flags the helm that runs, and the release, want."""
     version = client.run(client.commands.version())
-    if unfit := versions.unfit(version):
-        return unfit
+    try:
+        versions.check_helm_version(version)
+    except StepFailed as error:
+        return error.reason
     target, helm_3 = client.target, versions.is_helm_3(version)
     # Helm forces all of a release or nothing: what may not be read may hold a conflict that no row has named.
     unread = any(item.ref in now.live.denied for item in now.items)

@@ -9,6 +9,7 @@ import re
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field, replace
 
+from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.helm import manifests, versions
 from sluiceway.adapters.helm.client import HelmClient
@@ -47,8 +48,10 @@ def as_deployed(
         return *plainly(client, client.start(client.commands.first_render())), Crds()
     if warning := versions.warning(version):
         client.place.warn(warning)
-    if unfit := versions.unfit(version):
-        return unfit
+    try:
+        versions.check_helm_version(version)
+    except StepFailed as error:
+        return error.reason
     mode = RenderMode(upgrade, versions.is_helm_3(version), schemas=False)
     asked = None if upgrade else ask_crds(client)
     running = client.start(client.commands.checked_render(mode))

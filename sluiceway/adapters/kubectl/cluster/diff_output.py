@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 from typing import Any
 
-from sluiceway.adapters.errors import Unreadable
+from sluiceway.adapters.errors import UnreadableOutput
 from sluiceway.adapters.kubectl.cluster.diff_sides import load_sides, load_whole
 from sluiceway.adapters.kubernetes import goyaml
 from sluiceway.adapters.kubernetes.object_changes import differing
@@ -17,7 +17,7 @@ _NO_NEWLINE = "\\ "
 """How the line begins that says ``No newline at end of file``, in the language of the job."""
 
 
-class UnreadableDiff(Unreadable):
+class UnreadableDiff(UnreadableOutput):
     """Output that is not what the adapter's diff program prints. Names the place, never what was found there."""
 
 

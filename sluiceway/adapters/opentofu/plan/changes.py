@@ -5,7 +5,7 @@ from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field, replace
 from typing import Any
 
-from sluiceway.adapters.errors import UnknownStep, Unreadable
+from sluiceway.adapters.errors import UnknownStep, UnreadableOutput
 from sluiceway.adapters.json_trees import Tree, canonical, child, holds_true, mapping, text
 from sluiceway.adapters.opentofu.plan.attributes import Changed, Sides, changed, replace_paths
 from sluiceway.adapters.opentofu.plan.secrets import ObjectSecrets, Secrets
@@ -49,7 +49,7 @@ class Planned:
 
 
 def planned_changes(plan: Tree, secrets: Secrets, shows: Callable[[str], bool]) -> list[Planned]:
-    """Return all that applying ``plan`` does. Raises :class:`Unreadable` and :class:`UnknownStep`."""
+    """Return all that applying ``plan`` does. Raises :class:`UnreadableOutput` and :class:`UnknownStep`."""
     objects = (_object(entry, secrets, shows) for entry in managed(plan, "resource_changes"))
     return [*filter(None, objects), *_outputs(plan), *_actions(plan)]
 
@@ -58,7 +58,7 @@ def managed(plan: Tree, key: str) -> Iterator[Tree]:
     """Yield the entries of one of the plan's lists that are about objects: data and ephemeral values are none."""
     for entry in _entries(plan, key):
         if not (text(entry.get("address")) and text(entry.get("type")) and text(entry.get("mode"))):
-            raise Unreadable(key, "an address, a type and a mode in each entry")
+            raise UnreadableOutput(key, "an address, a type and a mode in each entry")
         if entry["mode"] == "managed":
             yield entry
         elif entry["mode"] not in ("data", "ephemeral"):
@@ -68,7 +68,7 @@ def managed(plan: Tree, key: str) -> Iterator[Tree]:
 def _entries(plan: Tree, key: str) -> list[Tree]:
     entries = [] if plan.get(key) is None else plan[key]
     if not isinstance(entries, list) or not all(isinstance(entry, dict) for entry in entries):
-        raise Unreadable(key, "a list of objects")
+        raise UnreadableOutput(key, "a list of objects")
     return entries
 
 
@@ -76,7 +76,7 @@ def steps_of(change: Any, address: str) -> tuple[str, ...]:
     """Return the steps of a change."""
     steps = child(change, "actions")
     if not isinstance(steps, list) or not all(type(step) is str for step in steps):
-        raise Unreadable(address, "a list of actions")
+        raise UnreadableOutput(address, "a list of actions")
     return tuple(steps)
 
 
@@ -216,7 +216,7 @@ def _unknowns(node: Any) -> Any:
 def _outputs(plan: Tree) -> Iterator[Planned]:
     outputs = plan.get("output_changes")
     if outputs is not None and not isinstance(outputs, dict):
-        raise Unreadable("output_changes", "an object")
+        raise UnreadableOutput("output_changes", "an object")
     for name, change in mapping(outputs).items():
         address = f"output.{name}"
         steps = steps_of(change, address)
@@ -251,7 +251,7 @@ def _actions(plan: Tree) -> Iterator[Planned]:
 
 def _invocation(entry: Tree) -> str:
     if not (text(entry.get("address")) and text(entry.get("type"))):
-        raise Unreadable("action_invocations", "an address and a type in each entry")
+        raise UnreadableOutput("action_invocations", "an address and a type in each entry")
     trigger = mapping(entry.get("lifecycle_action_trigger"))
     cause = [
         text(trigger.get(key)) for key in ("triggering_resource_address", "action_trigger_event")
