@@ -2,14 +2,14 @@
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
-from functools import lru_cache
 from typing import Any
 
-from sluiceway.adapters.kubernetes.managed_fields import KEY_DEFAULTS, read_element
+from sluiceway.adapters.kubernetes.list_items import locate_keys
+from sluiceway.adapters.kubernetes.managed_fields import element_key
 from sluiceway.adapters.kubernetes.object_changes import LAST_APPLIED_PATH, SERVER_FIELDS
 from sluiceway.adapters.kubernetes.objects import Tree, items, mapping
 from sluiceway.model.paths import Path
-from sluiceway.model.trees import MISSING, Float, at_path
+from sluiceway.model.trees import MISSING, at_path
 
 NEVER_HELD: frozenset[Path] = frozenset(
     {("apiVersion",), ("kind",), ("status",), LAST_APPLIED_PATH}
@@ -97,7 +97,7 @@ class _Walk:
                     ((*here, number), (*there, now), (*written, name)),
                 )
                 self.found.shared -= sum(
-                    f"f:{key}" in below and key in stated[number] for key, _ in item_keys(name)
+                    f"f:{key}" in below and key in stated[number] for key, _ in element_key(name)
                 )
             # a part of an item goes with the item
             elif now is not None and (not below or "." in below):
@@ -132,43 +132,7 @@ def _to_hold(node: Any, at: Path) -> Iterator[Path]:
         yield at
 
 
-_Keys = tuple[tuple[str, Any], ...]
-
-
-@lru_cache(maxsize=1024)
-def item_keys(written: str) -> _Keys:
-    """Return the keys by which an entry names an item; the item of a set is its own key, which has no name."""
-    element = read_element(written)
-    keys = element.value if element.kind == "k" else {"": element.value}
-    return tuple(sorted((key, hashable(value)) for key, value in keys.items()))
-
-
-def hashable(value: Any) -> Any:
-    """Return a value as something that can be looked up, in which a float is a number."""
-    if isinstance(value, dict):
-        return frozenset((key, hashable(node)) for key, node in value.items())
-    if isinstance(value, list):
-        return tuple(map(hashable, value))
-    return float(value) if isinstance(value, Float) else value
-
-
 def _numbers(fields: Tree, listed: list[Any]) -> dict[str, int]:
     """Return where the items that an entry names stand in a list. One that leaves a key out has its default."""
-    names = {item_keys(name): name for name in fields if name != "."}
-    keys = sorted({key for named in names for key, _ in named})
-    found: dict[str, int] = {}
-    partly: dict[_Keys, int] = {}
-    for number, item in enumerate(listed):
-        values = ((key, mapping(item).get(key) if key else item) for key in keys)
-        own = tuple((key, hashable(value)) for key, value in values if value is not None)
-        name = names.get(own) or names.get(tuple(sorted({**KEY_DEFAULTS, **dict(own)}.items())))
-        if name:
-            found.setdefault(name, number)
-        elif len(own) < len(keys):
-            partly[own] = number
-    for given in {frozenset(key for key, _ in own) for own in partly}:
-        for named, name in names.items():
-            part = tuple(pair for pair in named if pair[0] in given)
-            if name not in found and part in partly:
-                found[name] = partly.pop(part)
-    return found
+    names = {element_key(name): name for name in fields if name != "."}
+    return {names[key]: index for key, index in locate_keys(listed, names).items()}

@@ -15,10 +15,10 @@ from sluiceway.adapters.kubernetes.ignored_paths import (
     name_matches,
     patterns_of,
 )
+from sluiceway.adapters.kubernetes.list_items import match_by_unique_fields
 from sluiceway.adapters.kubernetes.managed_fields import UnreadableFields, entries_of, nodes_of
 from sluiceway.adapters.kubernetes.object_changes import LAST_APPLIED_PATH
 from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, items, mapping
-from sluiceway.adapters.kubernetes.tree_diff import ITEM_KEYS
 from sluiceway.model.paths import Path
 from sluiceway.model.trees import MISSING, at_path
 
@@ -226,11 +226,7 @@ class _Keeper:
 
     def _places(self, code: list[Any], live: list[Any], at: Path) -> list[int | None]:
         """Return where each item of the code stands in the live list: found by its name or the like, else by index."""
-        keys = {
-            key: found
-            for key in ITEM_KEYS
-            if _numbered(code, key) and (found := _numbered(live, key))
-        }
+        matches, keys = match_by_unique_fields(code, live)
         selected = {
             name: int(index)
             for index in self.fields.indexes(live, at)
@@ -245,12 +241,9 @@ class _Keeper:
             int(index) for index in self.fields.indexes(live, at) if self._is_named(at, index)
         }
 
-        def place(index: int, item: Any) -> int | None:
+        def place(index: int, named: int | None) -> int | None:
             if names := _exact_names(index):
                 return next((selected[name] for name in names if name in selected), None)
-            named = next(
-                (found[item[key]] for key, found in keys.items() if item[key] in found), None
-            )
             by_index = index < len(live) and all(
                 self.fields.cover_named((*at, int(index), key)) for key in keys
             )
@@ -258,8 +251,8 @@ class _Keeper:
             return None if position in reserved else position
 
         return [
-            place(index, item)
-            for index, item in zip(self.fields.indexes(code, at), code, strict=True)
+            place(index, named)
+            for index, named in zip(self.fields.indexes(code, at), matches, strict=True)
         ]
 
 
@@ -269,13 +262,3 @@ def _exact_names(index: int) -> list[str]:
         if isinstance(index, NamedIndex)
         else []
     )
-
-
-def _numbered(listed: list[Any], key: str) -> dict[str | int, int]:
-    """Return the index of each item by its ``key``; nothing unless each has one of its own."""
-    found = {
-        name: index
-        for index, item in enumerate(listed)
-        if isinstance(name := mapping(item).get(key), str | int)
-    }
-    return found if len(found) == len(listed) else {}

@@ -6,9 +6,9 @@ from fnmatch import fnmatchcase
 from functools import cached_property
 from typing import Any
 
+from sluiceway.adapters.kubernetes.list_items import could_be_named, usual_names
 from sluiceway.adapters.kubernetes.object_changes import LAST_APPLIED
 from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, is_built_in
-from sluiceway.adapters.kubernetes.tree_diff import has_merge_name, usual_names
 from sluiceway.model.path_patterns import POD_SPECS, Item, Key, PathPattern, Step, parse_pattern
 from sluiceway.model.paths import Path, Segment
 from sluiceway.model.trees import at_path
@@ -136,7 +136,7 @@ class IgnoredPaths:
             for name in self.item_names.difference(*selected):
                 if (
                     index := next(
-                        (n for n, item in enumerate(listed) if has_merge_name(item, name)), None
+                        (n for n, item in enumerate(listed) if could_be_named(item, name)), None
                     )
                 ) is not None:
                     selected[index].add(name)

@@ -1,21 +1,25 @@
 """Reads ``metadata.managedFields``: which field manager holds which part of a live object."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property, lru_cache
 from typing import Any
 
 from sluiceway.adapters.kubernetes.goscalars import JSON
+from sluiceway.adapters.kubernetes.list_items import (
+    WHOLE_ITEM,
+    ItemIndex,
+    ItemKey,
+    find_with_omitted_keys,
+    hashable,
+)
 from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, items, mapping, text
 from sluiceway.model.changes import Holder
 from sluiceway.model.paths import Path, Segment
-from sluiceway.model.trees import MISSING, at_path, same
+from sluiceway.model.trees import MISSING, at_path
 
 MADE_UP = "before-first-apply"
 """The manager that the API server gives all of an object without managed fields, when that is applied."""
-
-KEY_DEFAULTS = {"protocol": "TCP"}
-"""The keys of the API's own keyed lists that have a default: one, of the ports of a container and of a Service."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -118,6 +122,22 @@ def read_element(written: str) -> Element:
     return Element(kind, value)
 
 
+@lru_cache(maxsize=1024)
+def element_key(written: str) -> ItemKey:
+    """Return the key of the list item that an element names."""
+    element = read_element(written)
+    keys = element.value if element.kind == "k" else {WHOLE_ITEM: element.value}
+    return tuple(sorted((name, hashable(value)) for name, value in keys.items()))
+
+
+def merge_keys_in(field_sets: Iterable[Tree]) -> Iterator[dict[str, Any]]:
+    """Yield the merge keys of each item that the field sets of one list name."""
+    for fields in field_sets:
+        for written in fields:
+            if written.startswith("k:"):
+                yield read_element(written).value
+
+
 def nodes_of(fields: dict[str, Any], tree: Any, at: Path = ()) -> Iterator[Node]:
     """Yield what ``fields`` hold, as paths of ``tree``. An item that is not there any more gives none."""
     there = Children(tree)
@@ -144,7 +164,7 @@ class Children:
 
     def __init__(self, node: Any) -> None:
         self._node = node
-        self._indexes: dict[tuple[str, ...], dict[tuple[Any, ...], list[int]]] = {}
+        self._index = ItemIndex(items(node))
 
     def find(self, element: Element) -> tuple[str | int, Any] | None:
         """Return the key or index of an element, and the node there (``MISSING`` for a field that is gone)."""
@@ -153,32 +173,11 @@ class Children:
         listed = items(self._node)
         if element.kind == "i":
             found = element.value if 0 <= element.value < len(listed) else None
+        elif element.kind == "v":
+            found = self._index.find_by_value(element.value)
         else:
-            matches = same if element.kind == "v" else has_keys
-            found = next(
-                (n for n in self._like(element.value) if matches(listed[n], element.value)), None
-            )
+            found = self._index.find_by_keys(element.value)
         return None if found is None else (found, listed[found])
-
-    def _like(self, wanted: Any) -> list[int]:
-        keys = tuple(mapping(wanted))
-        if keys not in self._indexes:
-            self._indexes[keys] = {}
-            for number, item in enumerate(items(self._node)):
-                self._indexes[keys].setdefault(_scalars(item, keys), []).append(number)
-        return self._indexes[keys].get(_scalars(wanted, keys), [])
-
-
-def _scalars(item: Any, keys: tuple[str, ...]) -> tuple[Any, ...]:
-    values = map(item.get, keys) if isinstance(item, dict) else (item,)
-    return tuple(value for value in values if not isinstance(value, dict | list))
-
-
-def has_keys(item: Any, keys: dict[str, Any]) -> bool:
-    """Tell whether a list item is the one with these keys; their order does not matter."""
-    return isinstance(item, dict) and all(
-        same(item.get(key, MISSING), value) for key, value in keys.items()
-    )
 
 
 @dataclass(frozen=True, slots=True)
@@ -266,15 +265,5 @@ class Counterparts:
 
 def _lenient(element: Element, other: Any) -> tuple[str | int, Any] | None:
     """Find an item that leaves out a key which the API server sets by default (a port's protocol)."""
-    if element.kind != "k" or len(element.value) == 1 or not isinstance(other, list):
-        return None
-    for number, item in enumerate(other):
-        written = {key: value for key, value in element.value.items() if key in mapping(item)}
-        left_out = element.value.items() - written.items()
-        if (
-            written
-            and has_keys(item, written)
-            and all(KEY_DEFAULTS.get(key, value) == value for key, value in left_out)
-        ):
-            return number, item
-    return None
+    index = find_with_omitted_keys(items(other), element.value) if element.kind == "k" else None
+    return None if index is None else (index, other[index])

@@ -1,16 +1,25 @@
 """Pairs each field of a manifest with its live value and with the field managers that hold it."""
 
 import re
-from collections import defaultdict, deque
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 from decimal import Decimal
 from typing import Any
 
 from sluiceway.adapters.kubernetes.defaults import is_filled_in
-from sluiceway.adapters.kubernetes.field_sets import NEVER_HELD, NOT_ATOMIC, hashable, item_keys
+from sluiceway.adapters.kubernetes.field_sets import NEVER_HELD, NOT_ATOMIC
 from sluiceway.adapters.kubernetes.helm_ownership import MANAGER
-from sluiceway.adapters.kubernetes.managed_fields import KEY_DEFAULTS, Entry, entries_of
+from sluiceway.adapters.kubernetes.list_items import (
+    defaulted_item_key,
+    hashable,
+    key_names_of,
+    pair_by_keys,
+)
+from sluiceway.adapters.kubernetes.managed_fields import (
+    Entry,
+    element_key,
+    entries_of,
+)
 from sluiceway.adapters.kubernetes.objects import (
     TEXT_MAPS,
     LiveObject,
@@ -156,14 +165,14 @@ class _Walk:
 
     def _list(self, stated: list[Any], live: list[Any], place: _Place) -> Iterator[Field]:
         names = {
-            item_keys(name): name for _, fields in place.held for name in fields if name != "."
+            element_key(name): name for _, fields in place.held for name in fields if name != "."
         }
-        keys = sorted({key for named in names for key, _ in named})
+        keys = key_names_of(names)
         whole = place.as_one
-        numbers = _paired(stated, live, keys) if keys else range(max(len(stated), len(live)))
+        numbers = pair_by_keys(stated, live, keys) if keys else range(max(len(stated), len(live)))
         for number, there in enumerate(numbers):
             item = at_path(live, (there,))
-            below = place.below(number, there, names.get(_keys_of(item, keys), ""), whole)
+            below = place.below(number, there, names.get(defaulted_item_key(item, keys), ""), whole)
             yield from self.node(at_path(stated, (number,)), item, below)
 
     def _alike(self, stated: Any, live: Any, place: _Place) -> bool:
@@ -186,27 +195,6 @@ class _Walk:
 
 def _lacks_key(live: Any, place: _Place) -> bool:
     return (live is MISSING or live is None) and isinstance(place.path[-1], str)
-
-
-def _paired(stated: list[Any], live: list[Any], keys: Sequence[str]) -> Iterator[int]:
-    """Yield where each stated item stands in the live list, by the keys that it gives; behind its end for none."""
-    tables: dict[tuple[str, ...], dict[Any, deque[int]]] = {}
-    for item in stated:
-        own = _keys_of(item, keys)
-        given = tuple(key for key, _ in own)
-        if given not in tables:
-            tables[given] = defaultdict(deque)
-            for number, other in enumerate(live):
-                tables[given][_keys_of(other, given)].append(number)
-        found = tables[given][own]
-        yield found.popleft() if found else len(live)
-
-
-def _keys_of(item: Any, keys: Sequence[str]) -> tuple[tuple[str, Any], ...]:
-    """Return what names an item; that of a set is its own key, which has no name."""
-    values = ((key, mapping(item).get(key) if key else item) for key in keys)
-    filled = ((key, value or KEY_DEFAULTS.get(key, value)) for key, value in values)
-    return tuple((key, hashable(value)) for key, value in filled if value is not None)
 
 
 def _equal(one: Any, other: Any) -> bool:

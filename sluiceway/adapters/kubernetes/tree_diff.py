@@ -1,30 +1,19 @@
 """Compares two trees of an object as a person would: list items by name, and an added or removed subtree once."""
 
-import json
-import re
-from collections import Counter, defaultdict
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
-from itertools import combinations
 from typing import Any
 
+from sluiceway.adapters.kubernetes.list_items import name_items, number_duplicates, pair_by_names
 from sluiceway.adapters.kubernetes.managed_fields import (
-    KEY_DEFAULTS,
     UnreadableFields,
     entries_of,
-    read_element,
+    merge_keys_in,
 )
 from sluiceway.adapters.kubernetes.objects import SECRET_PARTS, LiveObject, Tree, items, mapping
 from sluiceway.model.changes import EditOp
 from sluiceway.model.paths import ItemName, Path, Segment
-from sluiceway.model.trees import MISSING, aligned, at_path, same
-
-ITEM_KEYS = ("name", "mountPath", "containerPort", "port")
-"""What tells the items of a list apart, where the managed fields don't say it."""
-
-_MOST_KEYS = 8
-_PLAIN = re.compile(r"(?![0-9]+\Z)[A-Za-z0-9_./:@-]+")
-"""A name that needs no quotes, and can't be taken for an index."""
+from sluiceway.model.trees import MISSING, at_path, same
 
 
 @dataclass(frozen=True, slots=True)
@@ -125,7 +114,7 @@ class TreeDiff:
         names = self._names([*before, *after], new.path)
         if not self._merge_keys(new.path):
             self.whole_lists.append(Difference("change", old, new))
-        pairs = _paired(before, after, names)
+        pairs = pair_by_names(before, after, names)
         was, now = _items(old, names[: len(before)]), _items(new, names[len(before) :])
         for at, item in enumerate(was):
             if at in pairs:
@@ -139,7 +128,7 @@ class TreeDiff:
             yield Difference("reorder", old, new)
 
     def _names(self, listed: list[Any], at: Path) -> list[str]:
-        return [] if self._live.is_secret else _names_of(listed, at, self._merge_keys(at))
+        return [] if self._live.is_secret else name_items(listed, at, self._merge_keys(at))
 
     def _merge_keys(self, at: Path) -> list[str]:
         anywhere = tuple(0 if isinstance(step, int) else step for step in at)
@@ -149,7 +138,7 @@ class TreeDiff:
 
 
 def _items(side: Side, names: list[str]) -> list[Side]:
-    called = _numbered(names)
+    called = number_duplicates(names)
     return [side.below(at, next(called, "")) for at in range(len(items(side.node)))]
 
 
@@ -164,98 +153,6 @@ def _merge_keys(live: LiveObject, at: Path) -> list[str]:
         else:
             nodes = [mapping(node.get(f"f:{step}")) for node in nodes]
     try:
-        return sorted(
-            {
-                key
-                for node in nodes
-                for name in node
-                if name[:2] == "k:"
-                for key in read_element(name).value
-            }
-        )
+        return sorted({name for keys in merge_keys_in(nodes) for name in keys})
     except UnreadableFields:
         return []
-
-
-def usual_names(listed: Sequence[Any], at: Path) -> list[set[str]]:
-    """Return the names that a row may give each item if the managed fields don't tell the list's keys."""
-    names = [set[str]() for _ in listed]
-    for keys in _usual_keys(at):
-        plain = [_name(mapping(item), keys) for item in listed]
-        for own, name, numbered in zip(names, plain, _numbered(plain), strict=True):
-            own.update([numbered] if name else [])
-    return names
-
-
-def has_merge_name(item: Any, name: str) -> bool:
-    """Tell whether a row would call ``item`` by ``name`` if some of its fields were the list's merge keys."""
-    scalars = {
-        key: part
-        for key, part in {**KEY_DEFAULTS, **mapping(item)}.items()
-        if isinstance(part, str | int)
-    }
-    in_name = (key for key, part in scalars.items() if str(part) in name or f"{key}=" in name)
-    keys = sorted(key for key in in_name if key != "value")[:_MOST_KEYS]
-    return any(
-        _name(mapping(item), some) == name
-        for size in range(len(keys))
-        for some in combinations(keys, size + 1)
-    )
-
-
-def _names_of(listed: Sequence[Any], at: Path, keys: Sequence[str]) -> list[str]:
-    """Return the name of each item, by the merge ``keys`` or else the usual ones; nothing unless each has one."""
-    for tried in [keys] if keys else _usual_keys(at):
-        names = [_name(mapping(item), tried) for item in listed]
-        if all(names):
-            return names
-    return []
-
-
-def _usual_keys(at: Path) -> Iterator[tuple[str, ...]]:
-    name, mount, container_port, port = ITEM_KEYS
-    if at[-1] == "ports":
-        yield (port if at == ("spec", "ports") else container_port, *KEY_DEFAULTS)
-    if at[-1] == "volumeMounts":
-        yield (mount,)
-    yield (name,)
-
-
-def _name(item: Tree, keys: Sequence[str]) -> str:
-    given = {key: item[key] for key in keys if isinstance(item.get(key), str | int)}
-    if not given or (len(keys) > 1 and given.keys() <= KEY_DEFAULTS.keys()):
-        return ""
-    parts = {
-        key: part for key in keys if (part := given.get(key, KEY_DEFAULTS.get(key))) is not None
-    }
-    name = "/".join(map(str, parts.values()))
-    if _PLAIN.fullmatch(name):
-        return name
-    return ",".join(f"{key}={json.dumps(part, ensure_ascii=False)}" for key, part in parts.items())
-
-
-def _numbered(names: Sequence[str]) -> Iterator[str]:
-    """Yield the names, with ``#2`` behind the second of its kind."""
-    seen: Counter[str] = Counter()
-    for name in names:
-        seen[name] += 1
-        yield name if seen[name] == 1 else f"{name}#{seen[name]}"
-
-
-def _paired(old: Sequence[Any], new: Sequence[Any], names: Sequence[str]) -> dict[int, int]:
-    """Return the new index by the old one. ``names`` are those of the old items and then the new ones, or none."""
-    if not names:
-        return aligned(old, new)
-    namesakes: dict[str, tuple[list[int], list[int]]] = defaultdict(lambda: ([], []))
-    for side, called in enumerate((names[: len(old)], names[len(old) :])):
-        for at, name in enumerate(called):
-            namesakes[name][side].append(at)
-    pairs: dict[int, int] = {}
-    for was, now in namesakes.values():
-        found = (
-            {0: 0}
-            if len(was) == len(now) == 1
-            else aligned([old[at] for at in was], [new[at] for at in now])
-        )
-        pairs.update((was[at], now[to]) for at, to in found.items())
-    return pairs

@@ -4,6 +4,7 @@ from typing import Any
 
 import pytest
 
+from sluiceway.adapters.kubernetes.list_items import has_keys
 from sluiceway.adapters.kubernetes.managed_fields import (
     Children,
     Counterparts,
@@ -12,7 +13,6 @@ from sluiceway.adapters.kubernetes.managed_fields import (
     Node,
     UnreadableFields,
     entries_of,
-    has_keys,
     nodes_of,
     read_element,
 )

@@ -17,6 +17,11 @@ from sluiceway.adapters.kubernetes.defaults import is_filled_in
 from sluiceway.adapters.kubernetes.field_managers import deploys
 from sluiceway.adapters.kubernetes.helm_ownership import MANAGER, MARKS
 from sluiceway.adapters.kubernetes.ignored_paths import IgnoredPaths
+from sluiceway.adapters.kubernetes.list_items import (
+    find_namesakes,
+    has_duplicate_patch_keys,
+    hashable,
+)
 from sluiceway.adapters.kubernetes.managed_fields import Entry, Held, entries_of
 from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, is_built_in, items, mapping
 from sluiceway.adapters.kubernetes.stated_fields import Field, stated_fields
@@ -29,13 +34,6 @@ REPLICAS: Path = ("spec", "replicas")
 
 _DATA: Path = ("data",)
 _SCALED = frozenset({"Deployment", "ReplicaSet", "ReplicationController", "StatefulSet"})
-_MERGE_KEYS = {
-    "env": ("name",),
-    "hostAliases": ("ip",),
-    "ports": ("port", "containerPort"),
-    "topologySpreadConstraints": ("topologyKey",),
-}
-"""The patch merge keys of lists in which two items can have the same one. Managed fields name other keys, or none."""
 
 _HELMS_OWN = frozenset({*MARKS, *(path[:-1] for path in MARKS)})
 """Helm writes its marks there, whatever the chart says."""
@@ -379,7 +377,7 @@ def _by_a_patch(holders: Iterable[Entry]) -> bool:
 
 def _shape(one: Field) -> tuple[Path, Any]:
     """Return what tells a field that the cluster lacks from another: all items that a list lacks stand at its end."""
-    return one.there, field_sets.hashable(one.stated) if isinstance(one.there[-1], int) else None
+    return one.there, hashable(one.stated) if isinstance(one.there[-1], int) else None
 
 
 def _twins(node: Any, at: Path) -> Iterator[Path]:
@@ -387,13 +385,7 @@ def _twins(node: Any, at: Path) -> Iterator[Path]:
         for key, child in node.items():
             yield from _twins(child, (*at, key))
     elif isinstance(node, list):
-        keys = [
-            str(item[key])
-            for key in _MERGE_KEYS.get(str(at[-1]), ())
-            for item in node
-            if key in mapping(item)
-        ]
-        if len(set(keys)) < len(keys):
+        if has_duplicate_patch_keys(node, at):
             yield at
         for number, child in enumerate(node):
             yield from _twins(child, (*at, number))
@@ -527,11 +519,6 @@ def _next_to(lost: Field, tree: Tree) -> Iterator[Path]:
     above = lost.there
     while (node := at_path(tree, above)) is MISSING:
         above = above[:-1]
-    name = mapping(lost.stated).get("name")
-    yield from (
-        (*above, number)
-        for number, item in enumerate(items(node))
-        if mapping(item).get("name") == name
-    )
+    yield from ((*above, index) for index in find_namesakes(lost.stated, items(node)))
     if any(isinstance(step, int) for step in above):
         yield from ((*above, key) for key in mapping(node))

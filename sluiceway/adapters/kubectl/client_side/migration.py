@@ -14,12 +14,12 @@ from typing import Any
 from sluiceway.adapters.kubectl.commands import DEFAULT_MANAGER
 from sluiceway.adapters.kubectl.manifests.documents import Manifest
 from sluiceway.adapters.kubernetes.field_managers import is_client_side
+from sluiceway.adapters.kubernetes.list_items import find_same_item
 from sluiceway.adapters.kubernetes.managed_fields import (
-    KEY_DEFAULTS,
     Counterparts,
     Held,
     entries_of,
-    read_element,
+    merge_keys_in,
     with_string_data,
 )
 from sluiceway.adapters.kubernetes.object_changes import (
@@ -237,7 +237,9 @@ def _filled_in(node: Any, others: list[Any], fields: _Fields, at: Path = ()) -> 
     elif isinstance(node, list) and (keys := _keys_of_items(fields)):
         for number, item in enumerate(node):
             there = [
-                match for other in others if (match := _same_item(item, other, keys)) is not None
+                match
+                for other in others
+                if (match := find_same_item(item, items(other), keys)) is not None
             ]
             yield from _filled_in(item, there, _below(fields, 0), (*at, number)) if there else ()
 
@@ -251,7 +253,7 @@ def _fill(node: Any, defaults: Any, fields: _Fields) -> None:
                 node[key] = value
     elif isinstance(node, list) and (keys := _keys_of_items(fields)):
         for item in node:
-            _fill(item, _same_item(item, defaults, keys), _below(fields, 0))
+            _fill(item, find_same_item(item, items(defaults), keys), _below(fields, 0))
 
 
 def _below(fields: _Fields, step: str | int) -> _Fields:
@@ -268,21 +270,7 @@ def _below(fields: _Fields, step: str | int) -> _Fields:
 
 def _keys_of_items(fields: _Fields) -> tuple[str, ...]:
     """Return the keys by which the items of a list are told apart; none where nothing says so."""
-    found = (name for known in fields for name in known if name.startswith("k:"))
-    return next((tuple(read_element(name).value) for name in found), ())
-
-
-def _same_item(item: Any, other: Any, keys: tuple[str, ...]) -> Any:
-    """Return the item of another list that has the same keys; a key that is left out has its default."""
-    values = [mapping(item).get(key, KEY_DEFAULTS.get(key)) for key in keys]
-    return next(
-        (
-            m
-            for m in items(other)
-            if [mapping(m).get(k, KEY_DEFAULTS.get(k)) for k in keys] == values
-        ),
-        None,
-    )
+    return tuple(next(merge_keys_in(fields), ()))
 
 
 @dataclass(frozen=True, slots=True)

@@ -12,7 +12,8 @@ from sluiceway.adapters.kubectl.manifests.documents import Manifest
 from sluiceway.adapters.kubectl.ownership.leftovers import migrates
 from sluiceway.adapters.kubectl.stages.needs import Needs
 from sluiceway.adapters.kubernetes import crd
-from sluiceway.adapters.kubernetes.field_sets import compare, hashable
+from sluiceway.adapters.kubernetes.field_sets import compare
+from sluiceway.adapters.kubernetes.list_items import WHOLE_ITEM, item_key
 from sluiceway.adapters.kubernetes.managed_fields import Held, UnreadableFields, entries_of
 from sluiceway.adapters.kubernetes.object_changes import (
     LAST_APPLIED,
@@ -124,19 +125,18 @@ def _merged_map(live: Tree, stated: Tree, schema: Tree) -> Tree:
 
 def _merged_list(live: list[Any], stated: list[Any], schema: Tree) -> list[Any]:
     """Merge by keys, in the stated order. An item of somebody else stays behind the stated one that it follows."""
-    of_item, keys = mapping(schema.get("items")), items(schema.get(_KEYS))
+    of_item = mapping(schema.get("items"))
+    key_names = [str(name) for name in items(schema.get(_KEYS))] or [WHOLE_ITEM]
     whole = [_merged(MISSING, item, of_item) for item in stated]
     if not live:
         return whole
 
-    def key_of(item: Any) -> Any:
-        return hashable([mapping(item).get(str(key)) for key in keys] or item)
-
-    given = dict(zip(map(key_of, whole), stated, strict=True))
-    runs = {key_of(item): [item] for item in whole}
+    keys = [item_key(item, key_names) for item in whole]
+    given = dict(zip(keys, stated, strict=True))
+    runs = {key: [item] for key, item in zip(keys, whole, strict=True)}
     run = first = list[Any]()
     for item in live:
-        key = key_of(item)
+        key = item_key(item, key_names)
         if key in given:
             run = runs[key] = [_merged(item, given[key], of_item)]
         else:
