@@ -30,7 +30,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from sluiceway.adapters.helm.commands import Commands, RenderMode
-from sluiceway.adapters.helm.target import Target
+from sluiceway.adapters.helm.target import HelmTarget
 from sluiceway.processes import Command
 
 CASES = Path(__file__).resolve().parents[1] / "tests" / "adapters" / "helm" / "losses"
@@ -68,7 +68,7 @@ class Case:
     @property
     def commands(self) -> Commands:
         """The adapter's own command lines."""
-        return Commands(Target("app", self.namespace, "./chart"), self.room, self.room)
+        return Commands(HelmTarget("app", self.namespace, "./chart"), self.room, self.room)
 
     def capture(self, version: str) -> None:
         """Play the case, and keep what the tools printed."""

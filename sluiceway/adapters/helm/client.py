@@ -13,7 +13,7 @@ from sluiceway.adapters.helm.chart.charts import Chart, tree_of
 from sluiceway.adapters.helm.chart.values import values_of, with_cause
 from sluiceway.adapters.helm.commands import Commands
 from sluiceway.adapters.helm.errors import failed
-from sluiceway.adapters.helm.target import Target
+from sluiceway.adapters.helm.target import HelmTarget
 from sluiceway.model import sops
 from sluiceway.model.reasons import Reason
 from sluiceway.processes import Command, Outcome, Running
@@ -24,7 +24,7 @@ class HelmClient:
     """Helm, pointed at the release of one stack."""
 
     place: Workplace
-    target: Target
+    target: HelmTarget
     commands: Commands
     charts: Mapping[str, Chart]
     """The local chart and those that it depends on, by path."""
@@ -33,7 +33,7 @@ class HelmClient:
     def at(cls, place: Workplace) -> "HelmClient":
         """Return the client for the stack of ``place``, and conceal what its values files hold."""
         target, tree = (
-            Target.of(place.stack).waiting(wait=place.wait),
+            HelmTarget.of(place.stack).waiting(wait=place.wait),
             tree_of(place.stack, place.root),
         )
         place.conceal(values_of(place, tree))
@@ -56,7 +56,7 @@ class HelmClient:
         """Run a command to its end."""
         return self.place.runner.run(command)
 
-    def read_render(self, outcome: Outcome) -> list[manifests.Manifest] | Reason:
+    def read_render(self, outcome: Outcome) -> list[manifests.ChartManifest] | Reason:
         """Return the objects that ``helm template`` printed, and conceal what their Secrets hold."""
         if not succeeded(outcome):
             refusals = encrypted.in_chart_files(self.place.root, self.charts)
@@ -93,7 +93,7 @@ class HelmClient:
         """Conceal what the Secrets of a printed text hold."""
         self.place.conceal(manifests.secret_values(printed, self.target.namespace))
 
-    def spare_names(self, items: Iterable[manifests.Manifest]) -> None:
+    def spare_names(self, items: Iterable[manifests.ChartManifest]) -> None:
         """Keep the kinds, names and namespaces of objects readable in the job log, as they are on a row."""
         self.place.spare(
             name

@@ -5,7 +5,7 @@ from dataclasses import dataclass, field, replace
 from pathlib import Path
 
 from sluiceway.adapters.helm.destination import CONTEXT_VARIABLE
-from sluiceway.adapters.helm.target import Target
+from sluiceway.adapters.helm.target import HelmTarget
 from sluiceway.adapters.kubernetes.errors.quoted_values import QuotedValues
 from sluiceway.adapters.kubernetes.secrets import QUOTES
 from sluiceway.adapters.versions import format_version
@@ -135,7 +135,7 @@ def build_dependencies(copy: Path, originals: Mapping[str, str]) -> Command:
 class Commands:
     """The commands of one stack, each run in its directory. ``private`` is where helm's temporary files go."""
 
-    target: Target
+    target: HelmTarget
     directory: Path
     private: Path
     originals: Mapping[str, str] = field(default_factory=dict)

@@ -8,9 +8,8 @@ from dataclasses import dataclass, replace
 from typing import Any, Literal
 
 from sluiceway.adapters.helm.manifests import (
+    ChartManifest,
     Key,
-    Manifest,
-    ObjectRef,
     clusterwide,
     decoded_secret,
     placed,
@@ -23,7 +22,7 @@ from sluiceway.adapters.kubernetes.ignore_differences import (
     keep_ignored,
 )
 from sluiceway.adapters.kubernetes.managed_fields import with_entries
-from sluiceway.adapters.kubernetes.objects import TEXT_MAPS, LiveObject
+from sluiceway.adapters.kubernetes.objects import TEXT_MAPS, LiveObject, ObjectRef
 from sluiceway.model.changes import Change
 from sluiceway.model.paths import Path
 from sluiceway.model.trees import MISSING, at_path, changed_paths
@@ -32,21 +31,21 @@ Op = Literal["create", "update", "delete", "forget", "same"]
 
 
 @dataclass(frozen=True, slots=True)
-class ObjectDiff:
+class ManifestDiff:
     """One object on both sides. ``paths`` are those that differ, of an update only; a Secret's are not cut yet.
 
     ``forget``: the chart no longer has it, and helm leaves it in the cluster.
     """
 
     op: Op
-    before: Manifest | None
-    after: Manifest | None
+    before: ChartManifest | None
+    after: ChartManifest | None
     paths: tuple[Path, ...] = ()
     for_a_hook: bool = False
     """A hook takes the place of the object before it is deleted, and of what that said of being kept."""
 
     @property
-    def either(self) -> Manifest:
+    def either(self) -> ChartManifest:
         """The object on the side that has it; the new one where both have."""
         item = self.after or self.before
         assert item is not None  # noqa: S101  # a comparison has a side
@@ -59,8 +58,10 @@ class ObjectDiff:
 
 
 def compare(
-    before: Iterable[Manifest], after: Iterable[Manifest], ignored: IgnoreRules = NO_IGNORE_RULES
-) -> list[ObjectDiff]:
+    before: Iterable[ChartManifest],
+    after: Iterable[ChartManifest],
+    ignored: IgnoreRules = NO_IGNORE_RULES,
+) -> list[ManifestDiff]:
     """Compare what helm stored with what the chart renders now: an entry for each object of either.
 
     Hooks that only ``helm test`` runs are left out: no deploy makes them. Of two objects with one key the last counts.
@@ -73,7 +74,7 @@ def compare(
         {item.key: item for item in placed(side, cluster_kinds) if not item.only_a_test}
         for side in (before, after)
     )
-    gone: dict[Key, ObjectDiff] = {}
+    gone: dict[Key, ManifestDiff] = {}
     for address, hook in [key for key in old if key not in new]:
         other = (address, not hook)
         if other in old or other not in new:
@@ -85,23 +86,23 @@ def compare(
         if turned.outlives_upgrade:
             new[address, hook] = turned
         elif turned.made_by("upgrade"):
-            gone[address, hook] = ObjectDiff("delete", old[address, hook], None, for_a_hook=True)
+            gone[address, hook] = ManifestDiff("delete", old[address, hook], None, for_a_hook=True)
     if ignored:
         new |= {key: _as_stored(old[key], new[key], ignored) for key in old.keys() & new.keys()}
     keys = [*old, *(key for key in new if key not in old)]
     return [gone.get(key) or _compared(old.get(key), new.get(key)) for key in keys]
 
 
-def duplicates(items: Iterable[Manifest]) -> Iterator[tuple[Manifest, Manifest]]:
+def duplicates(items: Iterable[ChartManifest]) -> Iterator[tuple[ChartManifest, ChartManifest]]:
     """Yield each object that is there a second time, behind the first one of its name."""
-    seen: dict[tuple[str, bool], Manifest] = {}
+    seen: dict[tuple[str, bool], ChartManifest] = {}
     for item in (item for item in items if not item.only_a_test):
         first = seen.setdefault(item.key, item)
         if first is not item:
             yield first, item
 
 
-def _as_stored(before: Manifest, after: Manifest, ignored: IgnoreRules) -> Manifest:
+def _as_stored(before: ChartManifest, after: ChartManifest, ignored: IgnoreRules) -> ChartManifest:
     """Return an object of the render with its ignored fields as helm stored them: they are no change.
 
     Nor are empty annotations, which Helm 4 drops behind a post-renderer.
@@ -116,17 +117,17 @@ def _as_stored(before: Manifest, after: Manifest, ignored: IgnoreRules) -> Manif
     return replace(after, tree=tree)
 
 
-def _compared(before: Manifest | None, after: Manifest | None) -> ObjectDiff:
+def _compared(before: ChartManifest | None, after: ChartManifest | None) -> ManifestDiff:
     if before is None:
-        return ObjectDiff("create", None, after)
+        return ManifestDiff("create", None, after)
     if after is None:
         # helm deletes no hook because the chart dropped it, and nothing that says it is to be kept.
-        return ObjectDiff("forget" if before.kept or before.hook else "delete", before, None)
+        return ManifestDiff("forget" if before.kept or before.hook else "delete", before, None)
     paths = tuple(changed_paths(comparable(before), comparable(after)))
-    return ObjectDiff("update" if paths else "same", before, after, paths)
+    return ManifestDiff("update" if paths else "same", before, after, paths)
 
 
-def comparable(item: Manifest | None) -> Any:
+def comparable(item: ChartManifest | None) -> Any:
     """Return the object as far as two of them are compared: null says nothing, a Secret's data is decoded."""
     if item is None:
         return {}
@@ -163,7 +164,7 @@ def covers(printed: Collection[Path], path: Path) -> bool:
 
 
 def changes_of(
-    compared: Iterable[ObjectDiff],
+    compared: Iterable[ManifestDiff],
     shows: Callable[[str], bool],
     live: Callable[[ObjectRef], LiveObject | None],
 ) -> tuple[Change, ...]:
@@ -172,7 +173,7 @@ def changes_of(
     return tuple(changed(item, item.paths, shows, live(item.either.ref)) for item in differing)
 
 
-def _with_short_paths(item: ObjectDiff) -> ObjectDiff:
+def _with_short_paths(item: ManifestDiff) -> ManifestDiff:
     """Name once, and not leaf by leaf, what goes or becomes a scalar, and a new list item: as the diff plugin does."""
     if item.op != "update":
         return item
@@ -190,9 +191,9 @@ def _short(path: Path, before: Any, after: Any) -> Path:
     return path
 
 
-def _one_each(differing: Iterable[ObjectDiff]) -> Iterable[ObjectDiff]:
+def _one_each(differing: Iterable[ManifestDiff]) -> Iterable[ManifestDiff]:
     """Return one comparison for each address: a hook may have the name of a plain object."""
-    found: dict[str, ObjectDiff] = {}
+    found: dict[str, ManifestDiff] = {}
     for item in differing:
         first = found.setdefault(item.address, item)
         if first is not item:
@@ -205,7 +206,7 @@ def _one_each(differing: Iterable[ObjectDiff]) -> Iterable[ObjectDiff]:
 
 
 def changed(
-    item: ObjectDiff,
+    item: ManifestDiff,
     paths: Iterable[Path],
     shows: Callable[[str], bool],
     there: LiveObject | None = None,

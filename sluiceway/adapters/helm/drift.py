@@ -15,7 +15,7 @@ from sluiceway.adapters.helm.live.forecast import Forecast, forecast
 from sluiceway.adapters.helm.post_renderer import IgnoredFields
 from sluiceway.adapters.helm.preview.notes import deploy_notes
 from sluiceway.adapters.helm.preview.plan import seals
-from sluiceway.adapters.helm.preview.readings import Readings, with_live
+from sluiceway.adapters.helm.preview.readings import ReleaseReadings, with_live
 from sluiceway.adapters.helm.preview.row import HelmPreview
 from sluiceway.adapters.kubernetes.helm_ownership import MANAGER
 from sluiceway.adapters.kubernetes.object_changes import as_drift
@@ -61,7 +61,7 @@ def drift(place: Workplace, preview: HelmPreview) -> DriftFound | Failure:
     return replace(found, seals=seals(client, readings, (*changes, *found.drift, *found.changes)))
 
 
-def _start_diffs(client: HelmClient, readings: Readings) -> Sequence[Running] | Reason:
+def _start_diffs(client: HelmClient, readings: ReleaseReadings) -> Sequence[Running] | Reason:
     """Start the plain diff, and the three-way one in both of its forms.
 
     Its dry runs keep the ignored fields, or the cluster may refuse them.
@@ -76,7 +76,10 @@ def _start_diffs(client: HelmClient, readings: Readings) -> Sequence[Running] | 
 
 
 def _read_diffs(
-    client: HelmClient, readings: Readings, diffs: Sequence[Running], changes: Sequence[Change]
+    client: HelmClient,
+    readings: ReleaseReadings,
+    diffs: Sequence[Running],
+    changes: Sequence[Change],
 ) -> DriftFound | Failure:
     """Return what a deploy would put back, as far as the plugin sees it."""
     plain = _plain_entries(client, diffs[0].wait(), readings)
@@ -106,7 +109,7 @@ def _read_diffs(
 
 
 def _plain_entries(
-    client: HelmClient, outcome: Outcome, readings: Readings
+    client: HelmClient, outcome: Outcome, readings: ReleaseReadings
 ) -> Sequence[Entry] | Reason:
     if not succeeded(outcome):
         return client.failed(outcome, "helm diff upgrade")
@@ -120,7 +123,7 @@ def _plain_entries(
 
 def _with_ours(
     client: HelmClient,
-    readings: Readings,
+    readings: ReleaseReadings,
     ours: Forecast,
     found: DriftFound,
     changes: Sequence[Change],
@@ -165,7 +168,7 @@ def _shifted(outside: Sequence[Change], changes: Sequence[Change]) -> Iterator[C
 
 
 def _not_repaired(
-    client: HelmClient, readings: Readings, lasting: Sequence[Change]
+    client: HelmClient, readings: ReleaseReadings, lasting: Sequence[Change]
 ) -> Iterator[str]:
     namespace = client.target.namespace_flag()
     way_out = (

@@ -18,16 +18,15 @@ from sluiceway.adapters.helm.manifests import (
     HOOK,
     HOOK_DELETE,
     SUCCEEDED,
+    ChartManifest,
     Event,
-    Manifest,
-    ObjectRef,
 )
 from sluiceway.adapters.helm.release import Release
-from sluiceway.adapters.helm.target import Target
+from sluiceway.adapters.helm.target import HelmTarget
 from sluiceway.adapters.kubernetes import object_changes
 from sluiceway.adapters.kubernetes.helm_ownership import annotations, by_hand, release_of
 from sluiceway.adapters.kubernetes.ignore_differences import NO_IGNORE_RULES
-from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, items, mapping, text
+from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef, Tree, items, mapping, text
 from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.changes import Change, sort_changes
 from sluiceway.model.reasons import Reason
@@ -64,7 +63,7 @@ class HookRun:
     the chart has. ``server_side``: helm applies the hook over an object that is there, and else fails on that.
     """
 
-    hook: Manifest
+    hook: ChartManifest
     event: Event
     there: LiveObject | None
     again: bool
@@ -171,7 +170,7 @@ def _has_failed(work: LiveObject) -> bool:
 class Hooks:
     """The hooks among ``items``, of a deploy that starts from ``start``; ``last`` is the last revision."""
 
-    items: Sequence[Manifest] = field(default=(), repr=False)
+    items: Sequence[ChartManifest] = field(default=(), repr=False)
     last: Release | None = None
     start: Release | None = None
     helm_3: bool = False
@@ -209,7 +208,7 @@ class Hooks:
         return "install" if self.start is None else "upgrade"
 
     @property
-    def _running(self) -> list[Manifest]:
+    def _running(self) -> list[ChartManifest]:
         return [item for item in self.items if item.hook and item.made_by(self._event)]
 
     def _runs(self, live: ClusterState) -> Iterator[HookRun]:
@@ -330,7 +329,7 @@ _NOTES: tuple[tuple[str, Callable[[HookRun], object]], ...] = (
 
 
 def foreign_objects(
-    client: HelmClient, hooks: Iterable[Manifest], live: ClusterState, last: Release | None
+    client: HelmClient, hooks: Iterable[ChartManifest], live: ClusterState, last: Release | None
 ) -> list[LiveObject]:
     """Return the objects of the hooks' names of which nothing shows that they are this release's."""
     ended = (
@@ -361,7 +360,7 @@ def _hooks_run_by(revision: Release) -> set[str]:
     }
 
 
-def _not_ours(target: Target, objects: Sequence[LiveObject]) -> Reason:
+def _not_ours(target: HelmTarget, objects: Sequence[LiveObject]) -> Reason:
     """Return why a deploy does not start whose hooks have the names of these objects."""
     addresses = [found.address for found in objects]
     free = [found for found in objects if not any(release_of(found))]
@@ -379,7 +378,7 @@ def _not_ours(target: Target, objects: Sequence[LiveObject]) -> Reason:
     )
 
 
-def _is_ours(target: Target, hook: Manifest, found: LiveObject, until: str) -> bool | None:
+def _is_ours(target: HelmTarget, hook: ChartManifest, found: LiveObject, until: str) -> bool | None:
     """Tell it from the object; None for the hook of some release, made before this one's last deploy ended."""
     if any(release_of(found)):
         return release_of(found) == (target.release, target.namespace)

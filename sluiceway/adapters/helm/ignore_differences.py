@@ -15,7 +15,7 @@ from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.helm import post_renderer
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.live.lookup import ClusterState
-from sluiceway.adapters.helm.manifests import Manifest
+from sluiceway.adapters.helm.manifests import ChartManifest
 from sluiceway.adapters.helm.post_renderer import IgnoredFields
 from sluiceway.adapters.kubernetes.helm_ownership import is_applied
 from sluiceway.adapters.kubernetes.ignore_differences import IgnoreRules
@@ -49,7 +49,7 @@ class PostRendering:
 
 
 def set_up(
-    client: HelmClient, fields: IgnoredFields, items: Sequence[Manifest], *, helm_3: bool
+    client: HelmClient, fields: IgnoredFields, items: Sequence[ChartManifest], *, helm_3: bool
 ) -> PostRendering | Reason:
     """Have helm apply ``items`` so that the ignored fields stay as they are."""
     objects, live = concerned(fields.rules, items), fields.live
@@ -99,20 +99,20 @@ def _link_others(client: HelmClient, plugins: Path) -> Reason | None:
     return None
 
 
-def by_address(items: Iterable[Manifest]) -> dict[str, Manifest]:
+def by_address(items: Iterable[ChartManifest]) -> dict[str, ChartManifest]:
     """Return the objects that are no hooks."""
     return {item.address: item for item in items if not item.hook}
 
 
-def concerned(ignored: IgnoreRules, items: Iterable[Manifest]) -> list[Manifest]:
+def concerned(ignored: IgnoreRules, items: Iterable[ChartManifest]) -> list[ChartManifest]:
     """Return the objects that have ignored fields."""
     return [item for item in items if not item.hook and ignored.of(item.object)]
 
 
 def reset_by_rollback(
     ignored: IgnoreRules,
-    stored: Sequence[Manifest],
-    items: Iterable[Manifest],
+    stored: Sequence[ChartManifest],
+    items: Iterable[ChartManifest],
     live: ClusterState,
     *,
     helm_3: bool,

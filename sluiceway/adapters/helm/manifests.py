@@ -3,15 +3,14 @@
 import re
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
-from typing import Any, Literal, NamedTuple
+from typing import Any, Literal
 
 from sluiceway.adapters.errors import UnreadableOutput
 from sluiceway.adapters.helm.errors import FILE
 from sluiceway.adapters.kubernetes import goyaml, helm_ownership
 from sluiceway.adapters.kubernetes.objects import (
     LiveObject,
-    address_of,
-    group_of,
+    ObjectRef,
     is_of_the_cluster,
     items,
     mapping,
@@ -55,27 +54,8 @@ class Document:
     text: str = field(repr=False)
 
 
-class ObjectRef(NamedTuple):
-    """The name of an object in the cluster; ``namespace`` is empty for a cluster-scoped one."""
-
-    api_version: str
-    kind: str
-    namespace: str
-    name: str
-
-    @classmethod
-    def of(cls, live: LiveObject) -> "ObjectRef":
-        """Return the name of an object."""
-        return cls(live.api_version, live.kind, live.namespace or "", live.name)
-
-    @property
-    def address(self) -> str:
-        """The address in a diff."""
-        return address_of(group_of(self.api_version), self.kind, self.namespace, self.name)
-
-
 @dataclass(frozen=True, slots=True)
-class Manifest:
+class ChartManifest:
     """One object of a render or a release. ``tree`` has the namespace in which helm puts the object."""
 
     source: str
@@ -156,7 +136,7 @@ class Manifest:
         return policy in self.policies and self.object.kind != "CustomResourceDefinition"
 
 
-def clusterwide(items: Iterable[Manifest]) -> frozenset[tuple[str, str]]:
+def clusterwide(items: Iterable[ChartManifest]) -> frozenset[tuple[str, str]]:
     """Return group and kind of the cluster-scoped custom kinds that ``items`` define."""
     return frozenset(
         kind for kind, of_the_cluster in _scopes(item.tree for item in items) if of_the_cluster
@@ -168,7 +148,9 @@ def says_keep(tree: Mapping[str, Any]) -> bool:
     return _annotations(tree).get(POLICY) == "keep"
 
 
-def placed(items: Iterable[Manifest], cluster_kinds: Collection[tuple[str, str]]) -> list[Manifest]:
+def placed(
+    items: Iterable[ChartManifest], cluster_kinds: Collection[tuple[str, str]]
+) -> list[ChartManifest]:
     """Return the objects, without a namespace where their kind is one of ``cluster_kinds``."""
     return [
         replace(it, tree=without_metadata(it.tree, "namespace"))
@@ -196,7 +178,7 @@ def split(printed: str) -> Iterator[Document]:
             yield Document(_source_of(part), part.strip("\n") + "\n")
 
 
-def read(printed: str, namespace: str) -> list[Manifest]:
+def read(printed: str, namespace: str) -> list[ChartManifest]:
     """Return the objects of a text, in order; those that write no namespace are in ``namespace``.
 
     Raises :class:`UnreadableManifest`.
@@ -206,7 +188,7 @@ def read(printed: str, namespace: str) -> list[Manifest]:
     return [_named(item, namespace, scopes) for item in found]
 
 
-def parse(printed: str, namespace: str, what: str) -> list[Manifest] | Reason:
+def parse(printed: str, namespace: str, what: str) -> list[ChartManifest] | Reason:
     """Return the objects of a text as :func:`read` does, or why ``what`` can't be read."""
     try:
         return read(printed, namespace)
@@ -260,7 +242,7 @@ def _source_of(part: str) -> str:
     return written if written != first and _SOURCE_NAME.fullmatch(written) else ""
 
 
-def _objects(document: Document) -> Iterator[Manifest]:
+def _objects(document: Document) -> Iterator[ChartManifest]:
     try:
         tree = goyaml.load(document.text)
     except goyaml.UnreadableYAML as error:
@@ -270,7 +252,7 @@ def _objects(document: Document) -> Iterator[Manifest]:
     if not isinstance(tree, dict):
         raise UnreadableManifest(document.source or "a document", "an object")
     yield from (
-        Manifest(document.source, HOOK in _annotations(tree), one, tree) for one in _flat(tree)
+        ChartManifest(document.source, HOOK in _annotations(tree), one, tree) for one in _flat(tree)
     )
 
 
@@ -302,7 +284,9 @@ def _scopes(trees: Iterable[dict[str, Any]]) -> Iterator[tuple[tuple[str, str], 
             )
 
 
-def _named(item: Manifest, namespace: str, scopes: dict[tuple[str, str], bool]) -> Manifest:
+def _named(
+    item: ChartManifest, namespace: str, scopes: dict[tuple[str, str], bool]
+) -> ChartManifest:
     live = item.object
     of_the_cluster = is_of_the_cluster(live.group, live.kind) or scopes.get(
         (live.group, live.kind), False

@@ -9,7 +9,7 @@ from typing import Any
 
 from sluiceway.adapters.helm import manifests
 from sluiceway.adapters.helm.live.lookup import ClusterState
-from sluiceway.adapters.helm.manifests import Document, Manifest
+from sluiceway.adapters.helm.manifests import ChartManifest, Document
 from sluiceway.adapters.kubernetes import gojson
 from sluiceway.adapters.kubernetes.helm_ownership import MANAGER
 from sluiceway.adapters.kubernetes.ignore_differences import (
@@ -30,14 +30,14 @@ class IgnoredFields:
     """The ignored fields of one run of helm. ``before`` is what the release has, by address."""
 
     rules: IgnoreRules
-    before: Mapping[str, Manifest]
+    before: Mapping[str, ChartManifest]
     live: ClusterState = field(repr=False)
     server_side: bool = False
 
-    def stated(self, item: Manifest) -> dict[str, Any]:
+    def stated(self, item: ChartManifest) -> dict[str, Any]:
         """Return an object of the render as helm has to apply it."""
         named = item.ref
-        live = self.live.get(named) or self.live.get(named._replace(namespace=""))
+        live = self.live.get(named) or self.live.get(replace(named, namespace=None))
         if item.hook or live is None:
             return item.tree
         fields, before = (
@@ -52,7 +52,7 @@ class IgnoredFields:
         )
         return keep_ignored(item.tree, live.tree, fields, at_risk)
 
-    def changes(self, item: Manifest) -> bool:
+    def changes(self, item: ChartManifest) -> bool:
         """Tell whether that is not as the chart renders it."""
         return not same(self.stated(item), item.tree)
 
@@ -63,17 +63,17 @@ class Task:
 
     ignored: IgnoredFields
     namespace: str
-    approved: Sequence[Manifest]
+    approved: Sequence[ChartManifest]
 
     def done(self, render: str) -> str:
         """Return the render with the live values. What is written anew is JSON, which helm can't change by its form."""
-        approved: dict[object, Manifest] = {
+        approved: dict[object, ChartManifest] = {
             (item.source, item.group_kind): item for item in self.approved
         }
         approved |= {item.key: item for item in self.approved}
         return "".join(self._document(document, approved) for document in manifests.split(render))
 
-    def _document(self, document: Document, approved: dict[object, Manifest]) -> str:
+    def _document(self, document: Document, approved: dict[object, ChartManifest]) -> str:
         items = manifests.read(document.text, self.namespace)
         if not any(_file(item) or self.ignored.changes(item) for item in items):
             return f"---\n{document.text}"
@@ -82,7 +82,7 @@ class Task:
             head + gojson.written(self._object(item, approved), sys.maxsize) for item in items
         )
 
-    def _object(self, item: Manifest, approved: dict[object, Manifest]) -> dict[str, Any]:
+    def _object(self, item: ChartManifest, approved: dict[object, ChartManifest]) -> dict[str, Any]:
         file = _file(item)
         if file and (like := approved.get(item.key) or approved.get((file, item.group_kind))):
             item = replace(item, tree=_mended(item.tree, like.tree))
@@ -101,11 +101,11 @@ def main(task: str) -> None:
     sys.stdout.buffer.write(told.done(manifests.decoded(sys.stdin.buffer.read())).encode())
 
 
-def _file(item: Manifest) -> str:
+def _file(item: ChartManifest) -> str:
     return text(at_path(item.tree, ("metadata", "annotations", _FILE)))
 
 
-def _filled_in(item: Manifest, key: str) -> bool:
+def _filled_in(item: ChartManifest, key: str) -> bool:
     """Tell whether a key of the metadata is one that our reading adds, and the chart did not write."""
     written = item.document if item.document and "items" not in item.document else item.tree
     return key in ("name", "namespace") and key not in mapping(written.get("metadata"))

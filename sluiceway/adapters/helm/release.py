@@ -10,7 +10,7 @@ from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.helm import manifests
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.commands import NOT_INSTALLED
-from sluiceway.adapters.helm.manifests import Manifest
+from sluiceway.adapters.helm.manifests import ChartManifest
 from sluiceway.adapters.kubernetes import goyaml
 from sluiceway.adapters.kubernetes.objects import Tree, mapping
 from sluiceway.model.reasons import Reason, unreadable
@@ -32,7 +32,7 @@ class Release:
 
     state: str
     revision: int
-    items: Sequence[Manifest] = field(repr=False)
+    items: Sequence[ChartManifest] = field(repr=False)
     given: Tree = field(default_factory=dict, repr=False)
     """The keys of the values that it was given, without the values."""
 

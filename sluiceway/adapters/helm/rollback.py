@@ -9,15 +9,19 @@ from sluiceway.adapters.helm import ignore_differences, release
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.live import lookup
 from sluiceway.adapters.helm.live.lookup import ClusterState, deleted_claims, revision_ref
-from sluiceway.adapters.helm.manifests import Manifest, ObjectRef
+from sluiceway.adapters.helm.manifests import ChartManifest
 from sluiceway.adapters.helm.release import DEPLOYED, SUPERSEDED, UNINSTALLED, History, Release
-from sluiceway.adapters.helm.target import Target
+from sluiceway.adapters.helm.target import HelmTarget
+from sluiceway.adapters.kubernetes.objects import ObjectRef
 from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.reasons import Reason
 
 
 def objection(
-    history: History, stored: Sequence[Manifest], items: Sequence[Manifest], live: ClusterState
+    history: History,
+    stored: Sequence[ChartManifest],
+    items: Sequence[ChartManifest],
+    live: ClusterState,
 ) -> str | None:
     """Return why helm must not undo the deploy of ``items`` over ``stored``; None where that loses nothing."""
     if history.state == UNINSTALLED:
@@ -45,7 +49,9 @@ def objection(
     return f"helm's {undoing} could delete what was there before: {listed(lost)}" if lost else None
 
 
-def deleted_by_rollback(last: Sequence[Manifest], back: Sequence[Manifest]) -> list[Manifest]:
+def deleted_by_rollback(
+    last: Sequence[ChartManifest], back: Sequence[ChartManifest]
+) -> list[ChartManifest]:
     """Return what going from one revision back to another deletes: a hook deletes whatever has its name."""
     staying = {item.key for item in back}
     dropped = [item for item in last if not item.hook and item.key not in staying]
@@ -61,7 +67,7 @@ def at_risk(names: Sequence[ObjectRef], live: ClusterState) -> list[str]:
     ]
 
 
-def notes(target: Target, why_not: str | None) -> Iterator[str]:
+def notes(target: HelmTarget, why_not: str | None) -> Iterator[str]:
     """Say what a deploy leaves out of waiting and rolling back; ``why_not`` is the :func:`objection`."""
     if not target.wait:
         yield "the deploy does not wait until the objects are ready, and a failure is not rolled back (wait: false)"
@@ -143,7 +149,7 @@ def _lost(client: HelmClient, last: Release, back: Release) -> list[str]:
     )
 
 
-def _rollback(target: Target, revision: int) -> str:
+def _rollback(target: HelmTarget, revision: int) -> str:
     """Name the revision always: without, helm goes back by one, to a failed one too."""
     return (
         f"`helm rollback {target.release} {revision} {target.namespace_flag()}` puts out revision {revision} again, "
@@ -151,14 +157,14 @@ def _rollback(target: Target, revision: int) -> str:
     )
 
 
-def _forget(target: Target, revision: int) -> str:
+def _forget(target: HelmTarget, revision: int) -> str:
     return (
         f"`kubectl delete secret {revision_ref(target, revision).name} {target.namespace_flag()}` makes helm forget "
         f"revision {revision}, and leaves every object as it is. Then `sluiceway drift` shows what is to do."
     )
 
 
-def unread_revision(target: Target, history: History, live: ClusterState) -> Reason | None:
+def unread_revision(target: HelmTarget, history: History, live: ClusterState) -> Reason | None:
     """Return why helm can't store the next revision: it passes over one that it can't read, without a word."""
     if live.get(revision_ref(target, history.last + 1)) is None:
         return None

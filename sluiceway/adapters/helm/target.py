@@ -7,7 +7,7 @@ from sluiceway.model.stacks import Stack
 
 
 @dataclass(frozen=True, slots=True)
-class Target:
+class HelmTarget:
     """The options of one stack, with their defaults."""
 
     release: str
@@ -24,7 +24,7 @@ class Target:
     context: str | None = None
 
     @classmethod
-    def of(cls, stack: Stack) -> "Target":
+    def of(cls, stack: Stack) -> "HelmTarget":
         """Read a stack's options, which the configuration checked."""
         options = stack.options
         return cls(
@@ -42,7 +42,7 @@ class Target:
             context=options.get("context"),
         )
 
-    def waiting(self, *, wait: bool | None) -> "Target":
+    def waiting(self, *, wait: bool | None) -> "HelmTarget":
         """Return it as ``--wait`` or ``--no-wait`` asks. Neither brings a rollback that the options rule out."""
         return self if wait is None else replace(self, wait=wait, rollback=wait and self.rollback)
 

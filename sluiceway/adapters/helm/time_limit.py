@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from typing import Literal
 
 from sluiceway.adapters.base import FileProblem
-from sluiceway.adapters.helm.target import Target
+from sluiceway.adapters.helm.target import HelmTarget
 from sluiceway.model.stacks import Stack
 
 Undo = Literal["rollback", "uninstall"] | None
@@ -52,7 +52,7 @@ def step_timeout(
 
 def contradictions(stack: Stack) -> Iterator[FileProblem]:
     """Yield a warning if the stack's ``deployTimeout`` cuts its ``timeout`` short."""
-    target = Target.of(stack)
+    target = HelmTarget.of(stack)
     if not target.timeout or not stack.deploy_timeout:
         return
     allowed = _allowed_seconds(stack.deploy_timeout, "rollback" if target.rollback else None)

@@ -80,7 +80,7 @@ class KubectlAdapter(BuiltInAdapter):
         from sluiceway.adapters.kubectl.manifests.encrypted import in_files
 
         return as_problems(
-            in_files(root / stack.path, root, recursive=commands.Target.of(stack).recursive)
+            in_files(root / stack.path, root, recursive=commands.KubectlTarget.of(stack).recursive)
         )
 
     def require_version(self, runner: Runner, root: Path) -> None:

@@ -64,7 +64,7 @@ _INVENTORY_OPTIONS = {"labels": "inventoryLabels", "annotations": "inventoryAnno
 
 
 @dataclass(frozen=True, slots=True)
-class Target:
+class KubectlTarget:
     """The options of one stack with their defaults, and the flags that follow from them."""
 
     context: str | None = None
@@ -80,7 +80,7 @@ class Target:
     wait: bool = False
 
     @classmethod
-    def of(cls, stack: Stack) -> "Target":
+    def of(cls, stack: Stack) -> "KubectlTarget":
         """Read a stack's options, which the configuration checked."""
         options = stack.options
         return cls(
@@ -120,7 +120,7 @@ class Target:
 
 def waits(place: Workplace) -> bool:
     """Tell whether a deploy waits: as the command line says, else the stack. What a row shows is the stack's alone."""
-    return Target.of(place.stack).wait if place.wait is None else place.wait
+    return KubectlTarget.of(place.stack).wait if place.wait is None else place.wait
 
 
 def _flag(name: str, value: str | int | None) -> tuple[str, ...]:
@@ -145,7 +145,7 @@ class Commands:
     stderr that contain one of ``expected`` stay out of the job log.
     """
 
-    target: Target
+    target: KubectlTarget
     directory: Path
     private: Path
     file: str = MANIFESTS

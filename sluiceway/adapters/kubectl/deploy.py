@@ -11,7 +11,6 @@ from sluiceway.adapters.kubectl.cluster.client import Kubectl
 from sluiceway.adapters.kubectl.cluster.json_output import applied_words
 from sluiceway.adapters.kubectl.commands import PRUNE, waits
 from sluiceway.adapters.kubectl.errors import each_error, failed
-from sluiceway.adapters.kubectl.manifests.documents import ObjectRef
 from sluiceway.adapters.kubectl.ownership.forced_apply import written_since
 from sluiceway.adapters.kubectl.ownership.former_deployers import hand_over
 from sluiceway.adapters.kubectl.plan import KubectlPlan
@@ -30,6 +29,7 @@ from sluiceway.adapters.kubectl.waiting import (
     why_not_served,
 )
 from sluiceway.adapters.kubernetes.errors.table import NAME
+from sluiceway.adapters.kubernetes.objects import ObjectRef
 from sluiceway.adapters.kubernetes.waiting.patience import Patience
 from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.reasons import Reason

@@ -5,7 +5,7 @@ from dataclasses import replace
 from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
 from sluiceway.adapters.kubectl.cluster.live_objects import names_file, read_named
-from sluiceway.adapters.kubectl.cluster.readings import Pair, Readings, pair
+from sluiceway.adapters.kubectl.cluster.readings import ClusterReadings, Pair, pair
 from sluiceway.adapters.kubectl.commands import NAMED
 from sluiceway.adapters.kubectl.plan import KubectlPlan
 from sluiceway.adapters.kubernetes.missing_objects import missing_after_deploy
@@ -30,7 +30,7 @@ def read_back(kubectl: Kubectl, plan: KubectlPlan, done: tuple[str, ...]) -> Dep
         return Deployed(
             done, (f"the applied objects could not be read back: {objects.reason.what}",)
         )
-    current = pair(manifests, Readings(live=tuple(objects)), kubectl.target.namespace).pairs
+    current = pair(manifests, ClusterReadings(live=tuple(objects)), kubectl.target.namespace).pairs
     missing = [
         planned.address
         for planned, now in zip(changed, current, strict=True)

@@ -4,8 +4,8 @@ from dataclasses import dataclass, field, replace
 
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
 from sluiceway.adapters.kubectl.cluster.live_objects import read_named
-from sluiceway.adapters.kubectl.cluster.readings import Pair, Readings, pair
-from sluiceway.adapters.kubectl.commands import MANIFESTS, Target
+from sluiceway.adapters.kubectl.cluster.readings import ClusterReadings, Pair, pair
+from sluiceway.adapters.kubectl.commands import MANIFESTS, KubectlTarget
 from sluiceway.adapters.kubectl.manifests import documents
 from sluiceway.adapters.kubectl.manifests.documents import SIZE_LIMIT, Manifest
 from sluiceway.adapters.kubectl.manifests.rendering import Rendered, render
@@ -87,11 +87,11 @@ def _with_ignored_fields(kubectl: Kubectl) -> tuple[Pair, ...] | Failure:
     return (
         live
         if isinstance(live, Failure)
-        else pair(wanted, Readings(live=tuple(live)), kubectl.target.namespace).pairs
+        else pair(wanted, ClusterReadings(live=tuple(live)), kubectl.target.namespace).pairs
     )
 
 
-def _restated(target: Target, both: Pair) -> Manifest | None:
+def _restated(target: KubectlTarget, both: Pair) -> Manifest | None:
     """Return a manifest as it has to be applied; None where that is as the code has it."""
     manifest, live = both.manifest, both.live
     if live is None:

@@ -10,9 +10,8 @@ from sluiceway.adapters.kubectl.cluster.json_output import read_objects
 from sluiceway.adapters.kubectl.cluster.live_objects import names_file, resource_name, resource_of
 from sluiceway.adapters.kubectl.commands import NAMED
 from sluiceway.adapters.kubectl.errors import ERRORS, failed
-from sluiceway.adapters.kubectl.manifests.documents import ObjectRef
 from sluiceway.adapters.kubectl.plan import KubectlPlan
-from sluiceway.adapters.kubernetes.objects import LiveObject
+from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef
 from sluiceway.adapters.kubernetes.waiting.patience import Patience
 from sluiceway.adapters.kubernetes.waiting.readiness import has_readiness
 from sluiceway.adapters.kubernetes.waiting.wait import ended, until_running

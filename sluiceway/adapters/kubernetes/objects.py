@@ -184,6 +184,48 @@ class LiveObject:
         return bool(self.api_version and self.kind and self.name)
 
 
+@dataclass(frozen=True, slots=True)
+class ObjectRef:
+    """Names an object. ``namespace`` is None if it is cluster-scoped, or its manifest sets none."""
+
+    api_version: str
+    kind: str
+    namespace: str | None
+    name: str
+
+    @staticmethod
+    def of(source: "ObjectRef | LiveObject") -> "ObjectRef":
+        return ObjectRef(source.api_version, source.kind, source.namespace, source.name)
+
+    @property
+    def group(self) -> str:
+        return group_of(self.api_version)
+
+    @property
+    def address(self) -> str:
+        return address_of(self.group, self.kind, self.namespace, self.name)
+
+    @property
+    def identity(self) -> tuple[str, str, str | None, str]:
+        """Group, kind, namespace and name. An object is the same in every API version."""
+        return (self.group, self.kind, self.namespace, self.name)
+
+    @property
+    def resource(self) -> str:
+        """``<Kind>.<group>``, which ``kubectl get`` accepts whichever version is served."""
+        return f"{self.kind}.{self.group}" if self.group else self.kind
+
+    @property
+    def word(self) -> str:
+        """The name that kubectl prints for the object, such as ``deployment.apps/web``."""
+        return f"{self.resource.lower()}/{self.name}"
+
+    def matches(self, live: LiveObject, default_namespace: str | None) -> bool:
+        if (self.name, self.kind, self.group) != (live.name, live.kind, live.group):
+            return False
+        return live.namespace in (None, self.namespace or default_namespace)
+
+
 def mapping(node: Any) -> Tree:
     """Return ``node`` when it is a map, else an empty one."""
     return node if isinstance(node, dict) else {}

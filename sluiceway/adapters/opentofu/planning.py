@@ -25,7 +25,7 @@ from sluiceway.processes import Command, Outcome
 
 
 @dataclass(frozen=True, slots=True)
-class Reading:
+class PlanContent:
     """The content of a plan. ``tree`` is empty if its messages proved that there is nothing to read."""
 
     tree: Tree = field(repr=False)
@@ -66,10 +66,10 @@ class PlanRun:
             raise StepFailed(failure(command, outcome, self.heard.diagnostics))
 
     @lazy
-    def reading(self) -> Reading:
+    def reading(self) -> PlanContent:
         """The content of the plan. Reading it masks its secrets."""
         if self.heard.outline.is_empty and self.heard.version is not None:
-            return Reading({}, Secrets({}), [])
+            return PlanContent({}, Secrets({}), [])
         try:
             return self._show()
         except StepFailed:
@@ -88,7 +88,7 @@ class PlanRun:
             self.ready.commands, (scope for scope, _ in configured_modules(self.reading.tree))
         )
 
-    def _show(self) -> Reading:
+    def _show(self) -> PlanContent:
         place, commands = self.ready.place, self.ready.commands
         command = commands.show(self.file, self.heard.version)
         outcome = place.runner.run(command)
@@ -99,7 +99,7 @@ class PlanRun:
         place.conceal(secrets.texts)
         _check_whole(tree)
         commands.tool.check_version(tree.get("terraform_version"))
-        return Reading(tree, secrets, planned_changes(tree, secrets, place.shows))
+        return PlanContent(tree, secrets, planned_changes(tree, secrets, place.shows))
 
 
 def _check_whole(plan: Tree) -> None:

@@ -14,7 +14,7 @@ from sluiceway.adapters.pulumi import commands
 from sluiceway.adapters.pulumi.changes import NOTHING_WRITTEN, OF_A_REPLACE, folded
 from sluiceway.adapters.pulumi.errors import failure, tell
 from sluiceway.adapters.pulumi.events import Step, Stream
-from sluiceway.adapters.pulumi.preview import Reading, read_preview
+from sluiceway.adapters.pulumi.preview import PreviewPlan, read_preview
 from sluiceway.adapters.pulumi.properties import Secrets
 from sluiceway.adapters.pulumi.saved_plan import cannot_hold, outputs_differ, spared
 from sluiceway.adapters.pulumi.state import State, how_to_settle
@@ -47,7 +47,7 @@ _WORDS = {
 
 def deploy(place: Workplace, plan: Plan) -> Deployed | Failure:
     """Run the program again, and let it do only what ``plan`` has."""
-    reading = expect_type(plan, Reading)
+    reading = expect_type(plan, PreviewPlan)
     if reading.file and (reason := cannot_hold(reading.planned)):
         return Failure(reason, refused=True)
     if refusal := _refusal(place, reading):
@@ -67,7 +67,7 @@ def deploy(place: Workplace, plan: Plan) -> Deployed | Failure:
 
 
 def _result(
-    place: Workplace, reading: Reading, command: Command, outcome: Outcome, stream: Stream
+    place: Workplace, reading: PreviewPlan, command: Command, outcome: Outcome, stream: Stream
 ) -> Deployed | Failure:
     # A component has no closing event unless it registers outputs, and is in the state from its first one.
     ended = [
@@ -100,7 +100,7 @@ def _result(
     )
 
 
-def _refusal(place: Workplace, reading: Reading) -> Failure | None:
+def _refusal(place: Workplace, reading: PreviewPlan) -> Failure | None:
     """Look at the state once more, since a person may have thought for long, and return why nothing is deployed."""
     command = commands.export(place)
     outcome = place.runner.run(command)
@@ -144,7 +144,7 @@ def _follow(place: Workplace, stream: Stream, line: str) -> None:
                 place.relay(f"{visible(step.urn)}: {_WORDS[step.op][has_ended]}")
 
 
-def _done(ended: Sequence[Step], reading: Reading) -> tuple[str, ...]:
+def _done(ended: Sequence[Step], reading: PreviewPlan) -> tuple[str, ...]:
     """Return what was done, by the addresses of the row. A planned update may have turned out to be none."""
     # Where a replacement stopped after its delete, only the preview has the step that tells it from a left-over one.
     replaces = [it.step for it in reading.planned if it.change.op == "replace"]
@@ -166,7 +166,7 @@ def _gone(step: Step) -> str:
     return "applied" if step.old.get("retainOnDelete") else "deleted"
 
 
-def _left(stream: Stream, ended: Sequence[Step], reading: Reading) -> Iterator[str]:
+def _left(stream: Stream, ended: Sequence[Step], reading: PreviewPlan) -> Iterator[str]:
     """Yield what a deploy that failed has touched, besides what it has done."""
     finished = {step.identity for step in ended}
     if begun := [
@@ -191,7 +191,7 @@ def _cut_short(place: Workplace, outcome: Outcome) -> tuple[str, ...]:
 
 def chance(place: Workplace, plan: Plan) -> Failure | None:
     """Preview once more, and return why no approval can hold if that states something else."""
-    first = expect_type(plan, Reading)
+    first = expect_type(plan, PreviewPlan)
     again = read_preview(
         place, place.private / "plan-again", first.context, refresh=first.refreshed
     )

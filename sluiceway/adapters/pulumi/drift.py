@@ -8,7 +8,13 @@ from sluiceway.adapters.errors import UnknownStep, UnreadableOutput
 from sluiceway.adapters.pulumi import commands
 from sluiceway.adapters.pulumi.changes import lines_of, named, with_lines
 from sluiceway.adapters.pulumi.events import Step, is_provider
-from sluiceway.adapters.pulumi.preview import Reading, StackPreview, heard, preview_of, read_preview
+from sluiceway.adapters.pulumi.preview import (
+    PreviewPlan,
+    StackPreview,
+    heard,
+    preview_of,
+    read_preview,
+)
 from sluiceway.adapters.pulumi.properties import Secrets
 from sluiceway.model.changes import Change, sort_changes
 from sluiceway.model.results import CannotCheck, DriftFound, Failure
@@ -83,7 +89,7 @@ def drifted(steps: Sequence[Step], secrets: Secrets) -> Iterator[Change]:
 
 
 def _with_repair(
-    coded: Sequence[Change], repair: Reading, found: Sequence[Change]
+    coded: Sequence[Change], repair: PreviewPlan, found: Sequence[Change]
 ) -> tuple[Change, ...]:
     """Return the code's changes, and those of the repair that do more than put drift back: each replacement, too."""
     puts_back = {(it.address, "create" if it.op == "delete" else "update") for it in found}

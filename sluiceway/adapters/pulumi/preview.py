@@ -44,7 +44,7 @@ _VERSION_FITS = "pulumi's version fits"
 
 
 @dataclass(frozen=True, slots=True)
-class Reading:
+class PreviewPlan:
     """A preview that was read, and the plan that a deploy is held to. ``file`` is None without ``exactPlan``."""
 
     context: Context = field(repr=False)
@@ -74,7 +74,7 @@ class Reading:
 class StackPreview(Preview):
     """A preview with its reading, from which the drift check goes on."""
 
-    reading: Reading = field(repr=False)
+    reading: PreviewPlan = field(repr=False)
 
 
 def preview(place: Workplace, *, keep: bool) -> Preview | Failure:
@@ -87,7 +87,7 @@ def preview(place: Workplace, *, keep: bool) -> Preview | Failure:
 
 def preview_of(
     place: Workplace,
-    reading: Reading,
+    reading: PreviewPlan,
     changes: tuple[Change, ...],
     stated: Mapping[str, str],
     *,
@@ -135,7 +135,7 @@ class _Request:
 
 def read_preview(
     place: Workplace, plan: Path, context: Context | None = None, *, refresh: bool = False
-) -> Reading | Failure:
+) -> PreviewPlan | Failure:
     """Preview into the file ``plan``, and ask for the ``context`` if there is none yet. A failure leaves no file."""
     request = _Request(plan, refresh, document=not (context and context.state.has_secret_trigger))
     with ExitStack() as unless_kept:
@@ -144,7 +144,7 @@ def read_preview(
             reading = _run_and_read(place, request, context)
         except UnreadableOutput as error:
             return Failure(error.reason)
-        if isinstance(reading, Reading) and reading.file:
+        if isinstance(reading, PreviewPlan) and reading.file:
             commands.event_log(plan).unlink()
             unless_kept.pop_all()
         return reading
@@ -152,7 +152,7 @@ def read_preview(
 
 def _run_and_read(
     place: Workplace, request: _Request, context: Context | None
-) -> Reading | Failure:
+) -> PreviewPlan | Failure:
     if context:
         outcome = place.runner.run(request.command(place, context.config_file))
     elif isinstance(answer := _with_context(place, request), Failure):
@@ -231,7 +231,7 @@ def heard(
 
 def _read(
     place: Workplace, request: _Request, context: Context, outcome: Outcome
-) -> Reading | Failure:
+) -> PreviewPlan | Failure:
     answer = heard(place, request.command(place, context.config_file), outcome, context.config)
     if isinstance(answer, Failure):
         return answer
@@ -260,7 +260,7 @@ def _read(
     if file and context.project.program_directory != context.project.file.parent:
         leave_file_assets_open(file, values.new_values)
     sealer = Sealer(place, context, values, options, names)
-    return Reading(
+    return PreviewPlan(
         context,
         file,
         digest_of(file) if file else "",

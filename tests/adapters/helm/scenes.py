@@ -11,8 +11,9 @@ from sluiceway.adapters.helm import drift as drifts
 from sluiceway.adapters.helm import manifests
 from sluiceway.adapters.helm.comparison import compare
 from sluiceway.adapters.helm.live.forecast import Forecast
+from sluiceway.adapters.helm.live.lookup import lookup_arguments
 from sluiceway.adapters.helm.preview import row as previews
-from sluiceway.adapters.helm.preview.readings import Readings
+from sluiceway.adapters.helm.preview.readings import ReleaseReadings
 from sluiceway.adapters.helm.release import ApplyMethod, Release
 from sluiceway.model.changes import Change, Diff
 from sluiceway.model.reasons import Reason
@@ -44,7 +45,7 @@ def cluster(*there: Tree, gone: Iterable[Tree] = ()) -> Outcome:
 
     def line(tree: Tree, *, found: bool) -> str:
         (item,) = manifests.read(manifest(tree), "shop")
-        return f"    {json.dumps({'name': item.ref, 'object': item.tree if found else {}})}\n"
+        return f"    {json.dumps({'name': lookup_arguments(item.ref), 'object': item.tree if found else {}})}\n"
 
     return printed("".join([*(line(it, found=True) for it in there), *(line(it, found=False) for it in gone)]))
 
@@ -159,7 +160,9 @@ class DriftScene:
         items = manifests.read(manifest(*self.release), "shop")
         last = Release(self.state, 1, items)
         start = None if self.state == "uninstalled" else last
-        readings = Readings(items, last, start, compared=compare(items, items), method=ApplyMethod(self.server_side))
+        readings = ReleaseReadings(
+            items, last, start, compared=compare(items, items), method=ApplyMethod(self.server_side)
+        )
         preview = previews.HelmPreview(Diff("shop/web", tuple(self.code)), readings=readings, forecast=Forecast())
         return drifts.drift(replace(there.place, conceal=conceal), preview)
 

@@ -11,9 +11,9 @@ from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.deploy.preflight import check_cluster
 from sluiceway.adapters.helm.hooks import HookEffects, Hooks
 from sluiceway.adapters.helm.live.lookup import ClusterState, revision_ref
-from sluiceway.adapters.helm.manifests import BEFORE, FAILED, HOOK, HOOK_DELETE, SUCCEEDED, Manifest
+from sluiceway.adapters.helm.manifests import BEFORE, FAILED, HOOK, HOOK_DELETE, SUCCEEDED, ChartManifest
 from sluiceway.adapters.helm.preview.plan import HelmPlan
-from sluiceway.adapters.helm.preview.readings import Readings
+from sluiceway.adapters.helm.preview.readings import ReleaseReadings
 from sluiceway.adapters.helm.release import Release
 from sluiceway.adapters.kubernetes import object_changes
 from sluiceway.adapters.kubernetes.objects import LiveObject
@@ -52,7 +52,7 @@ def marked(tree: Tree, release: str = "web") -> Tree:
     return about(tree, annotations={"meta.helm.sh/release-name": release, "meta.helm.sh/release-namespace": "shop"})
 
 
-def read(*trees: Tree) -> list[Manifest]:
+def read(*trees: Tree) -> list[ChartManifest]:
     return manifests.read(manifest(*trees), "shop")
 
 
@@ -242,8 +242,8 @@ def checked(root: Path, tree: Tree, there: Tree) -> HelmPlan | Failure:
     """Check a plan that creates the hook, when an object of its name has come."""
     (item,) = read(tree)
     last = Release("deployed", 1, [item])
-    plan = HelmPlan(Readings([item], last, last), (object_changes.create(item.object),))
-    now = Readings(live=ClusterState({it.ref: it.object for it in read(there)}))
+    plan = HelmPlan(ReleaseReadings([item], last, last), (object_changes.create(item.object),))
+    now = ReleaseReadings(live=ClusterState({it.ref: it.object for it in read(there)}))
     return check_cluster(HelmClient.at(world(root, {}).place), plan, now)
 
 

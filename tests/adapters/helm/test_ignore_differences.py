@@ -6,7 +6,7 @@ from sluiceway.adapters.helm import ignore_differences, manifests
 from sluiceway.adapters.helm.comparison import compare
 from sluiceway.adapters.helm.ignore_differences import by_address, reset_by_rollback
 from sluiceway.adapters.helm.live.lookup import ClusterState
-from sluiceway.adapters.helm.manifests import Manifest
+from sluiceway.adapters.helm.manifests import ChartManifest
 from sluiceway.adapters.helm.post_renderer import IgnoredFields, Task
 from sluiceway.adapters.kubernetes.ignore_differences import IgnoreRules
 from sluiceway.model.reasons import Reason
@@ -20,7 +20,7 @@ def text(data: str, more: str = "", name: str = "a") -> str:
     return f"---\napiVersion: v1\nkind: ConfigMap\nmetadata: {{name: {name}, {more}}}\ndata: {{{data}}}\n"
 
 
-def read(printed: str) -> list[Manifest]:
+def read(printed: str) -> list[ChartManifest]:
     return manifests.read(printed, "shop")
 
 

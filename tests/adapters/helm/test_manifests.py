@@ -6,7 +6,7 @@ from contextlib import suppress
 import pytest
 
 from sluiceway.adapters.helm import manifests
-from sluiceway.adapters.helm.manifests import Manifest, UnreadableManifest
+from sluiceway.adapters.helm.manifests import ChartManifest, UnreadableManifest
 from tests.adapters.helm.made import any_bytes, any_unicode
 from tests.strategies import for_all, for_each, one_of, text_of
 
@@ -28,11 +28,11 @@ metadata: {name: b, namespace: other}
 """
 
 
-def read(printed: str) -> list[Manifest]:
+def read(printed: str) -> list[ChartManifest]:
     return manifests.read(printed, "shop")
 
 
-def one(printed: str) -> Manifest:
+def one(printed: str) -> ChartManifest:
     (item,) = read(printed)
     return item
 

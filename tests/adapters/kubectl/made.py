@@ -6,7 +6,7 @@ from typing import Any
 
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
-from sluiceway.adapters.kubectl.cluster.diff_output import ObjectDiff
+from sluiceway.adapters.kubectl.cluster.diff_output import DryRunDiff
 from sluiceway.adapters.kubectl.manifests.documents import Manifest
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.stacks import Stack
@@ -85,8 +85,8 @@ def manifest(
     return Manifest(version, kind, namespace, name, "web/a.yaml", 1, tree)
 
 
-def sides(before: LiveObject | None, **changed: Any) -> ObjectDiff:
+def sides(before: LiveObject | None, **changed: Any) -> DryRunDiff:
     """Make both sides of an object: the live one, and what an apply makes of it (None takes a field out)."""
     assert before is not None
     after = {key: node for key, node in {**before.tree, **changed}.items() if node is not None}
-    return ObjectDiff(before, LiveObject(after))
+    return DryRunDiff(before, LiveObject(after))

@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 
 from sluiceway.adapters.kubectl import commands
-from sluiceway.adapters.kubectl.commands import Commands, Target
+from sluiceway.adapters.kubectl.commands import Commands, KubectlTarget
 from sluiceway.adapters.kubectl.options import KubectlOptions
 from sluiceway.adapters.kubernetes.ignore_differences import IgnoreRules
 from sluiceway.model.stacks import Stack
@@ -19,12 +19,12 @@ CASES = load_cases("commands")
 ROOT = Path("/repo")
 SET, PRUNE, PROBE = "/private/manifests.yaml", "/private/prune.yaml", "/private/probe.yaml"
 ALONE, KEY = "/private/alone.yaml", "/private/key.yaml"
-FULL = Target("c", "n", prune=True, force_conflicts=True, field_manager="m", concurrency=4)
+FULL = KubectlTarget("c", "n", prune=True, force_conflicts=True, field_manager="m", concurrency=4)
 CLUSTER = ("--context=c", "--namespace=n")
 APPLY = (*CLUSTER, "--force-conflicts", "--field-manager=m")
 
 
-def made(target: Target = FULL) -> Commands:
+def made(target: KubectlTarget = FULL) -> Commands:
     return Commands(target, ROOT / "web", Path("/private"))
 
 
@@ -114,9 +114,9 @@ def test_the_version_is_asked_in_the_root_of_the_repo_and_reaches_no_cluster() -
             ("apply", "--server-side", "--dry-run=server", *APPLY, "--output=json", "-f", PROBE),
         ),
         (made().kustomize(), ("kustomize", ".")),
-        (made(Target()).diff(), ("diff", "--server-side", "-f", SET)),
-        (made(Target()).apply(), ("apply", "--server-side", "-f", SET)),
-        (made(Target()).delete(namespaced=False), ("delete", "--ignore-not-found", "-f", PRUNE)),
+        (made(KubectlTarget()).diff(), ("diff", "--server-side", "-f", SET)),
+        (made(KubectlTarget()).apply(), ("apply", "--server-side", "-f", SET)),
+        (made(KubectlTarget()).delete(namespaced=False), ("delete", "--ignore-not-found", "-f", PRUNE)),
     ]
 )
 def test_the_command_lines_exactly(command: Command, expected: tuple[str, ...]) -> None:
@@ -232,12 +232,12 @@ def test_the_file_that_a_kustomization_lacks_is_named_in_the_log() -> None:
 # the options
 
 
-def target(**options: object) -> Target:
-    return Target.of(Stack("web", "web", "kubectl", options))
+def target(**options: object) -> KubectlTarget:
+    return KubectlTarget.of(Stack("web", "web", "kubectl", options))
 
 
 def test_a_stack_that_sets_nothing_adds_no_flag() -> None:
-    assert target() == Target()
+    assert target() == KubectlTarget()
     assert (target().apply_flags(), target().cluster_flags(), target().context_flags()) == ((), (), ())
     assert target().manager == "kubectl"
 
@@ -260,7 +260,9 @@ def test_every_option_is_read_from_the_names_the_records_give_it() -> None:
     }
     assert options.keys() == {field.alias or name for name, field in KubectlOptions.model_fields.items()}
     inventory = {"labels": {"a": "1"}, "annotations": {"b": "2"}}
-    assert target(**options) == Target("c", "n", True, True, True, True, "m", 4, inventory, IgnoreRules(left), True)
+    assert target(**options) == KubectlTarget(
+        "c", "n", True, True, True, True, "m", 4, inventory, IgnoreRules(left), True
+    )
 
 
 def test_the_flags_stand_in_one_order() -> None:
@@ -280,7 +282,7 @@ def test_a_context_never_reads_as_a_flag(context: str) -> None:
 
 
 def test_a_private_file_is_for_its_owner_alone_and_its_digest_is_kept(tmp_path: Path) -> None:
-    path, files = tmp_path / "manifests.yaml", Commands(Target(), tmp_path, tmp_path)
+    path, files = tmp_path / "manifests.yaml", Commands(KubectlTarget(), tmp_path, tmp_path)
     for content in (b"longer than the next", b"a: 1\n"):
         digest = files.write(path.name, content)
         assert digest == hashlib.sha256(content).hexdigest() == commands.digest(content)
@@ -290,7 +292,7 @@ def test_a_private_file_is_for_its_owner_alone_and_its_digest_is_kept(tmp_path: 
 
 
 def test_a_file_that_changed_or_is_gone_does_not_hold_its_digest_any_more(tmp_path: Path) -> None:
-    path, files = tmp_path / "manifests.yaml", Commands(Target(), tmp_path, tmp_path)
+    path, files = tmp_path / "manifests.yaml", Commands(KubectlTarget(), tmp_path, tmp_path)
     digest = files.write(path.name, b"a: 1\n")
     path.write_bytes(b"a: 1\n\n")
     assert not files.is_unchanged(path.name, digest)
@@ -302,5 +304,5 @@ def test_a_private_file_is_never_written_through_a_link(tmp_path: Path) -> None:
     target = tmp_path / "target"
     (tmp_path / "manifests.yaml").symlink_to(target)
     with pytest.raises(OSError, match="symbolic link"):
-        Commands(Target(), tmp_path, tmp_path).write("manifests.yaml", b"a")
+        Commands(KubectlTarget(), tmp_path, tmp_path).write("manifests.yaml", b"a")
     assert not target.exists()

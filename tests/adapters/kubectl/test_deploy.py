@@ -4,13 +4,13 @@ import pytest
 
 from sluiceway.adapters.kubectl.cluster.readings import Pair
 from sluiceway.adapters.kubectl.deploy import deploy
-from sluiceway.adapters.kubectl.manifests.documents import ObjectRef
 from sluiceway.adapters.kubectl.manifests.rendering import Rendered
 from sluiceway.adapters.kubectl.plan import KubectlPlan
 from sluiceway.adapters.kubectl.pruning.inventory import Inventory
 from sluiceway.adapters.kubectl.pruning.planning import Pruning
 from sluiceway.adapters.kubectl.pruning.rules import Candidate
 from sluiceway.adapters.kubectl.saved_set import SavedSet
+from sluiceway.adapters.kubernetes.objects import ObjectRef
 from sluiceway.model.results import Deployed, Failure
 from sluiceway.processes import Command, Outcome, Running
 from tests.adapters.kubectl.made import kubectl_for, live, manifest, workplace

@@ -6,10 +6,11 @@ from itertools import count
 
 import pytest
 
-from sluiceway.adapters.kubectl.cluster.readings import Readings, pair
-from sluiceway.adapters.kubectl.manifests.documents import Names, ObjectRef
+from sluiceway.adapters.kubectl.cluster.readings import ClusterReadings, pair
+from sluiceway.adapters.kubectl.manifests.documents import Names
 from sluiceway.adapters.kubectl.pruning.candidates import matched
 from sluiceway.adapters.kubectl.pruning.rules import OtherUse
+from sluiceway.adapters.kubernetes.objects import ObjectRef
 from tests.adapters.kubectl.made import live, manifest
 from tests.adapters.kubectl.pruning.test_rules import around, candidate, ours
 from tests.strategies import builds, for_all, one_of, some
@@ -17,7 +18,7 @@ from tests.strategies import builds, for_all, one_of, some
 
 def one_name_in_many_namespaces(size: int) -> int:
     places = [f"n{number}" for number in range(size)]
-    found = Readings(live=tuple(live(namespace=at) for at in places))
+    found = ClusterReadings(live=tuple(live(namespace=at) for at in places))
     return len(pair([manifest(namespace=at) for at in places], found, None).live)
 
 

@@ -7,7 +7,7 @@ from pathlib import Path
 
 from sluiceway.adapters.encrypted_files import content_with_ciphertext, encrypted_among, from_root
 from sluiceway.adapters.helm.chart import charts, values
-from sluiceway.adapters.helm.manifests import Manifest
+from sluiceway.adapters.helm.manifests import ChartManifest
 from sluiceway.adapters.kubernetes import ciphertext
 from sluiceway.model import sops
 from sluiceway.model.reasons import Reason
@@ -52,7 +52,7 @@ def in_chart_files(root: Path, local_charts: Iterable[str]) -> Iterator[Reason]:
 
 
 def in_render(
-    items: Sequence[Manifest], printed: str, root: Path, local_charts: Iterable[str]
+    items: Sequence[ChartManifest], printed: str, root: Path, local_charts: Iterable[str]
 ) -> Reason | None:
     """Return the refusal of the first object that a deploy would apply with ciphertext, or None."""
     search_strings = ciphertext.may_hold_ciphertext(printed)

@@ -8,7 +8,7 @@ from typing import Any
 
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.helm.chart.charts import Chart, Unread, mapping_in, text_of
-from sluiceway.adapters.helm.target import Target
+from sluiceway.adapters.helm.target import HelmTarget
 from sluiceway.adapters.kubernetes import goyaml
 from sluiceway.adapters.kubernetes.secrets import as_go_prints
 from sluiceway.job_log.masking import MaybeSecret
@@ -29,7 +29,7 @@ def values_of(place: Workplace, tree: Mapping[str, Chart]) -> list[str]:
     These are its values files, and the ``values.yaml`` of each local chart in its ``tree``. A file that
     can't be read holds nothing. The stack's own names (release, namespace, chart) are left out.
     """
-    target = Target.of(place.stack)
+    target = HelmTarget.of(place.stack)
     files = [
         *(place.directory / it for it in target.values_files),
         *(place.root / path / FILE for path in tree),
@@ -44,7 +44,7 @@ def values_of(place: Workplace, tree: Mapping[str, Chart]) -> list[str]:
 
 def with_cause(reason: Reason, place: Workplace) -> Reason:
     """Add line and cause where helm can't read values that no check reads: the chart's own, or a later document."""
-    target, file = Target.of(place.stack), reason.names.get("file", "")
+    target, file = HelmTarget.of(place.stack), reason.names.get("file", "")
     places = [file] if file in target.values_files else []
     places += [f"{target.chart}/{FILE}"] if file == FILE and target.is_local else []
     unread = next(

@@ -5,14 +5,14 @@ from dataclasses import dataclass, replace
 
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.commands import RenderMode
-from sluiceway.adapters.helm.comparison import ObjectDiff
+from sluiceway.adapters.helm.comparison import ManifestDiff
 from sluiceway.adapters.helm.crds.directory import Crds, apply_command, ask_crds, read_crds
 from sluiceway.adapters.helm.errors import ERRORS
 from sluiceway.adapters.helm.live.lookup import ClusterState
-from sluiceway.adapters.helm.manifests import Event, Manifest, ObjectRef, says_keep
+from sluiceway.adapters.helm.manifests import ChartManifest, Event, says_keep
 from sluiceway.adapters.helm.release import ApplyMethod
 from sluiceway.adapters.kubernetes import ciphertext, crd
-from sluiceway.adapters.kubernetes.objects import LiveObject, group_of, is_built_in
+from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef, group_of, is_built_in
 from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.changes import Change
 from sluiceway.model.paths import Path, write_path
@@ -23,7 +23,7 @@ _MOST = 12
 
 
 def crds_for_upgrade(
-    client: HelmClient, compared: Iterable[ObjectDiff], mode: RenderMode
+    client: HelmClient, compared: Iterable[ManifestDiff], mode: RenderMode
 ) -> Crds | Reason:
     """Read the ``crds`` where an upgrade changes a custom object, or anything of a chart that plainly has some."""
     changed = [it.either for it in compared if it.op != "same"]
@@ -32,7 +32,7 @@ def crds_for_upgrade(
     return read_crds(client, ask_crds(client), mode) if needed else Crds()
 
 
-def definitions_wanted(compared: Iterable[ObjectDiff], brought: Crds) -> Iterator[ObjectRef]:
+def definitions_wanted(compared: Iterable[ManifestDiff], brought: Crds) -> Iterator[ObjectRef]:
     """Yield the definitions that have to be read from the cluster."""
     yield from (item.ref for item in brought.items)
     kinds = {
@@ -40,7 +40,7 @@ def definitions_wanted(compared: Iterable[ObjectDiff], brought: Crds) -> Iterato
     } - brought.kinds.keys()
     for group, kind in sorted(kinds):
         names = () if is_built_in(group) else crd.likely_names(group, kind)
-        yield from (ObjectRef(crd.API_VERSION, crd.KIND, "", name) for name in names)
+        yield from (ObjectRef(crd.API_VERSION, crd.KIND, None, name) for name in names)
 
 
 def with_crds_hint(client: HelmClient, reason: Reason, mode: RenderMode) -> Reason:
@@ -69,7 +69,7 @@ class _Misfit:
     ``newer`` are the paths that the chart's own definition takes, ``unknown`` the fields that neither has.
     """
 
-    item: Manifest
+    item: ChartManifest
     newer: Sequence[Path]
     unknown: Sequence[Path]
 
@@ -84,13 +84,13 @@ class CustomKinds:
     client: HelmClient
     mode: RenderMode
     event: Event
-    compared: Sequence[ObjectDiff]
+    compared: Sequence[ManifestDiff]
     brought: Crds
     live: ClusterState
     method: ApplyMethod
 
     @property
-    def made(self) -> list[Manifest]:
+    def made(self) -> list[ChartManifest]:
         """What the deploy makes of the ``crds``. What the templates have too is left to them: helm would refuse it."""
         templated = {it.address for it in self.compared}
         missing = self.brought.missing(self.live) if self.event == "install" else ()
@@ -129,7 +129,7 @@ class CustomKinds:
         for gone in self._deleted().values():
             yield f"{gone.address} is deleted with every object of its kind, in every namespace"
 
-    def _applied(self) -> Iterator[Manifest]:
+    def _applied(self) -> Iterator[ChartManifest]:
         return (it.after for it in self.compared if it.after and it.after.made_by(self.event))
 
     def _deleted(self) -> dict[tuple[str, str], LiveObject]:

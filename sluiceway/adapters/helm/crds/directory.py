@@ -13,7 +13,7 @@ from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.commands import Capabilities, RenderMode
 from sluiceway.adapters.helm.crds import unserved
 from sluiceway.adapters.helm.live.lookup import ClusterState
-from sluiceway.adapters.helm.manifests import Manifest
+from sluiceway.adapters.helm.manifests import ChartManifest
 from sluiceway.adapters.kubernetes import crd, goyaml
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.reasons import Reason
@@ -28,7 +28,7 @@ _APPLY = "kubectl apply --server-side --force-conflicts"
 class Crds:
     """What the directories hold, and what the cluster serves; the ``source`` of an item is its file."""
 
-    items: Sequence[Manifest] = field(default=(), repr=False)
+    items: Sequence[ChartManifest] = field(default=(), repr=False)
     cluster: Capabilities = field(default_factory=Capabilities)
 
     @property
@@ -41,7 +41,7 @@ class Crds:
         then = _serving(self.cluster, self.kinds.values())
         return mode if then == self.cluster else replace(mode, new_kinds=(self.cluster, then))
 
-    def missing(self, live: ClusterState) -> Iterator[Manifest]:
+    def missing(self, live: ClusterState) -> Iterator[ChartManifest]:
         """Yield what the cluster lacks. Of a definition that may not be read, it tells whether the kind is served."""
         served = self.cluster.kinds
         for item in self.items:
@@ -77,14 +77,14 @@ def read_crds(client: HelmClient, asked: Running | None, mode: RenderMode) -> Cr
     files = unserved.crd_files(client, mode, lambda: _serving(cluster, _specs(shown.stdout)))
     if isinstance(files, Outcome):
         return client.failed(files, "helm template")
-    found: dict[str, Manifest] = {}
+    found: dict[str, ChartManifest] = {}
     for file, text in files.items():
         client.conceal_secrets(text.encode())
         items = manifests.parse(text, client.target.namespace, "the chart's crds")
         if isinstance(items, Reason):
             return items
         for item in items:
-            found.setdefault(item.address, Manifest(file, hook=False, tree=item.tree))
+            found.setdefault(item.address, ChartManifest(file, hook=False, tree=item.tree))
     return Crds(tuple(found.values()), cluster)
 
 
@@ -106,7 +106,7 @@ def _specs(shown: bytes) -> Iterator[LiveObject]:
                 yield LiveObject(goyaml.load(block))
 
 
-def apply_command(client: HelmClient, items: Iterable[Manifest], mode: RenderMode) -> str:
+def apply_command(client: HelmClient, items: Iterable[ChartManifest], mode: RenderMode) -> str:
     """Return the command with which a person applies these files of the ``crds``, in backticks.
 
     It is not ``helm show crds``: that has those of disabled subcharts too, and Helm 3 prints nothing between two files.

@@ -7,9 +7,9 @@ from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.helm import manifests
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.live.forecast import Forecast, forecast
-from sluiceway.adapters.helm.manifests import Manifest
+from sluiceway.adapters.helm.manifests import ChartManifest
 from sluiceway.adapters.helm.preview.plan import HelmPlan
-from sluiceway.adapters.helm.preview.readings import Readings
+from sluiceway.adapters.helm.preview.readings import ReleaseReadings
 from sluiceway.adapters.helm.render import inputs, template
 from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.changes import Change
@@ -19,7 +19,7 @@ from sluiceway.model.results import Failure
 from sluiceway.model.trees import same
 
 
-def other_render(client: HelmClient, planned: Readings) -> Failure | None:
+def other_render(client: HelmClient, planned: ReleaseReadings) -> Failure | None:
     """Render the chart once more; return why nothing can be deployed, or None when it is what the preview saw."""
     items, drawn = client.read_render(template.run(client, planned.mode)), planned.drawn
     if isinstance(items, Reason):
@@ -40,7 +40,9 @@ def chance(place: Workplace, plan: HelmPlan) -> Failure | None:
     return failure if failure is not None and failure.moved else None
 
 
-def _differing(planned: Iterable[Manifest], rendered: Iterable[Manifest]) -> tuple[str, ...]:
+def _differing(
+    planned: Iterable[ChartManifest], rendered: Iterable[ChartManifest]
+) -> tuple[str, ...]:
     """Return the addresses of what is other, new, gone or there twice. No deploy makes the hooks of tests."""
     left = {item.key: item.tree for item in planned if not item.only_a_test}
     other = [
@@ -62,7 +64,7 @@ def _other_objects(objects: tuple[str, ...]) -> Reason:
     )
 
 
-def check_cluster(client: HelmClient, plan: HelmPlan, now: Readings) -> HelmPlan | Failure:
+def check_cluster(client: HelmClient, plan: HelmPlan, now: ReleaseReadings) -> HelmPlan | Failure:
     """Return the plan as helm will carry it out, or why it must not start: a person may take long to agree."""
     then = plan.readings
     if now.history.told and (now.history.last, now.history.state) != (

@@ -20,13 +20,13 @@ from sluiceway.adapters.helm.live.lookup import (
     namespace_ref,
     revision_ref,
 )
-from sluiceway.adapters.helm.manifests import ANY, ObjectRef
+from sluiceway.adapters.helm.manifests import ANY
 from sluiceway.adapters.helm.preview.plan import HelmPlan
-from sluiceway.adapters.helm.preview.readings import Readings
+from sluiceway.adapters.helm.preview.readings import ReleaseReadings
 from sluiceway.adapters.helm.release import History, read_history
-from sluiceway.adapters.helm.target import Target
+from sluiceway.adapters.helm.target import HelmTarget
 from sluiceway.adapters.kubernetes.missing_objects import missing_after_deploy
-from sluiceway.adapters.kubernetes.objects import LiveObject, mapping
+from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef, mapping
 from sluiceway.adapters.kubernetes.wording import fields_and_holders, listed
 from sluiceway.model.order import by_code_unit, sorted_unique
 from sluiceway.model.reasons import Reason
@@ -48,7 +48,7 @@ _ENDINGS: dict[State | None, str] = {
 _UNKNOWN = re.compile(r'\bunknown field \\?"([A-Za-z0-9_.\[\]/-]{1,200})\\?"')
 
 
-def read_state(client: HelmClient, plan: HelmPlan) -> Readings | Reason:
+def read_state(client: HelmClient, plan: HelmPlan) -> ReleaseReadings | Reason:
     """Return the plan's readings with the history, and all objects that its deploy may touch, as they are now."""
     history, then = read_history(client), plan.readings
     if isinstance(history, Reason):
@@ -59,7 +59,7 @@ def read_state(client: HelmClient, plan: HelmPlan) -> Readings | Reason:
     return live if isinstance(live, Reason) else replace(then, history=history, live=live)
 
 
-def _touched(target: Target, then: Readings) -> Iterator[ObjectRef]:
+def _touched(target: HelmTarget, then: ReleaseReadings) -> Iterator[ObjectRef]:
     revisions = (
         revision_ref(target, then.history.last + 1),
         revision_ref(target, then.history.last),
@@ -73,7 +73,7 @@ def _touched(target: Target, then: Readings) -> Iterator[ObjectRef]:
 
 
 def result_of(
-    client: HelmClient, plan: HelmPlan, before: Readings, outcome: Outcome
+    client: HelmClient, plan: HelmPlan, before: ReleaseReadings, outcome: Outcome
 ) -> Deployed | Failure:
     """Return what the upgrade did, given how helm ended."""
     if succeeded(outcome):
@@ -99,7 +99,9 @@ def _state(client: HelmClient, history: History) -> str:
     return f"the release {client.target.release} is {history.state} now{revision}"
 
 
-def _went_through(client: HelmClient, plan: HelmPlan, before: Readings) -> Deployed | Failure:
+def _went_through(
+    client: HelmClient, plan: HelmPlan, before: ReleaseReadings
+) -> Deployed | Failure:
     deletes = [change.address for change in plan.changes if change.op == "delete"]
     applied = tuple(f"applied {address}" for address in plan.applied if address not in deletes)
     after = read_state(client, plan)

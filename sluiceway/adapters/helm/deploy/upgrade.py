@@ -20,10 +20,10 @@ from sluiceway.adapters.helm.deploy.waiting import (
 from sluiceway.adapters.helm.ignore_differences import PostRendering, by_address, set_up
 from sluiceway.adapters.helm.live.forecast import Forecast
 from sluiceway.adapters.helm.live.lookup import has_namespace
-from sluiceway.adapters.helm.manifests import Manifest
+from sluiceway.adapters.helm.manifests import ChartManifest
 from sluiceway.adapters.helm.post_renderer import IgnoredFields
 from sluiceway.adapters.helm.preview.plan import HelmPlan, rollback_objection
-from sluiceway.adapters.helm.preview.readings import Readings
+from sluiceway.adapters.helm.preview.readings import ReleaseReadings
 from sluiceway.adapters.helm.time_limit import StepTimeout, Undo, step_timeout
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Deployed, Failure
@@ -38,7 +38,7 @@ def deploy(place: Workplace, plan: HelmPlan, *, repair_drift: bool) -> Deployed 
     client = HelmClient.at(place)
     patience = patience_of(client)
     now = other_render(client, plan.readings) or read_state(client, plan)
-    if not isinstance(now, Readings):
+    if not isinstance(now, ReleaseReadings):
         return _stopped(now)
     checked = check_cluster(client, plan, now)
     if isinstance(checked, Failure):
@@ -68,7 +68,7 @@ def deploy(place: Workplace, plan: HelmPlan, *, repair_drift: bool) -> Deployed 
     return replace(ended, notes=(*rollback.notes(client.target, objection), *ended.notes))
 
 
-def _undo(client: HelmClient, now: Readings, objection: str | None) -> Undo:
+def _undo(client: HelmClient, now: ReleaseReadings, objection: str | None) -> Undo:
     if objection or not client.target.rollback:
         return None
     return "rollback" if now.start else "uninstall"
@@ -84,7 +84,7 @@ def _with_timeout(upgrade: Command, timeout: StepTimeout) -> Command:
 
 
 def _run_upgrade(
-    client: HelmClient, plan: HelmPlan, now: Readings, upgrade: Command, timeout: StepTimeout
+    client: HelmClient, plan: HelmPlan, now: ReleaseReadings, upgrade: Command, timeout: StepTimeout
 ) -> Deployed | Failure:
     """Run helm. If its time ran out, or that of its rollback, say why it had no more and what more would not fix."""
     result = result_of(client, plan, now, client.run(upgrade))
@@ -99,7 +99,7 @@ def _stopped(why: Failure | Reason) -> Failure:
 
 
 def _flags(
-    client: HelmClient, now: Readings, expected: Forecast, *, undo: bool, repair: bool
+    client: HelmClient, now: ReleaseReadings, expected: Forecast, *, undo: bool, repair: bool
 ) -> list[str] | Reason:
     """Find out which flags the helm that runs, and the release, want."""
     version = client.run(client.commands.version())
@@ -125,7 +125,7 @@ def _flags(
     return [flag for flag, given in wanted.items() if given]
 
 
-def _post_rendering(client: HelmClient, now: Readings) -> PostRendering | Reason:
+def _post_rendering(client: HelmClient, now: ReleaseReadings) -> PostRendering | Reason:
     """Have the upgrade keep the ignored fields."""
     server_side = bool(client.target.ignored) and now.method.ask(client)
     if isinstance(server_side, Reason):
@@ -167,5 +167,5 @@ def _create_crds(client: HelmClient, plan: HelmPlan) -> Failure | None:
     )
 
 
-def _left(were: str, items: Sequence[Manifest]) -> str:
+def _left(were: str, items: Sequence[ChartManifest]) -> str:
     return f"the release was not installed; these {were} made, and stay: {', '.join(it.address for it in items)}"

@@ -9,11 +9,11 @@ from dataclasses import dataclass, replace
 
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.live.status import StatusRead
-from sluiceway.adapters.helm.manifests import ANY, Manifest, ObjectRef
+from sluiceway.adapters.helm.manifests import ANY, ChartManifest
 from sluiceway.adapters.helm.preview.jobs import RERUN, is_plain_job
 from sluiceway.adapters.helm.preview.plan import HelmPlan
-from sluiceway.adapters.helm.preview.readings import Readings
-from sluiceway.adapters.kubernetes.objects import LiveObject, is_built_in
+from sluiceway.adapters.helm.preview.readings import ReleaseReadings
+from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef, is_built_in
 from sluiceway.adapters.kubernetes.waiting.patience import Patience
 from sluiceway.adapters.kubernetes.waiting.readiness import has_readiness
 from sluiceway.adapters.kubernetes.waiting.wait import unblocking_step, until_running
@@ -29,7 +29,7 @@ def patience_of(client: HelmClient) -> Patience:
     return Patience(client.place.minutes, default=client.target.timeout)
 
 
-def read_before(client: HelmClient, now: Readings) -> list[LiveObject] | Reason:
+def read_before(client: HelmClient, now: ReleaseReadings) -> list[LiveObject] | Reason:
     """Read the objects that are waited for, before the upgrade: ``now.live`` has neither status nor generation."""
     wanted = (
         item for item in _waited_for(client, now) if client.place.wait or not is_plain_job(item)
@@ -114,7 +114,7 @@ def with_blocked_rollout(client: HelmClient, plan: HelmPlan, failure: Failure) -
     return replace(failure, notes=(*failure.notes, *notes))
 
 
-def _waited_for(client: HelmClient, readings: Readings) -> list[Manifest]:
+def _waited_for(client: HelmClient, readings: ReleaseReadings) -> list[ChartManifest]:
     plain = [item for item in readings.items if not item.hook and has_readiness(item.object)]
     if client.place.wait:
         return plain
@@ -141,7 +141,7 @@ class _Reader:
     def read(self, wanted: Sequence[LiveObject]) -> list[LiveObject] | Reason:
         refs = [ObjectRef.of(live) for live in wanted]
         if self.may_list:
-            objects = self._read((ref._replace(name="") for ref in refs), is_needed=True)
+            objects = self._read((replace(ref, name="") for ref in refs), is_needed=True)
             if not (isinstance(objects, Reason) and is_refusal(objects)):
                 return objects
             self.may_list = False
@@ -151,7 +151,7 @@ class _Reader:
         self, api_version: str, kind: str, namespaces: Collection[str | None]
     ) -> list[LiveObject] | Reason:
         return self._read(
-            (ObjectRef(api_version, kind, space or "", "") for space in namespaces), is_needed=False
+            (ObjectRef(api_version, kind, space, "") for space in namespaces), is_needed=False
         )
 
     def _read(self, refs: Iterable[ObjectRef], *, is_needed: bool) -> list[LiveObject] | Reason:

@@ -9,7 +9,7 @@ from sluiceway.adapters.helm.diff_plugin.names import placed, resolve
 from sluiceway.adapters.helm.diff_plugin.structured import Entry
 from sluiceway.adapters.helm.diff_plugin.text import ObjectSides
 from sluiceway.adapters.helm.live.lookup import ClusterState
-from sluiceway.adapters.helm.manifests import HOOK, Manifest
+from sluiceway.adapters.helm.manifests import HOOK, ChartManifest
 from sluiceway.adapters.kubernetes import object_changes
 from sluiceway.adapters.kubernetes.defaults import is_filled_in
 from sluiceway.adapters.kubernetes.ignore_differences import NO_IGNORE_RULES, IgnoreRules
@@ -34,7 +34,7 @@ class Diffs:
     plain: Sequence[Entry]
     live: Sequence[Entry]
     sides: Sequence[ObjectSides]
-    stored: Sequence[Manifest] = field(repr=False)
+    stored: Sequence[ChartManifest] = field(repr=False)
     ignored: IgnoreRules = NO_IGNORE_RULES
     cluster: ClusterState = field(default_factory=ClusterState, repr=False)
 

@@ -11,7 +11,7 @@ from functools import cached_property
 from typing import Any
 
 from sluiceway.adapters.helm.comparison import covers
-from sluiceway.adapters.helm.manifests import Manifest, decoded_secret
+from sluiceway.adapters.helm.manifests import ChartManifest, decoded_secret
 from sluiceway.adapters.kubernetes import field_sets, object_changes
 from sluiceway.adapters.kubernetes.defaults import is_filled_in
 from sluiceway.adapters.kubernetes.field_managers import deploys
@@ -46,8 +46,8 @@ class ObjectApply:
     ``server_side`` tells how helm applies the release. It costs a command, so it is asked last.
     """
 
-    before: Manifest | None
-    after: Manifest
+    before: ChartManifest | None
+    after: ChartManifest
     live: LiveObject
     server_side: Callable[[], bool] = field(repr=False)
     ignored: IgnoredPaths = field(repr=False)
@@ -321,7 +321,7 @@ class ObjectApply:
             return []
         return self._fields if self.before.tree == self.after.tree else self._beside(self.before)
 
-    def _beside(self, item: Manifest) -> list[Field]:
+    def _beside(self, item: ChartManifest) -> list[Field]:
         stated, live = item.tree, self.live
         if live.is_secret:
             stated = {
@@ -336,7 +336,7 @@ class ObjectApply:
             and not self.ignored.cover(stated_field.path, stated)
         ]
 
-    def _as_string_data(self, item: Manifest | None, one: Field) -> bool:
+    def _as_string_data(self, item: ChartManifest | None, one: Field) -> bool:
         """Tell whether a Secret's key is written so: the server copies it into ``data``, and never takes it out."""
         written = mapping(item.tree.get("stringData")) if item and self.live.is_secret else {}
         return one.path[0] == "data" and one.path[-1] in written

@@ -6,7 +6,7 @@ from contextlib import suppress
 from dataclasses import dataclass, replace
 
 from sluiceway.adapters.helm.client import HelmClient
-from sluiceway.adapters.helm.comparison import ObjectDiff, changed
+from sluiceway.adapters.helm.comparison import ManifestDiff, changed
 from sluiceway.adapters.helm.errors import ERRORS
 from sluiceway.adapters.helm.live.apply import (
     REPLICAS,
@@ -16,9 +16,9 @@ from sluiceway.adapters.helm.live.apply import (
     taken_over,
 )
 from sluiceway.adapters.helm.live.lookup import ClusterState, deleted_claims
-from sluiceway.adapters.helm.manifests import MARK, POLICY, Manifest, says_keep
+from sluiceway.adapters.helm.manifests import MARK, POLICY, ChartManifest, says_keep
 from sluiceway.adapters.helm.release import ApplyMethod
-from sluiceway.adapters.helm.target import Target
+from sluiceway.adapters.helm.target import HelmTarget
 from sluiceway.adapters.kubernetes import object_changes
 from sluiceway.adapters.kubernetes.errors.table import NAME
 from sluiceway.adapters.kubernetes.helm_ownership import (
@@ -95,7 +95,7 @@ class Forecast:
 
 
 def forecast(
-    client: HelmClient, compared: Sequence[ObjectDiff], live: ClusterState, method: ApplyMethod
+    client: HelmClient, compared: Sequence[ManifestDiff], live: ClusterState, method: ApplyMethod
 ) -> Forecast | Reason:
     """Hold what the code changes against the cluster. Returns a reason where helm must not start."""
     plain = [it for it in compared if not it.either.hook]
@@ -135,7 +135,7 @@ def forecast(
 
 
 def not_arrived(
-    client: HelmClient, compared: Sequence[ObjectDiff], live: ClusterState, method: ApplyMethod
+    client: HelmClient, compared: Sequence[ManifestDiff], live: ClusterState, method: ApplyMethod
 ) -> tuple[Change, ...]:
     """Return what the cluster lacks of the objects that a deploy has just applied."""
     objects = _objects(client, [it for it in compared if not it.either.hook], live, method)
@@ -152,7 +152,7 @@ def _is_lost(one: ObjectApply, field: Field) -> bool:
 
 
 def _objects(
-    client: HelmClient, compared: Sequence[ObjectDiff], live: ClusterState, method: ApplyMethod
+    client: HelmClient, compared: Sequence[ManifestDiff], live: ClusterState, method: ApplyMethod
 ) -> Iterator[ObjectApply]:
     def server_side() -> bool:
         return method.ask(client) is True
@@ -180,7 +180,7 @@ def _each(
     return tuple(as_change(one, found, shows=shows) for one in objects if (found := fields(one)))
 
 
-def _of_objects(settled: Sequence[ObjectDiff], live: ClusterState) -> Iterator[str]:
+def _of_objects(settled: Sequence[ManifestDiff], live: ClusterState) -> Iterator[str]:
     for one in (it for it in settled if it.op == "forget"):
         yield f"{one.address} is no longer in the chart and stays in the cluster: its annotation {POLICY} says so"
     for namespace in _deleted_namespaces(settled):
@@ -236,9 +236,9 @@ def _of_fields(one: ObjectApply) -> Iterator[str]:
 
 
 def ownership_refusal(
-    compared: Sequence[ObjectDiff],
+    compared: Sequence[ManifestDiff],
     live: ClusterState,
-    target: Target,
+    target: HelmTarget,
     hooks: Sequence[LiveObject] = (),
 ) -> Reason | None:
     """Return why helm must not start: an object is another release's, or the chart adds some that are nobody's.
@@ -272,7 +272,7 @@ def ownership_refusal(
     return _unmarked([*unmarked, *hooks], target) if unmarked else None
 
 
-def deleted_live_objects(compared: Iterable[ObjectDiff], live: ClusterState) -> list[LiveObject]:
+def deleted_live_objects(compared: Iterable[ManifestDiff], live: ClusterState) -> list[LiveObject]:
     """Return what helm deletes because the chart drops it; as it is stored, if the account may not read it."""
     dropped = (
         diff.either
@@ -289,7 +289,7 @@ def keep_or_delete(objects: Sequence[LiveObject]) -> str:
     return f"Let it stay: {keep(objects)}. If it really should go: {by_hand('delete', objects)}."
 
 
-def _deleted_namespaces(settled: Iterable[ObjectDiff]) -> list[LiveObject]:
+def _deleted_namespaces(settled: Iterable[ManifestDiff]) -> list[LiveObject]:
     return [
         diff.either.object
         for diff in settled
@@ -297,7 +297,7 @@ def _deleted_namespaces(settled: Iterable[ObjectDiff]) -> list[LiveObject]:
     ]
 
 
-def _namespace_in_use(settled: Sequence[ObjectDiff], target: Target) -> Reason | None:
+def _namespace_in_use(settled: Sequence[ManifestDiff], target: HelmTarget) -> Reason | None:
     """Return the reason if the chart drops the namespace of the release, or of an object that the row lets stay."""
     deleted = {namespace.name: namespace for namespace in _deleted_namespaces(settled)}
     users = {
@@ -315,7 +315,7 @@ def _namespace_in_use(settled: Sequence[ObjectDiff], target: Target) -> Reason |
     )
 
 
-def _taken_over_by(stored: Manifest, live: LiveObject) -> str | None:
+def _taken_over_by(stored: ChartManifest, live: LiveObject) -> str | None:
     """Return the field manager that applies an object which helm created, if helm owns only its metadata now.
 
     A kubectl stack leaves an object so when it takes it over. One that went the other way was marked by hand.
@@ -334,7 +334,7 @@ def _taken_over_by(stored: Manifest, live: LiveObject) -> str | None:
     return None
 
 
-def _settled(one: ObjectDiff, live: ClusterState) -> ObjectDiff:
+def _settled(one: ManifestDiff, live: ClusterState) -> ManifestDiff:
     """Return a comparison as the cluster decides it: what the chart drops is kept or deleted as the live one says."""
     there = live.get(one.either.ref)
     return (
@@ -344,11 +344,11 @@ def _settled(one: ObjectDiff, live: ClusterState) -> ObjectDiff:
     )
 
 
-def _is_kept(one: ObjectDiff, there: LiveObject) -> bool:
+def _is_kept(one: ManifestDiff, there: LiveObject) -> bool:
     return says_keep(there.tree) and not one.for_a_hook
 
 
-def _other_release(there: LiveObject, target: Target) -> str:
+def _other_release(there: LiveObject, target: HelmTarget) -> str:
     release, namespace = release_of(there)
     ours = (release, namespace) == (target.release, target.namespace)
     return (
@@ -367,7 +367,7 @@ def _of_another(there: LiveObject, owner: str, *, installed: bool) -> Reason:
     )
 
 
-def _unmarked(objects: Sequence[LiveObject], target: Target) -> Reason:
+def _unmarked(objects: Sequence[LiveObject], target: HelmTarget) -> Reason:
     first, *rest = objects
     more = f". The same goes for {number(len(rest), 'other object')} of the chart" if rest else ""
     return Reason(

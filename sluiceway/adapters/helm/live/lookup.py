@@ -8,11 +8,18 @@ from typing import Any
 
 from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.helm.client import HelmClient
-from sluiceway.adapters.helm.manifests import Manifest, ObjectRef
-from sluiceway.adapters.helm.target import Target
+from sluiceway.adapters.helm.manifests import ChartManifest
+from sluiceway.adapters.helm.target import HelmTarget
 from sluiceway.adapters.kubernetes.digests import FALLBACK_NAMESPACE, KEY_OBJECT
 from sluiceway.adapters.kubernetes.goscalars import JSON
-from sluiceway.adapters.kubernetes.objects import LiveObject, items, mapping, place_of, text
+from sluiceway.adapters.kubernetes.objects import (
+    LiveObject,
+    ObjectRef,
+    items,
+    mapping,
+    place_of,
+    text,
+)
 from sluiceway.adapters.kubernetes.secrets import values_of_secret
 from sluiceway.model.reasons import Reason, unreadable
 from sluiceway.model.trees import at_path
@@ -99,7 +106,11 @@ def read(client: HelmClient, wanted: Iterable[ObjectRef]) -> ClusterState | Reas
     while left:
         template = _HEAD + "".join(_ONE % number for number in range(len(left)))
         chart = client.write_chart(
-            "live", {"templates/live.yaml": template, "wanted.json": json.dumps(left)}
+            "live",
+            {
+                "templates/live.yaml": template,
+                "wanted.json": json.dumps([lookup_arguments(ref) for ref in left]),
+            },
         )
         command = client.commands.lookup(chart)
         outcome = client.run(replace(command, tried=True))
@@ -115,6 +126,15 @@ def read(client: HelmClient, wanted: Iterable[ObjectRef]) -> ClusterState | Reas
     return ClusterState(denied=denied)
 
 
+def lookup_arguments(ref: ObjectRef) -> tuple[str, str, str, str]:
+    """Return the arguments of helm's ``lookup``, which takes an empty string for no namespace."""
+    return ref.api_version, ref.kind, ref.namespace or "", ref.name
+
+
+def _from_lookup_arguments(api_version: str, kind: str, namespace: str, name: str) -> ObjectRef:
+    return ObjectRef(api_version, kind, namespace or None, name)
+
+
 def _denied(named: ObjectRef) -> Reason:
     return Reason(
         "tool-error",
@@ -128,7 +148,7 @@ def _denied(named: ObjectRef) -> Reason:
 def _can_be(named: ObjectRef) -> bool:
     """Tell whether an object can have that name: ``lookup`` lists all for an empty one, and fails for the others."""
     return named.name not in ("", ".", "..") and not any(
-        sign in named.namespace + named.name for sign in "/%"
+        sign in (named.namespace or "") + named.name for sign in "/%"
     )
 
 
@@ -142,7 +162,8 @@ def _refused(outcome: Outcome, wanted: Sequence[ObjectRef]) -> list[ObjectRef]:
     return [
         it
         for it in wanted[number:]
-        if it[:3] == first[:3] and (it.name == KEY_OBJECT) == (first.name == KEY_OBJECT)
+        if replace(it, name=first.name) == first
+        and (it.name == KEY_OBJECT) == (first.name == KEY_OBJECT)
     ]
 
 
@@ -152,7 +173,9 @@ def _found(
     """Read what the chart rendered. A recording that is older than this reading has nothing: then nothing is known."""
     try:
         answers = map(JSON.decode, _FOUND.findall(printed.decode("utf-8", "replace")))
-        trees = {ObjectRef(*answer["name"]): answer.get("object") for answer in answers}
+        trees = {
+            _from_lookup_arguments(*answer["name"]): answer.get("object") for answer in answers
+        }
         objects = {named: LiveObject({**tree}) if tree else None for named, tree in trees.items()}
     except (ValueError, TypeError, KeyError, RecursionError):
         trees, objects = {}, {}
@@ -165,7 +188,7 @@ def _found(
     )
 
 
-def claims_of(rendered: Iterable[Manifest]) -> Iterator[ObjectRef]:
+def claims_of(rendered: Iterable[ChartManifest]) -> Iterator[ObjectRef]:
     """Yield the volume claims that the StatefulSets among some objects create. They are in no release."""
     for live in (item.object for item in _stateful_sets(rendered).values()):
         spec = mapping(live.tree.get("spec"))
@@ -179,12 +202,14 @@ def claims_of(rendered: Iterable[Manifest]) -> Iterator[ObjectRef]:
                 yield ObjectRef(
                     "v1",
                     "PersistentVolumeClaim",
-                    live.namespace or "",
+                    live.namespace,
                     f"{name}-{live.name}-{number}",
                 )
 
 
-def deleted_claims(before: Iterable[Manifest], after: Iterable[Manifest]) -> Iterator[ObjectRef]:
+def deleted_claims(
+    before: Iterable[ChartManifest], after: Iterable[ChartManifest]
+) -> Iterator[ObjectRef]:
     """Yield the claims that the cluster deletes when a release goes from one of these to the other."""
     later = _stateful_sets(after)
     for address, old in _stateful_sets(before).items():
@@ -199,7 +224,7 @@ def deleted_claims(before: Iterable[Manifest], after: Iterable[Manifest]) -> Ite
             yield from (claim for claim in claims_of([old]) if claim not in staying)
 
 
-def _stateful_sets(rendered: Iterable[Manifest]) -> dict[str, Manifest]:
+def _stateful_sets(rendered: Iterable[ChartManifest]) -> dict[str, ChartManifest]:
     return {item.address: item for item in rendered if item.group_kind == ("apps", "StatefulSet")}
 
 
@@ -207,17 +232,17 @@ def _number(node: Any, default: int) -> int:
     return node if type(node) is int else default
 
 
-def namespace_ref(target: Target) -> ObjectRef:
+def namespace_ref(target: HelmTarget) -> ObjectRef:
     """Return the name of the namespace."""
-    return ObjectRef("v1", "Namespace", "", target.namespace)
+    return ObjectRef("v1", "Namespace", None, target.namespace)
 
 
-def key_ref(target: Target) -> ObjectRef:
+def key_ref(target: HelmTarget) -> ObjectRef:
     """Return the ConfigMap that the cluster puts into every namespace. Its uid is the default key of approvals."""
     return ObjectRef("v1", "ConfigMap", target.namespace, KEY_OBJECT)
 
 
-def has_namespace(target: Target, live: ClusterState) -> bool:
+def has_namespace(target: HelmTarget, live: ClusterState) -> bool:
     """Tell whether the namespace was found, or anything in it: many accounts may not get namespaces."""
     found = (it for it in live.objects.values() if it)
     return bool(live.get(namespace_ref(target))) or any(
@@ -225,7 +250,7 @@ def has_namespace(target: Target, live: ClusterState) -> bool:
     )
 
 
-def revision_ref(target: Target, revision: int) -> ObjectRef:
+def revision_ref(target: HelmTarget, revision: int) -> ObjectRef:
     """Return the Secret in which helm stores a revision."""
     return ObjectRef(
         "v1", "Secret", target.namespace, f"sh.helm.release.v1.{target.release}.v{revision}"

@@ -8,9 +8,9 @@ from dataclasses import dataclass, replace
 
 from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.helm.client import HelmClient
-from sluiceway.adapters.helm.manifests import ObjectRef
+from sluiceway.adapters.helm.live.lookup import lookup_arguments
 from sluiceway.adapters.kubernetes.goscalars import JSON
-from sluiceway.adapters.kubernetes.objects import LiveObject, items, mapping
+from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef, items, mapping
 from sluiceway.model.reasons import Reason, unreadable
 from sluiceway.processes import Running
 
@@ -62,9 +62,13 @@ class StatusRead:
         seconds: float | None = None,
     ) -> "StatusRead":
         """Begin to read. Recordings tell readings apart by ``name``. ``look`` and ``seconds`` are the command's."""
-        wanted = sorted(set(refs))
+        wanted = sorted(set(refs), key=lookup_arguments)
         chart = client.write_chart(
-            name, {"templates/status.yaml": _TEMPLATE, "wanted.json": json.dumps(wanted)}
+            name,
+            {
+                "templates/status.yaml": _TEMPLATE,
+                "wanted.json": json.dumps([lookup_arguments(ref) for ref in wanted]),
+            },
         )
         command = replace(client.commands.lookup(chart), look=look, tried=True, seconds=seconds)
         return cls(client, wanted, client.start(command))
@@ -114,7 +118,7 @@ def _objects(ref: ObjectRef, answer: object) -> Iterator[LiveObject]:
     for tree in map(
         mapping, filter(None, [answer] if ref.name else items(mapping(answer).get("items")))
     ):
-        metadata = {**mapping(tree.get("metadata")), "namespace": ref.namespace}
+        metadata = {**mapping(tree.get("metadata")), "namespace": ref.namespace or ""}
         yield LiveObject(
             {**tree, "apiVersion": ref.api_version, "kind": ref.kind, "metadata": metadata}
         )

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.live.status import StatusRead
-from sluiceway.adapters.helm.manifests import Manifest
+from sluiceway.adapters.helm.manifests import ChartManifest
 from sluiceway.model.reasons import Reason
 
 RERUN = (
@@ -22,19 +22,19 @@ class JobReport:
     running: bool | None = None
 
 
-def is_plain_job(item: Manifest) -> bool:
+def is_plain_job(item: ChartManifest) -> bool:
     """Tell whether an object of a release is a Job and no hook."""
     return item.group_kind == ("batch", "Job") and not item.hook
 
 
-def start_reading_jobs(client: HelmClient, stored: Sequence[Manifest]) -> StatusRead | None:
+def start_reading_jobs(client: HelmClient, stored: Sequence[ChartManifest]) -> StatusRead | None:
     """Begin to read the Jobs of a stored release. Most have none, and cost no command."""
     refs = [item.ref for item in stored if is_plain_job(item)]
     return StatusRead.start(client, "jobs", refs) if refs else None
 
 
 def report_on_jobs(
-    client: HelmClient, reading: StatusRead | None, rendered: Sequence[Manifest]
+    client: HelmClient, reading: StatusRead | None, rendered: Sequence[ChartManifest]
 ) -> JobReport:
     """Finish that reading, and report on the Jobs that the chart still has."""
     if reading is None:

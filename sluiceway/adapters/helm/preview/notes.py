@@ -13,7 +13,7 @@ from sluiceway.adapters.helm.live.forecast import Forecast
 from sluiceway.adapters.helm.live.lookup import ClusterState, has_namespace, key_ref, namespace_ref
 from sluiceway.adapters.helm.manifests import decoded_secret
 from sluiceway.adapters.helm.preview.plan import rollback_objection
-from sluiceway.adapters.helm.preview.readings import Readings
+from sluiceway.adapters.helm.preview.readings import ReleaseReadings
 from sluiceway.adapters.helm.release import DEPLOYED, SUPERSEDED, Release
 from sluiceway.adapters.kubernetes.helm_ownership import is_applied
 from sluiceway.adapters.kubernetes.wording import listed
@@ -22,7 +22,9 @@ from sluiceway.model.paths import write_path
 from sluiceway.model.trees import MISSING, at_path, leaves
 
 
-def deploy_notes(client: HelmClient, readings: Readings, expected: Forecast) -> Iterator[str]:
+def deploy_notes(
+    client: HelmClient, readings: ReleaseReadings, expected: Forecast
+) -> Iterator[str]:
     """Yield the notes of a row that has something to deploy."""
     if readings.release is None:
         yield from _missing_namespace(client, readings.live)
@@ -49,7 +51,7 @@ def _state(client: HelmClient, last: Release, start: Release | None) -> str:
     )
 
 
-def _loose_ends(readings: Readings, last: Release) -> Iterator[str]:
+def _loose_ends(readings: ReleaseReadings, last: Release) -> Iterator[str]:
     """Say what of a revision that is not deployed the next one neither finishes nor takes away."""
     known = {it.address for it in readings.compared}
     there = (item.address for item in last.items if not item.hook and readings.live.get(item.ref))
@@ -69,7 +71,7 @@ def _loose_ends(readings: Readings, last: Release) -> Iterator[str]:
         yield f"the install never ended, and this deploy is an upgrade, which does not run: {', '.join(skipped)}"
 
 
-def _added_fields(readings: Readings, last: Release) -> Iterator[str]:
+def _added_fields(readings: ReleaseReadings, last: Release) -> Iterator[str]:
     """Yield the live fields that only ``last`` states: a client-side upgrade takes out only what its start had."""
     failed = {item.key: item for item in last.items if not item.hook}
     for it in readings.compared:
@@ -131,7 +133,7 @@ def _missing_namespace(client: HelmClient, live: ClusterState) -> Iterator[str]:
         )
 
 
-def row_notes(client: HelmClient, readings: Readings) -> Iterator[str]:
+def row_notes(client: HelmClient, readings: ReleaseReadings) -> Iterator[str]:
     """Yield the notes that any row may have, also one in sync."""
     yield from skipped(readings.render.stderr)
     yield from client.target.ignored.unmatched(
@@ -150,7 +152,7 @@ def row_notes(client: HelmClient, readings: Readings) -> Iterator[str]:
         )
 
 
-def _hook_notes(readings: Readings) -> Iterator[str]:
+def _hook_notes(readings: ReleaseReadings) -> Iterator[str]:
     """Say of which hooks a deploy does something else than the row suggests."""
     for dropped in (it.address for it in readings.compared if it.op == "forget" and it.either.hook):
         why = "a hook, which helm never deletes for that"
@@ -163,7 +165,7 @@ def _hook_notes(readings: Readings) -> Iterator[str]:
         yield f"a hook that no {readings.event} runs: this deploy only stores it with the release ({', '.join(idle)})"
 
 
-def only_stored_hooks(readings: Readings) -> list[str]:
+def only_stored_hooks(readings: ReleaseReadings) -> list[str]:
     """Return the addresses of the new and changed hooks that this deploy does not run."""
     changed = (it.after for it in readings.compared if it.op in ("create", "update"))
     return [

@@ -7,7 +7,7 @@ from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.commands import Capabilities, RenderMode, if_recorded
 from sluiceway.adapters.helm.crds import unserved
 from sluiceway.adapters.helm.live.forecast import deleted_live_objects, keep_or_delete
-from sluiceway.adapters.helm.preview.readings import Readings
+from sluiceway.adapters.helm.preview.readings import ReleaseReadings
 from sluiceway.adapters.kubernetes.neighbours import (
     HELM,
     KUBECTL,
@@ -21,7 +21,7 @@ from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
 
 
-def check_deletes(client: HelmClient, readings: Readings) -> list[str] | Reason:
+def check_deletes(client: HelmClient, readings: ReleaseReadings) -> list[str] | Reason:
     """Refuse to delete an object that another stack has now. Otherwise return the notes on other stacks."""
     place, deleted = client.place, deleted_live_objects(readings.compared, readings.live)
     if not deleted:

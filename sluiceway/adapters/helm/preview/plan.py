@@ -7,15 +7,16 @@ from typing import Self
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.helm import manifests, rollback
 from sluiceway.adapters.helm.client import HelmClient
-from sluiceway.adapters.helm.comparison import ObjectDiff
+from sluiceway.adapters.helm.comparison import ManifestDiff
 from sluiceway.adapters.helm.ignore_differences import reset_by_rollback
 from sluiceway.adapters.helm.live.forecast import Forecast
 from sluiceway.adapters.helm.live.lookup import FALLBACK_KEY, key_ref
-from sluiceway.adapters.helm.manifests import Manifest, ObjectRef
-from sluiceway.adapters.helm.preview.readings import Readings
+from sluiceway.adapters.helm.manifests import ChartManifest
+from sluiceway.adapters.helm.preview.readings import ReleaseReadings
 from sluiceway.adapters.helm.release import RELEASE
-from sluiceway.adapters.helm.target import Target
+from sluiceway.adapters.helm.target import HelmTarget
 from sluiceway.adapters.kubernetes.digests import Stated, equivalent_seals, seal, without_values
+from sluiceway.adapters.kubernetes.objects import ObjectRef
 from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.changes import Change
 from sluiceway.model.sealing import Seals
@@ -29,10 +30,10 @@ _UNREADABLE_UID = (
 class HelmPlan:
     """What the preview read, and what its row said. Nothing of it is on disk."""
 
-    readings: Readings = field(repr=False)
+    readings: ReleaseReadings = field(repr=False)
     changes: tuple[Change, ...] = ()
     forecast: Forecast = field(default_factory=Forecast)
-    crds: Sequence[Manifest] = field(default=(), repr=False)
+    crds: Sequence[ChartManifest] = field(default=(), repr=False)
     """What a first install creates of the chart's ``crds``, before the release. It stays whatever becomes of that."""
 
     idle: tuple[str, ...] = ()
@@ -55,7 +56,9 @@ class HelmPlan:
         return tuple(address for address in dict.fromkeys(made) if address not in self.idle)
 
 
-def rollback_objection(client: HelmClient, readings: Readings, expected: Forecast) -> str | None:
+def rollback_objection(
+    client: HelmClient, readings: ReleaseReadings, expected: Forecast
+) -> str | None:
     """Return why helm must not undo this deploy if it fails; None where that loses nothing."""
     stored, items, live, lost = (
         readings.stored,
@@ -72,7 +75,7 @@ def rollback_objection(client: HelmClient, readings: Readings, expected: Forecas
     )
 
 
-def seals(client: HelmClient, readings: Readings, changes: Sequence[Change]) -> Seals:
+def seals(client: HelmClient, readings: ReleaseReadings, changes: Sequence[Change]) -> Seals:
     """Return the keyed digests of what a deploy applies for each change of a row."""
     own_key = client.place.seal_key
     key_uid = readings.live.uid(key_ref(client.target)) or readings.live.uid(FALLBACK_KEY)
@@ -85,15 +88,19 @@ def seals(client: HelmClient, readings: Readings, changes: Sequence[Change]) -> 
     )
 
 
-def other_seals(readings: Readings, place: Workplace, changes: Sequence[Change]) -> Iterator[Seals]:
+def other_seals(
+    readings: ReleaseReadings, place: Workplace, changes: Sequence[Change]
+) -> Iterator[Seals]:
     """Return the seals under which an earlier preview of the same row may have been approved."""
-    target = Target.of(place.stack)
+    target = HelmTarget.of(place.stack)
     # Only a preview of an install uses the fallback, and the deploy's own preview has then read it too.
     key_uids = [readings.live.uid(ref) for ref in (key_ref(target), FALLBACK_KEY)]
     return equivalent_seals(place.seal_key, key_uids, _stated(target, readings, changes))
 
 
-def _stated(target: Target, readings: Readings, changes: Sequence[Change]) -> list[Stated] | None:
+def _stated(
+    target: HelmTarget, readings: ReleaseReadings, changes: Sequence[Change]
+) -> list[Stated] | None:
     """Return what the digests are made of; None if a uid that belongs in them may not be read.
 
     The uid of a live Secret is its salt, but only in the release's namespace: whoever runs helm may read those.
@@ -128,7 +135,7 @@ def _stated(target: Target, readings: Readings, changes: Sequence[Change]) -> li
 
 
 def deleted_objects(
-    compared: Iterable[ObjectDiff], changes: Iterable[Change]
+    compared: Iterable[ManifestDiff], changes: Iterable[Change]
 ) -> dict[str, ObjectRef]:
     """Return the objects of the release that a row deletes, by address. A hook has no uid that lasts."""
     deleted = {change.address for change in changes if change.op == "delete"}
@@ -136,14 +143,16 @@ def deleted_objects(
     return {item.address: item.ref for item in dropped if not item.hook}
 
 
-def _objects_at(readings: Readings, changes: Sequence[Change]) -> dict[str, list[Manifest]]:
+def _objects_at(
+    readings: ReleaseReadings, changes: Sequence[Change]
+) -> dict[str, list[ChartManifest]]:
     """Return what a deploy applies at each address: a hook may have the name of a plain object.
 
     Where the release itself is on the row, that is all of its objects.
     """
     placed = manifests.placed(readings.items, manifests.clusterwide(readings.stored))
     items = [item for item in placed if not item.only_a_test]
-    found: dict[str, list[Manifest]] = {change.address: [] for change in changes}
+    found: dict[str, list[ChartManifest]] = {change.address: [] for change in changes}
     for item in (*readings.crds.items, *items):
         if item.address in found:
             found[item.address].append(item)

@@ -8,13 +8,13 @@ from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.helm import manifests, rollback
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.commands import PLAIN, RenderMode
-from sluiceway.adapters.helm.comparison import ObjectDiff, compare
+from sluiceway.adapters.helm.comparison import ManifestDiff, compare
 from sluiceway.adapters.helm.crds import custom_objects
 from sluiceway.adapters.helm.crds.directory import Crds
 from sluiceway.adapters.helm.hooks import Hooks
 from sluiceway.adapters.helm.live import lookup
 from sluiceway.adapters.helm.live.lookup import ClusterState, deleted_claims, key_ref, revision_ref
-from sluiceway.adapters.helm.manifests import ANY, Event, Manifest, ObjectRef
+from sluiceway.adapters.helm.manifests import ANY, ChartManifest, Event
 from sluiceway.adapters.helm.preview.jobs import JobReport, report_on_jobs, start_reading_jobs
 from sluiceway.adapters.helm.preview.refusals import (
     failed_install,
@@ -37,15 +37,16 @@ from sluiceway.adapters.helm.render import template
 from sluiceway.adapters.helm.render.random_values import DrawnValues
 from sluiceway.adapters.helm.render.revisions import may_hide_revision
 from sluiceway.adapters.helm.render.template import SecondRender
+from sluiceway.adapters.kubernetes.objects import ObjectRef
 from sluiceway.model.reasons import Reason
 from sluiceway.processes import Outcome, Running
 
 
 @dataclass(frozen=True, slots=True)
-class Readings:
+class ReleaseReadings:
     """What was read of one release. The drift check and the deploy go on from here."""
 
-    items: Sequence[Manifest] = field(default=(), repr=False)
+    items: Sequence[ChartManifest] = field(default=(), repr=False)
     """What the chart renders, with the marks of ``drawn``."""
 
     release: Release | None = None
@@ -55,7 +56,7 @@ class Readings:
     """The revision that an upgrade starts from; None for an install."""
 
     history: History = field(default_factory=History)
-    compared: Sequence[ObjectDiff] = field(default=(), repr=False)
+    compared: Sequence[ManifestDiff] = field(default=(), repr=False)
     """The comparison of ``start`` and ``items``."""
 
     render: Outcome = field(default=Outcome("exited", 0), repr=False)
@@ -73,7 +74,7 @@ class Readings:
     jobs: JobReport = field(default_factory=JobReport)
 
     @property
-    def stored(self) -> Sequence[Manifest]:
+    def stored(self) -> Sequence[ChartManifest]:
         """The objects of the revision that an upgrade starts from."""
         return self.start.items if self.start else ()
 
@@ -107,7 +108,7 @@ class Readings:
         )
 
 
-def read_all(client: HelmClient) -> Readings | Reason:
+def read_all(client: HelmClient) -> ReleaseReadings | Reason:
     """Read the release, render the chart and compare them."""
     if refusal := client.encrypted_values():
         return refusal
@@ -115,19 +116,25 @@ def read_all(client: HelmClient) -> Readings | Reason:
     version, stored = _which_helm(client), client.start(commands.release())
     chart = None if client.target.is_local else client.start(commands.chart())
     readings = _revisions(client, stored.wait())
-    jobs = start_reading_jobs(client, readings.stored) if isinstance(readings, Readings) else None
-    if isinstance(readings, Readings):
+    jobs = (
+        start_reading_jobs(client, readings.stored)
+        if isinstance(readings, ReleaseReadings)
+        else None
+    )
+    if isinstance(readings, ReleaseReadings):
         readings = _with_render(client, readings, version(), chart)
-    if isinstance(readings, Readings):
+    if isinstance(readings, ReleaseReadings):
         readings = _with_drawn_and_live(client, readings)
-    report = report_on_jobs(client, jobs, readings.items if isinstance(readings, Readings) else ())
+    report = report_on_jobs(
+        client, jobs, readings.items if isinstance(readings, ReleaseReadings) else ()
+    )
     if isinstance(readings, Reason):
         return readings
     refusal = unnamed_object(readings.compared) or lost_by_this_helm(version(), readings.compared)
     return refusal or replace(readings, jobs=report)
 
 
-def with_live(client: HelmClient, readings: Readings) -> Readings | Reason:
+def with_live(client: HelmClient, readings: ReleaseReadings) -> ReleaseReadings | Reason:
     """Return the readings with the live objects, which the preview of a stack in sync does without."""
     if readings.live.objects:
         return readings
@@ -158,7 +165,7 @@ def _which_helm(client: HelmClient) -> Callable[[], Outcome]:
     return wait
 
 
-def _revisions(client: HelmClient, stored: Outcome) -> Readings | Reason:
+def _revisions(client: HelmClient, stored: Outcome) -> ReleaseReadings | Reason:
     """Read the last revision, and the one that an upgrade starts from: the deployed one, which need not be the last."""
     last = revision_from(client, stored)
     if isinstance(last, Reason):
@@ -169,17 +176,19 @@ def _revisions(client: HelmClient, stored: Outcome) -> Readings | Reason:
     if history.blocks:
         return rollback.blocked(client, history, last)
     if history.state == UNINSTALLED:
-        return Readings(release=last, history=history)
+        return ReleaseReadings(release=last, history=history)
     deployed = history.newest(DEPLOYED)
     start = last if deployed in (None, history.last) else read_revision(client, deployed)
     return (
-        start if isinstance(start, Reason) else Readings(release=last, start=start, history=history)
+        start
+        if isinstance(start, Reason)
+        else ReleaseReadings(release=last, start=start, history=history)
     )
 
 
 def _with_render(
-    client: HelmClient, readings: Readings, version: Outcome, chart: Running | None
-) -> Readings | Reason:
+    client: HelmClient, readings: ReleaseReadings, version: Outcome, chart: Running | None
+) -> ReleaseReadings | Reason:
     """Render the chart, and compare it with the revision that an upgrade starts from."""
     upgrade, stored = readings.start is not None, readings.stored
     rendered = template.as_deployed(client, version, upgrade=upgrade)
@@ -209,7 +218,7 @@ def _with_render(
     )
 
 
-def _with_drawn_and_live(client: HelmClient, readings: Readings) -> Readings | Reason:
+def _with_drawn_and_live(client: HelmClient, readings: ReleaseReadings) -> ReleaseReadings | Reason:
     """Where a deploy has something to do: read the cluster, and side by side with that find what the chart draws."""
     ignored, pending = client.target.ignored, readings.is_pending
     start, release = readings.start, client.target.release
@@ -242,7 +251,7 @@ def _with_drawn_and_live(client: HelmClient, readings: Readings) -> Readings | R
     return found
 
 
-def _wanted(client: HelmClient, readings: Readings) -> Iterator[ObjectRef]:
+def _wanted(client: HelmClient, readings: ReleaseReadings) -> Iterator[ObjectRef]:
     """Yield what has to be known of the cluster to tell what a deploy does."""
     stored = readings.stored
     sides = (side for it in readings.compared for side in (it.before, it.after) if side)

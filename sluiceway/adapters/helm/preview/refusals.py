@@ -12,15 +12,15 @@ from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.helm import versions
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.commands import Capabilities, RenderMode
-from sluiceway.adapters.helm.comparison import ObjectDiff, compare, duplicates
+from sluiceway.adapters.helm.comparison import ManifestDiff, compare, duplicates
 from sluiceway.adapters.helm.crds import unserved
 from sluiceway.adapters.helm.errors import ERRORS
 from sluiceway.adapters.helm.hooks import foreign_objects
 from sluiceway.adapters.helm.live import lookup
 from sluiceway.adapters.helm.live.forecast import ownership_refusal
 from sluiceway.adapters.helm.live.lookup import ClusterState
-from sluiceway.adapters.helm.manifests import Manifest
-from sluiceway.adapters.helm.target import Target
+from sluiceway.adapters.helm.manifests import ChartManifest
+from sluiceway.adapters.helm.target import HelmTarget
 from sluiceway.adapters.kubernetes import goyaml
 from sluiceway.adapters.kubernetes.helm_ownership import (
     HAND_OVER,
@@ -41,7 +41,7 @@ _SURELY = _ROOM * 11 // 10
 _NOT_AS_FILES = ("/charts", "/Chart.*", "/values.yaml", "/requirements.*", "templates/.?*")
 
 
-def rendered_twice(items: Iterable[Manifest]) -> Reason | None:
+def rendered_twice(items: Iterable[ChartManifest]) -> Reason | None:
     """Return the reason for a chart that renders one object twice: helm's diff shows the first, a deploy makes both."""
     first, second = next(duplicates(items), (None, None))
     if first is None or second is None:
@@ -55,7 +55,7 @@ def rendered_twice(items: Iterable[Manifest]) -> Reason | None:
     )
 
 
-def unnamed_object(compared: Iterable[ObjectDiff]) -> Reason | None:
+def unnamed_object(compared: Iterable[ManifestDiff]) -> Reason | None:
     """Return the reason for a new or changed object that leaves its name to the cluster."""
     changed = (it.after for it in compared if it.after and it.op != "same")
     item = next(
@@ -72,7 +72,7 @@ def unnamed_object(compared: Iterable[ObjectDiff]) -> Reason | None:
     )
 
 
-def lost_by_this_helm(version: Outcome, compared: Iterable[ObjectDiff]) -> Reason | None:
+def lost_by_this_helm(version: Outcome, compared: Iterable[ManifestDiff]) -> Reason | None:
     """Return the reason if an object changes its apiVersion, and the helm of that ``version`` would then delete it."""
     faulty = versions.deleting_on_new_api_version(version)
     if faulty is None:
@@ -217,7 +217,10 @@ def _packed(files: Sequence[Path], level: int) -> int:
 
 
 def unserved_version(
-    target: Target, stored: Iterable[Manifest], rendered: Iterable[Manifest], live: ClusterState
+    target: HelmTarget,
+    stored: Iterable[ChartManifest],
+    rendered: Iterable[ChartManifest],
+    live: ClusterState,
 ) -> Reason | None:
     """Return the reason where the stored revision has an apiVersion that is no longer served. Hooks don't count."""
     old = next((item for item in stored if not item.hook and item.ref in live.unserved), None)

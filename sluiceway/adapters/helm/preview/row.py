@@ -12,11 +12,11 @@ from sluiceway.adapters.helm.comparison import changes_of
 from sluiceway.adapters.helm.crds.custom_objects import CustomKinds
 from sluiceway.adapters.helm.destination import SERVER_VARIABLE, chosen_context, surprises
 from sluiceway.adapters.helm.live.forecast import Forecast, forecast
-from sluiceway.adapters.helm.manifests import ANY, Manifest
+from sluiceway.adapters.helm.manifests import ANY, ChartManifest
 from sluiceway.adapters.helm.preview.notes import deploy_notes, only_stored_hooks, row_notes
 from sluiceway.adapters.helm.preview.other_stacks import check_deletes
 from sluiceway.adapters.helm.preview.plan import HelmPlan, deleted_objects, other_seals, seals
-from sluiceway.adapters.helm.preview.readings import Readings, read_all, with_live
+from sluiceway.adapters.helm.preview.readings import ReleaseReadings, read_all, with_live
 from sluiceway.adapters.helm.preview.refusals import too_large, unserved_version
 from sluiceway.adapters.helm.release import RELEASE, Release
 from sluiceway.adapters.kubernetes import object_changes
@@ -32,7 +32,7 @@ from sluiceway.model.sealing import Seals
 class HelmPreview(Preview):
     """A preview with what it read and worked out, which the drift check does not repeat."""
 
-    readings: Readings = field(kw_only=True, repr=False)
+    readings: ReleaseReadings = field(kw_only=True, repr=False)
     forecast: Forecast | Reason = field(kw_only=True, repr=False)
 
 
@@ -50,7 +50,7 @@ def _preview(client: HelmClient, *, keep: bool) -> Preview | Reason:
     return whole if isinstance(whole, Reason) else _row(client, whole, keep=keep)
 
 
-def _row(client: HelmClient, readings: Readings, *, keep: bool) -> Preview | Reason:
+def _row(client: HelmClient, readings: ReleaseReadings, *, keep: bool) -> Preview | Reason:
     live, method = readings.live, readings.method
     kinds = CustomKinds(
         client, readings.mode, readings.event, readings.compared, readings.crds, live, method
@@ -111,7 +111,7 @@ def _row(client: HelmClient, readings: Readings, *, keep: bool) -> Preview | Rea
 
 
 def _in_the_cluster(
-    changes: Sequence[Change], readings: Readings, expected: Forecast
+    changes: Sequence[Change], readings: ReleaseReadings, expected: Forecast
 ) -> list[Change]:
     """Return the changes as the live objects make them. A failed revision may have made only some of its objects."""
     if readings.same_start:  # what a deployed one lacks is drift
@@ -142,7 +142,7 @@ def _of_the_release(client: HelmClient, release: Release | None) -> Iterator[Cha
         )
 
 
-def _with_stored_hooks(changes: Iterable[Change], readings: Readings) -> Iterator[Change]:
+def _with_stored_hooks(changes: Iterable[Change], readings: ReleaseReadings) -> Iterator[Change]:
     """Yield the changes with those hooks marked, unless the deploy makes another object of the same name."""
     idle = set(only_stored_hooks(readings)) - {
         item.address for item in readings.items if item.made_by(readings.event)
@@ -153,7 +153,7 @@ def _with_stored_hooks(changes: Iterable[Change], readings: Readings) -> Iterato
     )
 
 
-def _footprint(place: Workplace, items: Sequence[Manifest]) -> Footprint:
+def _footprint(place: Workplace, items: Sequence[ChartManifest]) -> Footprint:
     cluster = cluster_of(
         place,
         chosen_context(place.stack, place.environment),
@@ -165,7 +165,7 @@ def _footprint(place: Workplace, items: Sequence[Manifest]) -> Footprint:
     )
 
 
-def _shape(item: Manifest) -> str:
+def _shape(item: ChartManifest) -> str:
     live = item.object
     hook = " (hook)" if item.hook else ""
     return f"{live.api_version} {live.kind} {live.namespace or '-'} {live.name}{hook}"

@@ -11,7 +11,7 @@ from itertools import filterfalse, takewhile, zip_longest
 from typing import Any
 
 from sluiceway.adapters.helm.live.lookup import ClusterState
-from sluiceway.adapters.helm.manifests import ANY, MARK, Event, Key, Manifest
+from sluiceway.adapters.helm.manifests import ANY, MARK, ChartManifest, Event, Key
 from sluiceway.adapters.kubernetes.ignore_differences import NO_IGNORE_RULES, IgnoreRules
 from sluiceway.adapters.kubernetes.objects import SECRET_PARTS
 from sluiceway.adapters.kubernetes.wording import listed
@@ -33,16 +33,16 @@ class DrawnValues:
     ``by_revision`` are the addresses of the objects that ``helm template`` gets wrong, since it knows no revision.
     """
 
-    items: Sequence[Manifest] = field(default=(), repr=False)
+    items: Sequence[ChartManifest] = field(default=(), repr=False)
     paths: Mapping[Key, tuple[Path, ...]] = field(default_factory=dict, repr=False)
     inputs: str = field(default="", repr=False)
     by_revision: tuple[str, ...] = ()
 
-    def marked(self, render: Sequence[Manifest]) -> list[Manifest]:
+    def marked(self, render: Sequence[ChartManifest]) -> list[ChartManifest]:
         """Return another render of the chart with the same marks."""
         return [_like(own, item, paths) for own, item, paths in self._beside(render)]
 
-    def stored(self, release: Sequence[Manifest]) -> list[Manifest]:
+    def stored(self, release: Sequence[ChartManifest]) -> list[ChartManifest]:
         """Return a release with marks where a new draw is no reason to deploy.
 
         That is in the name, labels and annotations of a hook, and in all of one that only an install runs.
@@ -63,7 +63,7 @@ class DrawnValues:
     def notes(
         self,
         event: Event,
-        release: Sequence[Manifest],
+        release: Sequence[ChartManifest],
         live: ClusterState,
         ignored: IgnoreRules = NO_IGNORE_RULES,
     ) -> Iterator[str]:
@@ -89,8 +89,8 @@ class DrawnValues:
             )
 
     def _beside(
-        self, others: Sequence[Manifest]
-    ) -> Iterator[tuple[Manifest, Manifest, tuple[Path, ...]]]:
+        self, others: Sequence[ChartManifest]
+    ) -> Iterator[tuple[ChartManifest, ChartManifest, tuple[Path, ...]]]:
         """Yield each of ``others`` behind the object of ours that it stands for, with the marked paths of that."""
         for own, item in _paired(self.items, others):
             paths = self.paths.get(own.key, ()) if own else ()
@@ -102,10 +102,10 @@ class DrawnValues:
 
 
 def between(
-    first: Sequence[Manifest], second: Sequence[Manifest], revision: int = 1
+    first: Sequence[ChartManifest], second: Sequence[ChartManifest], revision: int = 1
 ) -> DrawnValues | Reason:
     """Return what differs between two renders of one chart, of which the second is for that ``revision``."""
-    items: list[Manifest] = []
+    items: list[ChartManifest] = []
     paths: dict[Key, tuple[Path, ...]] = {}
     seen = Counter[Key]()
     odd = [item for other, item in _paired(first, second) if other is None and not item.only_a_test]
@@ -129,12 +129,12 @@ def between(
 
 
 def _paired(
-    ours: Sequence[Manifest], others: Sequence[Manifest]
-) -> Iterator[tuple[Manifest | None, Manifest]]:
+    ours: Sequence[ChartManifest], others: Sequence[ChartManifest]
+) -> Iterator[tuple[ChartManifest | None, ChartManifest]]:
     """Yield each of ``others`` behind the one of ``ours`` of its name, or else the next one of its kind and events."""
     named = {item.key: item for item in ours if not item.only_a_test}
     taken = {item.key for item in others}
-    rest = defaultdict[object, deque[Manifest]](deque)
+    rest = defaultdict[object, deque[ChartManifest]](deque)
     for item in named.values():
         if item.key not in taken:
             rest[item.group_kind, item.events].append(item)
@@ -175,13 +175,13 @@ def _is_value(tree: Any, path: Path) -> bool:
     return node is not MISSING and not isinstance(node, dict | list)
 
 
-def _like(own: Manifest, item: Manifest, paths: Iterable[Path]) -> Manifest:
+def _like(own: ChartManifest, item: ChartManifest, paths: Iterable[Path]) -> ChartManifest:
     return _with(
         item, {path: at_path(own.tree, path) for path in paths if _is_value(item.tree, path)}
     )
 
 
-def _with(item: Manifest, marks: Mapping[Path, str]) -> Manifest:
+def _with(item: ChartManifest, marks: Mapping[Path, str]) -> ChartManifest:
     return replace(item, tree=_marked(item.tree, marks, ())) if marks else item
 
 
@@ -193,12 +193,12 @@ def _marked(node: Any, marks: Mapping[Path, str], at: Path) -> Any:
     return marks.get(at, node)
 
 
-def _holds(item: Manifest, there: Mapping[str, Any], path: Path) -> bool:
+def _holds(item: ChartManifest, there: Mapping[str, Any], path: Path) -> bool:
     places = SECRET_PARTS if item.object.is_secret and path[0] in SECRET_PARTS else path[:1]
     return path != NAME and any(_is_value(there, (place, *path[1:])) for place in places)
 
 
-def _told(item: Manifest, paths: Iterable[Path]) -> list[str]:
+def _told(item: ChartManifest, paths: Iterable[Path]) -> list[str]:
     """Write an object with its paths, nothing where there are none. A Secret's are ``data``, as on the row."""
     cut = (
         ("data",) if item.object.is_secret and path[0] in SECRET_PARTS else path for path in paths
@@ -207,7 +207,7 @@ def _told(item: Manifest, paths: Iterable[Path]) -> list[str]:
     return [f"{item.address} ({', '.join(written)})"] if written else []
 
 
-def _no_shape(odd: Iterable[Manifest]) -> Reason:
+def _no_shape(odd: Iterable[ChartManifest]) -> Reason:
     places = sorted_unique(item.source or item.object.kind for item in odd)
     return Reason(
         "preparation-failed",

@@ -5,8 +5,8 @@ from collections import Counter
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 
-from sluiceway.adapters.helm.comparison import ObjectDiff
-from sluiceway.adapters.helm.manifests import Manifest, decoded_secret
+from sluiceway.adapters.helm.comparison import ManifestDiff
+from sluiceway.adapters.helm.manifests import ChartManifest, decoded_secret
 from sluiceway.adapters.helm.render.random_values import is_renumbered
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.trees import MISSING, at_path, changed_paths, same
@@ -18,11 +18,11 @@ _FIRST_REVISION = re.compile(r"[-.](?:r|v|rev)?1(?:-|\Z)")
 class Render:
     """The objects of a render, and the revision that it was made for."""
 
-    items: Sequence[Manifest] = field(repr=False)
+    items: Sequence[ChartManifest] = field(repr=False)
     revision: int
 
 
-def has_numbered_run(first: Iterable[Manifest], release: str) -> bool:
+def has_numbered_run(first: Iterable[ChartManifest], release: str) -> bool:
     """Tell whether a hook or Job of an upgrade has a name that looks as if it held revision 1."""
     runs = (
         manifest
@@ -32,7 +32,7 @@ def has_numbered_run(first: Iterable[Manifest], release: str) -> bool:
     return any(_is_numbered(manifest, release) for manifest in runs)
 
 
-def may_hide_revision(compared: Iterable[ObjectDiff], stored_revision: int, release: str) -> bool:
+def may_hide_revision(compared: Iterable[ManifestDiff], stored_revision: int, release: str) -> bool:
     """Tell whether a pending row of a chart that can't be searched is worth a dry run, which costs two renders.
 
     Against a later revision, an object that is named after it shows as a delete. Against revision 1 nothing shows, so
@@ -46,15 +46,15 @@ def may_hide_revision(compared: Iterable[ObjectDiff], stored_revision: int, rele
     )
 
 
-def _is_job(manifest: Manifest) -> bool:
+def _is_job(manifest: ChartManifest) -> bool:
     return manifest.group_kind == ("batch", "Job")
 
 
-def _is_numbered(manifest: Manifest, release: str) -> bool:
+def _is_numbered(manifest: ChartManifest, release: str) -> bool:
     return _FIRST_REVISION.search(manifest.object.name.replace(release, "", 1)) is not None
 
 
-def changes_objects(first: Iterable[Manifest], upgrade: Render, *, may_draw: bool) -> bool:
+def changes_objects(first: Iterable[ChartManifest], upgrade: Render, *, may_draw: bool) -> bool:
     """Tell whether the revision seems to change the objects of a chart, or which hooks it has.
 
     If the chart ``may_draw`` random values, a value that differs counts only if it holds the revision's number.
@@ -80,7 +80,9 @@ def changes_objects(first: Iterable[Manifest], upgrade: Render, *, may_draw: boo
     return False
 
 
-def with_first_hooks(upgrade: Sequence[Manifest], first: Sequence[Manifest]) -> list[Manifest]:
+def with_first_hooks(
+    upgrade: Sequence[ChartManifest], first: Sequence[ChartManifest]
+) -> list[ChartManifest]:
     """Return the objects of ``upgrade`` with the hooks of ``first``, if both have the same kinds of hooks.
 
     A hook's numbered name then gets a mark, as a random one does, and makes no stack pending.
@@ -90,7 +92,9 @@ def with_first_hooks(upgrade: Sequence[Manifest], first: Sequence[Manifest]) -> 
     return [*_plain(upgrade).values(), *(manifest for manifest in first if manifest.hook)]
 
 
-def differing_objects(first: Iterable[Manifest], upgrade: Iterable[Manifest]) -> tuple[str, ...]:
+def differing_objects(
+    first: Iterable[ChartManifest], upgrade: Iterable[ChartManifest]
+) -> tuple[str, ...]:
     """Return the addresses of what only one of the two renders has, or what they have with different content."""
     before, after = (
         {item.key: item.tree for item in side if not item.only_a_test} for side in (first, upgrade)
@@ -100,11 +104,11 @@ def differing_objects(first: Iterable[Manifest], upgrade: Iterable[Manifest]) ->
     )
 
 
-def _plain(render: Iterable[Manifest]) -> dict[str, Manifest]:
+def _plain(render: Iterable[ChartManifest]) -> dict[str, ChartManifest]:
     return {manifest.address: manifest for manifest in render if not manifest.hook}
 
 
-def _hook_kinds(render: Iterable[Manifest]) -> Counter[object]:
+def _hook_kinds(render: Iterable[ChartManifest]) -> Counter[object]:
     return Counter(
         (hook.group_kind, hook.events) for hook in render if hook.hook and not hook.only_a_test
     )

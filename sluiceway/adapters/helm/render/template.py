@@ -16,7 +16,7 @@ from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.commands import OTHER_KUBERNETES, PLAIN, RenderMode, if_recorded
 from sluiceway.adapters.helm.crds import unserved
 from sluiceway.adapters.helm.crds.directory import Crds, ask_crds, read_crds
-from sluiceway.adapters.helm.manifests import Manifest
+from sluiceway.adapters.helm.manifests import ChartManifest
 from sluiceway.adapters.helm.render import inputs, random_values, revisions
 from sluiceway.adapters.helm.render.random_values import DrawnValues
 from sluiceway.adapters.helm.render.revisions import Render
@@ -64,7 +64,7 @@ def as_deployed(
 
 def of_an_older_recording(
     client: HelmClient, mode: RenderMode, *, upgrade: bool
-) -> list[Manifest] | Reason | None:
+) -> list[ChartManifest] | Reason | None:
     """Return what an older recording holds beside its plain render: the render of a deploy, or a refused install."""
     if not mode.schemas:
         return None
@@ -112,7 +112,7 @@ class SecondRender:
     """
 
     client: HelmClient
-    first: Sequence[Manifest] = field(repr=False)
+    first: Sequence[ChartManifest] = field(repr=False)
     mode: RenderMode
     wait: Callable[[], Outcome] | None = None
     numbered: bool = False
@@ -124,7 +124,7 @@ class SecondRender:
     def start(
         cls,
         client: HelmClient,
-        first: Sequence[Manifest],
+        first: Sequence[ChartManifest],
         mode: RenderMode,
         *,
         pending: bool,
@@ -216,7 +216,7 @@ class SecondRender:
         return Render(manifests.placed(items, self.mode.cluster_kinds), revision)
 
 
-def _holds_a_time(items: Sequence[Manifest]) -> bool:
+def _holds_a_time(items: Sequence[ChartManifest]) -> bool:
     return any(
         _A_TIME.search(str(item.tree))
         for item in items

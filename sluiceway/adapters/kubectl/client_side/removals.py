@@ -8,7 +8,7 @@ from sluiceway.adapters.kubectl.client_side import migration
 from sluiceway.adapters.kubectl.client_side.migration import Migration
 from sluiceway.adapters.kubectl.client_side.probes import ask_defaults
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
-from sluiceway.adapters.kubectl.cluster.diff_output import ObjectDiff, UnreadableDiff
+from sluiceway.adapters.kubectl.cluster.diff_output import DryRunDiff, UnreadableDiff
 from sluiceway.adapters.kubectl.cluster.readings import Pair, Pairing, run_diff
 from sluiceway.adapters.kubectl.commands import Commands
 from sluiceway.adapters.kubernetes.defaults import is_filled_in
@@ -51,7 +51,7 @@ class Removals:
     secret_paths: dict[str, list[Path]] = field(default_factory=dict, repr=False)
     notes: list[str] = field(default_factory=list)
 
-    def sides_of(self, live: LiveObject, diff: ObjectDiff | None) -> tuple[Any, Any]:
+    def sides_of(self, live: LiveObject, diff: DryRunDiff | None) -> tuple[Any, Any]:
         """Return any object before and after the deploy, with the removals."""
         if diff is None or diff.live is None:
             return live.tree, self.sides[live.address][
@@ -112,7 +112,7 @@ def _with_managed_fields(kubectl: Kubectl, pairs: list[Pair]) -> list[Pair] | Fa
 
 def _migrations(
     pairs: list[Pair], manager: str, notes: list[str]
-) -> Iterator[tuple[Migration, ObjectDiff | None]]:
+) -> Iterator[tuple[Migration, DryRunDiff | None]]:
     """Yield each object that the deploy migrates, with its diff where that has both sides."""
     for each in pairs:
         try:
@@ -125,7 +125,7 @@ def _migrations(
             )
 
 
-def _without_what_comes_back(item: Migration, shown: ObjectDiff | None) -> Migration:
+def _without_what_comes_back(item: Migration, shown: DryRunDiff | None) -> Migration:
     """Spare the probe where it is known what it would say: all that goes was filled in, and is filled in alike."""
     live = item.live
     known = (
@@ -176,7 +176,7 @@ def _jammed(objects: str) -> Reason:
 
 
 def _settle(
-    item: Migration, shown: ObjectDiff | None, probes: Mapping[str, LiveObject], result: Removals
+    item: Migration, shown: DryRunDiff | None, probes: Mapping[str, LiveObject], result: Removals
 ) -> None:
     live, by_others = item.live, _added_by_others(item)
     probe = probes[live.address].tree if live.address in probes else MISSING

@@ -8,7 +8,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
-from sluiceway.adapters.kubectl.cluster.diff_output import ObjectDiff
+from sluiceway.adapters.kubectl.cluster.diff_output import DryRunDiff
 from sluiceway.adapters.kubectl.cluster.json_output import read_stream
 from sluiceway.adapters.kubectl.cluster.live_objects import patch_managed_fields
 from sluiceway.adapters.kubectl.cluster.readings import Pair, run_diff
@@ -33,7 +33,7 @@ _KEEPS_THE_ANNOTATION: Tree = {
 
 def find_replacements(
     kubectl: Kubectl, refused: Iterable[Pair]
-) -> Iterator[tuple[Manifest, ObjectDiff]]:
+) -> Iterator[tuple[Manifest, DryRunDiff]]:
     """Yield those of the refused objects that only their client-side entry makes invalid, each with its diff."""
     manager = kubectl.target.manager
     asked = [
@@ -48,7 +48,7 @@ def find_replacements(
     for manifest, live in asked:
         with suppress(UnreadableFields):
             if (after := answers.get(live.address)) and not _others_keep_more(live, after):
-                yield manifest, ObjectDiff(live, after, forced=True)
+                yield manifest, DryRunDiff(live, after, forced=True)
 
 
 def move_entries(

@@ -6,11 +6,11 @@ from dataclasses import dataclass, field, replace
 from sluiceway.adapters.base import Workplace, working_directory
 from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.kubectl.cluster.json_output import read_objects
-from sluiceway.adapters.kubectl.commands import PART, Commands, Target
+from sluiceway.adapters.kubectl.commands import PART, Commands, KubectlTarget
 from sluiceway.adapters.kubectl.errors import failed
 from sluiceway.adapters.kubectl.manifests import documents
-from sluiceway.adapters.kubectl.manifests.documents import Manifest, ObjectRef
-from sluiceway.adapters.kubernetes.objects import LiveObject
+from sluiceway.adapters.kubectl.manifests.documents import Manifest
+from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef
 from sluiceway.adapters.kubernetes.secrets import values_of_secret
 from sluiceway.model.reasons import Reason
 from sluiceway.processes import Command, Outcome
@@ -25,7 +25,7 @@ class Kubectl:
     """
 
     place: Workplace = field(repr=False)
-    target: Target
+    target: KubectlTarget
     commands: Commands
     manifests: tuple[Manifest, ...] = ()
     inventory: Manifest | None = None
@@ -35,7 +35,7 @@ class Kubectl:
     @classmethod
     def at(cls, place: Workplace) -> "Kubectl":
         """Set kubectl up for the stack of ``place``."""
-        target = Target.of(place.stack)
+        target = KubectlTarget.of(place.stack)
         return cls(
             place,
             target,

@@ -31,7 +31,7 @@ class Hunk:
 
 
 @dataclass(frozen=True, slots=True)
-class ObjectDiff:
+class DryRunDiff:
     """One object on both sides; None for a side that has none.
 
     Where both are there, blocks that are equal on both are left out of the trees (see ``diff_sides.py``).
@@ -76,7 +76,7 @@ class ObjectDiff:
         return self.live.resource_version != self.merged.resource_version
 
 
-def read_diff(output: bytes) -> list[ObjectDiff]:
+def read_diff(output: bytes) -> list[DryRunDiff]:
     """Return every object of the output. Raises :class:`UnreadableDiff`."""
     try:
         content = output.decode("utf-8")
@@ -147,7 +147,7 @@ def _place(at: int, number: int) -> str:
     return f"object {number} of the diff, line {at + 1}"
 
 
-def _object(hunk: Hunk) -> ObjectDiff:
+def _object(hunk: Hunk) -> DryRunDiff:
     try:
         before, after = load_sides(hunk.live, hunk.merged)
     except goyaml.UnreadableYAML as error:
@@ -157,7 +157,7 @@ def _object(hunk: Hunk) -> ObjectDiff:
         raise UnreadableDiff(f"object {hunk.number} of the diff", "an object on one side at least")
     if live is not None and merged is not None and live.address != merged.address:
         raise UnreadableDiff(f"object {hunk.number} of the diff", "the same object on both sides")
-    return ObjectDiff(live, merged, hunk)
+    return DryRunDiff(live, merged, hunk)
 
 
 def _unreadable(hunk: Hunk, error: goyaml.UnreadableYAML) -> UnreadableDiff:

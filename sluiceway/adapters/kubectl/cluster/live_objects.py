@@ -16,14 +16,20 @@ from dataclasses import replace
 from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
 from sluiceway.adapters.kubectl.cluster.json_output import read_objects, read_stream
-from sluiceway.adapters.kubectl.cluster.readings import Readings
+from sluiceway.adapters.kubectl.cluster.readings import ClusterReadings
 from sluiceway.adapters.kubectl.commands import KEY, KEY_DENIED, NAMED, PATCH, PIECES
 from sluiceway.adapters.kubectl.errors import failed
 from sluiceway.adapters.kubectl.manifests import documents
-from sluiceway.adapters.kubectl.manifests.documents import Manifest, ObjectRef
+from sluiceway.adapters.kubectl.manifests.documents import Manifest
 from sluiceway.adapters.kubectl.manifests.locating import locate
 from sluiceway.adapters.kubernetes.digests import FALLBACK_NAMESPACE, KEY_OBJECT, is_key
-from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, group_of, is_of_the_cluster
+from sluiceway.adapters.kubernetes.objects import (
+    LiveObject,
+    ObjectRef,
+    Tree,
+    group_of,
+    is_of_the_cluster,
+)
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
 from sluiceway.processes import Command, Outcome, Running
@@ -62,7 +68,7 @@ def is_listable(manifest: Manifest) -> bool:
     return bool(_LISTABLE.fullmatch(resource_of(manifest)))
 
 
-def read_set(kubectl: Kubectl) -> Readings | Failure:
+def read_set(kubectl: Kubectl) -> ClusterReadings | Failure:
     """Read the live objects of the set and the key of its seals. Where a list is refused, each object is asked for."""
     commands = kubectl.commands
     commands.write(KEY, key_file(kubectl.target.namespace, kubectl.manifests))
@@ -81,7 +87,7 @@ def read_set(kubectl: Kubectl) -> Readings | Failure:
 
 def _by_lists(
     kubectl: Kubectl, groups: dict[str | None, list[Manifest]]
-) -> Readings | Failure | None:
+) -> ClusterReadings | Failure | None:
     """List ``groups``, and read the other objects by name; None where a list is refused."""
     lists = [
         kubectl.commands.get_list(dict.fromkeys(map(resource_of, group)), at)
@@ -106,7 +112,7 @@ def _by_lists(
 
 def _with_key(
     kubectl: Kubectl, outcomes: Iterable[Outcome], listed: list[LiveObject]
-) -> Readings | Failure:
+) -> ClusterReadings | Failure:
     others = _joined(kubectl, outcomes)
     if isinstance(others, Failure):
         return others
@@ -114,7 +120,7 @@ def _with_key(
     stated = sum(is_key(LiveObject(manifest.tree)) for manifest in kubectl.manifests)
     own = others[:-1] if len(keys) > stated else others  # the key is named last
     live = _in_order(kubectl, [*listed, *own]) if listed else tuple(own)
-    return Readings(live=live, key=keys[-1].uid if keys else "")
+    return ClusterReadings(live=live, key=keys[-1].uid if keys else "")
 
 
 def fallback_key(kubectl: Kubectl) -> str:

@@ -6,12 +6,12 @@ from typing import TypeVar
 
 from sluiceway.adapters.kubectl.cluster import diffing
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
-from sluiceway.adapters.kubectl.cluster.diff_output import ObjectDiff, UnreadableDiff, read_diff
+from sluiceway.adapters.kubectl.cluster.diff_output import DryRunDiff, UnreadableDiff, read_diff
 from sluiceway.adapters.kubectl.errors import failed
-from sluiceway.adapters.kubectl.manifests.documents import Manifest, ObjectRef
+from sluiceway.adapters.kubectl.manifests.documents import Manifest
 from sluiceway.adapters.kubectl.manifests.locating import locate
 from sluiceway.adapters.kubernetes.object_changes import differing
-from sluiceway.adapters.kubernetes.objects import LiveObject, address_of
+from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef, address_of
 from sluiceway.model.reasons import unreadable
 from sluiceway.model.results import Failure
 from sluiceway.processes import Outcome
@@ -20,10 +20,10 @@ T = TypeVar("T")
 
 
 @dataclass(frozen=True, slots=True)
-class Readings:
+class ClusterReadings:
     """The objects that differ, every live object of the set, and the key of its seals (empty where there is none)."""
 
-    diffs: tuple[ObjectDiff, ...] = ()
+    diffs: tuple[DryRunDiff, ...] = ()
     live: tuple[LiveObject, ...] = ()
     key: str = field(default="", repr=False)
     notes: tuple[str, ...] = ()
@@ -51,7 +51,7 @@ class Readings:
         """Whether the diff met a conflict, and was taken again with ``--force-conflicts``."""
         return any(diff.forced for diff in self.diffs)
 
-    def renewed(self, addresses: Collection[str], again: "Readings") -> "Readings":
+    def renewed(self, addresses: Collection[str], again: "ClusterReadings") -> "ClusterReadings":
         """Return these readings with what was read ``again`` of some objects, each in its old place."""
 
         def merged(
@@ -69,13 +69,13 @@ class Readings:
             self, diffs=diffs, live=merged(self.live, again.live, lambda live: live.address)
         )
 
-    def with_unchecked(self, diffs: Collection[ObjectDiff]) -> "Readings":
+    def with_unchecked(self, diffs: Collection[DryRunDiff]) -> "ClusterReadings":
         """Return these readings with our own diffs of objects that kubectl was not asked about."""
         live = (diff.live for diff in diffs if diff.live)
         return replace(self, diffs=(*self.diffs, *diffs), live=(*self.live, *live))
 
 
-def _written_between(diff: ObjectDiff, read: LiveObject | None) -> bool:
+def _written_between(diff: DryRunDiff, read: LiveObject | None) -> bool:
     """Tell whether the diff and the read beside it found an object with different content."""
     if read is None or read.resource_version == diff.either.resource_version:
         return False
@@ -85,14 +85,14 @@ def _written_between(diff: ObjectDiff, read: LiveObject | None) -> bool:
         return True
 
 
-def run_diff(kubectl: Kubectl, ask: diffing.Ask) -> list[ObjectDiff] | Failure:
+def run_diff(kubectl: Kubectl, ask: diffing.Ask) -> list[DryRunDiff] | Failure:
     """Run a ``kubectl diff`` of the set, and parse it."""
     return read_diff_outcome(diffing.diff(kubectl, ask), kubectl.manifests)
 
 
 def read_diff_outcome(
     outcome: Outcome, manifests: tuple[Manifest, ...]
-) -> list[ObjectDiff] | Failure:
+) -> list[DryRunDiff] | Failure:
     """Read what ``kubectl diff`` ended with: 0 no differences, 1 differences, above 1 an error."""
     if (
         outcome.ended != "exited"
@@ -117,7 +117,7 @@ class Pair:
     live: LiveObject | None
     created: LiveObject | None = None
     address: str = ""
-    diff: ObjectDiff | None = None
+    diff: DryRunDiff | None = None
 
     @property
     def unchecked(self) -> bool:
@@ -130,7 +130,7 @@ class Pairing:
     """Every object of the set, in the set's order. ``home`` is the namespace of those that state none."""
 
     pairs: tuple[Pair, ...]
-    readings: Readings
+    readings: ClusterReadings
     home: str | None
 
     @property
@@ -149,7 +149,7 @@ class Pairing:
         return None
 
 
-def pair(manifests: Sequence[Manifest], readings: Readings, home: str | None) -> Pairing:
+def pair(manifests: Sequence[Manifest], readings: ClusterReadings, home: str | None) -> Pairing:
     """Pair manifests with what was read. Where ``home`` is None only kubectl knows it, and its answers tell."""
     new = tuple(
         diff.merged for diff in readings.diffs if diff.live is None and diff.merged is not None

@@ -18,7 +18,7 @@ from sluiceway.adapters.kubectl.cluster.live_objects import (
     resource_of,
     to_list,
 )
-from sluiceway.adapters.kubectl.cluster.readings import Readings
+from sluiceway.adapters.kubectl.cluster.readings import ClusterReadings
 from sluiceway.adapters.kubectl.manifests.documents import Manifest
 from sluiceway.adapters.kubernetes.object_changes import was_applied
 from sluiceway.adapters.kubernetes.objects import LiveObject
@@ -49,7 +49,7 @@ class _Namespace:
     lock: threading.Lock = field(default_factory=threading.Lock)
 
 
-def shared_read(kubectl: Kubectl) -> Readings | None:
+def shared_read(kubectl: Kubectl) -> ClusterReadings | None:
     """Return the live objects of the set as they were at most ``FRESH`` seconds ago; None where it has to read them.
 
     So it has where a live object can put a change on the row that no diff shows: nothing would bear that out.
@@ -82,7 +82,7 @@ def shared_read(kubectl: Kubectl) -> Readings | None:
     return (
         None
         if any(it.deletion_time or was_applied(it) for it in live)
-        else Readings(live=live, key=key, shared=True)
+        else ClusterReadings(live=live, key=key, shared=True)
     )
 
 

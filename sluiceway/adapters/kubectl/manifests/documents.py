@@ -9,7 +9,7 @@ from typing import Any, Generic, TypeVar
 
 from sluiceway import yaml_errors
 from sluiceway.adapters.kubernetes import gojson, goyaml
-from sluiceway.adapters.kubernetes.objects import LiveObject, group_of, mapping, text
+from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef, mapping, text
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
 
@@ -67,46 +67,6 @@ class RefusedManifest(Exception):
                 names=names,
             )
         )
-
-
-@dataclass(frozen=True, slots=True)
-class ObjectRef:
-    """The name of an object. ``namespace`` is as a manifest writes it, None where it writes none."""
-
-    api_version: str
-    kind: str
-    namespace: str | None
-    name: str
-
-    @staticmethod
-    def of(found: "ObjectRef | LiveObject") -> "ObjectRef":
-        """Return the name of a manifest or a live object."""
-        return ObjectRef(found.api_version, found.kind, found.namespace, found.name)
-
-    @property
-    def group(self) -> str:
-        """The API group."""
-        return group_of(self.api_version)
-
-    @property
-    def identity(self) -> tuple[str, str, str | None, str]:
-        """Group, kind, namespace as written and name: a new API version is the same object."""
-        return (self.group, self.kind, self.namespace, self.name)
-
-    @property
-    def resource(self) -> str:
-        """``<Kind>.<group>``, as ``kubectl get`` takes it whatever version is served."""
-        return f"{self.kind}.{self.group}" if self.group else self.kind
-
-    @property
-    def word(self) -> str:
-        """How kubectl names the object when it has applied it: ``deployment.apps/web``."""
-        return f"{self.resource.lower()}/{self.name}"
-
-    def matches(self, live: LiveObject, home: str | None) -> bool:
-        """Tell whether this names ``live``, where objects that write no namespace go to ``home``."""
-        alike = self.name == live.name and self.kind == live.kind and self.group == live.group
-        return alike and live.namespace in (None, self.namespace or home)
 
 
 class Names(Generic[T]):
@@ -181,7 +141,7 @@ class Document:
 
 
 @dataclass(frozen=True, slots=True)
-class Reading:
+class ParsedDocument:
     """The objects of a document, and what stands for it in the set: the trees of ``anew``, then the text ``kept``.
 
     ``repeated`` are the lines of the file in which a key stands for the second time.
@@ -302,7 +262,7 @@ def comments_end(content: str, start: int = 0) -> int:
     return found.end() if found else start
 
 
-def read(document: Document) -> Reading:
+def read(document: Document) -> ParsedDocument:
     """Read one document: no object, one, the items of a list, or several JSON values. Raises :class:`RefusedManifest`.
 
     Behind a separator kubectl reads JSON as YAML, which makes a difference where it holds one of YAML's line breaks.
@@ -320,7 +280,7 @@ def read(document: Document) -> Reading:
     return _read_yaml(document)
 
 
-def _read_json(document: Document, values: list[gojson.Value]) -> Reading:
+def _read_json(document: Document, values: list[gojson.Value]) -> ParsedDocument:
     content, end = document.text, values[-1].end
     more = comments_end(content, end)
     if more < len(content) and not _END.match(content, more):
@@ -328,7 +288,7 @@ def _read_json(document: Document, values: list[gojson.Value]) -> Reading:
         raise RefusedManifest(document.file, document.line_at(more), problem)
     rest = Document(document.file, document.line_at(end), content[end:].lstrip(" \t"))
     kept = _read_yaml(rest).kept if rest.text.strip(" \t\n") else ""
-    reading = Reading([], [], kept, [])
+    reading = ParsedDocument([], [], kept, [])
     line, counted = document.line, 0
     for value in values:
         line, counted = line + content.count("\n", counted, value.start), value.start
@@ -344,7 +304,7 @@ def _read_json(document: Document, values: list[gojson.Value]) -> Reading:
     return reading
 
 
-def _read_yaml(document: Document) -> Reading:
+def _read_yaml(document: Document) -> ParsedDocument:
     content = document.text
     if any(letter in content for letter in "\x85\u2028\u2029\ufeff"):
         _refuse_invisible(document)
@@ -366,8 +326,8 @@ def _read_yaml(document: Document) -> Reading:
     lines = [document.line + key.line - 1 for key in repeated]
     # Where a byte order mark in a text falls on the start of its buffer, Go's parser skips letters of later lines.
     if manifests and ("items" in tree or _MARK in content):
-        return Reading(manifests, [manifest.tree for manifest in manifests], "", lines)
-    return Reading(manifests, [], content, lines)
+        return ParsedDocument(manifests, [manifest.tree for manifest in manifests], "", lines)
+    return ParsedDocument(manifests, [], content, lines)
 
 
 def _refuse_invisible(document: Document) -> None:

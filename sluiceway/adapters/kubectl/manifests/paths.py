@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from sluiceway.adapters.base import FileProblem
-from sluiceway.adapters.kubectl.commands import Target
+from sluiceway.adapters.kubectl.commands import KubectlTarget
 from sluiceway.model.order import by_code_unit
 from sluiceway.model.stacks import Stack
 
@@ -80,7 +80,7 @@ def file_problem(path: Path, root: Path) -> str | None:
 
 def check(stack: Stack, root: Path) -> list[FileProblem]:
     """Return what is wrong with the files of a stack whose directory exists. Starts no tool, reaches no cluster."""
-    directory, target = root / stack.path, Target.of(stack)
+    directory, target = root / stack.path, KubectlTarget.of(stack)
     try:
         if kustomization_in(directory):
             wrong = f"{stack.path} holds a kustomization, which lists its own files: leave recursive out"
@@ -100,7 +100,7 @@ def check(stack: Stack, root: Path) -> list[FileProblem]:
 
 def check_path(stack: Stack, root: Path) -> list[FileProblem]:
     """Return what is wrong with a stack whose path is no directory."""
-    path, target = root / stack.path, Target.of(stack)
+    path, target = root / stack.path, KubectlTarget.of(stack)
     if path.name in KUSTOMIZATIONS:
         return [
             FileProblem(
@@ -135,7 +135,7 @@ def _nested_kustomizations(stack: Stack, directory: Path) -> list[FileProblem]:
 
 
 def _check_manifests(
-    stack: Stack, directory: Path, root: Path, target: Target
+    stack: Stack, directory: Path, root: Path, target: KubectlTarget
 ) -> list[FileProblem]:
     names = manifest_names(directory, root, recursive=target.recursive)
     if not names and not target.allow_empty:

@@ -6,7 +6,7 @@ from pathlib import Path
 
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.exits import succeeded
-from sluiceway.adapters.kubectl.commands import Commands, Target
+from sluiceway.adapters.kubectl.commands import Commands, KubectlTarget
 from sluiceway.adapters.kubectl.errors import failed
 from sluiceway.adapters.kubectl.manifests import documents, encrypted
 from sluiceway.adapters.kubectl.manifests.documents import (
@@ -234,7 +234,7 @@ def secret_values(manifests: tuple[Manifest, ...]) -> Iterator[str]:
             yield from values_of_secret(manifest.tree)
 
 
-def _empty(place: Workplace, target: Target, rendered: Rendered) -> Rendered | Failure:
+def _empty(place: Workplace, target: KubectlTarget, rendered: Rendered) -> Rendered | Failure:
     """Accept a set without objects. With ``prune`` it deletes everything, so it must be meant and be what Git has."""
     path, shown = place.directory, place.stack.path
     if not target.allow_empty:

@@ -4,7 +4,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass, replace
 from typing import Any
 
-from sluiceway.adapters.kubectl.cluster.diff_output import ObjectDiff
+from sluiceway.adapters.kubectl.cluster.diff_output import DryRunDiff
 from sluiceway.adapters.kubernetes import field_managers
 from sluiceway.adapters.kubernetes.managed_fields import (
     Counterparts,
@@ -56,7 +56,7 @@ class Claims:
         )
 
 
-def losing(diff: ObjectDiff | None) -> list[Entry]:
+def losing(diff: DryRunDiff | None) -> list[Entry]:
     """Return the entries from which the forced dry run took something."""
     if diff is None or diff.live is None or not diff.forced:
         return []
@@ -67,7 +67,7 @@ def losing(diff: ObjectDiff | None) -> list[Entry]:
 def claims_on(
     live: LiveObject,
     sides: tuple[Any, Any],
-    diff: ObjectDiff | None,
+    diff: DryRunDiff | None,
     manager: str,
     *,
     taken_over: bool,
@@ -135,7 +135,7 @@ class _ChangingObject:
     live: LiveObject
     changed: tuple[Path, ...]
     own: Held | None
-    diff: ObjectDiff | None
+    diff: DryRunDiff | None
 
     def claim(self, held: Held) -> Claim:
         entry, own = held.entry, self.own.entry if self.own else None

@@ -10,14 +10,13 @@ from dataclasses import dataclass, replace
 from sluiceway.adapters.kubectl.client_side.removals import Removals
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
 from sluiceway.adapters.kubectl.cluster.readings import Pairing
-from sluiceway.adapters.kubectl.manifests.documents import ObjectRef
 from sluiceway.adapters.kubectl.ownership import takeover
 from sluiceway.adapters.kubectl.ownership.claims import Claim, Claims, claims_on, losing
 from sluiceway.adapters.kubectl.ownership.leftovers import grouped_notes
 from sluiceway.adapters.kubernetes.field_managers import is_a_person, is_taken_over
 from sluiceway.adapters.kubernetes.managed_fields import entries_of
 from sluiceway.adapters.kubernetes.object_changes import edits_of
-from sluiceway.adapters.kubernetes.objects import LiveObject
+from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef
 from sluiceway.adapters.kubernetes.wording import conflict_names, fields_and_holders
 from sluiceway.model.changes import Change, sort_changes
 from sluiceway.model.order import sorted_unique

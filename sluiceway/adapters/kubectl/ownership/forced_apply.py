@@ -6,7 +6,7 @@ from dataclasses import replace
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
 from sluiceway.adapters.kubectl.cluster.live_objects import read_named
 from sluiceway.adapters.kubectl.cluster.readings import Pair
-from sluiceway.adapters.kubectl.commands import Target
+from sluiceway.adapters.kubectl.commands import KubectlTarget
 from sluiceway.adapters.kubernetes.field_managers import is_client_side
 from sluiceway.adapters.kubernetes.field_sets import compare
 from sluiceway.adapters.kubernetes.managed_fields import (
@@ -54,7 +54,9 @@ def written_since(
     return Failure(reason, moved=True)
 
 
-def _is_touched(target: Target, pair: Pair | None, now: LiveObject, shown: Collection[str]) -> bool:
+def _is_touched(
+    target: KubectlTarget, pair: Pair | None, now: LiveObject, shown: Collection[str]
+) -> bool:
     """Tell whether an object is new, or changed in more than the row shows and others keep beside the manifest."""
     if pair is None or pair.live is None:
         return True

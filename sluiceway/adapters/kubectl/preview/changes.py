@@ -5,8 +5,8 @@ from dataclasses import replace
 
 from sluiceway.adapters.kubectl.client_side.removals import Removals
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
-from sluiceway.adapters.kubectl.cluster.diff_output import ObjectDiff
-from sluiceway.adapters.kubectl.cluster.readings import Readings
+from sluiceway.adapters.kubectl.cluster.diff_output import DryRunDiff
+from sluiceway.adapters.kubectl.cluster.readings import ClusterReadings
 from sluiceway.adapters.kubernetes import object_changes
 from sluiceway.adapters.kubernetes.managed_fields import with_entries
 from sluiceway.adapters.kubernetes.object_changes import LAST_APPLIED_PATH, differing
@@ -18,7 +18,7 @@ from sluiceway.model.paths import write_path
 _ONLY_LAST_APPLIED = (write_path(LAST_APPLIED_PATH),)
 
 
-def changes_of(kubectl: Kubectl, readings: Readings, removals: Removals) -> list[Change]:
+def changes_of(kubectl: Kubectl, readings: ClusterReadings, removals: Removals) -> list[Change]:
     """Return the change of each object that has one, the inventory aside."""
     diffs = {
         diff.either.address: diff
@@ -45,7 +45,7 @@ def changes_of(kubectl: Kubectl, readings: Readings, removals: Removals) -> list
 
 
 def _change(
-    diff: ObjectDiff | None,
+    diff: DryRunDiff | None,
     live: LiveObject | None,
     removals: Removals,
     shows: Callable[[str], bool],

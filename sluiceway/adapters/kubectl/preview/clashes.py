@@ -14,10 +14,10 @@ from typing import Any
 from sluiceway.adapters.kubectl.client_side.probes import are_valid_alone
 from sluiceway.adapters.kubectl.client_side.replacements import find_replacements
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
-from sluiceway.adapters.kubectl.cluster.diff_output import ObjectDiff
+from sluiceway.adapters.kubectl.cluster.diff_output import DryRunDiff
 from sluiceway.adapters.kubectl.cluster.json_output import applied_words
 from sluiceway.adapters.kubectl.cluster.live_objects import read_named
-from sluiceway.adapters.kubectl.cluster.readings import Pair, Readings, pair
+from sluiceway.adapters.kubectl.cluster.readings import ClusterReadings, Pair, pair
 from sluiceway.adapters.kubectl.errors import ERRORS, each_error, failed
 from sluiceway.adapters.kubectl.manifests.documents import Manifest
 from sluiceway.adapters.kubernetes.field_managers import came_before, is_a_person, is_taken_over
@@ -36,7 +36,7 @@ from sluiceway.model.trees import MISSING, without_paths
 class Clashes:
     """Our own ``diffs`` of the refused objects, by identity. ``reason`` is about those that are not ``replacing``."""
 
-    diffs: dict[tuple[str, str, str | None, str], ObjectDiff]
+    diffs: dict[tuple[str, str, str | None, str], DryRunDiff]
     reason: Reason | None
     replacing: tuple[Manifest, ...]
 
@@ -63,7 +63,7 @@ def find_clashes(kubectl: Kubectl, refusal: Reason) -> Clashes | None:
     live = read_named(kubectl, named)
     if isinstance(live, Failure) or not live:
         return None
-    pairs = pair(named, Readings(live=tuple(live)), kubectl.target.namespace).pairs
+    pairs = pair(named, ClusterReadings(live=tuple(live)), kubectl.target.namespace).pairs
     found, moving = (
         list(_clashing(pairs, places, kubectl.target.manager)),
         list(find_replacements(kubectl, pairs)),
@@ -92,12 +92,12 @@ def _refused_places(reason: Reason) -> set[str]:
 
 def _clashing(
     pairs: Iterable[Pair], places: dict[tuple[str, str], set[str]], manager: str
-) -> Iterator[tuple[Manifest, ObjectDiff]]:
+) -> Iterator[tuple[Manifest, DryRunDiff]]:
     for each in pairs:
         with suppress(UnreadableFields):
             at = places[each.manifest.kind, each.manifest.name]
             if each.live and (after := _as_stated(each.manifest, each.live, at, manager)):
-                yield each.manifest, ObjectDiff(each.live, after, unchecked=True)
+                yield each.manifest, DryRunDiff(each.live, after, unchecked=True)
 
 
 def _as_stated(

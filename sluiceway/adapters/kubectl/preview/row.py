@@ -11,7 +11,7 @@ from sluiceway.adapters.base import Preview, Workplace
 from sluiceway.adapters.kubectl.client_side.removals import find_removals
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
 from sluiceway.adapters.kubectl.cluster.live_objects import fallback_key
-from sluiceway.adapters.kubectl.cluster.readings import Pairing, Readings, pair
+from sluiceway.adapters.kubectl.cluster.readings import ClusterReadings, Pairing, pair
 from sluiceway.adapters.kubectl.commands import PRUNE, digest
 from sluiceway.adapters.kubectl.manifests.documents import stands_twice
 from sluiceway.adapters.kubectl.ownership import takeover
@@ -119,7 +119,7 @@ def _running(saved: SavedSet, pairing: Pairing, *, keep: bool) -> tuple[bool, li
     return not (causes or is_missing), notes
 
 
-def _home(saved: SavedSet, readings: Readings) -> str | None:
+def _home(saved: SavedSet, readings: ClusterReadings) -> str | None:
     """Return the namespace of the objects that state none, as far as the options or the inventory tell."""
     if saved.kubectl.target.namespace or saved.pruning is None:
         return saved.kubectl.target.namespace

@@ -7,10 +7,15 @@ from functools import partial
 
 from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
-from sluiceway.adapters.kubectl.cluster.diff_output import ObjectDiff
+from sluiceway.adapters.kubectl.cluster.diff_output import DryRunDiff
 from sluiceway.adapters.kubectl.cluster.diffing import FEW, diff_beside
 from sluiceway.adapters.kubectl.cluster.live_objects import read_set, to_list
-from sluiceway.adapters.kubectl.cluster.readings import Readings, pair, read_diff_outcome, run_diff
+from sluiceway.adapters.kubectl.cluster.readings import (
+    ClusterReadings,
+    pair,
+    read_diff_outcome,
+    run_diff,
+)
 from sluiceway.adapters.kubectl.cluster.shared_reads import share_key, shared_read
 from sluiceway.adapters.kubectl.commands import MANIFESTS, Commands
 from sluiceway.adapters.kubectl.errors import failed
@@ -37,7 +42,7 @@ class Survey:
     """
 
     kubectl: Kubectl
-    readings: Readings
+    readings: ClusterReadings
     split: Split | None = None
     clash: Reason | None = None
     replacing: tuple[Manifest, ...] = ()
@@ -57,7 +62,7 @@ def survey(kubectl: Kubectl) -> Survey | Failure:
     )
 
 
-def _around_clashes(kubectl: Kubectl, tried: Readings | Failure) -> Survey | Failure:
+def _around_clashes(kubectl: Kubectl, tried: ClusterReadings | Failure) -> Survey | Failure:
     if not isinstance(tried, Failure):
         return Survey(kubectl, tried)
     clashes = find_clashes(kubectl, tried.reason)
@@ -68,8 +73,8 @@ def _around_clashes(kubectl: Kubectl, tried: Readings | Failure) -> Survey | Fai
         rest = _agreed(kubectl)
     # nothing is left to diff, and the seals of a row that can be deployed still need their key
     else:
-        live = read_set(kubectl) if clashes.replacing else Readings()
-        rest = live if isinstance(live, Failure) else Readings(key=live.key)
+        live = read_set(kubectl) if clashes.replacing else ClusterReadings()
+        rest = live if isinstance(live, Failure) else ClusterReadings(key=live.key)
     if isinstance(rest, Failure):
         return rest
     return Survey(
@@ -81,7 +86,7 @@ def _around_clashes(kubectl: Kubectl, tried: Readings | Failure) -> Survey | Fai
     )
 
 
-def _agreed(kubectl: Kubectl) -> Readings | Failure:
+def _agreed(kubectl: Kubectl) -> ClusterReadings | Failure:
     """Read the cluster, and fail where kubectl finds other objects in the set than we do.
 
     An object that is made or deleted between the diff and the read beside it is in neither, so that is tried again.
@@ -94,7 +99,7 @@ def _agreed(kubectl: Kubectl) -> Readings | Failure:
     return failure
 
 
-def take_readings(kubectl: Kubectl) -> Readings | Failure:
+def take_readings(kubectl: Kubectl) -> ClusterReadings | Failure:
     """Read the diff and the live objects; both again while somebody writes in between (decision 0073)."""
     readings = _once(kubectl)
     for _attempt in range(RETAKES):
@@ -111,7 +116,7 @@ def take_readings(kubectl: Kubectl) -> Readings | Failure:
     return replace(readings, notes=notes)
 
 
-def _raced_again(kubectl: Kubectl, readings: Readings) -> Readings | None:
+def _raced_again(kubectl: Kubectl, readings: ClusterReadings) -> ClusterReadings | None:
     """Read only the raced objects again: of thousands, some are written at any time. None where all must be.
 
     So they must in a recording, in a part of the set, whose file this would take, and where a conflict forces the diff.
@@ -131,7 +136,7 @@ def _raced_again(kubectl: Kubectl, readings: Readings) -> Readings | None:
     return None if isinstance(again, Failure) or again.forced else readings.renewed(raced, again)
 
 
-def _once(kubectl: Kubectl) -> Readings | Failure:
+def _once(kubectl: Kubectl) -> ClusterReadings | Failure:
     outcome, found = diff_beside(
         kubectl, Commands.diff, partial(_read_and_conceal, kubectl), any_conflict=True
     )
@@ -148,7 +153,7 @@ def _once(kubectl: Kubectl) -> Readings | Failure:
     return found if isinstance(found, Failure) else replace(found, diffs=tuple(diffs))
 
 
-def _read_and_conceal(kubectl: Kubectl) -> Readings | Failure:
+def _read_and_conceal(kubectl: Kubectl) -> ClusterReadings | Failure:
     """Read the live objects before what the diff wrote is relayed: a refusal can quote an old value of a Secret."""
     found = shared_read(kubectl) or read_set(kubectl)
     if not isinstance(found, Failure):
@@ -157,7 +162,9 @@ def _read_and_conceal(kubectl: Kubectl) -> Readings | Failure:
     return found
 
 
-def _bears_out(kubectl: Kubectl, diffs: list[ObjectDiff] | Failure, shared: Readings) -> bool:
+def _bears_out(
+    kubectl: Kubectl, diffs: list[DryRunDiff] | Failure, shared: ClusterReadings
+) -> bool:
     """Tell whether a shared read has each object that differs as the diff found it, and has all the others."""
     if isinstance(diffs, Failure) or disagreement(kubectl, replace(shared, diffs=tuple(diffs))):
         return False
@@ -168,7 +175,7 @@ def _bears_out(kubectl: Kubectl, diffs: list[ObjectDiff] | Failure, shared: Read
     )
 
 
-def _forced_diff(kubectl: Kubectl) -> list[ObjectDiff] | Failure:
+def _forced_diff(kubectl: Kubectl) -> list[DryRunDiff] | Failure:
     """Look past a conflict. The managed fields on both sides tell who loses what, also where no value differs."""
 
     def ask(commands: Commands) -> Command:
@@ -179,7 +186,7 @@ def _forced_diff(kubectl: Kubectl) -> list[ObjectDiff] | Failure:
     return diffs if isinstance(diffs, Failure) else [replace(diff, forced=True) for diff in diffs]
 
 
-def disagreement(kubectl: Kubectl, readings: Readings) -> Reason | None:
+def disagreement(kubectl: Kubectl, readings: ClusterReadings) -> Reason | None:
     """Compare the manifests with the objects that kubectl found live or showed in its diff (decision 0120).
 
     What our parser misses in the manifests would be pruned, and what only it sees would be called in sync.
@@ -208,7 +215,7 @@ def disagreement(kubectl: Kubectl, readings: Readings) -> Reason | None:
     return _disagreed(unknown, (f"{m.kind} {m.name} ({m.place})" for m in unnamed))
 
 
-def disagreement_on_names(kubectl: Kubectl, readings: Readings) -> Reason | None:
+def disagreement_on_names(kubectl: Kubectl, readings: ClusterReadings) -> Reason | None:
     """Have kubectl name all objects of the set, where the readings have some only because we picked them by name."""
     if not to_list(kubectl.manifests, kubectl.target.concurrency) and not any(
         diff.unchecked for diff in readings.diffs

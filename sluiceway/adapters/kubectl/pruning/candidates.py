@@ -14,11 +14,11 @@ from sluiceway.adapters.kubectl.cluster.client import Kubectl
 from sluiceway.adapters.kubectl.cluster.json_output import read_objects, read_stream
 from sluiceway.adapters.kubectl.commands import NOT_SERVED, PRUNE
 from sluiceway.adapters.kubectl.errors import failed
-from sluiceway.adapters.kubectl.manifests.documents import ObjectRef
 from sluiceway.adapters.kubectl.pruning.inventory import quoted
 from sluiceway.adapters.kubectl.pruning.rules import Candidate
 from sluiceway.adapters.kubernetes.objects import (
     LiveObject,
+    ObjectRef,
     is_built_in,
     items,
     mapping,

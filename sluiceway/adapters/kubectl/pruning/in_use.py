@@ -12,9 +12,9 @@ from sluiceway.adapters.kubectl.cluster.client import Kubectl
 from sluiceway.adapters.kubectl.cluster.live_objects import names_file
 from sluiceway.adapters.kubectl.cluster.readings import Pairing
 from sluiceway.adapters.kubectl.commands import NAMED
-from sluiceway.adapters.kubectl.manifests.documents import Manifest, ObjectRef
+from sluiceway.adapters.kubectl.manifests.documents import Manifest
 from sluiceway.adapters.kubectl.pruning.rules import Candidate
-from sluiceway.adapters.kubernetes.objects import LiveObject, mapping, text
+from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef, mapping, text
 from sluiceway.adapters.kubernetes.waiting.readiness import (
     may_have_old_pods,
     owners_of,

@@ -9,8 +9,8 @@ from typing import Any
 
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
-from sluiceway.adapters.kubectl.manifests.documents import Manifest, ObjectRef
-from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, mapping, text
+from sluiceway.adapters.kubectl.manifests.documents import Manifest
+from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef, Tree, mapping, text
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.reasons import Reason, unreadable
 

@@ -6,7 +6,6 @@ from dataclasses import dataclass, replace
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
 from sluiceway.adapters.kubectl.cluster.readings import by_name
-from sluiceway.adapters.kubectl.manifests.documents import ObjectRef
 from sluiceway.adapters.kubectl.manifests.rendering import render
 from sluiceway.adapters.kubectl.pruning.inventory import (
     STACK_ANNOTATION,
@@ -27,7 +26,7 @@ from sluiceway.adapters.kubernetes.neighbours import (
     render_neighbours,
     stacks_in_cluster,
 )
-from sluiceway.adapters.kubernetes.objects import LiveObject, address_of, text
+from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef, address_of, text
 from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure

@@ -11,11 +11,10 @@ import zlib
 from collections.abc import Iterable, Iterator
 
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
-from sluiceway.adapters.kubectl.manifests.documents import ObjectRef
 from sluiceway.adapters.kubectl.pruning.rules import OtherUse
 from sluiceway.adapters.kubernetes import goyaml, helm_ownership
 from sluiceway.adapters.kubernetes.errors.table import NAME
-from sluiceway.adapters.kubernetes.objects import LiveObject, items, mapping, text
+from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef, items, mapping, text
 from sluiceway.model.reasons import Reason
 
 _SEPARATOR = re.compile(r"^---[^\n]*\n?", re.MULTILINE)

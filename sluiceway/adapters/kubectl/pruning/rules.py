@@ -8,12 +8,12 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from functools import cached_property
 
-from sluiceway.adapters.kubectl.manifests.documents import Manifest, Names, ObjectRef
+from sluiceway.adapters.kubectl.manifests.documents import Manifest, Names
 from sluiceway.adapters.kubectl.pruning.inventory import Inventory, is_inventory
 from sluiceway.adapters.kubernetes import crd
 from sluiceway.adapters.kubernetes.helm_ownership import is_helm
 from sluiceway.adapters.kubernetes.managed_fields import MADE_UP, entries_of
-from sluiceway.adapters.kubernetes.objects import LiveObject, mapping
+from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef, mapping
 from sluiceway.model.trees import leaves
 
 KEEP_ANNOTATION = "sluiceway.dev/prune"

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
-from sluiceway.adapters.kubectl.cluster.diff_output import ObjectDiff
+from sluiceway.adapters.kubectl.cluster.diff_output import DryRunDiff
 from sluiceway.adapters.kubectl.cluster.live_objects import patch_managed_fields
 from sluiceway.adapters.kubectl.cluster.readings import run_diff
 from sluiceway.adapters.kubectl.commands import Commands
@@ -96,7 +96,7 @@ def _renewed(live: LiveObject) -> list[Tree]:
     ]
 
 
-def _beyond_the_row(diffs: list[ObjectDiff], split: Split) -> Reason | None:
+def _beyond_the_row(diffs: list[DryRunDiff], split: Split) -> Reason | None:
     """Compare the server's diff of the objects that were there already with ours, which the row showed."""
     for diff in diffs:
         ours = split.unchecked.get(diff.either.address)

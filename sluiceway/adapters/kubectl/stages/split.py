@@ -5,10 +5,10 @@ from dataclasses import dataclass, replace
 
 from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
-from sluiceway.adapters.kubectl.cluster.diff_output import ObjectDiff
+from sluiceway.adapters.kubectl.cluster.diff_output import DryRunDiff
 from sluiceway.adapters.kubectl.cluster.json_output import applied_words
 from sluiceway.adapters.kubectl.cluster.live_objects import fallback_key, read_named
-from sluiceway.adapters.kubectl.cluster.readings import Pair, Readings, pair
+from sluiceway.adapters.kubectl.cluster.readings import ClusterReadings, Pair, pair
 from sluiceway.adapters.kubectl.errors import each_error, failed
 from sluiceway.adapters.kubectl.manifests.documents import Manifest
 from sluiceway.adapters.kubectl.manifests.locating import locate
@@ -35,7 +35,7 @@ class Split:
 
     objects: tuple[Manifest, ...]
     checked: Kubectl
-    unchecked: dict[str, ObjectDiff]
+    unchecked: dict[str, DryRunDiff]
     missing: Missing
 
     def waits(self, manifest: Manifest) -> bool:
@@ -61,7 +61,7 @@ class Split:
             [each for each in self.objects if self.missing.needs.address(each) not in first],
         ]
 
-    def completed(self, readings: Readings) -> Readings:
+    def completed(self, readings: ClusterReadings) -> ClusterReadings:
         """Return the readings of the whole set, given those of the checked objects."""
         kinds: dict[str, list[str]] = {}
         for each in (each for stage in self.stages[:-1] for each in stage):
@@ -80,7 +80,7 @@ class Split:
         return fallback_key(self.checked) if any(map(is_namespace, self.missing.objects)) else ""
 
 
-def split_set(kubectl: Kubectl, tried: Readings | Failure) -> Split | Failure | None:
+def split_set(kubectl: Kubectl, tried: ClusterReadings | Failure) -> Split | Failure | None:
     """Split the set after its diff was ``tried``; None where that diff holds, or no order of applies would help."""
     may_help = (
         tried.reason.kind == "tool-error"
@@ -99,12 +99,12 @@ def split_set(kubectl: Kubectl, tried: Readings | Failure) -> Split | Failure | 
             after = forecast(each, needs, kubectl.target.manager)
         except UnreadableFields:
             return Failure(unreadable(each.address, "managed fields of a known form"))
-        unchecked[after.address] = ObjectDiff(each.live, after, unchecked=True)
+        unchecked[after.address] = DryRunDiff(each.live, after, unchecked=True)
     checked = kubectl.only(each for each in kubectl.objects if needs.address(each) not in unchecked)
     return Split(kubectl.objects, checked, unchecked, missing)
 
 
-def _is_outdated(kubectl: Kubectl, readings: Readings) -> bool:
+def _is_outdated(kubectl: Kubectl, readings: ClusterReadings) -> bool:
     """Tell whether a diff that went well checked an object against a schema that the same deploy changes for it."""
     if not crd.by_kind(diff.live for diff in readings.diffs):
         return False

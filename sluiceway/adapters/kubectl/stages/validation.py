@@ -5,11 +5,11 @@ from collections.abc import Sequence
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
 from sluiceway.adapters.kubectl.cluster.live_objects import read_named
 from sluiceway.adapters.kubectl.errors import ERRORS
-from sluiceway.adapters.kubectl.manifests.documents import Manifest, ObjectRef
+from sluiceway.adapters.kubectl.manifests.documents import Manifest
 from sluiceway.adapters.kubectl.stages.needs import Needs, is_namespace
 from sluiceway.adapters.kubernetes import ciphertext, crd
 from sluiceway.adapters.kubernetes.managed_fields import entries_of
-from sluiceway.adapters.kubernetes.objects import LiveObject
+from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef
 from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.paths import Path, write_path
 from sluiceway.model.reasons import Detail, Reason

@@ -13,9 +13,8 @@ from sluiceway.adapters.helm.comparison import compare
 from sluiceway.adapters.helm.crds.custom_objects import CustomKinds
 from sluiceway.adapters.helm.crds.directory import Crds
 from sluiceway.adapters.helm.live.lookup import ClusterState
-from sluiceway.adapters.helm.manifests import ObjectRef
 from sluiceway.adapters.helm.release import ApplyMethod
-from sluiceway.adapters.kubernetes.objects import LiveObject
+from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef
 from tests.adapters.helm.answering import world
 from tests.adapters.helm.kinds import custom, definition
 from tests.adapters.helm.made import Tree, hook, kept, manifest

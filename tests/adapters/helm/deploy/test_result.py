@@ -10,10 +10,10 @@ from sluiceway.adapters.helm import manifests, rollback
 from sluiceway.adapters.helm.deploy.result import Leftovers, dropped_fields
 from sluiceway.adapters.helm.deploy.upgrade import deploy
 from sluiceway.adapters.helm.live.lookup import ClusterState
-from sluiceway.adapters.helm.manifests import ObjectRef
 from sluiceway.adapters.helm.preview.plan import HelmPlan
-from sluiceway.adapters.helm.preview.readings import Readings
+from sluiceway.adapters.helm.preview.readings import ReleaseReadings
 from sluiceway.adapters.helm.release import History, Release
+from sluiceway.adapters.kubernetes.objects import ObjectRef
 from sluiceway.model.changes import Change
 from sluiceway.model.reasons import unreadable
 from sluiceway.model.results import Deployed, Failure
@@ -37,7 +37,7 @@ UNDO = "--rollback-on-failure"
 DELETE = (Change("ConfigMap/shop/b", "ConfigMap", "shop/b", "delete"),)
 
 
-def items(*trees: Tree) -> list[manifests.Manifest]:
+def items(*trees: Tree) -> list[manifests.ChartManifest]:
     return manifests.read(manifest(*trees), "shop")
 
 
@@ -75,7 +75,7 @@ class Upgrade:
         }
         here, known = world(root, answers, **options), History(dict(enumerate(self.states.split(), 1)))
         start = Release("deployed", 1, items(*self.release)) if self.release else None
-        plan = HelmPlan(Readings(items(*self.chart), start=start, history=known), self.changes)
+        plan = HelmPlan(ReleaseReadings(items(*self.chart), start=start, history=known), self.changes)
         result = deploy(here.place, plan, repair_drift=False)
         self.flags = next((" ".join(it.argv[7:-2]) for it in here.runner.asked if it.writes), None)
         return result

@@ -9,7 +9,7 @@ from sluiceway.adapters.helm.commands import PLAIN, RenderMode
 from sluiceway.adapters.helm.deploy.preflight import chance
 from sluiceway.adapters.helm.deploy.upgrade import deploy
 from sluiceway.adapters.helm.preview.plan import HelmPlan
-from sluiceway.adapters.helm.preview.readings import Readings
+from sluiceway.adapters.helm.preview.readings import ReleaseReadings
 from sluiceway.model.changes import Change
 from sluiceway.model.results import Deployed, Failure
 from sluiceway.processes import End, Outcome
@@ -52,7 +52,7 @@ def upgrade(*flags: str) -> str:
 
 
 def plan(render: str = RENDER, mode: RenderMode = PLAIN) -> HelmPlan:
-    return HelmPlan(Readings(manifests.read(render, "shop"), mode=mode), CHANGES)
+    return HelmPlan(ReleaseReadings(manifests.read(render, "shop"), mode=mode), CHANGES)
 
 
 def metadata(name: str) -> Outcome:

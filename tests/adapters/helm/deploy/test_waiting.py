@@ -7,10 +7,10 @@ import pytest
 
 from sluiceway.adapters.helm.deploy import waiting
 from sluiceway.adapters.helm.live.lookup import ClusterState
-from sluiceway.adapters.helm.manifests import Manifest
+from sluiceway.adapters.helm.manifests import ChartManifest
 from sluiceway.adapters.helm.preview.plan import HelmPlan
-from sluiceway.adapters.helm.preview.readings import Readings
-from sluiceway.adapters.helm.target import Target
+from sluiceway.adapters.helm.preview.readings import ReleaseReadings
+from sluiceway.adapters.helm.target import HelmTarget
 from sluiceway.adapters.kubernetes.waiting.patience import Patience
 from sluiceway.adapters.kubernetes.waiting.watch import UNTOLD_END
 from sluiceway.model.results import Deployed
@@ -28,9 +28,9 @@ class Reader(Cluster):
 def waited(monkeypatch):
     def run(rendered, *looks, before=None, flag=True, **options):
         """``before`` is what the cluster holds before an upgrade, where there is one. ``flag`` is ``--wait``."""
-        client = SimpleNamespace(place=replace(workplace(), wait=flag), target=Target("web", "t", "./", **options))
-        item = Manifest("a.yaml", False, rendered.tree)
-        readings = Readings([item], live=ClusterState({item.ref: rendered if before else None}))
+        client = SimpleNamespace(place=replace(workplace(), wait=flag), target=HelmTarget("web", "t", "./", **options))
+        item = ChartManifest("a.yaml", False, rendered.tree)
+        readings = ReleaseReadings([item], live=ClusterState({item.ref: rendered if before else None}))
         monkeypatch.setattr(waiting, "_Reader", lambda *_: Reader([before], look=1))
         seen = None if before is None else waiting.read_before(client, readings)
         answers = [look if look is DENIED else [look] if look else [] for look in looks]

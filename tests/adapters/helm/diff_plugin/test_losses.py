@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from functools import cached_property
 
 from sluiceway.adapters.helm import manifests, release
-from sluiceway.adapters.helm.comparison import ObjectDiff, changes_of, comparable, compare, covers, duplicates
+from sluiceway.adapters.helm.comparison import ManifestDiff, changes_of, comparable, compare, covers, duplicates
 from sluiceway.adapters.helm.diff_plugin import structured, text
 from sluiceway.adapters.helm.diff_plugin.names import placed, resolve
 from sluiceway.adapters.helm.diff_plugin.three_way import Diffs, drift_in
@@ -56,7 +56,7 @@ class Case:
         return found
 
     @property
-    def items(self) -> list[manifests.Manifest]:
+    def items(self) -> list[manifests.ChartManifest]:
         return manifests.read((self.directory / "render.yaml").read_text(), self.namespace)
 
     def entries(self, name: str = "structured.json") -> list[structured.Entry]:
@@ -70,7 +70,7 @@ class Case:
         return found
 
     @cached_property
-    def compared(self) -> list[ObjectDiff]:
+    def compared(self) -> list[ManifestDiff]:
         return compare([] if self.release.state == UNINSTALLED else self.release.items, self.items)
 
     @cached_property
@@ -82,7 +82,7 @@ class Case:
         known = {item.address for item in self.compared}
         return {placed(entry.object, known).address: entry for entry in self.entries()}
 
-    def printed_paths(self, item: ObjectDiff) -> list[Path]:
+    def printed_paths(self, item: ManifestDiff) -> list[Path]:
         """Return the paths that the plugin printed of an object, as far as the two sides differ there."""
         sides = comparable(item.before), comparable(item.after)
         paths = (resolve(field.path, field.field, *sides) for field in self.printed[item.address].fields)

@@ -16,12 +16,11 @@ from sluiceway.adapters.helm.errors import ERRORS
 from sluiceway.adapters.helm.live import lookup
 from sluiceway.adapters.helm.live.forecast import Forecast, forecast
 from sluiceway.adapters.helm.live.lookup import ClusterState
-from sluiceway.adapters.helm.manifests import ObjectRef
 from sluiceway.adapters.helm.preview import refusals
 from sluiceway.adapters.helm.preview.plan import HelmPlan, rollback_objection
-from sluiceway.adapters.helm.preview.readings import Readings
+from sluiceway.adapters.helm.preview.readings import ReleaseReadings
 from sluiceway.adapters.helm.release import ApplyMethod
-from sluiceway.adapters.kubernetes.objects import LiveObject
+from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef
 from sluiceway.adapters.kubernetes.stated_fields import stated_fields
 from sluiceway.adapters.kubernetes.wording import fields_and_holders
 from sluiceway.model.changes import Change
@@ -210,7 +209,7 @@ def test_a_claim_that_goes_with_its_set_is_named_and_never_left_to_a_rollback(cl
         "persistentVolumeClaimRetentionPolicy": {"whenDeleted": policy},
     }
     code, live = made("StatefulSet", "db", "apps/v1", spec=spec), there(made("PersistentVolumeClaim", "d-db-0"))
-    first = Readings(manifests.read(manifest(code), "shop"), live=live)
+    first = ReleaseReadings(manifests.read(manifest(code), "shop"), live=live)
     said = (seen(client, code, None, live).on_objects, rollback_objection(client, first, Forecast()))
     assert ["d-db-0" in str(it) for it in said] == [policy == "Delete"] * 2
 
@@ -248,9 +247,11 @@ def test_what_happens_while_a_person_thinks_moves_the_deploy(
 ) -> None:
     then = there(config(a="1"), helm="data.a")
     change = Change("ConfigMap/shop/a", "ConfigMap", "shop/a", "update" if after else "delete")
-    plan = HelmPlan(Readings(compared=compared(config(a="1"), after), live=then, method=ApplyMethod(True)), (change,))
-    assert check_cluster(client, plan, Readings(live=then)) == plan
-    assert check_cluster(client, plan, Readings(live=now)).moved
+    plan = HelmPlan(
+        ReleaseReadings(compared=compared(config(a="1"), after), live=then, method=ApplyMethod(True)), (change,)
+    )
+    assert check_cluster(client, plan, ReleaseReadings(live=then)) == plan
+    assert check_cluster(client, plan, ReleaseReadings(live=now)).moved
 
 
 TREES = trees(one_of(None, True, False, between(-2, 2), "", "a", "1m"), ["a", "data", "limits"])

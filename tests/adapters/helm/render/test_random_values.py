@@ -12,11 +12,12 @@ from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.commands import RenderMode
 from sluiceway.adapters.helm.deploy.preflight import other_render
 from sluiceway.adapters.helm.live.lookup import ClusterState
-from sluiceway.adapters.helm.manifests import MARK, ObjectRef
-from sluiceway.adapters.helm.preview.readings import Readings
+from sluiceway.adapters.helm.manifests import MARK
+from sluiceway.adapters.helm.preview.readings import ReleaseReadings
 from sluiceway.adapters.helm.render import inputs
 from sluiceway.adapters.helm.render.random_values import DrawnValues, between
 from sluiceway.adapters.helm.render.template import SecondRender
+from sluiceway.adapters.kubernetes.objects import ObjectRef
 from sluiceway.model.reasons import Reason
 from tests.adapters.helm.answering import printed, world
 from tests.adapters.helm.made import Tree, config, hook, made, manifest, stored
@@ -156,7 +157,7 @@ def test_all_but_the_draw_has_to_stay(tmp_path: Path, third: Tree, file: str, te
     client = stack(tmp_path, {TEMPLATE: DRAWS, "prod.yaml": "host: a"}, login("b"), third)
     found = finished(client, login("a"))
     (client.place.directory / file).write_text(text)
-    failure = other_render(client, Readings(found.items, drawn=found))
+    failure = other_render(client, ReleaseReadings(found.items, drawn=found))
     assert (failure and failure.moved) == (moved or None)
 
 

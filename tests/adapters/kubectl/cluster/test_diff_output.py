@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 
 from sluiceway.adapters.kubectl.cluster import diff_output
-from sluiceway.adapters.kubectl.cluster.diff_output import Hunk, ObjectDiff, UnreadableDiff, read_diff
+from sluiceway.adapters.kubectl.cluster.diff_output import DryRunDiff, Hunk, UnreadableDiff, read_diff
 from sluiceway.adapters.kubectl.commands import DIFF_PROGRAM
 from sluiceway.model.trees import same
 from tests.adapters.kubectl.cases import load_cases
@@ -219,7 +219,7 @@ def test_sides_of_two_resource_versions_are_a_race() -> None:
     assert raced(at("1", "v"), at("2", "w"))
     assert not raced(at("1", "v"), at("1", "w"))
     assert not raced("", at("1", "w"))
-    assert not ObjectDiff(None, None).raced
+    assert not DryRunDiff(None, None).raced
 
 
 @pytest.mark.parametrize(

@@ -10,7 +10,7 @@ import pytest
 
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
 from sluiceway.adapters.kubectl.cluster.live_objects import MANY, key_file, read_named, read_set, to_list
-from sluiceway.adapters.kubectl.cluster.readings import Readings
+from sluiceway.adapters.kubectl.cluster.readings import ClusterReadings
 from sluiceway.adapters.kubectl.manifests.documents import Manifest
 from sluiceway.model.results import Failure
 from sluiceway.processes import Command, Outcome, Running
@@ -148,35 +148,35 @@ KEY = live(name="kube-root-ca.crt", metadata={"uid": "random"})
 KEY_DENIED = 'Error from server (Forbidden): configmaps "kube-root-ca.crt" is forbidden: User "ci" cannot get\n'
 
 
-def with_key(tmp_path: Path, cluster: Cluster, manifests: list[Manifest]) -> Readings | Failure:
+def with_key(tmp_path: Path, cluster: Cluster, manifests: list[Manifest]) -> ClusterReadings | Failure:
     return read_set(kubectl_for(workplace(cluster, tmp_path, {"namespace": "t"}), *manifests))
 
 
 def test_the_key_is_read_along_with_the_set_and_is_none_of_its_objects(tmp_path: Path) -> None:
     cluster = Cluster(whole=objects(live(), KEY))
     found = with_key(tmp_path, cluster, [manifest()])
-    assert isinstance(found, Readings)
+    assert isinstance(found, ClusterReadings)
     assert ([item.name for item in found.live], found.key) == (["a"], "random")
     assert len(cluster.asked) == 1
 
 
 def test_a_set_that_states_that_object_itself_keeps_it(tmp_path: Path) -> None:
     found = with_key(tmp_path, Cluster(whole=objects(KEY, KEY)), [manifest(name="kube-root-ca.crt")])
-    assert isinstance(found, Readings)
+    assert isinstance(found, ClusterReadings)
     assert ([item.name for item in found.live], found.key) == (["kube-root-ca.crt"], "random")
 
 
 def test_the_key_is_read_alone_where_all_else_is_listed(tmp_path: Path) -> None:
     cluster = Cluster(lists=objects(live(name="n-1")), key=objects(KEY))
     found = with_key(tmp_path, cluster, many())
-    assert isinstance(found, Readings)
+    assert isinstance(found, ClusterReadings)
     assert ([item.name for item in found.live], found.key) == (["n-1"], "random")
 
 
 def test_an_account_that_may_not_read_the_key_previews_without(tmp_path: Path) -> None:
     denied = Outcome("exited", 1, objects(live()).stdout, KEY_DENIED)
     found = with_key(tmp_path, Cluster(whole=denied), [manifest()])
-    assert isinstance(found, Readings)
+    assert isinstance(found, ClusterReadings)
     assert ([item.name for item in found.live], found.key) == (["a"], "")
 
 

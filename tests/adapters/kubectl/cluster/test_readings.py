@@ -1,5 +1,5 @@
-from sluiceway.adapters.kubectl.cluster.diff_output import ObjectDiff
-from sluiceway.adapters.kubectl.cluster.readings import Pairing, Readings, pair
+from sluiceway.adapters.kubectl.cluster.diff_output import DryRunDiff
+from sluiceway.adapters.kubectl.cluster.readings import ClusterReadings, Pairing, pair
 from sluiceway.adapters.kubectl.manifests.documents import Manifest
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from tests.adapters.kubectl.made import live, manifest
@@ -9,7 +9,7 @@ from tests.strategies import for_each
 def paired(
     manifests: list[Manifest], *found: LiveObject, new: tuple[LiveObject, ...] = (), home: str | None = None
 ) -> Pairing:
-    return pair(tuple(manifests), Readings(tuple(ObjectDiff(None, item) for item in new), found), home)
+    return pair(tuple(manifests), ClusterReadings(tuple(DryRunDiff(None, item) for item in new), found), home)
 
 
 @for_each(

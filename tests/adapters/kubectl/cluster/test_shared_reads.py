@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from sluiceway.adapters.kubectl.cluster import shared_reads
-from sluiceway.adapters.kubectl.cluster.readings import Readings
+from sluiceway.adapters.kubectl.cluster.readings import ClusterReadings
 from sluiceway.adapters.kubectl.cluster.shared_reads import FIRST, FRESH, PROCESS
 from sluiceway.adapters.kubectl.manifests.documents import Manifest
 from sluiceway.adapters.kubectl.preview.survey import take_readings
@@ -47,7 +47,7 @@ class Scan:
     def run(self, command: Command) -> Outcome:
         return self.start(command).wait()
 
-    def next(self, *stated: Manifest, shares: bool = True, **options: str) -> tuple[Readings, list[str]]:
+    def next(self, *stated: Manifest, shares: bool = True, **options: str) -> tuple[ClusterReadings, list[str]]:
         self.reads = []
         place = workplace(self, self.private, {"namespace": "t", **options}, shared=self.shared)
         return take_readings(replace(kubectl_for(place, *(stated or [manifest()])), shares=shares)), self.reads

@@ -1,7 +1,7 @@
 import pytest
 
 from sluiceway.adapters.kubectl.manifests import documents
-from sluiceway.adapters.kubectl.manifests.documents import Manifest, Reading, RefusedManifest
+from sluiceway.adapters.kubectl.manifests.documents import Manifest, ParsedDocument, RefusedManifest
 from tests.adapters.kubectl.cases import load_cases
 from tests.strategies import for_each
 
@@ -18,7 +18,7 @@ def json_map(name: str) -> str:
     return f'{{"apiVersion": "v1", "kind": "ConfigMap", "metadata": {{"name": "{name}"}}}}'
 
 
-def readings(content: str) -> list[Reading]:
+def readings(content: str) -> list[ParsedDocument]:
     return list(map(documents.read, documents.split("a.yaml", documents.decode("a.yaml", content.encode()))))
 
 

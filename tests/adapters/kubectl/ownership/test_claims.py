@@ -3,12 +3,11 @@ from typing import Any
 
 import pytest
 
-from sluiceway.adapters.kubectl.cluster.diff_output import ObjectDiff
+from sluiceway.adapters.kubectl.cluster.diff_output import DryRunDiff
 from sluiceway.adapters.kubectl.cluster.diff_sides import load_sides
-from sluiceway.adapters.kubectl.manifests.documents import ObjectRef
 from sluiceway.adapters.kubectl.ownership import drift
 from sluiceway.adapters.kubectl.ownership.claims import claims_on
-from sluiceway.adapters.kubernetes.objects import LiveObject
+from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef
 from sluiceway.model.changes import Change, Holder
 from tests.adapters.kubectl.made import OWN, applied, entry, held_by, live, sides
 from tests.adapters.kubectl.strategies import dump
@@ -25,7 +24,7 @@ class Found:
     note: str | None = None
 
 
-def updated(diff: ObjectDiff, manager: str) -> Found:
+def updated(diff: DryRunDiff, manager: str) -> Found:
     """Return the drift of one object, without the lines that a row draws of it."""
     assert diff.live is not None
     claims = claims_on(diff.live, diff.whole(), diff, manager, taken_over=False)
@@ -34,7 +33,7 @@ def updated(diff: ObjectDiff, manager: str) -> Found:
     return Found(next(bare, None), next(iter(found.notes), None))
 
 
-def deleted(listed: list[ObjectRef], diffs: list[ObjectDiff], home: str | None) -> list[Change]:
+def deleted(listed: list[ObjectRef], diffs: list[DryRunDiff], home: str | None) -> list[Change]:
     return list(drift.deleted(listed, [diff.either for diff in diffs], home).drift)
 
 
@@ -220,7 +219,7 @@ def test_a_diff_that_was_read_tells_the_same_as_the_whole_objects(
     assert diff.merged is not None
     texts = [dump(dict(side.tree)) for side in (whole, diff.merged)]
     read_live, read_merged = map(LiveObject, load_sides(texts[0], texts[1]))
-    assert updated(ObjectDiff(read_live, read_merged), OWN) == updated(diff, OWN)
+    assert updated(DryRunDiff(read_live, read_merged), OWN) == updated(diff, OWN)
 
 
 # Secrets
@@ -288,8 +287,8 @@ def test_an_own_entry_of_another_version_leaves_nothing_that_can_be_told() -> No
 # deletes
 
 
-def new(kind: str = "ConfigMap", name: str = "a", namespace: str | None = "t") -> ObjectDiff:
-    return ObjectDiff(None, live(kind, name, namespace))
+def new(kind: str = "ConfigMap", name: str = "a", namespace: str | None = "t") -> DryRunDiff:
+    return DryRunDiff(None, live(kind, name, namespace))
 
 
 def test_an_object_that_is_listed_and_not_there_is_a_delete() -> None:

@@ -4,7 +4,7 @@ from dataclasses import replace
 from typing import Any
 
 from sluiceway.adapters.kubectl.client_side.removals import Removals
-from sluiceway.adapters.kubectl.cluster.readings import Readings, pair
+from sluiceway.adapters.kubectl.cluster.readings import ClusterReadings, pair
 from sluiceway.adapters.kubectl.ownership import takeover
 from sluiceway.adapters.kubectl.ownership.drift import Ownership, ownership_of
 from sluiceway.adapters.kubernetes import object_changes
@@ -22,7 +22,7 @@ def judged(entries: list[dict[str, Any]], **options: Any) -> Ownership:
     now = live(metadata=held_by(*entries), data={"k": "1", "other": "1"})
     diff = replace(sides(now, data={"k": "2", "other": "1"}), unchecked=True)
     change = object_changes.update(now, diff.either.tree, [("data", "k")], lambda _path: False)
-    pairing = pair((manifest(data={"k": "2"}),), Readings((diff,), (now,)), "t")
+    pairing = pair((manifest(data={"k": "2"}),), ClusterReadings((diff,), (now,)), "t")
     return ownership_of(kubectl_for(workplace(options=options)), [change], pairing, Removals(), None)
 
 

@@ -8,8 +8,8 @@ from typing import Any
 import pytest
 
 from sluiceway.adapters.kubectl.cluster import readings
-from sluiceway.adapters.kubectl.cluster.diff_output import ObjectDiff
-from sluiceway.adapters.kubectl.cluster.readings import Readings
+from sluiceway.adapters.kubectl.cluster.diff_output import DryRunDiff
+from sluiceway.adapters.kubectl.cluster.readings import ClusterReadings
 from sluiceway.adapters.kubectl.manifests.documents import Manifest
 from sluiceway.adapters.kubectl.preview.survey import RETAKES, disagreement, take_readings
 from sluiceway.adapters.kubernetes.objects import LiveObject
@@ -38,7 +38,11 @@ from tests.strategies import for_each
 def test_both_read_the_same_objects(
     ours: list[Manifest], theirs: list[LiveObject], said: str | None, new: bool
 ) -> None:
-    readings = Readings(tuple(ObjectDiff(None, each) for each in theirs)) if new else Readings(live=tuple(theirs))
+    readings = (
+        ClusterReadings(tuple(DryRunDiff(None, each) for each in theirs))
+        if new
+        else ClusterReadings(live=tuple(theirs))
+    )
 
     reason = disagreement(kubectl_for(workplace(), *ours, inventory="inventory"), readings)
 
@@ -84,14 +88,14 @@ def objects(*found: Any) -> Outcome:
     return Outcome("exited", 0, json.dumps({"kind": "List", "items": [dict(item.tree) for item in found]}).encode())
 
 
-def take(answers: Answers, conceal: Any = lambda _values: None) -> Readings | Failure:
+def take(answers: Answers, conceal: Any = lambda _values: None) -> ClusterReadings | Failure:
     with TemporaryDirectory() as private:
         return take_readings(kubectl_for(workplace(answers, Path(private), conceal=conceal), manifest()))
 
 
-def taken(answers: Answers) -> Readings:
+def taken(answers: Answers) -> ClusterReadings:
     result = take(answers)
-    assert isinstance(result, Readings)
+    assert isinstance(result, ClusterReadings)
     return result
 
 
@@ -181,7 +185,7 @@ def test_what_live_secrets_hold_is_concealed() -> None:
         concealed.update(values)
 
     found = objects(live("Secret", data={"k": "Zmlyc3Q="}), live(data={"k": "open"}))
-    assert isinstance(take(Answers([NOTHING], found), conceal), Readings)
+    assert isinstance(take(Answers([NOTHING], found), conceal), ClusterReadings)
     assert {"Zmlyc3Q=", "first"} <= concealed
     assert "open" not in concealed
 
@@ -235,7 +239,7 @@ def test_a_change_between_the_diff_and_the_get_has_both_read_again(version: str,
 
 
 def test_nothing_that_differs_is_no_race() -> None:
-    assert Readings().raced == []
+    assert ClusterReadings().raced == []
     assert taken(Answers([NOTHING], objects(live()))).raced == []
 
 

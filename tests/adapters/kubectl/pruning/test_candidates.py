@@ -5,8 +5,8 @@ from pathlib import Path
 
 import pytest
 
-from sluiceway.adapters.kubectl.manifests.documents import ObjectRef
 from sluiceway.adapters.kubectl.pruning.candidates import Found, read_one_by_one, read_unserved
+from sluiceway.adapters.kubernetes.objects import ObjectRef
 from sluiceway.model.reasons import Reason
 from sluiceway.processes import Command, Outcome, Running
 from tests.adapters.kubectl.made import Answered, kubectl_for, workplace

@@ -5,7 +5,6 @@ from collections.abc import Iterable
 from dataclasses import dataclass, field
 from typing import Any
 
-from sluiceway.adapters.kubectl.manifests.documents import ObjectRef
 from sluiceway.adapters.kubectl.pruning.deletion import taken_over
 from sluiceway.adapters.kubectl.pruning.inventory import (
     LEAVING_ANNOTATION,
@@ -17,6 +16,7 @@ from sluiceway.adapters.kubectl.pruning.inventory import (
 )
 from sluiceway.adapters.kubectl.pruning.planning import Pruning
 from sluiceway.adapters.kubectl.pruning.rules import Candidate
+from sluiceway.adapters.kubernetes.objects import ObjectRef
 from sluiceway.model.reasons import Reason
 from sluiceway.processes import Command, Outcome, Running
 from tests.adapters.kubectl.made import kubectl_for, live, workplace

@@ -5,9 +5,9 @@ from types import SimpleNamespace
 import pytest
 
 from sluiceway.adapters.kubectl.cluster.readings import Pair, Pairing
-from sluiceway.adapters.kubectl.manifests.documents import ObjectRef
 from sluiceway.adapters.kubectl.pruning.in_use import generated_after_wait, generated_due, still_needed, still_read
 from sluiceway.adapters.kubectl.pruning.rules import Candidate
+from sluiceway.adapters.kubernetes.objects import ObjectRef
 from sluiceway.model.reasons import Reason
 from tests.adapters.kubectl.made import live, manifest
 

@@ -5,7 +5,7 @@ from typing import Any
 
 import pytest
 
-from sluiceway.adapters.kubectl.manifests.documents import ObjectRef, as_set
+from sluiceway.adapters.kubectl.manifests.documents import as_set
 from sluiceway.adapters.kubectl.pruning.inventory import (
     CONFIG_MAP_LIMIT,
     Inventory,
@@ -20,6 +20,7 @@ from sluiceway.adapters.kubectl.pruning.inventory import (
     read_inventory,
 )
 from sluiceway.adapters.kubernetes import goyaml
+from sluiceway.adapters.kubernetes.objects import ObjectRef
 from tests.adapters.kubectl.made import live, manifest
 from tests.strategies import any_text, builds, for_all, for_each, one_of, some
 

@@ -4,14 +4,14 @@ from typing import Any
 
 import pytest
 
-from sluiceway.adapters.kubectl.manifests.documents import Manifest, ObjectRef
+from sluiceway.adapters.kubectl.manifests.documents import Manifest
 from sluiceway.adapters.kubectl.pruning.candidates import delete_file, matched, prune_file
 from sluiceway.adapters.kubectl.pruning.in_use import generated_among
 from sluiceway.adapters.kubectl.pruning.inventory import Inventory, objects_text, own_name
 from sluiceway.adapters.kubectl.pruning.planning import Pruning, plan_pruning
 from sluiceway.adapters.kubectl.pruning.rules import Candidate, OtherUse, Rules, changed_since
 from sluiceway.adapters.kubernetes import goyaml
-from sluiceway.adapters.kubernetes.objects import LiveObject
+from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef
 from tests.adapters.kubectl.made import OWN, applied, entry, held_by, kubectl_for, live, manifest, workplace
 from tests.adapters.kubectl.preview.test_survey import objects
 from tests.adapters.kubectl.pruning.test_deletion import Answers
