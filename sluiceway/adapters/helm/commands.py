@@ -4,9 +4,11 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 
-from sluiceway.adapters.helm.destination import CONTEXT_VARIABLE
 from sluiceway.adapters.helm.target import HelmTarget
 from sluiceway.adapters.kubernetes.errors.quoted_values import QuotedValues
+from sluiceway.adapters.kubernetes.kubeconfig import (
+    HELM_CONTEXT_VARIABLE,
+)
 from sluiceway.adapters.kubernetes.secrets import QUOTES
 from sluiceway.adapters.versions import format_version
 from sluiceway.processes import Command
@@ -336,7 +338,7 @@ class Commands:
 
     def _run(self, argv: tuple[str, ...], without: tuple[str, ...] = ()) -> Command:
         # Unlike the flag, the variable is understood by every subcommand and reaches the helm that a plugin starts.
-        context = {CONTEXT_VARIABLE: self.target.context} if self.target.context else {}
+        context = {HELM_CONTEXT_VARIABLE: self.target.context} if self.target.context else {}
         return Command(
             argv,
             self.directory,

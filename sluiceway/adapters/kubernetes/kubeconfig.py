@@ -6,7 +6,11 @@ from collections.abc import Mapping
 from pathlib import Path
 
 from sluiceway.adapters.kubernetes import goyaml
-from sluiceway.model.stacks import Destination
+from sluiceway.model.stacks import Destination, Stack
+
+HELM_CONTEXT_VARIABLE = "HELM_KUBECONTEXT"
+HELM_SERVER_VARIABLE = "HELM_KUBEAPISERVER"
+"""Overrides the address of the context's cluster."""
 
 _KEY = "current-context"
 _LARGEST = 16 << 20
@@ -16,6 +20,11 @@ _PLAIN_LINE = re.compile(
     rf"^{_KEY}: ([A-Za-z0-9][A-Za-z0-9_./@:-]*)\r?\n(?=[A-Za-z]|\Z)", re.MULTILINE
 )
 """The line as kubectl writes it. Finding it is much quicker than parsing the certificates of a hundred clusters."""
+
+
+def helm_context(stack: Stack, environment: Mapping[str, str]) -> str | None:
+    """Return the context that is named for a Helm stack, or None if it uses the current one."""
+    return stack.options.get("context") or environment.get(HELM_CONTEXT_VARIABLE) or None
 
 
 def destination(

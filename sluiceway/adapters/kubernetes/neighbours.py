@@ -98,10 +98,13 @@ def stacks_in_cluster(place: Workplace, *tools: str) -> list[Stack]:
 def _cluster_choice(stack: Stack, root: Path, environment: Mapping[str, str]) -> tuple[str, ...]:
     """Return what selects a stack's cluster: the context, helm's own choice of a server, and the kubeconfig files."""
     directory = working_directory(stack, root)
-    helm_variables = environment if stack.tool == HELM else {}
-    context = stack.options.get("context") or helm_variables.get("HELM_KUBECONTEXT")
+    if stack.tool == HELM:
+        context = kubeconfig.helm_context(stack, environment)
+        server = environment.get(kubeconfig.HELM_SERVER_VARIABLE, "")
+    else:
+        context, server = stack.options.get("context"), ""
     return (
         context or kubeconfig.current_context(environment, directory),
-        helm_variables.get("HELM_KUBEAPISERVER", ""),
+        server,
         *map(os.path.realpath, kubeconfig.files(environment, directory)),
     )

@@ -10,7 +10,7 @@ from sluiceway.adapters.helm.changes import joined, with_holders, with_live_valu
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.comparison import changes_of
 from sluiceway.adapters.helm.crds.custom_objects import CustomKinds
-from sluiceway.adapters.helm.destination import SERVER_VARIABLE, chosen_context, surprises
+from sluiceway.adapters.helm.destination import surprises
 from sluiceway.adapters.helm.live.forecast import Forecast, forecast
 from sluiceway.adapters.helm.manifests import ANY, ChartManifest
 from sluiceway.adapters.helm.preview.notes import deploy_notes, only_stored_hooks, row_notes
@@ -21,6 +21,10 @@ from sluiceway.adapters.helm.preview.refusals import too_large, unserved_version
 from sluiceway.adapters.helm.release import RELEASE, Release
 from sluiceway.adapters.kubernetes import object_changes
 from sluiceway.adapters.kubernetes.digests import cluster_of
+from sluiceway.adapters.kubernetes.kubeconfig import (
+    HELM_SERVER_VARIABLE,
+    helm_context,
+)
 from sluiceway.model.changes import Change, Diff, Edit
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
@@ -156,8 +160,8 @@ def _with_stored_hooks(changes: Iterable[Change], readings: ReleaseReadings) -> 
 def _footprint(place: Workplace, items: Sequence[ChartManifest]) -> Footprint:
     cluster = cluster_of(
         place,
-        chosen_context(place.stack, place.environment),
-        place.environment.get(SERVER_VARIABLE),
+        helm_context(place.stack, place.environment),
+        place.environment.get(HELM_SERVER_VARIABLE),
     )
     return Footprint(
         cluster,
