@@ -1,6 +1,5 @@
 """The files of a scenario: the example copied fresh, and the steps that change them."""
 
-import os
 import shutil
 from collections.abc import Iterable
 from pathlib import Path
@@ -8,6 +7,7 @@ from pathlib import Path
 import yaml
 
 from recorder.scenarios.model import Edit, Remove, Scenario, ScenarioError, Write
+from sluiceway.repo_files import is_inside
 
 CONFIG = "sluiceway.yaml"
 
@@ -51,7 +51,7 @@ def change(step: Edit | Write | Remove, root: Path) -> None:
     """Do ``step`` to the files in ``root``; raise :class:`ScenarioError` when it can't be done as it says."""
     path = root / step.file
     changed = path.parent if isinstance(step, Remove) else path
-    if not Path(os.path.realpath(changed)).is_relative_to(root.resolve()):
+    if not is_inside(changed, root):
         raise ScenarioError(f"{step.file}: a link leads out of the example")
     match step:
         case Edit():

@@ -7,6 +7,7 @@ from pathlib import Path
 from sluiceway.adapters.base import FileProblem
 from sluiceway.model import sops
 from sluiceway.model.reasons import Reason
+from sluiceway.repo_files import is_inside, read_first_bytes
 
 DECRYPT_FIRST = "decrypt it before Sluiceway runs"
 
@@ -16,12 +17,9 @@ _LARGEST = 64 << 20
 def content_with_ciphertext(path: Path, root: Path) -> str:
     """Return the text of a regular file inside ``root`` if it holds ciphertext, else an empty string."""
     try:
-        if not path.is_file() or not Path(os.path.realpath(path)).is_relative_to(
-            os.path.realpath(root)
-        ):
+        if not path.is_file() or not is_inside(path, root):
             return ""
-        with path.open("rb") as file:
-            data = file.read(min(_LARGEST, path.stat().st_size))
+        data = read_first_bytes(path, _LARGEST)
     except (OSError, ValueError):
         return ""
     content = data.decode("utf-8-sig", "replace") if sops.MARKER.encode() in data else ""

@@ -14,6 +14,7 @@ from sluiceway.adapters.exits import succeeded
 from sluiceway.git_checkout import top_of
 from sluiceway.model.reasons import Reason
 from sluiceway.processes import Command
+from sluiceway.repo_files import real_path
 
 FILES_CHANGED = Reason(
     "tool-error",
@@ -110,8 +111,3 @@ def _content_digest(file: Path) -> str:
         except OSError:
             return "unreadable"
     return f"link to {file.readlink()}" if os.path.islink(file) else ""  # noqa: PTH114
-
-
-def real_path(path: Path) -> Path:
-    """Resolve links. Unlike ``Path.resolve``, this does not raise for a loop."""
-    return Path(os.path.realpath(path))

@@ -20,6 +20,7 @@ from sluiceway.model.order import by_code_unit
 from sluiceway.model.path_patterns import parse_pattern
 from sluiceway.model.paths import Path as KeyPath
 from sluiceway.model.stacks import Problem, Stack
+from sluiceway.repo_files import is_inside
 
 
 @dataclass(frozen=True, slots=True)
@@ -161,7 +162,7 @@ def _outside(root: Path, path: str) -> str | None:
     except OSError as error:
         if error.errno == errno.ELOOP:
             return "is a link that leads round in a circle: mend it"
-    inside = Path(os.path.realpath(root / path)).is_relative_to(os.path.realpath(root))
+    inside = is_inside(root / path, root)
     return None if inside else "is a link that leads out of the repo: put what it leads to there"
 
 

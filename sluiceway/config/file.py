@@ -6,6 +6,7 @@ import stat
 from pathlib import Path
 
 from sluiceway.config.document import Finding, Position
+from sluiceway.repo_files import is_inside, read_first_bytes
 
 NAMES = ("sluiceway.yaml", "sluiceway.yml")
 LARGEST = 4 * 1024 * 1024
@@ -39,8 +40,7 @@ def read_source(root: Path) -> tuple[str, str | Finding] | None:
             else _why_no_file(root, root / name)
         )
         if problem is None:
-            with (root / name).open("rb") as file:
-                return name, decode(file.read(LARGEST + 1))
+            return name, decode(read_first_bytes(root / name, LARGEST + 1))
     except FileNotFoundError:
         problem = "is a link that leads nowhere: mend it, or remove it"
     except OSError as error:
@@ -54,7 +54,7 @@ def _why_no_file(root: Path, path: Path) -> str | None:
         return "is a directory, expected a file"
     if not stat.S_ISREG(mode):
         return "is not a regular file: put one there"
-    inside = path.resolve().is_relative_to(root.resolve())
+    inside = is_inside(path, root)
     return None if inside else "is a link that leads out of the repo: put what it leads to there"
 
 

@@ -6,6 +6,8 @@ import re
 from dataclasses import dataclass
 from pathlib import Path
 
+from sluiceway.repo_files import read_first_bytes
+
 LARGEST = 256 * 1024
 """Bytes that are read of one file."""
 
@@ -98,8 +100,7 @@ class Rules:
         try:
             if file.is_symlink() or not file.is_file():  # git follows no link here either
                 return self
-            with file.open("rb") as stream:
-                text = os.fsdecode(stream.read(LARGEST)).removeprefix("\ufeff")
+            text = os.fsdecode(read_first_bytes(file, LARGEST)).removeprefix("\ufeff")
         except OSError:
             return self
         return Rules((_File(prefix, text), *self.files))

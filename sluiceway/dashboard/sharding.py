@@ -26,6 +26,7 @@ from sluiceway.dashboard.step import Step
 from sluiceway.model.order import by_code_unit
 from sluiceway.model.rows import Row
 from sluiceway.model.text import visible
+from sluiceway.repo_files import FileTooLarge, read_file
 
 LARGEST_MIB = 256
 CLOCKS_DIFFER = timedelta(seconds=10)
@@ -128,9 +129,9 @@ def read_part(form: type[Part], file: Path, sha: str, *, option: str, writer: st
     """Return what the command ``writer`` wrote of commit ``sha``. Raises :class:`UsageProblem` for anything else."""
     name = f"{option}: {visible(str(file))}"
     try:
-        if file.stat().st_size > LARGEST_MIB * 1024 * 1024:
-            raise UsageProblem(f"{name} is larger than {LARGEST_MIB} MiB")
-        part = load_as(form, file.read_text(encoding="utf-8"))
+        part = load_as(form, read_file(file, LARGEST_MIB * 1024 * 1024).decode("utf-8"))
+    except FileTooLarge:
+        raise UsageProblem(f"{name} is larger than {LARGEST_MIB} MiB") from None
     except (OSError, UnicodeDecodeError) as error:
         why = error.strerror if isinstance(error, OSError) else "is no text"
         raise UsageProblem(f"{name} can't be read: {why}") from None

@@ -20,6 +20,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from sluiceway.model import sops
+from sluiceway.repo_files import FileTooLarge, read_file
 
 LARGEST = 1 << 20
 """An env file with more bytes than this is refused: it is something else, and no process would start with it."""
@@ -55,12 +56,11 @@ class EnvFileProblem:
 def read_env_file(path: Path) -> Variables | EnvFileProblem:
     """Return the variables of an env file. The caller conceals the values."""
     try:
-        with path.open("rb") as file:
-            content = file.read(LARGEST + 1)
+        content = read_file(path, LARGEST)
+    except FileTooLarge:
+        return EnvFileProblem("is larger than 1 MiB")
     except OSError as error:
         return EnvFileProblem(f"can't be read: {error.strerror}")
-    if len(content) > LARGEST:
-        return EnvFileProblem("is larger than 1 MiB")
     return parse_env(content)
 
 

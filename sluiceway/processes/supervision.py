@@ -18,6 +18,7 @@ from functools import partial
 from sluiceway.processes import signals
 from sluiceway.processes.protocol import APPENDED, STDOUT_LIMIT_MIB, Command, End, Outcome
 from sluiceway.processes.streams import MIB, DeferredRelay, LineSplitter, StderrBuffer, StdoutBuffer
+from sluiceway.repo_files import read_first_bytes
 
 POLL = 0.05
 """Seconds between two looks at the clock, the interrupt mark and the process, while nothing is written."""
@@ -208,8 +209,8 @@ class ProcessWatcher:
     def _outcome(self) -> Outcome:
         for file in self._command.appended:
             self._kept.feed(APPENDED)
-            with suppress(OSError), file.open("rb") as stream:
-                self._kept.feed(stream.read(STDOUT_LIMIT_MIB * MIB))
+            with suppress(OSError):
+                self._kept.feed(read_first_bytes(file, STDOUT_LIMIT_MIB * MIB))
         ended = self._cause or ("too-large" if self._kept.too_large else "exited")
         return Outcome(
             ended,

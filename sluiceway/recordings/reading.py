@@ -22,6 +22,7 @@ from sluiceway.recordings.format import (
     as_text,
 )
 from sluiceway.recordings.paths import ROOT
+from sluiceway.repo_files import read_first_bytes
 from sluiceway.yaml_errors import cause_of
 
 FORMAT = 2
@@ -57,8 +58,7 @@ def load_recording(path: Path) -> Recording:
         raise RecordingError(f"there is no recording at {path}")
     file = found / MANIFEST if found.is_dir() else found
     try:
-        with file.open("rb") as stream:
-            return parse(stream.read(min(file.stat().st_size, MOST_MIB * MIB + 1)), file)
+        return parse(read_first_bytes(file, MOST_MIB * MIB + 1), file)
     except OSError as error:
         raise RecordingError(
             f"the recording {found} is not whole: {error.filename}: {error.strerror}"

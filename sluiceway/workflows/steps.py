@@ -1,6 +1,5 @@
 """Finds the workflow files and the steps that run Sluiceway: which command, with which token, on which events."""
 
-import os
 import re
 import stat
 from collections.abc import Iterator, Mapping
@@ -11,6 +10,7 @@ from typing import Any, Self
 from sluiceway.config.document import Node
 from sluiceway.config.file import LARGEST
 from sluiceway.model.paths import Path
+from sluiceway.repo_files import is_inside, read_first_bytes, real_path
 from sluiceway.workflows.conditions import holds
 
 OUR_FILES = (".github/workflows/sluiceway.yml", ".github/workflows/sluiceway.yaml")
@@ -168,22 +168,18 @@ def runs_dashboard(top: FilePath, name: str, content: bytes) -> bool:
 
 def _is_our_action(top: FilePath, used: str) -> bool:
     """Tell whether ``used``, an action of the repo itself as ``./PATH``, is a copy of Sluiceway's."""
-    try:
-        place = FilePath(os.path.realpath(top / used))
-    except (OSError, ValueError):
+    if not is_inside(top / used, top):
         return False
-    found = (_content(place / name) or b"" for name in ("action.yml", "action.yaml"))
-    return place.is_relative_to(os.path.realpath(top)) and any(
-        re.search(rb"-m sluiceway(?![\w-])", it) for it in found
-    )
+    directory = real_path(top / used)
+    contents = (_content(directory / name) or b"" for name in ("action.yml", "action.yaml"))
+    return any(re.search(rb"-m sluiceway(?![\w-])", content) for content in contents)
 
 
 def _content(path: FilePath) -> bytes | None:
     try:
         if not stat.S_ISREG(path.lstat().st_mode):
             return None
-        with path.open("rb") as file:
-            return file.read(LARGEST + 1)
+        return read_first_bytes(path, LARGEST + 1)
     except (OSError, ValueError):
         return None
 

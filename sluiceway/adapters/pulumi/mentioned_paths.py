@@ -6,6 +6,7 @@ from collections.abc import Iterable, Iterator
 from pathlib import Path
 
 from sluiceway.adapters.source_tree import directories
+from sluiceway.repo_files import is_inside, read_first_bytes
 
 _UPWARDS = re.compile(rb"(?<![\w.-])(?:\.\./)+[\w@+.-][\w@+./-]*")
 _READ = re.compile(
@@ -38,8 +39,8 @@ def mentioned_paths(starts: Iterable[Path], top: Path | None) -> set[Path]:
                 is_apart = not any(
                     path.is_relative_to(start) or start.is_relative_to(path) for start in own
                 )
-                is_inside = top is None or Path(os.path.realpath(path)).is_relative_to(top)
-                if is_apart and is_inside and path not in mentioned:
+                is_in_checkout = top is None or is_inside(path, top)
+                if is_apart and is_in_checkout and path not in mentioned:
                     mentioned.add(path)
                     waiting.append(path)
     return mentioned
@@ -76,7 +77,7 @@ def _names_in(file: Path) -> set[str]:
     try:
         if not file.is_file():
             return set()
-        with file.open("rb") as stream:
-            return {name.decode("ascii") for name in _UPWARDS.findall(stream.read(_LARGEST))}
+        content = read_first_bytes(file, _LARGEST)
+        return {name.decode("ascii") for name in _UPWARDS.findall(content)}
     except OSError:
         return set()

@@ -5,9 +5,9 @@ import re
 from collections.abc import Collection, Iterable, Iterator
 from pathlib import Path
 
-from sluiceway.adapters.input_files import real_path
 from sluiceway.adapters.pulumi.path_mentions import Mention
 from sluiceway.model.globs import glob_matches
+from sluiceway.repo_files import real_path
 
 _GAP = re.compile(r"\$?\{[^{}]*\}|%[sdv]")
 """A part of a string that is filled in at run time."""

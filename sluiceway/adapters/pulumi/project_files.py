@@ -11,7 +11,7 @@ from itertools import takewhile
 from pathlib import Path
 
 from sluiceway.adapters.base import Workplace
-from sluiceway.adapters.input_files import digest_of_files, real_path, tracked_files, walk_files
+from sluiceway.adapters.input_files import digest_of_files, tracked_files, walk_files
 from sluiceway.adapters.pulumi.path_mentions import (
     Mention,
     mentions_in_manifest,
@@ -24,6 +24,7 @@ from sluiceway.adapters.pulumi.projects import PROJECT_FILES, Project, content_o
 from sluiceway.adapters.pulumi.yaml_digest import digest_of_yaml
 from sluiceway.git_checkout import top_of
 from sluiceway.model.globs import glob_matches
+from sluiceway.repo_files import real_path, with_real_parent
 
 # The methods of Path raise for a name that is too long, and a string of a program may be any name.
 # ruff: noqa: PTH112, PTH113
@@ -79,7 +80,7 @@ def yaml_programs(project: Project) -> list[Path]:
     """Return the project file, and the other files that Pulumi may read a YAML program from."""
     names = ("Main.json", "Main.yaml", "Pulumi.yaml") if project.runtime == "yaml" else ()
     candidates = (project.file, *(project.program_directory / name for name in names))
-    return [real_path(file.parent) / file.name for file in candidates if os.path.isfile(file)]
+    return [with_real_parent(file) for file in candidates if os.path.isfile(file)]
 
 
 def parsed_programs(project: Project) -> list[object]:
@@ -158,7 +159,7 @@ class FileCollector:
             )
             for path in search.resolve(mention, bases):
                 if not os.path.isdir(path):
-                    self._named.add(real_path(path.parent) / path.name)
+                    self._named.add(with_real_parent(path))
                 elif real_path(path).is_relative_to(self._top) and not _is_installed(path):
                     self._add_directory(
                         real_path(path),
@@ -175,7 +176,7 @@ class FileCollector:
         if (main := self._project.text("main")) and os.path.isfile(
             entry_point := self._home / main
         ):
-            self._files.add(real_path(entry_point.parent) / entry_point.name)
+            self._files.add(with_real_parent(entry_point))
         mentions = {
             Mention(self._place.stack.name or "", "word"),
             *mentions_in_yaml(parsed_programs(self._project)),
@@ -215,7 +216,7 @@ class FileCollector:
         """Add a path that the code names. Yield it if it is a directory that other names may be joined to."""
         if not os.path.isdir(path):
             if use != "module" or path.suffix == ".py":
-                self._named.add(real_path(path.parent) / path.name)
+                self._named.add(with_real_parent(path))
             return
         directory = real_path(path)
         if self._home.is_relative_to(directory) or self._program.is_relative_to(directory):
@@ -239,7 +240,7 @@ class FileCollector:
                 for file in walk_files(directory, self._holds_no_source)
                 if self._is_source(file)
             )
-        files = {*tracked, *(real_path(file.parent) / file.name for file in others)}
+        files = {*tracked, *(with_real_parent(file) for file in others)}
         left_out = {
             parent
             for parent in {file.parent for file in files}

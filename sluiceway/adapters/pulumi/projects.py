@@ -19,6 +19,7 @@ from sluiceway.adapters.pulumi.mentioned_paths import mentioned_paths
 from sluiceway.git_checkout import top_of
 from sluiceway.model.globs import Guess
 from sluiceway.model.stacks import Stack
+from sluiceway.repo_files import FileTooLarge, is_inside, read_file
 from sluiceway.yaml_errors import cause_of
 
 PROJECT_FILES = ("Pulumi.json", "Pulumi.yaml", "Pulumi.yml")
@@ -125,12 +126,11 @@ def content_of(file: Path) -> bytes:
 def read_mapping(file: Path) -> dict[str, Any] | UnreadableOutput:
     """Return the mapping in a JSON or YAML file, in YAML with every scalar as a string."""
     try:
-        with file.open("rb") as stream:
-            data = stream.read(LARGEST + 1)
+        data = read_file(file, LARGEST)
+    except FileTooLarge:
+        return UnreadableOutput(f"is larger than {LARGEST >> 20} MiB, and is not read: split it")
     except OSError as error:
         return UnreadableOutput(f"can't be read ({error.strerror}): see who may read it")
-    if len(data) > LARGEST:
-        return UnreadableOutput(f"is larger than {LARGEST >> 20} MiB, and is not read: split it")
     document = _json(data) if file.suffix == ".json" else _yaml(data)
     return (
         document
@@ -243,28 +243,22 @@ def _wrong_with(stack_file: re.Match[str], project: Project, root: Path) -> str:
         return f"is not read by Pulumi, which takes the ending of {project.file.name} and reads {right.name}: {remedy}"
     return (
         ""
-        if _is_inside(right, root)
+        if _is_in_checkout(right, root)
         else "is a link that leads out of the repo: put what it leads to there"
     )
 
 
 def _leaves_the_repo(project: Project, root: Path) -> str:
-    if not _is_inside(project.file, root):
+    if not _is_in_checkout(project.file, root):
         return "is a link that leads out of the repo: put what it leads to there"
-    if not _is_inside(project.stack_directory, root):
+    if not _is_in_checkout(project.stack_directory, root):
         return "has a `stackConfigDir` outside the repo: keep the stack files inside it"
     return ""
 
 
-def _is_inside(path: Path, root: Path) -> bool:
+def _is_in_checkout(path: Path, root: Path) -> bool:
     """Tell whether ``path`` lies in the checkout, of which the root may be a part."""
-    try:
-        real = Path(os.path.realpath(path))
-    except ValueError:
-        return False
-    return real.is_relative_to(os.path.realpath(root)) or real.is_relative_to(
-        top_of(root) or os.path.realpath(root)
-    )
+    return is_inside(path, top_of(root) or root)
 
 
 def _from_root(path: Path, root: Path) -> str:

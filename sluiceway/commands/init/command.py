@@ -18,6 +18,7 @@ from sluiceway.config.file import NAMES
 from sluiceway.config.keys import REPOSITORY
 from sluiceway.git_checkout import default_branch, origin_name, top_of
 from sluiceway.model.text import number, visible
+from sluiceway.repo_files import is_inside
 
 WORKFLOW = ".github/workflows/sluiceway.yml"
 
@@ -122,8 +123,7 @@ def _check_place(target: Target) -> None:
         path.parent.mkdir(parents=True, exist_ok=True)
     except OSError as error:
         raise _unwritten(path, error) from None
-    inside = Path(os.path.realpath(path)).is_relative_to(os.path.realpath(target.base))
-    if (path.is_symlink() and not path.exists()) or not inside:
+    if (path.is_symlink() and not path.exists()) or not is_inside(path, target.base):
         raise UsageProblem(
             f"{visible(str(path))} is a link that leads nowhere, or out of the repo: remove it"
         )

@@ -13,6 +13,7 @@ from sluiceway.dashboard.pull_requests.handover import Pull
 from sluiceway.git_checkout import top_of
 from sluiceway.processes import Command, ProcessRunner, Runner, tool_environment
 from sluiceway.processes.temp_dirs import private_directory
+from sluiceway.repo_files import is_inside
 
 _MINUTES = 10
 _SUBMODULE = "160000 "
@@ -132,9 +133,7 @@ def _base_commit(git: _Git, pull: Pull) -> str:
 
 def _copy(source: Path, tree: Path, name: str, *, wanted: bool) -> None:
     target = tree / name
-    if not (
-        wanted and source.exists() and Path(os.path.realpath(target)).is_relative_to(tree.resolve())
-    ):
+    if not (wanted and source.exists() and is_inside(target, tree)):
         return
     if source.is_dir():
         shutil.copytree(

@@ -13,13 +13,14 @@ from pathlib import Path
 from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.helm import commands
 from sluiceway.adapters.helm.chart import charts, dependencies
-from sluiceway.adapters.helm.chart.charts import Chart, Dependency, within
+from sluiceway.adapters.helm.chart.charts import Chart, Dependency
 from sluiceway.adapters.helm.errors import dependency_build_failed
 from sluiceway.model.order import code_units
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import Runner
+from sluiceway.repo_files import relative_to_root
 
 
 def build(
@@ -95,7 +96,7 @@ def _from_anywhere(
     place = dependency.place(directory)
     if place is None:
         return dependency
-    source = built.get(within(place, root) or "") or os.path.normpath(place.absolute())
+    source = built.get(relative_to_root(place, root) or "") or os.path.normpath(place.absolute())
     return replace(dependency, repository=f"{charts.LOCAL}{source}")
 
 

@@ -14,6 +14,7 @@ from sluiceway.adapters.kubernetes import goyaml
 from sluiceway.adapters.kubernetes.objects import items, mapping, text
 from sluiceway.model.stacks import Stack
 from sluiceway.model.trees import Float
+from sluiceway.repo_files import FileTooLarge, is_inside, read_file, relative_to_root
 
 LARGEST_MIB = 16
 """A larger file is not read."""
@@ -30,18 +31,9 @@ class Unread:
     line: int = 0
 
 
-def within(path: Path, root: Path) -> str | None:
-    """Return ``path`` relative to ``root`` with every link followed, or None when it leads out of it."""
-    try:
-        real, top = (os.path.realpath(it).removesuffix("/") + "/" for it in (path, root))
-    except ValueError:  # text that no file system takes
-        return None
-    return (real[len(top) : -1] or ".") if real.startswith(top) else None
-
-
 def text_of(path: Path, root: Path) -> str | Unread:
     """Return the text of a file inside ``root``, or why it can't be had."""
-    if within(path, root) is None:
+    if not is_inside(path, root):
         return Unread("leads out of the repo: name one in it")
     try:
         found = path.stat()
@@ -49,9 +41,9 @@ def text_of(path: Path, root: Path) -> str | Unread:
             return Unread("is a directory, expected a file")
         if not stat.S_ISREG(found.st_mode):
             return Unread("is no regular file: put one there")
-        if found.st_size > LARGEST_MIB * 1024 * 1024:
-            return Unread(f"is larger than {LARGEST_MIB} MiB: take out what is not needed")
-        data = path.read_bytes()
+        data = read_file(path, LARGEST_MIB * 1024 * 1024)
+    except FileTooLarge:
+        return Unread(f"is larger than {LARGEST_MIB} MiB: take out what is not needed")
     except FileNotFoundError:
         return Unread(
             "is a link to nothing: mend it, or remove it"
@@ -181,7 +173,7 @@ def tree(directory: Path, root: Path) -> dict[str, Chart]:
     ahead = [(directory, False)]
     while ahead:
         place, is_followed = ahead.pop()
-        path = within(place, root)
+        path = relative_to_root(place, root)
         if path is None or path in done:
             continue
         if is_followed:
@@ -189,7 +181,7 @@ def tree(directory: Path, root: Path) -> dict[str, Chart]:
             needs = {
                 found.path: found.level
                 for it in places
-                if (found := done.get(within(it, root) or ""))
+                if (found := done.get(relative_to_root(it, root) or ""))
             }
             done[path] = replace(
                 chart, needs=tuple(needs), level=1 + max(needs.values(), default=0)

@@ -6,9 +6,10 @@ from pathlib import Path
 
 from sluiceway.adapters.base import FileProblem
 from sluiceway.adapters.helm.chart import charts
-from sluiceway.adapters.helm.chart.charts import Unread, mapping_in, no_yaml, text_of, within
+from sluiceway.adapters.helm.chart.charts import Unread, mapping_in, no_yaml, text_of
 from sluiceway.adapters.helm.target import is_local
 from sluiceway.model.stacks import Stack
+from sluiceway.repo_files import is_inside, relative_to_root
 from sluiceway.yaml_errors import false_space
 
 # ruff: noqa: PTH110, PTH112, PTH113 - Path's own raise where a directory may not be read
@@ -52,7 +53,7 @@ def _local_chart(directory: Path, chart: str, root: Path) -> Iterator[FileProble
 
 
 def _no_directory(place: Path, root: Path) -> str | None:
-    if within(place, root) is None:
+    if not is_inside(place, root):
         return "leads out of the repo: name one in it"
     if not os.path.lexists(place):
         return "there is no such directory: mend the path, or make it"
@@ -79,7 +80,7 @@ def _reference(directory: Path, chart: str) -> Iterator[FileProblem]:
 
 def _problem(key: str, path: Path, root: Path, unread: Unread) -> FileProblem:
     """Tell of a file: at its line where one can be named, else at the option that names it."""
-    file = within(path, root)
+    file = relative_to_root(path, root)
     if file is None or not unread.line:
         named = path.name if path.name == charts.FILE else ""
         return FileProblem(key, f"{named} {unread.problem}".lstrip())

@@ -12,6 +12,7 @@ from sluiceway.adapters.kubernetes import ciphertext
 from sluiceway.model import sops
 from sluiceway.model.reasons import Reason
 from sluiceway.model.stacks import Stack
+from sluiceway.repo_files import relative_to_root
 
 _READS_FILE = re.compile(
     r'\.Files\.(Get|GetBytes|Lines|Glob)\s++"([^"\n]++)"|"([^"\n]++)"\s*+\|\s*+\$?\w*+\.Files\.Get\b'
@@ -69,7 +70,7 @@ def _with_subcharts(root: Path, local_charts: Iterable[str]) -> Iterator[Path]:
     pending, seen = [root / path for path in local_charts], set[str | None]([None])
     while pending:
         chart = pending.pop()
-        if (path := charts.within(chart, root)) not in seen:
+        if (path := relative_to_root(chart, root)) not in seen:
             seen.add(path)
             yield chart
             pending += (file.parent for file in chart.glob(f"charts/*/{charts.FILE}"))

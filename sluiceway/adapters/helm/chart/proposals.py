@@ -10,7 +10,7 @@ from pathlib import Path
 from sluiceway.adapters.base import Proposal
 from sluiceway.adapters.encrypted_files import content_with_ciphertext, from_root, left_out_for
 from sluiceway.adapters.helm.chart import charts, encrypted
-from sluiceway.adapters.helm.chart.charts import Unread, mapping_of, within
+from sluiceway.adapters.helm.chart.charts import Unread, mapping_of
 from sluiceway.adapters.layout import (
     UNINSTALLERS,
     and_above,
@@ -23,6 +23,7 @@ from sluiceway.adapters.layout import (
 from sluiceway.adapters.source_tree import directories
 from sluiceway.model.sops import is_metadata
 from sluiceway.model.stacks import Stack
+from sluiceway.repo_files import is_inside, relative_to_root
 
 _PLACES = (
     "*values*.y*ml",
@@ -142,7 +143,7 @@ def propose(root: Path) -> list[Proposal]:
     proposals: list[Proposal] = []
     first: dict[tuple[str, str], str] = {}
     for path in sorted(trees, key=lambda path: (path in samples, path.count("/"), path)):
-        chart = trees[path].get(within(root / path, root) or path)
+        chart = trees[path].get(relative_to_root(root / path, root) or path)
         if chart is None:
             proposals.append(Proposal(path, {}, left_out=f"its {charts.FILE} can't be read"))
         elif path in needed or _is_library(root / path, root) or "base" in path.split("/")[:-1]:
@@ -226,9 +227,9 @@ def reads(stack: Stack, root: Path) -> tuple[str, ...]:
     """
     directory, local = root / stack.path, charts.tree_of(stack, root)
     needed = (it.place(root / path) for path in local for it in charts.listed(root / path, root))
-    above = [need for need in needed if need and within(need, root) is None]
+    above = [need for need in needed if need and not is_inside(need, root)]
     values = [
-        within(Path(os.path.normpath(directory / file)), root)
+        relative_to_root(Path(os.path.normpath(directory / file)), root)
         for file in stack.options.get("valuesFiles", ())
     ]
     anywhere = Path(root.absolute().anchor)

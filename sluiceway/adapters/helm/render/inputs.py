@@ -8,9 +8,10 @@ from io import BytesIO
 from pathlib import Path, PurePosixPath
 
 from sluiceway.adapters.helm.chart import charts, values
-from sluiceway.adapters.helm.chart.charts import LARGEST_MIB, Unread, within
+from sluiceway.adapters.helm.chart.charts import LARGEST_MIB, Unread
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.kubernetes.digests import canonical
+from sluiceway.repo_files import is_inside, read_regular_file, relative_to_root
 
 _LARGEST = LARGEST_MIB * 1024 * 1024
 _PACKAGE, _GZIP = ".tgz", 31
@@ -104,7 +105,10 @@ def _of_the_chart(client: HelmClient) -> Iterator[File]:
 
 def _below(path: PurePosixPath, root: Path, above: tuple[str | None, ...] = ()) -> Iterator[File]:
     """Yield a file, or those of a directory. Links are followed, as by helm, but neither out of the repo nor round."""
-    if (root / path).is_dir() and (real := within(root / path, root)) not in (None, *above):
+    if (root / path).is_dir() and (real := relative_to_root(root / path, root)) not in (
+        None,
+        *above,
+    ):
         for entry in (root / path).glob("*"):
             if entry.name not in _NEVER_READ:
                 yield from _below(path / entry.name, root, (*above, real))
@@ -113,11 +117,7 @@ def _below(path: PurePosixPath, root: Path, above: tuple[str | None, ...] = ()) 
 
 
 def _read(path: Path, root: Path) -> bytes | None:
-    try:
-        fit = within(path, root) is not None and path.is_file() and path.stat().st_size <= _LARGEST
-        return path.read_bytes() if fit else None
-    except OSError:
-        return None
+    return read_regular_file(path, _LARGEST) if is_inside(path, root) else None
 
 
 def _unpacked(path: PurePosixPath, data: bytes | None) -> list[File]:

@@ -8,11 +8,12 @@ from sluiceway.adapters.encrypted_files import content_with_ciphertext, from_roo
 from sluiceway.adapters.kubectl.manifests import documents
 from sluiceway.adapters.kubectl.manifests.documents import Manifest, RefusedManifest
 from sluiceway.adapters.kubectl.manifests.inputs import kustomization_of
-from sluiceway.adapters.kubectl.manifests.paths import kustomization_in, manifest_files, outside
+from sluiceway.adapters.kubectl.manifests.paths import kustomization_in, manifest_files
 from sluiceway.adapters.kubernetes import ciphertext
 from sluiceway.adapters.kubernetes.objects import Tree, items, mapping, text
 from sluiceway.model import sops
 from sluiceway.model.reasons import Reason
+from sluiceway.repo_files import is_inside
 
 _MANIFEST_LISTS = ("resources", "bases", "components")
 _PATCH_LISTS = ("patches", "patchesStrategicMerge", "patchesJson6902")
@@ -54,7 +55,7 @@ def _in_manifest_file(file: Path, root: Path) -> Iterator[Reason]:
 
 def _in_kustomization(directory: Path, root: Path, seen: set[Path]) -> Iterator[Reason]:
     name = kustomization_in(directory)
-    if name is None or outside(directory / name, root) or directory.resolve() in seen:
+    if name is None or not is_inside(directory / name, root) or directory.resolve() in seen:
         return
     seen.add(directory.resolve())
     tree = kustomization_of(directory)

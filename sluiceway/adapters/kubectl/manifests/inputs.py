@@ -4,10 +4,11 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
-from sluiceway.adapters.kubectl.manifests.paths import kustomization_in, outside
+from sluiceway.adapters.kubectl.manifests.paths import kustomization_in
 from sluiceway.adapters.kubernetes import goyaml
 from sluiceway.adapters.kubernetes.objects import Tree, mapping
 from sluiceway.model.stacks import Stack
+from sluiceway.repo_files import is_inside
 
 
 def reads(stack: Stack, root: Path) -> tuple[str, ...]:
@@ -48,18 +49,18 @@ def named_by(node: Any, directory: Path, root: Path) -> Iterator[Path]:
     elif isinstance(node, str) and node and "\n" not in node:
         for text in {node, node.rpartition("=")[2]}:
             path = directory / text
-            if text and _is_inside(path, root) and path.resolve() != directory.resolve():
+            if text and _may_be_in_repo(path, root) and path.resolve() != directory.resolve():
                 yield path
 
 
-def _is_inside(path: Path, root: Path) -> bool:
+def _may_be_in_repo(path: Path, root: Path) -> bool:
     try:
         path.stat()
     except FileNotFoundError:
-        return not outside(path, root)
+        pass
     except (OSError, ValueError):  # too long for a name, or nothing that could be one
         return False
-    return not outside(path, root)
+    return is_inside(path, root)
 
 
 def kustomization_of(directory: Path) -> Tree:

@@ -15,9 +15,10 @@ from pathlib import Path
 from sluiceway import yaml_errors
 from sluiceway.adapters.kubectl.manifests import documents
 from sluiceway.adapters.kubectl.manifests.documents import SIZE_LIMIT, Document, RefusedManifest
-from sluiceway.adapters.kubectl.manifests.paths import kustomization_in, outside
+from sluiceway.adapters.kubectl.manifests.paths import kustomization_in
 from sluiceway.adapters.kubernetes import goyaml
 from sluiceway.adapters.kubernetes.objects import Tree, items, mapping
+from sluiceway.repo_files import is_inside, read_first_bytes
 
 _LISTS = ("resources", "bases", "components", "generators", "transformers", "validators")
 _PATH = re.compile("[./]")
@@ -51,7 +52,7 @@ class KustomizeFiles:
             return
         self._met.add(resolved)
         file = self._relative(directory / name)
-        if outside(directory / name, self.root):
+        if not is_inside(directory / name, self.root):
             raise RefusedManifest(file, 0, "is a link that leads out of the repo")
         tree = _parse(self._read(directory / name, whole=True))
         self.secrets.extend(_literals(tree))
@@ -74,7 +75,7 @@ class KustomizeFiles:
         if not os.path.exists(path):  # noqa: PTH110 - unlike Path.exists, it takes a name that is too long
             if looks_remote(entry):
                 self.remote.append(f"{file} ({key})")
-        elif outside(path, self.root):
+        elif not is_inside(path, self.root):
             raise RefusedManifest(file, 0, f"reads {key}, which leads out of the repo")
         elif path.is_dir():
             self.follow(path)
@@ -87,8 +88,7 @@ class KustomizeFiles:
     def _read(self, path: Path, *, whole: bool = False) -> list[Document]:
         """Return the pieces that kustomize parses; none of a file that can't be read, for kustomize says why."""
         try:
-            with path.open("rb") as opened:
-                data = opened.read(SIZE_LIMIT)
+            data = read_first_bytes(path, SIZE_LIMIT)
         except OSError:
             return []
         file, wide = (

@@ -9,6 +9,7 @@ from sluiceway.adapters.base import FileProblem
 from sluiceway.adapters.kubectl.commands import KubectlTarget
 from sluiceway.model.order import by_code_unit
 from sluiceway.model.stacks import Stack
+from sluiceway.repo_files import is_inside
 
 KUSTOMIZATIONS = ("kustomization.yaml", "kustomization.yml", "Kustomization")
 """The names kustomize reads."""
@@ -60,14 +61,9 @@ def _walk(directory: Path, below: str) -> Iterator[str]:
             yield name
 
 
-def outside(path: Path, root: Path) -> bool:
-    """Tell whether ``path`` leads out of ``root`` once every link is followed; a link to itself leads nowhere."""
-    return not Path(os.path.realpath(path)).is_relative_to(os.path.realpath(root))
-
-
 def file_problem(path: Path, root: Path) -> str | None:
     """Return why a manifest can't be read, or None: a link out of the repo, a dangling one, no regular file."""
-    if path.is_symlink() and outside(path, root):
+    if path.is_symlink() and not is_inside(path, root):
         return "is a link that leads out of the repo: put what it leads to there"
     try:
         mode = path.stat().st_mode

@@ -27,6 +27,7 @@ from sluiceway.git_checkout import is_sparse, lacks_submodule
 from sluiceway.model import sops
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
+from sluiceway.repo_files import FileTooLarge, read_file
 
 _BREAK = documents.SEPARATOR + "\n"
 
@@ -136,13 +137,11 @@ def _read(path: Path, shown: str, root: Path, room: int) -> bytes:
     if problem:
         raise RefusedManifest(shown, 0, problem)
     try:
-        with path.open("rb") as file:
-            data = file.read(room + 1)
+        return read_file(path, room)
+    except FileTooLarge:
+        raise _too_large(shown) from None
     except OSError as error:
         raise RefusedManifest(shown, 0, f"can't be read ({error.strerror})") from None
-    if len(data) > room:
-        raise _too_large(shown)
-    return data
 
 
 def _too_large(file: str) -> RefusedManifest:

@@ -9,7 +9,7 @@ from sluiceway.adapters.encrypted_files import left_out_for
 from sluiceway.adapters.kubectl.manifests import encrypted
 from sluiceway.adapters.kubectl.manifests.inputs import kustomization_of, named_by
 from sluiceway.adapters.kubectl.manifests.kustomize import looks_remote
-from sluiceway.adapters.kubectl.manifests.paths import kustomization_in, outside
+from sluiceway.adapters.kubectl.manifests.paths import kustomization_in
 from sluiceway.adapters.kubectl.proposals.scanner import RETIRED, Scanner
 from sluiceway.adapters.kubectl.proposals.sets import DEFINITION, Form, Identity, ObjectSet
 from sluiceway.adapters.kubernetes.objects import Tree, items, mapping, text
@@ -21,6 +21,7 @@ from sluiceway.adapters.layout import (
     is_uninstaller,
     words_of,
 )
+from sluiceway.repo_files import is_inside
 
 _PART = "parts of kustomizations (bases, components, patches)"
 _MISSING = "it reads a file that is not in the repo"
@@ -146,7 +147,7 @@ class Kustomizations:
                 )
 
     def _holds(self, path: str) -> bool:
-        return os.path.lexists(self._root / path) and not outside(self._root / path, self._root)
+        return os.path.lexists(self._root / path) and is_inside(self._root / path, self._root)
 
 
 def _are_stages(overlay: str, base: str) -> bool:

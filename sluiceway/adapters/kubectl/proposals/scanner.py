@@ -22,6 +22,7 @@ from sluiceway.adapters.kubernetes import ciphertext
 from sluiceway.adapters.kubernetes.objects import is_built_in, mapping
 from sluiceway.adapters.layout import is_uninstaller
 from sluiceway.model import sops
+from sluiceway.repo_files import read_file
 
 NO_MANIFEST = "is no manifest"
 RETIRED = "has an API version that Kubernetes no longer serves"
@@ -72,9 +73,7 @@ class Scanner:
 def _scan(file: str, path: Path) -> ObjectSet:
     no_manifest = ObjectSet(file, Form.FILE, left_out=NO_MANIFEST)
     try:
-        if path.stat().st_size > _LARGEST:
-            return no_manifest
-        data = path.read_bytes()
+        data = read_file(path, _LARGEST)
     except OSError:
         return no_manifest
     if sops.MARKER.encode() in data and _is_encrypted(data):

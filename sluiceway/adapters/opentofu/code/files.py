@@ -13,6 +13,7 @@ from sluiceway.adapters.opentofu.code.states import partial_backend
 from sluiceway.adapters.opentofu.code.terragrunt import UNIT_FILES
 from sluiceway.adapters.opentofu.tools import TOOLS
 from sluiceway.model.stacks import Stack
+from sluiceway.repo_files import is_inside
 
 _FILE_OPTIONS = ("varFiles", "backendConfigFiles")
 _UPWARDS = re.compile(
@@ -66,7 +67,7 @@ def _check_named(stack: Stack, root: Path) -> Iterator[FileProblem]:
     for option in _FILE_OPTIONS:
         for index, name in enumerate(stack.options.get(option, ())):
             key, file = f"options.{option}[{index}]", root / stack.path / name
-            if not Path(os.path.realpath(file)).is_relative_to(os.path.realpath(root)):
+            if not is_inside(file, root):
                 yield FileProblem(key, f"{name} lies outside the repo: name a file inside it")
             elif not os.path.isfile(file):  # noqa: PTH113 - Path's own raises
                 yield FileProblem(key, f"{name} is no file: the path counts from {stack.path}")

@@ -9,6 +9,7 @@ from typing import Any
 
 from sluiceway.adapters.opentofu.code import hcl
 from sluiceway.adapters.opentofu.code.hcl import Block, Expression, Quoted
+from sluiceway.repo_files import read_regular_file
 
 MANIFEST = "modules.json"
 
@@ -139,11 +140,8 @@ def code_files(names: Sequence[str], suffixes: Sequence[str]) -> list[str]:
 
 def text_of(file: Path) -> str:
     """Return the text of a file with its own line ends; nothing if it can't be read, which the tool will report."""
-    try:
-        is_readable = file.is_file() and file.stat().st_size <= LARGEST
-        return file.read_bytes().decode("utf-8-sig", "replace") if is_readable else ""
-    except (OSError, ValueError):
-        return ""
+    content = read_regular_file(file, LARGEST) or b""
+    return content.decode("utf-8-sig", "replace")
 
 
 def installed_modules(directory: Path) -> dict[str, dict[str, Any]]:

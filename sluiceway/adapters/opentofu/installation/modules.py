@@ -10,11 +10,12 @@ from collections.abc import Iterable
 from pathlib import Path
 from typing import Any
 
-from sluiceway.adapters.input_files import digest_of_files, real_path, walk_files
+from sluiceway.adapters.input_files import digest_of_files, walk_files
 from sluiceway.adapters.opentofu.code.configuration import Configuration, Node, Scope
 from sluiceway.adapters.opentofu.code.modules import MANIFEST, Module, installed_modules, is_local
 from sluiceway.adapters.opentofu.commands import Commands
 from sluiceway.adapters.private_files import write_atomically
+from sluiceway.repo_files import real_path
 
 
 def reuse_fetched_modules(commands: Commands) -> None:

@@ -9,10 +9,10 @@ import shutil
 from pathlib import Path
 from typing import NamedTuple
 
-from sluiceway.adapters.input_files import real_path
 from sluiceway.adapters.opentofu.code.modules import text_of
 from sluiceway.adapters.opentofu.commands import Commands
 from sluiceway.adapters.opentofu.installation.lock_file import Selection, selections_in
+from sluiceway.repo_files import real_path
 
 
 class _Package(NamedTuple):

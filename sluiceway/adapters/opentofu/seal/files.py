@@ -9,7 +9,7 @@ from functools import cached_property
 from pathlib import Path
 
 from sluiceway.adapters.base import Workplace
-from sluiceway.adapters.input_files import digest_of_files, real_path, tracked_files, walk_files
+from sluiceway.adapters.input_files import digest_of_files, tracked_files, walk_files
 from sluiceway.adapters.opentofu.code.configuration import Node
 from sluiceway.adapters.opentofu.code.modules import Module
 from sluiceway.adapters.opentofu.code.states import backend_of
@@ -17,6 +17,7 @@ from sluiceway.adapters.opentofu.code.string_values import UNKNOWN, StringValues
 from sluiceway.adapters.opentofu.tools import LOCK_FILE, TOOLS
 from sluiceway.git_checkout import top_of
 from sluiceway.model.stacks import Stack
+from sluiceway.repo_files import read_regular_file, real_path, with_real_parent
 
 # ruff: noqa: PTH112, PTH113 - Path's own methods raise for a name that is too long
 
@@ -228,7 +229,7 @@ class InputFiles:
         self._tried.add((text, base, is_whole and directories))
         path = base / text
         if os.path.isfile(path):
-            file = real_path(path.parent) / path.name
+            file = with_real_parent(path)
             # An absolute path elsewhere is a program of this machine, or a file of the one that is deployed to.
             is_near = not text.startswith("/") or file.is_relative_to(self._top)
             if is_near and file not in self._code and not self._is_state(file):
@@ -265,7 +266,7 @@ class InputFiles:
             self._named_directories.add(directory)
 
     def _add_file(self, path: Path) -> None:
-        file = real_path(path.parent) / path.name
+        file = with_real_parent(path)
         if file not in self._named:
             self._named.add(file)
             self._unread.append(file)
@@ -322,7 +323,7 @@ class InputFiles:
                 *stack.options.get("backendConfigFiles", ()),
             )
             files.update(root / stack.path / name for name in names if stack.tool in TOOLS)
-        return {real_path(file.parent) / file.name for file in files}
+        return {with_real_parent(file) for file in files}
 
     @cached_property
     def _local_states(self) -> set[Path]:
@@ -344,8 +345,5 @@ def _words(text: str) -> set[str]:
 
 def _script_text(file: Path) -> str:
     """Return the text of a file that may name other files; nothing for binary data."""
-    try:
-        content = file.read_bytes() if file.stat().st_size <= _LARGEST_SCRIPT else b""
-    except OSError:
-        return ""
+    content = read_regular_file(file, _LARGEST_SCRIPT) or b""
     return "" if b"\0" in content else content.decode("utf-8", "replace")

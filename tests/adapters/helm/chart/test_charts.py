@@ -168,8 +168,8 @@ def test_a_chart_that_many_need_is_read_once(root: Path, monkeypatch: pytest.Mon
     for at in range(30):
         chart(root, f"c{at}", f"file://../c{at + 1}", f"file://./../c{at + 1}", f"file://../c{min(at + 2, 30)}")
     chart(root, "c30")
-    whole = Path.read_bytes
-    monkeypatch.setattr(Path, "read_bytes", lambda path: asked.append(path.name) or whole(path))
+    path_open = Path.open
+    monkeypatch.setattr(Path, "open", lambda path, mode: asked.append(path.name) or path_open(path, mode))
     assert len(tree(root / "c0", root)) == 31
     assert asked == ["Chart.yaml"] * 31
 

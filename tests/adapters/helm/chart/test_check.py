@@ -172,7 +172,7 @@ def test_a_file_that_may_not_be_read(root: Path, monkeypatch: pytest.MonkeyPatch
         raise PermissionError(13, "Permission denied")
 
     (root / "web/values.yaml").touch()
-    monkeypatch.setattr(Path, "read_bytes", denied)  # a test may run as root, whom no mode keeps out
+    monkeypatch.setattr(Path, "open", denied)  # a test may run as root, whom no mode keeps out
     expected = "can't be read (Permission denied): see who may read it"
     assert told(root, chart="./", valuesFiles=["values.yaml"]) == [
         f":0 options.chart: Chart.yaml {expected}",
