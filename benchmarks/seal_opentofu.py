@@ -27,14 +27,12 @@ from collections.abc import Iterator
 from itertools import count
 from pathlib import Path
 
+from plain_host import PlainHost
 from root_modules import DEPLOYED, DEPLOYED_ITEM, PROVIDERS, Checkout, generate
 
 from recorder import tools
 from recorder.providers import mirror, shelf
-from sluiceway.adapters.registry import find_adapter
 from sluiceway.model.stacks import Stack
-from sluiceway.processes import ProcessRunner
-from sluiceway.processes.temp_dirs import private_directory
 from sluiceway.runs.deploy import Approved, deploy_stack
 from sluiceway.runs.job import Job
 from sluiceway.runs.preview import preview_stack
@@ -132,23 +130,12 @@ class Workspace:
             raise RuntimeError(f"{words[0]} failed:\n{process.stderr.decode()}")
 
     def _job(self) -> Job:
-        def report_bug(_stack: Stack, error: Exception) -> None:
-            raise error
-
         tool = self.bench.tool
         return Job(
+            host=PlainHost(variables=self.environment, log=self.log.append),
             root=self.root,
             stacks=(Stack("app", "app", tool, {"varFiles": ["own.tfvars"]}), Stack("nested", "app/nested", tool)),
-            find_adapter=find_adapter,
-            repository="",
-            shows=lambda _path: False,
-            open_runner=lambda *_: ProcessRunner(environment=self.environment, relay=self.log.append, shown=print),
-            open_private=private_directory,
             private=self.directory,
-            conceal=lambda _values: None,
-            report_bug=report_bug,
-            environment=lambda _stack: self.environment,
-            relay=lambda _stack, line: self.log.append(line),
         )
 
     def preview(self) -> str | None:

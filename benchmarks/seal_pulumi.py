@@ -30,15 +30,13 @@ from pathlib import Path
 from typing import Any
 
 import yaml
+from plain_host import PlainHost
 from pulumi_programs import VALUES, Checkout, Program, draw, write
 
 from recorder import tools
 from recorder.providers import pulumi_home
-from sluiceway.adapters.pulumi import adapter
 from sluiceway.model.rows import Row
 from sluiceway.model.stacks import Stack
-from sluiceway.processes import ProcessRunner
-from sluiceway.processes.temp_dirs import private_directory
 from sluiceway.runs.deploy import Approved, deploy_stack
 from sluiceway.runs.job import Job
 from sluiceway.runs.preview import preview_stack
@@ -188,23 +186,8 @@ class Workspace:
 
     def job(self) -> Job:
         """Return what Sluiceway runs in."""
-
-        def report_bug(_stack: Stack, error: Exception) -> None:
-            raise error
-
-        return Job(
-            root=self.root,
-            stacks=(STACK,),
-            find_adapter=lambda _tool: adapter,
-            repository="",
-            shows=lambda _path: False,
-            open_runner=lambda *_given: ProcessRunner(environment=self.environment, relay=print, shown=print),
-            open_private=private_directory,
-            private=self.directory,
-            conceal=lambda _values: None,
-            report_bug=report_bug,
-            shared=lambda _stack: self.bench.shared,
-        )
+        host = PlainHost(variables=self.environment, cache=self.bench.shared)
+        return Job(host=host, root=self.root, stacks=(STACK,), private=self.directory)
 
     def preview(self) -> Row:
         """Preview with Sluiceway, which must work."""

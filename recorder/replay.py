@@ -3,9 +3,9 @@
 import json
 import re
 from collections import defaultdict
-from collections.abc import Iterator
-from contextlib import closing, contextmanager
+from contextlib import AbstractContextManager, closing
 from dataclasses import dataclass, field
+from functools import partial
 from pathlib import Path
 
 from recorder import pins
@@ -15,13 +15,13 @@ from recorder.scenarios.player import Player, Seen
 from recorder.shown import Printed, Shown, shown
 from recorder.store import how_to_record, kept, refuse_copied
 from sluiceway.job_log.escapes import without_escapes, writable
-from sluiceway.job_log.masking import Concealed, without_logins
 from sluiceway.model.rows import Row
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import Runner
 from sluiceway.processes.temp_dirs import private_directory
 from sluiceway.recordings import Recording, RecordingError, Replay
 from sluiceway.recordings.paths import ROOT, TMP
+from sluiceway.runs.host import Channel
 
 _NEWER_KEYS = ("context", "workspace")
 """The keys of a row that snapshots of format 1 don't have."""
@@ -117,15 +117,13 @@ class _StepReplay:
         self.printed: dict[str, Printed] = defaultdict(Printed)
         self.lines: list[str] = []
         self._ask = ask
-        self._concealed = Concealed()
         self._private_paths = re.compile(rf"{re.escape(str(scratch))}(?:/private-\w+)?")
         self.player = Player(
             self.replay.root,
             self.replay.repository,
             self._open_runner,
             scratch,
-            self._concealed,
-            relay=self._relay,
+            on_output=self._keep,
         )
 
     def play(self) -> None:
@@ -137,30 +135,22 @@ class _StepReplay:
                 if not self.replay.missing:
                     raise
 
-    @contextmanager
-    def _open_runner(self, stack: Stack, _minutes: float | None, private: Path) -> Iterator[Runner]:
-        def log(line: str) -> None:
-            self._keep(self.printed[stack.id].log, without_logins(self._concealed.clean(line)))
+    def _open_runner(
+        self, stack: Stack, _minutes: float | None, private: Path
+    ) -> AbstractContextManager[Runner]:
+        relay = partial(self.player.relay, stack, "stderr")
+        shown = partial(self.player.relay, stack, "diff")
+        return self.replay.runner(stack, private=private, relay=relay, shown=shown)
 
-        def show(line: str) -> None:
-            self._keep(self.printed[stack.id].diff, self._concealed.clean_coloured(line))
-
-        with self.replay.runner(stack, private=private, relay=log, shown=show) as runner:
-            yield runner
-
-    def _relay(self, stack: Stack, text: str, *, is_masked: bool) -> None:
-        self._keep(
-            self.printed[stack.id].messages,
-            without_logins(self._concealed.clean(text)) if is_masked else text,
-        )
-
-    def _keep(self, lines: list[str], text: str) -> None:
+    def _keep(self, stack: Stack, channel: Channel, text: str) -> None:
         text = self._private_paths.sub(TMP, text.replace(str(self.replay.root), ROOT))
         new_lines = [
             without_escapes(line).rstrip()
             for line in re.split(r"\r\n|\n|\r", writable(text, "utf-8"))
         ]
-        lines += new_lines
+        printed = self.printed[stack.id]
+        sections = {"stderr": printed.log, "message": printed.messages, "diff": printed.diff}
+        sections[channel] += new_lines
         self.lines += new_lines
 
 

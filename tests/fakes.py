@@ -3,6 +3,7 @@
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
+from copy import copy
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 from types import TracebackType
@@ -12,11 +13,13 @@ from sluiceway.adapters.base import Adapter, FileProblem, Plan, Preview, Sightin
 from sluiceway.adapters.options import Options
 from sluiceway.adapters.pulumi import projects
 from sluiceway.adapters.registry import BUILT_IN
+from sluiceway.job_log.masking import Concealed
 from sluiceway.model.changes import Change, Diff, Holder
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import CannotCheck, Deployed, DriftFound, Failure, ToolDiff
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import Command, Outcome, Runner, Running
+from sluiceway.runs.host import Channel, Host
 from sluiceway.runs.job import Job
 
 CANARY = "c4n4ry-v4lue"
@@ -200,7 +203,7 @@ def pulumi_project(path: str, *names: str, more: str = "") -> dict[str, str]:
 
 @dataclass
 class World:
-    """The hooks of a job, with an account of what was opened and closed."""
+    """Makes jobs, and keeps account of what they opened, closed, masked and reported."""
 
     root: Path
     runners: list[tuple[str, float | None]] = field(default_factory=list)
@@ -210,41 +213,69 @@ class World:
     concealed: list[str] = field(default_factory=list)
     interrupted: bool = False
 
+    def job(self, adapters: Adapter | Sequence[Adapter], stacks: Sequence[Stack], **overrides: Any) -> Job:
+        """Return a job. ``overrides`` are as for :func:`override`."""
+        adapters = adapters if isinstance(adapters, Sequence) else (adapters,)
+        host = FakeHost(self, {adapter.tool: adapter for adapter in adapters}, masker=_ListingMasker(self.concealed))
+        job = Job(host, self.root, tuple(stacks), self.root / "private", repository="acme/shop")
+        return override(job, **overrides)
+
+
+class _ListingMasker(Concealed):
+    """Lists the values that it is given, and masks nothing: a test sees all that an adapter lets out."""
+
+    def __init__(self, values: list[str]) -> None:
+        super().__init__()
+        self._values = values
+
+    def add(self, values: Iterable[str]) -> None:
+        self._values.extend(values)
+
+
+@dataclass(eq=False)
+class FakeHost(Host):
+    world: World
+    adapters: Mapping[str, Adapter]
+
     @contextmanager
-    def open_private(self) -> Iterator[Path]:
-        self.opened += 1
-        private = self.root / f"private-{self.opened}"
+    def open_private_directory(self) -> Iterator[Path]:
+        self.world.opened += 1
+        private = self.world.root / f"private-{self.world.opened}"
         private.mkdir()
         try:
             yield private
         finally:
-            self.closed += 1
+            self.world.closed += 1
 
     @contextmanager
     def open_runner(self, stack: Stack, minutes: float | None, private: Path) -> Iterator[Runner]:
         assert private.is_dir()
-        self.runners.append((stack.id, minutes))
+        self.world.runners.append((stack.id, minutes))
         yield FakeRunner()
 
-    def conceal(self, values: Iterable[str]) -> None:
-        self.concealed.extend(values)
+    def write_output(self, stack: Stack, channel: Channel, text: str) -> None:
+        """Drop it."""
 
-    def job(self, adapters: Adapter | Sequence[Adapter], stacks: Sequence[Stack], **more: Any) -> Job:
-        found = {adapter.tool: adapter for adapter in (adapters if isinstance(adapters, Sequence) else (adapters,))}
-        return Job(
-            root=self.root,
-            stacks=tuple(stacks),
-            find_adapter=found.get,
-            repository="acme/shop",
-            shows=lambda _path: False,
-            open_runner=self.open_runner,
-            open_private=self.open_private,
-            private=self.root / "private",
-            conceal=self.conceal,
-            interrupted=lambda: self.interrupted,
-            report_bug=lambda stack, error: self.bugs.append((stack.id, error)),
-            **more,
-        )
+    def write_warning(self, text: str) -> None:
+        """Drop it."""
+
+    def report_exception(self, stack: Stack, error: Exception) -> Reason:
+        self.world.bugs.append((stack.id, error))
+        return super().report_exception(stack, error)
+
+    def find_adapter(self, tool: str) -> Adapter | None:
+        return self.adapters.get(tool)
+
+    def is_interrupted(self) -> bool:
+        return self.world.interrupted
+
+
+def override(job: Job, **overrides: Any) -> Job:
+    """Return a copy of ``job`` in which fields of the job, or methods of its host, are replaced."""
+    host = copy(job.host)
+    for name in [name for name in overrides if hasattr(host, name)]:
+        setattr(host, name, overrides.pop(name))
+    return replace(job, host=host, **overrides)
 
 
 def stack(name: str, *depends_on: str, tool: str = "fake", **more: Any) -> Stack:

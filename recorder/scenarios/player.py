@@ -1,11 +1,11 @@
 """Does a scenario's step as Sluiceway's own commands do it, with whatever ``Runner`` it is given."""
 
 import tempfile
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import AbstractContextManager, contextmanager
 from dataclasses import dataclass, field, replace
 from pathlib import Path
-from typing import Any, Protocol
+from typing import Any
 
 from recorder.scenarios.model import Ask, ScenarioError
 from recorder.yaml_lines import told
@@ -22,6 +22,7 @@ from sluiceway.processes import Runner
 from sluiceway.processes.environment import SEAL_KEY
 from sluiceway.reports.json import row_document
 from sluiceway.runs.deploy import Approved, Decision, deploy_stack
+from sluiceway.runs.host import Channel, Host
 from sluiceway.runs.job import Job
 from sluiceway.runs.preview import diff_stack, preview_stack
 
@@ -38,34 +39,39 @@ class WrongStacks(ScenarioError):
         self.problems = problems
 
 
-class Relay(Protocol):
-    """Gets the log lines that Sluiceway or an adapter composed."""
-
-    def __call__(self, stack: Stack, text: str, /, *, is_masked: bool) -> None:
-        """Take ``text``. ``is_masked``: a job masks it before printing, because it may quote a tool."""
-
-
-def _discard(_stack: Stack, _text: str, *, is_masked: bool) -> None:
+def _discard(_stack: Stack, _channel: Channel, _text: str) -> None:
     """Print nothing."""
 
 
-@dataclass
-class Player:
-    """Does steps in ``root``, the repository ``repository``, with the runners that ``open_runner`` gives.
+class _Format1Masker(Concealed):
+    """Masks as the release that wrote snapshots of format 1 did: the log, but not the rows."""
 
-    ``scratch`` is a directory for private ones. ``concealed`` collects the values that must not be printed. ``find``
-    gives the adapter of a tool.
+    def spare(self, names: Iterable[str]) -> None:
+        """Exempt no names."""
+
+    def holds_secret(self, text: str) -> bool:  # noqa: ARG002
+        return False
+
+    def mask_secrets(self, text: str) -> str:
+        return text
+
+
+@dataclass(eq=False)
+class Player(Host):
+    """Does steps in ``root``, the repository ``repository``, with the runners that ``runner_factory`` gives.
+
+    ``scratch`` is a directory for private ones. ``find`` gives the adapter of a tool.
     """
 
     root: Path
     repository: str
-    open_runner: OpenRunner
+    runner_factory: OpenRunner
     scratch: Path
-    concealed: Concealed = field(default_factory=Concealed)
     find: Callable[[str], Adapter | None] = find_adapter
     rows: list[Row] = field(default_factory=list)
     """The rows of every step that was played, for who wants to report them."""
-    relay: Relay = _discard
+    on_output: Callable[[Stack, Channel, str], None] = _discard
+    """Receives what a job would print, after masking."""
     show_values: tuple[str, ...] | None = None
     """Globs that replace ``dashboard.showValues`` of the repo."""
     shows_all_values: bool = False
@@ -76,82 +82,86 @@ class Player:
     seen: list[Seen] = field(default_factory=list)
     """The result of the last step, also if an adapter raised an exception."""
 
+    _ask: Ask = field(init=False, repr=False)
+    _first_stack: Stack = field(init=False, repr=False)
+    _exceptions: list[Exception] = field(default_factory=list, init=False, repr=False)
+
     def play(self, ask: Ask) -> list[Seen]:
         """Do ``ask``; return what was seen of each stack. Raises the first exception that an adapter let through."""
-        with self._open_private() as private:
+        with self.open_private_directory() as private:
             return self._play(ask, private)
 
     def _play(self, ask: Ask, private: Path) -> list[Seen]:
-        bugs: list[Exception] = []
+        discovered = _discovered(self.root, self.find)
+        stacks = chosen(ask, discovered.stacks)
+        self._ask, self._first_stack, self._exceptions = ask, stacks[0], []
         shapes: dict[str, tuple[str, ...]] = {}
-        found = _discovered(self.root, self.find)
-        stacks = found.stacks
 
         def observe(stack: Stack, preview: Preview | Failure) -> None:
             if isinstance(preview, Preview):
                 shapes[stack.id] = preview.shape
 
-        def report_bug(stack: Stack, error: Exception) -> None:
-            error.add_note(f"in stack {stack.id}")
-            bugs.append(error)
-
         job = Job(
+            host=self,
             root=self.root,
-            stacks=stacks,
-            find_adapter=self.find,
-            repository=self.repository,
-            former_repositories=found.config.former_repositories,
-            shows=lambda _path: False,
-            open_runner=self.open_runner,
-            open_private=self._open_private,
+            stacks=discovered.stacks,
             private=private,
-            conceal=self.concealed.add,
-            relay=lambda stack, text: self.relay(stack, text, is_masked=True),
+            repository=self.repository,
+            former_repositories=discovered.config.former_repositories,
+            seal_key=self.environment(stacks[0]).get(SEAL_KEY, ""),
             observe=observe,
-            report_bug=report_bug,
         )
-        if not self.old_format:
-            job = self._as_configured(job, ask, found.config.dashboard.show_values)
-        self.seen = self._seen(job, ask, chosen(ask, stacks), shapes)
-        if bugs:
-            raise bugs[0]
+        if self.old_format:
+            self.masker = _Format1Masker()
+        else:
+            job = replace(job, shows=self._value_filter(discovered.config.dashboard.show_values))
+
+        self.seen = self._seen(job, ask, stacks, shapes)
+        if self._exceptions:
+            raise self._exceptions[0]
         return self.seen
 
-    def _as_configured(self, job: Job, ask: Ask, configured_globs: Iterable[str]) -> Job:
-        """Add what a real job takes from the repo's configuration and from its environment."""
+    def _value_filter(self, configured_globs: Iterable[str]) -> Callable[[str], bool]:
         matches = ShowValues(configured_globs if self.show_values is None else self.show_values)
-        environment = dict(ask.environment)
-        first_stack = chosen(ask, job.stacks)[0]
-        warnings: set[str] = set()
 
         def shows(path: str) -> bool:
             is_shown = self.shows_all_values or matches(path)
             self.has_hidden_values |= not is_shown
             return is_shown
 
-        def warn(text: str) -> None:
-            if text not in warnings:
-                warnings.add(text)
-                self.relay(first_stack, text, is_masked=False)
+        return shows
 
-        return replace(
-            job,
-            shows=shows,
-            holds_secret=self.concealed.holds_secret,
-            mask_secrets=self.concealed.mask_secrets,
-            spare=self.concealed.spare,
-            warn=warn,
-            tell=lambda stack, lines: (
-                self.relay(stack, "\n".join(lines), is_masked=False) if lines else None
-            ),
-            environment=lambda _stack: environment,
-            seal_key=environment.get(SEAL_KEY, ""),
-        )
+    def open_runner(
+        self, stack: Stack, minutes: float | None, private: Path
+    ) -> AbstractContextManager[Runner]:
+        return self.runner_factory(stack, minutes, private)
 
     @contextmanager
-    def _open_private(self) -> Iterator[Path]:
+    def open_private_directory(self) -> Iterator[Path]:
         with tempfile.TemporaryDirectory(prefix="private-", dir=self.scratch) as private:
             yield Path(private)
+
+    def write_output(self, stack: Stack, channel: Channel, text: str) -> None:
+        self.on_output(stack, channel, text)
+
+    def write_warning(self, text: str) -> None:
+        if not self.old_format:
+            self.write_output(self._first_stack, "message", text)
+
+    def show_waiting(self, stack: Stack, lines: Sequence[str]) -> None:
+        if lines and not self.old_format:
+            self.write_output(stack, "message", "\n".join(lines))
+
+    def report_exception(self, stack: Stack, error: Exception) -> Reason:
+        error.add_note(f"in stack {stack.id}")
+        self._exceptions.append(error)
+        return super().report_exception(stack, error)
+
+    def find_adapter(self, tool: str) -> Adapter | None:
+        return self.find(tool)
+
+    def environment(self, stack: Stack) -> Mapping[str, str]:  # noqa: ARG002 - one for all stacks
+        return {} if self.old_format else dict(self._ask.environment)
 
     def _seen(
         self, job: Job, ask: Ask, stacks: tuple[Stack, ...], shapes: dict[str, tuple[str, ...]]
@@ -162,7 +172,7 @@ class Player:
         if ask.does == "prepare":
             failures = _prepared(job, stacks)
             return [{"stack": stack.id, **_reason(failures.get(stack.id))} for stack in stacks]
-        job.make_ready(stacks)
+        job.ensure_prepared(stacks)
         if ask.does == "diff":
             return [{"stack": stack.id, **self._tool_diff(job, stack)} for stack in stacks]
         return [
@@ -173,7 +183,7 @@ class Player:
 
     def _reads(self, job: Job, ask: Ask, stack: Stack) -> Seen:
         """Return the files elsewhere whose change makes the dashboard preview ``stack``."""
-        adapter = job.find_adapter(stack.tool)
+        adapter = job.host.find_adapter(stack.tool)
         if (
             self.old_format
             or self.shows_all_values
@@ -189,7 +199,7 @@ class Player:
         if isinstance(result, ToolDiff):
             return {"differs": result.differs}
         for note in result.notes:
-            self.relay(stack, note, is_masked=False)
+            self.write_output(stack, "message", note)
         return _reason(result.reason)
 
     def _row(self, job: Job, ask: Ask, stack: Stack) -> Row:
@@ -256,8 +266,8 @@ def _approval(ask: Ask) -> Callable[[Row], Decision]:
 
 def _version(job: Job, stack: Stack) -> Reason | None:
     with (
-        job.open_private() as private,
-        job.open_runner(stack, stack.preview_timeout, private) as runner,
+        job.host.open_private_directory() as private,
+        job.host.open_runner(stack, stack.preview_timeout, private) as runner,
     ):
         return job.adapter(stack).check_version(runner, job.root)
 
@@ -265,10 +275,10 @@ def _version(job: Job, stack: Stack) -> Reason | None:
 def _prepared(job: Job, stacks: tuple[Stack, ...]) -> dict[str, Reason]:
     first = stacks[0]
     with (
-        job.open_private() as private,
-        job.open_runner(first, first.preview_timeout, private) as runner,
+        job.host.open_private_directory() as private,
+        job.host.open_runner(first, first.preview_timeout, private) as runner,
     ):
-        failures = job.prepare(stacks, runner)
+        failures = job.prepare_and_build(stacks, runner)
     return {stack_id: failure.reason for stack_id, failure in failures.items()}
 
 

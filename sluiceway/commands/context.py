@@ -1,4 +1,4 @@
-"""Sets up what a command needs to run tools: the job log, signals, private files, and each stack's environment."""
+"""Sets up what a command needs to run tools: the job log, signals, private files and environments."""
 
 import os
 import sys
@@ -7,19 +7,17 @@ from contextlib import AbstractContextManager, closing, contextmanager, nullcont
 from dataclasses import dataclass, field
 from functools import partial
 from pathlib import Path
-from threading import Lock
 from typing import Any, TextIO, cast
 
 from sluiceway import __version__
 from sluiceway.adapters.base import working_directory
-from sluiceway.adapters.registry import find_adapter
 from sluiceway.commands.arguments import Arguments, UsageProblem
 from sluiceway.commands.errors import reason_for, safe_traceback
 from sluiceway.commands.output import Output
 from sluiceway.commands.progress import LogProgress, Progress, TerminalProgress
 from sluiceway.commands.project import Project, annotate_problems, open_project
 from sluiceway.job_log.log import JobLog
-from sluiceway.job_log.masking import Concealed, MaybeSecret, without_logins
+from sluiceway.job_log.masking import MaybeSecret
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
 from sluiceway.model.show_values import ShowValues
@@ -31,19 +29,57 @@ from sluiceway.processes.env_files import EnvFileProblem, read_env_file
 from sluiceway.processes.environment import SEAL_KEY, missing_kubeconfig
 from sluiceway.processes.signals import SignalHandler, handling_signals
 from sluiceway.processes.temp_dirs import keep_no_core, private_directory, sweep
+from sluiceway.runs.host import Channel, Host
 from sluiceway.runs.job import Job
 
-_MOST_AT_ONCE = 8
-_REQUESTS = 32
-"""Requests under way, of all stacks together. An API server has seats for 600, and shares them out among its users."""
-_SHORTEST_KEY = 32
-_SHOWN_ON_ROWS = ("HELM_KUBECONTEXT", "TF_WORKSPACE")
-"""The variables of an env file that say where a stack goes. Their values are not masked."""
+_MAX_DEFAULT_CONCURRENCY = 8
+_MAX_REQUESTS_IN_FLIGHT = 32
+"""For all stacks together. An API server serves 600 at a time, shared among all its users."""
+_MIN_SEAL_KEY_LENGTH = 32
+_DESTINATION_VARIABLES = ("HELM_KUBECONTEXT", "TF_WORKSPACE")
+"""Rows show where a stack deploys to, so these values of an env file are not masked."""
 
 
-@dataclass(frozen=True)
-class CommandContext:
-    """What one command works with. ``signals`` holds signals back while results are made and reported."""
+@contextmanager
+def open_context(
+    args: Arguments, output: Output, command: str, names: Sequence[str] = ()
+) -> Iterator["CommandContext"]:
+    """Open the project for a command. On exit, no tool is still running and no private file is left.
+
+    ``command`` and ``names`` are passed to :func:`open_project`. Call this from the main thread,
+    because it installs signal handlers. Raises what :func:`open_project` raises, and
+    ``PrivateDirectoryError`` if there is no safe place for private files.
+    """
+    with handling_signals(github=args.github) as signals:
+        project = open_project(args, command, names)
+        keep_no_core()
+        sweep()
+
+        terminal = TerminalProgress(sys.stderr) if _can_animate_progress(args) else None
+        # Workflow commands can be turned off for one stream only, so on GitHub all tool output must
+        # share a stream. The result of `diff` is tool output, and belongs on stdout.
+        stream = sys.stdout if args.github and command == "diff" else sys.stderr
+        with (
+            closing(project.replay) if project.replay else nullcontext(),
+            private_directory() as private,
+            JobLog(cast("TextIO", terminal or stream), github=args.github) as log,
+            closing(terminal or _plain_progress(args, log)) as progress,
+        ):
+            _log_project(args, project, log)
+            yield CommandContext(
+                args=args,
+                project=project,
+                output=output,
+                log=log,
+                progress=progress,
+                signals=signals,
+                private=private,
+            )
+
+
+@dataclass(kw_only=True, eq=False)
+class CommandContext(Host):
+    """Everything that one command works with. It is also the host of the command's jobs."""
 
     args: Arguments
     project: Project
@@ -52,156 +88,132 @@ class CommandContext:
     progress: Progress
     signals: SignalHandler
     private: Path
-    concealed: Concealed = field(default_factory=Concealed)
     _environments: dict[str, Mapping[str, str]] = field(default_factory=dict, repr=False)
-    _warned: set[str] = field(default_factory=set, repr=False)
-    _warning: Lock = field(default_factory=Lock, repr=False)
-    _caches: dict[object, dict[object, Any]] = field(default_factory=dict, repr=False)
+    _caches_by_environment: dict[object, dict[object, Any]] = field(
+        default_factory=dict, repr=False
+    )
 
     def job(self) -> Job:
-        """Return the job over all stacks of the project."""
+        """Create a job for the project's stacks."""
         project = self.project
         return Job(
+            host=self,
             root=project.root,
             stacks=project.stacks,
-            find_adapter=find_adapter,
+            private=self.private,
             repository=project.repository,
             former_repositories=project.config.former_repositories,
             shows=ShowValues(project.config.dashboard.show_values),
-            open_runner=self._open_runner,
-            open_private=private_directory,
-            private=self.private,
-            conceal=self.concealed.add,
+            seal_key="" if self._is_replay else _read_seal_key(self.args.environ),
             concurrency=self.args.concurrency or cores(),
-            requests=_REQUESTS if project.replay is None else 1,
-            interrupted=lambda: interrupted_by() is not None,
-            set_up=self._set_up,
-            report_bug=self._report_bug,
-            explain=self._explain,
-            holds_secret=self.concealed.holds_secret,
-            mask_secrets=self.concealed.mask_secrets,
-            spare=self.concealed.spare,
-            warn=self._warn,
-            shared=self._shared,
-            environment=self._environment,
-            relay=self._relay,
-            tell=self.progress.waits,
-            # A recording answers for an environment that is not here.
-            seal_key=_seal_key(self.args.environ) if project.replay is None else "",
+            requests=1 if self._is_replay else _MAX_REQUESTS_IN_FLIGHT,
         )
 
-    def _open_runner(
+    def open_runner(
         self, stack: Stack, minutes: float | None, private: Path
     ) -> AbstractContextManager[Runner]:
-        relay = partial(self._relay, stack)
+        relay = partial(self.relay, stack, "stderr")
+        shown = partial(self.relay, stack, "diff")
         if self.project.replay is not None:
-            return self.project.replay.runner(stack, private=private, relay=relay, shown=self._show)
+            return self.project.replay.runner(stack, private=private, relay=relay, shown=shown)
         return ProcessRunner(
-            environment=self._environment(stack), relay=relay, shown=self._show, limit=minutes
+            environment=self.environment(stack), relay=relay, shown=shown, limit=minutes
         )
 
-    def _relay(self, stack: Stack, text: str) -> None:
-        self.log.tool_line(stack.id, without_logins(self.concealed.clean(text)))
+    def open_private_directory(self) -> AbstractContextManager[Path]:
+        return private_directory()
 
-    def _show(self, line: str) -> None:
-        """Show a line of a tool's stdout that is meant for a person."""
-        clean = self.concealed.clean_coloured(line)
-        if self.args.github:
-            self.log.say(clean)
+    def write_output(self, stack: Stack, channel: Channel, text: str) -> None:
+        if channel != "diff":
+            self.log.tool_line(stack.id, text)
+        elif self.args.github:
+            self.log.say(text)
         else:
-            self.output.text(f"{clean}\n")
+            self.output.text(f"{text}\n")
 
-    def _environment(self, stack: Stack) -> Mapping[str, str]:
-        return self._environments[stack.id]
+    def write_warning(self, text: str) -> None:
+        self.log.say(f"sluiceway: {text}")
 
-    def _shared(self, stack: Stack) -> dict[object, Any]:
-        """Return the cache of the stacks that surely reach the same cluster as the same user. A replay has none."""
-        environment = self._environment(stack)
-        own = any(
-            path and not path.startswith("/")
-            for path in environment.get("KUBECONFIG", "").split(":")
-        )
-        if own or self.project.replay is not None:
-            return {}
-        return self._caches.setdefault(frozenset(environment.items()), {})
+    def show_waiting(self, stack: Stack, lines: Sequence[str]) -> None:
+        self.progress.waits(stack, lines)
 
-    def _set_up(self, stack: Stack) -> Failure | None:
-        """Make the environment of the stack's tools. That of a replay is empty: it was recorded elsewhere."""
-        root, added = self.project.root, dict[str, str]()
-        if stack.env_file is not None and self.project.replay is None:
-            found = read_env_file(root / stack.env_file)
-            if isinstance(found, EnvFileProblem):
-                return Failure(_bad_env_file(stack.env_file, found))
-            # A root module's variable may be part of an address. Its adapter knows which of them are sensitive.
-            self.concealed.add(
-                MaybeSecret(value) if name.startswith("TF_VAR_") else value
-                for name, value in found.items()
-                if name not in _SHOWN_ON_ROWS
-            )
-            added = found
-        inherited = self.args.environ if self.project.replay is None else {}
+    def report_exception(self, stack: Stack, error: Exception) -> Reason:
+        if self._is_recording_error(error):
+            self.log.say(str(error))
+            return unanswered()
+        if self.args.verbose:
+            self.log.say(f"{stack.id}: {safe_traceback(error)}")
+        return reason_for(error)
+
+    def is_interrupted(self) -> bool:
+        return interrupted_by() is not None
+
+    def set_up(self, stack: Stack) -> Failure | None:
+        # A recording was made on another machine, so this machine's variables don't apply.
+        if self._is_replay:
+            self._environments[stack.id] = {}
+            return None
+
+        root = self.project.root
+        file_variables: Mapping[str, str] = {}
+        if stack.env_file is not None:
+            env_file = read_env_file(root / stack.env_file)
+            if isinstance(env_file, EnvFileProblem):
+                return Failure(_env_file_reason(stack.env_file, env_file))
+            file_variables = env_file
+            self.masker.add(_values_to_mask(file_variables))
+
         environment = tool_environment(
-            inherited, added, root=root, directory=working_directory(stack, root)
+            self.args.environ, file_variables, root=root, directory=working_directory(stack, root)
         )
         self._environments[stack.id] = environment
-        # kubectl and helm go elsewhere without a word.
-        if missing := missing_kubeconfig(environment):
-            self._warn(
-                f"KUBECONFIG names no file that is there: {self.concealed.clean(visible(missing))}. "
-                "The tools then ask the cluster whose pod they run in, or localhost."
-            )
+        self._warn_of_missing_kubeconfig(environment)
         return None
 
-    def _warn(self, text: str) -> None:
-        with self._warning:
-            if text not in self._warned:
-                self._warned.add(text)
-                self.log.say(f"sluiceway: {text}")
+    def environment(self, stack: Stack) -> Mapping[str, str]:
+        return self._environments[stack.id]
 
-    def _explain(self, error: Exception) -> Reason:
-        return unanswered() if self._is_unanswered(error) else reason_for(error)
+    def shared_cache(self, stack: Stack) -> dict[object, Any]:
+        """Share a cache only among stacks that certainly reach the same cluster as the same user."""
+        environment = self.environment(stack)
+        kubeconfigs = environment.get("KUBECONFIG", "").split(":")
+        has_relative_kubeconfig = any(path and not path.startswith("/") for path in kubeconfigs)
+        if has_relative_kubeconfig or self._is_replay:
+            return {}
+        return self._caches_by_environment.setdefault(frozenset(environment.items()), {})
 
-    def _is_unanswered(self, error: Exception) -> bool:
-        if self.project.replay is None:
+    @property
+    def _is_replay(self) -> bool:
+        return self.project.replay is not None
+
+    def _is_recording_error(self, error: Exception) -> bool:
+        if not self._is_replay:
             return False
-        from sluiceway.recordings import RecordingError  # noqa: PLC0415 - loaded: a replay is open
+        from sluiceway.recordings import RecordingError  # noqa: PLC0415 - only replays load it
 
         return isinstance(error, RecordingError)
 
-    def _report_bug(self, stack: Stack, error: Exception) -> None:
-        if self._is_unanswered(error):
-            self.log.say(str(error))
-        elif self.args.verbose:
-            self.log.say(f"{stack.id}: {safe_traceback(error)}")
+    def _warn_of_missing_kubeconfig(self, environment: Mapping[str, str]) -> None:
+        """Warn because kubectl and helm would silently use another cluster."""
+        missing = missing_kubeconfig(environment)
+        if missing:
+            self.warn(
+                f"KUBECONFIG names no file that is there: {self.masker.clean(visible(missing))}. "
+                "The tools then ask the cluster whose pod they run in, or localhost."
+            )
 
 
-def _seal_key(environ: Mapping[str, str]) -> str:
-    """Return the user's own key for the digests of values in an approval, or nothing.
-
-    Raises :class:`UsageProblem` for one that could be guessed: whoever has it can test a guess of a value.
-    """
-    key = environ.get(SEAL_KEY, "").strip()
-    if key and len(key) < _SHORTEST_KEY:
-        raise UsageProblem(
-            f"{SEAL_KEY} needs {_SHORTEST_KEY} characters, made by chance (`openssl rand -hex 32`), the same wherever "
-            "the stacks are previewed and deployed"
-        )
-    return key
-
-
-def _bad_env_file(name: str, found: EnvFileProblem) -> Reason:
-    if found.is_encrypted:
-        return encrypted_file_reason(name)
-    return Reason(
-        "preparation-failed",
-        f"envFile {name}: {found.problem}",
-        "Each line is NAME=value, a comment, or blank.",
-        names={"file": name},
-    )
+def cores() -> int:
+    """Return how many stacks are previewed concurrently by default: one per usable core, 1 to 8."""
+    if hasattr(os, "sched_getaffinity"):
+        usable_cores = len(os.sched_getaffinity(0))
+    else:
+        usable_cores = os.cpu_count() or 1
+    return max(1, min(usable_cores, _MAX_DEFAULT_CONCURRENCY))
 
 
 def unanswered() -> Reason:
-    """Return the reason of a stack for which a recording holds no answer."""
+    """Return the reason for a stack that ran a command which the recording lacks."""
     return Reason(
         "preparation-failed",
         "The recording has no answer for a command of this stack",
@@ -209,47 +221,17 @@ def unanswered() -> Reason:
     )
 
 
-def cores() -> int:
-    """Return how many stacks are previewed side by side by default: one for each CPU core we may use, 1 to 8."""
-    usable = (
-        len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count() or 1
-    )
-    return max(1, min(usable, _MOST_AT_ONCE))
+def _can_animate_progress(args: Arguments) -> bool:
+    if args.quiet or args.github or args.environ.get("TERM") == "dumb":
+        return False
+    return sys.stderr.isatty()
 
 
-@contextmanager
-def open_context(
-    args: Arguments, output: Output, command: str, names: Sequence[str] = ()
-) -> Iterator[CommandContext]:
-    """Open the project, and give what a command works with; on every way out nothing is left running or on disk.
-
-    ``command`` and ``names`` are for :func:`open_project`. Main thread only: it takes the signals. Raises what
-    :func:`open_project` raises, and ``PrivateDirectoryError`` where there is no safe place for private files.
-    """
-    with handling_signals(github=args.github) as signals:
-        project = open_project(args, command, names)
-        keep_no_core()
-        sweep()
-        plain = (
-            args.quiet
-            or args.github
-            or args.environ.get("TERM") == "dumb"
-            or not sys.stderr.isatty()
-        )
-        live = None if plain else TerminalProgress(sys.stderr)
-        # What a tool wrote must stand in one stream: in a job's log, `diff` itself is a tool's words.
-        stream = sys.stdout if args.github and command == "diff" else sys.stderr
-        with (
-            closing(project.replay) if project.replay else nullcontext(),
-            private_directory() as private,
-            JobLog(cast("TextIO", live or stream), github=args.github) as log,
-            closing(live or (Progress() if args.quiet else LogProgress(log))) as progress,
-        ):
-            _begin(args, project, log)
-            yield CommandContext(args, project, output, log, progress, signals, private)
+def _plain_progress(args: Arguments, log: JobLog) -> Progress:
+    return Progress() if args.quiet else LogProgress(log)
 
 
-def _begin(args: Arguments, project: Project, log: JobLog) -> None:
+def _log_project(args: Arguments, project: Project, log: JobLog) -> None:
     if args.verbose:
         name = project.repository or "a repository without a name"
         log.say(f"sluiceway {__version__}, {name} in {project.root}")
@@ -257,3 +239,39 @@ def _begin(args: Arguments, project: Project, log: JobLog) -> None:
         annotate_problems(log, args, "warning", project.warnings)
     if not project.stacks and (project.config.file is None or not args.quiet):
         log.say(project.why_no_stacks())
+
+
+def _read_seal_key(environ: Mapping[str, str]) -> str:
+    """Return the user's key for the digests of approved values, or an empty string.
+
+    Raises :class:`UsageProblem` for a short key. Anyone who guesses the key can test guesses of the
+    values against a hash.
+    """
+    key = environ.get(SEAL_KEY, "").strip()
+    if key and len(key) < _MIN_SEAL_KEY_LENGTH:
+        raise UsageProblem(
+            f"{SEAL_KEY} needs {_MIN_SEAL_KEY_LENGTH} characters, made by chance "
+            "(`openssl rand -hex 32`), the same wherever the stacks are previewed and deployed"
+        )
+    return key
+
+
+def _values_to_mask(file_variables: Mapping[str, str]) -> Iterator[str]:
+    for name, value in file_variables.items():
+        if name.startswith("TF_VAR_"):
+            # A root module's variable may be part of a resource's address. The adapter adds the
+            # sensitive ones as real secrets.
+            yield MaybeSecret(value)
+        elif name not in _DESTINATION_VARIABLES:
+            yield value
+
+
+def _env_file_reason(name: str, problem: EnvFileProblem) -> Reason:
+    if problem.is_encrypted:
+        return encrypted_file_reason(name)
+    return Reason(
+        "preparation-failed",
+        f"envFile {name}: {problem.problem}",
+        "Each line is NAME=value, a comment, or blank.",
+        names={"file": name},
+    )

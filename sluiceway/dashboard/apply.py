@@ -123,7 +123,7 @@ def _deploy_and_show(step: Step, gate: Gate, issue: Issue) -> int:
         gate.claim()  # if nothing was deployed: only the job that has the record gives it a result
         at = _record_result(step, deploy)
         _show(step, issue, deploy, at or step.now())
-    if deploy.outcome == "deployed" and not step.job.interrupted():
+    if deploy.outcome == "deployed" and not step.job.is_interrupted():
         _retry_dependents(step, record.stack)
     return Exit.DONE if at and deploy.outcome in ("deployed", "in-sync") else Exit.FAILED
 
@@ -205,11 +205,11 @@ def _deploy(step: Step, gate: Gate) -> _Deploy:
     again = is_stuck or (row.upkeep and row.state == "in-sync")
     shown = (
         preview_stack(step.job, stack, drift=approval.drift)
-        if again and not step.job.interrupted()
+        if again and not step.job.is_interrupted()
         else row
     )
     report(step.context, [_for_who_ticked(step, row)], "deploy")
-    if step.job.interrupted() and (is_stuck or shown.reason or shown.drift_reason):
+    if step.job.is_interrupted() and (is_stuck or shown.reason or shown.drift_reason):
         shown = unknown_row(
             stack.id, stack.tool, OUT_OF_TIME if step.time_limit.reached else CANCELLED, TICK_AGAIN
         )

@@ -21,7 +21,7 @@ def auto(step: Step, work: Work) -> int:
     code = Exit.DONE if work == "scan" else _deploy_ticks(step)
     was_behind = step.result.rescan
     if not step.time_limit.reached and (
-        work != "ticks" or (was_behind and not step.job.interrupted())
+        work != "ticks" or (was_behind and not step.job.is_interrupted())
     ):
         with _going_on(step):
             scanned = scan(step, only_due=work == "ticks")
@@ -41,7 +41,7 @@ def auto(step: Step, work: Work) -> int:
 def _deploy_ticks(step: Step) -> int:
     """Settle, resolve and apply, until nothing is left that can be deployed now."""
     code, has_ticks = int(Exit.DONE), True
-    while not step.job.interrupted():  # a run that is cancelled takes up no more ticks
+    while not step.job.is_interrupted():  # a run that is cancelled takes up no more ticks
         with _going_on(step):
             settle(step)
         if has_ticks:

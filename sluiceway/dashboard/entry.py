@@ -166,7 +166,7 @@ class Invocation:
                     tell_stuck(github, run, NO_PROJECT, scan_too=True)
                 raise
             # No tool gets the token; should one learn it some other way, it must not print it.
-            context.concealed.add(
+            context.masker.add(
                 token
                 for name in ("INPUT_TOKEN", "GITHUB_TOKEN")
                 if (token := args.environ.get(name))

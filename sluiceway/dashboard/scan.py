@@ -108,7 +108,7 @@ def preview_and_report(
                 context.log.say(
                     visible(f"{stack.id}: its tool's diff can't be shown: {failure.reason.text}")
                 )
-    if job.interrupted():
+    if job.is_interrupted():
         raise DashboardError("The scan was interrupted: the dashboard stays as it was.")
     return rows
 

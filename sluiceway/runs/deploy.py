@@ -111,18 +111,19 @@ def deploy_stack(  # noqa: PLR0913 - all but two are options
     saved plan is left on every way out. Never raises for what an adapter does. ``approved`` is the hash that
     ``approve`` is going to give, if that is known beforehand.
     """
-    started = job.clock()
+    started = job.host.now()
     options = DeployOptions(approve, repair_drift, minutes, {stack.id: approved})
     try:
         row = _preview_and_deploy(job, stack, options, started)
     except Exception as error:  # noqa: BLE001 - a bug in one adapter is that stack's failure
         row = _failed(job, stack, error, UNKNOWN_END, drift=repair_drift)
-    if job.wait is not None and not isinstance(job.find_adapter(stack.tool), Waits):
+    if job.wait is not None and not isinstance(job.host.find_adapter(stack.tool), Waits):
         note = NO_WAIT_HERE.format(flag="--wait" if job.wait else "--no-wait", tool=stack.tool)
         row = replace(row, notes=(*row.notes, note))
     row = with_context_in_commands(row)
     return replace(
-        without_secrets(row, job.holds_secret, job.mask_secrets), seconds=job.clock() - started
+        without_secrets(row, job.host.masker.holds_secret, job.host.masker.mask_secrets),
+        seconds=job.host.now() - started,
     )
 
 
@@ -135,7 +136,7 @@ def deploy_stacks(
     ``refused`` with a note that names it.
     """
     ordered = in_order(stacks, job.stacks)
-    job.make_ready(ordered)
+    job.ensure_prepared(ordered)
     stuck: dict[str, Row] = {}
     any_deployed = False
     for stack in ordered:
@@ -205,25 +206,25 @@ def tells_of_move(note: str, approved: str) -> bool:
 
 
 def _failed(job: Job, stack: Stack, error: Exception, note: str, *, drift: bool) -> Row:
-    row = failed_row(stack, job.failure_of(stack, error), drift=drift)
+    row = failed_row(stack, job.report_exception(stack, error), drift=drift)
     return replace(row, outcome="failed", notes=(*row.notes, note))
 
 
 def _preview_and_deploy(job: Job, stack: Stack, options: DeployOptions, started: float) -> Row:
     with ExitStack() as held:
         try:
-            private = held.enter_context(job.open_private())
+            private = held.enter_context(job.host.open_private_directory())
             approved = options.hashes.get(stack.id, "")
             previewed = preview_row(
                 job, stack, private, keep=True, drift=options.repair_drift, approved=approved
             )
         except Exception as error:  # noqa: BLE001 - as above; and nothing was deployed yet, which the row must say
             return _failed(job, stack, error, UNSEEN, drift=options.repair_drift)
-        previewed = replace(previewed, row=replace(previewed.row, seconds=job.clock() - started))
+        previewed = replace(previewed, row=replace(previewed.row, seconds=job.host.now() - started))
         if previewed.preview is not None and previewed.preview.plan is not None:
             held.enter_context(previewed.preview.plan)
         if previewed.row.reason is not None or previewed.row.drift_reason is not None:
-            if job.interrupted():
+            if job.is_interrupted():
                 return _refused(previewed.row, INTERRUPTED)
             note = IN_VAIN if previewed.row.reason and previewed.preview else UNSEEN
             return replace(previewed.row, outcome="failed", notes=(*previewed.row.notes, note))
@@ -243,7 +244,7 @@ def _in_sync(
         or previewed.preview.plan is None
     ):
         return replace(row, outcome="in-sync")
-    with job.workplace(stack, options.minutes_of(stack), private) as place:
+    with job.open_workplace(stack, options.minutes_of(stack), private) as place:
         result = adapter.wait(place, previewed.preview.plan)
     row = replace(row, notes=tuple(dict.fromkeys((*row.notes, *result.notes))))
     if isinstance(result, Deployed):
@@ -273,7 +274,7 @@ def _approve_and_apply(
         return replace(
             previewed.row, outcome="moved", notes=(*previewed.row.notes, CONTEXT_SWITCHED)
         )
-    if job.interrupted():
+    if job.is_interrupted():
         return _refused(previewed.row, INTERRUPTED)
     if refusal := decision.confirm(previewed.row):
         return _refused(previewed.row, refusal)
@@ -297,7 +298,7 @@ def _other_hashes(job: Job, stack: Stack, private: Path, previewed: Previewed) -
     yield from under(replace(preview.seals, digests=None))
     if preview.other_seals is None or not changes:
         return
-    with job.workplace(stack, stack.preview_timeout, private) as place:
+    with job.open_workplace(stack, stack.preview_timeout, private) as place:
         other_seals = list(preview.other_seals(place, changes))
     for seals in other_seals:
         yield from under(seals)
@@ -308,7 +309,7 @@ def _random_render(job: Job, stack: Stack, private: Path, previewed: Previewed) 
     adapter = job.adapter(stack)
     if not isinstance(adapter, LooksAgain):
         return None
-    with job.workplace(stack, stack.preview_timeout, private) as place:
+    with job.open_workplace(stack, stack.preview_timeout, private) as place:
         failure = adapter.chance(place, _plan(previewed))
     return failure.reason if failure else None
 
@@ -318,13 +319,13 @@ def _apply(
 ) -> Row:
     row = replace(previewed.row, running=None)  # from here on the outcome tells that
     try:
-        with job.workplace(stack, options.minutes_of(stack), private) as place:
+        with job.open_workplace(stack, options.minutes_of(stack), private) as place:
             # Only drift that this row shows is repaired: the fresh check found it, and the approved hash covers it.
             result = job.adapter(stack).deploy(
                 place, _plan(previewed), repair_drift=bool(row.drift)
             )
     except Exception as error:  # noqa: BLE001 - the row that was approved is shown, whatever broke
-        result = Failure(job.failure_of(stack, error).reason, notes=(UNKNOWN_END,))
+        result = Failure(job.report_exception(stack, error).reason, notes=(UNKNOWN_END,))
     notes = tuple(dict.fromkeys((*row.notes, *result.notes)))
     if isinstance(result, Deployed):
         return replace(row, outcome="deployed", done=result.done, notes=notes)

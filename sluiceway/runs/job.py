@@ -1,12 +1,16 @@
-"""A job: all that previews and deploys are handed of the outside world, and the checks made once before them."""
+"""The state that all previews and deploys of one Sluiceway command share.
+
+A job checks each tool's version once, prepares each stack once, and builds the ``Workplace`` that
+an adapter receives.
+"""
 
 import time
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from contextlib import AbstractContextManager, contextmanager
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import contextmanager
 from dataclasses import dataclass, field, replace
+from functools import partial
 from pathlib import Path
 from threading import Lock
-from typing import Any
 
 from sluiceway.adapters.base import (
     Adapter,
@@ -17,180 +21,129 @@ from sluiceway.adapters.base import (
     Preview,
     Workplace,
 )
-from sluiceway.model.reasons import Reason, internal_error
+from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
 from sluiceway.model.stacks import Destination, Stack
 from sluiceway.processes import Runner
+from sluiceway.runs.host import Host
+
+_MIN_REQUESTS_PER_STACK = 2
 
 
 @dataclass(frozen=True)
 class Job:
-    """One start of Sluiceway, over any number of stacks. Its functions are called from several threads.
+    """One run of Sluiceway over any number of stacks. Its methods are called from several threads.
 
-    Fields without a description are passed on to each :class:`~sluiceway.adapters.base.Workplace`.
+    Fields without a description have the same meaning as in ``Workplace``.
     """
 
+    host: Host
     root: Path
     stacks: tuple[Stack, ...]
-    """All of the project, not only those at hand."""
-    find_adapter: Callable[[str], Adapter | None]
-    repository: str
-    shows: Callable[[str], bool]
-    open_runner: Callable[[Stack, float | None, Path], AbstractContextManager[Runner]]
-    """Gives a runner for a stack, a time limit in minutes (None: none) and a private directory."""
-    open_private: Callable[[], AbstractContextManager[Path]]
+    """All stacks of the project, including those that this job does not work on."""
     private: Path
     """A private directory that lasts as long as the job."""
-    conceal: Callable[[Iterable[str]], None]
-    concurrency: int = 1
-    """How many stacks are previewed side by side."""
-    requests: int = 1
-    """How many requests all stacks together may have under way; 1 while recording and replaying."""
-    scanning: bool = False
-    observe: Callable[[Stack, Preview | Failure], None] = lambda _stack, _preview: None
-    """Sees each preview as the adapter returned it."""
-    clock: Callable[[], float] = time.monotonic
-    interrupted: Callable[[], bool] = lambda: False
-    set_up: Callable[[Stack], Failure | None] = lambda _stack: None
-    """Called for each stack before its first command; returns why it can't go on."""
-    report_bug: Callable[[Stack, Exception], None] = lambda _stack, _error: None
-    """Told of an exception that an adapter let through, for which ``explain`` gives the reason."""
-    explain: Callable[[Exception], Reason] = internal_error
-    holds_secret: Callable[[str], bool] = lambda _text: False
-    """Tells whether a text holds a secret that ``conceal`` was given."""
-    mask_secrets: Callable[[str], str] = str
-    """Returns a text with ``***`` in the place of those secrets."""
-    seal_key: str = field(default="", repr=False)
-    shared: Callable[[Stack], dict[object, Any]] = lambda _stack: {}
-    spare: Callable[[Iterable[str]], None] = lambda _names: None
-    warn: Callable[[str], None] = lambda _text: None
-    environment: Callable[[Stack], Mapping[str, str]] = lambda _stack: {}
-    relay: Callable[[Stack, str], None] = lambda _stack, _text: None
+    repository: str = ""
     former_repositories: tuple[str, ...] = ()
+    shows: Callable[[str], bool] = lambda _path: False
+    seal_key: str = field(default="", repr=False)
     wait: bool | None = None
-    tell: Callable[[Stack, Sequence[str]], None] = lambda _stack, _lines: None
+    scanning: bool = False
+    concurrency: int = 1
+    """How many stacks are previewed concurrently."""
+    requests: int = 1
+    """How many requests all stacks together may have in flight; 1 when recording or replaying."""
+    observe: Callable[[Stack, Preview | Failure], None] = lambda _stack, _preview: None
+    """Receives each preview before it becomes a row."""
 
-    _lock: Lock = field(default_factory=Lock, repr=False)
-    _unfit_tools: dict[str, Reason | None] = field(default_factory=dict, repr=False)
-    _set_up: dict[str, Failure | None] = field(default_factory=dict, repr=False)
-    _failures: dict[str, Failure | None] = field(default_factory=dict, repr=False)
-    _built: dict[str, Path] = field(default_factory=dict, repr=False)
-    _objects: dict[str, Sequence[str] | None] = field(default_factory=dict, repr=False)
+    # These are fields so that the copies made by replace() share them.
+    _preparation_lock: Lock = field(default_factory=Lock, repr=False)
+    _version_problems: dict[str, Reason | None] = field(default_factory=dict, repr=False)
+    _set_up_failures: dict[str, Failure | None] = field(default_factory=dict, repr=False)
+    _preparation_failures: dict[str, Failure | None] = field(default_factory=dict, repr=False)
+    _built_paths: dict[str, Path] = field(default_factory=dict, repr=False)
+    _listed_objects: dict[str, Sequence[str] | None] = field(default_factory=dict, repr=False)
+
+    def for_scan(self, workers: int) -> "Job":
+        """Return a copy for previews only, in which ``workers`` stacks share the requests."""
+        share = max(_MIN_REQUESTS_PER_STACK, self.requests // workers)
+        return replace(self, requests=min(self.requests, share), scanning=True)
+
+    def is_interrupted(self) -> bool:
+        return self.host.is_interrupted()
 
     def adapter(self, stack: Stack) -> Adapter:
-        """Return the adapter of ``stack``, which :meth:`make_ready` has found."""
-        adapter = self.find_adapter(stack.tool)
+        """Return the stack's adapter. :meth:`find_blocker` has checked that it is installed."""
+        adapter = self.host.find_adapter(stack.tool)
         if adapter is None:
             raise LookupError(stack.tool)
         return adapter
 
     def destination(self, stack: Stack) -> Destination | None:
-        """Return where ``stack`` goes, if its adapter can tell and its environment could be set up."""
-        adapter: object = self.find_adapter(stack.tool)
-        environment = self._environment_of(stack)
+        """Return the context or workspace that the stack deploys to, if it can be determined."""
+        adapter: object = self.host.find_adapter(stack.tool)
+        environment = self._find_environment(stack)
         if environment is None or not isinstance(adapter, NamesDestination):
             return None
+
         destination = adapter.destination(stack, self.root, environment)
-        # it may name a kubeconfig of its own
+        # An env file may select its own kubeconfig, so advice has to name the context.
         if destination and destination.kind == "context" and stack.env_file:
             return replace(destination, is_explicit=True)
         return destination
 
-    def for_a_scan(self, at_once: int) -> "Job":
-        """Return this job for previews alone, so many side by side: each has its share of the requests, at least 2."""
-        return replace(
-            self, requests=min(self.requests, max(2, self.requests // at_once)), scanning=True
-        )
-
-    def failure_of(self, stack: Stack, error: Exception) -> Failure:
-        """Report what an adapter let through while it worked on ``stack``, and return it as a failure."""
-        self.report_bug(stack, error)
-        return Failure(self.explain(error))
+    def report_exception(self, stack: Stack, error: Exception) -> Failure:
+        """Report an exception that escaped from the stack's adapter, and return it as a failure."""
+        return Failure(self.host.report_exception(stack, error))
 
     @contextmanager
-    def workplace(self, stack: Stack, minutes: float | None, private: Path) -> Iterator[Workplace]:
-        """Give what an adapter is handed to work on ``stack``; all its commands share the limit of ``minutes``."""
-        with self.open_runner(stack, minutes, private) as runner:
+    def open_workplace(
+        self, stack: Stack, minutes: float | None, private: Path
+    ) -> Iterator[Workplace]:
+        """Open a workplace whose commands share a time limit of ``minutes``."""
+        host = self.host
+        with host.open_runner(stack, minutes, private) as runner:
             yield Workplace(
                 stack=stack,
                 root=self.root,
                 runner=runner,
                 private=private,
+                minutes=minutes,
+                neighbours=tuple(other for other in self.stacks if other.id != stack.id),
+                built=self._built_paths.get(stack.id),
                 repository=self.repository,
                 former_repositories=self.former_repositories,
                 shows=self.shows,
-                neighbours=tuple(other for other in self.stacks if other.id != stack.id),
-                conceal=self.conceal,
                 seal_key=self.seal_key,
-                shared=self.shared(stack),
-                spare=self.spare,
-                warn=self.warn,
-                environment=self.environment(stack),
-                environment_of=self._environment_of,
-                relay=lambda text: self.relay(stack, text),
-                next_second=lambda: time.sleep(1 - time.time() % 1),
-                built=self._built.get(stack.id),
-                requests=self.requests,
-                scanning=self.scanning,
-                minutes=minutes,
                 wait=self.wait,
-                tell=lambda lines: self.tell(stack, lines),
-                holds_secret=self.holds_secret,
-                objects_of=self._objects_of,
+                scanning=self.scanning,
+                requests=self.requests,
+                conceal=host.masker.add,
+                spare=host.masker.spare,
+                holds_secret=host.masker.holds_secret,
+                relay=partial(host.relay, stack, "message"),
+                warn=host.warn,
+                tell=partial(host.show_waiting, stack),
+                shared=host.shared_cache(stack),
+                environment=host.environment(stack),
+                environment_of=self._find_environment,
+                objects_of=self._list_objects_cached,
+                next_second=_sleep_until_next_second,
             )
 
-    def _environment_of(self, stack: Stack) -> Mapping[str, str] | None:
-        """Return the environment of any stack, also of one that this job does not work on; None where it has none."""
-        return self.environment(stack) if self._set_up_once(stack) is None else None
-
-    def _objects_of(self, stack: Stack) -> Sequence[str] | None:
-        """Return the addresses in the code of any stack, or None. A scan asks each stack once."""
-        cache = self._objects if self.scanning else {}
-        if stack.id not in cache:
-            cache[stack.id] = self._list_objects(stack)
-        return cache[stack.id]
-
-    def _list_objects(self, stack: Stack) -> Sequence[str] | None:
-        adapter = self.find_adapter(stack.tool)
-        if not isinstance(adapter, ListsObjects):
-            return ()
-        if self.obstacle(stack) is not None:
-            return None
+    @contextmanager
+    def open_scratch_workplace(self, stack: Stack) -> Iterator[Workplace]:
+        """Open a workplace with a private directory of its own and the preview's time limit."""
         with (
-            self.open_private() as private,
-            self.workplace(stack, stack.preview_timeout, private) as place,
+            self.host.open_private_directory() as private,
+            self.open_workplace(stack, stack.preview_timeout, private) as workplace,
         ):
-            addresses = adapter.list_objects(place)
-        return None if isinstance(addresses, Failure) else addresses
+            yield workplace
 
-    def _set_up_once(self, stack: Stack) -> Failure | None:
-        if stack.id not in self._set_up:
-            self._set_up[stack.id] = self.set_up(stack)
-        return self._set_up[stack.id]
-
-    def make_ready(self, stacks: Sequence[Stack]) -> None:
-        """Check the version of each tool once, and prepare the stacks that weren't yet, those of one tool together.
-
-        An unfit tool fails exactly its own stacks. No preview starts meanwhile, so none meets a half-built chart.
-        """
-        with self._lock:
-            new = [stack for stack in stacks if stack.id not in self._failures]
-            self._failures.update({stack.id: self._set_up_once(stack) for stack in new})
-            free = [stack for stack in new if self._failures[stack.id] is None]
-            for tool in dict.fromkeys(stack.tool for stack in free):
-                own = [stack for stack in free if stack.tool == tool]
-                try:
-                    found = self._check_and_prepare(tool, own)
-                except Exception as error:  # noqa: BLE001 - a bug in one adapter never stops the stacks of another
-                    found = self.failure_of(own[0], error)
-                self._failures.update(
-                    {it.id: found if isinstance(found, Failure) else found.get(it.id) for it in own}
-                )
-
-    def obstacle(self, stack: Stack) -> Failure | None:
-        """Make ``stack`` ready, and return why its tool can't be asked now, or None."""
-        self.make_ready((stack,))
-        if self.interrupted():
+    def find_blocker(self, stack: Stack) -> Failure | None:
+        """Prepare the stack if necessary, and return why its tool can't run now, or None."""
+        self.ensure_prepared((stack,))
+        if self.is_interrupted():
             return Failure(
                 Reason(
                     "preparation-failed",
@@ -198,47 +151,111 @@ class Job:
                     "Run it again.",
                 )
             )
-        return self._failures[stack.id]
+        return self._preparation_failures[stack.id]
 
-    def prepare(self, stacks: Sequence[Stack], runner: Runner) -> dict[str, Failure]:
-        """Prepare ``stacks`` of one tool and keep what was built for them; return why some can't go on."""
+    def ensure_prepared(self, stacks: Sequence[Stack]) -> None:
+        """Prepare the stacks that are not prepared yet, grouped by tool.
+
+        A missing or outdated tool fails only its own stacks. No preview can start while the lock is
+        held, so none sees a half-built chart.
+        """
+        with self._preparation_lock:
+            unprepared = [stack for stack in stacks if stack.id not in self._preparation_failures]
+            set_up_failures = {stack.id: self._set_up_once(stack) for stack in unprepared}
+            self._preparation_failures.update(set_up_failures)
+
+            stacks_by_tool: dict[str, list[Stack]] = {}
+            for stack in unprepared:
+                if set_up_failures[stack.id] is None:
+                    stacks_by_tool.setdefault(stack.tool, []).append(stack)
+
+            for tool, tool_stacks in stacks_by_tool.items():
+                try:
+                    failures = self._check_version_and_prepare(tool, tool_stacks)
+                except Exception as error:  # noqa: BLE001 - other tools' stacks must still run
+                    failures = _fail_all(tool_stacks, self.report_exception(tool_stacks[0], error))
+                for stack in tool_stacks:
+                    self._preparation_failures[stack.id] = failures.get(stack.id)
+
+    def prepare_and_build(self, stacks: Sequence[Stack], runner: Runner) -> dict[str, Failure]:
+        """Prepare stacks of one tool, keep what was built, and return the failures by stack id."""
         adapter = self.adapter(stacks[0])
-        failures = adapter.prepare(stacks, self.root, runner)
-        made = (
-            adapter.build(stacks, self.root, runner, self.private)
-            if isinstance(adapter, Builds)
-            else {}
-        )
-        self._built.update(
-            {stack: path for stack, path in made.items() if not isinstance(path, Failure)}
-        )
-        return {
-            stack: failure for stack, failure in made.items() if isinstance(failure, Failure)
-        } | failures
+        failures = dict(adapter.prepare(stacks, self.root, runner))
+        if not isinstance(adapter, Builds):
+            return failures
 
-    def _check_and_prepare(self, tool: str, stacks: list[Stack]) -> Failure | dict[str, Failure]:
-        """Return why none of the stacks of ``tool`` can go on, or by id why some can't."""
-        adapter = self.find_adapter(tool)
+        for stack_id, result in adapter.build(stacks, self.root, runner, self.private).items():
+            if isinstance(result, Failure):
+                failures.setdefault(stack_id, result)
+            else:
+                self._built_paths[stack_id] = result
+        return failures
+
+    def _check_version_and_prepare(self, tool: str, stacks: list[Stack]) -> dict[str, Failure]:
+        adapter = self.host.find_adapter(tool)
         if adapter is None:
-            return Failure(_no_adapter(tool))
+            return _fail_all(stacks, Failure(_missing_adapter_reason(tool)))
+
         minutes = max(stack.preview_timeout for stack in stacks)
         with (
-            self.open_private() as private,
-            self.open_runner(stacks[0], minutes, private) as runner,
+            self.host.open_private_directory() as private,
+            self.host.open_runner(stacks[0], minutes, private) as runner,
         ):
             checks_later = (
                 isinstance(adapter, ChecksVersionInPreview) and adapter.checks_version_in_preview
             )
-            if tool not in self._unfit_tools and not checks_later:
-                self._unfit_tools[tool] = adapter.check_version(runner, self.root)
-            reason = self._unfit_tools.get(tool)
-            return self.prepare(stacks, runner) if reason is None else Failure(reason)
+            if tool not in self._version_problems and not checks_later:
+                self._version_problems[tool] = adapter.check_version(runner, self.root)
+
+            version_problem = self._version_problems.get(tool)
+            if version_problem is not None:
+                return _fail_all(stacks, Failure(version_problem))
+            return self.prepare_and_build(stacks, runner)
+
+    def _set_up_once(self, stack: Stack) -> Failure | None:
+        if stack.id not in self._set_up_failures:
+            self._set_up_failures[stack.id] = self.host.set_up(stack)
+        return self._set_up_failures[stack.id]
+
+    def _find_environment(self, stack: Stack) -> Mapping[str, str] | None:
+        """Return the environment of any stack of the project, or None if it can't be set up."""
+        if self._set_up_once(stack) is not None:
+            return None
+        return self.host.environment(stack)
+
+    def _list_objects_cached(self, stack: Stack) -> Sequence[str] | None:
+        # Only a scan may cache, because nothing is deployed between its previews.
+        if not self.scanning:
+            return self._list_objects(stack)
+        if stack.id not in self._listed_objects:
+            self._listed_objects[stack.id] = self._list_objects(stack)
+        return self._listed_objects[stack.id]
+
+    def _list_objects(self, stack: Stack) -> Sequence[str] | None:
+        """Return the addresses of the objects in a stack's code, or None if listing them fails."""
+        adapter = self.host.find_adapter(stack.tool)
+        if not isinstance(adapter, ListsObjects):
+            return ()
+        if self.find_blocker(stack) is not None:
+            return None
+
+        with self.open_scratch_workplace(stack) as workplace:
+            addresses = adapter.list_objects(workplace)
+        return None if isinstance(addresses, Failure) else addresses
 
 
-def _no_adapter(tool: str) -> Reason:
+def _fail_all(stacks: Sequence[Stack], failure: Failure) -> dict[str, Failure]:
+    return {stack.id: failure for stack in stacks}
+
+
+def _missing_adapter_reason(tool: str) -> Reason:
     return Reason(
         "tool-missing",
         f"No adapter for {tool} is installed",
         "Install the package that brings it, or correct the stack's tool.",
         names={"tool": tool},
     )
+
+
+def _sleep_until_next_second() -> None:
+    time.sleep(1 - time.time() % 1)

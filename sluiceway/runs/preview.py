@@ -51,13 +51,13 @@ def preview_stack(job: Job, stack: Stack, *, drift: bool = False) -> Row:
 
     Never raises for what an adapter does: an exception becomes the reason ``internal-error``, its type only.
     """
-    started = job.clock()
+    started = job.host.now()
     try:
-        with job.open_private() as private:
+        with job.host.open_private_directory() as private:
             row = preview_row(job, stack, private, drift=drift).row
     except Exception as error:  # noqa: BLE001 - one stack's bug is one failed row, whatever it is
-        row = failed_row(stack, job.failure_of(stack, error), drift=drift)
-    return replace(with_context_in_commands(_excused(stack, row)), seconds=job.clock() - started)
+        row = failed_row(stack, job.report_exception(stack, error), drift=drift)
+    return replace(with_context_in_commands(_excused(stack, row)), seconds=job.host.now() - started)
 
 
 def _excused(stack: Stack, row: Row) -> Row:
@@ -95,7 +95,7 @@ def preview_stacks(
         {stack.id: stack for stack in stacks}.values(), key=lambda stack: stack.id
     )
     workers = max(1, min(job.concurrency, len(ordered)))
-    job = job.for_a_scan(workers)
+    job = job.for_scan(workers)
 
     def row(stack: Stack) -> Row:
         progress.begin(stack)
@@ -103,7 +103,7 @@ def preview_stacks(
         progress.end(stack, result)
         return result
 
-    job.make_ready(ordered)
+    job.ensure_prepared(ordered)
     if workers == 1:
         yield from map(row, ordered)
         return
@@ -131,10 +131,10 @@ def preview_row(  # noqa: PLR0913 - all but three are options
 
     All commands of the preview share ``previewTimeout``; the drift check has its own, as long.
     """
-    if (failure := job.obstacle(stack)) is not None:
+    if (failure := job.find_blocker(stack)) is not None:
         return Previewed(failed_row(stack, failure, drift=drift))
     destination = job.destination(stack)
-    with job.workplace(stack, stack.preview_timeout, private) as place:
+    with job.open_workplace(stack, stack.preview_timeout, private) as place:
         preview = job.adapter(stack).preview(
             replace(place, checks_drift=drift, approved=approved), keep=keep
         )
@@ -157,7 +157,11 @@ def preview_row(  # noqa: PLR0913 - all but three are options
     elif preview.hindrance is not None:
         row = replace(row, hash=None, reason=preview.hindrance)
     hashed = Diff(stack.id, row.changes, row.drift or ())
-    row = without_secrets(replace(row, destination=destination), job.holds_secret, job.mask_secrets)
+    row = without_secrets(
+        replace(row, destination=destination),
+        job.host.masker.holds_secret,
+        job.host.masker.mask_secrets,
+    )
     if (
         row.hash
         and preview.seals
@@ -175,16 +179,16 @@ def diff_stack(job: Job, stack: Stack) -> ToolDiff | Failure:
 
     Never raises for what an adapter does: an exception becomes a failure.
     """
-    if (failure := job.obstacle(stack)) is not None:
+    if (failure := job.find_blocker(stack)) is not None:
         return failure
     try:
         with (
-            job.open_private() as private,
-            job.workplace(stack, stack.preview_timeout, private) as place,
+            job.host.open_private_directory() as private,
+            job.open_workplace(stack, stack.preview_timeout, private) as place,
         ):
             return job.adapter(stack).tool_diff(place)
     except Exception as error:  # noqa: BLE001 - a bug in an adapter is this stack's failure
-        return job.failure_of(stack, error)
+        return job.report_exception(stack, error)
 
 
 def failed_row(stack: Stack, failure: Failure, *, drift: bool = False) -> Row:
@@ -294,12 +298,12 @@ def _drift(job: Job, stack: Stack, preview: Preview) -> DriftFound | CannotCheck
     # A directory of its own: the plan that the preview keeps must stay as it is.
     try:
         with (
-            job.open_private() as private,
-            job.workplace(stack, stack.preview_timeout, private) as place,
+            job.host.open_private_directory() as private,
+            job.open_workplace(stack, stack.preview_timeout, private) as place,
         ):
             found = job.adapter(stack).drift(place, preview)
     except Exception as error:  # noqa: BLE001 - the preview is whole, so its row is shown
-        return job.failure_of(stack, error)
+        return job.report_exception(stack, error)
     if isinstance(found, DriftFound) and (address := repeated_address(found.drift)) is not None:
         return Failure(unreadable(address, "one drifted object at each address"))
     if (

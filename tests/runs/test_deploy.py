@@ -5,6 +5,7 @@ from typing import Any
 import pytest
 
 from sluiceway.adapters.base import Preview, Workplace
+from sluiceway.job_log.masking import Concealed
 from sluiceway.model.changes import Diff, ShownValue
 from sluiceway.model.hashing import diff_hash
 from sluiceway.model.results import CannotCheck, Deployed, DriftFound, Failure
@@ -325,12 +326,15 @@ def test_a_value_that_changed_since_the_approval_deploys_nothing(world: World) -
     assert deploy(world, sealed("two"), approved(given)).outcome == "deployed"
 
 
-def with_password(world: World, password: str, seals: Seals, approve: Callable[[Row], Decision], **more: Any) -> Row:
-    """Deploy a row that shows a value with a password, which the job knows unless ``mask_secrets`` is given."""
+def with_password(
+    world: World, password: str, seals: Seals, approve: Callable[[Row], Decision], *, is_known: bool = True
+) -> Row:
+    """Deploy a row that shows a value with a password, which the job masks if it ``is_known``."""
     change = replace(UPDATE, values=(ShownValue("data.url", "a", f"db://{password}"),))
     preview = Preview(Diff("web", (change,)), seals=seals, other_seals=lambda *_: [Seals({UPDATE.address: "older"})])
-    job = world.job(FakeAdapter(previews={"web": preview}), [WEB])
-    job = replace(job, **{"mask_secrets": lambda text: text.replace(password, "***"), **more})
+    masker = Concealed()
+    masker.add([password] if is_known else [])
+    job = world.job(FakeAdapter(previews={"web": preview}), [WEB], masker=masker)
     return deploy_stack(job, WEB, approve=approve)
 
 
@@ -339,11 +343,13 @@ def test_an_approval_under_another_key_holds_if_a_shown_value_is_masked(world: W
     row, now = with_password(world, "hunter2", earlier, as_shown), Seals({UPDATE.address: "two"})
     assert row.changes[0].values[0].new == "db://***"
     assert with_password(world, "hunter2", now, approved(row.hash or "")).outcome == "deployed"
-    assert with_password(world, "hunter2", now, approved(row.hash or ""), mask_secrets=str).outcome == "deployed"
+    assert with_password(world, "hunter2", now, approved(row.hash or ""), is_known=False).outcome == "deployed"
 
 
 def test_a_hash_without_a_key_confirms_no_guess_of_a_masked_value(world: World) -> None:
-    first, second = (with_password(world, password, Seals(None, "no key"), as_shown) for password in ("one", "two"))
+    first, second = (
+        with_password(world, password, Seals(None, "no key"), as_shown) for password in ("first", "second")
+    )
     assert first.hash == second.hash
 
 

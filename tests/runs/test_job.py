@@ -88,7 +88,7 @@ def test_a_hindered_stack_never_reaches_its_tool(world: World) -> None:
 def test_an_exception_is_explained_by_the_job(world: World) -> None:
     reason = Reason("preparation-failed", "The disk is full")
     adapter = FakeAdapter(previews={"a": OSError(CANARY)})
-    job = world.job(adapter, stacks("a"), explain=lambda _error: reason)
+    job = world.job(adapter, stacks("a"), report_exception=lambda _stack, _error: reason)
     assert preview_stack(job, job.stacks[0]).reason == reason
 
 

@@ -17,7 +17,7 @@ WEB = stack("web")
 
 def test_pending_row(world: World) -> None:
     adapter = FakeAdapter(previews={"web": Preview(Diff("web", (CREATE, DELETE)), notes=("a note",))})
-    row = preview_stack(world.job(adapter, [WEB], clock=ticking(10, 12.5)), WEB)
+    row = preview_stack(world.job(adapter, [WEB], now=ticking(10, 12.5)), WEB)
     assert row == Row(
         "web",
         "fake",

@@ -197,6 +197,6 @@ class _Sides:
             job = replace(self._context, project=project, private=private).job()
             job = replace(job, shows=self._shows, seal_key=self._key, observe=observe)
             rows = list(preview_stacks(job, stacks, progress=self._context.progress))
-        if job.interrupted():
+        if job.is_interrupted():
             raise DashboardError("The preview was interrupted: there is no result.")
         return {row.stack: Seen(row, seals.get(row.stack, NO_SEALS)) for row in rows}

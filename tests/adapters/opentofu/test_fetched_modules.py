@@ -22,10 +22,10 @@ def test_workspaces_share_fetched_modules_unless_the_code_computes_a_source(tofu
     (tofu.world.root / "net/main.tf").write_text(f'module "net" {{\n{call}\n}}')
     stacks = [NET, replace(NET, id="net:dev", options={**NET.options, "workspace": "dev"})]
     job, directories = tofu.job(*stacks), set()
-    job.make_ready(stacks)
+    job.ensure_prepared(stacks)
 
     for stack in stacks:
-        with job.open_private() as private, job.workplace(stack, 1, private) as place:
+        with job.host.open_private_directory() as private, job.open_workplace(stack, 1, private) as place:
             directories.add(Commands(place).fetched_modules.as_posix())
 
     assert (directories == {".terraform/modules"}) if is_shared else len(directories) == 2

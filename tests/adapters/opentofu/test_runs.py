@@ -16,7 +16,7 @@ from sluiceway.processes import Command, Outcome
 from sluiceway.processes.environment import command_environment
 from sluiceway.runs.deploy import Approved, deploy_stack
 from sluiceway.runs.preview import preview_stack, preview_stacks
-from tests.fakes import CONFLICT, World
+from tests.fakes import CONFLICT, World, override
 
 PRINTED = {path.stem: path.read_text(encoding="utf-8") for path in Path(__file__).with_name("update").iterdir()}
 NET = Stack("net", "net", "opentofu", {"workspace": "prod", "varFiles": ["prod.tfvars"]})
@@ -51,7 +51,7 @@ class Tofu:
 
     def job(self, *stacks):
         job = self.world.job(opentofu, stacks or [NET], environment=lambda _stack: self.environment)
-        return replace(job, open_runner=lambda *_given: nullcontext(self))
+        return override(job, open_runner=lambda *_given: nullcontext(self))
 
     def preview(self):
         return preview_stack(self.job(), NET)
@@ -205,7 +205,7 @@ def test_a_stack_that_is_previewed_alone_knows_its_neighbours(tofu, env_file, is
 
     own = replace(NET, options={})
     job = tofu.job(own, replace(own, id="other", env_file=env_file))
-    row = preview_stack(replace(job, set_up=set_up, environment=lambda stack: environments[stack.id]), own)
+    row = preview_stack(override(job, set_up=set_up, environment=lambda stack: environments[stack.id]), own)
     assert (row.state, row.reason and row.reason.detail) == (
         ("preview-failed", "state-shared") if is_shared else ("pending", None)
     )
@@ -297,6 +297,6 @@ def test_stacks_run_each_command_concurrently(tofu):
             return super().wait()
 
     stacks = [NET, replace(NET, id="b", options={**NET.options, "workspace": "b"})]
-    job = replace(tofu.job(*stacks), concurrency=2, open_runner=lambda *_given: nullcontext(Meeting(tofu.world)))
+    job = override(tofu.job(*stacks), concurrency=2, open_runner=lambda *_given: nullcontext(Meeting(tofu.world)))
 
     assert [row.state for row in preview_stacks(job, stacks)] == ["pending"] * 2

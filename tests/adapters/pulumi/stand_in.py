@@ -16,7 +16,7 @@ from sluiceway.processes import Command, Outcome
 from sluiceway.processes.protocol import APPENDED
 from sluiceway.runs.deploy import Approved, deploy_stack
 from sluiceway.runs.preview import diff_stack, preview_stack
-from tests.fakes import World
+from tests.fakes import World, override
 
 MARKED = {SIGNATURE: SECRET, "ciphertext": "[secret]"}
 ROOT = "urn:pulumi:dev::app::pulumi:pulumi:Stack::app-dev"
@@ -151,14 +151,14 @@ class Pulumi:
     def run(self, command):
         return self.start(command).wait()
 
-    def relay(self, _stack, text):
+    def relay(self, _stack, _channel, text):
         concealed = Concealed()
         concealed.add(self.world.concealed)
         self.log.append(concealed.clean(text))
 
     def job(self, **more):
         job = self.world.job(adapter, [self.stack], relay=self.relay)
-        return replace(job, open_runner=lambda *_given: nullcontext(self), **more)
+        return override(job, open_runner=lambda *_given: nullcontext(self), **more)
 
     def row(self, *events, drift=False, **more):
         self.answers |= {"preview": printed(*events)} if events else {}

@@ -55,7 +55,7 @@ def test_the_version_is_asked_once_in_a_job(pulumi):
     shared = {}
     pulumi.answers["version"] = ["v3.229.0\n"]
 
-    assert [pulumi.row(DB, shared=lambda _stack: shared).state for _ in range(2)] == ["pending"] * 2
+    assert [pulumi.row(DB, shared_cache=lambda _stack: shared).state for _ in range(2)] == ["pending"] * 2
 
 
 @pytest.mark.parametrize(

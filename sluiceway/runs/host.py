@@ -1,0 +1,100 @@
+"""The services that previews and deploys need from the program that runs them.
+
+The code in ``runs`` and ``adapters`` starts no process and writes no log by itself. It asks its
+host. The command line is one host, and the recorder is another. Masking is implemented here, so a
+scenario's snapshot shows exactly what a real job would print.
+"""
+
+import time
+from abc import ABC, abstractmethod
+from collections.abc import Mapping, Sequence
+from contextlib import AbstractContextManager
+from dataclasses import dataclass, field
+from pathlib import Path
+from threading import Lock
+from typing import Any, Literal
+
+from sluiceway.adapters import registry
+from sluiceway.adapters.base import Adapter
+from sluiceway.job_log.masking import Concealed, without_logins
+from sluiceway.model.reasons import Reason, internal_error
+from sluiceway.model.results import Failure
+from sluiceway.model.stacks import Stack
+from sluiceway.processes import Runner
+
+# The default implementations ignore arguments that subclasses need.
+# ruff: noqa: ARG002
+
+Channel = Literal["stderr", "message", "diff"]
+"""The source of a line: a tool's stderr, an adapter's own message, or a tool's diff on stdout."""
+
+
+@dataclass(kw_only=True, eq=False)
+class Host(ABC):
+    """Starts tools and shows their output for a job. Its methods are called from several threads."""
+
+    masker: Concealed = field(default_factory=Concealed, repr=False)
+    _shown_warnings: set[str] = field(default_factory=set, repr=False)
+    _warnings_lock: Lock = field(default_factory=Lock, repr=False)
+
+    @abstractmethod
+    def open_runner(
+        self, stack: Stack, minutes: float | None, private: Path
+    ) -> AbstractContextManager[Runner]:
+        """Open a runner whose commands share a time limit of ``minutes``, or have none."""
+
+    @abstractmethod
+    def open_private_directory(self) -> AbstractContextManager[Path]:
+        """Create a temporary directory for files that may contain secrets."""
+
+    @abstractmethod
+    def write_output(self, stack: Stack, channel: Channel, text: str) -> None:
+        """Write text that :meth:`relay` has masked."""
+
+    @abstractmethod
+    def write_warning(self, text: str) -> None:
+        """Write a warning that :meth:`warn` has not seen before."""
+
+    def relay(self, stack: Stack, channel: Channel, text: str) -> None:
+        """Mask the secrets in a tool's output, and write it."""
+        if channel == "diff":
+            masked = self.masker.clean_coloured(text)
+        else:
+            masked = without_logins(self.masker.clean(text))
+        self.write_output(stack, channel, masked)
+
+    def warn(self, text: str) -> None:
+        """Write a warning, unless the same one was already written."""
+        with self._warnings_lock:
+            if text not in self._shown_warnings:
+                self._shown_warnings.add(text)
+                self.write_warning(text)
+
+    def show_waiting(self, stack: Stack, lines: Sequence[str]) -> None:  # noqa: B027 - optional
+        """Show what the stack's deploy is waiting for."""
+
+    def report_exception(self, stack: Stack, error: Exception) -> Reason:
+        """Report an exception that escaped from an adapter, and return the reason for the row."""
+        return internal_error(error)
+
+    def find_adapter(self, tool: str) -> Adapter | None:
+        return registry.find_adapter(tool)
+
+    def set_up(self, stack: Stack) -> Failure | None:
+        """Prepare the stack's environment. A job calls this once, before the first command."""
+        return None
+
+    def environment(self, stack: Stack) -> Mapping[str, str]:
+        """Return the environment variables of the stack's tools, after :meth:`set_up`."""
+        return {}
+
+    def shared_cache(self, stack: Stack) -> dict[object, Any]:
+        """Return the cache that the stack shares with others that have the same environment."""
+        return {}
+
+    def is_interrupted(self) -> bool:
+        return False
+
+    def now(self) -> float:
+        """Return the seconds on a monotonic clock."""
+        return time.monotonic()
