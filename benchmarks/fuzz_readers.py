@@ -42,9 +42,9 @@ from sluiceway.config import git_ignore, reading
 from sluiceway.model.reasons import Reason
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import Outcome, env_files
-from sluiceway.recordings import Asked, RecordedCommand, RecordedStep, Recording, RecordingError, load_recording
+from sluiceway.recordings import Invocation, RecordedCommand, RecordedStep, Recording, RecordingError, load_recording
 from sluiceway.recordings.format import as_text
-from sluiceway.recordings.reading import parse
+from sluiceway.recordings.reading import parse_recording
 
 ROOT = Path(__file__).resolve().parents[1]
 LONGEST_SEED = 4096
@@ -82,7 +82,7 @@ def _printed(tool: str, *verbs: str) -> Callable[[], set[bytes]]:
             for recording in _recordings(tool)
             for step in recording.steps
             for command in step.commands
-            if not verbs or command.asked.argv[1] in verbs
+            if not verbs or command.invocation.argv[1] in verbs
         }
         - {b""}
     )
@@ -271,9 +271,11 @@ def _recording(data: bytes) -> Iterator[str]:
     """Write any bytes into a recording and read them back, then read the bytes themselves as a recording."""
     file = room() / "fuzzed.yaml"
     text = as_text(data)
-    step = RecordedStep(text, "preview", (RecordedCommand(Asked((text,), text, {"A": text}), 1, data),), {"a": data})
+    step = RecordedStep(
+        text, "preview", (RecordedCommand(Invocation((text,), text, {"A": text}), 1, data),), {"a": data}
+    )
     written = Recording(file, text, text, text, text, {}, (step,))
-    assert parse(dump(written).encode(), file) == written, "a recording is read otherwise than it was written"  # noqa: S101
+    assert parse_recording(dump(written).encode(), file) == written, "a recording is read otherwise than it was written"  # noqa: S101
     file.write_bytes(data)
     try:
         load_recording(file)

@@ -337,7 +337,7 @@ runpy.run_module('sluiceway', run_name='__main__', alter_sys=True)
 """
 
 _SHARED = (
-    "sluiceway.job_log.masking:Concealed.add",
+    "sluiceway.job_log.masking:Masker.add",
     "sluiceway.processes.streams:StdoutBuffer.feed",
     "sluiceway.runs.preview:diff_hash",
     "sluiceway.processes.temp_dirs:_remove",

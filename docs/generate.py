@@ -40,7 +40,7 @@ from typer.models import ArgumentInfo
 from sluiceway.cli import app
 from sluiceway.commands import check, preview
 from sluiceway.commands.arguments import Arguments
-from sluiceway.commands.context import unanswered
+from sluiceway.commands.context import missing_answer_reason
 from sluiceway.commands.output import Output
 from sluiceway.config.schema import json_schema
 from sluiceway.reports.lines import Line
@@ -246,7 +246,7 @@ def _printed(recording: str, act: str, stack: str) -> list[Line]:
     with redirect_stderr(io.StringIO()):
         preview.run(arguments, lines, [stack] if stack else [], drift=act == "drift", exit_code=False)
     text = "".join(line.text for line in lines.kept)
-    if not text or unanswered().what in text or "Sluiceway itself failed" in text:
+    if not text or missing_answer_reason().what in text or "Sluiceway itself failed" in text:
         raise LookupError(f"{recording} does not answer sluiceway {act} {stack}: record it again")
     return lines.kept
 

@@ -16,7 +16,7 @@ from html import escape
 import measures
 
 from sluiceway.commands.arguments import Arguments
-from sluiceway.commands.context import CommandContext, open_context, unanswered
+from sluiceway.commands.context import CommandContext, missing_answer_reason, open_context
 from sluiceway.commands.output import Output
 from sluiceway.dashboard.body import (
     Board,
@@ -281,7 +281,7 @@ def _opened(recording: str, act: str) -> Iterator[CommandContext]:
 
 
 def _answered(row: Row, recording: str) -> Row:
-    if unanswered() in (row.reason, row.drift_reason):
+    if missing_answer_reason() in (row.reason, row.drift_reason):
         raise LookupError(f"{recording} does not answer: mend it, or record it anew")
     return row
 

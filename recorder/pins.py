@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Final
 
 from sluiceway.recordings import Recording
-from sluiceway.recordings.digest import digest
+from sluiceway.recordings.digest import digest_steps
 from sluiceway.recordings.format import SUFFIX
 
 FILE: Final = "scenario-digests.txt"
@@ -37,7 +37,9 @@ def write(directory: Path, pinned: Iterable[tuple[Recording, str]]) -> None:
 
 
 def _key(recording: Recording) -> tuple[str, str]:
-    return "/".join(recording.path.parts[-3:]).removesuffix(SUFFIX), digest(recording.steps)[-16:]
+    return "/".join(recording.path.parts[-3:]).removesuffix(SUFFIX), digest_steps(recording.steps)[
+        -16:
+    ]
 
 
 @lru_cache(maxsize=1)

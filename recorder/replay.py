@@ -14,7 +14,7 @@ from recorder.scenarios.model import Ask, Scenario
 from recorder.scenarios.player import Player, Seen
 from recorder.shown import Printed, Shown, shown
 from recorder.store import how_to_record, kept, refuse_copied
-from sluiceway.job_log.escapes import without_escapes, writable
+from sluiceway.job_log.escapes import make_encodable, strip_escapes
 from sluiceway.model.rows import Row
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import Runner
@@ -145,8 +145,8 @@ class _StepReplay:
     def _keep(self, stack: Stack, channel: Channel, text: str) -> None:
         text = self._private_paths.sub(TMP, text.replace(str(self.replay.root), ROOT))
         new_lines = [
-            without_escapes(line).rstrip()
-            for line in re.split(r"\r\n|\n|\r", writable(text, "utf-8"))
+            strip_escapes(line).rstrip()
+            for line in re.split(r"\r\n|\n|\r", make_encodable(text, "utf-8"))
         ]
         printed = self.printed[stack.id]
         sections = {"stderr": printed.log, "message": printed.messages, "diff": printed.diff}
@@ -213,7 +213,7 @@ def refuse_outdated(scenario: Scenario, recording: Recording, expected: Files) -
     """Raise ``RecordingError`` if the scenario or its files changed since ``recording`` was made."""
     advice = how_to_record(scenario, recording.versions.get(scenario.tool, ""))
     asked = [(ask.name, ask.does) for ask in scenario.recorded]
-    recorded = [(step.name, step.does) for step in recording.steps]
+    recorded = [(step.name, step.action) for step in recording.steps]
     if asked != recorded or scenario.repository != recording.repository:
         raise RecordingError(f"{recording.path} is of another {scenario.file.name}{advice}")
     for name, files in expected.items():

@@ -17,7 +17,7 @@ MARKER: Final = "<marker>"
 
 _CANARY: Final = "CANARY"
 _NAMES_WITH_WORDING: Final = ("cause", "expected", "place")
-_CUTS: Final = {masking.REST: " <line cut>", masking.ALL: " <output cut>"}
+_CUTS: Final = {masking.LINE_CUT_NOTE: " <line cut>", masking.OUTPUT_CUT_NOTE: " <output cut>"}
 _TOKEN: Final = re.compile(r"[^\s,;()`]+")
 
 

@@ -14,7 +14,7 @@ from recorder.writing import dump
 from sluiceway.recordings import RecordedCommand, RecordedStep, Recording, RecordingError
 from sluiceway.recordings.format import MANIFEST, SUFFIX
 from sluiceway.recordings.missing import record_advice
-from sluiceway.recordings.reading import files_in, load_recording, parse
+from sluiceway.recordings.reading import load_recording, parse_recording, read_files
 
 SNAPSHOTS = "snapshots"
 WORDING = ".txt"
@@ -66,7 +66,7 @@ def added_files(directory: Path) -> list[Path]:
         named |= {
             command.get(stream) for command in step["commands"] for stream in ("stdout", "stderr")
         }
-    return [directory / name for name in sorted(files_in(directory).keys() - named - {MANIFEST})]
+    return [directory / name for name in sorted(read_files(directory).keys() - named - {MANIFEST})]
 
 
 def holds(recording: Recording) -> bool:
@@ -106,10 +106,11 @@ def _steps_on(server: str, recording: Recording) -> tuple[RecordedStep, ...]:
 
     def moved(command: RecordedCommand) -> RecordedCommand:
         asked = replace(
-            command.asked, argv=tuple(word.replace(own, server) for word in command.asked.argv)
+            command.invocation,
+            argv=tuple(word.replace(own, server) for word in command.invocation.argv),
         )
         return replace(
-            command, asked=asked, stdout=command.stdout.replace(own.encode(), server.encode())
+            command, invocation=asked, stdout=command.stdout.replace(own.encode(), server.encode())
         )
 
     return tuple(
@@ -128,7 +129,7 @@ def save(recording: Recording) -> None:
 
 def _write(recording: Recording) -> None:
     file, data = recording.path, dump(recording).encode()
-    if parse(data, file) != recording:
+    if parse_recording(data, file) != recording:
         raise RecordingError(f"{file} would not read back as it was recorded")
     file.parent.mkdir(parents=True, exist_ok=True)
     aside = file.with_name(f".{file.name}.new")

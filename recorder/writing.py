@@ -12,7 +12,7 @@ from collections import Counter
 from collections.abc import Iterator, Mapping
 
 from sluiceway.recordings import RecordedCommand, Recording
-from sluiceway.recordings.digest import digest, with_changed_files
+from sluiceway.recordings.digest import digest_steps, with_changed_files
 from sluiceway.recordings.format import as_bytes, as_text
 from sluiceway.recordings.paths import ROOT
 from sluiceway.recordings.reading import FORMAT
@@ -88,13 +88,13 @@ def _lines(recording: Recording) -> Iterator[str]:
     yield f"repository: {inline(recording.repository)}"
     yield f"cluster: {inline(recording.cluster)}"
     yield f"versions: {_in_braces(recording.versions)}"
-    yield f"digest: {digest(recording.steps)}"
+    yield f"digest: {digest_steps(recording.steps)}"
     if recording.scenario_digest:
         yield f"scenario_digest: {inline(recording.scenario_digest)}"
     yield "steps:"
     outputs = _Outputs(recording)
     for step, files in with_changed_files(recording.steps):
-        yield f"- {inline(step.does)}: {inline(step.name)}"
+        yield f"- {inline(step.action)}: {inline(step.name)}"
         if files:
             yield "  files:"
         for name, data in files.items():
@@ -105,7 +105,7 @@ def _lines(recording: Recording) -> Iterator[str]:
 
 
 def _command(command: RecordedCommand, outputs: "_Outputs") -> Iterator[str]:
-    asked = command.asked
+    asked = command.invocation
     run = " ".join(word if _BARE_WORD.fullmatch(word) else shlex.quote(word) for word in asked.argv)
     yield f"  - run: {inline(run)}"
     if asked.cwd != ROOT:

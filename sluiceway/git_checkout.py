@@ -20,7 +20,7 @@ _INVALID = ".invalid"
 """What HEAD names where git keeps its refs in another way than in files."""
 
 
-def top_of(root: Path) -> Path | None:
+def find_checkout_top(root: Path) -> Path | None:
     """Return the top of the checkout that holds ``root``, or None outside of one."""
     with suppress(OSError):
         here = root.resolve()
@@ -28,7 +28,7 @@ def top_of(root: Path) -> Path | None:
     return None
 
 
-def top_in_workspace(root: Path, workspace: Path) -> Path:
+def find_workspace_checkout(root: Path, workspace: Path) -> Path:
     """Return the top of a job's checkout: its ``workspace``, or the directory that ``path`` of actions/checkout names.
 
     Of nested checkouts that hold ``root`` it is the outer one: the others are submodules.
@@ -66,7 +66,7 @@ def origin_name(top: Path) -> str:
 
 def is_sparse(path: Path) -> bool:
     """Tell whether ``path`` lies in a checkout that holds only some of its commit's files."""
-    top = top_of(path)
+    top = find_checkout_top(path)
     if top is None:
         return False
     private = _private(top / ".git")

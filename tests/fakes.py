@@ -13,7 +13,7 @@ from sluiceway.adapters.base import Adapter, FileProblem, Plan, Preview, Sightin
 from sluiceway.adapters.options import Options
 from sluiceway.adapters.pulumi import projects
 from sluiceway.adapters.registry import BUILT_IN
-from sluiceway.job_log.masking import Concealed
+from sluiceway.job_log.masking import Masker
 from sluiceway.model.changes import Change, Diff, Holder
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import CannotCheck, Deployed, DriftFound, Failure, ToolDiff
@@ -221,7 +221,7 @@ class World:
         return override(job, **overrides)
 
 
-class _ListingMasker(Concealed):
+class _ListingMasker(Masker):
     """Lists the values that it is given, and masks nothing: a test sees all that an adapter lets out."""
 
     def __init__(self, values: list[str]) -> None:

@@ -2,7 +2,7 @@ from pathlib import Path
 
 import pytest
 
-from sluiceway.git_checkout import default_branch, top_of
+from sluiceway.git_checkout import default_branch, find_checkout_top
 
 
 def checkout(top: Path, **files: str) -> Path:
@@ -18,7 +18,7 @@ def checkout(top: Path, **files: str) -> Path:
 def test_the_top_is_where_git_is(tmp_path: Path) -> None:
     top = checkout(tmp_path / "repo")
     (top / "a" / "b").mkdir(parents=True)
-    assert (top_of(top), top_of(top / "a" / "b")) == (top, top)
+    assert (find_checkout_top(top), find_checkout_top(top / "a" / "b")) == (top, top)
 
 
 @pytest.mark.parametrize(
@@ -51,7 +51,7 @@ def test_a_work_tree_beside_its_repo(tmp_path: Path) -> None:
     (private / "commondir").write_text("../..\n")
     (tmp_path / "beside").mkdir()
     (tmp_path / "beside" / ".git").write_text(f"gitdir: {private}\n")
-    assert top_of(tmp_path / "beside") == tmp_path / "beside"
+    assert find_checkout_top(tmp_path / "beside") == tmp_path / "beside"
     assert default_branch(tmp_path / "beside") is None
     (repo / ".git" / "refs" / "remotes" / "origin").mkdir(parents=True)
     (repo / ".git" / "refs" / "remotes" / "origin" / "HEAD").write_text("ref: refs/remotes/origin/trunk\n")

@@ -14,7 +14,7 @@ import yaml
 
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import Command, Outcome, Runner
-from sluiceway.recordings import Asked, Places, RecordingError, Replay, load_recording
+from sluiceway.recordings import Invocation, PathPlaceholders, RecordingError, Replay, load_recording
 from tests.strategies import any_text, builds, for_all, one_of, some
 
 STACK = Stack(id="web", path="app", tool="kubectl")
@@ -233,9 +233,9 @@ def test_a_step_is_chosen_by_name_by_what_it_does_or_it_is_the_first(shelf: Shel
     shelf.write(step="after")
     assert shelf.open().step.name == "before"
     assert shelf.open("after").step.name == "after"
-    assert Replay.open(str(shelf.directory), does="deploy").step.name == "deploy"
-    assert Replay.open(f"{shelf.directory}:after", does="deploy").step.name == "after"
-    assert Replay.open(str(shelf.directory), does="drift").step.name == "before"
+    assert Replay.open(str(shelf.directory), action="deploy").step.name == "deploy"
+    assert Replay.open(f"{shelf.directory}:after", action="deploy").step.name == "after"
+    assert Replay.open(str(shelf.directory), action="drift").step.name == "before"
     with pytest.raises(RecordingError, match="has no recorded step 'later'; it has: before, deploy, after"):
         shelf.open("later")
 
@@ -288,7 +288,7 @@ def test_a_damaged_recording_says_so_in_one_line(tmp_path: Path, text: str) -> N
 
 
 NAMED = {"<set>": "/private/x/manifests.yaml", "<prune>": "/private/x/prune.yaml"}
-PLACES = Places(Path("/places/repo"), Path("/private/x"), NAMED)
+PLACES = PathPlaceholders(Path("/places/repo"), Path("/private/x"), NAMED)
 
 
 @pytest.mark.parametrize(
@@ -327,7 +327,7 @@ def test_what_was_hidden_is_filled_in_again(text: str) -> None:
 def test_a_link_to_a_private_directory_hides_what_it_leads_to(tmp_path: Path) -> None:
     (tmp_path / "real").mkdir()
     (tmp_path / "link").symlink_to("real")
-    places = Places(tmp_path / "root", tmp_path / "link", {})
+    places = PathPlaceholders(tmp_path / "root", tmp_path / "link", {})
     assert places.hide(f"{tmp_path}/real/a {tmp_path}/link/a") == "<tmp>/a <tmp>/a"
     assert places.fill("<tmp>/a") == f"{tmp_path}/link/a"
 
@@ -339,8 +339,8 @@ def test_a_command_is_asked_with_placeholders_and_its_environment_sorted() -> No
         env={"B": "/private/x", "A": "1"},
         placeholders=NAMED,
     )
-    asked = Asked.of(command, PLACES)
-    assert asked == Asked(("tool", "-f", "<set>"), "<root>/app", {"A": "1", "B": "<tmp>"})
+    asked = Invocation.from_command(command, PLACES)
+    assert asked == Invocation(("tool", "-f", "<set>"), "<root>/app", {"A": "1", "B": "<tmp>"})
     assert list(asked.env) == ["A", "B"]
 
 

@@ -10,7 +10,7 @@ import typer
 from recorder.commands.scenarios import Format, Home, mistakes
 from recorder.commands.selection import named_files
 from recorder.yaml_lines import ScenarioError
-from sluiceway.commands.context import cores
+from sluiceway.commands.context import default_concurrency
 
 
 def mutate(  # noqa: PLR0913 - options of the command line
@@ -56,7 +56,9 @@ def mutate(  # noqa: PLR0913 - options of the command line
 
     with mistakes():
         scenarios = named_files(home.resolve(), scenario or ())
-        survey = Survey(scenarios, paths or (), exclude or (), jobs=jobs or cores(), newest=newest)
+        survey = Survey(
+            scenarios, paths or (), exclude or (), jobs=jobs or default_concurrency(), newest=newest
+        )
         if unreached:
             statements = survey.unreached()
             text, document = (

@@ -7,7 +7,7 @@ from recorder import snapshots, store
 from recorder.scenarios.model import Scenario
 from recorder.versions import versions
 from sluiceway.recordings import RecordingError
-from sluiceway.recordings.reading import find
+from sluiceway.recordings.reading import find_recording
 
 
 def unrecorded(scenarios: Iterable[Scenario]) -> list[tuple[Scenario, str]]:
@@ -23,7 +23,7 @@ def unrecorded(scenarios: Iterable[Scenario]) -> list[tuple[Scenario, str]]:
 def _is_recorded(scenario: Scenario, version: str) -> bool:
     return (
         store.snapshot(scenario, version).is_file()
-        and find(store.place(scenario, version)) is not None
+        and find_recording(store.place(scenario, version)) is not None
     )
 
 

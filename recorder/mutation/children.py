@@ -16,7 +16,7 @@ from multiprocessing.process import BaseProcess
 from pathlib import Path
 from typing import Any, Final, NoReturn, TypeVar
 
-from sluiceway.processes.temp_dirs import keep_no_core
+from sluiceway.processes.temp_dirs import disable_core_dumps
 
 _Result = TypeVar("_Result")
 
@@ -114,7 +114,7 @@ def _confine(directory: Path) -> None:
     """Allow writes below ``directory`` only, and no process or socket. This stops accidents, not attacks."""
     for number in (signal.SIGINT, signal.SIGTERM, signal.SIGALRM, signal.SIGPROF):
         signal.signal(number, signal.SIG_DFL)
-    keep_no_core()
+    disable_core_dumps()
     with suppress(OSError, ValueError):
         resource.setrlimit(resource.RLIMIT_DATA, (_MOST_MEMORY, _MOST_MEMORY))
     sys.dont_write_bytecode = True

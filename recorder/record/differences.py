@@ -41,7 +41,7 @@ def difference_from_kept(finished: Finished) -> str:
     except RecordingError:
         return "has no recording to match"
     for old, new in zip(kept.steps, finished.recording.steps, strict=False):
-        if (old.name, old.does, old.files) != (new.name, new.does, new.files):
+        if (old.name, old.action, old.files) != (new.name, new.action, new.files):
             return f"differs from the recording in step {new.name} or its files"
         for place in _in_step(old, new):
             return f"differs from the recording in step {new.name}, {place.splitlines()[0].removesuffix('.')}"
@@ -67,20 +67,20 @@ def checked_replay(scenario: Scenario, finished: Finished) -> Replayed:
 
 
 def _in_step(one: RecordedStep, other: RecordedStep) -> Iterator[str]:
-    asked = [[repr(command.asked) for command in step.commands] for step in (one, other)]
+    asked = [[repr(command.invocation) for command in step.commands] for step in (one, other)]
     if asked[0] != asked[1] and Counter(asked[0]) == Counter(asked[1]):
         yield f"in the order of the commands.\n{DECLARE} their patterns in unordered_commands."
     for number, (ours, theirs) in enumerate(zip(one.commands, other.commands, strict=False), 1):
-        if ours.asked != theirs.asked:
+        if ours.invocation != theirs.invocation:
             yield (
                 f"command {number}, in its arguments, directory or variables.\nAn id can stand there only if an "
                 "earlier command of the step printed it, and a private path only with a placeholder."
             )
         if ours.exit_code != theirs.exit_code:
-            yield f"command {number} ({ours.asked}), in its exit code"
+            yield f"command {number} ({ours.invocation}), in its exit code"
         for stream, before in outputs(ours).items():
             if before != (after := outputs(theirs)[stream]):
-                yield f"command {number} ({ours.asked}), {stream}, {_in_text(before, after)}"
+                yield f"command {number} ({ours.invocation}), {stream}, {_in_text(before, after)}"
     if one != other:
         yield "in the number of commands"
 

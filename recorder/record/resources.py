@@ -22,7 +22,7 @@ from recorder.clusters.start import open_cluster
 from recorder.record.take import TakeError
 from recorder.services.starting import need_programs
 from recorder.tools import Found
-from sluiceway.processes.temp_dirs import private_directory, sweep
+from sluiceway.processes.temp_dirs import private_directory, remove_abandoned_directories
 
 _HELPERS = ("diff",)
 """What kubectl and helm start themselves, taken from the system."""
@@ -65,7 +65,7 @@ class Resources:
     def __enter__(self) -> Self:
         self._held = ExitStack()
         # What a recorder that was killed left behind holds values too.
-        sweep()
+        remove_abandoned_directories()
         self.directory = self._held.enter_context(private_directory())
         self._standing: dict[_Wanted, Standing | Exception] = {}
         self._locks: dict[_Wanted, threading.Lock] = {}

@@ -6,15 +6,15 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 from sluiceway.processes import Command, Outcome, Runner, Running
-from sluiceway.recordings import Asked, Places
+from sluiceway.recordings import Invocation, PathPlaceholders
 
 
 @dataclass(slots=True)
 class Taken:
     """One command of a take, with private paths still in its output, and how it ended (None: it still runs)."""
 
-    asked: Asked
-    places: Places
+    invocation: Invocation
+    places: PathPlaceholders
     outcome: Outcome | None = None
     look: int = 0
 
@@ -27,10 +27,10 @@ class Tape:
     _running: list["_Recorded"] = field(default_factory=list)
     _lock: threading.Lock = field(default_factory=threading.Lock)
 
-    def start(self, command: Command, places: Places, runner: Runner) -> "_Recorded":
+    def start(self, command: Command, places: PathPlaceholders, runner: Runner) -> "_Recorded":
         """Start ``command`` and keep its place in the order."""
         with self._lock:
-            taken = Taken(Asked.of(command, places), places, look=command.look)
+            taken = Taken(Invocation.from_command(command, places), places, look=command.look)
             # How often a wait looks is chance, and only its last look decides.
             while self.commands and 0 < self.commands[-1].look < taken.look:
                 self.commands.pop()
@@ -67,7 +67,7 @@ class RecordingRunner:
             return self.inner.start(command)
         return self.tape.start(
             command,
-            Places(self.root, self.private, command.placeholders, command.originals),
+            PathPlaceholders(self.root, self.private, command.placeholders, command.originals),
             self.inner,
         )
 

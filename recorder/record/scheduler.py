@@ -29,7 +29,7 @@ from recorder.versions import server_minor
 from sluiceway.processes import interrupt_all
 from sluiceway.processes.signals import forget_interrupt
 from sluiceway.recordings import RecordingError, load_recording
-from sluiceway.recordings.reading import find
+from sluiceway.recordings.reading import find_recording
 
 # Makes room below the cursor, writes there, and puts the cursor back where pytest left it.
 _BELOW = "\x1bD\x1bM\x1b7\r\n\x1b[K{}\x1b8"
@@ -123,7 +123,9 @@ class Scheduler:
         finished = self._wait_for(test)
         replayed = checked_replay(self._scenario(test), finished)
         is_kept = store.is_up_to_date(finished.recording)
-        outcome = "unchanged" if is_kept else "changed" if find(self._place(test)) else "new"
+        outcome = (
+            "unchanged" if is_kept else "changed" if find_recording(self._place(test)) else "new"
+        )
         store.save(finished.recording)
         self._saved[outcome] += 1
         return replayed
@@ -168,7 +170,7 @@ class Scheduler:
 
     def _is_due(self, test: Played, record_mode: str) -> bool:
         if record_mode == "once":
-            return find(self._place(test)) is None
+            return find_recording(self._place(test)) is None
         if record_mode == "new_episodes":
             # A scenario's commands depend on each other through the cluster: what is new is recorded with all the rest.
             try:

@@ -18,9 +18,9 @@ from recorder.rules.values import Values, is_json, joined
 from recorder.scenarios.model import Ask, Scenario
 from sluiceway.adapters.recording import RecordingRules
 from sluiceway.processes import Outcome
-from sluiceway.recordings import Places, RecordedCommand, RecordedStep, Recording
+from sluiceway.recordings import PathPlaceholders, RecordedCommand, RecordedStep, Recording
 from sluiceway.recordings.format import as_bytes, as_text
-from sluiceway.recordings.reading import files_in
+from sluiceway.recordings.reading import read_files
 
 # The two sides of one object in a diff carry different resource versions only when someone wrote between kubectl's
 # two reads: a dry run keeps the version.
@@ -53,7 +53,7 @@ class Take:
     cluster: str
     versions: Mapping[str, str]
     timeline: Timeline
-    own: Places
+    own: PathPlaceholders
     steps: list[TakenStep]
     rules: RecordingRules = UNDECLARED
 
@@ -108,7 +108,7 @@ def finish(take: Take) -> Finished:
 
 
 def _check(step: TakenStep, command: Taken) -> None:
-    place = f"step {step.ask.name}: {command.asked}"
+    place = f"step {step.ask.name}: {command.invocation}"
     if command.outcome is None:
         raise TakeError(f"{place}: nobody waited for it")
     if command.outcome.ended not in ("exited", "not-started"):
@@ -131,7 +131,7 @@ def _command(take: Take, command: Taken) -> RecordedCommand:
         as_bytes(take.own.hide(command.places.hide(text))) for text in _printed(command.outcome)
     )
     return RecordedCommand(
-        reworded(command.asked, take.own.hide), command.outcome.exit_code, stdout, stderr
+        reworded(command.invocation, take.own.hide), command.outcome.exit_code, stdout, stderr
     )
 
 
@@ -145,7 +145,7 @@ def _stated(take: Take) -> str:
     """Return all that the scenario states itself, also where only an arranged step saw it."""
     scenario = take.scenario
     trees = (
-        files_in(scenario.home / "examples" / scenario.example),
+        read_files(scenario.home / "examples" / scenario.example),
         *(step.files for step in take.steps),
     )
     return "\n".join(
@@ -171,7 +171,7 @@ def _troubles(
     """Yield where a stand-in is missing or does harm, with lines counted as the tool printed them."""
     for number, command in enumerate(commands, 1):
         for stream, text in outputs(command).items():
-            place = f"command {number} ({command.asked}), {stream}"
+            place = f"command {number} ({command.invocation}), {stream}"
             # What is declared is blanked, and ends as a placeholder does.
             undeclared = built_in(
                 joined(values.in_output(text), lambda value: re.sub(r".", ">", value.text))

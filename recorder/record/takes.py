@@ -31,8 +31,8 @@ from recorder.tools import FLOORS, PLUGIN, PULUMI_SDK, MissingToolError, describ
 from recorder.versions import server_minor
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import Command, ProcessRunner, Runner
-from sluiceway.recordings import Places
-from sluiceway.recordings.reading import files_in
+from sluiceway.recordings import PathPlaceholders
+from sluiceway.recordings.reading import read_files
 
 TAKES = 10
 """How many takes one recording gets at most."""
@@ -197,7 +197,7 @@ class _Taking:
             self.standing.cluster.kind if self.standing else "none",
             self._versions(),
             self.timeline,
-            Places(self.root, self.directory, {}),
+            PathPlaceholders(self.root, self.directory, {}),
             self.steps,
             self.rules,
         )
@@ -235,7 +235,7 @@ class _Taking:
         self._begin(number)
         workdir.check_out(self.source, self.root, self.rules.state_files)
         tape = Tape() if ask.recorded else None
-        files = files_in(self.source)
+        files = read_files(self.source)
         environment = self._environment(self.scenario.tool, self.setup.version, number) | dict(
             ask.environment
         )
@@ -270,7 +270,7 @@ class _Taking:
             for each in tape.commands:
                 if each.outcome and each.outcome.ended == "timed-out":
                     raise AdminError(
-                        f"{each.asked} timed out: a step has at most {STEP_MINUTES:g} minutes"
+                        f"{each.invocation} timed out: a step has at most {STEP_MINUTES:g} minutes"
                     )
             self.steps.append(TakenStep(ask, tape, files, seen))
         elif not ask.may_fail and (

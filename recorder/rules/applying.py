@@ -9,7 +9,7 @@ from recorder.rules.order import in_order, placed, sort_key
 from recorder.rules.runs import Message, runs
 from recorder.rules.values import DISTINCT, Known, Pieces, Value, Values, joined
 from sluiceway.adapters.recording import Numbered, RecordingRules
-from sluiceway.recordings import Asked, RecordedCommand
+from sluiceway.recordings import Invocation, RecordedCommand
 from sluiceway.recordings.format import as_bytes, as_text
 
 
@@ -45,7 +45,9 @@ def _batches(
     """Yield the commands of a step in batches. Those of one batch may change places."""
 
     def is_unordered(command: RecordedCommand) -> bool:
-        return any(re.search(pattern, str(command.asked)) for pattern in rules.unordered_commands)
+        return any(
+            re.search(pattern, str(command.invocation)) for pattern in rules.unordered_commands
+        )
 
     earlier = Known()
     for unordered, following in groupby(commands, is_unordered):
@@ -63,7 +65,7 @@ class _Command:
         self, command: RecordedCommand, rules: RecordingRules, values: Values, earlier: Known
     ) -> None:
         self._command, self._values = command, values
-        asked = command.asked
+        asked = command.invocation
         words = (*asked.argv, asked.cwd, *asked.env.values())
         self._words = {word: values.in_argument(word, earlier) for word in words}
         self.line: Pieces = [piece for word in words for piece in (*self._words[word], " ")]
@@ -98,7 +100,7 @@ class _Command:
             text = joined(in_order(self._runs[stream], key), self._values.stand_in)
             texts.append(as_bytes(text if before.endswith("\n") else text.removesuffix("\n")))
         return RecordedCommand(
-            reworded(self._command.asked, words.__getitem__), self._command.exit_code, *texts
+            reworded(self._command.invocation, words.__getitem__), self._command.exit_code, *texts
         )
 
 
@@ -107,9 +109,9 @@ def outputs(command: RecordedCommand) -> dict[str, str]:
     return {"stdout": as_text(command.stdout), "stderr": as_text(command.stderr)}
 
 
-def reworded(asked: Asked, change: Callable[[str], str]) -> Asked:
+def reworded(asked: Invocation, change: Callable[[str], str]) -> Invocation:
     """Return ``asked`` with ``change`` done to its arguments, its directory and the values of its variables."""
-    return Asked(
+    return Invocation(
         tuple(map(change, asked.argv)),
         change(asked.cwd),
         {name: change(it) for name, it in asked.env.items()},

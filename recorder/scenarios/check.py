@@ -14,7 +14,7 @@ from recorder.yaml_lines import told
 from sluiceway.adapters.registry import BUILT_IN
 from sluiceway.config.discovery import key_path
 from sluiceway.processes.temp_dirs import private_directory
-from sluiceway.recordings.reading import files_in
+from sluiceway.recordings.reading import read_files
 
 Files = dict[str, dict[str, bytes]]
 """The files that each recorded step sees, by the step's name."""
@@ -34,7 +34,7 @@ def check(scenario: Scenario, versions: Iterable[str] = ()) -> Files:
             if isinstance(step, Ask):
                 _check_stacks(scenario, index, step, root)
                 if step.recorded:
-                    files[step.name] = files_in(root)
+                    files[step.name] = read_files(root)
             elif isinstance(step, Publish):
                 if not (root / step.chart / "Chart.yaml").is_file():
                     raise ScenarioError(
@@ -124,7 +124,7 @@ def providers_of(scenario: Scenario) -> list[str]:
         return [PULUMI_SDK]
     if scenario.tool not in mirror.USERS:
         return []
-    files = files_in(scenario.home / "examples" / scenario.example).values()
+    files = read_files(scenario.home / "examples" / scenario.example).values()
     return mirror.named_in(
         [repr(scenario.steps), *(data.decode(errors="replace") for data in files)]
     )

@@ -12,7 +12,7 @@ from recorder.yaml_lines import told
 from sluiceway.adapters.base import Adapter, Preview, ReadsElsewhere
 from sluiceway.adapters.registry import find_adapter
 from sluiceway.config.discovery import Discovered, discover
-from sluiceway.job_log.masking import Concealed
+from sluiceway.job_log.masking import Masker
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure, ToolDiff
 from sluiceway.model.rows import Row
@@ -43,13 +43,13 @@ def _discard(_stack: Stack, _channel: Channel, _text: str) -> None:
     """Print nothing."""
 
 
-class _Format1Masker(Concealed):
+class _Format1Masker(Masker):
     """Masks as the release that wrote snapshots of format 1 did: the log, but not the rows."""
 
-    def spare(self, names: Iterable[str]) -> None:
+    def exempt(self, names: Iterable[str]) -> None:
         """Exempt no names."""
 
-    def holds_secret(self, text: str) -> bool:  # noqa: ARG002
+    def contains_secret(self, text: str) -> bool:  # noqa: ARG002
         return False
 
     def mask_secrets(self, text: str) -> str:

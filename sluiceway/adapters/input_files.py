@@ -11,7 +11,7 @@ from pathlib import Path
 
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.exits import succeeded
-from sluiceway.git_checkout import top_of
+from sluiceway.git_checkout import find_checkout_top
 from sluiceway.model.reasons import Reason
 from sluiceway.processes import Command
 from sluiceway.repo_files import real_path
@@ -34,7 +34,7 @@ def tracked_files(place: Workplace, directories: Iterable[Path]) -> set[Path] | 
 
     Paths are real up to their last part. A tracked link to a directory adds the tracked files of that directory.
     """
-    top = top_of(place.directory)
+    top = find_checkout_top(place.directory)
     if top is None:
         return None
     files: set[Path] = set()

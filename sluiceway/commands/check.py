@@ -16,7 +16,7 @@ from sluiceway.commands.project import Problems, Project, annotate_problems, ope
 from sluiceway.config.discovery import key_path
 from sluiceway.config.document import Finding, problems_of
 from sluiceway.config.reading import read
-from sluiceway.git_checkout import default_branch, top_of
+from sluiceway.git_checkout import default_branch, find_checkout_top
 from sluiceway.job_log.log import JobLog
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.sops import encrypted_file_reason
@@ -103,7 +103,7 @@ def _workflows(args: Arguments, project: Project | None) -> WorkflowReport:
     root = args.root or Path()
     if args.replay is not None or not root.is_dir():
         return WorkflowReport()
-    top = top_of(root) or root
+    top = find_checkout_top(root) or root
     above = Path(os.path.relpath(os.path.realpath(top), os.path.realpath(root)))
     found = check_workflows(
         top, lambda: _branch(args, top), _asked_of_workflows(project) if project else None

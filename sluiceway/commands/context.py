@@ -27,8 +27,12 @@ from sluiceway.model.text import visible
 from sluiceway.processes import ProcessRunner, Runner, interrupted_by, tool_environment
 from sluiceway.processes.env_files import EnvFileProblem, read_env_file
 from sluiceway.processes.environment import SEAL_KEY, missing_kubeconfig
-from sluiceway.processes.signals import SignalHandler, handling_signals
-from sluiceway.processes.temp_dirs import keep_no_core, private_directory, sweep
+from sluiceway.processes.signals import SignalHandler, handle_signals
+from sluiceway.processes.temp_dirs import (
+    disable_core_dumps,
+    private_directory,
+    remove_abandoned_directories,
+)
 from sluiceway.runs.host import Channel, Host
 from sluiceway.runs.job import Job
 
@@ -50,10 +54,10 @@ def open_context(
     because it installs signal handlers. Raises what :func:`open_project` raises, and
     ``PrivateDirectoryError`` if there is no safe place for private files.
     """
-    with handling_signals(github=args.github) as signals:
+    with handle_signals(github=args.github) as signals:
         project = open_project(args, command, names)
-        keep_no_core()
-        sweep()
+        disable_core_dumps()
+        remove_abandoned_directories()
 
         terminal = TerminalProgress(sys.stderr) if _can_animate_progress(args) else None
         # Workflow commands can be turned off for one stream only, so on GitHub all tool output must
@@ -105,7 +109,7 @@ class CommandContext(Host):
             former_repositories=project.config.former_repositories,
             shows=ShowValues(project.config.dashboard.show_values),
             seal_key="" if self._is_replay else _read_seal_key(self.args.environ),
-            concurrency=self.args.concurrency or cores(),
+            concurrency=self.args.concurrency or default_concurrency(),
             requests=1 if self._is_replay else _MAX_REQUESTS_IN_FLIGHT,
         )
 
@@ -125,24 +129,24 @@ class CommandContext(Host):
 
     def write_output(self, stack: Stack, channel: Channel, text: str) -> None:
         if channel != "diff":
-            self.log.tool_line(stack.id, text)
+            self.log.write_tool_output(stack.id, text)
         elif self.args.github:
-            self.log.say(text)
+            self.log.write(text)
         else:
             self.output.text(f"{text}\n")
 
     def write_warning(self, text: str) -> None:
-        self.log.say(f"sluiceway: {text}")
+        self.log.write(f"sluiceway: {text}")
 
     def show_waiting(self, stack: Stack, lines: Sequence[str]) -> None:
         self.progress.waits(stack, lines)
 
     def report_exception(self, stack: Stack, error: Exception) -> Reason:
         if self._is_recording_error(error):
-            self.log.say(str(error))
-            return unanswered()
+            self.log.write(str(error))
+            return missing_answer_reason()
         if self.args.verbose:
-            self.log.say(f"{stack.id}: {safe_traceback(error)}")
+            self.log.write(f"{stack.id}: {safe_traceback(error)}")
         return reason_for(error)
 
     def is_interrupted(self) -> bool:
@@ -198,12 +202,12 @@ class CommandContext(Host):
         missing = missing_kubeconfig(environment)
         if missing:
             self.warn(
-                f"KUBECONFIG names no file that is there: {self.masker.clean(visible(missing))}. "
+                f"KUBECONFIG names no file that is there: {self.masker.mask(visible(missing))}. "
                 "The tools then ask the cluster whose pod they run in, or localhost."
             )
 
 
-def cores() -> int:
+def default_concurrency() -> int:
     """Return how many stacks are previewed concurrently by default: one per usable core, 1 to 8."""
     if hasattr(os, "sched_getaffinity"):
         usable_cores = len(os.sched_getaffinity(0))
@@ -212,7 +216,7 @@ def cores() -> int:
     return max(1, min(usable_cores, _MAX_DEFAULT_CONCURRENCY))
 
 
-def unanswered() -> Reason:
+def missing_answer_reason() -> Reason:
     """Return the reason for a stack that ran a command which the recording lacks."""
     return Reason(
         "preparation-failed",
@@ -234,11 +238,11 @@ def _plain_progress(args: Arguments, log: JobLog) -> Progress:
 def _log_project(args: Arguments, project: Project, log: JobLog) -> None:
     if args.verbose:
         name = project.repository or "a repository without a name"
-        log.say(f"sluiceway {__version__}, {name} in {project.root}")
+        log.write(f"sluiceway {__version__}, {name} in {project.root}")
     if not args.quiet:
         annotate_problems(log, args, "warning", project.warnings)
     if not project.stacks and (project.config.file is None or not args.quiet):
-        log.say(project.why_no_stacks())
+        log.write(project.why_no_stacks())
 
 
 def _read_seal_key(environ: Mapping[str, str]) -> str:

@@ -15,8 +15,8 @@ def run(args: Arguments, output: Output, name: str) -> int:
             shown = diff_stack(context.job(), stack)
             if isinstance(shown, Failure):
                 for line in (shown.reason.text, *shown.notes):
-                    context.log.say(f"sluiceway: {stack.id}: {line}")
+                    context.log.write(f"sluiceway: {stack.id}: {line}")
                 return Exit.FAILED
             if not shown.differs and not args.quiet:
-                context.log.say(f"{stack.id}: no differences")
+                context.log.write(f"{stack.id}: no differences")
     return Exit.DONE

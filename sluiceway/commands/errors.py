@@ -23,10 +23,10 @@ def exit_code_of(args: Arguments, command: Callable[[Output], int]) -> int:
     with JobLog(sys.stderr, github=args.github) as log:
         code = _run(args, command, output, log)
         for problem in output.unwritten:
-            log.say(f"sluiceway: {problem}")
+            log.write(f"sluiceway: {problem}")
         # A reader that went away (`| head`) has seen all it wanted.
         if output.lost is not None and output.lost.errno != errno.EPIPE:
-            log.say(
+            log.write(
                 f"sluiceway: stdout can't be written: {os.strerror(output.lost.errno or errno.EIO)}"
             )
     if output.unwritten and code == Exit.DIFFERENT:
@@ -40,15 +40,15 @@ def _run(args: Arguments, command: Callable[[Output], int], output: Output, log:
         return command(output)
     except Problems as found:
         annotate_problems(log, args, "error", found.problems)
-        log.say(f"sluiceway: {found} in {found.where}; nothing was run")
+        log.write(f"sluiceway: {found} in {found.where}; nothing was run")
         return Exit.USAGE
     except UsageProblem as problem:
-        log.say(f"sluiceway: {problem}")
+        log.write(f"sluiceway: {problem}")
         return Exit.USAGE
     except PrivateDirectoryError as error:
-        log.say(f"sluiceway: {error}")
+        log.write(f"sluiceway: {error}")
     except Exception as error:  # noqa: BLE001 - the last stop: no traceback ever reaches a person
-        log.say(bug_report(error, verbose=args.verbose))
+        log.write(bug_report(error, verbose=args.verbose))
     return Exit.FAILED
 
 

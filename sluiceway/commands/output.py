@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, TextIO
 
 from sluiceway.commands.arguments import Arguments, Format, UsageProblem
-from sluiceway.job_log.escapes import writable
+from sluiceway.job_log.escapes import make_encodable
 from sluiceway.model.text import visible
 from sluiceway.reports.lines import Line, as_text
 
@@ -56,7 +56,7 @@ class Output:
         if self.lost is not None:
             return
         try:
-            self.stream.write(writable(text, self.stream.encoding))
+            self.stream.write(make_encodable(text, self.stream.encoding))
             self.stream.flush()
         except OSError as error:
             self.lost = error

@@ -68,7 +68,7 @@ class LogProgress(Progress):
 
     def begin(self, stack: Stack) -> None:
         """Say that work on ``stack`` starts."""
-        self._log.say(f"{visible(stack.id)}: started")
+        self._log.write(f"{visible(stack.id)}: started")
         over = self._over[stack.id] = Event()
         Thread(target=self._remind, args=(stack, over), daemon=True).start()
 
@@ -77,7 +77,7 @@ class LogProgress(Progress):
         before, self._awaited[stack.id] = self._awaited.get(stack.id, []), _awaited(lines)
         for line in self._awaited[stack.id]:
             if line not in before:
-                self._log.say(f"{visible(stack.id)}: {line}")
+                self._log.write(f"{visible(stack.id)}: {line}")
 
     def end(self, stack: Stack, row: Row) -> None:
         """Say how work on ``stack`` ended, and how long it took."""
@@ -87,7 +87,7 @@ class LogProgress(Progress):
         with self._counting:
             self._done += 1
             count = self._count() and f" ({self._count()})"
-            self._log.say(
+            self._log.write(
                 f"{visible(stack.id)}: {_STATE_WORDS.get(ended, ended)} after {duration(row.seconds)}{count}"
             )
 
@@ -102,7 +102,7 @@ class LogProgress(Progress):
         while not over.wait(self._every):
             with self._lock:
                 if not over.is_set():
-                    self._log.say(
+                    self._log.write(
                         f"{visible(stack.id)}: still at work after {duration(time.monotonic() - began)}"
                     )
 

@@ -10,7 +10,7 @@ from sluiceway.commands.arguments import Arguments, UsageProblem
 from sluiceway.config import Config
 from sluiceway.config.discovery import Discovered, discover
 from sluiceway.config.file import NAMES
-from sluiceway.git_checkout import top_of
+from sluiceway.git_checkout import find_checkout_top
 from sluiceway.job_log.log import JobLog, Level
 from sluiceway.model.stacks import Problem, Stack
 from sluiceway.model.text import number, visible
@@ -111,7 +111,7 @@ def _as_path(typed: str) -> str:
 
 def _above(root: Path) -> Path | None:
     """Return the next directory above ``root`` that has a ``sluiceway.yaml``, in the same checkout."""
-    top = top_of(root)
+    top = find_checkout_top(root)
     places = [place for place in root.resolve().parents if top and place.is_relative_to(top)]
     return next(
         (place for place in places if any((place / name).is_file() for name in NAMES)), None
@@ -156,7 +156,7 @@ def _open_replay(args: Arguments, recording: str, command: str) -> "Replay":
     from sluiceway.recordings import RecordingError, Replay  # noqa: PLC0415 - only a replay needs them
 
     try:
-        return Replay.open(recording, does=command, timed=args.in_demo)
+        return Replay.open(recording, action=command, timed=args.in_demo)
     except RecordingError as error:
         raise UsageProblem(f"--replay: {visible(str(error))}") from None
 

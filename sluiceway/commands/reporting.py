@@ -147,17 +147,17 @@ def add_summary(context: CommandContext, rows: Sequence[Row], command: str) -> N
             if text:
                 file.write(f"{before}{text}".encode("utf-8", "backslashreplace"))
             else:
-                context.log.say(
+                context.log.write(
                     "sluiceway: the summary of this step is full: this report is not in it"
                 )
     except OSError as error:
-        context.log.say(f"sluiceway: the summary of this step can't be written: {error.strerror}")
+        context.log.write(f"sluiceway: the summary of this step can't be written: {error.strerror}")
 
 
 def _point_to_the_log(context: CommandContext, rows: Sequence[Row]) -> None:
     """Say what a reason means by the job log, where there is no job."""
     stack = next((row.stack for row in rows if row.reason and "job log" in row.reason.text), None)
     if stack is not None:
-        context.log.say(
+        context.log.write(
             f'sluiceway: the job log is stderr: see the lines above that begin with "{visible(stack)} |".'
         )

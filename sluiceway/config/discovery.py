@@ -14,7 +14,7 @@ from sluiceway.config.document import Finding, problems_of
 from sluiceway.config.found import Harvest, harvest
 from sluiceway.config.model import Config, Entry
 from sluiceway.config.reading import Find, PartialEntry, Reading, read
-from sluiceway.git_checkout import top_of
+from sluiceway.git_checkout import find_checkout_top
 from sluiceway.model.globs import glob_matches
 from sluiceway.model.order import by_code_unit
 from sluiceway.model.path_patterns import parse_pattern
@@ -117,7 +117,7 @@ def _check_files(
 
 
 def _leaves_checkout(root: Path, glob: str) -> bool:
-    top = top_of(root)
+    top = find_checkout_top(root)
     return top is not None and not Path(os.path.normpath(root.resolve() / glob)).is_relative_to(top)
 
 

@@ -37,7 +37,7 @@ from sluiceway.dashboard.tracing import NO_TICK, Untraced, trace
 from sluiceway.dashboard.writing import BEFORE_VALUES, comment, comment_on_stacks, signed, write
 from sluiceway.model.rows import Outcome, Row
 from sluiceway.model.text import code, with_code_spans
-from sluiceway.runs.dependencies import dependencies
+from sluiceway.runs.dependencies import transitive_dependencies
 from sluiceway.runs.deploy import (
     NO_KEY_HERE,
     VALUES_COUNT_NOW,
@@ -341,7 +341,7 @@ def _retry_dependents(step: Step, deployed: str) -> None:
         return board
 
     known = list(step.stacks.values())
-    dependents = [stack for stack in known if deployed in dependencies(stack, known)]
+    dependents = [stack for stack in known if deployed in transitive_dependencies(stack, known)]
     issue = find_dashboard(step) if dependents else None
     before = board_of(issue)
     stuck = [stack for stack in dependents if is_stuck(before, stack.id)]

@@ -10,7 +10,7 @@ from sluiceway.dashboard.records import Approval, Record
 from sluiceway.dashboard.rules import Rules
 from sluiceway.dashboard.step import Step
 from sluiceway.model.text import visible
-from sluiceway.runs.dependencies import in_order
+from sluiceway.runs.dependencies import sort_by_dependencies
 
 
 @dataclass(frozen=True, slots=True)
@@ -55,7 +55,9 @@ def review_ticks(
     tickers = Tickers(step, rules)
     reviewed = [_review(step, rules, tickers, tick, records) for tick in ticks]
     approvals = {one.stack: one for one in reviewed if isinstance(one, Approval)}
-    ordered = in_order([step.stacks[stack] for stack in approvals], list(step.stacks.values()))
+    ordered = sort_by_dependencies(
+        [step.stacks[stack] for stack in approvals], list(step.stacks.values())
+    )
     return [approvals[stack.id] for stack in ordered], [
         one for one in reviewed if isinstance(one, Refusal)
     ]

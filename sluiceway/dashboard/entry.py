@@ -82,7 +82,7 @@ class Invocation:
             finally:
                 document = result.document(self.command, ok=code == Exit.DONE)
                 for unwritten in write_result(document, args.environ, self.result_file):
-                    log.say(f"sluiceway: {unwritten}")
+                    log.write(f"sluiceway: {unwritten}")
                     code = code or Exit.FAILED
         return code
 

@@ -25,7 +25,7 @@ from sluiceway.dashboard.result import Result
 from sluiceway.dashboard.step import bot_of
 from sluiceway.job_log.log import JobLog
 from sluiceway.model.text import escaped, number, visible
-from sluiceway.processes.signals import handling_signals
+from sluiceway.processes.signals import handle_signals
 
 TITLE = "Sluiceway's check of GitHub (no dashboard)"
 TASK = "sluiceway-check"
@@ -75,10 +75,10 @@ def check_github(args: Arguments, output: Output, probe: "Probe", result: Result
     if why := events.why_unsafe(run):
         raise DashboardError(why)
     run.require_attempt()
-    with handling_signals():  # a job that is cancelled tidies up too
+    with handle_signals():  # a job that is cancelled tidies up too
         try:
             for answer in probe.answers():
-                probe.log.say(visible(f"{answer.verdict}: {answer.claim}"))
+                probe.log.write(visible(f"{answer.verdict}: {answer.claim}"))
                 probe.found.append(answer)
         finally:
             left = list(probe.tidy_up())
@@ -318,7 +318,7 @@ class Probe:
 
     def _kept(self) -> str:
         self._need_history()
-        self.log.say(f"The issue is edited {_EDITS} times, which takes about two minutes.")
+        self.log.write(f"The issue is edited {_EDITS} times, which takes about two minutes.")
         for count in range(_EDITS):
             self._edit(f"Edit {count + 1} of {_EDITS}.")
         history, written = self._caught_up(MOST), self._bodies[::-1]

@@ -35,7 +35,7 @@ from sluiceway.dashboard.scope import (
 )
 from sluiceway.dashboard.step import Step
 from sluiceway.dashboard.writing import comment_on_stacks, with_notes, write
-from sluiceway.runs.dependencies import dependencies
+from sluiceway.runs.dependencies import transitive_dependencies
 
 UNSCANNED = (
     "The branch is at {}, with changes that bear on it and that no scan has seen. It is scanned first: the tick is "
@@ -195,7 +195,7 @@ class _Batch:
         allowance = step.github.allowance()
         for approval in approvals:
             stack = approval.stack
-            before = sorted(dependencies(step.stacks[stack], list(step.stacks.values())))
+            before = sorted(transitive_dependencies(step.stacks[stack], list(step.stacks.values())))
             if stack in outdated or stack in rules.outdated:
                 self._leave(stack, OUTDATED)
             elif unscanned.intersection((stack, *before)):

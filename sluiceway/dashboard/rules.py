@@ -13,7 +13,7 @@ from sluiceway.config.model import Entry, Tickers, config_from, entry_from
 from sluiceway.dashboard.errors import DashboardError
 from sluiceway.dashboard.step import Step
 from sluiceway.model.text import visible
-from sluiceway.runs.dependencies import dependencies
+from sluiceway.runs.dependencies import transitive_dependencies
 
 DEPLOYS_OFF = "Deploys are turned off (`deploys: false`)."
 READ_ONLY = "The dashboard is read-only (`dashboard.readOnly`)."
@@ -93,7 +93,9 @@ def _rules_in(step: Step, name: str, content: bytes) -> Rules:
     changed = {stack for stack in old.keys() | new.keys() if old.get(stack) != new.get(stack)}
     known = list(step.stacks.values())
     outdated = (
-        stack.id for stack in known if changed and changed & {stack.id, *dependencies(stack, known)}
+        stack.id
+        for stack in known
+        if changed and changed & {stack.id, *transitive_dependencies(stack, known)}
     )
     return Rules(config.deploys and step.config.deploys, read_only, tickers, frozenset(outdated))
 

@@ -105,7 +105,7 @@ def preview_and_report(
         }
         for stack in stacks:
             if stack.id in pending and isinstance(failure := diff_stack(job, stack), Failure):
-                context.log.say(
+                context.log.write(
                     visible(f"{stack.id}: its tool's diff can't be shown: {failure.reason.text}")
                 )
     if job.is_interrupted():

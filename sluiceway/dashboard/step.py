@@ -18,7 +18,7 @@ from sluiceway.dashboard.errors import DashboardError, NoHistory
 from sluiceway.dashboard.github import Actor, GitHub, Kind, Revision
 from sluiceway.dashboard.result import Result
 from sluiceway.dashboard.time_limit import TimeLimit
-from sluiceway.git_checkout import top_in_workspace
+from sluiceway.git_checkout import find_workspace_checkout
 from sluiceway.model.stacks import Stack
 from sluiceway.model.text import visible
 from sluiceway.runs.job import Job
@@ -57,7 +57,7 @@ class Step:
             self.context.project.root,
         )
         place = (
-            os.path.relpath(os.path.realpath(root), top_in_workspace(root, Path(workspace)))
+            os.path.relpath(os.path.realpath(root), find_workspace_checkout(root, Path(workspace)))
             if workspace
             else "."
         )
@@ -108,7 +108,7 @@ class Step:
 
     def say(self, text: str) -> None:
         """Write a line to the job log."""
-        self.context.log.say(visible(text))
+        self.context.log.write(visible(text))
 
     def notice(self, text: str) -> None:
         """Write a notice, once, which GitHub shows beside the run."""

@@ -16,7 +16,7 @@ from sluiceway.dashboard.github import Issue
 from sluiceway.dashboard.records import Record, working_row
 from sluiceway.dashboard.step import Step
 from sluiceway.dashboard.writing import write
-from sluiceway.runs.dependencies import dependencies
+from sluiceway.runs.dependencies import transitive_dependencies
 
 NO_TICK = "This record can't be traced to a tick."
 
@@ -130,7 +130,9 @@ def _with_record(step: Step, board: Board, record: Record) -> Board:
 
 def _require_order(step: Step, record: Record, board: Board) -> None:
     """Refuse a record that was opened although a stack that it depends on was neither deployed nor on its way."""
-    for stack in sorted(dependencies(step.stacks[record.stack], list(step.stacks.values()))):
+    for stack in sorted(
+        transitive_dependencies(step.stacks[record.stack], list(step.stacks.values()))
+    ):
         row = board.rows.get(stack)
         is_on_its_way = (
             row is not None

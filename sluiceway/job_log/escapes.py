@@ -18,7 +18,7 @@ _PLAIN = {"→": "->", "…": "..."}
 _ANY_BUT_COLOUR = re.compile(rf"(?!\x1b\[[0-9;:]*+m){_ALL}")
 
 
-def without_escapes(text: str, *, keep_colour: bool = False) -> str:
+def strip_escapes(text: str, *, keep_colour: bool = False) -> str:
     """Return one line of text without escape sequences, control characters (a tab stays) and marks of direction.
 
     ``keep_colour`` lets the sequences that colour text through, and nothing else.
@@ -28,7 +28,7 @@ def without_escapes(text: str, *, keep_colour: bool = False) -> str:
     return (_ANY_BUT_COLOUR if keep_colour else _ANY).sub("", text)
 
 
-def writable(text: str, encoding: str | None) -> str:
+def make_encodable(text: str, encoding: str | None) -> str:
     """Return ``text`` with what ``encoding`` can't hold (None: UTF-8) in ASCII: our own signs as such, else escapes."""
     encoding = encoding or "utf-8"
     try:

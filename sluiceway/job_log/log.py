@@ -6,7 +6,7 @@ import threading
 from types import TracebackType
 from typing import Literal, Self, TextIO
 
-from sluiceway.job_log.escapes import without_escapes, writable
+from sluiceway.job_log.escapes import make_encodable, strip_escapes
 
 Level = Literal["debug", "notice", "warning", "error"]
 
@@ -30,11 +30,11 @@ class JobLog:
         self._token: str | None = None
         self._writing = threading.Lock()
 
-    def tool_line(self, stack_id: str, text: str) -> None:
+    def write_tool_output(self, stack_id: str, text: str) -> None:
         """Write what a tool of the stack wrote, as ``<stack id> | <text>``. Conceal values before."""
         self._write_text([f"{stack_id} | {line}".rstrip() for line in _LINE_ENDS.split(text)])
 
-    def say(self, text: str) -> None:
+    def write(self, text: str) -> None:
         """Write a line (or several) of our own."""
         self._write_text(_LINE_ENDS.split(text))
 
@@ -47,7 +47,7 @@ class JobLog:
         """
         if not self._github:
             place = "".join(f"{part}:" for part in (file, line) if part)
-            self.say(f"{place} {level}: {text}".lstrip())
+            self.write(f"{place} {level}: {text}".lstrip())
             return
         with self._writing:
             self._leave_region()
@@ -70,7 +70,7 @@ class JobLog:
         self.close()
 
     def _write_text(self, lines: list[str]) -> None:
-        plain = [without_escapes(line) for line in lines]
+        plain = [strip_escapes(line) for line in lines]
         with self._writing:
             if not self._github or self._token is not None:
                 self._put(plain)
@@ -90,7 +90,7 @@ class JobLog:
         """Write whole lines at once, and tell whether that went well."""
         text = "".join(f"{line}\n" for line in lines)
         try:
-            self._stream.write(writable(text, self._stream.encoding))
+            self._stream.write(make_encodable(text, self._stream.encoding))
             self._stream.flush()
         except OSError:
             return False
@@ -102,7 +102,7 @@ def _command(level: Level, text: str, **places: str | int | None) -> str:
     properties = ",".join(
         f"{name}={_property(str(place))}" for name, place in places.items() if place
     )
-    shown = "\n".join(without_escapes(line) for line in _LINE_ENDS.split(text))
+    shown = "\n".join(strip_escapes(line) for line in _LINE_ENDS.split(text))
     return f"::{level} {properties}".rstrip() + f"::{_data(shown)}"
 
 

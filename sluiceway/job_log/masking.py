@@ -7,13 +7,13 @@ from base64 import b64encode, urlsafe_b64encode
 from collections.abc import Iterable, Iterator, Mapping
 from typing import NamedTuple, Self
 
-from sluiceway.job_log.escapes import without_escapes
+from sluiceway.job_log.escapes import strip_escapes
 from sluiceway.job_log.folded import FoldedSecrets
 
-REST = " (the rest of the line is left out)"
-ALL = " (all that follows is left out)"
+LINE_CUT_NOTE = " (the rest of the line is left out)"
+OUTPUT_CUT_NOTE = " (all that follows is left out)"
 
-SHORTEST = 4
+MIN_MASKED_LENGTH = 4
 """A value with fewer characters is not concealed: ``on``, ``web`` or ``80`` stand in too many places."""
 
 _FEW = 100
@@ -61,12 +61,12 @@ class Gap(NamedTuple):
     words: str = "***"
 
 
-def without(line: str, gaps: Iterable[Gap]) -> str:
+def apply_gaps(line: str, gaps: Iterable[Gap]) -> str:
     """Return ``line`` without ``gaps``; those that overlap go together, and where it is cut off that is said."""
     kept: list[str] = []
     done = 0
     for start, end, words in sorted(gaps):
-        if words in (REST, ALL):
+        if words in (LINE_CUT_NOTE, OUTPUT_CUT_NOTE):
             return "".join((*kept, line[done:start], words))
         if start >= done:
             kept += line[done:start], words
@@ -74,7 +74,7 @@ def without(line: str, gaps: Iterable[Gap]) -> str:
     return "".join(kept) + line[done:]
 
 
-class Gapped(str):
+class GappedLine(str):
     """The text of a line without its gaps, which remembers the whole.
 
     A gap may lie within a value that is known. Only in the whole line can that be found, and the rest of it concealed.
@@ -86,7 +86,7 @@ class Gapped(str):
 
     def __new__(cls, whole: str, gaps: tuple[Gap, ...]) -> Self:
         """Leave ``gaps`` out of the line ``whole``."""
-        line = super().__new__(cls, without(whole, gaps))
+        line = super().__new__(cls, apply_gaps(whole, gaps))
         line.whole, line.gaps = whole, gaps
         return line
 
@@ -100,7 +100,7 @@ class MaybeSecret(str):
     __slots__ = ()
 
 
-class Concealed:
+class Masker:
     """The values that must not be relayed, in the spellings in which a tool may print them. Safe between threads.
 
     A value is concealed whole and line by line, plain, in base64 (standard and for URLs, padded and not), and as JSON,
@@ -126,43 +126,45 @@ class Concealed:
         self._secrets.add(secrets)
         self._maybes.add(maybes)
 
-    def spare(self, names: Iterable[str]) -> None:
+    def exempt(self, names: Iterable[str]) -> None:
         """Don't mask a :class:`MaybeSecret` within one of ``names``. Real secrets are masked there too."""
         self._names.add(set(names))
 
-    def holds_secret(self, text: str) -> bool:
+    def contains_secret(self, text: str) -> bool:
         """Tell whether a known value other than a :class:`MaybeSecret` stands in ``text``."""
         return any(self._secret_spans(text))
 
     def mask_secrets(self, text: str) -> str:
         """Return ``text`` with ``***`` in the place of every known value other than a :class:`MaybeSecret`."""
-        return without(text, (Gap(*span) for span in self._secret_spans(text)))
+        return apply_gaps(text, (Gap(*span) for span in self._secret_spans(text)))
 
-    def clean(self, text: str) -> str:
+    def mask(self, text: str) -> str:
         """Return ``text`` with ``***`` in the place of every known value; values that overlap go together."""
-        whole, gaps = (text.whole, text.gaps) if isinstance(text, Gapped) else (text, ())
-        return without(whole, (*gaps, *self.gaps(whole)))
+        whole, gaps = (text.whole, text.gaps) if isinstance(text, GappedLine) else (text, ())
+        return apply_gaps(whole, (*gaps, *self.find_gaps(whole)))
 
-    def gaps(self, text: str) -> list[Gap]:
+    def find_gaps(self, text: str) -> list[Gap]:
         """Return where known values stand in ``text``."""
         return [Gap(*span) for span in self._spans(text)]
 
-    def clean_coloured(self, text: str) -> str:
+    def mask_diff_line(self, text: str) -> str:
         """Return a line of a diff likewise, and without its colours where they stand within a value.
 
         Diff programs mark which part of a line has changed, and that may be a part of a password. The line may also
         hold only a part of one, since YAML folds long strings.
         """
-        plain = without_escapes(text)
+        plain = strip_escapes(text)
         if parts := [
-            Gap(start, end) for start, end in self._folded.spans(plain) if end - start >= SHORTEST
+            Gap(start, end)
+            for start, end in self._folded.spans(plain)
+            if end - start >= MIN_MASKED_LENGTH
         ]:
-            return without(plain, (*parts, *self.gaps(plain)))
-        shown = self.clean(text)
+            return apply_gaps(plain, (*parts, *self.find_gaps(plain)))
+        shown = self.mask(text)
         if "\x1b" not in shown:
             return shown
-        plain = without_escapes(shown)
-        clean = self.clean(plain)
+        plain = strip_escapes(shown)
+        clean = self.mask(plain)
         return shown if clean == plain else clean
 
     def _secret_spans(self, text: str, decodings: int = 2) -> Iterator[tuple[int, int]]:
@@ -237,7 +239,9 @@ class _Texts:
 
     def add(self, written: set[str]) -> None:
         forms = frozenset(
-            form for form in written | set(map(without_escapes, written)) if len(form) >= SHORTEST
+            form
+            for form in written | set(map(strip_escapes, written))
+            if len(form) >= MIN_MASKED_LENGTH
         )
         with self._adding:
             new = forms - self._forms
@@ -245,7 +249,9 @@ class _Texts:
                 return
             lengths = dict(self._lengths)
             for form in new:
-                lengths[form[:SHORTEST]] = lengths.get(form[:SHORTEST], frozenset()) | {len(form)}
+                lengths[form[:MIN_MASKED_LENGTH]] = lengths.get(
+                    form[:MIN_MASKED_LENGTH], frozenset()
+                ) | {len(form)}
             self._forms |= forms
             self._lengths = lengths
 
@@ -258,15 +264,17 @@ class _Texts:
         lengths, forms = self._lengths, self._forms
         if len(forms) < _FEW and not any(form in text for form in forms):
             return
-        for start in range(len(text) - SHORTEST + 1):
-            for length in lengths.get(text[start : start + SHORTEST], ()):
+        for start in range(len(text) - MIN_MASKED_LENGTH + 1):
+            for length in lengths.get(text[start : start + MIN_MASKED_LENGTH], ()):
                 if start + length <= len(text) and text[start : start + length] in forms:
                     yield start, start + length
 
 
 def _forms(value: str) -> Iterator[str]:
     pieces = {
-        piece for line in (value, *value.splitlines()) if len(piece := line.strip()) >= SHORTEST
+        piece
+        for line in (value, *value.splitlines())
+        if len(piece := line.strip()) >= MIN_MASKED_LENGTH
     }
     if not pieces:
         return
@@ -287,7 +295,7 @@ def _encoded(value: str) -> Iterator[str]:
 def _within_base64(value: str) -> Iterator[str]:
     """Yield the characters that ``value`` alone decides in the base64 of a longer text, at each of three offsets."""
     content = value.encode("utf-8", "surrogatepass")
-    for offset in range(3) if len(value) >= SHORTEST else ():
+    for offset in range(3) if len(value) >= MIN_MASKED_LENGTH else ():
         first, last = (0, 2, 3)[offset], (offset + len(content)) * 4 // 3
         yield from (
             encode(bytes(offset) + content)[first:last].decode()
@@ -360,7 +368,7 @@ def _yaml_ascii(character: str) -> str:
     return r"\_" if character == "\xa0" else escape[:2] + escape[2:].upper()
 
 
-def without_logins(text: str) -> str:
+def mask_url_credentials(text: str) -> str:
     """Return a text with ``***`` for who logs in by an address in it, as in ``https://name:password@host``.
 
     kustomize takes such an address for a path first, and writes it with one slash (seen).

@@ -22,7 +22,7 @@ from pathlib import Path
 from sluiceway.model import sops
 from sluiceway.repo_files import FileTooLarge, read_file
 
-LARGEST = 1 << 20
+MAX_BYTES = 1 << 20
 """An env file with more bytes than this is refused: it is something else, and no process would start with it."""
 
 _BLANK = re.compile(r"[ \t]*(?:#[^\n]*)?(?:\n|\Z)")
@@ -56,7 +56,7 @@ class EnvFileProblem:
 def read_env_file(path: Path) -> Variables | EnvFileProblem:
     """Return the variables of an env file. The caller conceals the values."""
     try:
-        content = read_file(path, LARGEST)
+        content = read_file(path, MAX_BYTES)
     except FileTooLarge:
         return EnvFileProblem("is larger than 1 MiB")
     except OSError as error:

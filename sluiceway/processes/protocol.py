@@ -15,7 +15,7 @@ Sieve = Callable[[str], Sequence[Gap] | None]
 STDOUT_LIMIT_MIB = 128
 """At most this much of a tool's stdout is kept; more is a failure."""
 
-APPENDED = b"\n==> file <==\n"
+APPENDED_FILE_MARKER = b"\n==> file <==\n"
 """Precedes each of a command's ``appended`` files in its stdout."""
 
 
@@ -66,7 +66,7 @@ class Command:
     look: int = 0
     """Of a command that polls, which round it belongs to, from 1. A recording keeps only the last round."""
     appended: tuple[Path, ...] = ()
-    """Files that the tool writes. Each is added to stdout after ``APPENDED``, so that recordings hold it too."""
+    """Files that the tool writes. Each is added to stdout after a marker, so that recordings hold it too."""
     crash_code: int | None = None
     """The exit code of a crash, after which the processes that the tool left behind are ended."""
     former_env: Mapping[str, str] | None = None
@@ -78,7 +78,7 @@ class Command:
         return self.tried_above is not None and code is not None and code > self.tried_above
 
 
-def with_originals(text: str, originals: Mapping[str, str]) -> str:
+def replace_private_copies(text: str, originals: Mapping[str, str]) -> str:
     """Return ``text`` with the original in the place of each private copy (:class:`Command`)."""
     for copy, original in originals.items():
         text = text.replace(f"{copy}/", f"{original.rstrip('/')}/").replace(copy, original)

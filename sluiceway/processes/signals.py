@@ -2,7 +2,7 @@
 
 A command that starts tools is written so::
 
-    with JobLog(...) as log, handling_signals() as signals:   # in the main thread, once
+    with JobLog(...) as log, handle_signals() as signals:   # in the main thread, once
         stacks = discover(...)            # a signal raises Interrupted here, at once
         with signals.deferred():          # a signal ends the tools, and raises nothing
             results = deploy(stacks)      # ... each Running.wait() returns "interrupted", so results come back
@@ -134,7 +134,7 @@ class SignalHandler:
 
 
 @contextmanager
-def handling_signals(*, github: bool = False) -> Iterator[SignalHandler]:
+def handle_signals(*, github: bool = False) -> Iterator[SignalHandler]:
     """Let SIGINT, SIGTERM and SIGHUP end the tools and raise :class:`Interrupted`, as told above. Main thread only.
 
     On leaving, the handlers that were there are back, tools may be started again, and :class:`Interrupted` is raised

@@ -5,10 +5,10 @@ import re
 import threading
 from collections.abc import Callable
 
-from sluiceway.job_log.escapes import without_escapes
-from sluiceway.job_log.masking import ALL, REST, Gap, Gapped
+from sluiceway.job_log.escapes import strip_escapes
+from sluiceway.job_log.masking import LINE_CUT_NOTE, OUTPUT_CUT_NOTE, Gap, GappedLine
 from sluiceway.processes import protocol
-from sluiceway.processes.protocol import Command, with_originals
+from sluiceway.processes.protocol import Command, replace_private_copies
 
 MIB = 1 << 20
 _LINE_ENDS = re.compile(rb"\r\n|\n|\r")
@@ -84,15 +84,21 @@ class StderrFilter:
             or line.startswith(self._answers)
         ):
             return None
-        line = with_originals(line, self._command.originals)
+        line = replace_private_copies(line, self._command.originals)
         self._over = any(mark in line for mark in self._command.cut_all)
         found = self._sieve(line) if self._sieve else ()
         if found is None or any(mark in line for mark in self._command.chatter):
             return None
         marks = (*self._command.cut, *self._command.cut_all)
         ends = [at + len(mark) for mark in marks if (at := line.find(mark)) >= 0]
-        gaps = (*found, *(Gap(end, len(line), ALL if self._over else REST) for end in ends))
-        return Gapped(line, gaps) if gaps else line
+        gaps = (
+            *found,
+            *(
+                Gap(end, len(line), OUTPUT_CUT_NOTE if self._over else LINE_CUT_NOTE)
+                for end in ends
+            ),
+        )
+        return GappedLine(line, gaps) if gaps else line
 
 
 class DeferredRelay:
@@ -181,7 +187,7 @@ class LineSplitter:
         if self._size > self._bound:
             line = f"(a line of {self._size} bytes left out)"
         else:
-            line = without_escapes(
+            line = strip_escapes(
                 self._rest.decode("utf-8", "replace"), keep_colour=self._keep_colour
             )
         self._size = 0

@@ -16,7 +16,13 @@ from dataclasses import dataclass, field
 from functools import partial
 
 from sluiceway.processes import signals
-from sluiceway.processes.protocol import APPENDED, STDOUT_LIMIT_MIB, Command, End, Outcome
+from sluiceway.processes.protocol import (
+    APPENDED_FILE_MARKER,
+    STDOUT_LIMIT_MIB,
+    Command,
+    End,
+    Outcome,
+)
 from sluiceway.processes.streams import MIB, DeferredRelay, LineSplitter, StderrBuffer, StdoutBuffer
 from sluiceway.repo_files import read_first_bytes
 
@@ -208,7 +214,7 @@ class ProcessWatcher:
 
     def _outcome(self) -> Outcome:
         for file in self._command.appended:
-            self._kept.feed(APPENDED)
+            self._kept.feed(APPENDED_FILE_MARKER)
             with suppress(OSError):
                 self._kept.feed(read_first_bytes(file, STDOUT_LIMIT_MIB * MIB))
         ended = self._cause or ("too-large" if self._kept.too_large else "exited")

@@ -53,7 +53,7 @@ def private_directory() -> Iterator[Path]:
             os.close(lock)
 
 
-def keep_no_core() -> None:
+def disable_core_dumps() -> None:
     """Let no crash of this process, or of the tools that it starts, write what its memory holds into a core file.
 
     One byte is less than the smallest core file, and the one limit at which the kernel hands none to a program either.
@@ -64,7 +64,7 @@ def keep_no_core() -> None:
             resource.setrlimit(resource.RLIMIT_CORE, (1, highest))
 
 
-def sweep() -> int:
+def remove_abandoned_directories() -> int:
     """Remove the private directories whose process is gone, and return how many there were.
 
     Those of running processes stay, and so does anything that is not a directory of ours: no link is followed.

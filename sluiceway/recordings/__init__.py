@@ -1,19 +1,19 @@
 """Recordings: their format (``docs/recording.md``), and the ``Runner`` that answers from one."""
 
 from sluiceway.recordings.format import (
-    Asked,
+    Invocation,
     RecordedCommand,
     RecordedStep,
     Recording,
     RecordingError,
 )
-from sluiceway.recordings.paths import Places
+from sluiceway.recordings.paths import PathPlaceholders
 from sluiceway.recordings.reading import load_recording
 from sluiceway.recordings.replay import Replay
 
 __all__ = [
-    "Asked",
-    "Places",
+    "Invocation",
+    "PathPlaceholders",
     "RecordedCommand",
     "RecordedStep",
     "Recording",

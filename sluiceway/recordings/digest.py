@@ -7,15 +7,22 @@ from collections.abc import Iterator, Mapping, Sequence
 from sluiceway.recordings.format import RecordedStep
 
 
-def digest(steps: Sequence[RecordedStep]) -> str:
+def digest_steps(steps: Sequence[RecordedStep]) -> str:
     """Return what changes with any edit of ``steps``. It shows accidents; whoever wants to can compute a new one."""
     described = [
         [
-            step.does,
+            step.action,
             step.name,
             files,
             [
-                [it.asked.argv, it.asked.cwd, it.asked.env, it.exit_code, it.stdout, it.stderr]
+                [
+                    it.invocation.argv,
+                    it.invocation.cwd,
+                    it.invocation.env,
+                    it.exit_code,
+                    it.stdout,
+                    it.stderr,
+                ]
                 for it in step.commands
             ],
         ]

@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 from sluiceway.processes import Command
-from sluiceway.recordings.paths import Places
+from sluiceway.recordings.paths import PathPlaceholders
 
 SUFFIX = ".yaml"
 MANIFEST = "recording.yaml"
@@ -17,7 +17,7 @@ class RecordingError(Exception):
 
 
 @dataclass(frozen=True, slots=True)
-class Asked:
+class Invocation:
     """A command with placeholders for every private path: what a recorded one must equal."""
 
     argv: tuple[str, ...]
@@ -25,7 +25,7 @@ class Asked:
     env: Mapping[str, str] = field(default_factory=dict)
 
     @classmethod
-    def of(cls, command: Command, places: Places) -> "Asked":
+    def from_command(cls, command: Command, places: PathPlaceholders) -> "Invocation":
         """Return ``command`` as a recording holds it."""
         return cls(
             tuple(places.hide(word) for word in command.argv),
@@ -41,7 +41,7 @@ class Asked:
 class RecordedCommand:
     """One command and how it ended. ``exit_code`` is None when the tool could not be started."""
 
-    asked: Asked
+    invocation: Invocation
     exit_code: int | None = 0
     stdout: bytes = field(default=b"", repr=False)
     stderr: bytes = field(default=b"", repr=False)
@@ -55,7 +55,7 @@ class RecordedStep:
     """
 
     name: str
-    does: str
+    action: str
     commands: tuple[RecordedCommand, ...] = ()
     files: Mapping[str, bytes] = field(default_factory=dict, repr=False)
 

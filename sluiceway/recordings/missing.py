@@ -5,13 +5,13 @@ from collections.abc import Iterator
 from difflib import SequenceMatcher
 from itertools import zip_longest
 
-from sluiceway.recordings.format import Asked, RecordedStep, Recording
+from sluiceway.recordings.format import Invocation, RecordedStep, Recording
 
 
-def no_answer(recording: Recording, step: RecordedStep, asked: Asked, stack_id: str) -> str:
+def no_answer(recording: Recording, step: RecordedStep, asked: Invocation, stack_id: str) -> str:
     """Return why ``asked`` has no answer in ``step``."""
     place = f"step {step.name} of {recording.path}" + (f", stack {stack_id}" if stack_id else "")
-    times = sum(command.asked == asked for command in step.commands)
+    times = sum(command.invocation == asked for command in step.commands)
     reason = (
         [f"recorded: {times} {'times' if times > 1 else 'time'}, and asked for once more"]
         if times
@@ -37,24 +37,24 @@ def how_to_record(recording: Recording) -> str:
     return record_advice(tool, recording.scenario, version)
 
 
-def _nearest(step: RecordedStep, asked: Asked) -> Iterator[str]:
+def _nearest(step: RecordedStep, asked: Invocation) -> Iterator[str]:
     if not step.commands:
         yield "nearest:  none, the step has no commands"
         return
     number, nearest = max(
-        enumerate((command.asked for command in step.commands), 1),
+        enumerate((command.invocation for command in step.commands), 1),
         key=lambda entry: _likeness(asked, entry[1]),
     )
     yield f"nearest:  {nearest} (in {nearest.cwd}; command {number})"
     yield f"differs:  {_difference(asked, nearest)}"
 
 
-def _likeness(asked: Asked, recorded: Asked) -> float:
+def _likeness(asked: Invocation, recorded: Invocation) -> float:
     words = SequenceMatcher(None, asked.argv, recorded.argv, autojunk=False).ratio()
     return words + 0.01 * (asked.cwd == recorded.cwd) + 0.01 * (asked.env == recorded.env)
 
 
-def _difference(asked: Asked, recorded: Asked) -> str:
+def _difference(asked: Invocation, recorded: Invocation) -> str:
     for index, (ours, theirs) in enumerate(zip_longest(asked.argv, recorded.argv)):
         if ours != theirs:
             return f"argument {index}: asked {_word(ours)}, recorded {_word(theirs)}"
@@ -72,11 +72,12 @@ def _word(word: str | None) -> str:
     return "nothing" if word is None else repr(word)
 
 
-def _elsewhere(recording: Recording, step: RecordedStep, asked: Asked) -> Iterator[str]:
+def _elsewhere(recording: Recording, step: RecordedStep, asked: Invocation) -> Iterator[str]:
     others = [
         other.name
         for other in recording.steps
-        if other.name != step.name and any(command.asked == asked for command in other.commands)
+        if other.name != step.name
+        and any(command.invocation == asked for command in other.commands)
     ]
     if others:
         yield f"other:    recorded in step {', '.join(others)} (--replay {recording.path}:{others[0]})"

@@ -5,11 +5,11 @@ ran ``show`` after every plan. If a step has no refreshing plan, the plain one s
 that was recorded.
 """
 
-from sluiceway.recordings.format import Asked, RecordedStep
+from sluiceway.recordings.format import Invocation, RecordedStep
 
 _PROGRAMS = ("tofu", "terraform")
 _PLAIN, _REFRESHING, _SECOND = "<plan>", "<plan-drift>", "<plan-again>"
-_Commands = dict[int, Asked]
+_Commands = dict[int, Invocation]
 """Recorded commands by their number in the step."""
 
 
@@ -22,7 +22,7 @@ class OlderPlans:
         """For each stack its first plan, and what followed."""
         self._by_stack: dict[str, _Commands] = {}
         for number, command in enumerate(step.commands, 1):
-            asked = command.asked
+            asked = command.invocation
             if _subcommand(asked) == "init" and "TF_WORKSPACE" not in asked.env:
                 self._inits[number] = asked
             elif {"-refresh=false", "-lock-timeout=60s", f"-out={_PLAIN}"} <= set(asked.argv):
@@ -37,7 +37,7 @@ class OlderPlans:
         }
         """The numbers of the commands that may not be needed today."""
 
-    def answer(self, asked: Asked, stack_id: str) -> int | None:
+    def answer(self, asked: Invocation, stack_id: str) -> int | None:
         """Return the number of the command that answers a plan or what follows it; None if there is none."""
         subcommand = _subcommand(asked)
         if subcommand == "plan" and stack_id not in self._by_stack:
@@ -64,7 +64,7 @@ class OlderPlans:
             None,
         )
 
-    def init_for(self, asked: Asked, used: set[int]) -> int | None:
+    def init_for(self, asked: Invocation, used: set[int]) -> int | None:
         """Return the number of the ``init`` that serves ``asked``. One served all workspaces, and ran in none."""
         numbers = [
             number
@@ -74,21 +74,21 @@ class OlderPlans:
         return min(numbers, key=lambda number: number in used, default=None)
 
 
-def _subcommand(asked: Asked) -> str:
+def _subcommand(asked: Invocation) -> str:
     return asked.argv[1] if asked.argv[1:] and asked.argv[0] in _PROGRAMS else ""
 
 
-def _stack_of(plan: Asked) -> object:
+def _stack_of(plan: Invocation) -> object:
     var_files = [word for word in plan.argv if word.startswith("-var-file=")]
     return plan.argv[0], plan.cwd, plan.env.get("TF_WORKSPACE"), var_files
 
 
-def _file_of(asked: Asked) -> str:
+def _file_of(asked: Invocation) -> str:
     return next(
         (word.removeprefix("-out=") for word in asked.argv if word.startswith(("<plan", "-out="))),
         "",
     )
 
 
-def _is_text_plan(asked: Asked) -> bool:
+def _is_text_plan(asked: Invocation) -> bool:
     return asked.argv[1] == "plan" and "-json" not in asked.argv

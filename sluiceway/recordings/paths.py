@@ -5,13 +5,13 @@ import re
 from collections.abc import Iterator, Mapping
 from pathlib import Path
 
-from sluiceway.processes.protocol import with_originals
+from sluiceway.processes.protocol import replace_private_copies
 
 ROOT = "<root>"
 TMP = "<tmp>"
 
 
-class Places:
+class PathPlaceholders:
     """The private paths of one command, both ways.
 
     ``named`` maps a command's own placeholders to paths (``{"<set>": "/…/manifests.yaml"}``); anything else under
@@ -33,7 +33,7 @@ class Places:
 
     def hide(self, text: str) -> str:
         """Return ``text`` with a placeholder for each private path."""
-        text = with_originals(text, self._originals)
+        text = replace_private_copies(text, self._originals)
         longest_first = sorted(
             (path for path in self._placeholders if path in text), key=len, reverse=True
         )

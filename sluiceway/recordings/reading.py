@@ -9,11 +9,11 @@ from typing import Any, TypeVar
 import yaml
 
 from sluiceway.processes.streams import MIB
-from sluiceway.recordings.digest import digest
+from sluiceway.recordings.digest import digest_steps
 from sluiceway.recordings.format import (
     MANIFEST,
     SUFFIX,
-    Asked,
+    Invocation,
     RecordedCommand,
     RecordedStep,
     Recording,
@@ -38,7 +38,7 @@ _LOADER = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
 _T = TypeVar("_T")
 
 
-def find(path: Path) -> Path | None:
+def find_recording(path: Path) -> Path | None:
     """Return the file or directory of the recording that ``path`` names, with or without ``.yaml``; None if none."""
     bare = str(path).removesuffix(SUFFIX)
     places = (
@@ -53,19 +53,19 @@ def find(path: Path) -> Path | None:
 
 def load_recording(path: Path) -> Recording:
     """Read the recording at ``path``; raise :class:`RecordingError` when it is missing, damaged or edited."""
-    found = find(path)
+    found = find_recording(path)
     if found is None:
         raise RecordingError(f"there is no recording at {path}")
     file = found / MANIFEST if found.is_dir() else found
     try:
-        return parse(read_first_bytes(file, MOST_MIB * MIB + 1), file)
+        return parse_recording(read_first_bytes(file, MOST_MIB * MIB + 1), file)
     except OSError as error:
         raise RecordingError(
             f"the recording {found} is not whole: {error.filename}: {error.strerror}"
         ) from None
 
 
-def parse(data: bytes, file: Path) -> Recording:
+def parse_recording(data: bytes, file: Path) -> Recording:
     """Return the recording that ``file`` is when it holds ``data``. Raises as :func:`load_recording` does."""
     try:
         _refuse_too_much(data, file)
@@ -116,7 +116,7 @@ def _recording(document: Any, file: Path) -> Recording:
         path, steps = file.parent, tuple(_step_in_directory(item, file.parent) for item in items)
     else:
         path, steps = file, tuple(_steps(items))
-        if document["digest"] != digest(steps):
+        if document["digest"] != digest_steps(steps):
             raise RecordingError(
                 f"{file} was edited or cut short: its steps no longer match its digest"
             )
@@ -150,7 +150,7 @@ def _steps(items: list[Any]) -> Iterator[RecordedStep]:
 def _command(item: Any) -> RecordedCommand:
     run = _text(item["run"])
     argv = shlex.split(run) if "'" in run else run.split()
-    asked = Asked(tuple(argv), _text(item.get("in", ROOT)), _texts(item.get("env", {})))
+    asked = Invocation(tuple(argv), _text(item.get("in", ROOT)), _texts(item.get("env", {})))
     return RecordedCommand(
         asked, _exit_code(item), _bytes(item.get("stdout", "")), _bytes(item.get("stderr", ""))
     )
@@ -160,17 +160,19 @@ def _step_in_directory(item: Any, directory: Path) -> RecordedStep:
     root = directory / "files" / _inside(item["name"])
     root.stat()
     commands = tuple(_command_in_directory(command, directory) for command in item["commands"])
-    return RecordedStep(_text(item["name"]), _text(item["does"]), commands, files_in(root))
+    return RecordedStep(_text(item["name"]), _text(item["does"]), commands, read_files(root))
 
 
 def _command_in_directory(item: Any, directory: Path) -> RecordedCommand:
-    asked = Asked(tuple(map(_text, item["argv"])), _text(item["cwd"]), _texts(item.get("env", {})))
+    asked = Invocation(
+        tuple(map(_text, item["argv"])), _text(item["cwd"]), _texts(item.get("env", {}))
+    )
     names = item.get("stdout"), item.get("stderr")
     stdout, stderr = ((directory / _inside(name)).read_bytes() if name else b"" for name in names)
     return RecordedCommand(asked, _exit_code(item), stdout, stderr)
 
 
-def files_in(root: Path) -> dict[str, bytes]:
+def read_files(root: Path) -> dict[str, bytes]:
     """Return every file under ``root`` by its relative path, forward slashes; a link is read as what it leads to."""
     return {
         path.relative_to(root).as_posix(): path.read_bytes()

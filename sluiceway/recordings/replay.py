@@ -14,7 +14,7 @@ from sluiceway.processes import STDOUT_LIMIT_MIB, Command, Outcome, Runner
 from sluiceway.processes.streams import MIB, LineSplitter, StderrFilter
 from sluiceway.processes.temp_dirs import private_directory
 from sluiceway.recordings.format import (
-    Asked,
+    Invocation,
     RecordedCommand,
     RecordedStep,
     Recording,
@@ -23,8 +23,8 @@ from sluiceway.recordings.format import (
     as_text,
 )
 from sluiceway.recordings.older_plans import OlderPlans
-from sluiceway.recordings.paths import Places
-from sluiceway.recordings.reading import find, load_recording
+from sluiceway.recordings.paths import PathPlaceholders
+from sluiceway.recordings.reading import find_recording, load_recording
 
 _TIME = re.compile(r"<time-step-(\d+)>")
 """What a recording holds in the place of a time."""
@@ -71,7 +71,7 @@ class Replay:
             ) from None
 
     @classmethod
-    def open(cls, text: str, *, does: str = "", timed: bool = False) -> Self:
+    def open(cls, text: str, *, action: str = "", timed: bool = False) -> Self:
         """Open ``PATH`` or ``PATH:STEP``; without a step, the first that ``does`` what is asked, else the first.
 
         Raises :class:`RecordingError` when there is no such recording or step.
@@ -80,7 +80,7 @@ class Replay:
         recording = load_recording(path)
         if name:
             return cls(recording, recording.step(name), timed=timed)
-        step = next((step for step in recording.steps if step.does == does), recording.steps[0])
+        step = next((step for step in recording.steps if step.action == action), recording.steps[0])
         return cls(recording, step, timed=timed)
 
     @property
@@ -106,16 +106,16 @@ class Replay:
     def leftovers(self) -> tuple[str, ...]:
         """Return the recorded commands that nobody asked for, as a person reads them."""
         return tuple(
-            f"{command.asked} (step {self.step.name}, command {number})"
+            f"{command.invocation} (step {self.step.name}, command {number})"
             for number, command in enumerate(self.step.commands, 1)
             if number not in self._used
             and number not in self._older.optional
-            and command.asked.argv not in _ONCE_ALWAYS_RUN
+            and command.invocation.argv not in _ONCE_ALWAYS_RUN
         )
 
     def take(
         self,
-        asked: Asked,
+        asked: Invocation,
         stack_id: str = "",
         *,
         newer: int = 0,
@@ -146,17 +146,17 @@ class Replay:
         self.missing.append(text)
         raise RecordingError(f"{text}\n  {how_to_record(self.recording)}")
 
-    def _first_unused(self, spellings: tuple[Asked, ...]) -> int | None:
+    def _first_unused(self, spellings: tuple[Invocation, ...]) -> int | None:
         for wanted in spellings:
             for number, command in enumerate(self.step.commands, 1):
-                if number not in self._used and command.asked == wanted:
+                if number not in self._used and command.invocation == wanted:
                     return number
         return None
 
 
 def _split(text: str) -> tuple[Path, str]:
     path, colon, step = text.rpartition(":")
-    if colon and find(Path(text)) is None:
+    if colon and find_recording(Path(text)) is None:
         return Path(path), step
     return Path(text), ""
 
@@ -172,9 +172,11 @@ class _Replayer:
     shown: Callable[[str], None]
 
     def start(self, command: Command) -> "_Replayed":
-        places = Places(self.replay.root, self.private, command.placeholders, command.originals)
+        places = PathPlaceholders(
+            self.replay.root, self.private, command.placeholders, command.originals
+        )
         recorded = self.replay.take(
-            Asked.of(command, places),
+            Invocation.from_command(command, places),
             self.stack_id,
             newer=len(command.newer),
             formerly=command.formerly,
@@ -193,7 +195,7 @@ class _Replayed:
     replayer: _Replayer
     command: Command
     recorded: RecordedCommand
-    places: Places
+    places: PathPlaceholders
 
     def wait(self) -> Outcome:
         stdout, stderr = self._printed(self.recorded.stdout), self._printed(self.recorded.stderr)

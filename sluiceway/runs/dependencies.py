@@ -7,7 +7,7 @@ from sluiceway.model.order import by_code_unit
 from sluiceway.model.stacks import Stack
 
 
-def in_order(stacks: Sequence[Stack], known: Sequence[Stack]) -> list[Stack]:
+def sort_by_dependencies(stacks: Sequence[Stack], known: Sequence[Stack]) -> list[Stack]:
     """Return ``stacks``, each once, behind all it depends on, through any of ``known``; else in id order."""
     wanted = {stack.id: stack for stack in stacks}
     sorter = TopologicalSorter(_graph(known, stacks))
@@ -20,7 +20,7 @@ def in_order(stacks: Sequence[Stack], known: Sequence[Stack]) -> list[Stack]:
     return ordered
 
 
-def dependencies(stack: Stack, known: Sequence[Stack]) -> frozenset[str]:
+def transitive_dependencies(stack: Stack, known: Sequence[Stack]) -> frozenset[str]:
     """Return the ids of all stacks that ``stack`` depends on, directly or through others."""
     graph = _graph(known, (stack,))
     found: set[str] = set()

@@ -15,7 +15,7 @@ from sluiceway.model.rows import Outcome, Row, without_secrets
 from sluiceway.model.sealing import Seals
 from sluiceway.model.stacks import Stack
 from sluiceway.model.text import listed
-from sluiceway.runs.dependencies import dependencies, in_order
+from sluiceway.runs.dependencies import sort_by_dependencies, transitive_dependencies
 from sluiceway.runs.job import Job
 from sluiceway.runs.preview import (
     UNOBSERVED,
@@ -122,7 +122,7 @@ def deploy_stack(  # noqa: PLR0913 - all but two are options
         row = replace(row, notes=(*row.notes, note))
     row = with_context_in_commands(row)
     return replace(
-        without_secrets(row, job.host.masker.holds_secret, job.host.masker.mask_secrets),
+        without_secrets(row, job.host.masker.contains_secret, job.host.masker.mask_secrets),
         seconds=job.host.now() - started,
     )
 
@@ -135,7 +135,7 @@ def deploy_stacks(
     A stack that was not deployed holds back those behind it: they are previewed, not deployed, and end as
     ``refused`` with a note that names it.
     """
-    ordered = in_order(stacks, job.stacks)
+    ordered = sort_by_dependencies(stacks, job.stacks)
     job.ensure_prepared(ordered)
     stuck: dict[str, Row] = {}
     any_deployed = False
@@ -152,7 +152,7 @@ def deploy_stacks(
 
 
 def _in_turn(job: Job, stack: Stack, options: DeployOptions, stuck: dict[str, Row]) -> Row:
-    before = dependencies(stack, job.stacks)
+    before = transitive_dependencies(stack, job.stacks)
     blocker = next((row for name, row in stuck.items() if name in before), None)
     if blocker is None:
         return deploy_stack(

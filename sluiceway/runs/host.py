@@ -16,7 +16,7 @@ from typing import Any, Literal
 
 from sluiceway.adapters import registry
 from sluiceway.adapters.base import Adapter
-from sluiceway.job_log.masking import Concealed, without_logins
+from sluiceway.job_log.masking import Masker, mask_url_credentials
 from sluiceway.model.reasons import Reason, internal_error
 from sluiceway.model.results import Failure
 from sluiceway.model.stacks import Stack
@@ -33,7 +33,7 @@ Channel = Literal["stderr", "message", "diff"]
 class Host(ABC):
     """Starts tools and shows their output for a job. Its methods are called from several threads."""
 
-    masker: Concealed = field(default_factory=Concealed, repr=False)
+    masker: Masker = field(default_factory=Masker, repr=False)
     _shown_warnings: set[str] = field(default_factory=set, repr=False)
     _warnings_lock: Lock = field(default_factory=Lock, repr=False)
 
@@ -58,9 +58,9 @@ class Host(ABC):
     def relay(self, stack: Stack, channel: Channel, text: str) -> None:
         """Mask the secrets in a tool's output, and write it."""
         if channel == "diff":
-            masked = self.masker.clean_coloured(text)
+            masked = self.masker.mask_diff_line(text)
         else:
-            masked = without_logins(self.masker.clean(text))
+            masked = mask_url_credentials(self.masker.mask(text))
         self.write_output(stack, channel, masked)
 
     def warn(self, text: str) -> None:

@@ -159,7 +159,7 @@ def preview_row(  # noqa: PLR0913 - all but three are options
     hashed = Diff(stack.id, row.changes, row.drift or ())
     row = without_secrets(
         replace(row, destination=destination),
-        job.host.masker.holds_secret,
+        job.host.masker.contains_secret,
         job.host.masker.mask_secrets,
     )
     if (

@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from sluiceway.config.document import parse
 from sluiceway.config.file import decode
-from sluiceway.git_checkout import top_in_workspace
+from sluiceway.git_checkout import find_workspace_checkout
 from sluiceway.workflows.steps import Workflow, mapping, workflow_files
 
 DEFAULT_MINUTES = 360
@@ -23,7 +23,7 @@ class Limits(NamedTuple):
 def limits_of_job(environ: Mapping[str, str], project: Path = Path()) -> Limits:
     """Return the limits of the job that this is part of. Those of a called workflow or an expression are unknown."""
     top, name = (
-        top_in_workspace(project, Path(environ.get("GITHUB_WORKSPACE", "."))),
+        find_workspace_checkout(project, Path(environ.get("GITHUB_WORKSPACE", "."))),
         environ.get("GITHUB_JOB", ""),
     )
     reference = environ.get("GITHUB_WORKFLOW_REF", "")

@@ -144,12 +144,12 @@ def test_nothing_is_drawn_while_the_terminal_is_someone_elses(screen: Screen) ->
 def test_a_log_line_goes_above_and_is_whole(screen: Screen) -> None:
     live = TerminalProgress(screen)
     log = JobLog(live, github=False)  # type: ignore[arg-type]  # a text stream in all that a log needs
-    log.say("before")
+    log.write("before")
     live.begin(WEB)
     long = "x" * 500
-    log.tool_line("web", f"[red]{long}[/red] 1.5 :smile:")
+    log.write_tool_output("web", f"[red]{long}[/red] 1.5 :smile:")
     live.end(WEB, ROW)
-    log.say("after")
+    log.write("after")
     live.close()
     shown = screen.getvalue()
     assert shown.startswith("before\n")

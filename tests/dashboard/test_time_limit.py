@@ -10,7 +10,7 @@ import pytest
 from sluiceway.commands.init.workflow_text import workflow_text
 from sluiceway.dashboard.time_limit import VARIABLE, TimeLimit
 from sluiceway.processes import Command, ProcessRunner
-from sluiceway.processes.signals import CANCEL_SECONDS, Interrupted, handling_signals, seconds_left
+from sluiceway.processes.signals import CANCEL_SECONDS, Interrupted, handle_signals, seconds_left
 from sluiceway.workflows.time_limits import Limits, limits_of_job
 from tests.dashboard.github.standin import Person
 from tests.dashboard.world import World
@@ -116,7 +116,7 @@ def test_on_github_a_tool_that_writes_outlasts_its_grace_and_the_second_signal(t
         "trap 'kill -TERM $PPID; sleep 1.1; kill -TERM $PPID; sleep 0.2; exit 7' INT; kill -INT $PPID; sleep 9 & wait"
     )
     runner = ProcessRunner(environment={"PATH": "/usr/bin:/bin"}, relay=print, shown=print, write_grace=0.1)
-    with pytest.raises(Interrupted) as raised, handling_signals(github=True) as signals, signals.deferred(), runner:  # noqa: PT012 - it is raised on leaving
+    with pytest.raises(Interrupted) as raised, handle_signals(github=True) as signals, signals.deferred(), runner:  # noqa: PT012 - it is raised on leaving
         outcome = runner.run(Command(("sh", "-c", tool), tmp_path, writes=True))
         left = seconds_left()
 

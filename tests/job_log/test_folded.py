@@ -5,14 +5,14 @@ import string
 
 import yaml
 
-from sluiceway.job_log.masking import Concealed
+from sluiceway.job_log.masking import Masker
 from tests.strategies import for_each
 
 
-def knowing(*values: str) -> Concealed:
-    concealed = Concealed()
-    concealed.add(values)
-    return concealed
+def knowing(*values: str) -> Masker:
+    masker = Masker()
+    masker.add(values)
+    return masker
 
 
 def test_no_word_of_a_folded_secret_is_shown() -> None:
@@ -23,9 +23,9 @@ def test_no_word_of_a_folded_secret_is_shown() -> None:
         ]
         secret = " ".join(word + draw.choice(["", "", "'", ":", '"']) for word in words)
         value = f"{'x' * draw.randint(0, 90)}={secret}{draw.choice(['', '@db', ' and more'])}"
-        concealed = knowing(secret)
+        masker = knowing(secret)
         for line in yaml.dump({"data": {"url": value}}, width=80).splitlines():
-            shown = concealed.clean_coloured(f"\x1b[32m+{line}\x1b[0m")
+            shown = masker.mask_diff_line(f"\x1b[32m+{line}\x1b[0m")
             assert not any(word in shown for word in words), shown
 
 
@@ -33,4 +33,4 @@ def test_no_word_of_a_folded_secret_is_shown() -> None:
     ["   name: web", "   namespace: a", "+  image: correct", "-  note: a horse and its name", "   horse", "data:", ""]
 )
 def test_other_lines_with_such_words_stay(line: str) -> None:
-    assert knowing("correct horse battery name").clean_coloured(line) == line
+    assert knowing("correct horse battery name").mask_diff_line(line) == line

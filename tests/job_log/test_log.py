@@ -12,23 +12,23 @@ from pathlib import Path
 import pytest
 
 from sluiceway.job_log.log import JobLog
-from sluiceway.job_log.masking import Concealed, MaybeSecret, without_logins
+from sluiceway.job_log.masking import Masker, MaybeSecret, mask_url_credentials
 from sluiceway.processes import Command, ProcessRunner
 from tests.strategies import for_all, for_each, some, text_of
 
 CANARY = "c4n4ry-v4lue"
 
 
-def concealing(*values: str) -> Concealed:
-    concealed = Concealed()
-    concealed.add(values)
-    return concealed
+def concealing(*values: str) -> Masker:
+    masker = Masker()
+    masker.add(values)
+    return masker
 
 
 @for_all(some(text_of("ab\"\\\n'é<", 9, 4), 4), text_of("ab \"\\'é<", 6))
 def test_no_value_or_spelling_of_it_is_left(values: list[str], around: str) -> None:
     text = around.join(["", *values, *(json.dumps(value)[1:-1] for value in values), ""])
-    clean = concealing(*values).clean(text)
+    clean = concealing(*values).mask(text)
     assert not any(value in clean for value in values if len(value.strip()) >= 4)
 
 
@@ -59,7 +59,7 @@ class TestConcealed:
         ],
     )
     def test_takes_values_out(self, value: str, text: str, clean: str) -> None:
-        assert concealing(value).clean(text) == clean
+        assert concealing(value).mask(text) == clean
 
     @pytest.mark.parametrize(
         ("text", "clean"),
@@ -70,42 +70,42 @@ class TestConcealed:
         ],
     )
     def test_takes_a_value_out_that_is_coloured_in_part(self, text: str, clean: str) -> None:
-        assert concealing(CANARY).clean_coloured(text) == clean
+        assert concealing(CANARY).mask_diff_line(text) == clean
 
     @pytest.mark.parametrize("value", [CANARY, "subjects?_d=1>>>", "ünïcode ÿÿÿ?", "four", "trailing\n"])
     def test_takes_base64_out(self, value: str) -> None:
         content = value.encode()
         forms = [base64.b64encode(content).decode(), base64.urlsafe_b64encode(content).decode()]
         forms += [form.rstrip("=") for form in forms]
-        assert concealing(value).clean(" ".join(forms)) == "*** *** *** ***"
+        assert concealing(value).mask(" ".join(forms)) == "*** *** *** ***"
 
     def test_the_longest_comes_first(self) -> None:
-        assert concealing("word", "password", "password-longer").clean("password-longer password word") == "*** *** ***"
+        assert concealing("word", "password", "password-longer").mask("password-longer password word") == "*** *** ***"
 
     def test_values_that_overlap_leave_no_rest(self) -> None:
-        assert concealing("abcdef", "defghi").clean("-abcdefghi-") == "-***-"
-        assert concealing("abab").clean("-ababab-") == "-***-"
-        assert concealing("abcdef", "cd-ef", "bcde").clean("abcdef") == "***"
+        assert concealing("abcdef", "defghi").mask("-abcdefghi-") == "-***-"
+        assert concealing("abab").mask("-ababab-") == "-***-"
+        assert concealing("abcdef", "cd-ef", "bcde").mask("abcdef") == "***"
 
     def test_values_may_be_added_at_any_time(self) -> None:
-        concealed = Concealed()
-        assert concealed.clean(CANARY) == CANARY
-        concealed.add([CANARY])
-        concealed.add(iter(["other"]))
-        assert concealed.clean(f"{CANARY} other") == "*** ***"
+        masker = Masker()
+        assert masker.mask(CANARY) == CANARY
+        masker.add([CANARY])
+        masker.add(iter(["other"]))
+        assert masker.mask(f"{CANARY} other") == "*** ***"
 
     def test_holds_no_value_in_its_repr(self) -> None:
         assert CANARY not in repr(concealing(CANARY))
 
     def test_threads_lose_nothing(self) -> None:
-        concealed = Concealed()
+        masker = Masker()
         values = [f"value-{number:04}" for number in range(400)]
-        threads = [threading.Thread(target=concealed.add, args=([value],)) for value in values]
+        threads = [threading.Thread(target=masker.add, args=([value],)) for value in values]
         for thread in threads:
             thread.start()
         for thread in threads:
             thread.join(5)
-        assert set(concealed.clean(" ".join(values)).split()) == {"***"}
+        assert set(masker.mask(" ".join(values)).split()) == {"***"}
 
 
 @for_each(
@@ -124,7 +124,7 @@ class TestConcealed:
     ]
 )
 def test_who_logs_in_by_an_address_is_left_out(text: str, clean: str) -> None:
-    assert without_logins(text) == clean
+    assert mask_url_credentials(text) == clean
 
 
 class Log(JobLog):
@@ -175,9 +175,9 @@ HOSTILE = [
 class TestJobLog:
     def test_puts_the_stacks_id_before_each_line_of_its_tool(self) -> None:
         log = Log()
-        log.tool_line("envs/prod:web", "Error: conflict  ")
-        log.tool_line("web", "")
-        log.tool_line("web", "one\ntwo\r\nthree\rfour")
+        log.write_tool_output("envs/prod:web", "Error: conflict  ")
+        log.write_tool_output("web", "")
+        log.write_tool_output("web", "one\ntwo\r\nthree\rfour")
         assert log.lines() == [
             "envs/prod:web | Error: conflict",
             "web |",
@@ -189,15 +189,15 @@ class TestJobLog:
 
     def test_holds_no_escapes(self) -> None:
         log = Log()
-        log.tool_line("w\x1b[1meb", "\x1b]0;t\x07a\x00")
-        log.say("b\x1b[2J")
+        log.write_tool_output("w\x1b[1meb", "\x1b]0;t\x07a\x00")
+        log.write("b\x1b[2J")
         log.annotate("error", "c\x07", file="d\x1bc.yaml")
         assert log.lines() == ["web | a", "b", "d.yaml: error: c"]
 
     def test_says_what_we_say(self) -> None:
         log = Log()
-        log.say("previewing web")
-        log.say("two\nlines")
+        log.write("previewing web")
+        log.write("two\nlines")
         assert log.lines() == ["previewing web", "two", "lines"]
 
     def test_annotates_with_the_place_first(self) -> None:
@@ -213,15 +213,15 @@ class TestJobLog:
 
     def test_is_written_at_once(self, tmp_path: Path) -> None:
         with (tmp_path / "log").open("w") as stream:
-            JobLog(stream, github=False).say("a")
+            JobLog(stream, github=False).write("a")
             assert (tmp_path / "log").read_text() == "a\n"
 
     def test_writes_what_the_stream_cannot_hold_as_an_escape(self) -> None:
         content = io.BytesIO()
         stream = io.TextIOWrapper(content, encoding="ascii", newline="")
-        JobLog(stream, github=False).say("é \udc80")
+        JobLog(stream, github=False).write("é \udc80")
         log = Log()
-        log.say("é \udc80")
+        log.write("é \udc80")
         assert content.getvalue() == b"\\xe9 \\udc80\n"
         assert log.lines() == ["é \\udc80"]
 
@@ -230,7 +230,7 @@ class TestJobLog:
         os.close(reading)
         stream = os.fdopen(writing, "w")
         log = JobLog(stream, github=True)
-        log.tool_line("web", "a")
+        log.write_tool_output("web", "a")
         log.annotate("error", "b")
         log.close()
         with pytest.raises(BrokenPipeError):
@@ -242,7 +242,7 @@ class TestJobLog:
 
         def write(stack: str) -> None:
             for number in range(50):
-                log.tool_line(stack, text)
+                log.write_tool_output(stack, text)
                 if number % 10 == 0:
                     log.annotate("notice", stack)
 
@@ -262,10 +262,10 @@ class TestInGithubActions:
     def test_nothing_that_a_tool_wrote_is_a_command(self, text: str) -> None:
         with Log(github=True) as log:
             log.annotate("error", "ours")
-            log.tool_line("web", text)
-            log.say(text)
+            log.write_tool_output("web", text)
+            log.write(text)
             log.annotate("warning", "ours")
-            log.tool_line(text, text)
+            log.write_tool_output(text, text)
         assert obeyed(log.lines()) == ["error", "warning"]
 
     @pytest.mark.parametrize("text", HOSTILE)
@@ -288,8 +288,8 @@ class TestInGithubActions:
     def test_each_region_has_a_token_of_its_own(self) -> None:
         with Log(github=True) as log:
             for _ in range(3):
-                log.tool_line("web", "a")
-                log.tool_line("web", "b")
+                log.write_tool_output("web", "a")
+                log.write_tool_output("web", "b")
                 log.annotate("notice", "c")
         opened = [line.rpartition(":")[2] for line in log.lines() if line.startswith("::stop-commands::")]
         assert len(set(opened)) == len(opened) == 3
@@ -298,7 +298,7 @@ class TestInGithubActions:
     def test_a_region_is_closed_when_an_exception_leaves_the_log(self) -> None:
         log = Log(github=True)
         with pytest.raises(ZeroDivisionError), log:  # noqa: PT012  # the exception leaves a log that was written to
-            log.tool_line("web", "::set-env name=A::b")
+            log.write_tool_output("web", "::set-env name=A::b")
             raise ZeroDivisionError
         assert obeyed(log.lines()) == []
         assert log.lines()[-1] != "web | ::set-env name=A::b"
@@ -311,7 +311,7 @@ class TestInGithubActions:
     def test_a_closed_log_guards_what_still_comes(self) -> None:
         log = Log(github=True)
         log.close()
-        log.tool_line("web", "::set-env name=A::b")
+        log.write_tool_output("web", "::set-env name=A::b")
         log.close()
         assert obeyed(log.lines()) == []
 
@@ -327,15 +327,15 @@ class TestInGithubActions:
         stream = Failing()
         with JobLog(stream, github=True) as log:
             stream.fail = True
-            log.tool_line("web", "lost")
+            log.write_tool_output("web", "lost")
             stream.fail = False
-            log.tool_line("web", "text ##[add-mask]x")
+            log.write_tool_output("web", "text ##[add-mask]x")
         assert obeyed(stream.getvalue().split("\n")) == []
 
 
 def test_a_tools_canary_never_reaches_the_log(tmp_path: Path) -> None:
     """All the way, as a run puts it together: process, plain text, concealed, job log."""
-    concealed = concealing(CANARY, f"first-line\nsecond-{CANARY}")
+    masker = concealing(CANARY, f"first-line\nsecond-{CANARY}")
     log = Log(github=True)
     program = (
         "import sys, base64, json\n"
@@ -351,7 +351,7 @@ def test_a_tools_canary_never_reaches_the_log(tmp_path: Path) -> None:
     with (
         log,
         ProcessRunner(
-            environment={}, relay=lambda line: log.tool_line("web", concealed.clean(line)), shown=log.say
+            environment={}, relay=lambda line: log.write_tool_output("web", masker.mask(line)), shown=log.write
         ) as runner,
     ):
         outcome = runner.run(Command((sys.executable, "-I", "-S", "-c", program, CANARY), cwd=tmp_path))
@@ -372,9 +372,9 @@ def test_a_tools_canary_never_reaches_the_log(tmp_path: Path) -> None:
 
 
 def test_a_setting_stands_within_a_name_and_a_secret_does_not() -> None:
-    concealed = Concealed()
-    concealed.add([*map(MaybeSecret, ("nginx", "admission", "postgres", "ingress-nginx!42")), "postgres"])
-    concealed.spare(["ingress-nginx", "ingress-nginx-admission", "postgres"])
+    masker = Masker()
+    masker.add([*map(MaybeSecret, ("nginx", "admission", "postgres", "ingress-nginx!42")), "postgres"])
+    masker.exempt(["ingress-nginx", "ingress-nginx-admission", "postgres"])
     line = "Job/ingress-nginx/ingress-nginx-admission not ready"
-    assert concealed.clean(line) == line
-    assert concealed.clean("nginx ingress-nginx!42 Service/postgres admission") == "*** *** Service/*** ***"
+    assert masker.mask(line) == line
+    assert masker.mask("nginx ingress-nginx!42 Service/postgres admission") == "*** *** Service/*** ***"

@@ -5,7 +5,7 @@ from base64 import b64encode, urlsafe_b64encode
 from dataclasses import asdict
 from urllib.parse import quote, quote_plus
 
-from sluiceway.job_log.masking import Concealed, MaybeSecret
+from sluiceway.job_log.masking import Masker, MaybeSecret
 from sluiceway.model.changes import Change, Edit, ShownValue
 from sluiceway.model.rows import Row, without_secrets
 from sluiceway.model.show_values import readable_value
@@ -14,10 +14,10 @@ from tests.strategies import for_all, for_each, text_of
 PASSWORD = "s3cr3t/p@ss word+é"  # noqa: S105 - made up
 
 
-def knowing(*values: str) -> Concealed:
-    concealed = Concealed()
-    concealed.add(values)
-    return concealed
+def knowing(*values: str) -> Masker:
+    masker = Masker()
+    masker.add(values)
+    return masker
 
 
 @for_each(
@@ -33,23 +33,23 @@ def knowing(*values: str) -> Concealed:
     ]
 )
 def test_a_word_of_a_values_file_is_not_masked_within_another(line: str, shown: str) -> None:
-    assert knowing(*map(MaybeSecret, ("text", "info", "form", "hunter2")), "admin").clean(line) == shown
+    assert knowing(*map(MaybeSecret, ("text", "info", "form", "hunter2")), "admin").mask(line) == shown
 
 
 def test_a_secret_is_masked_where_yaml_escapes_all_but_ascii() -> None:
-    assert knowing("p\xe4ss\U0001f511\u202e\xa0w").clean(r'a: "p\xE4ss\U0001F511\u202E\_w"') == 'a: "***"'
+    assert knowing("p\xe4ss\U0001f511\u202e\xa0w").mask(r'a: "p\xE4ss\U0001F511\u202E\_w"') == 'a: "***"'
 
 
 @for_all(text_of("aB3 /+@%é:&", 12), text_of("xyz", 5), text_of("xyz", 5), examples=60)
 def test_a_secret_is_masked_in_a_url_and_within_base64(middle: str, before: str, after: str) -> None:
     secret = f"S3{middle}cr"
-    concealed = knowing(secret)
+    masker = knowing(secret)
     for encoded in (secret, quote(secret), quote(secret, safe=""), quote_plus(secret), quote(quote_plus(secret))):
-        assert concealed.mask_secrets(f"a://{before}:{encoded}@{after}") == f"a://{before}:***@{after}"
+        assert masker.mask_secrets(f"a://{before}:{encoded}@{after}") == f"a://{before}:***@{after}"
     for encode in (b64encode, urlsafe_b64encode):
         token = encode(f"{before}{secret}{after}".encode()).decode()
-        assert concealed.clean(f"Basic {token} next") == "Basic *** next"
-        assert concealed.holds_secret(quote(token, safe=""))
+        assert masker.mask(f"Basic {token} next") == "Basic *** next"
+        assert masker.contains_secret(quote(token, safe=""))
 
 
 @for_each(
@@ -68,20 +68,20 @@ def test_a_secret_is_masked_in_a_url_and_within_base64(middle: str, before: str,
     ]
 )
 def test_no_shown_value_holds_a_secret_even_where_it_is_cut(path: str, value: object, expected: str) -> None:
-    concealed = knowing(PASSWORD, "t0ken", "true", "123456", MaybeSecret("info"))
+    masker = knowing(PASSWORD, "t0ken", "true", "123456", MaybeSecret("info"))
     shown = readable_value(path, value, value)
     assert shown is not None
     change = Change("a", "A", "a", "update", (path,), values=(shown,), edits=(Edit("change", path, (path,), (shown,)),))
     row = Row("app", "kubectl", "pending", changes=(change,))
-    (masked,) = without_secrets(row, concealed.holds_secret, concealed.mask_secrets).changes
+    (masked,) = without_secrets(row, masker.contains_secret, masker.mask_secrets).changes
     assert masked.values == masked.edits[0].values == (ShownValue(path, expected, expected),)
     assert {type(side) for side in asdict(masked.values[0]).values()} == {str}
-    assert "cr3t" not in repr(without_secrets(row, concealed.holds_secret))
+    assert "cr3t" not in repr(without_secrets(row, masker.contains_secret))
 
 
 def test_a_secret_that_a_file_escapes_is_masked_when_yaml_quotes_that_file() -> None:
     secret = 'it\'s a "back\\slash"'  # noqa: S105 - made up
-    concealed = Concealed()
-    concealed.add([secret])
+    masker = Masker()
+    masker.add([secret])
     for escaped in (secret.replace("'", "''"), json.dumps(json.dumps(secret)[1:-1])[1:-1]):
-        assert concealed.clean(json.dumps(f"password: {escaped};")) == '"password: ***;"'
+        assert masker.mask(json.dumps(f"password: {escaped};")) == '"password: ***;"'

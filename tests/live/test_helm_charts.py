@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 import yaml
 
-from sluiceway.recordings.reading import files_in
+from sluiceway.recordings.reading import read_files
 from tests.live.helm_repo import HelmRepo
 from tests.live.repo import CANARY, Answer, config_map, documents
 
@@ -130,13 +130,13 @@ def test_the_checkout_stays_as_it_is_and_no_old_package_hides_a_change(shop: Hel
     shop.chart(config_map("newer"), path="base")
     shop.write("app/.helmignore", "ignored.yaml\n")
     shop.write("app/templates/ignored.yaml", documents(config_map("ignored")))
-    before = files_in(shop.root)
+    before = read_files(shop.root)
 
     seen = shop.put_out_all()
 
     assert shop.config_maps() == {"app", "newer", "held", "pulled", "unlisted"}
     shop.assert_in_sync()
-    assert files_in(shop.root) == before
+    assert read_files(shop.root) == before
     assert "app |" not in seen.err
 
 

@@ -3,7 +3,7 @@ from pathlib import Path
 
 import pytest
 
-from sluiceway.processes.env_files import LARGEST, EnvFileProblem, Variables, parse_env, read_env_file
+from sluiceway.processes.env_files import MAX_BYTES, EnvFileProblem, Variables, parse_env, read_env_file
 from tests.strategies import any_text, builds, for_all, for_each, one_of, some, text_of
 
 CANARY = "c4n4ry-v4lue"
@@ -77,8 +77,8 @@ def test_reads_a_file(tmp_path: Path) -> None:
 
 
 def test_a_file_that_can_only_be_something_else_is_not_read_whole(tmp_path: Path) -> None:
-    (tmp_path / "largest").write_bytes(b"A=1\n" + b"#" * (LARGEST - 4))
-    (tmp_path / "larger").write_bytes(b"A=1\n" + b"#" * (LARGEST - 3))
+    (tmp_path / "largest").write_bytes(b"A=1\n" + b"#" * (MAX_BYTES - 4))
+    (tmp_path / "larger").write_bytes(b"A=1\n" + b"#" * (MAX_BYTES - 3))
     assert read_env_file(tmp_path / "largest") == {"A": "1"}
     assert read_env_file(tmp_path / "larger") == EnvFileProblem("is larger than 1 MiB")
     assert read_env_file(Path("/dev/zero")) == EnvFileProblem("is larger than 1 MiB")

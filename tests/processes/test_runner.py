@@ -369,7 +369,7 @@ class TestLeftBehind:
         files = (bench.directory / "missing", bench.directory / "log")
         command = replace(bench.command("print(1); open('log', 'w').write('2')"), appended=files)
         with bench.runner() as runner:
-            assert runner.run(command).stdout.split(protocol.APPENDED) == [b"1\n", b"", b"2"]
+            assert runner.run(command).stdout.split(protocol.APPENDED_FILE_MARKER) == [b"1\n", b"", b"2"]
             monkeypatch.setattr(protocol, "STDOUT_LIMIT_MIB", 1)
             large = replace(bench.command("open('log', 'w').write('2' * 2**20)"), appended=files)
             assert runner.run(large).ended == "too-large"

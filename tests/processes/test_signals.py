@@ -14,14 +14,14 @@ from pathlib import Path
 import pytest
 
 from sluiceway.processes import Command, ProcessRunner, interrupted_by
-from sluiceway.processes.signals import Interrupted, handling_signals
+from sluiceway.processes.signals import Interrupted, handle_signals
 
 PROGRAM = """
 import sys, time
 from pathlib import Path
 from sluiceway.processes.temp_dirs import private_directory
 from sluiceway.processes import Command, ProcessRunner
-from sluiceway.processes.signals import Interrupted, handling_signals
+from sluiceway.processes.signals import Interrupted, handle_signals
 
 IGNORE = "import signal; signal.signal(signal.SIGINT, signal.SIG_IGN); "
 TOOL = "import os, pathlib, time; pathlib.Path('pid').write_text(str(os.getpid())); time.sleep(60)"
@@ -36,7 +36,7 @@ def say(text):
     print(text, flush=True)
 
 try:
-    with handling_signals() as signals:
+    with handle_signals() as signals:
         BODY
         say("went on")
 except Interrupted as error:
@@ -171,7 +171,7 @@ def test_where_sigint_was_ignored_before_it_still_ends_tools(tmp_path: Path) -> 
 
 
 def test_it_is_raised_at_once_and_once() -> None:
-    with pytest.raises(Interrupted) as caught, handling_signals() as signals:
+    with pytest.raises(Interrupted) as caught, handle_signals() as signals:
         try:
             signal.raise_signal(signal.SIGTERM)
             pytest.fail("the signal went by")
@@ -186,26 +186,26 @@ def test_it_is_raised_at_once_and_once() -> None:
 
 def test_it_is_held_back_until_the_end_while_finishing() -> None:
     reported = False
-    with pytest.raises(Interrupted, match="ended by SIGINT"), handling_signals() as signals, signals.deferred():
+    with pytest.raises(Interrupted, match="ended by SIGINT"), handle_signals() as signals, signals.deferred():
         signal.raise_signal(signal.SIGINT)
         reported = True
     assert reported
 
 
 def test_it_is_raised_in_the_end_though_it_was_swallowed() -> None:
-    with pytest.raises(Interrupted), handling_signals(), suppress(Interrupted):
+    with pytest.raises(Interrupted), handle_signals(), suppress(Interrupted):
         signal.raise_signal(signal.SIGTERM)
 
 
 def test_an_exception_of_the_run_goes_first() -> None:
-    with pytest.raises(ZeroDivisionError), handling_signals() as signals, signals.deferred():
+    with pytest.raises(ZeroDivisionError), handle_signals() as signals, signals.deferred():
         signal.raise_signal(signal.SIGTERM)
         raise ZeroDivisionError
 
 
 def test_it_wakes_the_main_thread() -> None:
     timer = threading.Timer(0.05, os.kill, (os.getpid(), signal.SIGTERM))
-    with pytest.raises(Interrupted), handling_signals():
+    with pytest.raises(Interrupted), handle_signals():
         timer.start()
         threading.Event().wait(20)
 
@@ -213,9 +213,9 @@ def test_it_wakes_the_main_thread() -> None:
 def test_leaving_puts_everything_back() -> None:
     numbers = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP, signal.SIGCHLD)
     before = [signal.getsignal(number) for number in numbers]
-    with pytest.raises(Interrupted), handling_signals():
+    with pytest.raises(Interrupted), handle_signals():
         signal.raise_signal(signal.SIGHUP)
-    with handling_signals() as signals:
+    with handle_signals() as signals:
         assert interrupted_by() is None
     assert signals.signal_number is None
     assert [signal.getsignal(number) for number in numbers] == before
@@ -225,7 +225,7 @@ def test_exit_codes_are_not_lost_where_sigchld_was_ignored_before(tmp_path: Path
     before = signal.signal(signal.SIGCHLD, signal.SIG_IGN)
     try:
         with (
-            handling_signals(),
+            handle_signals(),
             ProcessRunner(environment=dict(os.environ), relay=print, shown=print) as runner,
         ):
             assert runner.run(Command(("false",), cwd=tmp_path)).exit_code == 1

@@ -15,7 +15,7 @@ from pathlib import Path
 import pytest
 
 from sluiceway.processes import temp_dirs
-from sluiceway.processes.temp_dirs import PrivateDirectoryError, private_directory, sweep
+from sluiceway.processes.temp_dirs import PrivateDirectoryError, private_directory, remove_abandoned_directories
 
 HOLDER = """
 import sys
@@ -29,11 +29,11 @@ with private_directory() as directory:
 
 CRASH = """
 import os, resource
-from sluiceway.processes.temp_dirs import keep_no_core
+from sluiceway.processes.temp_dirs import disable_core_dumps
 _, highest = resource.getrlimit(resource.RLIMIT_CORE)
 resource.setrlimit(resource.RLIMIT_CORE, (highest, highest))
 if {kept}:
-    keep_no_core()
+    disable_core_dumps()
 os.system("ulimit -c >&2; kill -ABRT $$")
 os.abort()
 """
@@ -111,7 +111,7 @@ class TestDirectory:
         for _ in range(5):
             with private_directory():
                 abandoned(base)
-                assert sweep() == 1
+                assert remove_abandoned_directories() == 1
         assert len(list(Path("/dev/fd").iterdir())) == len(before)
 
     @pytest.mark.parametrize("error", [ValueError, KeyboardInterrupt, Cut, SystemExit])
@@ -193,12 +193,12 @@ class TestDirectory:
             if path.parent == base:
                 born.append(path)
                 if len(born) < 3:
-                    assert sweep() == 1
+                    assert remove_abandoned_directories() == 1
 
         monkeypatch.setattr(Path, "mkdir", swept_at_once)
         with private_directory() as directory:
             assert directory == born[2]
-            assert sweep() == 0
+            assert remove_abandoned_directories() == 0
             assert directory.exists()
 
 
@@ -215,14 +215,14 @@ def refusing(closed: Path) -> Callable[[Path], None]:
 
 
 class TestBase:
-    @pytest.mark.parametrize("use", [private_directory().__enter__, sweep])
+    @pytest.mark.parametrize("use", [private_directory().__enter__, remove_abandoned_directories])
     def test_that_others_may_enter_is_refused(self, base: Path, use: Callable[[], object]) -> None:
         base.mkdir()
         base.chmod(0o750)
         with pytest.raises(PrivateDirectoryError, match=r"may be entered by other users\. Remove it, or set TMPDIR"):
             use()
 
-    @pytest.mark.parametrize("use", [private_directory().__enter__, sweep])
+    @pytest.mark.parametrize("use", [private_directory().__enter__, remove_abandoned_directories])
     def test_that_is_a_link_is_refused(self, base: Path, temporary: Path, use: Callable[[], object]) -> None:
         elsewhere = temporary / "elsewhere"
         old = abandoned(elsewhere)
@@ -231,7 +231,7 @@ class TestBase:
             use()
         assert old.exists()
 
-    @pytest.mark.parametrize("use", [private_directory().__enter__, sweep])
+    @pytest.mark.parametrize("use", [private_directory().__enter__, remove_abandoned_directories])
     def test_of_another_user_is_refused(
         self, base: Path, monkeypatch: pytest.MonkeyPatch, use: Callable[[], object]
     ) -> None:
@@ -247,12 +247,12 @@ class TestBase:
             private_directory(),
         ):
             pytest.fail("there is no place for it")
-        assert sweep() == 0
+        assert remove_abandoned_directories() == 0
 
 
 class TestSweep:
     def test_finds_nothing_where_nothing_was(self, base: Path) -> None:
-        assert sweep() == 0
+        assert remove_abandoned_directories() == 0
         assert not base.exists()
 
     def test_removes_what_a_sigkill_left_and_not_what_is_in_use(self, base: Path) -> None:
@@ -261,13 +261,13 @@ class TestSweep:
                 process.kill()
             assert killed.exists()
             assert killed.parent == base
-            assert sweep() == 1
+            assert remove_abandoned_directories() == 1
             assert not killed.exists()
             assert (theirs / "manifests.yaml").exists()
             assert ours.exists()
             other.send_signal(signal.SIGSTOP)  # a process that is stopped keeps its directory too
             try:
-                assert (sweep(), theirs.exists()) == (0, True)
+                assert (remove_abandoned_directories(), theirs.exists()) == (0, True)
             finally:
                 other.send_signal(signal.SIGCONT)
         assert not theirs.exists()
@@ -276,7 +276,7 @@ class TestSweep:
         for number in range(20):
             abandoned(base, str(number))
         counts: list[int] = []
-        threads = [threading.Thread(target=lambda: counts.append(sweep())) for _ in range(4)]
+        threads = [threading.Thread(target=lambda: counts.append(remove_abandoned_directories())) for _ in range(4)]
         for thread in threads:
             thread.start()
         for thread in threads:
@@ -287,7 +287,7 @@ class TestSweep:
     def test_goes_on_where_one_was_cut_short(self, base: Path) -> None:
         abandoned(base, "has-its-lock-still").joinpath("manifests.yaml").unlink()
         (base / "has-lost-its-lock").mkdir()
-        assert sweep() == 2
+        assert remove_abandoned_directories() == 2
         assert list(base.iterdir()) == []
 
     def test_follows_no_link_and_touches_nothing_else(self, base: Path, temporary: Path) -> None:
@@ -299,7 +299,7 @@ class TestSweep:
         (base / "no-lock" / "file").touch()
         (base / "linked-lock").mkdir()
         (base / "linked-lock" / "lock").symlink_to(kept / "lock")
-        assert sweep() == 1
+        assert remove_abandoned_directories() == 1
         assert sorted(path.name for path in base.iterdir()) == ["file", "link", "linked-lock", "no-lock"]
         assert (kept / "manifests.yaml").exists()
 
@@ -320,7 +320,7 @@ def test_makers_and_sweepers_side_by_side_never_meet(base: Path) -> None:
     for maker in makers:
         maker.start()
     while any(maker.is_alive() for maker in makers):
-        sweep()
+        remove_abandoned_directories()
     assert failures == []
     assert list(base.iterdir()) == []
 

@@ -10,7 +10,7 @@ from typer.testing import CliRunner
 
 from recorder.cli import app
 from sluiceway.cli import run
-from sluiceway.recordings.reading import files_in
+from sluiceway.recordings.reading import read_files
 
 RELEASED = Path(__file__).parents[1] / "released/update"
 
@@ -29,9 +29,9 @@ def test_every_text_is_in_the_file_and_the_directory_goes(old):
     assert convert().stdout == "Converted 1 recording.\n"
     [file] = old.parent.iterdir()
     [step] = yaml.safe_load(file.read_bytes())["steps"]
-    assert {name: text.encode() for name, text in step["files"].items()} == files_in(RELEASED / "files/preview")
+    assert {name: text.encode() for name, text in step["files"].items()} == read_files(RELEASED / "files/preview")
     printed = [command["stdout"].encode() for command in step["commands"] if "stdout" in command]
-    assert printed == list(files_in(RELEASED / "preview").values())
+    assert printed == list(read_files(RELEASED / "preview").values())
     again = convert()
     assert (again.exit_code, again.stdout) == (0, "No recording of format 1 is there.\n")
 
@@ -58,8 +58,8 @@ def test_the_same_replay_gives_the_same_row_before_and_after(old, capsys):
 def test_one_that_is_in_doubt_stays_and_the_others_are_converted(old, harm, said):
     shutil.copytree(old, old.with_name("whole"))
     harm(old)
-    before = files_in(old)
+    before = read_files(old)
     result = convert()
-    assert (result.exit_code, result.stdout, files_in(old)) == (1, "Converted 1 recording.\n", before)
+    assert (result.exit_code, result.stdout, read_files(old)) == (1, "Converted 1 recording.\n", before)
     assert said in result.stderr
     assert result.stderr.count("\n") == 1

@@ -14,7 +14,7 @@ import yaml
 import recorder.record.differences
 from recorder.replay import Replayed, replay
 from sluiceway.recordings import load_recording
-from sluiceway.recordings.reading import files_in
+from sluiceway.recordings.reading import read_files
 from tests.recorder.repo import OTHER, SCENARIO, VERSION, Repo
 
 pytestmark = pytest.mark.usefixtures("few_plugins")
@@ -127,9 +127,9 @@ def test_a_failed_recording_writes_and_deletes_nothing(
         "replay",
         lambda it, kept: replay(it, kept) if it.name == "sound" else Replayed(kept, {"check_version": []}),
     )
-    before = files_in(repo.root)
+    before = read_files(repo.root)
     record(pytester, "rewrite", failed=2, passed=1).stdout.fnmatch_lines(["*its replay does not show what was seen*"])
-    assert files_in(repo.root) == before
+    assert read_files(repo.root) == before
 
 
 def test_orphans_fail_a_whole_replay_and_no_other_run(pytester: pytest.Pytester, repo: Repo) -> None:

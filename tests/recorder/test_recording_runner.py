@@ -52,7 +52,7 @@ def test_what_was_run_is_kept_with_placeholders_and_its_outcome(tool: Tool) -> N
     outcome = recording(tool, tape).run(command("diff", "-f", SET))
     (taken,) = tape.commands
     assert taken.outcome is outcome
-    assert (taken.asked.argv, taken.asked.cwd, taken.asked.env) == (
+    assert (taken.invocation.argv, taken.invocation.cwd, taken.invocation.env) == (
         ("tool", "diff", "-f", "<set>"),
         "<root>/app",
         {"TMPDIR": "<tmp>"},
@@ -64,7 +64,7 @@ def test_commands_are_kept_in_the_order_of_their_start_not_of_their_end(tool: To
     runner = recording(tool, tape)
     first, second = runner.start(command("first")), runner.start(command("second"))
     assert (second.wait().exit_code, first.wait().exit_code) == (2, 1)
-    assert [(taken.asked.argv[1], taken.outcome and taken.outcome.exit_code) for taken in tape.commands] == [
+    assert [(taken.invocation.argv[1], taken.outcome and taken.outcome.exit_code) for taken in tape.commands] == [
         ("first", 1),
         ("second", 2),
     ]
@@ -97,4 +97,4 @@ def test_of_each_wait_only_the_last_look_is_kept(tool: Tool) -> None:
     tape = Tape()
     for word, look in (("kinds", 1), ("apply", 0), ("first", 1), ("pods", 1), ("second", 2), ("events", 2)):
         recording(tool, tape).run(replace(command(word), look=look))
-    assert [taken.asked.argv[1] for taken in tape.commands] == ["kinds", "apply", "second", "events"]
+    assert [taken.invocation.argv[1] for taken in tape.commands] == ["kinds", "apply", "second", "events"]

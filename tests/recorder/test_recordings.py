@@ -132,7 +132,7 @@ def test_nothing_in_a_recording_is_of_one_run_or_one_machine(played) -> None:
         recording = replayed.recording
         files = b"\n".join(data for step in recording.steps for data in step.files.values()).decode("utf-8", "replace")
         files += scenario.file.read_text(encoding="utf-8")  # an outside step may state a time too
-        asked = repr([command.asked for step in recording.steps for command in step.commands])
+        asked = repr([command.invocation for step in recording.steps for command in step.commands])
         for place, text in [("commands", asked), *((place, data.decode()) for place, data in recording.printed())]:
             texts.setdefault(text, []).append((recording.path, place, files + constants[scenario.tool]))
     lines = {line for text in texts for line in text.split("\n")}  # most are in many texts

@@ -11,7 +11,7 @@ from recorder.record import takes
 from recorder.record.takes import Setup, record
 from recorder.replay import replay
 from recorder.scenarios.model import Scenario
-from sluiceway.recordings import Asked, RecordedCommand, Recording, RecordingError
+from sluiceway.recordings import Invocation, RecordedCommand, Recording, RecordingError
 from tests.recorder.repo import VERSION, Repo
 from tests.recorder.stand import Clock, SaidStage, in_cache
 
@@ -79,8 +79,8 @@ def with_commands(repo: Repo, change) -> Recording:
 
 def test_a_command_that_is_recorded_otherwise_fails_the_test(repo: Repo) -> None:
     def client_side(command):
-        argv = tuple(word for word in command.asked.argv if word != "--server-side")
-        return replace(command, asked=replace(command.asked, argv=argv))
+        argv = tuple(word for word in command.invocation.argv if word != "--server-side")
+        return replace(command, invocation=replace(command.invocation, argv=argv))
 
     with pytest.raises(RecordingError) as error:
         replay(load(repo), with_commands(repo, lambda commands: map(client_side, commands)))
@@ -89,7 +89,7 @@ def test_a_command_that_is_recorded_otherwise_fails_the_test(repo: Repo) -> None
 
 
 def test_a_command_that_is_left_over_fails_the_test(repo: Repo) -> None:
-    more = RecordedCommand(Asked(("kubectl", "apply"), "<root>/app"))
+    more = RecordedCommand(Invocation(("kubectl", "apply"), "<root>/app"))
     with pytest.raises(RecordingError, match=r"stack app\):\n  kubectl apply \(step preview, command \d\)"):
         replay(load(repo), with_commands(repo, lambda commands: [*commands, more]))
 

@@ -242,10 +242,10 @@ def test_what_a_tool_printed_stays_text_and_is_cut(home):
 def test_a_recording_of_format_1_is_compared_by_its_texts_and_comes_back(home):
     recording = load_recording(home.file("version"))
     (step,) = recording.steps
-    asked = step.commands[0].asked
+    asked = step.commands[0].invocation
     command = {"argv": asked.argv, "cwd": asked.cwd, "env": asked.env, "exit": 0, "stdout": "out"}
     head = {key: getattr(recording, key) for key in ("scenario", "description", "repository", "cluster", "versions")}
-    manifest = {**head, "format": 1, "steps": [{"name": step.name, "does": step.does, "commands": [command]}]}
+    manifest = {**head, "format": 1, "steps": [{"name": step.name, "does": step.action, "commands": [command]}]}
     files = {"recording.yaml": json.dumps(manifest).encode(), "out": step.commands[0].stdout}
     for path, data in (files | {f"files/{step.name}/{path}": data for path, data in step.files.items()}).items():
         file = recording.path.with_suffix("") / path

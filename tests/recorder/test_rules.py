@@ -13,14 +13,14 @@ from recorder.rules.applying import apply, outputs
 from recorder.rules.values import Values, spans
 from recorder.yaml_lines import ScenarioError
 from sluiceway.adapters.recording import AnyOrder, Fixed, Numbered, RecordingRules
-from sluiceway.recordings import Asked, RecordedCommand
+from sluiceway.recordings import Invocation, RecordedCommand
 from sluiceway.recordings.format import as_bytes
 
 STAND_INS = (Numbered("id", r"id=(\w+)"), Fixed("took", r"\b\d+ms"), Numbered("pid", r'"pid":(\d+)', "{n}"))
 
 
 def command(line: str, stdout: str = "", stderr: str = "", **env: str) -> RecordedCommand:
-    return RecordedCommand(Asked(tuple(line.split()), "<root>", env), 0, as_bytes(stdout), as_bytes(stderr))
+    return RecordedCommand(Invocation(tuple(line.split()), "<root>", env), 0, as_bytes(stdout), as_bytes(stderr))
 
 
 def applied(*commands: RecordedCommand, **declared: Any) -> list[RecordedCommand]:

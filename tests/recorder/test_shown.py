@@ -53,7 +53,7 @@ def split(reason, *notes, log=""):
 
 
 def test_rewording_changes_no_data(monkeypatch):
-    before = split(unreadable("line 1", "a list"), "Service/shop/web goes.", log=f"a{masking.REST}")
+    before = split(unreadable("line 1", "a list"), "Service/shop/web goes.", log=f"a{masking.LINE_CUT_NOTE}")
     monkeypatch.setattr("recorder.shown._CUTS", {" (cut)": " <line cut>"})
     reworded = replace(unreadable("the first line", "items"), what="Unreadable", next_step="")
     after = split(reworded, "It deletes `Service/shop/web`, see --help.", log="a (cut)")

@@ -14,15 +14,17 @@ from recorder.replay import Replayed
 from recorder.scenarios.model import Ask, Scenario
 from sluiceway.adapters.recording import AnyOrder, Fixed, Numbered, RecordingRules
 from sluiceway.processes import Outcome
-from sluiceway.recordings import Asked, Places, RecordedCommand, RecordedStep, RecordingError
+from sluiceway.recordings import Invocation, PathPlaceholders, RecordedCommand, RecordedStep, RecordingError
 
 START = datetime(2026, 11, 30, 12, 30, 0, tzinfo=UTC).timestamp()
 UID = "2f1a7f0e-9d6c-4d1b-8a57-0c2a4f0e1b11"
-PLACES = Places(Path("/own/root"), Path("/own/private-x1"), {"<set>": "/own/private-x1/manifests.yaml"})
+PLACES = PathPlaceholders(Path("/own/root"), Path("/own/private-x1"), {"<set>": "/own/private-x1/manifests.yaml"})
 
 
 def command(*words: str, outcome: Outcome | None = None) -> Taken:
-    return Taken(Asked(("kubectl", *words), "<root>/app", {"KUBERC": "off"}), PLACES, outcome or Outcome("exited", 0))
+    return Taken(
+        Invocation(("kubectl", *words), "<root>/app", {"KUBERC": "off"}), PLACES, outcome or Outcome("exited", 0)
+    )
 
 
 def printed(stdout: str = "", stderr: str = "", code: int = 0) -> Outcome:
@@ -35,7 +37,7 @@ def take(*commands: Taken, name: str = "preview", seen: list[dict[str, object]] 
         "local",
         {"kubectl": "v1.34.0", "server": "v1.34.4"},
         Timeline(START, starts=[(int(START), 1)]),
-        Places(Path("/own/root"), Path("/own"), {}),
+        PathPlaceholders(Path("/own/root"), Path("/own"), {}),
         [
             TakenStep(
                 Ask(name, "preview", recorded=True), Tape(list(commands)), {"app/a.yaml": b"a: CANARY"}, seen or []
@@ -54,7 +56,7 @@ def test_a_recording_says_what_it_is_and_holds_the_commands_in_order() -> None:
     assert made.path == Path("/repo/recordings/kubectl/v1.34.0/update.yaml")
     assert (made.scenario, made.description, made.repository) == ("update", "What is shown.", "octo-org/shop")
     assert (made.cluster, made.versions) == ("local", {"kubectl": "v1.34.0", "server": "v1.34.4"})
-    commands = RecordedCommand(version.asked), RecordedCommand(diff.asked, 1, b"a\n", b"b\n")
+    commands = RecordedCommand(version.invocation), RecordedCommand(diff.invocation, 1, b"a\n", b"b\n")
     assert made.steps == (RecordedStep("preview", "preview", commands, {"app/a.yaml": b"a: CANARY"}),)
 
 
@@ -143,7 +145,8 @@ def test_declared_rules_go_before_the_built_in_ones(rules: dict[str, Any], expec
 
 def test_a_path_of_the_take_that_a_tool_printed_can_be_an_argument() -> None:
     assert (
-        str(finish(take(command("/own/state/plan"))).recording.steps[0].commands[0].asked) == "kubectl <tmp>/state/plan"
+        str(finish(take(command("/own/state/plan"))).recording.steps[0].commands[0].invocation)
+        == "kubectl <tmp>/state/plan"
     )
 
 

@@ -82,7 +82,7 @@ def test_two_takes_that_are_alike_make_a_recording(repo: Repo, session: Open, st
     assert stage.admin.account == ["reset shop", "reset shop"]
     made = finished.recording
     assert (made.cluster, made.versions) == ("local", {"kubectl": VERSION, "server": "v1.34.9"})
-    assert [command.asked.argv[1] for command in made.steps[0].commands][:2] == ["version", "diff"]
+    assert [command.invocation.argv[1] for command in made.steps[0].commands][:2] == ["version", "diff"]
     assert finished.seen["preview"][0]["state"] == "in-sync"
 
 

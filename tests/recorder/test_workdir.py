@@ -5,7 +5,7 @@ import yaml
 
 from recorder.scenarios import workdir
 from recorder.scenarios.model import Edit, Remove, Scenario, ScenarioError, Write
-from sluiceway.recordings.reading import files_in
+from sluiceway.recordings.reading import read_files
 from tests.recorder.repo import CONFIG, MANIFEST, SCENARIO, Repo
 
 
@@ -26,7 +26,7 @@ def started(tmp_path: Path, text: str = SCENARIO) -> Path:
 
 def test_a_scenario_starts_from_a_copy_of_its_example_without_its_readme(tmp_path: Path) -> None:
     root = started(tmp_path)
-    assert files_in(root) == {"app/settings.yaml": MANIFEST.encode(), "sluiceway.yaml": CONFIG.encode()}
+    assert read_files(root) == {"app/settings.yaml": MANIFEST.encode(), "sluiceway.yaml": CONFIG.encode()}
 
 
 def test_what_helm_built_in_an_example_is_not_part_of_it(tmp_path: Path) -> None:
@@ -34,7 +34,7 @@ def test_what_helm_built_in_an_example_is_not_part_of_it(tmp_path: Path) -> None
     for built in ("charts/worker/Chart.lock", "charts/worker/charts/queue-1.0.0.tgz"):
         repo.write(f"examples/small/{built}", "built")
     assert started(tmp_path).is_dir()
-    assert files_in(tmp_path / "fresh").keys() == {"app/settings.yaml", "sluiceway.yaml"}
+    assert read_files(tmp_path / "fresh").keys() == {"app/settings.yaml", "sluiceway.yaml"}
 
 
 def test_a_scenarios_stacks_replace_the_examples(tmp_path: Path) -> None:
@@ -68,7 +68,7 @@ def test_an_edit_of_a_file_that_is_not_there_is_refused(root: Path) -> None:
 def test_a_write_makes_the_directories_it_needs_and_may_replace(root: Path) -> None:
     workdir.change(Write("app/deep/er/b.txt", "b\n"), root)
     workdir.change(Write("app/a.txt", "new"), root)
-    assert files_in(root) == {"app/a.txt": b"new", "app/deep/er/b.txt": b"b\n"}
+    assert read_files(root) == {"app/a.txt": b"new", "app/deep/er/b.txt": b"b\n"}
 
 
 def test_a_removal_takes_a_file_a_directory_or_a_link(root: Path) -> None:
@@ -87,4 +87,4 @@ def test_a_removal_of_what_is_not_there_is_refused(root: Path) -> None:
 def test_a_state_file_inside_a_state_directory_is_kept(root: Path, tmp_path: Path) -> None:
     (tmp_path / "source").mkdir()
     workdir.check_out(tmp_path / "source", root, ["**/*.txt", "app"])
-    assert list(files_in(root)) == ["app/a.txt"]
+    assert list(read_files(root)) == ["app/a.txt"]

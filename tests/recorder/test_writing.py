@@ -8,9 +8,9 @@ import pytest
 import yaml
 
 from recorder.writing import block, dump, inline
-from sluiceway.recordings import Asked, RecordedCommand, RecordedStep, Recording, RecordingError
+from sluiceway.recordings import Invocation, RecordedCommand, RecordedStep, Recording, RecordingError
 from sluiceway.recordings.format import as_bytes, as_text
-from sluiceway.recordings.reading import parse
+from sluiceway.recordings.reading import parse_recording
 from tests.strategies import any_text, between, builds, for_all, one_of, some, text_of
 
 FILE = Path("update.yaml")
@@ -18,7 +18,7 @@ PIECES = [*"\n\n  \t\r\x85\xa0\u2028\ufeff\x1b\0\udcff#:-'\"\\,{}?*&!|<=~aé😀
 texts = one_of(text_of(PIECES, 8), builds(lambda text: text.encode(errors="replace").decode(), any_text(8)))
 contents = one_of(builds(as_bytes, texts), builds(bytes, some(between(0, 255), 8)))
 pairs = builds(dict, some(some(texts, 2, 2), 2))
-asked = builds(Asked, some(texts, 3), texts, pairs)
+asked = builds(Invocation, some(texts, 3), texts, pairs)
 commands = builds(RecordedCommand, asked, one_of(None, between(-9, 255)), contents, contents)
 names = one_of("a", "no", "ö d/#x: y", "\udcff", "<<")
 files = builds(dict, some(lambda dice: (names(dice), contents(dice)), 3))
@@ -26,8 +26,8 @@ steps = builds(RecordedStep, texts, one_of("preview"), some(commands, 3), files)
 
 
 def sample(printed=b" a\n-b \n+\tc\n", path=FILE):
-    version = RecordedCommand(Asked(("tool", "version"), "<root>", {"RC": "off"}), 0, b"v1")
-    diff = RecordedCommand(Asked(("tool", "diff", "a b", "<set>"), "<root>/app"), 1, printed)
+    version = RecordedCommand(Invocation(("tool", "version"), "<root>", {"RC": "off"}), 0, b"v1")
+    diff = RecordedCommand(Invocation(("tool", "diff", "a b", "<set>"), "<root>/app"), 1, printed)
     first = RecordedStep("before", "preview", (version, diff), {"a": b"1\n", "b": b"\xff"})
     second = RecordedStep("deploy", "deploy", (version,), {"a": b"1\n"})
     return Recording(path, "update", "An update.", "octo-org/shop", "local", {"tool": "v1.0.0"}, (first, second))
@@ -85,7 +85,7 @@ def test_any_bytes_read_back_the_same(data, loader):
 @for_all(some(steps, 3, 1), texts, examples=40)
 def test_any_recording_reads_back_the_same(drawn, description):
     recording = replace(sample(), steps=drawn, description=description)
-    assert parse(dump(recording).encode(), FILE) == recording
+    assert parse_recording(dump(recording).encode(), FILE) == recording
 
 
 @pytest.mark.parametrize("line", [b"plain\n", b"blank \n", b"windows\r\n", b" \x1b[31mred\x1b[0m\n"])
@@ -96,7 +96,7 @@ def test_one_changed_line_changes_that_line_and_the_digest(line):
 
 def test_a_checkout_with_other_line_ends_is_no_edit():
     recording = sample(b"a\r\n b\n")
-    assert parse(dump(recording).replace("\n", "\r\n").encode("utf-8-sig"), FILE) == recording
+    assert parse_recording(dump(recording).replace("\n", "\r\n").encode("utf-8-sig"), FILE) == recording
 
 
 @pytest.mark.parametrize(
@@ -115,14 +115,14 @@ def test_a_checkout_with_other_line_ends_is_no_edit():
 )
 def test_an_edit_is_told_in_one_sentence(old, new, said):
     with pytest.raises(RecordingError, match=f"^update.yaml {said}.*$"):
-        parse(WRITTEN.replace(old, new).encode(), FILE)
+        parse_recording(WRITTEN.replace(old, new).encode(), FILE)
 
 
 @pytest.mark.parametrize("name", ["../a", "/a", "a/../../b", "", "a\0", "a/" * 70 + "b"])
 def test_no_file_of_a_recording_leads_out_of_its_root(name):
     recording = replace(sample(), steps=(RecordedStep("a", "preview", (), {name: b""}),))
     with pytest.raises(RecordingError, match="is no recording"):
-        parse(dump(recording).encode(), FILE)
+        parse_recording(dump(recording).encode(), FILE)
 
 
 ALIASES = "- &a0 [x]\n" + "".join(f"- &a{n + 1} [*a{n}, *a{n}]\n" for n in range(40))
@@ -131,4 +131,4 @@ ALIASES = "- &a0 [x]\n" + "".join(f"- &a{n + 1} [*a{n}, *a{n}]\n" for n in range
 @pytest.mark.parametrize("text", ["- " * 100_000, ALIASES], ids=["deep", "aliases"])
 def test_what_is_too_much_is_refused_before_it_is_built(text):
     with pytest.raises(RecordingError, match="at most 256 MiB, 64 levels deep"):
-        parse(text.encode(), FILE)
+        parse_recording(text.encode(), FILE)

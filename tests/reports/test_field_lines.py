@@ -6,7 +6,7 @@ import pytest
 
 from sluiceway.adapters.kubernetes.wording import fields_and_holders
 from sluiceway.dashboard.body import draw
-from sluiceway.job_log.masking import Concealed, MaybeSecret
+from sluiceway.job_log.masking import Masker, MaybeSecret
 from sluiceway.model.changes import Change, Diff, Edit, Holder, ShownValue
 from sluiceway.model.hashing import diff_hash
 from sluiceway.model.reasons import Reason
@@ -73,14 +73,14 @@ def test_a_long_start_is_said_once() -> None:
 
 
 def test_a_name_that_holds_a_secret_is_hidden() -> None:
-    concealed = Concealed()
-    concealed.add(["CANARY", "postgres", MaybeSecret("LOG_LEVEL")])
+    masker = Masker()
+    masker.add(["CANARY", "postgres", MaybeSecret("LOG_LEVEL")])
     path = 'a[postgres].b[LOG_LEVEL].c[is-CANARY].d[name="] CANARY"]'
     edits = (Edit("add", path, values=(ShownValue(path, None, "1"),)),)
     change = replace(CHANGE, edits=edits, holders=(replace(HELD, edits=edits),))
     row = without_secrets(
         replace(pending("web", HASH, change), drift=(change,), notes=(path,), reason=Reason("tool-error", path)),
-        concealed.holds_secret,
+        masker.contains_secret,
     )
     assert row.changes[0].edits[0].path == "a[postgres].b[LOG_LEVEL].c[***].d[***]"
     assert "CANARY" not in repr(row)

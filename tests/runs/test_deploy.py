@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 
 from sluiceway.adapters.base import Preview, Workplace
-from sluiceway.job_log.masking import Concealed
+from sluiceway.job_log.masking import Masker
 from sluiceway.model.changes import Diff, ShownValue
 from sluiceway.model.hashing import diff_hash
 from sluiceway.model.results import CannotCheck, Deployed, DriftFound, Failure
@@ -332,7 +332,7 @@ def with_password(
     """Deploy a row that shows a value with a password, which the job masks if it ``is_known``."""
     change = replace(UPDATE, values=(ShownValue("data.url", "a", f"db://{password}"),))
     preview = Preview(Diff("web", (change,)), seals=seals, other_seals=lambda *_: [Seals({UPDATE.address: "older"})])
-    masker = Concealed()
+    masker = Masker()
     masker.add([password] if is_known else [])
     job = world.job(FakeAdapter(previews={"web": preview}), [WEB], masker=masker)
     return deploy_stack(job, WEB, approve=approve)

@@ -9,7 +9,7 @@ from recorder.commands.review.changes import Change, grouped
 from recorder.commands.review.git import Index, ReviewError
 from recorder.commands.review.pairs import Pair
 from recorder.replay import replay
-from sluiceway.processes.signals import handling_signals
+from sluiceway.processes.signals import handle_signals
 
 
 class Review:
@@ -51,7 +51,7 @@ class Review:
         }
         ready = self._ready()
         self._refuse_moved(ready)
-        with handling_signals() as signals, signals.deferred():
+        with handle_signals() as signals, signals.deferred():
             for pair in ready:
                 snapshot = self.index.home / pair.name.snapshot
                 if pair.new and pair.scenario:
@@ -67,7 +67,7 @@ class Review:
         """Put the recordings ``held`` back as the index has them, and keep a copy of what is given up."""
         self._refuse_moved(held)
         paths = {path for pair in held for path in pair.paths}
-        with handling_signals() as signals, signals.deferred():
+        with handle_signals() as signals, signals.deferred():
             for path in paths:
                 if (self.index.home / path).is_file():
                     (self.rejected_copies / path).parent.mkdir(parents=True, exist_ok=True)

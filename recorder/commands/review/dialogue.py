@@ -14,7 +14,7 @@ from recorder.commands.review.git import Index, ReviewError
 from recorder.commands.review.pairs import by_name
 from recorder.commands.review.showing import change_lines, rejection_lines
 from sluiceway.commands.output import wants_colours
-from sluiceway.job_log.escapes import writable
+from sluiceway.job_log.escapes import make_encodable
 from sluiceway.model.text import number, visible
 
 _ALL = "all"
@@ -148,7 +148,7 @@ def _answer(question: str) -> str:
 
 def _say(*lines: str, newline: bool = True) -> None:
     typer.echo(
-        writable("\n".join(lines), sys.stdout.encoding),
+        make_encodable("\n".join(lines), sys.stdout.encoding),
         nl=newline,
         color=wants_colours(sys.stdout, os.environ),
     )

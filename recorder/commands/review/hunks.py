@@ -159,11 +159,11 @@ def _partners(old: Sequence[RecordedCommand], new: Sequence[RecordedCommand]) ->
 
 def _name(command: RecordedCommand) -> str:
     """Return the program and its subcommand: ``kubectl diff``."""
-    return " ".join([word for word in command.asked.argv if not word.startswith("-")][:2])
+    return " ".join([word for word in command.invocation.argv if not word.startswith("-")][:2])
 
 
 def _line(command: RecordedCommand) -> str:
-    asked = command.asked
+    asked = command.invocation
     words = [
         *asked.argv,
         "#",
@@ -178,7 +178,7 @@ def _line(command: RecordedCommand) -> str:
 
 def _summary(command: RecordedCommand) -> str:
     said = "".join(f"  {line}\n" for line in _text(command.stderr).splitlines())
-    return f"$ {command.asked}  # {_exit(command)}\n{said}"
+    return f"$ {command.invocation}  # {_exit(command)}\n{said}"
 
 
 def _exit(command: RecordedCommand) -> str:

@@ -5,7 +5,7 @@ from collections.abc import Callable, Collection, Iterable, Sequence
 from functools import cached_property
 
 from sluiceway.adapters.opentofu.diagnostics import Diagnostic
-from sluiceway.job_log.masking import REST, Concealed, Gap, MaybeSecret
+from sluiceway.job_log.masking import LINE_CUT_NOTE, Gap, Masker, MaybeSecret
 from sluiceway.model.text import visible
 
 _QUOTES_VALUES = re.compile(
@@ -46,15 +46,15 @@ class Log:
         self._in_function_error = False
 
     @cached_property
-    def _values(self) -> Concealed:
-        values = Concealed()
+    def _values(self) -> Masker:
+        values = Masker()
         values.add(self._given)
         return values
 
     def keep_readable(self, names: Iterable[str]) -> None:
         """Keep addresses and file names whole, as a row prints them. A real secret is masked there too."""
         names = set(names)
-        self._values.spare(names)
+        self._values.exempt(names)
         self._exempt(names)
 
     def progress(self, address: str, words: str) -> None:
@@ -75,15 +75,13 @@ class Log:
                     ),
                 )
             )
-            heading = (
-                f"{diagnostic.severity.capitalize()}: {self._values.clean(diagnostic.summary)}"
-            )
+            heading = f"{diagnostic.severity.capitalize()}: {self._values.mask(diagnostic.summary)}"
             detail = _BEFORE_VALUES.sub(r"\1.", diagnostic.detail)
             if detail and _QUOTES_VALUES.match(diagnostic.summary):
                 detail = " ".join(
                     [*_EXIT_STATUS.findall(detail)[:1], "(the rest is left out: it holds values)"]
                 )
-            lines = [f"  {line}" for line in self._values.clean(detail).split("\n") if line.strip()]
+            lines = [f"  {line}" for line in self._values.mask(detail).split("\n") if line.strip()]
             self.say("\n".join([f"{heading} ({place})" if place else heading, *lines]))
 
     def sieve(self, line: str) -> Sequence[Gap] | None:
@@ -98,7 +96,7 @@ class Log:
             self._in_function_error = has_secrets and bool(heading["evaluation"])
         elif self._in_function_error and not _PLACE.match(line):
             function = _FUNCTION.match(line)
-            return [Gap(function.end(), len(line), REST)] if function else None
+            return [Gap(function.end(), len(line), LINE_CUT_NOTE)] if function else None
         elif panic := _PANIC.match(line):
-            return [Gap(panic.end() - 1, len(line), REST)]
-        return self._values.gaps(line)
+            return [Gap(panic.end() - 1, len(line), LINE_CUT_NOTE)]
+        return self._values.find_gaps(line)

@@ -7,7 +7,7 @@ tells which secrets change. The runner appends the two files to stdout.
 import re
 from dataclasses import dataclass, field
 
-from sluiceway.processes.protocol import APPENDED
+from sluiceway.processes.protocol import APPENDED_FILE_MARKER
 
 _DOCUMENT = re.compile(rb'\{\n {4}"(?:config|steps|diagnostics|duration|changeSummary)": ')
 
@@ -23,7 +23,7 @@ class Printout:
     @classmethod
     def of(cls, stdout: bytes) -> "Printout":
         """Split the stdout of ``preview`` or ``refresh``. Without an event log, the events are on stdout itself."""
-        printed, *files = stdout.rsplit(APPENDED, 2)
+        printed, *files = stdout.rsplit(APPENDED_FILE_MARKER, 2)
         if len(files) <= 1:
             return cls(printed, plan=files[0] if files else None)
         events, plan = files

@@ -22,7 +22,7 @@ from sluiceway.adapters.pulumi.path_mentions import (
 from sluiceway.adapters.pulumi.path_search import PathSearch
 from sluiceway.adapters.pulumi.projects import PROJECT_FILES, Project, content_of, read_mapping
 from sluiceway.adapters.pulumi.yaml_digest import digest_of_yaml
-from sluiceway.git_checkout import top_of
+from sluiceway.git_checkout import find_checkout_top
 from sluiceway.model.globs import glob_matches
 from sluiceway.repo_files import real_path, with_real_parent
 
@@ -101,7 +101,7 @@ class FileCollector:
     def __init__(self, place: Workplace, project: Project) -> None:
         self._place, self._project = place, project
         self._root = real_path(place.root)
-        self._top = top_of(place.root) or self._root
+        self._top = find_checkout_top(place.root) or self._root
         self._home, self._program = (
             real_path(project.file.parent),
             real_path(project.program_directory),

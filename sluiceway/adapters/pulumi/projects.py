@@ -16,7 +16,7 @@ import yaml
 
 from sluiceway.adapters.base import FileProblem, Sighting
 from sluiceway.adapters.pulumi.mentioned_paths import mentioned_paths
-from sluiceway.git_checkout import top_of
+from sluiceway.git_checkout import find_checkout_top
 from sluiceway.model.globs import Guess
 from sluiceway.model.stacks import Stack
 from sluiceway.repo_files import FileTooLarge, is_inside, read_file
@@ -258,7 +258,7 @@ def _leaves_the_repo(project: Project, root: Path) -> str:
 
 def _is_in_checkout(path: Path, root: Path) -> bool:
     """Tell whether ``path`` lies in the checkout, of which the root may be a part."""
-    return is_inside(path, top_of(root) or root)
+    return is_inside(path, find_checkout_top(root) or root)
 
 
 def _from_root(path: Path, root: Path) -> str:
@@ -313,7 +313,7 @@ def reads(stack: Stack, root: Path) -> tuple[str, ...]:
     }
     globs.add(_from_root(project.stack_file(stack.name or ""), root))
     starts = [directory, *(root / place for place in sorted(places))]
-    for path in mentioned_paths(starts, top_of(root)) - {
+    for path in mentioned_paths(starts, find_checkout_top(root)) - {
         Path(os.path.normpath(project.stack_directory.absolute()))
     }:
         globs |= {Guess(f"{_from_root(path, root)}{below}") for below in ("", "/**")}

@@ -12,7 +12,7 @@ import yaml
 from sluiceway.adapters.errors import UnreadableOutput
 from sluiceway.adapters.json_trees import DEEPEST, child, keys, loaded
 from sluiceway.adapters.pulumi.events import SECRET, Step
-from sluiceway.job_log.masking import Concealed
+from sluiceway.job_log.masking import Masker
 from sluiceway.model.paths import Path, Segment
 from sluiceway.model.trees import MISSING, at_path
 
@@ -143,7 +143,7 @@ class Secrets:
             for found in texts(at_path(tree, path))
         }
         """The secrets that stand there in the clear."""
-        self._known = Concealed()
+        self._known = Masker()
         self._known.add((*self.unmarked, *of_the_config))
 
     def as_in_a_diff(self, of_the_state: Iterable[str]) -> Iterator[str]:
@@ -151,10 +151,10 @@ class Secrets:
 
         It cuts long lines short, and takes JSON and YAML apart, so the whole secret is not there to be masked.
         """
-        known = Concealed()
+        known = Masker()
         known.add((*self.unmarked, *of_the_state))
         plain = {found for trees in self._trees.values() for tree in trees for found in texts(tree)}
-        for holder in filter(known.holds_secret, plain):
+        for holder in filter(known.contains_secret, plain):
             values = list(_values_in(holder))
             lines = (
                 line.encode(errors="replace") for it in (holder, *values) for line in it.split("\n")
@@ -166,7 +166,7 @@ class Secrets:
 
     def in_value(self, node: Any) -> bool:
         """Tell whether a value may not be shown."""
-        return is_withheld(node) or (isinstance(node, str) and self._known.holds_secret(node))
+        return is_withheld(node) or (isinstance(node, str) and self._known.contains_secret(node))
 
     def key(self, urn: str, written: str) -> Key:
         """Return a path of the resource ``urn`` without the dot that some providers put before ``[``.
@@ -179,7 +179,7 @@ class Secrets:
         for part, segment in _segments(written):
             below = [it for it in (at_path(node, (segment,)) for node in here) if it is not MISSING]
             is_blind = not below and (urn, path) in self._above
-            if path and (path in marked or is_blind or self._known.holds_secret(str(segment))):
+            if path and (path in marked or is_blind or self._known.contains_secret(str(segment))):
                 return Key(kept, None)
             kept, path, here, lost = kept + part, (*path, segment), below, lost or not below
         return Key(kept, None if lost or path in marked else path)

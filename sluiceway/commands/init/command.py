@@ -16,7 +16,7 @@ from sluiceway.commands.init.workflow_text import ACTION, BRANCH, job_steps, wor
 from sluiceway.commands.output import Output, write_whole
 from sluiceway.config.file import NAMES
 from sluiceway.config.keys import REPOSITORY
-from sluiceway.git_checkout import default_branch, origin_name, top_of
+from sluiceway.git_checkout import default_branch, find_checkout_top, origin_name
 from sluiceway.model.text import number, visible
 from sluiceway.repo_files import is_inside
 
@@ -38,7 +38,7 @@ def run(args: Arguments, output: Output, *, force: bool, action: str | None) -> 
         raise UsageProblem(f"--action {visible(action)}: it takes OWNER/NAME@REF")
     if not root.is_dir():
         raise UsageProblem(f"--root {visible(str(root))}: there is no such directory")
-    top = top_of(root)
+    top = find_checkout_top(root)
     workflow = Target(top or root, WORKFLOW)
     found = [
         target for target in (workflow, *(Target(root, name) for name in NAMES)) if target.exists

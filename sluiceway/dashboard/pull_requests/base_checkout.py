@@ -10,7 +10,7 @@ from pathlib import Path
 from sluiceway.commands.context import CommandContext
 from sluiceway.dashboard.errors import DashboardError
 from sluiceway.dashboard.pull_requests.handover import Pull
-from sluiceway.git_checkout import top_of
+from sluiceway.git_checkout import find_checkout_top
 from sluiceway.processes import Command, ProcessRunner, Runner, tool_environment
 from sluiceway.processes.temp_dirs import private_directory
 from sluiceway.repo_files import is_inside
@@ -47,14 +47,14 @@ class Base:
 def base_of(context: CommandContext, pull: Pull) -> Iterator[Base]:
     """Give the base in a private directory. Raises :class:`DashboardError` where the checkout does not hold it."""
     root = context.project.root.resolve()
-    top = top_of(root)
+    top = find_checkout_top(root)
     if top is None:
         raise DashboardError(
             f"There is no git checkout here, as where the runner lacks git. {_ADVICE}"
         )
 
     def relay(text: str) -> None:
-        context.log.tool_line("git", text)
+        context.log.write_tool_output("git", text)
 
     with private_directory() as private:
         tree, environment = private / "base", tool_environment(context.args.environ)

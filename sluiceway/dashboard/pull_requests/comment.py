@@ -25,7 +25,7 @@ from sluiceway.dashboard.pull_requests.handover import Forecast, Pull
 from sluiceway.dashboard.pull_requests.text import comment_text, no_result_text, overtaken_text
 from sluiceway.dashboard.sharding import read_part
 from sluiceway.dashboard.step import bot_of
-from sluiceway.git_checkout import top_in_workspace
+from sluiceway.git_checkout import find_workspace_checkout
 from sluiceway.job_log.log import JobLog
 from sluiceway.model.changes import Change, Edit, ShownValue
 from sluiceway.model.rows import Row
@@ -64,14 +64,14 @@ def comment(args: Arguments, github: GitHub, pull: Pull, file: Path, log: JobLog
     if github.pull_request(pull.number).base != run.default_branch:
         text = ""
     said, url = thread.keep(text)
-    log.say(visible(f"{said} {url}".strip()))
+    log.write(visible(f"{said} {url}".strip()))
     return url
 
 
 def _default_branch_config(args: Arguments, github: GitHub, log: JobLog) -> Config:
     """Return what may be shown. It is asked of GitHub: a checkout of this job would be the pull request's."""
     root, workspace = args.root or Path(), Path(args.environ.get("GITHUB_WORKSPACE") or ".")
-    directory = os.path.relpath(os.path.realpath(root), top_in_workspace(root, workspace))
+    directory = os.path.relpath(os.path.realpath(root), find_workspace_checkout(root, workspace))
     with private_directory() as private:
         for name in NAMES:
             if (held := github.file(os.path.normpath(Path(directory, name)))) is not None:

@@ -69,7 +69,7 @@ def preview(
             with base_of(context, pull) as base:
                 forecast = _forecast(context, base, request, forecast)
         else:
-            context.log.say(
+            context.log.write(
                 visible(
                     f"Only {run.default_branch} is deployed: merging into {pull.base} deploys nothing."
                 )
@@ -91,7 +91,7 @@ def _forecast(context: CommandContext, base: Base, request: Request, empty: Fore
         for it in merged.stacks
         if (all_may_differ or it.id in touched) and not request.unseen(it)
     ]
-    context.log.say(
+    context.log.write(
         f"{number(len(stacks), 'stack')} to preview, with this pull request and without it."
     )
 
@@ -119,7 +119,7 @@ def _forecast(context: CommandContext, base: Base, request: Request, empty: Fore
     if own:
         own = report(context, own, "pr-preview")
     if anyway:
-        context.log.say(
+        context.log.write(
             f"Not from this pull request: changes that wait in {number(len(anyway), 'stack')}."
         )
     ids = {stack.id for stack in merged.stacks}
@@ -130,7 +130,7 @@ def _forecast(context: CommandContext, base: Base, request: Request, empty: Fore
     asked_for = {stack.id for stack in (*old.values(), *merged.stacks) if stack.origin != "unasked"}
     # Stacks that were only found, and that nobody asked for, are no reason for a comment.
     if not own and asked_for.isdisjoint((*removed, *(it.stack for it in unseen))):
-        context.log.say("The pull request changes nothing that would be deployed.")
+        context.log.write("The pull request changes nothing that would be deployed.")
         return empty
     return replace(
         empty,
@@ -154,7 +154,7 @@ def _project_before(context: CommandContext, base: Base) -> Project | None:
     try:
         before = open_project(replace(context.args, root=base.root))
     except Problems as found:
-        context.log.say(
+        context.log.write(
             f"The default branch has {found} in what sluiceway.yaml says: it is not previewed."
         )
         return None
@@ -192,7 +192,7 @@ class _Sides:
                 seals[stack.id] = found.seals
 
         if stacks and project is not self._context.project:
-            self._context.log.say("Without the pull request:")
+            self._context.log.write("Without the pull request:")
         with private_directory() as private:
             job = replace(self._context, project=project, private=private).job()
             job = replace(job, shows=self._shows, seal_key=self._key, observe=observe)

@@ -11,7 +11,7 @@ from typing import Any
 import pytest
 
 from sluiceway.adapters.kubernetes.errors.quoted_values import QuotedValues
-from sluiceway.job_log.masking import ALL, REST, Concealed
+from sluiceway.job_log.masking import LINE_CUT_NOTE, OUTPUT_CUT_NOTE, Masker
 from sluiceway.processes import Command
 from sluiceway.processes.streams import StderrFilter
 from tests.adapters.kubernetes.random_trees import dice_of, seeds, tree
@@ -20,10 +20,10 @@ TEXTS = {path.stem: path.read_text(encoding="utf-8") for path in sorted((Path(__
 
 
 def logged(stderr: str, *known: str) -> str:
-    concealed = Concealed()
-    concealed.add(known)
+    masker = Masker()
+    masker.add(known)
     lines = map(StderrFilter(Command(("tool",), Path(), sieve=QuotedValues)), stderr.split("\n"))
-    return "\n".join(concealed.clean(line) for line in lines if line is not None)
+    return "\n".join(masker.mask(line) for line in lines if line is not None)
 
 
 def test_no_value_of_a_real_error_is_logged() -> None:
@@ -43,7 +43,7 @@ def test_no_value_of_a_real_error_is_logged() -> None:
         ("fields.diff-1.37", 'Unsupported value: ***: supported values: "Always", "IfNotPresent", "Never"'),
         ("custom.diff-1.34", 'spec.day in body must be of type date: "***"'),
         ("type-lines.helm-1.34", "Invalid value: ***: json: cannot unmarshal string into Go struct field"),
-        ("type-lines.diff-1.34", f".args: expected list, got {ALL}"),
+        ("type-lines.diff-1.34", f".args: expected list, got {OUTPUT_CUT_NOTE}"),
     ],
 )
 def test_which_field_and_why_is_logged(name: str, words: str) -> None:
@@ -90,7 +90,7 @@ def test_the_forms_of_go(before: str, value: str) -> None:
 def test_the_error_behind_a_warning_of_several_lines_is_logged() -> None:
     warning = "coalesce.go:301: warning: destination for a.b is a table. Ignoring non-table value ("
     said = f"{warning}CANARY\nError: CANARY (a)\nCANARY)\nError: why"
-    assert logged(said) == f"{warning}{REST}\nError: why"
+    assert logged(said) == f"{warning}{LINE_CUT_NOTE}\nError: why"
 
 
 @pytest.mark.parametrize("known", ['CANARY {"a":1} CANARY', "CANARY&{x", "Invalid value"])

@@ -14,7 +14,7 @@ from sluiceway.adapters.opentofu.initialising import ReadyStack
 from sluiceway.adapters.opentofu.log import Log
 from sluiceway.adapters.opentofu.plan.secrets import Secrets, state_secrets
 from sluiceway.adapters.opentofu.reporting import report_diagnostics
-from sluiceway.job_log.masking import Concealed, MaybeSecret, without
+from sluiceway.job_log.masking import Masker, MaybeSecret, apply_gaps
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import Outcome
 
@@ -183,14 +183,14 @@ def test_a_warning_and_a_typo_cost_no_command(tool):
 def test_init_prints_no_function_error_whole_if_a_variable_is_sensitive(value, is_whole):
     log = Log(print, [value])
     lines = ["Error: Error in function call", 'Call to function "cidrhost" failed: QUOTED', "QUOTED", "Error: Other"]
-    kept = [without(line, gaps) for line in lines if (gaps := log.sieve(line)) is not None]
+    kept = [apply_gaps(line, gaps) for line in lines if (gaps := log.sieve(line)) is not None]
     assert (any("QUOTED" in line for line in kept), "cidrhost" in kept[1], kept[-1]) == (is_whole, True, lines[-1])
 
 
 def test_an_address_keeps_the_value_of_a_plain_variable_but_not_a_secret():
-    concealed, lines = Concealed(), []
-    concealed.add([MaybeSecret("prod"), "hunter2"])
-    log = Log(lambda line: lines.append(concealed.clean(line)), (), concealed.spare)
+    masker, lines = Masker(), []
+    masker.add([MaybeSecret("prod"), "hunter2"])
+    log = Log(lambda line: lines.append(masker.mask(line)), (), masker.exempt)
     log.progress('a.prod_db["hunter2"]', "created")
     log.tell([Diagnostic("error", "Not prod", address='rule.a["prod"]', file="prod.tf", line="1")])
     assert lines == ['a.prod_db["***"]: created', 'Error: Not *** (rule.a["prod"], prod.tf:1)']

@@ -10,10 +10,10 @@ from types import SimpleNamespace
 from sluiceway.adapters.pulumi import adapter
 from sluiceway.adapters.pulumi.events import SECRET
 from sluiceway.adapters.pulumi.properties import SIGNATURE
-from sluiceway.job_log.masking import Concealed
+from sluiceway.job_log.masking import Masker
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import Command, Outcome
-from sluiceway.processes.protocol import APPENDED
+from sluiceway.processes.protocol import APPENDED_FILE_MARKER
 from sluiceway.runs.deploy import Approved, deploy_stack
 from sluiceway.runs.preview import diff_stack, preview_stack
 from tests.fakes import World, override
@@ -146,15 +146,15 @@ class Pulumi:
             ]
             steps = [{"op": step.get("op"), "urn": step.get("urn"), "newState": step.get("new")} for step in begun]
             parts.insert(0, json.dumps({"steps": steps}, indent=4).encode())
-        return APPENDED.join(parts)
+        return APPENDED_FILE_MARKER.join(parts)
 
     def run(self, command):
         return self.start(command).wait()
 
     def relay(self, _stack, _channel, text):
-        concealed = Concealed()
-        concealed.add(self.world.concealed)
-        self.log.append(concealed.clean(text))
+        masker = Masker()
+        masker.add(self.world.concealed)
+        self.log.append(masker.mask(text))
 
     def job(self, **more):
         job = self.world.job(adapter, [self.stack], relay=self.relay)

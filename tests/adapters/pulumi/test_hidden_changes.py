@@ -11,7 +11,7 @@ from sluiceway.adapters.pulumi.preview import OPTIONS_UNSEEN
 from sluiceway.adapters.pulumi.printout import Printout
 from sluiceway.adapters.pulumi.properties import EXPORTED, UNKNOWN
 from sluiceway.adapters.pulumi.resource_options import ResourceOptions
-from sluiceway.processes.protocol import APPENDED
+from sluiceway.processes.protocol import APPENDED_FILE_MARKER
 from tests.adapters.pulumi.stand_in import (
     MARKED,
     PROVIDER,
@@ -151,7 +151,7 @@ def test_a_document_that_lacks_a_resource_fails_the_preview(document):
 def test_no_part_of_a_document_is_taken_for_an_event_or_a_message(dice):
     document = json.dumps({"steps": [{"inputs": {"text": "CANARY"}}]}, indent=dice.choice([4, 4, 2, None])).encode()
     printed_part = dice.choice([b"", b"Installing {plugin}\n", b"no line break"]) + document
-    stdout = APPENDED.join([printed_part[: dice.randrange(2 * len(printed_part))], b"events", b"plan"])
+    stdout = APPENDED_FILE_MARKER.join([printed_part[: dice.randrange(2 * len(printed_part))], b"events", b"plan"])
 
     printout = Printout.of(stdout)
 

@@ -8,7 +8,7 @@ import re
 from collections.abc import Iterator, Sequence
 from typing import Literal
 
-from sluiceway.job_log.masking import ALL, REST, Gap
+from sluiceway.job_log.masking import LINE_CUT_NOTE, OUTPUT_CUT_NOTE, Gap
 
 # Expressions are made when they are first needed: most commands write nothing to stderr.
 _TEXT = r'"(?:[^"\\]|\\.)*+"'
@@ -101,7 +101,7 @@ class QuotedValues:
                 continue
             end = _end(line, start) if form in ("refused", "closed") and not logged else None
             if end is None:
-                yield Gap(start, len(line), REST if logged else self._cut_off(line, form))
+                yield Gap(start, len(line), LINE_CUT_NOTE if logged else self._cut_off(line, form))
                 return
             yield Gap(start, end)
             yield from _repeated(line, start, end)
@@ -113,7 +113,7 @@ class QuotedValues:
             self._within = "end of warning" if line.endswith(")") else "warning"
         elif not line.startswith("Warning: "):  # a server's warning is a header, which has one line
             self._within = "error"
-        return ALL if self._within == "error" else REST
+        return OUTPUT_CUT_NOTE if self._within == "error" else LINE_CUT_NOTE
 
 
 def _end(line: str, start: int) -> int | None:

@@ -15,7 +15,7 @@ from typing import Any
 from sluiceway.adapters.kubernetes import goyaml
 from sluiceway.adapters.kubernetes.errors.quoted_values import QuotedValues
 from sluiceway.adapters.kubernetes.wording import listed
-from sluiceway.job_log.masking import without
+from sluiceway.job_log.masking import apply_gaps
 from sluiceway.model.reasons import Detail
 
 NAME = r"[A-Za-z0-9][A-Za-z0-9.:_-]{0,252}"
@@ -144,7 +144,7 @@ def _invalid_fields(rest: str, *, secret: bool) -> list[str]:
     """
     first, *lines = rest.split("\n")
     if first.startswith(": ["):
-        own = without(first, QuotedValues()(first) or ()).partition('" is invalid')[
+        own = apply_gaps(first, QuotedValues()(first) or ()).partition('" is invalid')[
             0
         ]  # helm goes on with the next object
         fields = re.findall(rf"(?:^: \[|, ){_INVALID_FIELD}", own)

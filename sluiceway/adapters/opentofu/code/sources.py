@@ -10,7 +10,7 @@ from sluiceway.adapters.opentofu.code.modules import Module, code_files, is_loca
 from sluiceway.adapters.opentofu.code.variables import given
 from sluiceway.adapters.opentofu.tools import TOOLS
 from sluiceway.adapters.source_tree import directories
-from sluiceway.git_checkout import top_of
+from sluiceway.git_checkout import find_checkout_top
 from sluiceway.model.stacks import Stack
 
 
@@ -23,7 +23,7 @@ def possible_modules(stack: Stack, root: Path) -> tuple[list[Module], set[Path]]
     suffixes = TOOLS[stack.tool].suffixes
     root_module = Module(root / stack.path, suffixes)
     root = Path(os.path.realpath(root))
-    top = top_of(root)
+    top = find_checkout_top(root)
     modules = {os.path.realpath(root_module.directory): root_module}
     searched: set[Path] = set()
     waiting = [root_module]

@@ -6,7 +6,7 @@ from functools import cached_property
 from typing import Any
 
 from sluiceway.adapters.json_trees import Tree, child, holds_true, items, keys, mapping, text
-from sluiceway.job_log.masking import SHORTEST, Concealed, MaybeSecret
+from sluiceway.job_log.masking import MIN_MASKED_LENGTH, Masker, MaybeSecret
 from sluiceway.model.paths import Path
 
 _DISTINCT = 8
@@ -42,7 +42,7 @@ class Secrets:
         self.texts = {
             MaybeSecret(string) if string in words else string
             for string in marked | given
-            if len(string) >= SHORTEST
+            if len(string) >= MIN_MASKED_LENGTH
         }
 
     def texts_in(self, marked: Any) -> Iterator[str]:
@@ -56,16 +56,16 @@ class Secrets:
         )
 
     @cached_property
-    def anywhere(self) -> Concealed:
+    def anywhere(self) -> Masker:
         """Finds the texts inside others, in each spelling."""
-        found = Concealed()
+        found = Masker()
         found.add(self.texts)
         return found
 
     @cached_property
-    def distinct(self) -> Concealed:
+    def distinct(self) -> Masker:
         """Finds those that are long enough to give themselves away inside a key."""
-        found = Concealed()
+        found = Masker()
         found.add(text for text in self.texts if len(text) >= _DISTINCT)
         return found
 
@@ -76,14 +76,16 @@ class ObjectSecrets:
     def __init__(self, plan: Secrets, own: set[str]) -> None:
         self._plan, self._own = plan, own
         self._own_words = [
-            word for word in own if len(word) >= SHORTEST and _SHORT_WORD.fullmatch(word)
+            word for word in own if len(word) >= MIN_MASKED_LENGTH and _SHORT_WORD.fullmatch(word)
         ]
 
     def in_key(self, key: str | int) -> bool:
         """Tell whether a path has to end above ``key``."""
         if not isinstance(key, str):
             return False
-        return key in self._own or key in self._plan.texts or self._plan.distinct.holds_secret(key)
+        return (
+            key in self._own or key in self._plan.texts or self._plan.distinct.contains_secret(key)
+        )
 
     def in_value(self, value: Any) -> bool:
         """Tell whether a scalar must not be shown."""
@@ -92,7 +94,7 @@ class ObjectSecrets:
         if (
             value in self._own
             or value in self._plan.texts
-            or self._plan.anywhere.holds_secret(value)
+            or self._plan.anywhere.contains_secret(value)
         ):
             return True
         return any(word in value for word in self._own_words)

@@ -15,7 +15,7 @@ from sluiceway.adapters.opentofu.code.modules import Module
 from sluiceway.adapters.opentofu.code.states import backend_of
 from sluiceway.adapters.opentofu.code.string_values import UNKNOWN, StringValues
 from sluiceway.adapters.opentofu.tools import LOCK_FILE, TOOLS
-from sluiceway.git_checkout import top_of
+from sluiceway.git_checkout import find_checkout_top
 from sluiceway.model.stacks import Stack
 from sluiceway.repo_files import read_regular_file, real_path, with_real_parent
 
@@ -49,7 +49,7 @@ class InputFiles:
     def __init__(self, place: Workplace, strings: StringValues) -> None:
         self._place, self._strings = place, strings
         self._root = real_path(place.directory)
-        self._top = top_of(place.directory) or real_path(place.root)
+        self._top = find_checkout_top(place.directory) or real_path(place.root)
         self._modules = {
             module for module in strings.configuration.modules.values() if module is not None
         }

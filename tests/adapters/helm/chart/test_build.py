@@ -10,8 +10,8 @@ from sluiceway.model.results import Failure
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import Command, Outcome, Running
 from sluiceway.processes.streams import StderrFilter
-from sluiceway.recordings import Asked, Places
-from sluiceway.recordings.reading import files_in
+from sluiceway.recordings import Invocation, PathPlaceholders
+from sluiceway.recordings.reading import read_files
 from tests.adapters.helm.answering import world
 from tests.adapters.helm.chart.test_dependencies import hold
 from tests.adapters.helm.test_errors import TEXTS
@@ -201,16 +201,16 @@ def test_a_chart_is_built_in_a_copy_from_the_copies_of_those_below(helm: Helm) -
     chart(helm.root, "middle", "leaf")
     chart(helm.root, "leaf")
     hold(helm.root / "top", "x-0.1.0.tgz", "db-1.0.0.tgz")
-    before = files_in(helm.root / "top")
+    before = read_files(helm.root / "top")
 
     made = build([stack("top"), stack("middle"), stack("leaf")], helm.root, helm, helm.root)
 
     top = made.pop("top")
     assert list(made) == ["middle"]
     assert helm.sources == [f"file://{helm.root}/leaf", f"file://{made['middle']}"]
-    assert files_in(helm.root / "top") == before
+    assert read_files(helm.root / "top") == before
     assert isinstance(top, Path)
-    assert files_in(top) == {name: before[name] for name in ("Chart.yaml", "charts/db-1.0.0.tgz")}
+    assert read_files(top) == {name: before[name] for name in ("Chart.yaml", "charts/db-1.0.0.tgz")}
 
 
 def test_a_copy_that_cannot_be_made_fails_only_who_needs_it(helm: Helm) -> None:
@@ -225,6 +225,9 @@ def test_neither_log_nor_recording_names_the_copy(tmp_path: Path) -> None:
     place = replace(world(tmp_path, {}).place, built=Path("/private/chart-1"))
     render = HelmClient.at(place).commands.render()
     assert render.argv[3] == "/private/chart-1"
-    assert Asked.of(render, Places(tmp_path, place.private, {}, render.originals)).argv[3] == "./web"
+    assert (
+        Invocation.from_command(render, PathPlaceholders(tmp_path, place.private, {}, render.originals)).argv[3]
+        == "./web"
+    )
     assert StderrFilter(render)("Error: open /private/chart-1/values.yaml") == "Error: open ./web/values.yaml"
     assert StderrFilter(render)("walk.go:75: found symbolic link in path: /private/chart-1/templates") is None
