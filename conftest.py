@@ -1,35 +1,84 @@
-"""Loads the recorder's plugin, which collects ``scenarios/``, and lets a plain ``pytest`` use two cores."""
+"""Loads the recorder's plugin, which collects ``scenarios/``, and keeps a plain ``pytest`` fast."""
 
+import gc
+import marshal
 import os
+import re
+import tempfile
 from collections.abc import Generator
+from typing import Any
 
 import pytest
 
 pytest_plugins = ["recorder.plugin", "pytester"]
 
-_ONE_PROCESS = ("collectonly", "keyword", "lf", "record_mode", "update_snapshots", "usepdb")
+# pytest-cov decides whether the run is distributed before any hook of this file can say so.
+_ONE_PROCESS = ("collectonly", "cov_source", "keyword", "lf", "record_mode", "update_snapshots", "usepdb")
+_MEMORY = "/dev/shm"  # noqa: S108 - pytest and Sluiceway each make a private directory in it
+_MIN_FREE_BYTES = 2 * 1024**3
+_TOOL_OF_REPLAY = re.compile(r"scenarios/(\w+)/|tests/recorder/test_recordings\.py::\w+\[(\w+)\]")
 
 
 @pytest.hookimpl(wrapper=True)
 def pytest_cmdline_main(config: pytest.Config) -> Generator[None, int, int]:
     """Spread a run of all the plain tests. Any selection, recording or debugging stays in one process."""
     option = config.option
-    whole = config.args_source is config.ArgsSource.TESTPATHS and option.markexpr.startswith("not live")
-    plain = not any(getattr(option, name, None) for name in _ONE_PROCESS)
-    free = getattr(option, "numprocesses", 0) is None and not hasattr(config, "workerinput")
-    if whole and plain and free and (os.cpu_count() or 1) > 1:
+    needs_no_tools = option.markexpr.startswith("not live") and not getattr(option, "record_mode", None)
+    if needs_no_tools and "TMPDIR" not in os.environ and _has_room_in_memory():
+        tempfile.tempdir = os.environ["TMPDIR"] = _MEMORY
+    is_whole = needs_no_tools and config.args_source is config.ArgsSource.TESTPATHS
+    needs_one_process = any(getattr(option, name, None) for name in _ONE_PROCESS)
+    is_undecided = getattr(option, "numprocesses", 0) is None and not hasattr(config, "workerinput")
+    if is_whole and is_undecided and not needs_one_process and (os.cpu_count() or 1) > 1:
         option.numprocesses, option.dist = 3, "loadfile"  # one of them is mostly waiting for a process
     return (yield)
 
 
+def _has_room_in_memory() -> bool:
+    """Tell whether the tests' many small files, some of them programs, can stay off the disk."""
+    if not hasattr(os, "ST_NOEXEC") or not os.access(_MEMORY, os.W_OK):
+        return False
+    stats = os.statvfs(_MEMORY)
+    return not stats.f_flag & os.ST_NOEXEC and stats.f_bavail * stats.f_frsize > _MIN_FREE_BYTES
+
+
+@pytest.hookimpl(wrapper=True, tryfirst=True)
+def pytest_collection() -> Generator[None, object, object]:
+    """Keep the garbage collector from going through all modules and tests again and again."""
+    gc.disable()
+    try:
+        return (yield)
+    finally:
+        gc.freeze()
+        gc.set_threshold(50_000)
+        gc.enable()
+
+
 @pytest.hookimpl(optionalhook=True)
 def pytest_xdist_make_scheduler(config: pytest.Config, log: object) -> object:
-    """Hand out whole files, and all tests that share the scenarios' replays to one process."""
+    """Hand out whole files, and all tests that share the replays of one tool to one process."""
     from xdist.scheduler import LoadFileScheduling  # noqa: PLC0415 - recording needs no xdist
 
     class SharingReplays(LoadFileScheduling):
         def _split_scope(self, nodeid: str) -> str:
-            shares = nodeid.startswith(("scenarios/", "tests/recorder/test_recordings.py"))
-            return "replays" if shares else super()._split_scope(nodeid)
+            match = _TOOL_OF_REPLAY.match(nodeid)
+            return f"replays of {match[1] or match[2]}" if match else super()._split_scope(nodeid)
 
     return SharingReplays(config, log)
+
+
+@pytest.hookimpl(wrapper=True, tryfirst=True)
+def pytest_report_to_serializable(config: pytest.Config) -> Generator[None, Any, Any]:
+    """Let a worker send each report as one value: xdist encodes and decodes every field in Python."""
+    fields = yield
+    try:
+        return {"packed": marshal.dumps(fields)} if hasattr(config, "workerinput") else fields
+    except ValueError:  # a field of a type that marshal does not know
+        return fields
+
+
+@pytest.hookimpl(tryfirst=True)
+def pytest_report_from_serializable(data: dict[str, Any]) -> None:
+    """Unpack a worker's report in place, before pytest's own hook reads it."""
+    if "packed" in data:
+        data.update(marshal.loads(data.pop("packed")))  # noqa: S302 - from our own worker

@@ -1,6 +1,5 @@
 """Fixtures that any test may use, and what keeps the run short."""
 
-import gc
 import os
 import signal
 import tempfile
@@ -34,15 +33,8 @@ def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool 
 
 @pytest.hookimpl(wrapper=True)
 def pytest_collection(session: pytest.Session) -> Iterator[None]:
-    """Keep the garbage collector from going through all modules and tests again and again."""
-    gc.disable()
-    try:
-        _compile_own_share(session.config)
-        return (yield)
-    finally:
-        gc.freeze()
-        gc.set_threshold(50_000)
-        gc.enable()
+    _compile_own_share(session.config)
+    return (yield)
 
 
 def _compile_own_share(config: pytest.Config) -> None:

@@ -5,7 +5,7 @@ import os
 import re
 import socket
 import subprocess
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from pathlib import Path
 
 import pytest
@@ -30,14 +30,21 @@ SCENARIOS = sorted(path for tool in TOOLS for path in tool.glob("*.yaml"))
 PLAYED = [(file, version) for file in SCENARIOS for version in versions(HOME / "scenarios", file.parent.name)]
 MINORS = {it: server_minor(HOME / "scenarios", *it) for it in {(file.parent.name, version) for file, version in PLAYED}}
 
+LINE = re.compile(".*")
 # CANARY in base64, at each of the three places where it can start.
 CANARY = re.compile("CANARY|Q0FOQVJZ|NBTkFSW|DQU5BUl")
 IN_SECRETS = re.compile("CANARY-(?:credentials|mail)|Q0FOQVJZ|NBTkFSW|DQU5BUl")
 
 
+@pytest.fixture(scope="module", params=[directory.name for directory in TOOLS])
+def tool(request: pytest.FixtureRequest) -> str:
+    """The root conftest.py sends a test whose id is a tool to the process that runs that tool's scenarios."""
+    return request.param
+
+
 @pytest.fixture(scope="module")
-def played(replays: Replays) -> list[tuple[Scenario, str, Replayed]]:
-    """Every scenario with every version. Its own test shares the replay, which has no tool, process or network."""
+def played(replays: Replays, tool: str) -> list[tuple[Scenario, str, Replayed]]:
+    """The tool's scenarios in every version. Their own tests share the replays, which have no process or network."""
 
     def refuse(*_: object, **__: object) -> None:
         raise AssertionError("a replay reached for the world")
@@ -46,13 +53,17 @@ def played(replays: Replays) -> list[tuple[Scenario, str, Replayed]]:
         patch.setenv("PATH", "")
         for owner, name in ((subprocess, "Popen"), (os, "posix_spawn"), (os, "fork"), (socket, "socket")):
             patch.setattr(owner, name, refuse)
-        return [(replays.checked(file), version, replays.of(file, version)) for file, version in PLAYED]
+        return [
+            (replays.checked(file), version, replays.of(file, version))
+            for file, version in PLAYED
+            if file.parent.name == tool
+        ]
 
 
-def test_every_path_that_a_recorded_row_prints_can_be_pasted(played: list[tuple[Scenario, str, Replayed]]) -> None:
+def test_every_path_that_a_recorded_row_prints_can_be_pasted(played, tool: str) -> None:
     rows = (row for _scenario, _version, replayed in played for row in replayed.rows)
-    changes = [(row.tool, change) for row in rows for change in (*row.changes, *(row.drift or ()))]
-    assert sum(check_pasting(tool, change) for tool, change in changes) > 500
+    changes = [change for row in rows for change in (*row.changes, *(row.drift or ()))]
+    assert sum(check_pasting(tool, change) for change in changes) > 50
 
 
 def surfaces(rows: list[Row]) -> Iterator[tuple[str, str]]:
@@ -99,7 +110,6 @@ BASIC = {
 }  # fmt: skip
 
 
-@pytest.mark.parametrize("tool", BASIC)
 def test_every_basic_scenario_is_there(tool: str) -> None:
     assert BASIC[tool] <= {file.stem for file in SCENARIOS if file.parent.name == tool}
 
@@ -124,21 +134,27 @@ def test_every_recording_is_tied_to_the_steps_of_its_scenario(played) -> None:
     assert loose == [], "run: sluiceway-recorder pin"
 
 
-def test_nothing_in_a_recording_is_of_one_run_or_one_machine(played) -> None:
+def volatile_lines(texts: Iterable[str]) -> set[str]:
+    """Return the lines that look volatile. Most lines are in many texts, so each is searched once."""
+    lines = "\n".join({line for text in texts for line in text.split("\n")})
+    starts = {lines.rfind("\n", 0, offset) + 1 for offset, _ in volatile.find(lines)}
+    return {LINE.match(lines, start)[0] for start in starts}
+
+
+def test_nothing_in_a_recording_is_of_one_run_or_one_machine(played, tool: str) -> None:
     here = [str(Path.home()), socket.gethostname(), str(HOME)]
     texts = {}
-    constants = {tool.name: "\n".join(rules_of(tool.name).constants) for tool in TOOLS}
+    constants = "\n".join(rules_of(tool).constants)
     for scenario, _, replayed in played:
         recording = replayed.recording
         files = b"\n".join(data for step in recording.steps for data in step.files.values()).decode("utf-8", "replace")
         files += scenario.file.read_text(encoding="utf-8")  # an outside step may state a time too
         asked = repr([command.invocation for step in recording.steps for command in step.commands])
         for place, text in [("commands", asked), *((place, data.decode()) for place, data in recording.printed())]:
-            texts.setdefault(text, []).append((recording.path, place, files + constants[scenario.tool]))
-    lines = {line for text in texts for line in text.split("\n")}  # most are in many texts
-    suspects = [line for line in lines if any(volatile.find(line))]
+            texts.setdefault(text, []).append((recording.path, place, files + constants))
+    suspects = volatile_lines(texts)
     for text, places in texts.items():
-        if any(line in text for line in suspects):
+        if not suspects.isdisjoint(text.split("\n")):
             assert [place for *place, files in places if any(volatile.find(text, stated=files))] == []
         for name in (name for name in here if name in text):
             assert not re.search(rf"(?<![\w-]){re.escape(name)}(?![\w-])", text), places[0][:2]
@@ -156,12 +172,13 @@ def test_no_canary_of_a_secret_reaches_the_job_log(played) -> None:
         assert not IN_SECRETS.search("\n".join(replayed.relayed)), replayed.recording.path
 
 
-def test_no_canary_and_nothing_volatile_is_in_a_snapshot() -> None:
-    for path in HOME.glob("scenarios/*/snapshots/*/*"):
-        text = path.read_text("utf-8")
+def test_no_canary_and_nothing_volatile_is_in_a_snapshot(tool: str) -> None:
+    texts = {path: path.read_text("utf-8") for path in HOME.glob(f"scenarios/{tool}/snapshots/*/*")}
+    assert texts
+    assert volatile_lines(texts.values()) == set()
+    for path, text in texts.items():
         assert not CANARY.search(text), path
         assert not IN_SECRETS.search(text.replace(MARKER, "CANARY")), path
-        assert list(volatile.find(text)) == [], path
         assert '"seconds"' not in text, path
 
 
@@ -188,19 +205,13 @@ PRINTED = {
 }  # fmt: skip
 
 
-@pytest.mark.parametrize("tool", PRINTED)
 def test_the_canaries_are_where_they_should_be_missed(played, tool: str) -> None:
     """Without this the tests above could pass on nothing: the values do stand in what the tools print."""
-    printed = "".join(
-        text.decode()
-        for scenario, _, replayed in played
-        if scenario.tool == tool
-        for _, text in replayed.recording.printed()
-    )
+    printed = "".join(text.decode() for _, _, replayed in played for _, text in replayed.recording.printed())
     assert [canary for canary in PRINTED[tool] if canary not in printed] == []
 
 
-def test_an_error_is_relayed_without_the_object_that_it_quotes(played) -> None:
+def test_an_error_is_relayed_without_the_object_that_it_quotes(played, tool: str) -> None:
     relayed = "".join(line for _, _, replayed in played for line in replayed.relayed)
-    assert "field is immutable" in relayed
+    assert tool != "kubectl" or "field is immutable" in relayed
     assert "CANARY-migrate-target" not in relayed
