@@ -253,6 +253,7 @@ def plays(request: pytest.FixtureRequest, snapshot: SnapshotAssertion, record_mo
         expected = {} if is_updating else snapshots.read(file)
         advice = store.how_to_record(scenario, test.version)
         raise SnapshotError(commands_failure(name, expected, error, advice)) from None
+    replays.release(*test.played)
     if not _matches(snapshot, replayed.shown, old_format=old_format):
         raise SnapshotError(snapshot_failure(name, snapshots.read(file), replayed.shown))
 

@@ -9,11 +9,12 @@ from functools import partial
 from pathlib import Path
 
 from recorder import pins
-from recorder.scenarios.check import Files, check
+from recorder.scenarios.check import Checkouts, check
 from recorder.scenarios.model import Ask, Scenario
 from recorder.scenarios.player import Player, Seen
 from recorder.shown import Printed, Shown, shown
 from recorder.store import how_to_record, kept, refuse_copied
+from sluiceway.config.discovery import Discovered
 from sluiceway.job_log.escapes import make_encodable, strip_escapes
 from sluiceway.model.rows import Row
 from sluiceway.model.stacks import Stack
@@ -55,7 +56,7 @@ class Replays:
     """The scenarios of one pytest run: each file is checked once, and replayed once for each version."""
 
     def __init__(self) -> None:
-        self._checked: dict[Path, tuple[Scenario, Files]] = {}
+        self._checked: dict[Path, tuple[Scenario, Checkouts]] = {}
         self._replayed: dict[tuple[Path, str, bool], Replayed] = {}
 
     def checked(self, file: Path) -> Scenario:
@@ -77,24 +78,32 @@ class Replays:
             )
         return self._replayed[key]
 
+    def release(self, file: Path, version: str) -> None:
+        """Free the memory of a replay that no test is expected to ask for again."""
+        for old_format in (False, True):
+            self._replayed.pop((file, version, old_format), None)
+
 
 def replay(
     scenario: Scenario,
     recording: Recording,
-    files: Files | None = None,
+    checkouts: Checkouts | None = None,
     *,
     old_format: bool = False,
 ) -> Replayed:
-    """Play ``scenario`` from ``recording``. ``files`` are what ``check`` gave, if it has run already.
+    """Play ``scenario`` from ``recording``. ``checkouts`` are from ``check``, if it has run already.
 
     With ``old_format`` the result is what a snapshot of format 1 holds. Raises ``RecordingError`` when the recording
     is of another scenario, when a command has no answer, and when one is left over.
     """
-    refuse_outdated(scenario, recording, files or check(scenario))
+    checkouts = checkouts or check(scenario)
+    refuse_outdated(scenario, recording, checkouts)
     result = Replayed(recording)
     with private_directory() as scratch:
         for ask in scenario.recorded:
-            _play_step(scenario, ask, scratch, result, old_format=old_format)
+            # The recording has the same files, so they need not be read again for each version.
+            discovered = checkouts[ask.name].discovered
+            _play_step(scenario, ask, scratch, result, discovered, old_format=old_format)
     return result
 
 
@@ -105,7 +114,7 @@ def replay_step(
     ask = next(ask for ask in scenario.recorded if ask.name == name)
     result = Replayed(recording)
     with private_directory() as scratch:
-        _play_step(scenario, ask, scratch, result, old_format=old_format)
+        _play_step(scenario, ask, scratch, result, None, old_format=old_format)
     return result.shown[name]
 
 
@@ -126,11 +135,11 @@ class _StepReplay:
             on_output=self._keep,
         )
 
-    def play(self) -> None:
+    def play(self, discovered: Discovered | None) -> None:
         """Play the step. An exception that a missing answer caused is dropped: ``replay.missing`` tells more."""
         with closing(self.replay):
             try:
-                self.player.play(self._ask)
+                self.player.play(self._ask, discovered)
             except Exception:
                 if not self.replay.missing:
                     raise
@@ -154,14 +163,20 @@ class _StepReplay:
         self.lines += new_lines
 
 
-def _play_step(
-    scenario: Scenario, ask: Ask, scratch: Path, result: Replayed, *, old_format: bool
+def _play_step(  # noqa: PLR0913
+    scenario: Scenario,
+    ask: Ask,
+    scratch: Path,
+    result: Replayed,
+    discovered: Discovered | None,
+    *,
+    old_format: bool,
 ) -> None:
     step = _StepReplay(result.recording, ask, scratch)
     player = step.player
     player.show_values, player.old_format = scenario.show_values, old_format
     try:
-        step.play()
+        step.play(discovered)
     except Exception as error:
         error.add_note(f"in step {ask.name} of {result.recording.path}")
         raise
@@ -180,7 +195,9 @@ def _play_step(
             player.has_hidden_values and ask.does != "deploy" and not step.replay.missing
         )
         full_rows = (
-            _rows_with_all_values(result.recording, ask, scratch) if is_worth_repeating else {}
+            _rows_with_all_values(result.recording, ask, scratch, discovered)
+            if is_worth_repeating
+            else {}
         )
         result.shown[ask.name] = [
             shown(
@@ -201,23 +218,25 @@ def _play_step(
         raise CommandsDifferError("\n  ".join([heading, *left]), result, ask.name, is_complete=True)
 
 
-def _rows_with_all_values(recording: Recording, ask: Ask, scratch: Path) -> dict[str, Row]:
+def _rows_with_all_values(
+    recording: Recording, ask: Ask, scratch: Path, discovered: Discovered | None
+) -> dict[str, Row]:
     """Play the step again as if ``showValues`` matched every path. Showing values runs no other command."""
     step = _StepReplay(recording, ask, scratch)
     step.player.shows_all_values = True
-    step.play()
+    step.play(discovered)
     return {row.stack: row for row in step.player.rows}
 
 
-def refuse_outdated(scenario: Scenario, recording: Recording, expected: Files) -> None:
+def refuse_outdated(scenario: Scenario, recording: Recording, expected: Checkouts) -> None:
     """Raise ``RecordingError`` if the scenario or its files changed since ``recording`` was made."""
     advice = how_to_record(scenario, recording.versions.get(scenario.tool, ""))
     asked = [(ask.name, ask.does) for ask in scenario.recorded]
     recorded = [(step.name, step.action) for step in recording.steps]
     if asked != recorded or scenario.repository != recording.repository:
         raise RecordingError(f"{recording.path} is of another {scenario.file.name}{advice}")
-    for name, files in expected.items():
-        if recording.step(name).files != files:
+    for name, checkout in expected.items():
+        if recording.step(name).files != checkout.files:
             raise RecordingError(
                 f"{recording.path}: the files of step {name} are not what {scenario.file.name} now makes of "
                 f"examples/{scenario.example}{advice}"

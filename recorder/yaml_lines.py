@@ -3,6 +3,7 @@
 import re
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass
+from functools import lru_cache
 from pathlib import Path
 from typing import Any, NoReturn, cast
 
@@ -38,9 +39,15 @@ class Located:
     def load(cls, file: Path) -> "Located":
         """Read ``file``, which must hold one document."""
         try:
-            text = decode(file.read_bytes())
+            data = file.read_bytes()
         except OSError as error:
             raise ScenarioError(f"{file}: can't be read ({error.strerror})") from None
+        return cls._parse(data, file)
+
+    @classmethod
+    @lru_cache(maxsize=8)  # versions.yaml is read several times for each scenario
+    def _parse(cls, data: bytes, file: Path) -> "Located":
+        text = decode(data)
         # The reader of sluiceway.yaml explains bad YAML. It refuses every tag; here YAML's own (!!str) are fine.
         findings = parse(text, "is empty")[1] if isinstance(text, str) else [text]
         wrong = problems_of(

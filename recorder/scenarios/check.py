@@ -1,40 +1,53 @@
 """Finds the mistakes of a scenario that show in its files: its steps are gone through without a tool or a cluster."""
 
 from collections.abc import Iterable, Iterator
+from dataclasses import dataclass
 from pathlib import Path
 
 from recorder.providers import mirror, pulumi_home, shelf
 from recorder.scenarios import workdir
 from recorder.scenarios.model import Ask, Outside, Publish, Scenario, ScenarioError
-from recorder.scenarios.player import WrongStacks, chosen, stacks_in
+from recorder.scenarios.player import WrongStacks, chosen, discover_stacks
 from recorder.services.catalog import SERVICES
 from recorder.tools import PULUMI_SDK, described
 from recorder.versions import all_versions, outside_tool
 from recorder.yaml_lines import told
 from sluiceway.adapters.registry import BUILT_IN
-from sluiceway.config.discovery import key_path
+from sluiceway.config.discovery import Discovered, key_path
+from sluiceway.model.stacks import Stack
 from sluiceway.processes.temp_dirs import private_directory
 from sluiceway.recordings.reading import read_files
 
-Files = dict[str, dict[str, bytes]]
-"""The files that each recorded step sees, by the step's name."""
+
+@dataclass(frozen=True, slots=True)
+class Checkout:
+    """The repo as a step sees it: its files, and the stacks and configuration that they define."""
+
+    files: dict[str, bytes]
+    discovered: Discovered
 
 
-def check(scenario: Scenario, versions: Iterable[str] = ()) -> Files:
-    """Go through ``scenario``, and return the files that its recordings must hold.
+Checkouts = dict[str, Checkout]
+"""The checkout of each recorded step, by the step's name."""
+
+
+def check(scenario: Scenario, versions: Iterable[str] = ()) -> Checkouts:
+    """Go through ``scenario``, and return the checkouts whose files its recordings must hold.
 
     Raises :class:`ScenarioError`, with file and line, when it can't be played with ``versions``.
     """
-    files: Files = {}
+    checkouts: Checkouts = {}
+    discovered: Discovered | None = None  # valid until a step changes a file
     _check_services(scenario)
     with private_directory() as scratch:
         root = scratch / "root"
         workdir.start(scenario, root)
         for index, step in enumerate(scenario.steps):
             if isinstance(step, Ask):
-                _check_stacks(scenario, index, step, root)
+                discovered = discovered or _discover(scenario, index, root)
+                _check_stacks(scenario, index, step, discovered.stacks)
                 if step.recorded:
-                    files[step.name] = read_files(root)
+                    checkouts[step.name] = Checkout(read_files(root), discovered)
             elif isinstance(step, Publish):
                 if not (root / step.chart / "Chart.yaml").is_file():
                     raise ScenarioError(
@@ -43,9 +56,10 @@ def check(scenario: Scenario, versions: Iterable[str] = ()) -> Files:
             elif not isinstance(step, Outside):
                 with scenario.at("steps", index):
                     workdir.change(step, root)
+                discovered = None
     for version in versions:
         tools_of(scenario, version)
-    return files
+    return checkouts
 
 
 def _check_services(scenario: Scenario) -> None:
@@ -64,9 +78,9 @@ def _check_services(scenario: Scenario) -> None:
                     )
 
 
-def _check_stacks(scenario: Scenario, index: int, ask: Ask, root: Path) -> None:
+def _discover(scenario: Scenario, index: int, root: Path) -> Discovered:
     try:
-        stacks = stacks_in(root)
+        return discover_stacks(root)
     except WrongStacks as wrong:
         # After a step has changed sluiceway.yaml, its keys are no longer those of the scenario's own stacks.
         changed = any(
@@ -79,6 +93,9 @@ def _check_stacks(scenario: Scenario, index: int, ask: Ask, root: Path) -> None:
             for it in wrong.problems
         ]
         raise ScenarioError("\n".join(lines)) from None
+
+
+def _check_stacks(scenario: Scenario, index: int, ask: Ask, stacks: tuple[Stack, ...]) -> None:
     with scenario.at("steps", index, "stack"):
         for stack in chosen(ask, stacks):
             # Only the scenario's tool is on PATH. Another package's adapter may well run it under another name.

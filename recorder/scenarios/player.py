@@ -86,13 +86,15 @@ class Player(Host):
     _first_stack: Stack = field(init=False, repr=False)
     _exceptions: list[Exception] = field(default_factory=list, init=False, repr=False)
 
-    def play(self, ask: Ask) -> list[Seen]:
-        """Do ``ask``; return what was seen of each stack. Raises the first exception that an adapter let through."""
-        with self.open_private_directory() as private:
-            return self._play(ask, private)
+    def play(self, ask: Ask, discovered: Discovered | None = None) -> list[Seen]:
+        """Do ``ask`` and return each stack's result. Raises the first exception of an adapter.
 
-    def _play(self, ask: Ask, private: Path) -> list[Seen]:
-        discovered = _discovered(self.root, self.find)
+        ``discovered`` is the configuration of ``root``, if the caller has read it already.
+        """
+        with self.open_private_directory() as private:
+            return self._play(ask, discovered or discover_stacks(self.root, self.find), private)
+
+    def _play(self, ask: Ask, discovered: Discovered, private: Path) -> list[Seen]:
         stacks = chosen(ask, discovered.stacks)
         self._ask, self._first_stack, self._exceptions = ask, stacks[0], []
         shapes: dict[str, tuple[str, ...]] = {}
@@ -217,18 +219,12 @@ class Player(Host):
         return row
 
 
-def stacks_in(
-    root: Path, find: Callable[[str], Adapter | None] = find_adapter
-) -> tuple[Stack, ...]:
-    """Return the stacks of the repo in ``root``; raise :class:`WrongStacks` when Sluiceway would refuse them."""
-    return _discovered(root, find).stacks
-
-
-def _discovered(root: Path, find: Callable[[str], Adapter | None]) -> Discovered:
-    found = discover(root, find)
-    if not isinstance(found, Discovered):
-        raise WrongStacks(found)
-    return found
+def discover_stacks(root: Path, find: Callable[[str], Adapter | None] = find_adapter) -> Discovered:
+    """Read the repo in ``root``. Raises :class:`WrongStacks` if Sluiceway would refuse it."""
+    discovered = discover(root, find)
+    if not isinstance(discovered, Discovered):
+        raise WrongStacks(discovered)
+    return discovered
 
 
 def chosen(ask: Ask, stacks: tuple[Stack, ...]) -> tuple[Stack, ...]:

@@ -10,6 +10,8 @@ from sluiceway.processes.protocol import replace_private_copies
 ROOT = "<root>"
 TMP = "<tmp>"
 
+_NAME_CHARACTER = re.compile(r"[\w-]")
+
 
 class PathPlaceholders:
     """The private paths of one command, both ways.
@@ -34,15 +36,19 @@ class PathPlaceholders:
     def hide(self, text: str) -> str:
         """Return ``text`` with a placeholder for each private path."""
         text = replace_private_copies(text, self._originals)
-        longest_first = sorted(
-            (path for path in self._placeholders if path in text), key=len, reverse=True
+        # The paths are random, so a pattern of them would have to be compiled for each command.
+        occurrences = sorted(
+            (start, -len(path), path)  # the longest path wins among those with the same start
+            for path in self._placeholders
+            if path in text
+            for start in _starts_of(path, text)
         )
-        # most words: spares compiling a pattern for each
-        if not longest_first or text in self._placeholders:
-            return self._placeholders.get(text, text)
-        # A path ends where a name can't go on: /tmp/a is not the start of /tmp/ab.
-        private = "(?:" + "|".join(map(re.escape, longest_first)) + r")(?![\w-])"
-        return re.sub(private, lambda found: self._placeholders[found[0]], text)
+        pieces, position = [], 0
+        for start, _, path in occurrences:
+            if start >= position:
+                pieces += [text[position:start], self._placeholders[path]]
+                position = start + len(path)
+        return "".join(pieces) + text[position:]
 
     def fill(self, text: str) -> str:
         """Return ``text`` with the private path for each placeholder."""
@@ -51,6 +57,15 @@ class PathPlaceholders:
     def holds_placeholder(self, text: str) -> bool:
         """Tell whether ``text`` holds a placeholder's own spelling, so that it could not be filled in again."""
         return self._written.search(text) is not None
+
+
+def _starts_of(path: str, text: str) -> Iterator[int]:
+    """Yield each offset of ``path`` in ``text``. ``/tmp/a`` does not occur in ``/tmp/ab``."""
+    start = text.find(path)
+    while start >= 0:
+        if not _NAME_CHARACTER.match(text, start + len(path)):
+            yield start
+        start = text.find(path, start + 1)
 
 
 def _spellings(paths: Mapping[str, str]) -> Iterator[tuple[str, str]]:

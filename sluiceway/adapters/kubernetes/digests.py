@@ -10,6 +10,7 @@ import hmac
 import json
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
+from functools import lru_cache
 from typing import Any
 
 from sluiceway.adapters.base import Workplace
@@ -66,7 +67,7 @@ def seal(key_uid: str, objects: Sequence[Stated], own_key: str = "") -> Seals:
     slow_key = b""
     if secrets:
         contents = b"\n".join(texts[stated.address] + stated.salt.encode() for stated in secrets)
-        slow_key = hashlib.pbkdf2_hmac("sha256", contents, key, _ROUNDS)
+        slow_key = _slow_key(contents, key)
     digests = {
         stated.address: hmac.digest(
             slow_key if stated.secret else key, texts[stated.address], "sha256"
@@ -74,6 +75,13 @@ def seal(key_uid: str, objects: Sequence[Stated], own_key: str = "") -> Seals:
         for stated in objects
     }
     return Seals(digests, tied=bool(key_uid))
+
+
+@lru_cache(
+    maxsize=32
+)  # a stack's Secrets are sealed again for each preview and each equivalent seal
+def _slow_key(contents: bytes, key: bytes) -> bytes:
+    return hashlib.pbkdf2_hmac("sha256", contents, key, _ROUNDS)
 
 
 def without_values(key_uid: str, why: str) -> Seals:
