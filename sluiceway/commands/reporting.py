@@ -8,6 +8,7 @@ from pathlib import Path
 from sluiceway.commands.arguments import Format
 from sluiceway.commands.context import CommandContext
 from sluiceway.job_log.log import JobLog
+from sluiceway.model.phrases import JOB_LOG
 from sluiceway.model.rows import Row, sharing_notes, with_sharing
 from sluiceway.model.text import number, visible
 from sluiceway.reports.lines import Line, as_text
@@ -156,7 +157,7 @@ def add_summary(context: CommandContext, rows: Sequence[Row], command: str) -> N
 
 def _point_to_the_log(context: CommandContext, rows: Sequence[Row]) -> None:
     """Say what a reason means by the job log, where there is no job."""
-    stack = next((row.stack for row in rows if row.reason and "job log" in row.reason.text), None)
+    stack = next((row.stack for row in rows if row.reason and JOB_LOG in row.reason.text), None)
     if stack is not None:
         context.log.write(
             f'sluiceway: the job log is stderr: see the lines above that begin with "{visible(stack)} |".'

@@ -36,6 +36,8 @@ class Finding(NamedTuple):
     problem: str
     file: str | None = None
     line: int = 0
+    exceeds_limit: bool = False
+    """True if the file is too large for our parser. It may still be valid YAML."""
 
 
 def problems_of(findings: list[Finding], file: str) -> tuple[Problem, ...]:
@@ -229,7 +231,12 @@ class _Builder:
             )
         if depth == DEEPEST:
             raise Unreadable(
-                Finding(_start(event), path, f"is nested more than {DEEPEST} deep: nest it less")
+                Finding(
+                    _start(event),
+                    path,
+                    f"is nested more than {DEEPEST} deep: nest it less",
+                    exceeds_limit=True,
+                )
             )
         if isinstance(event, yaml.SequenceStartEvent):
             return self._list(_start(event), path, depth + 1)
@@ -311,6 +318,7 @@ class _Builder:
                     node.position,
                     (),
                     f"holds more than {MOST_NODES:,} values with its aliases: use fewer",
+                    exceeds_limit=True,
                 )
             )
 

@@ -35,16 +35,21 @@ from sluiceway.dashboard.scope import (
 from sluiceway.dashboard.step import Step
 from sluiceway.dashboard.tracing import NO_TICK, Untraced, trace
 from sluiceway.dashboard.writing import BEFORE_VALUES, comment, comment_on_stacks, signed, write
+from sluiceway.model.notes import (
+    MOVED_BEFORE_SEALS,
+    MOVED_BY_VALUES,
+    MOVED_IDS,
+    MOVED_WITHOUT_KEY,
+    REFUSED,
+    get_note_id,
+)
 from sluiceway.model.rows import Outcome, Row
 from sluiceway.model.text import code, with_code_spans
 from sluiceway.runs.dependencies import transitive_dependencies
 from sluiceway.runs.deploy import (
-    NO_KEY_HERE,
-    VALUES_COUNT_NOW,
     VALUES_HINT,
     Approved,
     deploy_stack,
-    tells_of_move,
 )
 from sluiceway.runs.preview import preview_stack
 
@@ -59,11 +64,11 @@ _RESULTS: dict[Outcome, tuple[State, str]] = {
     "failed": (State.FAILURE, "The deploy failed; the run's log and summary say why."),
 }
 _WHY_MOVED = {
-    VALUES_HINT: VALUES_HINT,
-    VALUES_COUNT_NOW: BEFORE_VALUES,
-    NO_KEY_HERE: "The job that deploys can't read the key that covers values.",
+    MOVED_BY_VALUES: VALUES_HINT,
+    MOVED_BEFORE_SEALS: BEFORE_VALUES,
+    MOVED_WITHOUT_KEY: "The job that deploys can't read the key that covers values.",
 }
-"""The hints in the command line's note on a stack that moved, and the same for who ticked."""
+"""The likely cause of a move as the dashboard words it, by the id of the row's note."""
 CANCELLED = "The run was cancelled, and could not preview this stack"
 OUT_OF_TIME = "The job was near its time limit, and could not preview this stack"
 
@@ -216,19 +221,17 @@ def _deploy(step: Step, gate: Gate) -> _Deploy:
     elif shown is not row:  # the dashboard links to this run for the whole of its row
         add_summary(step.context, [shown], "preview, after the deploy")
     # The note on what moved is for the command line: it has hashes and an option.
-    shown = replace(
-        shown, notes=tuple(note for note in shown.notes if not tells_of_move(note, approval.hash))
-    )
+    dropped_ids = set(MOVED_IDS)
     if gate.refusal:  # the row gets a note that says the same, and names the run
-        shown = replace(shown, notes=tuple(note for note in shown.notes if note != row.notes[-1]))
+        dropped_ids.add(REFUSED)
+    notes = tuple(note for note in shown.notes if get_note_id(note) not in dropped_ids)
+    shown = replace(shown, notes=notes)
     reason = row.reason or row.drift_reason
     why_failed = failed_why(reason, step.settings) if outcome == "failed" and reason else ""
     if why_failed and step.time_limit.reached:
         why_failed = step.time_limit.interruption
         step.fail(f"{stack.id}: {why_failed}")
-    return _Deploy(
-        record, outcome, shown, _why_moved(step, row, approval.hash), why_failed, gate.refusal
-    )
+    return _Deploy(record, outcome, shown, _why_moved(step, row), why_failed, gate.refusal)
 
 
 def _for_who_ticked(step: Step, row: Row) -> Row:
@@ -239,14 +242,14 @@ def _for_who_ticked(step: Step, row: Row) -> Row:
     return replace(row, reason=replace(row.reason, next_step=advice))
 
 
-def _why_moved(step: Step, row: Row, approved: str) -> str:
+def _why_moved(step: Step, row: Row) -> str:
     """Return what may be behind a deploy that moved: its row may well read as before."""
     if row.outcome != "moved":
         return ""
     if row.reason is not None:
         return failed_why(row.reason, step.settings)
-    note = next((note for note in row.notes if tells_of_move(note, approved)), "")
-    return next((words for hint, words in _WHY_MOVED.items() if hint in note), "")
+    note_ids = map(get_note_id, row.notes)
+    return next((_WHY_MOVED[note_id] for note_id in note_ids if note_id in _WHY_MOVED), "")
 
 
 def _record_result(step: Step, deploy: _Deploy) -> datetime | None:

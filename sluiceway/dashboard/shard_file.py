@@ -10,12 +10,26 @@ from types import UnionType
 from typing import Any, Literal, TypeVar, Union, get_args, get_origin, get_type_hints
 
 from sluiceway.dashboard.body.rows import is_sound
+from sluiceway.model.notes import (
+    CLUSTER_NOT_TIED,
+    SHARED_OBJECTS,
+    VALUES_NOT_COVERED,
+    Note,
+    get_note_id,
+)
+from sluiceway.model.reasons import Reason
 from sluiceway.model.rows import Row
 
 _VERSION = 2
 _YEARS = range(2000, 9999)
 """In which a time can be told in every zone."""
 _field_types = cache(get_type_hints)
+_LEGACY_NOTE_IDS = {
+    "an approval of this row does not cover values": VALUES_NOT_COVERED,
+    "an approval of this row can't be tied to one cluster": CLUSTER_NOT_TIED,
+    "shares objects with ": SHARED_OBJECTS,
+}
+"""How notes begin in the files of versions that wrote no ids. These strings must not change."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -33,7 +47,16 @@ Part = TypeVar("Part", bound=ShardFile)
 
 def dump(part: ShardFile) -> str:
     """Return ``part`` as JSON, which :func:`load` reads back whole."""
-    return json.dumps({"version": _VERSION, **asdict(part)}, default=datetime.isoformat)
+    document = asdict(part, dict_factory=_with_note_ids)
+    return json.dumps({"version": _VERSION, **document}, default=datetime.isoformat)
+
+
+def _with_note_ids(items: list[tuple[str, Any]]) -> dict[str, Any]:
+    """Return the fields of a dataclass. Notes are written as strings, so a row lists their ids."""
+    fields = dict(items)
+    if "notes" in fields:
+        fields["note_ids"] = [get_note_id(note) for note in fields["notes"]]
+    return fields
 
 
 def load(text: str) -> ShardFile | None:
@@ -87,9 +110,30 @@ def _fields(form: Any, value: Mapping[str, Any]) -> Any:
             "footprint": {"where": "", "addresses": []},
             **value,
         }
-    if value.keys() != forms.keys():
+    if form is Reason:
+        value = {"id": "", **value}
+    fields = dict(value)
+    note_ids = fields.pop("note_ids", None) if form is Row else None
+    if fields.keys() != forms.keys():
         raise ValueError(form)
-    return form(**{name: _read(forms[name], item) for name, item in value.items()})
+    fields = {name: _read(forms[name], item) for name, item in fields.items()}
+    if form is Row:
+        fields["notes"] = _restore_notes(fields["notes"], note_ids)
+    return form(**fields)
+
+
+def _restore_notes(texts: tuple[str, ...], note_ids: Any) -> tuple[Note, ...]:
+    if note_ids is None:
+        return tuple(Note(text, _guess_legacy_note_id(text)) for text in texts)
+    pairs = zip(texts, _read(tuple[str, ...], note_ids), strict=True)
+    return tuple(Note(text, note_id) for text, note_id in pairs)
+
+
+def _guess_legacy_note_id(text: str) -> str:
+    for start, note_id in _LEGACY_NOTE_IDS.items():
+        if text.startswith(start):
+            return note_id
+    return ""
 
 
 def _finite(value: float) -> float:

@@ -3,7 +3,9 @@
 import re
 import shlex
 from dataclasses import replace
+from functools import partial
 
+from sluiceway.model.notes import edit_note
 from sluiceway.model.reasons import Reason
 from sluiceway.model.rows import Row
 
@@ -28,7 +30,7 @@ def with_context_in_commands(row: Row) -> Row:
     def in_reason(reason: Reason | None) -> Reason | None:
         return reason and replace(reason, next_step=_in_text(reason.next_step, context))
 
-    notes = tuple(_in_text(note, context) for note in row.notes)
+    notes = tuple(edit_note(note, partial(_in_text, context=context)) for note in row.notes)
     return replace(
         row, notes=notes, reason=in_reason(row.reason), drift_reason=in_reason(row.drift_reason)
     )

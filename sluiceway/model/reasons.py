@@ -66,6 +66,8 @@ class Reason:
     exit_code: int | None = None
     detail: Detail | None = None
     names: Mapping[str, str] = field(default_factory=dict)
+    id: str = ""
+    """Identifies the error for code, which never reads the wording. It is not in the JSON."""
 
     @property
     def text(self) -> str:

@@ -7,6 +7,7 @@ from dataclasses import dataclass, field, replace
 from typing import Literal
 
 from sluiceway.model.changes import Change, Edit, ShownValue
+from sluiceway.model.notes import SHARED_OBJECTS, Note, edit_note, get_note_id
 from sluiceway.model.order import by_code_unit, naturally, sorted_unique
 from sluiceway.model.reasons import Reason
 from sluiceway.model.show_values import masked
@@ -15,7 +16,6 @@ from sluiceway.model.stacks import Destination
 State = Literal["pending", "drift", "in-sync", "preview-failed"]
 Outcome = Literal["deployed", "in-sync", "moved", "refused", "failed"]
 
-_SHARES = "shares objects with "
 _MOST = 3
 """How many stacks, and how many objects, a note names."""
 BRACKET = r'\[(?:"(?:\\"|[^"])*+"?|[^\]])*+\]?'
@@ -120,7 +120,7 @@ def sharing_notes(footprints: Mapping[str, Footprint]) -> dict[str, str]:
 
 def with_sharing(notes: Sequence[str], note: str) -> tuple[str, ...]:
     """Return a row's notes with that one in place of an earlier one, from a shard that saw fewer stacks."""
-    return *(it for it in notes if not it.startswith(_SHARES)), note
+    return *(other for other in notes if get_note_id(other) != SHARED_OBJECTS), note
 
 
 def _sharing_note(others: Sequence[str], shared: Sequence[str]) -> str:
@@ -128,7 +128,8 @@ def _sharing_note(others: Sequence[str], shared: Sequence[str]) -> str:
     objects = ", ".join(shared[:_MOST]) + (
         f" and {len(shared) - _MOST} more" if shared[_MOST:] else ""
     )
-    return f"{_SHARES}{stacks}, so one deploy can undo another: {objects}"
+    text = f"shares objects with {stacks}, so one deploy can undo another: {objects}"
+    return Note(text, SHARED_OBJECTS)
 
 
 def without_secrets(
@@ -144,6 +145,14 @@ def without_secrets(
         clean = mask_secrets(text)
         return "***" if holds_secret(clean) else clean
 
+    def mask_note(note: str) -> str:
+        if not any(holds_secret(bracket[1:-1]) for bracket in re.findall(BRACKET, note)):
+            return note
+        changes = (*row.changes, *(row.drift or ()))
+        addresses = (*row.footprint.addresses, *(change.address for change in changes))
+        shown_addresses = "\n".join(address for address in addresses if address in note)
+        return _hidden(note, shown_addresses, holds_secret)
+
     return replace(
         row,
         changes=tuple(
@@ -152,10 +161,7 @@ def without_secrets(
         drift=row.drift
         and tuple(_change_without_secrets(change, holds_secret, mask) for change in row.drift),
         reason=row.reason and replace(row.reason, what=_hidden(row.reason.what, "", holds_secret)),
-        notes=tuple(
-            _hidden(note, note.partition(": ")[0].partition("[")[0], holds_secret)
-            for note in row.notes
-        ),
+        notes=tuple(edit_note(note, mask_note) for note in row.notes),
     )
 
 

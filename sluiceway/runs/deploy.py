@@ -9,6 +9,14 @@ from sluiceway.adapters.base import LooksAgain, Plan, Waits
 from sluiceway.model.advice import with_context_in_commands
 from sluiceway.model.changes import Diff
 from sluiceway.model.hashing import diff_hash, without_shown_values
+from sluiceway.model.notes import (
+    MOVED,
+    MOVED_BEFORE_SEALS,
+    MOVED_BY_VALUES,
+    MOVED_WITHOUT_KEY,
+    REFUSED,
+    Note,
+)
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Deployed, Failure
 from sluiceway.model.rows import Outcome, Row, without_secrets
@@ -48,7 +56,6 @@ NO_KEY_HERE = "It may have been approved with a key for its values, which this j
 VALUES_COUNT_NOW = (
     "It was approved before approvals covered the values too: preview and approve it anew."
 )
-_NOT_AS_APPROVED = "Nothing was deployed: {} was approved"
 NO_WAIT_HERE = "{flag} does not apply to {tool} stacks: a deploy ends when the tool does."
 SHARED_HINT = "If it shares an object with a stack that this run deployed before it, that is why."
 
@@ -168,23 +175,26 @@ def _in_turn(job: Job, stack: Stack, options: DeployOptions, stuck: dict[str, Ro
     return _refused(row, f"Held back: it depends on {blocker.stack}, which {ended}.")
 
 
-def _moved_note(previewed: Previewed, approved: str, *, repair_drift: bool) -> str:
+def _moved_note(previewed: Previewed, approved: str, *, repair_drift: bool) -> Note:
     """Return the note of a stack that no longer is what was approved, with what may be behind it."""
     row, seals = previewed.row, previewed.preview.seals if previewed.preview else None
-    note = f"{_NOT_AS_APPROVED.format(approved)}, and the stack now gives {row.hash}."
+    note = f"Nothing was deployed: {approved} was approved, and the stack now gives {row.hash}."
     if seals is not None and is_from_before_values(row, approved):
-        return f"{note} {VALUES_COUNT_NOW}"
+        return Note(f"{note} {VALUES_COUNT_NOW}", MOVED_BEFORE_SEALS)
     # what is in sync has no seal
     if row.state == "in-sync" or approved == diff_hash(Diff(row.stack)):
         seals = None
-    if seals is not None:
-        note += f" {VALUES_HINT if seals.digests is not None else NO_KEY_HERE}"
+    note_id = MOVED
+    if seals is not None and seals.digests is not None:
+        note, note_id = f"{note} {VALUES_HINT}", MOVED_BY_VALUES
+    elif seals is not None:
+        note, note_id = f"{note} {NO_KEY_HERE}", MOVED_WITHOUT_KEY
     if seals is not None and seals.tied is not None:
         note += f" {CLUSTER_HINT if seals.tied else NO_CLUSTER_HERE}"
     is_flag_useless = repair_drift or (
         previewed.preview is not None and previewed.preview.is_free_of_drift
     )
-    return note if is_flag_useless else f"{note} {REPAIR_HINT}"
+    return Note(note if is_flag_useless else f"{note} {REPAIR_HINT}", note_id)
 
 
 def _varying_notes(previewed: Previewed) -> tuple[str, ...]:
@@ -198,11 +208,6 @@ def is_from_before_values(row: Row, approved: str | None) -> bool:
     return row.hash not in (None, approved) and approved == diff_hash(
         Diff(row.stack, row.changes, row.drift or ())
     )
-
-
-def tells_of_move(note: str, approved: str) -> bool:
-    """Tell whether a note of a row is the one that says that the stack has moved."""
-    return note.startswith(_NOT_AS_APPROVED.format(approved))
 
 
 def _failed(job: Job, stack: Stack, error: Exception, note: str, *, drift: bool) -> Row:
@@ -340,4 +345,4 @@ def _plan(previewed: Previewed) -> Plan:
 
 
 def _refused(row: Row, why: str) -> Row:
-    return replace(row, outcome="refused", notes=(*row.notes, why))
+    return replace(row, outcome="refused", notes=(*row.notes, Note(why, REFUSED)))

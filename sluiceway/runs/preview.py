@@ -10,6 +10,7 @@ from sluiceway.model.advice import with_context_in_commands
 from sluiceway.model.changes import Change, Diff, repeated_address, sort_changes
 from sluiceway.model.globs import glob_of
 from sluiceway.model.hashing import diff_hash, without_shown_values
+from sluiceway.model.notes import CLUSTER_NOT_TIED, VALUES_NOT_COVERED, Note
 from sluiceway.model.order import by_code_unit
 from sluiceway.model.reasons import Reason, unreadable
 from sluiceway.model.results import CannotCheck, DriftFound, Failure, ToolDiff
@@ -262,9 +263,11 @@ def _with_notes_on_approval(row: Row, preview: Preview) -> Row:
     seals = preview.seals
     if row.hash is None or row.state == "in-sync" or seals is None:
         return row
-    notes = [f"{NOT_COVERED}: {seals.why}"] if seals.digests is None else []
+    notes = []
+    if seals.digests is None:
+        notes.append(Note(f"{NOT_COVERED}: {seals.why}", VALUES_NOT_COVERED))
     if seals.tied is False:
-        notes.append(NOT_TIED)
+        notes.append(Note(NOT_TIED, CLUSTER_NOT_TIED))
     return replace(row, notes=_joined(row, tuple(notes)))
 
 

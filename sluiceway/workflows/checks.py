@@ -49,8 +49,6 @@ _LEVELS = ("none", "read", "write")
 _SIMPLE_FILTER = re.compile(r"[\w./-]*(?:\*{1,2}[\w./-]+){0,4}\*{0,2}")
 """The branch filters that are matched here: a few stars, and no other special character."""
 _EMPTY = "is empty: put a workflow there, docs/dashboard.md shows one, or remove the file"
-_OUR_LIMITS = ("is nested more", "holds more than")
-"""The problems of a file that is too large for our parser, and may be valid for GitHub."""
 
 _Level = Literal["error", "warning"]
 _Remark = tuple[_Level, Path, str]
@@ -122,7 +120,8 @@ def _read(content: bytes) -> Node | tuple[_Level, Finding]:
         return "warning", text
     root, findings = parse(text, empty=_EMPTY)
     if root is None:
-        return "warning" if findings[-1].problem.startswith(_OUR_LIMITS) else "error", findings[-1]
+        # A file that is too large for our parser may be valid for GitHub.
+        return "warning" if findings[-1].exceeds_limit else "error", findings[-1]
     return root
 
 

@@ -10,9 +10,9 @@ from pathlib import Path
 from typing import Any
 
 from sluiceway.adapters.helm import errors as helm
+from sluiceway.adapters.known_errors import ErrorTables
 from sluiceway.adapters.kubectl import errors as kubectl
 from sluiceway.adapters.kubernetes import goyaml
-from sluiceway.adapters.kubernetes.errors.table import ErrorTables
 from sluiceway.model.reasons import Reason
 from sluiceway.processes import Outcome
 

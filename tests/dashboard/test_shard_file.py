@@ -10,6 +10,7 @@ from pydantic import TypeAdapter
 from sluiceway.dashboard.body import Board, draw, scanned
 from sluiceway.dashboard.shard_file import ShardFile, dump, load
 from sluiceway.model.changes import Change, ShownValue
+from sluiceway.model.notes import SHARED_OBJECTS, VALUES_NOT_COVERED, Note, get_note_id
 from sluiceway.model.reasons import Reason
 from sluiceway.model.rows import Row
 from tests.dashboard.body.boards import HASH, PREVIEW, ROOT, SETTINGS, body, is_text, pending, some_rows
@@ -109,6 +110,8 @@ def changed(*path: str | int, to: object) -> str:
         (("notes",), "abc"),
         (("notes",), [1]),
         (("notes",), None),
+        (("note_ids",), ["only one"]),
+        (("note_ids",), [1, 2]),
         (("notes",), {"a": "b"}),
         (("drift",), "abc"),
         (("drift_checked",), 1),
@@ -151,6 +154,22 @@ def test_a_row_that_cannot_be_one_is_no_shard(path: Sequence[str | int], to: obj
 )
 def test_a_document_that_cannot_be_one_is_no_shard(path: Sequence[str], to: object) -> None:
     assert load(changed(*path, to=to)) is None
+
+
+def test_ids_of_notes_and_reasons_survive() -> None:
+    row = replace(WHOLE, notes=("plain", Note("text", "some-id")), reason=Reason("tool-error", "failed", id="invalid"))
+    (restored,) = loaded(dump(part([row])))
+    assert restored == row
+    assert [get_note_id(note) for note in restored.notes] == ["", "some-id"]
+
+
+def test_file_without_ids_opens_and_its_notes_are_recognised() -> None:
+    notes = ("plain", "an approval of this row does not cover values: no key", "shares objects with b")
+    document = json.loads(dump(part([replace(WHOLE, notes=notes)])))
+    del document["rows"][0]["note_ids"], document["rows"][0]["reason"]["id"]
+    (restored,) = loaded(json.dumps(document))
+    assert restored == replace(WHOLE, notes=notes)
+    assert [get_note_id(note) for note in restored.notes] == ["", VALUES_NOT_COVERED, SHARED_OBJECTS]
 
 
 def test_seconds_may_be_whole() -> None:

@@ -71,7 +71,7 @@ class Message:
 
 
 def _expression(words: str) -> str:
-    return ".*?".join(re.escape(part) for part in _NAMED.split(words.replace("<tool>", _GAP)))
+    return ".*?".join(re.escape(part) for part in _NAMED.split(words))
 
 
 def problem_messages() -> list[Message]:

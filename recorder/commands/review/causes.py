@@ -5,7 +5,7 @@ from dataclasses import replace
 from typing import Any
 
 from recorder.commands.compare import changed_line
-from recorder.commands.review.hunks import Hunk, undone
+from recorder.commands.review.hunks import NEW_STEP, REMOVED_STEP, Hunk, undone
 from recorder.commands.review.pairs import Pair
 from recorder.replay import replay_step
 from recorder.shown import Shown
@@ -26,7 +26,7 @@ def explain(pair: Pair, hunks: Sequence[Hunk]) -> list[str]:
         own = [hunk for hunk in hunks if hunk.step == step]
         if step in pair.before and step in pair.after:
             explained = trials.blame(own, trials.changed) if own and trials.changed else set()
-        elif own and own[0].what in ("new step", "removed step"):
+        elif own and own[0].what in (NEW_STEP, REMOVED_STEP):
             explained, own[0].follows = trials.changed, trials.lines(trials.changed)
         else:
             explained = set()

@@ -10,6 +10,8 @@ from recorder.commands.review.pairs import digest
 from recorder.commands.review.texts import Comparison, Edit
 from sluiceway.recordings.format import RecordedCommand, RecordedStep, Recording
 
+NEW_STEP = "new step"
+REMOVED_STEP = "removed step"
 SNAPSHOT_ALONE = "snapshot alone"
 
 
@@ -45,9 +47,9 @@ def between(old: Recording, new: Recording) -> Iterator[Hunk]:
             for hunk in (*_files(was, step, texts), *_commands(was, step, texts)):
                 yield replace(hunk, step=step.name)
         else:
-            yield Hunk("new step", Edit(added=outline(step)), step.name)
+            yield Hunk(NEW_STEP, Edit(added=outline(step)), step.name)
     yield from (
-        Hunk("removed step", Edit(removed=outline(step)), step.name) for step in former.values()
+        Hunk(REMOVED_STEP, Edit(removed=outline(step)), step.name) for step in former.values()
     )
 
 

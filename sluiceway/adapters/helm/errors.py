@@ -12,19 +12,25 @@ from typing import Literal, cast
 
 from sluiceway.adapters.exits import not_exited, unexplained
 from sluiceway.adapters.helm import commands
+from sluiceway.adapters.known_errors import Match
 from sluiceway.adapters.kubernetes.errors import conflicts
-from sluiceway.adapters.kubernetes.errors.table import LOGIN_FAILED, NAME, ErrorTables, Match
+from sluiceway.adapters.kubernetes.errors.table import LOGIN_FAILED, NAME, ClusterErrorTables
 from sluiceway.adapters.kubernetes.helm_ownership import hand_over
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.adapters.versions import format_version
+from sluiceway.model.phrases import DRIFT_OFFERS_REPAIR
 from sluiceway.model.reasons import Reason
 from sluiceway.processes import Outcome
 
 FILE = r"[A-Za-z0-9_.][A-Za-z0-9_./+-]{0,300}"
 """A file of a chart, as helm names it. One with another character in its name is not shown."""
 
-ERRORS = ErrorTables(Path(__file__).with_name("errors.yaml"), {"file": FILE})
+ERRORS = ClusterErrorTables(
+    Path(__file__).with_name("errors.yaml"),
+    parts={"file": FILE},
+    phrases={"drift_offers_repair": [DRIFT_OFFERS_REPAIR.terminal]},
+)
 
 State = Literal[
     "rolled-back", "uninstalled", "rollback-failed", "uninstall-failed", "nothing-to-go-back-to"
@@ -113,8 +119,9 @@ def dependency_build_failed(outcome: Outcome, chart: str) -> Reason:
         names |= match.names
         reason = replace(
             reason,
-            what=f"{reason.what}: {ERRORS.what(match.entry, names)}",
-            next_step=match.entry.next,
+            what=f"{reason.what}: {match.entry.format_what(names)}",
+            next_step=match.entry.format_next_step(),
+            id=match.entry.id,
         )
     return replace(reason, kind="preparation-failed", names=names)
 
@@ -197,7 +204,7 @@ def _explained(outcome: Outcome, doing: str, own: Mapping[str, str]) -> Reason |
     match = ERRORS.match(error.cause)
     if match is not None:
         names, detail = _names(error, match, own), match.entry.detail
-        cause, step = ERRORS.what(match.entry, {**own, **names}), _next_step(match, names)
+        cause, step = match.entry.format_what({**own, **names}), _next_step(match, names, own)
     elif error.state is not None:
         names, detail = _names(error, None, own), None
         at = f"at {names['kind']} {names['object']}" if {"kind", "object"} <= names.keys() else None
@@ -210,11 +217,15 @@ def _explained(outcome: Outcome, doing: str, own: Mapping[str, str]) -> Reason |
     ending, then = _AFTERMATH[error.state]
     if detail != "conflict":  # its repair deploys all of the release anyway
         step += then
-    for key, name in {"tool": "helm", **own}.items():
-        step = step.replace(f"<{key}>", name)
     what = f"{doing} exited with code {outcome.exit_code}: {_where(error)}{cause}{ending}"
     return Reason(
-        "tool-error", what, step, outcome.exit_code, "rollback-failed" if then else detail, names
+        "tool-error",
+        what,
+        step,
+        exit_code=outcome.exit_code,
+        detail="rollback-failed" if then else detail,
+        names=names,
+        id=match.entry.id if match else "",
     )
 
 
@@ -243,13 +254,14 @@ def _names(error: HelmError, match: Match | None, own: Mapping[str, str]) -> dic
     return names
 
 
-def _next_step(match: Match, names: Mapping[str, str]) -> str:
+def _next_step(match: Match, names: Mapping[str, str], own: Mapping[str, str]) -> str:
+    values = {**match.names, "tool": "helm", "release": "RELEASE", "namespace": "NAMESPACE", **own}
     if match.entry.id == "not-owned" and "owner" not in names:
         unmarked = LiveObject(
             {"kind": names["kind"], "metadata": {**names, "name": names["object"]}}
         )
-        return hand_over([unmarked], "<release>", "<namespace>")
-    return match.entry.next_step(match.names.get("kind"))
+        return hand_over([unmarked], values["release"], values["namespace"])
+    return match.entry.format_next_step(values)
 
 
 def _where(error: HelmError) -> str:

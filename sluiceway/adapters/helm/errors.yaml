@@ -1,7 +1,7 @@
-# Why helm failed, by what it wrote to stderr. ../kubernetes/errors/cluster.yaml explains the format.
-# Here `next` may also hold `<release>` and `<namespace>`.
+# Why helm failed, by what it wrote to stderr. ../known_errors.py explains the format.
+# This file extends ../kubernetes/errors/cluster.yaml. In `next`, `{release}` and `{namespace}` are those of the stack.
 
-# `<file>` is defined in errors.py.
+# `<file>` and `{drift_offers_repair}` are defined in errors.py.
 parts:
   invalid: '(?P<kind>[A-Za-z][A-Za-z0-9]{0,62})(?:\.[a-z0-9.-]{1,200})? "(?:(?P<object><name>)|<odd name>)" is invalid'
   refuses: '<server>'
@@ -135,22 +135,22 @@ errors:
     detail: release-pending
     what: "the next revision of {the_release} is there already: another deploy made it, or helm can't read it"
     next: >-
-      Preview again. If `helm history <release> --namespace=<namespace>` lacks the revision of the last Secret
-      sh.helm.release.v1.<release>.v…, delete that Secret: every object stays as it is.
+      Preview again. If `helm history {release} --namespace={namespace}` lacks the revision of the last Secret
+      sh.helm.release.v1.{release}.v…, delete that Secret: every object stays as it is.
 
   - id: revisions-unreadable
     pattern: 'no revision for release "<name>"'
     what: helm can't read any revision that it stored of {the_release}
     next: >-
-      `kubectl delete secret --selector=owner=helm,name=<release> --namespace=<namespace>` makes helm forget them, and
+      `kubectl delete secret --selector=owner=helm,name={release} --namespace={namespace}` makes helm forget them, and
       leaves every object as it is: the next deploy takes them over.
 
   - id: name-in-use
     pattern: '(?:release name check failed: )?cannot re-?use a name that is still in use'
     what: "helm set out to install {the_release}, which is there: a deploy was faster, or an old revision misled it"
     next: >-
-      Preview again. If it stays so, `kubectl delete secret --selector=owner=helm,name=<release>,status=uninstalled
-      --namespace=<namespace>` makes helm forget that revision, and leaves every object as it is.
+      Preview again. If it stays so, `kubectl delete secret --selector=owner=helm,name={release},status=uninstalled
+      --namespace={namespace}` makes helm forget that revision, and leaves every object as it is.
 
   # The managers and fields are read from the rest of the error by `conflicts.py`.
   - id: conflict
@@ -159,8 +159,7 @@ errors:
     detail: conflict
     what: another field manager ({managers}) holds {fields}{in_object}which the chart sets
     next: >-
-      `sluiceway drift` gives the hash of a deploy with --repair-drift, which takes it back. Or leave the field to them:
-      options.ignoreDifferences.
+      {drift_offers_repair}, which takes it back. Or leave the field to them: options.ignoreDifferences.
 
   # Where no other release owns the object, `errors.py` gives the commands that hand it over instead.
   - id: not-owned

@@ -10,7 +10,7 @@ from sluiceway.adapters.kubectl.client_side.replacements import move_entries
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
 from sluiceway.adapters.kubectl.cluster.json_output import applied_words
 from sluiceway.adapters.kubectl.commands import PRUNE, waits
-from sluiceway.adapters.kubectl.errors import each_error, failed
+from sluiceway.adapters.kubectl.errors import each_error, failed, is_webhook_down
 from sluiceway.adapters.kubectl.ownership.forced_apply import written_since
 from sluiceway.adapters.kubectl.ownership.former_deployers import hand_over
 from sluiceway.adapters.kubectl.plan import KubectlPlan
@@ -23,7 +23,6 @@ from sluiceway.adapters.kubectl.refusals import explain_apply
 from sluiceway.adapters.kubectl.stages.applies import stages_of
 from sluiceway.adapters.kubectl.waiting import (
     gave_up_on_webhook,
-    is_webhook_down,
     wait_for,
     webhook_words,
     why_not_served,

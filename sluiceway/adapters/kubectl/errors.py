@@ -8,11 +8,11 @@ from pathlib import Path
 
 from sluiceway.adapters.exits import missing, not_exited, unexplained
 from sluiceway.adapters.kubernetes.errors import conflicts
-from sluiceway.adapters.kubernetes.errors.table import LOGIN_FAILED, NAME, ErrorTables
+from sluiceway.adapters.kubernetes.errors.table import LOGIN_FAILED, NAME, ClusterErrorTables
 from sluiceway.model.reasons import Reason
 from sluiceway.processes import Outcome
 
-ERRORS = ErrorTables(Path(__file__).with_name("errors.yaml"), {})
+ERRORS = ClusterErrorTables(Path(__file__).with_name("errors.yaml"))
 
 _HEAD = re.compile(
     r"^(?:Error from server|Error in configuration: |error: |Unable to connect |resource mapping not found |panic: |"
@@ -45,6 +45,23 @@ def failed(outcome: Outcome, doing: str, about: Mapping[str, str] | None = None)
     )
 
 
+def is_webhook_down(reason: Reason) -> bool:
+    """Check whether the API server could not reach an admission or conversion webhook."""
+    return reason.id in ("webhook-down", "conversion-webhook-down")
+
+
+def describe_exit(doing: str, exit_code: int | None, cause: str) -> str:
+    return f"{doing} exited with code {exit_code}: {cause}"
+
+
+def describe_cause(error_id: str, names: Mapping[str, str]) -> str:
+    """Describe a known error without the command that failed."""
+    cause = ERRORS[error_id].format_what(names)
+    if _is_about_inventory(names):
+        return f"{cause}; that is the stack's own inventory, the ConfigMap that prune needs"
+    return cause
+
+
 def each_error(outcome: Outcome) -> list[Outcome]:
     """Split the outcome of a command that went on after an error into one for each error."""
     starts = [head.start() for head in _HEAD.finditer(outcome.stderr)] or [0]
@@ -74,9 +91,12 @@ def _explained(outcome: Outcome, doing: str, about: Mapping[str, str]) -> Reason
     names = (
         _conflict_names(before, match.rest) if entry.id == "conflict" else {**match.names, **about}
     )
-    what = f"{doing} exited with code {outcome.exit_code}: {ERRORS.what(entry, names)}"
-    step = entry.next_step(names.get("kind")).replace("<tool>", "kubectl")
-    return _of_inventory(Reason("tool-error", what, step, outcome.exit_code, entry.detail, names))
+    what = describe_exit(doing, outcome.exit_code, describe_cause(entry.id, names))
+    step = entry.format_next_step({**names, "tool": "kubectl"})
+    if _is_about_inventory(names):
+        step = _next_step_for_inventory(step, names)
+        names = {**names, "inventory": names["object"]}
+    return Reason("tool-error", what, step, outcome.exit_code, entry.detail, names, id=entry.id)
 
 
 def _conflict_names(before: str, rest: str) -> Mapping[str, str]:
@@ -86,17 +106,16 @@ def _conflict_names(before: str, rest: str) -> Mapping[str, str]:
     return {**names, "object": f"{kind} {name}"} if name else names
 
 
-def _of_inventory(reason: Reason) -> Reason:
-    """Where the refused object is the inventory, which is in no manifest, say so, and how to get it through."""
-    names = reason.names
+def _is_about_inventory(names: Mapping[str, str]) -> bool:
+    """Check whether the refused object is the inventory, which is in no manifest."""
     kind = "ConfigMap" if names.get("resource") == "configmaps" else names.get("kind")
-    if not re.fullmatch(r"ConfigMap sluiceway-[0-9a-f]{16}", f"{kind} {names.get('object')}"):
-        return reason
+    name = names.get("object", "")
+    return kind == "ConfigMap" and re.fullmatch("sluiceway-[0-9a-f]{16}", name) is not None
+
+
+def _next_step_for_inventory(usual_step: str, names: Mapping[str, str]) -> str:
     if "verb" in names:
-        step = "Grant it: with prune a stack needs get, list, create and patch on ConfigMaps (docs: rights)."
-    elif "quota" in names:
-        step = "Make room for one more ConfigMap in the ResourceQuota."
-    else:
-        step = f"{reason.next_step} Give it what is asked for with the options inventoryLabels and inventoryAnnotations."  # noqa: E501
-    what = f"{reason.what}; that is the stack's own inventory, the ConfigMap that prune needs"
-    return replace(reason, what=what, next_step=step, names={**names, "inventory": names["object"]})
+        return "Grant it: with prune a stack needs get, list, create and patch on ConfigMaps (docs: rights)."
+    if "quota" in names:
+        return "Make room for one more ConfigMap in the ResourceQuota."
+    return f"{usual_step} Give it what is asked for with the options inventoryLabels and inventoryAnnotations."

@@ -1,4 +1,5 @@
-# Why kubectl failed, by what it wrote to stderr. ../kubernetes/errors/cluster.yaml explains the format.
+# Why kubectl failed, by what it wrote to stderr. ../known_errors.py explains the format.
+# This file extends ../kubernetes/errors/cluster.yaml.
 
 parts:
   # Before what does not fit the schema of an object.

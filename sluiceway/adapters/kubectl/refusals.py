@@ -26,7 +26,7 @@ _TAKE_OVER_FIRST = (
 
 def explain_diff(kubectl: Kubectl, reason: Reason, live: Sequence[LiveObject] = ()) -> Reason:
     """Sharpen why a diff failed. Where it names no object, a dry run of the apply does: that prints those it takes."""
-    crashed = reason.next_step == ERRORS["diff-crashed"].next
+    crashed = reason.id == "diff-crashed"
     if not crashed and not _nameless(reason):
         return _way_out(reason, kubectl.manifests, live, kubectl.target.manager)
     tried = kubectl.run(kubectl.commands.apply_dry())
@@ -34,12 +34,14 @@ def explain_diff(kubectl: Kubectl, reason: Reason, live: Sequence[LiveObject] = 
     again = failed(outcome, "kubectl diff")
     if tried.ended != "exited" or not (again.names if crashed else again.names == reason.names):
         return reason
-    return locate(_with_object(kubectl, outcome, "kubectl diff"), kubectl.manifests)
+    return locate(_with_object(kubectl, outcome, "kubectl diff"), kubectl.manifests, "kubectl diff")
 
 
 def explain_apply(kubectl: Kubectl, outcome: Outcome) -> Reason:
     """Return why an apply of the set failed."""
-    return locate(_with_object(kubectl, outcome, "kubectl apply"), kubectl.manifests)
+    return locate(
+        _with_object(kubectl, outcome, "kubectl apply"), kubectl.manifests, "kubectl apply"
+    )
 
 
 def _nameless(reason: Reason) -> bool:
@@ -61,9 +63,10 @@ def _way_out(
     reason: Reason, manifests: Sequence[Manifest], objects: Sequence[LiveObject], manager: str
 ) -> Reason:
     """Say what to do where an object is invalid by what the cluster keeps of it, and not by its manifest alone."""
-    invalid, default_kept = ERRORS["invalid"].next, ERRORS["default-kept"].next
-    if reason.next_step not in (invalid, default_kept):
+    if reason.id not in ("invalid", "default-kept"):
         return reason
+    invalid = ERRORS["invalid"].format_next_step()
+    default_kept = ERRORS["default-kept"].format_next_step()
     who = (reason.names["kind"], reason.names.get("object"))
     stated = [one for one in manifests if (one.kind, one.name) == who]
     live = next((one for one in objects if (one.kind, one.name) == who), None)
@@ -86,7 +89,7 @@ def _way_out(
                 reason,
                 next_step=f"{step} Make this change once by hand (`kubectl edit`), and take it out.",
             )
-        if kept and not entries and (not moving or reason.next_step == default_kept):
+        if kept and not entries and (not moving or reason.id == "default-kept"):
             return replace(reason, next_step=default_kept)
     unfinished = unshared(live, manager) or not any(
         held.entry.applied_by(manager) for held in holders

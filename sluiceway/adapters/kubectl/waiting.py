@@ -9,7 +9,7 @@ from sluiceway.adapters.kubectl.cluster.client import Kubectl
 from sluiceway.adapters.kubectl.cluster.json_output import read_objects
 from sluiceway.adapters.kubectl.cluster.live_objects import names_file, resource_name, resource_of
 from sluiceway.adapters.kubectl.commands import NAMED
-from sluiceway.adapters.kubectl.errors import ERRORS, failed
+from sluiceway.adapters.kubectl.errors import describe_cause, failed, is_webhook_down
 from sluiceway.adapters.kubectl.plan import KubectlPlan
 from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef
 from sluiceway.adapters.kubernetes.waiting.patience import Patience
@@ -58,11 +58,6 @@ def why_not_served(stage: Kubectl, plan: KubectlPlan, patience: Patience) -> Rea
     return waited.reason if isinstance(waited, Failure) else None
 
 
-def is_webhook_down(reason: Reason) -> bool:
-    """Tell whether the API server could not ask an admission or conversion webhook."""
-    return reason.next_step == ERRORS["webhook-down"].next
-
-
 def once_webhooks_answer(
     place: Workplace, preview: Callable[[], Preview | Failure]
 ) -> Preview | Failure:
@@ -82,7 +77,7 @@ def webhook_words(reason: Reason) -> str:
 
 def gave_up_on_webhook(reason: Reason, patience: Patience) -> Reason:
     """Return why the wait for a webhook ended; ``reason`` is why the last apply failed."""
-    cause = reason.what.partition(": ")[2]
+    cause = describe_cause(reason.id, reason.names)
     return ended(patience, cause, reason.next_step, {**reason.names, "cause": cause})
 
 

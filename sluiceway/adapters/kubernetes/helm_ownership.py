@@ -55,14 +55,14 @@ def annotations(release: str, namespace: str) -> str:
     return f"{RELEASE[-1]}={release} {NAMESPACE[-1]}={namespace}"
 
 
-HAND_OVER = "Use other names in the chart, or hand over to the release what is there"
-
-
 def hand_over(found: Sequence[LiveObject], release: str, namespace: str) -> str:
     """Return the next step for objects that the chart has too, and that are of no release."""
     label = by_hand("label", found, "--overwrite", f"{LABEL[-1]}=Helm")
     annotate = by_hand("annotate", found, "--overwrite", annotations(release, namespace))
-    return f"{HAND_OVER}: {label} and {annotate}."
+    return (
+        "Use other names in the chart, or hand over to the release what is there: "
+        f"{label} and {annotate}."
+    )
 
 
 def name_the_release(release: str, namespace: str) -> str:

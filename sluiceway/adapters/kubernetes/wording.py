@@ -7,10 +7,7 @@ from sluiceway.model.order import sorted_unique
 from sluiceway.model.rows import field_paths
 from sluiceway.model.text import listed
 
-__all__ = ["UNUSUAL", "conflict_names", "fields_and_holders", "listed"]
-
-UNUSUAL = "with an unusual name"
-"""Stands in a reason for a name that is not safe to show, like the phrase ``object`` of ``errors/cluster.yaml``."""
+__all__ = ["conflict_names", "fields_and_holders", "listed"]
 
 
 def fields_and_holders(changes: Iterable[Change]) -> str:

@@ -2,13 +2,17 @@
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from pathlib import Path
 
 from sluiceway.adapters.exits import not_exited, unexplained
-from sluiceway.adapters.known_errors import known_errors
+from sluiceway.adapters.known_errors import ErrorTables
 from sluiceway.adapters.opentofu.diagnostics import Diagnostic, plain_diagnostics
+from sluiceway.model.notes import Note, get_note_id
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
 from sluiceway.processes import Command, Outcome
+
+ERRORS = ErrorTables(Path(__file__).with_name("errors.yaml"))
 
 _TAKE_THE_LOCK = ("plan", "apply")
 _PREAMBLE = "encountered problems during initiali"
@@ -40,10 +44,10 @@ def failure(command: Command, outcome: Outcome, said: Sequence[Diagnostic] = ())
             Failure(_unknown(errors, outcome, doing, is_init=does == "init")),
         )
         found = replace(found, reason=replace(found.reason, exit_code=outcome.exit_code))
-    return replace(
-        found,
-        notes=(*notes, *(it for it in left_behind(command, errors) if it != found.reason.text)),
-    )
+    other_notes = [
+        note for note in left_behind(command, errors) if get_note_id(note) != found.reason.id
+    ]
+    return replace(found, notes=(*notes, *other_notes))
 
 
 def _in_code_order(errors: list[Diagnostic]) -> list[Diagnostic]:
@@ -58,7 +62,7 @@ def _in_code_order(errors: list[Diagnostic]) -> list[Diagnostic]:
 def left_behind(command: Command, said: Sequence[Diagnostic]) -> tuple[str, ...]:
     """Return a note for a state that was not saved and for a lock that was not given back, whatever else happened."""
     found = _known(said, command.argv[0], command.argv[1], only_noted=True)
-    return tuple(dict.fromkeys(it.reason.text for it in found))
+    return tuple(dict.fromkeys(Note(known.reason.text, known.reason.id) for known in found))
 
 
 def _lock_left(program: str, does: str, outcome: Outcome) -> tuple[str, ...]:
@@ -78,13 +82,16 @@ def _known(
     errors: Sequence[Diagnostic], program: str, does: str, *, only_noted: bool = False
 ) -> Iterator[Failure]:
     """Yield a failure for each entry that fits one of ``errors``."""
-    for entry in known_errors(__file__) if errors else ():
-        for error in errors if entry.noted or not only_noted else ():
-            words = {"tool": program, "object": "an object", "at": _at(error)}
-            if found := entry.failure(
-                f"{error.summary}\n{error.detail}", does, _place(error), words
-            ):
-                yield found
+    if not errors:
+        return
+    for entry in ERRORS.tables["errors"]:
+        if only_noted and not entry.noted:
+            continue
+        for error in errors:
+            if match := entry.match(f"{error.summary}\n{error.detail}", does):
+                names = {**_place(error), **match.names}
+                reason = entry.to_reason(names, {"tool": program, "at": _at(error)})
+                yield Failure(reason, moved=entry.moved)
 
 
 def _unknown(

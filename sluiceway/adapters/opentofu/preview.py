@@ -4,7 +4,6 @@ A plan that did not refresh holds the state's old values, and a provider's updat
 would reset what was changed by hand, also in ``ignore_changes``. So a pending row is always the refreshing plan's.
 """
 
-import shlex
 from collections import Counter
 from dataclasses import dataclass, field, replace
 
@@ -19,6 +18,7 @@ from sluiceway.adapters.opentofu.row import preview_of
 from sluiceway.adapters.opentofu.saved_plan import SavedPlan
 from sluiceway.model.changes import Change, Diff
 from sluiceway.model.hashing import diff_hash
+from sluiceway.model.phrases import CHECK_DRIFT_AND_REPAIR
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import DriftFound, Failure, ToolDiff
 from sluiceway.model.rows import field_paths
@@ -156,8 +156,8 @@ def _destroys_for_drift(planner: Planner) -> Reason | None:
     return Reason(
         "tool-error",
         f"Because of changes outside the code, a deploy would {actions}",
-        f"To go ahead, check `sluiceway drift {shlex.quote(planner.ready.place.stack.id)}` and deploy its hash with "
-        "--repair-drift. Otherwise change the code to match the objects.",
+        f"To go ahead, {CHECK_DRIFT_AND_REPAIR.for_stack(planner.ready.place.stack.id)}. "
+        "Otherwise change the code to match the objects.",
         detail="conflict",
         names={"object": unasked[0][1]},
     )

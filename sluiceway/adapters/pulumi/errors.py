@@ -3,18 +3,21 @@
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from pathlib import Path
 
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.errors import UnreadableOutput
 from sluiceway.adapters.exits import not_exited, succeeded, unexplained
 from sluiceway.adapters.json_trees import mapping
-from sluiceway.adapters.known_errors import known_errors
+from sluiceway.adapters.known_errors import ErrorTables
 from sluiceway.adapters.pulumi import commands
 from sluiceway.adapters.pulumi.events import Diagnostic, Stream
 from sluiceway.adapters.pulumi.properties import Secrets
 from sluiceway.adapters.pulumi.state import secrets_of_state
 from sluiceway.model.results import Failure
 from sluiceway.processes import Command, Outcome
+
+ERRORS = ErrorTables(Path(__file__).with_name("errors.yaml"))
 
 WITHHELD = "Pulumi's messages are left out: the secrets that they may quote could not be read."
 
@@ -101,19 +104,11 @@ def failure(
         ),
         *([(f"program: {written[-_LONGEST:]}", "")] if written else []),
     ]
-    words = {
-        "doing": doing,
-        "stack": place.stack.name or "",
-        "path": place.stack.path,
-        "object": "a resource",
-    }
-    found = next(
-        (
-            known
-            for entry in known_errors(__file__)
-            for text, urn in texts
-            if (known := entry.failure(text, does, {"object": urn} if urn else {}, words))
-        ),
-        Failure(unexplained(outcome, doing)),
-    )
-    return replace(found, reason=replace(found.reason, exit_code=outcome.exit_code))
+    values = {"doing": doing, "stack": place.stack.name or "", "path": place.stack.path}
+    for entry in ERRORS.tables["errors"]:
+        for text, urn in texts:
+            if match := entry.match(text, does):
+                names = {"object": urn, **match.names} if urn else match.names
+                reason = replace(entry.to_reason(names, values), exit_code=outcome.exit_code)
+                return Failure(reason, moved=entry.moved)
+    return Failure(unexplained(outcome, doing))

@@ -1,6 +1,7 @@
 # Errors of Pulumi that Sluiceway explains. The first entry that fits anything that the command said counts.
 #
-# known_errors.py explains the keys. A pattern is matched against each of these, so that a program's own words are not
+# ../known_errors.py explains the format.
+# A pattern is matched against each of these, so that a program's own words are not
 # taken for the engine's:
 #
 # stderr: ...     what the command wrote to stderr
@@ -10,148 +11,152 @@
 #
 # {doing} is the command, {stack} the stack's name in Pulumi, {path} its directory.
 
-- id: not-logged-in
-  pattern: "stderr: .*?(?:PULUMI_ACCESS_TOKEN must be set for login|this command requires logging in)"
-  detail: denied
-  names: {login: missing} # by this, a stack that was only found is skipped
-  what: Pulumi is not logged in to a backend
-  next: Run `pulumi login`, or set PULUMI_ACCESS_TOKEN for Pulumi Cloud or PULUMI_BACKEND_URL for a backend of your own.
+phrases:
+  object: [a resource]
 
-- id: token-refused
-  pattern: 'stderr: .*?(?:Unauthorized: No credentials|invalid access token|SAML SSO authentication is required|\[40[13]\]|error: forbidden)'
-  detail: denied
-  what: Pulumi's backend does not accept the login, or does not let it use the stack {stack}
-  next: Run `pulumi login` again, or renew PULUMI_ACCESS_TOKEN, and check what it may do.
+errors:
+  - id: not-logged-in
+    pattern: "stderr: <anything>(?:PULUMI_ACCESS_TOKEN must be set for login|this command requires logging in)"
+    detail: denied
+    names: {login: missing} # by this, a stack that was only found is skipped
+    what: Pulumi is not logged in to a backend
+    next: Run `pulumi login`, or set PULUMI_ACCESS_TOKEN for Pulumi Cloud or PULUMI_BACKEND_URL for a backend of your own.
 
-- id: stack-missing
-  pattern: "stderr: .*?no stack named '(?P<stack>[\\w./-]{1,300})' found"
-  detail: stack-missing
-  what: Pulumi's backend has no stack {stack}
-  next: Make it with `pulumi stack init {stack}` in {path}, or take its stack file away. If it should be there, check the backend.
+  - id: token-refused
+    pattern: 'stderr: <anything>(?:Unauthorized: No credentials|invalid access token|SAML SSO authentication is required|\[40[13]\]|error: forbidden)'
+    detail: denied
+    what: Pulumi's backend does not accept the login, or does not let it use the stack {stack}
+    next: Run `pulumi login` again, or renew PULUMI_ACCESS_TOKEN, and check what it may do.
 
-- id: passphrase-wrong
-  pattern: "stderr: .*?incorrect passphrase|(?:resource|error): .*?failed to encrypt: incorrect passphrase"
-  detail: passphrase
-  what: The passphrase does not decrypt the secrets of the stack {stack}
-  next: Set the right PULUMI_CONFIG_PASSPHRASE, for the job or in the stack's envFile.
+  - id: stack-missing
+    pattern: "stderr: <anything>no stack named '(?P<stack>[\\w./-]{1,300})' found"
+    detail: stack-missing
+    what: Pulumi's backend has no stack {stack}
+    next: Make it with `pulumi stack init {stack}` in {path}, or take its stack file away. If it should be there, check the backend.
 
-- id: passphrase-missing
-  pattern: "stderr: .*?(?:passphrase must be set|unable to read PULUMI_CONFIG_PASSPHRASE_FILE)"
-  detail: passphrase
-  what: The stack {stack} needs a passphrase for its secrets
-  next: Set PULUMI_CONFIG_PASSPHRASE, for the job or in the stack's envFile.
+  - id: passphrase-wrong
+    pattern: "stderr: <anything>incorrect passphrase|(?:resource|error): <anything>failed to encrypt: incorrect passphrase"
+    detail: passphrase
+    what: The passphrase does not decrypt the secrets of the stack {stack}
+    next: Set the right PULUMI_CONFIG_PASSPHRASE, for the job or in the stack's envFile.
 
-- id: lock-held
-  pattern: >-
-    stderr: .*?the stack is currently locked by [^\n]*\n[^\n]{0,2000}?: created by
-    [^\n]{0,200}@(?P<host>[\w.-]{1,253}) \(pid (?P<pid>[0-9]{1,10})\) at (?P<time>[0-9T:+Z-]{1,30})
-  detail: lock-held
-  what: The stack {stack} is locked by another run, on {host} with pid {pid}, since {time}
-  next: Wait for it. If that run is gone, free the stack with `pulumi cancel {stack}` in {path}.
+  - id: passphrase-missing
+    pattern: "stderr: <anything>(?:passphrase must be set|unable to read PULUMI_CONFIG_PASSPHRASE_FILE)"
+    detail: passphrase
+    what: The stack {stack} needs a passphrase for its secrets
+    next: Set PULUMI_CONFIG_PASSPHRASE, for the job or in the stack's envFile.
 
-- id: update-in-progress
-  pattern: "stderr: .*?(?:the stack is currently locked by|Another update is currently in progress)"
-  detail: lock-held
-  what: The stack {stack} is locked by another run
-  next: Wait for it. If that run is gone, free the stack with `pulumi cancel {stack}` in {path}.
+  - id: lock-held
+    pattern: >-
+      stderr: <anything>the stack is currently locked by [^\n]*\n[^\n]{0,2000}?: created by
+      [^\n]{0,200}@(?P<host>[\w.-]{1,253}) \(pid (?P<pid>[0-9]{1,10})\) at (?P<time>[0-9T:+Z-]{1,30})
+    detail: lock-held
+    what: The stack {stack} is locked by another run, on {host} with pid {pid}, since {time}
+    next: Wait for it. If that run is gone, free the stack with `pulumi cancel {stack}` in {path}.
 
-- id: backend-unreachable
-  pattern: "stderr: .*?(?:unable to open (?:state directory|bucket)|performing HTTP request|dial tcp)"
-  detail: state-unreadable
-  what: Pulumi can't reach its backend
-  next: Check PULUMI_BACKEND_URL or the project's backend.url, and the credentials for it. The job log has its words.
+  - id: update-in-progress
+    pattern: "stderr: <anything>(?:the stack is currently locked by|Another update is currently in progress)"
+    detail: lock-held
+    what: The stack {stack} is locked by another run
+    next: Wait for it. If that run is gone, free the stack with `pulumi cancel {stack}` in {path}.
 
-- id: state-damaged
-  pattern: "stderr: .*?(?:snapshot integrity|failed to load checkpoint|could not deserialize deployment)"
-  detail: state-unreadable
-  what: Pulumi can't use the state of the stack {stack}
-  next: The job log has its words. `pulumi state repair` or a backup of the state may help.
+  - id: backend-unreachable
+    pattern: "stderr: <anything>(?:unable to open (?:state directory|bucket)|performing HTTP request|dial tcp)"
+    detail: state-unreadable
+    what: Pulumi can't reach its backend
+    next: Check PULUMI_BACKEND_URL or the project's backend.url, and the credentials for it. The job log has its words.
 
-- id: version-not-allowed
-  pattern: "(?:stderr|error|resource): .*?Pulumi CLI version (?P<found>[\\w.+-]{1,60}) does not satisfy the version range"
-  kind: tool-too-old
-  what: The project does not allow Pulumi {found}
-  next: Install a version that its requiredPulumiVersion allows.
+  - id: state-damaged
+    pattern: "stderr: <anything>(?:snapshot integrity|failed to load checkpoint|could not deserialize deployment)"
+    detail: state-unreadable
+    what: Pulumi can't use the state of the stack {stack}
+    next: The job log has its words. `pulumi state repair` or a backup of the state may help.
 
-- id: plan-violated
-  pattern: >-
-    (?:stderr|error|resource): .*?(?:violates plan|is not allowed by the plan|expected resource operations for|no plan for resource)
-  commands: [up]
-  detail: set-changed
-  moved: true
-  what: Pulumi stopped at {object}, for which the program now does something else than in the approved preview
-  next: >-
-    Preview again. If it stays so, the program makes random values, or resources inside an `apply`: take them out of it,
-    or set exactPlan: false in the stack's options.
+  - id: version-not-allowed
+    pattern: "(?:stderr|error|resource): <anything>Pulumi CLI version (?P<found>[\\w.+-]{1,60}) does not satisfy the version range"
+    kind: tool-too-old
+    what: The project does not allow Pulumi {found}
+    next: Install a version that its requiredPulumiVersion allows.
 
-- id: protected
-  pattern: >-
-    (?:error|resource): .*?(?:cannot be deleted\s+because it is protected|as it is currently marked for protection)
-  detail: protected
-  what: "{object} is protected, and would be deleted or replaced"
-  next: Keep it as it is, or take `protect` away and deploy that first.
+  - id: plan-violated
+    pattern: >-
+      (?:stderr|error|resource): <anything>(?:violates plan|is not allowed by the plan|expected resource operations for|no plan for resource)
+    commands: [up]
+    detail: set-changed
+    moved: true
+    what: Pulumi stopped at {object}, for which the program now does something else than in the approved preview
+    next: >-
+      Preview again. If it stays so, the program makes random values, or resources inside an `apply`: take them out of it,
+      or set exactPlan: false in the stack's options.
 
-- id: plugin-missing
-  pattern: "\\w+: .*?no (?:language|resource|analyzer) plugin '(?P<plugin>[\\w.-]{1,100})' found"
-  detail: plugin-missing
-  what: Pulumi lacks the plugin {plugin}
-  next: Run `pulumi install` in {path}. The hosts of languages come with Pulumi, and belong beside it on PATH.
+  - id: protected
+    pattern: >-
+      (?:error|resource): <anything>(?:cannot be deleted\s+because it is protected|as it is currently marked for protection)
+    detail: protected
+    what: "{object} is protected, and would be deleted or replaced"
+    next: Keep it as it is, or take `protect` away and deploy that first.
 
-- id: plugin-not-loaded
-  pattern: >-
-    \w+: .*?(?:failed to load (?:language )?plugin|[Cc]ould not automatically download and install resource plugin)
-  detail: plugin-missing
-  what: Pulumi can't get or start a plugin
-  next: Run `pulumi install` in {path}. The job log names the plugin.
+  - id: plugin-missing
+    pattern: "\\w+: <anything>no (?:language|resource|analyzer) plugin '(?P<plugin>[\\w.-]{1,100})' found"
+    detail: plugin-missing
+    what: Pulumi lacks the plugin {plugin}
+    next: Run `pulumi install` in {path}. The hosts of languages come with Pulumi, and belong beside it on PATH.
 
-- id: packages-missing
-  pattern: >-
-    \w+: .*?(?:Pulumi SDK has not been installed|(?:No module named|Cannot find (?:module|package)) '@?pulumi|The 'virtualenv' option in Pulumi\.yaml is set to|could not find node_modules)
-  kind: preparation-failed
-  detail: packages-missing
-  what: The packages that the program needs are not installed
-  next: Run `pulumi install` in {path}; in a workflow, before Sluiceway's step.
+  - id: plugin-not-loaded
+    pattern: >-
+      \w+: <anything>(?:failed to load (?:language )?plugin|[Cc]ould not automatically download and install resource plugin)
+    detail: plugin-missing
+    what: Pulumi can't get or start a plugin
+    next: Run `pulumi install` in {path}. The job log names the plugin.
 
-- id: config-missing
-  pattern: >-
-    \w+: .*?(?:is missing configuration values?|[Mm]issing required configuration variable) '(?P<key>[\w:./-]{1,200})'
-  detail: variable-missing
-  what: The stack {stack} has no value for the config key {key}
-  next: Set it with `pulumi config set --stack {stack}` in {path}.
+  - id: packages-missing
+    pattern: >-
+      \w+: <anything>(?:Pulumi SDK has not been installed|(?:No module named|Cannot find (?:module|package)) '@?pulumi|The 'virtualenv' option in Pulumi\.yaml is set to|could not find node_modules)
+    kind: preparation-failed
+    detail: packages-missing
+    what: The packages that the program needs are not installed
+    next: Run `pulumi install` in {path}; in a workflow, before Sluiceway's step.
 
-- id: policy
-  pattern: "(?:error|resource): policy (?P<policy>[\\w.-]{1,100}) is violated"
-  detail: condition-failed
-  what: The policy {policy} does not allow {object}
-  next: The job log has its words.
+  - id: config-missing
+    pattern: >-
+      \w+: <anything>(?:is missing configuration values?|[Mm]issing required configuration variable) '(?P<key>[\w:./-]{1,200})'
+    detail: variable-missing
+    what: The stack {stack} has no value for the config key {key}
+    next: Set it with `pulumi config set --stack {stack}` in {path}.
 
-- id: import-missing
-  pattern: "resource: (?:Preview failed: )?resource '[^\\n]*' does not exist"
-  detail: import-missing
-  what: The object that {object} imports or reads is not there
-  next: Correct its id, or check the account and the region that the provider uses.
+  - id: policy
+    pattern: "(?:error|resource): policy (?P<policy>[\\w.-]{1,100}) is violated"
+    detail: condition-failed
+    what: The policy {policy} does not allow {object}
+    next: The job log has its words.
 
-- id: project-file
-  pattern: "stderr: .*?(?:could not (?:unmarshal|validate|load project)|failed to load Pulumi project|validating stack config)"
-  detail: program-error
-  what: Pulumi can't use the project file or the stack file in {path}
-  next: The job log has its words.
+  - id: import-missing
+    pattern: "resource: (?:Preview failed: )?resource '[^\\n]*' does not exist"
+    detail: import-missing
+    what: The object that {object} imports or reads is not there
+    next: Correct its id, or check the account and the region that the provider uses.
 
-- id: refresh-failed
-  pattern: "resource: "
-  commands: [refresh]
-  what: The provider of {object} could not read it
-  next: >-
-    The job log has its words. A drift check uses the provider's settings of the last deploy: if those have expired, set
-    PULUMI_RUN_PROGRAM=true for the job.
+  - id: project-file
+    pattern: "stderr: <anything>(?:could not (?:unmarshal|validate|load project)|failed to load Pulumi project|validating stack config)"
+    detail: program-error
+    what: Pulumi can't use the project file or the stack file in {path}
+    next: The job log has its words.
 
-- id: provider-refused
-  pattern: "resource: "
-  what: "{doing} failed at {object}"
-  next: Its provider's words are in the job log.
+  - id: refresh-failed
+    pattern: "resource: "
+    commands: [refresh]
+    what: The provider of {object} could not read it
+    next: >-
+      The job log has its words. A drift check uses the provider's settings of the last deploy: if those have expired, set
+      PULUMI_RUN_PROGRAM=true for the job.
 
-- id: program-error
-  pattern: "(?:error|program): "
-  detail: program-error
-  what: The program in {path} failed
-  next: Its own words are in the job log.
+  - id: provider-refused
+    pattern: "resource: "
+    what: "{doing} failed at {object}"
+    next: Its provider's words are in the job log.
+
+  - id: program-error
+    pattern: "(?:error|program): "
+    detail: program-error
+    what: The program in {path} failed
+    next: Its own words are in the job log.

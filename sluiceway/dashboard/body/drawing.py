@@ -29,10 +29,10 @@ from sluiceway.dashboard.body.rows import (
     row_text,
     units,
 )
+from sluiceway.model.notes import CLUSTER_NOT_TIED, VALUES_NOT_COVERED, get_note_id
 from sluiceway.model.order import code_units
 from sluiceway.model.reasons import Kind, Reason
 from sluiceway.model.rows import Row
-from sluiceway.model.sealing import NOT_COVERED, NOT_TIED
 from sluiceway.model.text import number
 from sluiceway.reports.markdown import (
     count_words,
@@ -150,7 +150,8 @@ def _open_record(  # noqa: PLR0913, PLR0917 - those of its two callers
 
 def _after_deploy(row: Row) -> Row:
     if row.outcome in {"deployed", "in-sync"}:
-        notes = tuple(note for note in row.notes if not note.startswith((NOT_COVERED, NOT_TIED)))
+        about_approval = (VALUES_NOT_COVERED, CLUSTER_NOT_TIED)
+        notes = tuple(note for note in row.notes if get_note_id(note) not in about_approval)
         return replace(
             row,
             state="in-sync",
@@ -326,12 +327,9 @@ class _Drawing:
                 f"- Note: {prose(for_the_dashboard(note, self._settings))}" for note in notes
             )
         elif notes:
-            unsealed = (
-                " A tick does not cover values."
-                if any(note.startswith(NOT_COVERED) for note in notes)
-                else ""
-            )
-            untied = " A tick is tied to no cluster." if NOT_TIED in notes else ""
+            note_ids = set(map(get_note_id, notes))
+            unsealed = " A tick does not cover values." if VALUES_NOT_COVERED in note_ids else ""
+            untied = " A tick is tied to no cluster." if CLUSTER_NOT_TIED in note_ids else ""
             yield f"- {number(len(notes), 'note')}, not listed here.{unsealed}{untied}"
 
     def _others(self) -> Iterator[str]:

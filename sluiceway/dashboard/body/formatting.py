@@ -3,9 +3,10 @@
 import re
 from dataclasses import dataclass
 from datetime import UTC, datetime, tzinfo
-from functools import partial
+from functools import cache, partial
 from unicodedata import bidirectional
 
+from sluiceway.model.phrases import PHRASES, Phrase
 from sluiceway.model.text import code, escaped, with_code_spans
 
 _UNSAFE = re.compile(r"[^A-Za-z0-9:/?#@!$&'*+,;=._~%-]")
@@ -16,27 +17,6 @@ _RIGHT_TO_LEFT = {"R", "AL", "AN"}
 _CUT = 300
 """Characters of a sentence that goes into a marker, or stands on a row that is shortened."""
 AFTER_A_DEPLOY = "tick it again"
-_TYPED = tuple(
-    (re.compile(typed), words)
-    for typed, words in (
-        (r"\b[Rr]un it again\b", "{again}"),
-        (r"\b[Pp]review again\b", "scan again"),
-        (r"`sluiceway deploy [^`]{1,300}`", "a tick"),
-        (
-            r"`sluiceway drift` gives the hash of a deploy with --repair-drift",
-            "with `drift.enabled` the row has a box",
-        ),
-        (
-            r"deploy the hash of `sluiceway drift [^`]{1,300}` with --repair-drift",
-            "scan again and tick the row",
-        ),
-        (
-            r"check `sluiceway drift [^`]{1,300}` and deploy its hash with --repair-drift",
-            "turn on `drift.enabled`, scan again and tick the row",
-        ),
-        (r"`sluiceway drift`", "a scan with `drift.enabled`"),
-    )
-)
 
 
 @dataclass(frozen=True, slots=True)
@@ -117,9 +97,18 @@ def for_the_dashboard(sentence: str, settings: BodySettings, *, again: str = "sc
     """
     if not settings.boxes:  # then a terminal is how they deploy
         return sentence
-    for typed, words in _TYPED:
-        sentence = typed.sub(partial(_said, words.format(again=again)), sentence)
+    for phrase in PHRASES:
+        translation = phrase.dashboard.format(again=again)
+        sentence = _compile_phrase(phrase).sub(partial(_said, translation), sentence)
     return sentence
+
+
+@cache
+def _compile_phrase(phrase: Phrase) -> re.Pattern[str]:
+    """Return a pattern for a phrase as whole words, with any stack, capitalised or not."""
+    first, rest = phrase.terminal[0], phrase.terminal[1:]
+    pattern = "[^`]{1,300}".join(map(re.escape, rest.split("{stack}")))
+    return re.compile(rf"(?<!\w)(?i:{re.escape(first)}){pattern}(?!\w)")
 
 
 def _said(words: str, found: re.Match[str]) -> str:

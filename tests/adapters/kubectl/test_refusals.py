@@ -101,4 +101,4 @@ def test_the_way_out_is_told_by_who_holds_what(said: str, holder: dict[str, Any]
 )
 def test_the_manifest_is_found(said: str, odd: Manifest, words: str) -> None:
     manifests = (*SET, manifest("Secret", "pol"), replace(odd, line=9))
-    assert f"web/a.yaml:9: {words}" in locate(reason_of(TEXTS[said]), manifests).what
+    assert f"web/a.yaml:9: {words}" in locate(reason_of(TEXTS[said]), manifests, "kubectl diff").what

@@ -11,7 +11,8 @@ import pytest
 import sluiceway.adapters
 from sluiceway.adapters.exits import missing
 from sluiceway.adapters.helm.errors import State
-from sluiceway.adapters.kubernetes.errors.table import ErrorTables, KnownError, Match
+from sluiceway.adapters.known_errors import KnownError
+from sluiceway.model.phrases import DRIFT_OFFERS_REPAIR
 from sluiceway.model.reasons import Detail
 from sluiceway.processes import End, Outcome
 from tests.adapters.kubernetes.random_trees import dice_of
@@ -19,6 +20,7 @@ from tests.adapters.stderr_examples import CANARY, HELM, KUBECTL, Tool, everythi
 
 each_tool = pytest.mark.parametrize("tool", [KUBECTL, HELM], ids=["kubectl", "helm"])
 rounds = pytest.mark.parametrize("rounds", [2, pytest.param(40, marks=pytest.mark.slow)])
+NEXT_STEP_PLACEHOLDERS = {"{tool}", "{release}", "{namespace}", "{drift_offers_repair}"}
 
 
 def entries(tool: Tool) -> list[KnownError]:
@@ -34,32 +36,27 @@ def test_each_example_has_a_row_and_each_row_an_example(tool: Tool) -> None:
 
 
 @each_tool
-def test_each_example_gives_the_expected_reason(tool: Tool, monkeypatch: pytest.MonkeyPatch) -> None:
-    matched: list[KnownError] = []
-
-    def match(text: str, table: str = "errors") -> Match | None:
-        found = ErrorTables.match(tool.errors, text, table)
-        matched.extend([found.entry] if found and table != "wrappers" else [])
-        return found
+def test_each_example_gives_the_expected_reason(tool: Tool) -> None:
+    usual_steps = {
+        entry.id: entry.next.replace("{drift_offers_repair}", DRIFT_OFFERS_REPAIR.terminal) for entry in entries(tool)
+    }
 
     def row(example: str) -> dict[str, Any]:
-        matched.clear()
         reason = tool.reason_of(example)
         assert reason.next_step
         assert reason.exit_code == (None if reason.kind == "tool-missing" else tool.exit_code)
         assert not re.search(r"[?<>]", reason.what)
         assert not re.search(r"[<>]|helm uninstall", reason.next_step)
         found = {
-            "entry": matched[-1].id if matched else None,
+            "entry": reason.id,
             "kind": None if reason.kind == "tool-error" else reason.kind,
             "detail": reason.detail,
             "what": re.sub(rf"\A{tool.name} [a-z ]+ exited with code {tool.exit_code}(: |\Z)", "", reason.what),
-            "next": None if matched and matched[-1].next == reason.next_step else reason.next_step,
+            "next": None if usual_steps.get(reason.id) == reason.next_step else reason.next_step,
             "names": dict(reason.names),
         }
         return {key: value for key, value in found.items() if value}
 
-    monkeypatch.setattr(tool.errors, "match", match)
     assert {name: row(name) for name in tool.texts} == {name: tool.expected[tool.row_of(name)] for name in tool.texts}
 
 
@@ -79,9 +76,9 @@ def test_each_entry_has_an_example() -> None:
 def test_each_entry_is_well_formed(tool: Tool) -> None:
     assert len({entry.id for entry in entries(tool)}) == len(entries(tool))
     for entry in entries(tool):
-        known = {*re.compile(entry.pattern, re.MULTILINE).groupindex, *tool.errors.phrases}
+        known = {*re.compile(entry.pattern, re.MULTILINE).groupindex, *entry.phrases}
         assert set(re.findall(r"\{(.*?)\}", entry.what)) <= known, entry.id
-        assert set(re.findall(r"<.*?>|\{.*?\}", entry.next)) <= {"<tool>", "<release>", "<namespace>"}, entry.id
+        assert set(re.findall(r"<.*?>|\{.*?\}", entry.next)) <= NEXT_STEP_PLACEHOLDERS, entry.id
         assert entry.what, entry.id
         assert entry.next.endswith("."), entry.id
         assert entry.detail in (None, *get_args(Detail)), entry.id
@@ -90,21 +87,16 @@ def test_each_entry_is_well_formed(tool: Tool) -> None:
 
 @each_tool
 def test_each_phrase_has_a_text_that_needs_no_name(tool: Tool) -> None:
-    assert [name for name, texts in tool.errors.phrases.items() if "{" in texts[-1]] == []
+    assert [name for name, texts in entries(tool)[0].phrases.items() if "{" in texts[-1]] == []
 
 
 @each_tool
 def test_each_entry_that_code_asks_for_exists(tool: Tool) -> None:
     code = "".join(path.read_text("utf-8") for path in Path(*sluiceway.adapters.__path__, tool.name).rglob("*.py"))
-    asked = set(re.findall(r'(?:ERRORS\[|entry\.id == )"([^"]+)"', code))
+    uses = re.findall(r'ERRORS\["[^"]+"|(?:entry|reason|refusal)\.id (?:[=!]= "[^"]+"|(?:not )?in \([^)]+\))', code)
+    asked = set(re.findall('"([^"]+)"', " ".join(uses)))
     assert asked
     assert asked <= {entry.id for entry in tool.errors.tables["errors"]}
-
-
-def test_a_table_is_not_read_before_the_first_error(tmp_path: Path) -> None:
-    tables = ErrorTables(tmp_path / "errors.yaml", {})
-    with pytest.raises(FileNotFoundError):
-        tables.match("Error")
 
 
 @pytest.mark.parametrize(

@@ -5,7 +5,6 @@ from pathlib import Path
 from string import Formatter
 from typing import get_args
 
-from sluiceway.adapters.known_errors import known_errors
 from sluiceway.adapters.pulumi import errors
 from sluiceway.model.reasons import Detail
 from sluiceway.processes import Outcome
@@ -69,7 +68,7 @@ def test_a_drift_check_that_a_provider_fails_names_the_way_to_fresh_credentials(
 
 
 def test_each_entry_of_the_table_can_be_filled_in():
-    for entry in known_errors(errors.__file__):
+    for entry in errors.ERRORS.tables["errors"]:
         used = {name for _, name, _, _ in Formatter().parse(entry.what + entry.next) if name}
         assert used <= {"doing", "stack", "path", "object", *re.compile(entry.pattern).groupindex}, entry.id
         assert entry.detail in (None, *get_args(Detail))

@@ -238,11 +238,5 @@ class CustomKinds:
 
 
 def _no_such_kind(named: ObjectRef) -> Reason:
-    known, names = ERRORS["kind-unknown"], {"kind": named.kind, "version": named.api_version}
-    return Reason(
-        "preparation-failed",
-        ERRORS.what(known, names),
-        known.next,
-        detail=known.detail,
-        names=names,
-    )
+    reason = ERRORS["kind-unknown"].to_reason({"kind": named.kind, "version": named.api_version})
+    return replace(reason, kind="preparation-failed")

@@ -88,7 +88,7 @@ class Forecast:
         return Reason(
             "tool-error",
             f"helm would fail: another field manager holds what the chart sets: {fields_and_holders(self.conflicts)}",
-            ERRORS["conflict"].next,
+            ERRORS["conflict"].format_next_step(),
             detail="conflict",
             names=conflict_names(self.conflicts),
         )
@@ -362,7 +362,9 @@ def _of_another(there: LiveObject, owner: str, *, installed: bool) -> Reason:
     return Reason(
         "tool-error",
         f"{there.kind} {there.name} is there already, and is not this release's: it belongs to the release {owner}",
-        ERRORS["not-owned"].next if installed else name_the_release(*release_of(there)),
+        ERRORS["not-owned"].format_next_step()
+        if installed
+        else name_the_release(*release_of(there)),
         names=_names(there, owner),
     )
 

@@ -23,7 +23,6 @@ from sluiceway.adapters.helm.manifests import ChartManifest
 from sluiceway.adapters.helm.target import HelmTarget
 from sluiceway.adapters.kubernetes import goyaml
 from sluiceway.adapters.kubernetes.helm_ownership import (
-    HAND_OVER,
     move_between_releases,
     name_the_release,
     release_of,
@@ -102,7 +101,9 @@ def lost_by_this_helm(version: Outcome, compared: Iterable[ManifestDiff]) -> Rea
 
 def failed_install(client: HelmClient, reason: Reason, mode: RenderMode) -> Reason:
     """Return why a render failed. Helm names one object that lacks the release's marks; a person needs them all."""
-    if reason.next_step == ERRORS["not-owned"].next:
+    if reason.id != "not-owned":
+        return reason
+    if "owner" in reason.names:
         namespace = reason.names.get("owner_namespace", client.target.namespace)
         step = name_the_release(reason.names["owner"], namespace)
         if {"kind", "object"} <= reason.names.keys():
@@ -112,7 +113,7 @@ def failed_install(client: HelmClient, reason: Reason, mode: RenderMode) -> Reas
                 f" {move_between_releases(owned, client.target.release, client.target.namespace)}"
             )
         return replace(reason, next_step=step)
-    told = unserved.capabilities(client, mode) if reason.next_step.startswith(HAND_OVER) else None
+    told = unserved.capabilities(client, mode)
     if not isinstance(told, Capabilities):
         return reason
     rendered = client.read_render(client.run(client.commands.trial_render(mode, told=told)))
@@ -169,8 +170,10 @@ def too_large(client: HelmClient) -> Reason | None:
     if not succeeded(outcome) or not outcome.stdout:
         return None
     known, largest = ERRORS["release-too-large"], max(files, key=files.__getitem__)
-    what = f"{known.what}; the largest is {largest}" if largest.isprintable() else known.what
-    return Reason("preparation-failed", what, known.next)
+    what = known.format_what()
+    if largest.isprintable():
+        what += f"; the largest is {largest}"
+    return Reason("preparation-failed", what, known.format_next_step(), id=known.id)
 
 
 def _ignore_rules(chart: Path) -> list[str]:

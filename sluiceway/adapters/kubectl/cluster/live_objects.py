@@ -203,7 +203,7 @@ def _joined(kubectl: Kubectl, outcomes: Iterable[Outcome]) -> list[LiveObject] |
     found: list[LiveObject] = []
     for objects in map(_objects, outcomes):
         if isinstance(objects, Reason):
-            return Failure(locate(objects, kubectl.manifests))
+            return Failure(locate(objects, kubectl.manifests, "kubectl get"))
         found += objects
     return found
 

@@ -99,7 +99,7 @@ def read_diff_outcome(
         or outcome.exit_code not in (0, 1)
         or (outcome.exit_code == 1 and not outcome.stdout)
     ):
-        return Failure(locate(failed(outcome, "kubectl diff"), manifests))
+        return Failure(locate(failed(outcome, "kubectl diff"), manifests, "kubectl diff"))
     if outcome.exit_code == 0:
         return Failure(unreadable("kubectl diff exited 0", "no output")) if outcome.stdout else []
     try:

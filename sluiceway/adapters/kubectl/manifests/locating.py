@@ -4,31 +4,43 @@ import re
 from collections.abc import Sequence
 from dataclasses import replace
 
-from sluiceway.adapters.kubectl.errors import ERRORS
+from sluiceway.adapters.kubectl.errors import ERRORS, describe_cause, describe_exit
 from sluiceway.adapters.kubectl.manifests.documents import Manifest
 from sluiceway.adapters.kubernetes.errors.table import NAME
 from sluiceway.adapters.kubernetes.objects import Tree, mapping
-from sluiceway.adapters.kubernetes.wording import UNUSUAL
 from sluiceway.model.reasons import Reason
 
 
-def locate(reason: Reason, manifests: Sequence[Manifest]) -> Reason:
-    """Return the reason with the place of its manifest, where there is only one that it can be about."""
-    if reason.detail is None and reason.names.keys() == {"object"}:
-        return _exported(reason, manifests)
+def locate(reason: Reason, manifests: Sequence[Manifest], doing: str) -> Reason:
+    """Add the manifest's file and line to a reason, if it can be about only one manifest.
+
+    ``reason`` is what ``errors.failed`` returned for the command ``doing``.
+    """
+    if not reason.id:
+        return reason
+    if reason.id == "object-modified":
+        return _exported(reason, manifests, doing)
     meant = _meant(reason, manifests)
     if len(meant) != 1:
         return reason
-    ended, colon, what = reason.what.partition(": ")
-    names = {**reason.names, "file": meant[0].file, "line": str(meant[0].line)}
-    if UNUSUAL in what:
-        names["object"] = meant[0].name
-        # with escapes for what can't be seen
-        what = what.replace(UNUSUAL, repr(meant[0].name[:300]))
-    return replace(reason, what=f"{ended}{colon}{meant[0].place}: {what}", names=names)
+
+    manifest = meant[0]
+    names = {**reason.names, "file": manifest.file, "line": str(manifest.line)}
+    shown_names = dict(reason.names)
+    if _has_unusual_name(reason):
+        names["object"] = manifest.name
+        # repr() escapes invisible characters.
+        shown_names["object"] = repr(manifest.name[:300])
+    cause = f"{manifest.place}: {describe_cause(reason.id, shown_names)}"
+    return replace(reason, what=describe_exit(doing, reason.exit_code, cause), names=names)
 
 
-def _exported(reason: Reason, manifests: Sequence[Manifest]) -> Reason:
+def _has_unusual_name(reason: Reason) -> bool:
+    """Check whether the error is about an object whose name was not safe to capture."""
+    return "object" not in reason.names and ERRORS[reason.id].has_placeholder("object")
+
+
+def _exported(reason: Reason, manifests: Sequence[Manifest], doing: str) -> Reason:
     """Tell an object that was written in between from a manifest that states a version: another preview ends alike."""
     named = (manifest for manifest in manifests if manifest.name == reason.names["object"])
     stated = next(
@@ -36,10 +48,14 @@ def _exported(reason: Reason, manifests: Sequence[Manifest]) -> Reason:
     )
     if stated is None:
         return reason
-    ended = reason.what.partition(": ")[0]
-    what = f"{ended}: {stated.place} states a metadata.resourceVersion that {stated.kind} {stated.name} no longer has"
+    cause = f"{stated.place} states a metadata.resourceVersion that {stated.kind} {stated.name} no longer has"
     names = {**reason.names, "file": stated.file, "line": str(stated.line)}
-    return replace(reason, what=what, next_step=ERRORS["managed-fields-stated"].next, names=names)
+    return replace(
+        reason,
+        what=describe_exit(doing, reason.exit_code, cause),
+        next_step=ERRORS["managed-fields-stated"].format_next_step(),
+        names=names,
+    )
 
 
 def _meant(reason: Reason, manifests: Sequence[Manifest]) -> list[Manifest]:
@@ -84,16 +100,16 @@ def _meant(reason: Reason, manifests: Sequence[Manifest]) -> list[Manifest]:
 
 def _has_the_flaw(manifest: Manifest, reason: Reason) -> bool:
     """Tell whether a manifest is as the object is that a reason tells of without a name."""
-    if UNUSUAL in reason.what:
+    if _has_unusual_name(reason):
         return manifest.kind == reason.names.get("kind") and not re.fullmatch(NAME, manifest.name)
     return {
-        ERRORS["managed-fields-stated"].next: "managedFields" in _metadata(manifest),
-        ERRORS["odd-kind"].next: not re.fullmatch(
+        "managed-fields-stated": "managedFields" in _metadata(manifest),
+        "odd-kind": not re.fullmatch(
             f"{NAME} (?:[A-Za-z0-9.-]+/)?[A-Za-z0-9.-]+", f"{manifest.kind} {manifest.api_version}"
         ),
-        ERRORS["odd-name"].next: bool(re.search(r"[/%]|^\.\.?$", manifest.name)),
-        ERRORS["odd-namespace"].next: not re.fullmatch(f"(?:{NAME})?", manifest.namespace or ""),
-    }.get(reason.next_step, False)
+        "odd-name": bool(re.search(r"[/%]|^\.\.?$", manifest.name)),
+        "odd-namespace": not re.fullmatch(f"(?:{NAME})?", manifest.namespace or ""),
+    }.get(reason.id, False)
 
 
 def _metadata(manifest: Manifest) -> Tree:

@@ -3,7 +3,6 @@
 All of it is read from the preview's own diff and live objects (decision 0131).
 """
 
-import shlex
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 
@@ -21,6 +20,7 @@ from sluiceway.adapters.kubernetes.wording import conflict_names, fields_and_hol
 from sluiceway.model.changes import Change, sort_changes
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.paths import Path
+from sluiceway.model.phrases import DEPLOY_REPAIR
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import DriftFound
 
@@ -156,7 +156,7 @@ def _hindrance(stack: str, contested: list[Change]) -> Reason:
     return Reason(
         "tool-error",
         f"another field manager holds what the deploy would change: {fields_and_holders(contested)}",
-        f"To take it back, deploy the hash of `sluiceway drift {shlex.quote(stack)}` with --repair-drift, or set "
+        f"To take it back, {DEPLOY_REPAIR.for_stack(stack)}, or set "
         "forceConflicts: true. To leave it to them, list it in ignoreDifferences or take it out of the manifests.",
         detail="conflict",
         names=conflict_names(contested),

@@ -18,7 +18,7 @@ from sluiceway.adapters.kubectl.cluster.diff_output import DryRunDiff
 from sluiceway.adapters.kubectl.cluster.json_output import applied_words
 from sluiceway.adapters.kubectl.cluster.live_objects import read_named
 from sluiceway.adapters.kubectl.cluster.readings import ClusterReadings, Pair, pair
-from sluiceway.adapters.kubectl.errors import ERRORS, each_error, failed
+from sluiceway.adapters.kubectl.errors import each_error, failed
 from sluiceway.adapters.kubectl.manifests.documents import Manifest
 from sluiceway.adapters.kubernetes.field_managers import came_before, is_a_person, is_taken_over
 from sluiceway.adapters.kubernetes.field_sets import compare
@@ -43,7 +43,7 @@ class Clashes:
 
 def find_clashes(kubectl: Kubectl, refusal: Reason) -> Clashes | None:
     """Return the objects of the set that are invalid only by what a person did to them."""
-    if not _refused_places(refusal) and refusal.next_step != ERRORS["same-node-port"].next:
+    if not _refused_places(refusal) and refusal.id != "same-node-port":
         return None
     outcome = kubectl.run(kubectl.forcing().commands.apply_dry())
     reasons = [failed(error, "kubectl apply") for error in each_error(outcome)]
@@ -51,7 +51,7 @@ def find_clashes(kubectl: Kubectl, refusal: Reason) -> Clashes | None:
         (it.names["kind"], it.names["object"]): at for it in reasons if (at := _refused_places(it))
     }
     # that error names no object
-    if any(it.next_step == ERRORS["same-node-port"].next for it in reasons):
+    if any(reason.id == "same-node-port" for reason in reasons):
         taken = set(applied_words(outcome.stdout))
         services = (
             it.name
@@ -84,9 +84,9 @@ def find_clashes(kubectl: Kubectl, refusal: Reason) -> Clashes | None:
 
 def _refused_places(reason: Reason) -> set[str]:
     """Return the maps or lists in which an invalid object has its refused fields."""
-    if not {"kind", "object"} <= reason.names.keys():
+    if reason.id not in ("invalid", "default-kept") or "object" not in reason.names:
         return set()
-    fields = reason.names.get("field", "").split(", ") if " as invalid" in reason.what else ()
+    fields = reason.names.get("field", "").split(", ")
     return {re.sub(r"(?:\[\d*\])?\.[^.]*$", "", field) for field in fields if field}
 
 

@@ -1,6 +1,5 @@
 """Building a stack's row from what the cluster said: its changes, notes, drift and seals, and the plan to deploy."""
 
-import shlex
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from contextlib import ExitStack
@@ -30,6 +29,7 @@ from sluiceway.adapters.kubernetes.digests import Stated, cluster_of, equivalent
 from sluiceway.adapters.kubernetes.waiting.readiness import has_readiness
 from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.changes import Change, Diff, repeated_address
+from sluiceway.model.phrases import DEPLOY_COMMAND
 from sluiceway.model.reasons import Reason, unreadable
 from sluiceway.model.results import Failure
 from sluiceway.model.rows import Footprint
@@ -152,9 +152,7 @@ def _upkeep(
         pairing.pairs, target.manager, {change.address for change in owners.changes}, target.ignored
     )
     deploy = (
-        "the deploy"
-        if owners.changes or keep
-        else f"`sluiceway deploy {shlex.quote(kubectl.place.stack.id)}`"
+        "the deploy" if owners.changes or keep else DEPLOY_COMMAND.for_stack(kubectl.place.stack.id)
     )
     notes = [*grouped_notes(found.left), *owners.notes]
     notes += takeover.notes(

@@ -71,6 +71,5 @@ def _run(kubectl: Kubectl) -> ToolDiff | Failure:
     differs = outcome.exit_code == 1 and bool(outcome.stdout)
     if outcome.ended == "exited" and (outcome.exit_code == 0 or differs):
         return ToolDiff(differs=differs)
-    return Failure(
-        explain_diff(kubectl, locate(failed(outcome, "kubectl diff"), kubectl.manifests))
-    )
+    reason = locate(failed(outcome, "kubectl diff"), kubectl.manifests, "kubectl diff")
+    return Failure(explain_diff(kubectl, reason))

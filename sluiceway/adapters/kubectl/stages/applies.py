@@ -8,7 +8,7 @@ from sluiceway.adapters.kubectl.cluster.diff_output import DryRunDiff
 from sluiceway.adapters.kubectl.cluster.live_objects import patch_managed_fields
 from sluiceway.adapters.kubectl.cluster.readings import run_diff
 from sluiceway.adapters.kubectl.commands import Commands
-from sluiceway.adapters.kubectl.errors import ERRORS
+from sluiceway.adapters.kubectl.errors import is_webhook_down
 from sluiceway.adapters.kubectl.refusals import explain_diff
 from sluiceway.adapters.kubectl.stages.split import Split
 from sluiceway.adapters.kubernetes import crd
@@ -48,7 +48,7 @@ def _check(kubectl: Kubectl, split: Split) -> Reason | None:
         diffs = run_diff(kubectl, Commands.diff)  # this time its words go to the job log
     if not isinstance(diffs, Failure):
         return _beyond_the_row(diffs, split)
-    if diffs.reason.next_step == ERRORS["webhook-down"].next:
+    if is_webhook_down(diffs.reason):
         return None  # what answers for it may be among the rest, and would never be deployed
     if diffs.reason.detail == "kind-unknown":
         step = "Its CustomResourceDefinition was applied: `kubectl describe crd` says why it is not established."

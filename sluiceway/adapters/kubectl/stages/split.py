@@ -160,11 +160,12 @@ def _refused(kubectl: Kubectl, missing: Missing) -> list[Manifest] | Failure:
     """Try them: an apply goes on after an error, and checks fields and types before it looks for the namespace."""
     command = kubectl.commands.apply_dry()
     outcome = kubectl.run(command)
+    doing = "kubectl apply --dry-run=server"
     for error in () if succeeded(outcome) else each_error(outcome):
-        reason = failed(error, "kubectl apply --dry-run=server")
+        reason = failed(error, doing)
         if not _is_for_lack(reason, missing):
             kubectl.run(replace(command, tried=False))  # once more, for its words in the job log
-            return Failure(locate(reason, kubectl.manifests))
+            return Failure(locate(reason, kubectl.manifests, doing))
     # kubectl prints no namespace: where it took only some of one kind and name, all of them wait.
     words = {each.identity: each.word for each in missing.readable(kubectl.objects)}
     missed = Counter(words.values()) - Counter(applied_words(outcome.stdout))

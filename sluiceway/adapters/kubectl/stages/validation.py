@@ -35,7 +35,7 @@ def schema_error(
         what = (
             f"has another type in {field} than its CustomResourceDefinition in this stack declares"
         )
-        return _wrong(manifest, what, ERRORS["wrong-type-of-field"].next, field=field)
+        return _wrong(manifest, what, ERRORS["wrong-type-of-field"].format_next_step(), field=field)
     if crd.has_webhook(definition):
         return _stranded(manifest, live, definition) if live else None
     if field := _fields(crd.undeclared(stated, definition, stored)):
@@ -77,7 +77,11 @@ def namespace_error(kubectl: Kubectl, manifests: Sequence[Manifest], needs: Need
         if namespace and option and namespace != option:
             what = f"names the namespace {namespace}, and the stack's option is {option}"
             return _wrong(
-                manifest, what, ERRORS["other-namespace"].next, found=namespace, namespace=option
+                manifest,
+                what,
+                ERRORS["other-namespace"].format_next_step(),
+                found=namespace,
+                namespace=option,
             )
         if namespace and not any(map(is_namespace, needs.of(manifest))):
             elsewhere.setdefault(namespace, manifest)
@@ -90,7 +94,7 @@ def namespace_error(kubectl: Kubectl, manifests: Sequence[Manifest], needs: Need
         return _wrong(
             elsewhere[namespace],
             what,
-            ERRORS["namespace-missing"].next,
+            ERRORS["namespace-missing"].format_next_step(),
             "namespace-missing",
             namespace=namespace,
         )

@@ -1,17 +1,8 @@
 # Errors that kubectl and helm both pass on: from the API server, and from client-go, the library that they share.
 #
-# The format, here and in each adapter's errors.yaml. A table is a list of entries, and the first that matches counts:
-#
-#   id        names the entry for tests and code; users never see it
-#   pattern   a Python regular expression, matched only where the tool's error begins; a list of them is joined.
-#             `<name>` stands for one of the `parts`. What a named group captures is shown to everybody: it must
-#             never be able to capture a value.
-#   detail    optional: the `detail` of the reason in JSON, one of those in sluiceway/model/reasons.py
-#   what      what happened. `{object}` is a group of the pattern, or one of the `phrases`.
-#   next      what to do. `<tool>` is kubectl or helm; `next_by_kind` adds a sentence for the kind of the object.
-#
-# `- include: refusals` puts a table of this file in that place. Each entry needs an example: the tool's real output
-# in tests/adapters/<tool>/stderr/, and the expected reason in tests/adapters/<tool>/errors.yaml.
+# ../../known_errors.py explains the format. Each entry needs an example: the tool's real output in
+# tests/adapters/<tool>/stderr/, and the expected reason in tests/adapters/<tool>/errors.yaml.
+# `{tool}` is kubectl or helm.
 
 # `<name>` and `<keys>` are defined in table.py. Each adapter defines how its tool introduces an error:
 #
@@ -109,7 +100,7 @@ refusals:
       - 'may not change once set|cannot change roleRef)<end>)'
     detail: immutable-field
     what: "{kind} {object} would change a field that can't be changed in place"
-    next: "Keep the field as it is: <tool> never replaces an object."
+    next: "Keep the field as it is: {tool} never replaces an object."
     next_by_kind: # how to get past it without losing what the object holds
       PersistentVolumeClaim: >-
         Do not delete the claim: its data can go with it. It can grow once it is bound; for any other change add a claim

@@ -1,161 +1,88 @@
-"""Tables of known errors: patterns over a tool's stderr, each with our own words for it.
+"""Extends the error tables of kubectl and helm with the errors of the Kubernetes API server.
 
-``cluster.yaml`` explains the format. A pattern is matched only where the tool's own error begins, and only what its
-groups capture is ever shown: the rest of the text may hold values.
+Both tools pass on the server's errors, so they share ``cluster.yaml``. Those errors quote field
+paths, and the key of a list item in a path can be a value. Such keys are removed here.
 """
 
 import re
-from collections.abc import Iterator, Mapping
-from dataclasses import dataclass, field
-from functools import cache, cached_property
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from itertools import takewhile
 from pathlib import Path
-from typing import Any
 
-from sluiceway.adapters.kubernetes import goyaml
+from sluiceway.adapters.known_errors import ErrorTables, Match
 from sluiceway.adapters.kubernetes.errors.quoted_values import QuotedValues
-from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.job_log.masking import apply_gaps
-from sluiceway.model.reasons import Detail
+from sluiceway.model.text import listed
 
 NAME = r"[A-Za-z0-9][A-Za-z0-9.:_-]{0,252}"
 """The name of an object, a kind or a manager that is safe to show."""
 
 KEYS = r'\[(?:[^\]"\n]|"(?:[^"\\\n]|\\.)*")*\]'
-"""How a field path names an item of a list (``[name="web"]``). The key can be a value, and is never shown."""
+"""The key of a list item in a field path, such as ``[name="web"]``. It is never shown."""
 
 LOGIN_FAILED = (
     r"getting credentials: exec: executable [^\n]{1,1000} failed with exit code -?\d+[^\n]*+\s*+\Z"
 )
-"""How stderr ends where a login program failed. Its own words come first, and may look like the tool's error."""
+"""The end of stderr if a login program failed. Its output comes first, and can mimic an error."""
 
-_SHARED = Path(__file__).with_name("cluster.yaml")
-_PART = r"(?<!\(\?P)<([a-z ]+)>"
-_PLACEHOLDER = r"\{(\w+)\}"
+# A field path, followed by the type of its validation error.
 _INVALID_FIELD = (
     r"([A-Za-z](?:[A-Za-z0-9_./-]|\[[^\[\]]{0,400}+\]){0,300}+): "
-    r"(?:(?:Invalid|Required|Unsupported|Duplicate) value|Forbidden|Not found|Too (?:long|short|many|few))"
+    r"(?:(?:Invalid|Required|Unsupported|Duplicate) value|Forbidden|Not found"
+    r"|Too (?:long|short|many|few))"
 )
+_KEY_BUT_NOT_INDEX = r"\[(?!\d{1,3}\])[^\]]*\]"
 
 
-@dataclass(frozen=True, slots=True)
-class KnownError:
-    """One entry of a table, with the parts of its ``pattern`` filled in."""
+class ClusterErrorTables(ErrorTables):
+    """The tables in ``file``, on top of those in ``cluster.yaml``."""
 
-    id: str
-    pattern: str
-    what: str = ""
-    next: str = ""
-    detail: Detail | None = None
-    next_by_kind: Mapping[str, str] = field(default_factory=dict)
-    state: str | None = None
-
-    def next_step(self, kind: str | None) -> str:
-        """Return the next step for an object of that kind."""
-        more = self.next_by_kind.get(kind or "other", self.next_by_kind.get("other"))
-        return f"{self.next} {more}" if more else self.next
-
-
-@dataclass(frozen=True, slots=True)
-class Match:
-    """The entry that matched, the names that it captured, and the text behind them."""
-
-    entry: KnownError
-    names: Mapping[str, str]
-    rest: str = field(repr=False)
-
-
-class ErrorTables:
-    """The tables of one tool, over those that the tools share. Nothing is read until the first error."""
-
-    def __init__(self, file: Path, parts: Mapping[str, str]) -> None:
-        self._file = file
-        self._parts = {"name": NAME, "keys": KEYS, **parts}
-
-    @cached_property
-    def phrases(self) -> Mapping[str, list[str]]:
-        """The texts that a placeholder may stand for where it is no captured name, best first."""
-        return {**_read(_SHARED)["phrases"], **_read(self._file).get("phrases", {})}
-
-    @cached_property
-    def tables(self) -> Mapping[str, list[KnownError]]:
-        """The entries of each table, in the order in which they are tried."""
-        written = {**_read(_SHARED), **_read(self._file)}
-        parts = {**self._parts, **_read(_SHARED)["parts"], **written["parts"]}
-
-        def expanded(pattern: str | list[str]) -> str:
-            return re.sub(_PART, lambda part: expanded(parts[part[1]]), "".join(pattern))
-
-        def entries(table: str) -> Iterator[KnownError]:
-            for entry in written[table]:
-                if "include" in entry:
-                    yield from entries(entry["include"])
-                else:
-                    yield KnownError(**{**entry, "pattern": expanded(entry["pattern"])})
-
-        return {
-            table: list(entries(table)) for table in written if table not in ("parts", "phrases")
-        }
-
-    def __getitem__(self, name: str) -> KnownError:
-        """Return an entry of ``errors`` by its id: for code that foresees that error, or can say more about it."""
-        return {entry.id: entry for entry in self.tables["errors"]}[name]
+    def __init__(
+        self,
+        file: Path,
+        parts: Mapping[str, str] | None = None,
+        phrases: Mapping[str, Sequence[str]] | None = None,
+    ) -> None:
+        super().__init__(
+            Path(__file__).with_name("cluster.yaml"),
+            file,
+            parts={"name": NAME, "keys": KEYS, **(parts or {})},
+            phrases=phrases,
+        )
 
     def match(self, text: str, table: str = "errors") -> Match | None:
-        """Return the first entry of a table that matches at the start of ``text``."""
-        for entry in self.tables[table]:
-            if found := re.match(entry.pattern, text, re.MULTILINE):
-                names = {
-                    key: re.sub(KEYS, "[]", value)
-                    for key, value in found.groupdict().items()
-                    if value
-                }
-                rest = text[found.end() :]
-                if entry.id == "invalid" and (
-                    fields := _invalid_fields(rest, secret=names["kind"] == "Secret")
-                ):
-                    names["field"] = listed(fields)
-                return Match(entry, names, rest)
-        return None
+        match = super().match(text, table)
+        if match is None:
+            return None
 
-    def what(self, entry: KnownError, names: Mapping[str, str]) -> str:
-        """Return what an entry says happened, with its placeholders filled from ``names``."""
-
-        def filled(placeholder: re.Match[str]) -> str:
-            if placeholder[1] in names:
-                return names[placeholder[1]]
-            texts = self.phrases.get(placeholder[1], ())
-            return next(
-                (it for it in texts if names.keys() >= {*re.findall(_PLACEHOLDER, it)}), "?"
-            ).format_map(names)
-
-        return re.sub(_PLACEHOLDER, filled, entry.what)
+        names = {key: re.sub(KEYS, "[]", name) for key, name in match.names.items()}
+        if match.entry.id == "invalid":
+            fields = _parse_invalid_fields(match.rest)
+            safe_fields = {_remove_keys(field, names["kind"]) for field in fields}
+            if safe_fields:
+                names["field"] = listed(sorted(safe_fields))
+        return replace(match, names=names)
 
 
-@cache
-def _read(file: Path) -> Any:
-    return goyaml.load(file.read_text(encoding="utf-8"))
+def _parse_invalid_fields(text: str) -> list[str]:
+    """Return the fields that follow "is invalid": one, several in brackets, or one per line."""
+    first_line, *other_lines = text.split("\n")
+    if first_line.startswith(": ["):
+        unquoted = apply_gaps(first_line, QuotedValues()(first_line) or ())
+        # Helm continues with the next object on the same line.
+        causes_of_object = unquoted.partition('" is invalid')[0]
+        return re.findall(rf"(?:^: \[|, ){_INVALID_FIELD}", causes_of_object)
 
-
-def _invalid_fields(rest: str, *, secret: bool) -> list[str]:
-    """Return the fields that follow "is invalid": one, several in brackets, or one in each line.
-
-    An index stays, a key is cut to ``[]``, and the fields of a Secret stop at its data.
-    """
-    first, *lines = rest.split("\n")
-    if first.startswith(": ["):
-        own = apply_gaps(first, QuotedValues()(first) or ()).partition('" is invalid')[
-            0
-        ]  # helm goes on with the next object
-        fields = re.findall(rf"(?:^: \[|, ){_INVALID_FIELD}", own)
+    if first_line.strip() == ":":
+        causes = list(takewhile(lambda line: line.startswith("* "), other_lines))
     else:
-        causes = (
-            takewhile(lambda line: line.startswith("* "), lines)
-            if first.strip() == ":"
-            else [first]
-        )
-        fields = [
-            found[1] for cause in causes if (found := re.match(rf"[:*] {_INVALID_FIELD}", cause))
-        ]
-    fields = [re.sub(r"\[(?!\d{1,3}\])[^\]]*\]", "[]", it) for it in fields]
-    return sorted({re.sub(r"^(data|stringData)\b.*", r"\1", it) if secret else it for it in fields})
+        causes = [first_line]
+    matches = (re.match(rf"[:*] {_INVALID_FIELD}", cause) for cause in causes)
+    return [match[1] for match in matches if match]
+
+
+def _remove_keys(field: str, kind: str) -> str:
+    """Replace each key in a field path with ``[]``. The path of a Secret also ends at its data."""
+    field = re.sub(_KEY_BUT_NOT_INDEX, "[]", field)
+    return re.sub(r"^(data|stringData)\b.*", r"\1", field) if kind == "Secret" else field

@@ -57,6 +57,8 @@ class Standing:
     words: str = ""
     reason: str = ""
     since: str = ""
+    id: Literal["", "run-failed", "end-unknown"] = ""
+    """Identifies the failures that get advice of their own."""
 
 
 READY = Standing("ready")
@@ -259,7 +261,9 @@ def _job(live: LiveObject) -> Standing:
         return READY
     for name in ("Failed", "FailureTarget"):  # the second comes first, while its last pods end
         if _is_true(conditions, name):
-            return Standing("failed", "it failed", text(conditions[name].get("reason")))
+            return Standing(
+                "failed", "it failed", text(conditions[name].get("reason")), id="run-failed"
+            )
     if spec.get("suspend") or spec.get("parallelism") == 0:
         return _SUSPENDED
     done, failed = _counts(live, "succeeded", "failed")
@@ -269,7 +273,7 @@ def _job(live: LiveObject) -> Standing:
 
 def _pod(live: LiveObject) -> Standing:
     if status_of(live).get("phase") == "Failed":
-        return Standing("failed", "it failed", pod_trouble(live))
+        return Standing("failed", "it failed", pod_trouble(live), id="run-failed")
     if _is_behind(live, status_of(live)) and status_of(live).get("phase") != "Succeeded":
         return _UNSEEN
     return READY if _pod_is_up(live) else Standing("waiting", "not ready", pod_trouble(live))

@@ -9,7 +9,6 @@ from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.adapters.kubernetes.waiting.patience import Patience
 from sluiceway.adapters.kubernetes.waiting.readiness import has_readiness, standing_of
 from sluiceway.adapters.kubernetes.waiting.watch import (
-    UNTOLD_END,
     Finding,
     Watch,
     cause_of,
@@ -107,15 +106,15 @@ def ended(patience: Patience, cause: str, step: str, names: Mapping[str, str]) -
 
 def _failed(failed: Sequence[Finding], rerun: str) -> Reason:
     first, step = failed[0], _DESCRIBE
-    if first.cause == UNTOLD_END:
+    if first.standing.id == "end-unknown":
         step = "Give it a ttlSecondsAfterFinished of 60 or more, or the account the right to list events."
-    elif first.live.kind in ("Job", "Pod") and first.cause.startswith("it failed"):
+    elif first.standing.id == "run-failed":
         step = (
             "Mend the cause, and deploy anew."
             if first.live.deletes_itself
             else f"Its logs say why. {rerun}"
         )
-    elif "(ProgressDeadlineExceeded)" in first.cause:
+    elif first.standing.reason == "ProgressDeadlineExceeded":
         step += " If it only needs longer, raise its progressDeadlineSeconds."
     return Reason(
         "tool-error", _causes(failed), step, detail="workload-failed", names=_names(failed)

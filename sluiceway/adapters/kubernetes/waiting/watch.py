@@ -39,7 +39,7 @@ GRACE_SECONDS = 15
 """How long a controller gets to react, where nothing says that it will; and how long an event may be late."""
 
 UNTOLD_END = "it was removed before its result could be read, and no event tells it"
-_UNTOLD = Standing("failed", UNTOLD_END)
+_UNTOLD = Standing("failed", UNTOLD_END, id="end-unknown")
 _MISSING = Standing("failed", "it is not in the cluster any more")
 
 _WORD = re.compile(r"[A-Z][A-Za-z]{1,63}")
@@ -132,6 +132,7 @@ class Finding:
     state: str
     cause: str
     blocking_pods: tuple[str, ...] = ()
+    standing: Standing = READY
 
 
 class Watch:
@@ -275,7 +276,9 @@ class Watch:
             known = self._first.get(address) or (each.seen if each.is_the_one_seen else None)
             if end := _end_of(each.seen, known, about.get(address, [])):
                 self._ended[address] = (
-                    READY if end == "Completed" else Standing("failed", "it failed", end)
+                    READY
+                    if end == "Completed"
+                    else Standing("failed", "it failed", end, id="run-failed")
                 )
             elif not self._has_grace(address):
                 self._ended[address] = _UNTOLD
@@ -334,10 +337,10 @@ class Watch:
                 pod_trouble(blocking[0]),
             )
             cause = f"{cause_of(standing, self._is_secret)}, {cause_of(stuck, self._is_secret)}"
-            return Finding(live, state, cause, tuple(pod.name for pod in blocking))
+            return Finding(live, state, cause, tuple(pod.name for pod in blocking), standing)
         newest = (pod for pod in reversed(pods) if revision_of(pod) == revision_of(pods[-1]))
         trouble = next(filter(None, map(pod_trouble, newest)), "")
-        return Finding(live, state, cause_of(standing, self._is_secret, trouble))
+        return Finding(live, state, cause_of(standing, self._is_secret, trouble), standing=standing)
 
 
 def is_refusal(reason: Reason) -> bool:

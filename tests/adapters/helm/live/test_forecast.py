@@ -100,7 +100,7 @@ def test_only_a_stack_without_a_release_is_told_to_name_the_other_one(client: He
     other = there(config(), marks={**OURS, "meta.helm.sh/release-namespace": "mall"})
     assert "set `release: web` and `namespace: mall`" in seen(client, None, config(), other).next_step
     assert seen(client, config(), config(a="b"), other).next_step == ERRORS["not-owned"].next
-    of_helm = Reason("tool-error", "", ERRORS["not-owned"].next, names={"owner": "old"})
+    of_helm = Reason("tool-error", "", names={"owner": "old"}, id="not-owned")
     assert (
         "set `release: old` and `namespace: shop`" in refusals.failed_install(client, of_helm, RenderMode()).next_step
     )

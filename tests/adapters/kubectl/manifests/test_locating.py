@@ -22,7 +22,9 @@ ANNOTATION = (
 
 
 def why(said: str, *manifests: Manifest) -> str:
-    ended, _, what = locate(failed(Outcome("exited", 2, b"", said), "kubectl diff"), manifests).what.partition(": ")
+    ended, _, what = locate(
+        failed(Outcome("exited", 2, b"", said), "kubectl diff"), manifests, "kubectl diff"
+    ).what.partition(": ")
     assert ended == "kubectl diff exited with code 2"
     return what
 

@@ -1,0 +1,52 @@
+"""Notes: the sentences on a row that are not failures.
+
+A note is a string. If code has to recognise a note later, its author makes it a :class:`Note`
+with an id, so that its wording can change freely.
+"""
+
+from collections.abc import Callable
+from typing import Self
+
+from sluiceway.model.sealing import NOT_COVERED, NOT_TIED
+
+VALUES_NOT_COVERED = "values-not-covered"
+CLUSTER_NOT_TIED = "cluster-not-tied"
+SHARED_OBJECTS = "shared-objects"
+REFUSED = "refused"
+
+# The note that a stack no longer has the approved hash. The id says which cause it suggests.
+MOVED = "moved"
+MOVED_BY_VALUES = "moved-by-values"
+MOVED_WITHOUT_KEY = "moved-without-key"
+MOVED_BEFORE_SEALS = "moved-before-seals"
+MOVED_IDS = (MOVED, MOVED_BY_VALUES, MOVED_WITHOUT_KEY, MOVED_BEFORE_SEALS)
+
+
+class Note(str):
+    """A note with an id. Users never see the id."""
+
+    __slots__ = ("id",)
+    id: str
+
+    def __new__(cls, text: str, note_id: str = "") -> Self:
+        note = super().__new__(cls, text)
+        note.id = note_id
+        return note
+
+
+def get_note_id(note: str) -> str:
+    """Return the id of a note, or an empty string if it has none."""
+    if isinstance(note, Note):
+        return note.id
+
+    # Adapters of other packages pass these two public constants as plain strings.
+    if note.startswith(NOT_COVERED):
+        return VALUES_NOT_COVERED
+    if note.startswith(NOT_TIED):
+        return CLUSTER_NOT_TIED
+    return ""
+
+
+def edit_note(note: str, edit: Callable[[str], str]) -> str:
+    """Apply ``edit`` to the text of a note, and keep its id."""
+    return Note(edit(note), note.id) if isinstance(note, Note) else edit(note)
