@@ -275,7 +275,8 @@ def test_a_quantity_is_alike_in_any_unit(number: int, units: tuple[str, int, str
 @for_all(any_unicode, one_of(None, TREES))
 def test_the_lookup_gives_any_text_back_and_refuses_other_lines(text: str, other: Any) -> None:
     named = ObjectRef("v1", "ConfigMap", "shop", "a")
-    line = json.dumps({"name": named, "object": config(a=text)} if other is None else other, ensure_ascii=False)
+    name = ["v1", "ConfigMap", "shop", "a"]
+    line = json.dumps({"name": name, "object": config(a=text)} if other is None else other, ensure_ascii=False)
     with TemporaryDirectory() as private:
         found = lookup.read(answered_by({LOOKUP: printed(f"    {line}\n")}, Path(private)), [named])
     assert found.get(named).tree["data"] == {"a": text} if other is None else isinstance(found, Reason)
