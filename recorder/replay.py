@@ -3,12 +3,14 @@
 import json
 import re
 from collections import defaultdict
-from contextlib import AbstractContextManager, closing
+from collections.abc import Iterator
+from contextlib import closing, contextmanager
 from dataclasses import dataclass, field
 from functools import partial
 from pathlib import Path
 
 from recorder import pins
+from recorder.inputs import InputsRunner
 from recorder.scenarios.check import Checkouts, check
 from recorder.scenarios.model import Ask, Scenario
 from recorder.scenarios.player import Player, Seen
@@ -125,6 +127,7 @@ class _StepReplay:
         self.replay = Replay(recording, recording.step(ask.name))
         self.printed: dict[str, Printed] = defaultdict(Printed)
         self.lines: list[str] = []
+        self.shows_inputs = False
         self._ask = ask
         self._private_paths = re.compile(rf"{re.escape(str(scratch))}(?:/private-\w+)?")
         self.player = Player(
@@ -144,12 +147,13 @@ class _StepReplay:
                 if not self.replay.missing:
                     raise
 
-    def _open_runner(
-        self, stack: Stack, _minutes: float | None, private: Path
-    ) -> AbstractContextManager[Runner]:
+    @contextmanager
+    def _open_runner(self, stack: Stack, _minutes: float | None, private: Path) -> Iterator[Runner]:
         relay = partial(self.player.relay, stack, "stderr")
         shown = partial(self.player.relay, stack, "diff")
-        return self.replay.runner(stack, private=private, relay=relay, shown=shown)
+        with self.replay.runner(stack, private=private, relay=relay, shown=shown) as runner:
+            inputs, mask = self.printed[stack.id].inputs, self.player.masker.mask
+            yield InputsRunner(runner, private, inputs, mask) if self.shows_inputs else runner
 
     def _keep(self, stack: Stack, channel: Channel, text: str) -> None:
         text = self._private_paths.sub(TMP, text.replace(str(self.replay.root), ROOT))
@@ -173,6 +177,7 @@ def _play_step(  # noqa: PLR0913
     old_format: bool,
 ) -> None:
     step = _StepReplay(result.recording, ask, scratch)
+    step.shows_inputs = scenario.show_inputs
     player = step.player
     player.show_values, player.old_format = scenario.show_values, old_format
     try:

@@ -6,6 +6,7 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field, replace
 from typing import Any, Final
 
+from recorder.inputs import input_lines
 from recorder.scenarios.player import Seen
 from sluiceway.job_log import masking
 from sluiceway.model.changes import ShownValue
@@ -31,6 +32,8 @@ class Printed:
     """The tool's stdout that is meant for a person."""
     messages: list[str] = field(default_factory=list)
     """Log lines that Sluiceway or the adapter composed."""
+    inputs: list[tuple[str, list[str]]] = field(default_factory=list)
+    """The private files that commands named, if the scenario has ``showInputs``."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -66,6 +69,7 @@ def shown(
         "allValues": row_with_all_values and _all_values(row_with_all_values),
         "log": [_without_cut_wording(_unmarked(line)) for line in printed.log],
         "diff": [_without_cut_wording(_unmarked(line)) for line in printed.diff],
+        "inputs": [_unmarked(line) for line in input_lines(printed.inputs)],
     }
     text += [f"log: {_unmarked(line)}".rstrip() for line in printed.messages]
     return Shown(data | {key: value for key, value in extras.items() if value}, text)

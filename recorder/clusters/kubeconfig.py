@@ -88,3 +88,11 @@ def write(path: Path, *, context: str, server: str, ca_file: Path, token: str) -
         "current-context": context,
     }
     write_private(path, json.dumps(content, indent=2) + "\n")
+
+
+def write_impersonating(path: Path, *, source: Path, user: str) -> None:
+    """Copy the kubeconfig ``source`` to ``path``, so that each of its users acts as ``user``."""
+    content = _read(source)
+    for entry in content["users"]:
+        entry["user"]["as"] = user
+    write_private(path, json.dumps(content, indent=2) + "\n")

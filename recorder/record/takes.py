@@ -10,12 +10,14 @@ from pathlib import Path
 from typing import Final
 
 from recorder import store
+from recorder.clusters import kubeconfig
 from recorder.clusters.admin import Admin
 from recorder.clusters.api import wait_until
 from recorder.clusters.client import AdminError
 from recorder.clusters.held import Held
 from recorder.providers import mirror, pulumi_home, shelf
 from recorder.record.differences import difference, difference_from_kept
+from recorder.record.meanwhile import Meanwhile
 from recorder.record.pace import Pace, Timeline
 from recorder.record.resources import Resources, Standing
 from recorder.record.runner import RecordingRunner, Tape
@@ -236,21 +238,21 @@ class _Taking:
         workdir.check_out(self.source, self.root, self.rules.state_files)
         tape = Tape() if ask.recorded else None
         files = read_files(self.source)
-        environment = self._environment(self.scenario.tool, self.setup.version, number) | dict(
-            ask.environment
-        )
-        meanwhile = list(ask.meanwhile)
+        variables = self._as_user(ask.user, number) | dict(ask.environment)
+        meanwhile = Meanwhile(ask.meanwhile)
 
         def before(command: Command) -> None:
-            while command.writes and meanwhile:
-                self._outside(meanwhile.pop(0), number)
+            for step in meanwhile.due_before(command):
+                self._between_commands(step, number, tape)
             self.pace.before_command(command)
 
         @contextmanager
-        def open_runner(_stack: Stack, minutes: float | None, private: Path) -> Iterator[Runner]:
+        def open_runner(stack: Stack, minutes: float | None, private: Path) -> Iterator[Runner]:
+            # A neighbour of another tool is rendered with that tool, if an outside step runs it.
+            tool, version = self.tools.get(stack.tool, self.tools[self.scenario.tool])
             limit = min(minutes or STEP_MINUTES, STEP_MINUTES)
             with ProcessRunner(
-                environment=environment,
+                environment=self._environment(tool, version, number) | variables,
                 relay=self.setup.say,
                 shown=_unseen,
                 limit=limit,
@@ -264,8 +266,10 @@ class _Taking:
         seen = Player(
             self.root, self.scenario.repository, open_runner, self.directory, show_values=()
         ).play(ask)
-        if meanwhile:
-            raise ScenarioError("meanwhile was not run: the deploy ended before it wrote anything")
+        if meanwhile.pending:
+            raise ScenarioError(
+                f"meanwhile was not run: the {ask.does} ended before the command that it waits for"
+            )
         if tape is not None:
             for each in tape.commands:
                 if each.outcome and each.outcome.ended == "timed-out":
@@ -279,6 +283,24 @@ class _Taking:
             raise ScenarioError(
                 "\n  ".join([f"the arranged {ask.does} failed", *failed]) + _MAY_FAIL
             )
+
+    def _as_user(self, user: str, number: int) -> dict[str, str]:
+        """Return the variables with which tools act as ``user`` in the take's cluster."""
+        if not user:
+            return {}
+        if self.standing is None:
+            raise ScenarioError("user needs a cluster")
+        path = self.directory / f"kubeconfig-{number}"
+        kubeconfig.write_impersonating(path, source=self.standing.cluster.kubeconfig, user=user)
+        return {"KUBECONFIG": str(path)}
+
+    def _between_commands(self, step: Outside, number: int, tape: Tape | None) -> None:
+        """Run ``step``. One that names its place must not race a command or the controllers."""
+        if step.after or step.before:
+            if tape is not None:
+                tape.finish()
+            self.pace.before_command(Command(step.argv, self.root, writes=True))
+        self._outside(step, number)
 
     def _outside(self, step: Outside, number: int, advice: str = _MAY_FAIL) -> None:
         if step.argv[0] == shelf.PROGRAM:

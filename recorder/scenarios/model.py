@@ -62,6 +62,8 @@ class Outside:
     With ``running``, the scenario goes on as soon as the command has printed that text, and it is killed at the end,
     or if ``killed`` at once. ``environment`` is as for :class:`Ask`.
     ``not_before`` names an object, as ``Job/migrate``, that has to be there first: a slow machine takes longer.
+    In ``meanwhile``, it waits until the adapter has run a command that contains ``after``, and then
+    for one that contains ``before``. Without either, it waits for the first write.
     """
 
     argv: tuple[str, ...]
@@ -71,6 +73,8 @@ class Outside:
     not_before: str = ""
     killed: bool = False
     environment: Variables = ()
+    after: str = ""
+    before: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -86,8 +90,10 @@ class Ask:
     """A step of Sluiceway on ``stack`` (empty: each stack in turn), recorded or only arranged.
 
     A deploy approves whatever its fresh preview shows, unless ``hash`` says what was approved. An arranged step
-    that fails stops the recording, unless it ``may_fail``. ``meanwhile`` is what someone else runs between a deploy's
-    preview and its first write. ``environment`` holds variables that the job has in this step; no recording does.
+    that fails stops the recording, unless it ``may_fail``. ``meanwhile`` is what someone else runs between two of its
+    commands. ``environment`` holds variables that the job has in this step; no recording does.
+    ``user`` is the Kubernetes user to impersonate. A ``parallel`` step may send as many requests at
+    once as a real job, and its previews share what they read. ``wait`` is the command line's flag.
     """
 
     name: str
@@ -99,6 +105,9 @@ class Ask:
     may_fail: bool = False
     meanwhile: tuple[Outside, ...] = ()
     environment: Variables = ()
+    user: str = ""
+    parallel: bool = False
+    wait: bool | None = None
 
 
 Step = Edit | Write | Remove | Outside | Publish | Ask
@@ -119,6 +128,8 @@ class Scenario:
     pods: bool = False
     show_values: tuple[str, ...] | None = None
     """Globs that replace ``dashboard.showValues``. They change no command, so they are no part of a recording."""
+    show_inputs: bool = False
+    """Whether snapshots hold the private files that commands name. No part of a recording either."""
     document: Located | None = field(default=None, compare=False, repr=False, kw_only=True)
 
     @property
@@ -181,6 +192,7 @@ class Scenario:
             "services",
             "pods",
             "showValues",
+            "showInputs",
             "stacks",
             "steps",
         )
@@ -203,6 +215,7 @@ class Scenario:
             services=_services(parts["services"]) if "services" in parts else (),
             pods="pods" in parts and parts["pods"].one_of(("ready", "pending")) == "ready",
             show_values=parts["showValues"].texts() if "showValues" in parts else None,
+            show_inputs=_flag(parts, "showInputs"),
             document=document,
         )
 
@@ -241,19 +254,18 @@ def _remove(node: Located) -> Remove:
     return Remove(_inside(node.mapping(("remove",))["remove"]))
 
 
-def _outside(node: Located) -> Outside:
-    parts = node.mapping(
-        ("outside", "killed_after", "not_before", "may_fail", "running", "killed", "environment")
-    )
+def _outside(node: Located, other_keys: tuple[str, ...] = ()) -> Outside:
+    keys = ("outside", "killed_after", "not_before", "may_fail", "running", "killed", "environment")
+    parts = node.mapping((*keys, *other_keys))
     argv = parts["outside"].texts() or parts["outside"].fail("a command is expected")
     if argv[0] == shelf.PROGRAM:
-        node.mapping(("outside",))
+        node.mapping(("outside", *other_keys))
         try:
             shelf.read(argv[1:])
         except ScenarioError as error:
             node.fail(str(error))
     if "running" in parts:
-        node.mapping(("outside", "running", "killed", "environment"))
+        node.mapping(("outside", "running", "killed", "environment", *other_keys))
         printed = parts["running"].matching(r".+", "a text that the command prints is expected")
         return Outside(
             argv, running=printed, killed=_flag(parts, "killed"), environment=_variables(parts)
@@ -287,7 +299,13 @@ def _for_tool(step: Step, tool: str) -> Step:
 def _meanwhile(node: Located) -> Outside:
     if next(iter(node.keys()), "") != "outside":
         node.fail("an outside step is expected")
-    return _outside(node)
+    keys = ("after", "before")
+    outside, parts = _outside(node, keys), node.mapping(node.keys())
+    after, before = (
+        parts[key].matching(r".+", "a part of a command is expected") if key in parts else ""
+        for key in keys
+    )
+    return replace(outside, after=after, before=before)
 
 
 def _publish(node: Located) -> Publish:
@@ -324,8 +342,9 @@ def _variables(parts: dict[str, Located]) -> Variables:
 
 
 def _ask(does: Does, node: Located) -> Ask:
-    only_deploys = ("hash", "repair_drift", "meanwhile") if does == "deploy" else ()
-    parts = node.mapping((does, "name", "stack", "may_fail", "environment", *only_deploys))
+    only_deploys = ("hash", "repair_drift", "wait") if does == "deploy" else ()
+    keys = ("name", "stack", "may_fail", "environment", "user", "parallel", "meanwhile")
+    parts = node.mapping((does, *keys, *only_deploys))
     recorded = parts[does].one_of(("recorded", "arranged")) == "recorded"
     if recorded and "may_fail" in parts:
         parts["may_fail"].fail(
@@ -343,6 +362,9 @@ def _ask(does: Does, node: Located) -> Ask:
         if "meanwhile" in parts
         else (),
         environment=_variables(parts),
+        user=parts["user"].matching(r".+", "a user name is expected") if "user" in parts else "",
+        parallel=_flag(parts, "parallel"),
+        wait=_flag(parts, "wait") if "wait" in parts else None,
     )
 
 

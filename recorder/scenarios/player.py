@@ -31,6 +31,10 @@ Seen = dict[str, Any]
 """What Sluiceway made of one stack in one step: its row as JSON without ``seconds``, and the saved plan's shape."""
 
 
+_PARALLEL_REQUESTS = 16
+"""How many requests a ``parallel`` step may have under way."""
+
+
 class WrongStacks(ScenarioError):
     """``sluiceway.yaml``, or the files of its stacks, have these ``problems``."""
 
@@ -112,6 +116,9 @@ class Player(Host):
             former_repositories=discovered.config.former_repositories,
             seal_key=self.environment(stacks[0]).get(SEAL_KEY, ""),
             observe=observe,
+            requests=_PARALLEL_REQUESTS if ask.parallel else 1,
+            scanning=ask.parallel and ask.does in ("preview", "drift"),
+            wait=ask.wait,
         )
         if self.old_format:
             self.masker = _Format1Masker()

@@ -1,9 +1,10 @@
+import json
 from pathlib import Path
 
 import pytest
 
 from recorder.clusters.base import ClusterError
-from recorder.clusters.kubeconfig import refuse_foreign, server_of
+from recorder.clusters.kubeconfig import refuse_foreign, server_of, write, write_impersonating
 from tests.recorder.programs import KUBECONFIG
 
 SERVER = "https://127.0.0.1:6443"
@@ -61,3 +62,12 @@ def test_what_is_no_kubeconfig_is_refused(kubeconfig: Path, content: str) -> Non
 def test_no_kubeconfig_is_refused(tmp_path: Path) -> None:
     with pytest.raises(ClusterError, match="refused: the current context"):
         server_of(tmp_path / "none", context="ours")
+
+
+def test_a_copy_impersonates_a_user_on_the_same_server(tmp_path: Path) -> None:
+    source, copy = tmp_path / "admin", tmp_path / "copy"
+    write(source, context="ours", server=SERVER, ca_file=tmp_path / "ca", token=tmp_path.name)
+    write_impersonating(copy, source=source, user="ann")
+    assert server_of(copy, context="ours") == SERVER
+    assert json.loads(copy.read_text())["users"][0]["user"] == {"token": tmp_path.name, "as": "ann"}
+    assert copy.stat().st_mode & 0o777 == 0o600

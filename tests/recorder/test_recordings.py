@@ -175,7 +175,9 @@ def test_no_canary_of_a_secret_reaches_the_job_log(played) -> None:
 def test_no_canary_and_nothing_volatile_is_in_a_snapshot(tool: str) -> None:
     texts = {path: path.read_text("utf-8") for path in HOME.glob(f"scenarios/{tool}/snapshots/*/*")}
     assert texts
-    assert volatile_lines(texts.values()) == set()
+    # An inventory that is not there yet is applied with this constant.
+    constant = r"resourceVersion: \"1\""
+    assert volatile_lines(text.replace(constant, "") for text in texts.values()) == set()
     for path, text in texts.items():
         assert not CANARY.search(text), path
         assert not IN_SECRETS.search(text.replace(MARKER, "CANARY")), path

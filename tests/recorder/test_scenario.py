@@ -203,3 +203,12 @@ def test_an_empty_file_and_one_that_is_no_text_are_errors(repo: Repo) -> None:
     file.write_bytes(b"\xff\xfe")
     with pytest.raises(ScenarioError, match=r"empty.yaml:1: is saved as UTF-16"):
         Scenario.load(file)
+
+
+def test_a_step_says_how_the_job_runs_and_when_others_act(repo: Repo) -> None:
+    step = (
+        "{deploy: recorded, user: ann, parallel: true, wait: false, meanwhile: [{outside: [a], after: b, before: c}]}"
+    )
+    (ask,) = Scenario.load(repo.scenario("a", written(steps=f"[{step}]"))).recorded
+    assert (ask.user, ask.parallel, ask.wait) == ("ann", True, False)
+    assert ask.meanwhile == (Outside(("a",), after="b", before="c"),)

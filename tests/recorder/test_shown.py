@@ -161,3 +161,19 @@ def test_an_exception_names_step_and_stack(pytester, monkeypatch):
     printed = run(pytester, outcome={"failed": 1}).stdout
 
     printed.fnmatch_lines(["*ZeroDivisionError*", "*in stack app", "*in step preview of *prune.yaml"])
+
+
+def test_inputs_are_locked_on_request_and_masked(tmp_path):
+    assert "inputs" not in first_stack("changed-secret").data
+
+    copy_scenarios(tmp_path, "changed-secret")
+    edit(tmp_path / "scenarios/kubectl/changed-secret.yaml", "steps:", "showInputs: true\nsteps:")
+    inputs = first_stack("changed-secret", tmp_path).data["inputs"]
+
+    assert [line for line in inputs if not line.startswith(" ")] == [
+        "kubectl diff < manifests.yaml (text 1)",
+        "kubectl get < manifests.yaml (text 1)",
+        "kubectl get < key.yaml (text 2)",
+    ]
+    assert inputs.count("  kind: Secret") == 1
+    assert {"    password: ***", "    token: ***", "    second: ***"} <= set(inputs)
