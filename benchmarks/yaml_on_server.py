@@ -30,7 +30,7 @@ from sluiceway.adapters.kubectl.cluster.diff_output import read_diff
 from sluiceway.adapters.kubectl.commands import DIFF_PROGRAM
 from sluiceway.adapters.kubectl.manifests import rendering
 from sluiceway.adapters.kubernetes.goscalars import JSON
-from sluiceway.model.trees import Float, with_numbers
+from sluiceway.model.trees import Float, convert_floats
 
 NAMESPACE = "shop"
 OWN = ("uid", "resourceVersion", "creationTimestamp", "generation", "managedFields")
@@ -173,7 +173,7 @@ def compare(kubectl: Kubectl, room: Path, seed: int, files: int) -> dict[str, tu
 def changed(kubectl: Kubectl, file: Path, before: list[Tree], other: list[Tree]) -> dict[str, tuple[int, list[str]]]:
     """Compare both sides of the diff of other objects under the names of those that were applied."""
     after = [{**new, "metadata": {"name": name(old)}} for old, new in zip(before, other, strict=False)]
-    file.write_text("".join(json.dumps(with_numbers(tree)) + "\n" for tree in after), encoding="utf-8")
+    file.write_text("".join(json.dumps(convert_floats(tree)) + "\n" for tree in after), encoding="utf-8")
     live = {name(tree): tree for tree in kubectl.objects("get", "askeds.example.com")}
     merged = {name(tree): tree for tree in dry_run(kubectl, file)}
     shown = {side.either.name: side.whole() for side in read_diff(kubectl.diff(file))}

@@ -14,8 +14,8 @@ from rich.console import Console
 from rich.terminal_theme import TerminalTheme
 
 from sluiceway.commands.output import Output
-from sluiceway.reports.lines import Line, Span, as_text, line
-from sluiceway.reports.terminal import folded, styled
+from sluiceway.reports.lines import Line, Span, as_text, make_line
+from sluiceway.reports.terminal import to_rich_text, wrap_line
 
 # The first eight of the sixteen colours, as terminals with a light and a dark background commonly draw them.
 _LIGHT = TerminalTheme(
@@ -122,17 +122,17 @@ class Lines(Output):
         """Keep ``lines``."""
         for one in lines:
             spans = tuple(Span(self._mended(span.text), span.style) for span in one.spans)
-            self.kept.append(Line(spans, one.hang, one.whole))
+            self.kept.append(Line(spans, one.hang, one.copyable))
 
 
 def drawn(name: str, lines: Iterable[Line]) -> str:
     """Return picture ``name``, a terminal in which ``lines`` were printed."""
     picture = PICTURES[name]
-    typed = line(Span(f"$ {picture.typed}", "head"))
+    typed = make_line(Span(f"$ {picture.typed}", "head"))
     parts = [part for one in (typed, *lines) for part in _parts(one, picture.columns)]
     console = Console(record=True, width=picture.columns, file=StringIO(), force_terminal=True, color_system="standard")
     for part in parts:
-        console.print(styled(part), no_wrap=True, crop=False, highlight=False, markup=False, emoji=False)
+        console.print(to_rich_text(part), no_wrap=True, crop=False, highlight=False, markup=False, emoji=False)
     svg, dark = (
         console.export_svg(
             title=f"{picture.columns} columns", theme=theme, clear=False, code_format=frame, unique_id=name
@@ -150,7 +150,7 @@ def drawn(name: str, lines: Iterable[Line]) -> str:
 def _parts(one: Line, columns: int) -> list[Line]:
     """Fold ``one``; a line that is to be copied whole is cut by the terminal itself, at its edge."""
     text = one.text
-    if not one.whole or len(text) <= columns:
-        return folded(one, columns)
+    if not one.copyable or len(text) <= columns:
+        return wrap_line(one, columns)
     style = one.spans[0].style
-    return [line(Span(text[at : at + columns], style)) for at in range(0, len(text), columns)]
+    return [make_line(Span(text[at : at + columns], style)) for at in range(0, len(text), columns)]

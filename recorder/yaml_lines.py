@@ -13,7 +13,7 @@ from sluiceway.config.document import parse, problems_of
 from sluiceway.config.file import decode
 from sluiceway.model.paths import Segment
 from sluiceway.model.stacks import Problem
-from sluiceway.yaml_errors import cause_of
+from sluiceway.yaml_errors import explain_yaml_error
 
 
 class ScenarioError(Exception):
@@ -58,8 +58,8 @@ class Located:
         try:
             return cls(cast("yaml.Node", yaml.compose(text, Loader=yaml.CSafeLoader)), file)
         except yaml.YAMLError as error:
-            cause = cause_of(text, error)
-            raise ScenarioError(f"{file}:{cause.line}: is not YAML: {cause.words}") from None
+            cause = explain_yaml_error(text, error)
+            raise ScenarioError(f"{file}:{cause.line}: is not YAML: {cause.message}") from None
 
     def where(self, *path: Segment) -> str:
         """Return ``file:line`` of the key or item at ``path`` below this node, or of the nearest one above it."""

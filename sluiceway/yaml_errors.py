@@ -63,10 +63,10 @@ class Cause(NamedTuple):
 
     line: int
     column: int
-    words: str
+    message: str
 
 
-def cause_of(text: str, error: yaml.YAMLError) -> Cause:
+def explain_yaml_error(text: str, error: yaml.YAMLError) -> Cause:
     """Return why the parser refused ``text``. What was pasted or saved into it counts more than where it gave up."""
     if isinstance(error, yaml.reader.ReaderError):
         # libyaml counts bytes here
@@ -91,10 +91,10 @@ def cause_of(text: str, error: yaml.YAMLError) -> Cause:
     suspects = [line for line, _ in places]
     if said in _BEGUN_ABOVE and suspects[0] > 1:
         suspects.append(suspects[0] - 1)
-    return foreign(text, *suspects) or Cause(*places[0], words)
+    return find_non_yaml(text, *suspects) or Cause(*places[0], words)
 
 
-def foreign(text: str, *suspects: int) -> Cause | None:
+def find_non_yaml(text: str, *suspects: int) -> Cause | None:
     """Return what is no YAML in a text that could not be used, if it can be told. ``suspects`` are lines to look at."""
     lines = _lines(text)
     for number, line in enumerate(lines, start=1):
@@ -102,10 +102,10 @@ def foreign(text: str, *suspects: int) -> Cause | None:
             if line.startswith(marks):
                 return Cause(number, 1, words)
     causes = (_in_line(number, lines[number - 1]) for number in suspects if number <= len(lines))
-    return false_space(text) or next(filter(None, causes), None) or _title(lines)
+    return find_fake_space(text) or next(filter(None, causes), None) or _title(lines)
 
 
-def false_space(text: str) -> Cause | None:
+def find_fake_space(text: str) -> Cause | None:
     """Return the first place where what only looks like a space shapes a line, as in text from a web page.
 
     The parser may well take it: as a letter of a key, one level further out. In quotes and in a block text it is a

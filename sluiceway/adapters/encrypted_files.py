@@ -23,7 +23,7 @@ def content_with_ciphertext(path: Path, root: Path) -> str:
     except (OSError, ValueError):
         return ""
     content = data.decode("utf-8-sig", "replace") if sops.MARKER.encode() in data else ""
-    return content if sops.holds_ciphertext(content) else ""
+    return content if sops.contains_ciphertext(content) else ""
 
 
 def from_root(path: Path, root: Path) -> str:

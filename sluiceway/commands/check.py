@@ -23,7 +23,7 @@ from sluiceway.model.sops import encrypted_file_reason
 from sluiceway.model.stacks import Problem, Stack
 from sluiceway.model.text import number
 from sluiceway.processes.env_files import Variables, read_env_file
-from sluiceway.reports.lines import line
+from sluiceway.reports.lines import make_line
 from sluiceway.reports.text import problem_lines
 from sluiceway.workflows import Stacks, WorkflowReport, check_workflows
 
@@ -51,7 +51,7 @@ def run(args: Arguments, output: Output) -> int:
     stacks = project.stacks if project and not problems else ()
     if project and not problems:
         lines.append(
-            line(
+            make_line(
                 f"No problems in {number(len(stacks), 'stack')}."
                 if stacks
                 else project.why_no_stacks()
@@ -140,7 +140,7 @@ def _render(form: Format, problems: Sequence[Problem], stacks: Sequence[Stack]) 
     from sluiceway.reports import html, json, junit, markdown  # noqa: PLC0415 - text needs none of them
 
     if form is Format.JSON:
-        return json.written(json.check_document(problems, stacks))
+        return json.to_json(json.check_document(problems, stacks))
     others = {
         Format.HTML: html.check_html,
         Format.JUNIT: junit.check_junit,

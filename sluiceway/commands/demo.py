@@ -12,7 +12,7 @@ from sluiceway.commands.context import open_context
 from sluiceway.commands.deploy import Approval
 from sluiceway.commands.output import Output
 from sluiceway.model.rows import Row
-from sluiceway.reports.lines import Line, Span, line
+from sluiceway.reports.lines import Line, Span, make_line
 from sluiceway.reports.text import row_lines
 from sluiceway.reports.view import deploy_command
 from sluiceway.runs.deploy import Approved, Decision
@@ -129,29 +129,31 @@ class _ShowAndApprove(Approval):
         """Show ``row`` and the command that deploys it, and approve it."""
         self.seen.add(row.stack)
         self.context.output.lines(
-            [*row_lines(row), line(""), _typed(deploy_command(row)), line("")]
+            [*row_lines(row), make_line(""), _typed(deploy_command(row)), make_line("")]
         )
         return Approved(row.hash or "")
 
 
 def _opening(stop: Stop, *, first: bool) -> Iterator[Line]:
     if not first:
-        yield line("")
-    yield line(f"# {stop.words}", hang=2)
+        yield make_line("")
+    yield make_line(f"# {stop.words}", hang=2)
     before = DemoCommand.DRIFT if stop.repair_drift else DemoCommand.PREVIEW
     command = before if stop.command is DemoCommand.DEPLOY else stop.command
     yield _typed(f"sluiceway {command} {stop.stack}")
-    yield line("")
+    yield make_line("")
 
 
 def _closing() -> Iterator[Line]:
-    yield line("")
+    yield make_line("")
     words = (
         "# All this was replayed from recordings of the real tools; only the times are made up. "
     )
-    yield line(f"{words}No tool ran, and nothing changed.", hang=2)
-    yield line("# In your own repo, run `sluiceway init` and then `sluiceway preview`.", hang=2)
+    yield make_line(f"{words}No tool ran, and nothing changed.", hang=2)
+    yield make_line(
+        "# In your own repo, run `sluiceway init` and then `sluiceway preview`.", hang=2
+    )
 
 
 def _typed(command: str) -> Line:
-    return line(Span(f"$ {command}", "head"), whole=True)
+    return make_line(Span(f"$ {command}", "head"), copyable=True)

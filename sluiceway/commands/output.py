@@ -43,13 +43,13 @@ class Output:
         if not width and not self._colours:
             self.text(as_text(lines))
             return
-        from sluiceway.reports.terminal import Painter, folded  # noqa: PLC0415 - rich is slow to import
+        from sluiceway.reports.terminal import Painter, wrap_line  # noqa: PLC0415 - rich is slow to import
 
         if self._colours and self._painter is None:
             self._painter = Painter()
         for one in lines:
-            for part in folded(one, width) if width else (one,):
-                self.text(self._painter.painted(part) if self._painter else as_text((part,)))
+            for part in wrap_line(one, width) if width else (one,):
+                self.text(self._painter.paint(part) if self._painter else as_text((part,)))
 
     def text(self, text: str) -> None:
         """Write ``text`` at once; what the stream's encoding can't hold is written as ASCII, or as an escape."""

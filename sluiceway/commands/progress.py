@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, TextIO
 from sluiceway.job_log.log import JobLog
 from sluiceway.model.rows import Row
 from sluiceway.model.stacks import Stack
-from sluiceway.model.text import duration, visible
+from sluiceway.model.text import format_duration, visible
 from sluiceway.runs.preview import Observer
 
 if TYPE_CHECKING:
@@ -88,7 +88,7 @@ class LogProgress(Progress):
             self._done += 1
             count = self._count() and f" ({self._count()})"
             self._log.write(
-                f"{visible(stack.id)}: {_STATE_WORDS.get(ended, ended)} after {duration(row.seconds)}{count}"
+                f"{visible(stack.id)}: {_STATE_WORDS.get(ended, ended)} after {format_duration(row.seconds)}{count}"
             )
 
     def close(self) -> None:
@@ -103,7 +103,7 @@ class LogProgress(Progress):
             with self._lock:
                 if not over.is_set():
                     self._log.write(
-                        f"{visible(stack.id)}: still at work after {duration(time.monotonic() - began)}"
+                        f"{visible(stack.id)}: still at work after {format_duration(time.monotonic() - began)}"
                     )
 
 

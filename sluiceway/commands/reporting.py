@@ -9,11 +9,11 @@ from sluiceway.commands.arguments import Format
 from sluiceway.commands.context import CommandContext
 from sluiceway.job_log.log import JobLog
 from sluiceway.model.phrases import JOB_LOG
-from sluiceway.model.rows import Row, sharing_notes, with_sharing
+from sluiceway.model.rows import Row, build_sharing_notes, replace_sharing_note
 from sluiceway.model.text import number, visible
 from sluiceway.reports.lines import Line, as_text
-from sluiceway.reports.text import block_lines, closing_lines, late_notes
-from sluiceway.reports.view import losses
+from sluiceway.reports.text import block_lines, closing_lines, late_note_lines
+from sluiceway.reports.view import describe_losses
 
 SUMMARY_LIMIT = 1024 * 1024
 """Bytes that GitHub takes of one step's summary; of more it shows nothing at all."""
@@ -37,16 +37,16 @@ def report(  # noqa: PLR0913 - what is reported, and how
     """
     args = context.args
     found = _write_rows(context, rows, shown) if args.format is Format.TEXT else list(rows)
-    shared = sharing_notes({row.stack: row.footprint for row in (*before, *found)})
+    shared = build_sharing_notes({row.stack: row.footprint for row in (*before, *found)})
     found = [
-        replace(row, notes=with_sharing(row.notes, shared[row.stack]))
+        replace(row, notes=replace_sharing_note(row.notes, shared[row.stack]))
         if row.stack in shared
         else row
         for row in found
     ]
     render = partial(_render, command=command, options=args.repeated, strict=strict)
     if args.format is Format.TEXT:
-        _write(context, [*late_notes(shared), *closing_lines(found, args.repeated)])
+        _write(context, [*late_note_lines(shared), *closing_lines(found, args.repeated)])
     else:
         context.output.text(render(found, args.format))
     new = {row.stack for row in found}
@@ -70,7 +70,7 @@ def _render(
     from sluiceway.reports import json  # noqa: PLC0415 - text needs none of them
 
     if form is Format.JSON:
-        return json.written(json.rows_document(rows))
+        return json.to_json(json.rows_document(rows))
     from sluiceway.reports import html, junit, markdown  # noqa: PLC0415 - nor does JSON need these
 
     match form:
@@ -117,7 +117,9 @@ def _annotate(log: JobLog, rows: Sequence[Row], *, pending: bool) -> None:
         )
         log.annotate("notice", f"{said}: {_listed(excused)}")
     lost = (
-        [f"{visible(row.stack)} ({losses(row)})" for row in rows if losses(row)] if pending else []
+        [f"{visible(row.stack)} ({describe_losses(row)})" for row in rows if describe_losses(row)]
+        if pending
+        else []
     )
     if lost:
         log.annotate("notice", f"A deploy would delete or replace objects: {_listed(lost)}")

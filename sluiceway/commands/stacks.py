@@ -3,7 +3,7 @@
 from sluiceway.commands.arguments import Arguments, Exit, Format, UsageProblem
 from sluiceway.commands.output import Output
 from sluiceway.commands.project import open_project
-from sluiceway.reports.lines import line
+from sluiceway.reports.lines import make_line
 from sluiceway.reports.text import stack_lines
 
 
@@ -19,12 +19,14 @@ def run(args: Arguments, output: Output) -> int:
         from sluiceway.reports import html, json, markdown  # noqa: PLC0415 - text needs none of them
 
         if form is Format.JSON:
-            return json.written(json.stacks_document(project.stacks))
+            return json.to_json(json.stacks_document(project.stacks))
         return (html.stacks_html if form is Format.HTML else markdown.stacks_markdown)(
             project.stacks
         )
 
     output.report(
-        args.format, list(stack_lines(project.stacks)) or [line(project.why_no_stacks())], render
+        args.format,
+        list(stack_lines(project.stacks)) or [make_line(project.why_no_stacks())],
+        render,
     )
     return Exit.DONE

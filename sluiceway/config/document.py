@@ -12,7 +12,7 @@ import yaml
 
 from sluiceway.model.paths import Path, Segment, write_path
 from sluiceway.model.stacks import Problem
-from sluiceway.yaml_errors import Cause, cause_of, false_space
+from sluiceway.yaml_errors import Cause, explain_yaml_error, find_fake_space
 
 LONGEST = 200
 _LONGEST_NAME = 40
@@ -131,7 +131,7 @@ def parse(text: str, empty: str = _EMPTY) -> tuple[Node | None, list[Finding]]:
 
     ``empty`` is what is said of a text without any content.
     """
-    if cause := false_space(text):
+    if cause := find_fake_space(text):
         return None, [_not_yaml(cause)]
     builder: _Builder | None = None
     try:
@@ -140,7 +140,7 @@ def parse(text: str, empty: str = _EMPTY) -> tuple[Node | None, list[Finding]]:
     except Unreadable as unreadable:
         fatal = unreadable.finding
     except yaml.YAMLError as error:
-        fatal = _not_yaml(cause_of(text, error))
+        fatal = _not_yaml(explain_yaml_error(text, error))
     return None, [*(builder.findings if builder else []), fatal]
 
 
@@ -340,4 +340,4 @@ def _start(event: Any) -> Position:
 
 
 def _not_yaml(cause: Cause) -> Finding:
-    return Finding(Position(cause.line, cause.column), (), f"is not YAML: {cause.words}")
+    return Finding(Position(cause.line, cause.column), (), f"is not YAML: {cause.message}")

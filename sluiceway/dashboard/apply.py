@@ -44,7 +44,7 @@ from sluiceway.model.notes import (
     get_note_id,
 )
 from sluiceway.model.rows import Outcome, Row
-from sluiceway.model.text import code, with_code_spans
+from sluiceway.model.text import message_to_markdown, to_code_span
 from sluiceway.runs.dependencies import transitive_dependencies
 from sluiceway.runs.deploy import (
     VALUES_HINT,
@@ -290,9 +290,9 @@ def _show(step: Step, issue: Issue, deploy: _Deploy, at: datetime) -> None:
         )
         run = f"([run {step.run.id}]({step.run.url}), record {deploy.record.id})"
         parts = (
-            code(stack),
+            to_code_span(stack),
             words,
-            with_code_spans(deploy.why_moved),
+            message_to_markdown(deploy.why_moved),
             "Its row shows what is known of it now.",
             run,
         )

@@ -24,7 +24,7 @@ from sluiceway.dashboard.records import ENVIRONMENT
 from sluiceway.dashboard.result import Result
 from sluiceway.dashboard.step import bot_of
 from sluiceway.job_log.log import JobLog
-from sluiceway.model.text import escaped, number, visible
+from sluiceway.model.text import escape_markdown, number, visible
 from sluiceway.processes.signals import handle_signals
 
 TITLE = "Sluiceway's check of GitHub (no dashboard)"
@@ -120,7 +120,7 @@ def _report(
 
 def _as_markdown(text: str) -> str:
     """Return a sentence in which GitHub's own words do nothing. Backticks of ours would only stand there escaped."""
-    return escaped(text.replace("`", ""))
+    return escape_markdown(text.replace("`", ""))
 
 
 @dataclass

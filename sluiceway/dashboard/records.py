@@ -11,7 +11,7 @@ from sluiceway.dashboard import body
 from sluiceway.dashboard.body import WORKING, Board, DashboardRow
 from sluiceway.dashboard.github import Deployment, State, Status
 from sluiceway.dashboard.step import Step
-from sluiceway.reports.result_file import DeploymentDocument, Fate, GoDocument
+from sluiceway.reports.result_file import DeploymentDocument, DeploymentOutcome, GoDocument
 
 TASK = "sluiceway:"
 VERSION = 1
@@ -145,7 +145,7 @@ class Record:
         """The id of the workflow run that deploys it, or that opened it where none does yet."""
         return str((self.owner or self.approval.attempt).run)
 
-    def document(self, outcome: Fate, note: str = "") -> DeploymentDocument:
+    def document(self, outcome: DeploymentOutcome, note: str = "") -> DeploymentDocument:
         """Return its entry in the result file."""
         entry: DeploymentDocument = {
             "deployment": self.id,

@@ -10,7 +10,7 @@ from sluiceway.adapters.base import ReadsElsewhere
 from sluiceway.adapters.registry import find_adapter
 from sluiceway.commands.project import Project
 from sluiceway.config.file import NAMES
-from sluiceway.model.globs import Guess, glob_matches
+from sluiceway.model.globs import GuessedGlob, glob_matches
 from sluiceway.model.stacks import Stack
 
 
@@ -30,7 +30,9 @@ def touched_stacks(
             for glob in _globs_of(stack, project.root, directory, links_below):
                 # A loose claim takes no file from the other stacks: one on a whole directory would leave none shared.
                 is_loose = (
-                    isinstance(glob, Guess) or glob.startswith("../") or stack.origin == "unasked"
+                    isinstance(glob, GuessedGlob)
+                    or glob.startswith("../")
+                    or stack.origin == "unasked"
                 )
                 from_top = posixpath.normpath(posixpath.join(directory, glob))
                 own[from_top] = own.get(from_top, False) or not is_loose
@@ -78,7 +80,7 @@ def _globs_of(
                 else set()
             )
             seen |= linked
-            globs = [*map(Guess, linked)] if isinstance(glob, Guess) else linked
+            globs = [*map(GuessedGlob, linked)] if isinstance(glob, GuessedGlob) else linked
             waiting += globs
             yield from globs
 

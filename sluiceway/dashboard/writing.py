@@ -26,7 +26,7 @@ from sluiceway.dashboard.errors import DashboardError, Denied, NoHistory, Outdat
 from sluiceway.dashboard.github import Issue
 from sluiceway.dashboard.step import Step
 from sluiceway.model.order import sorted_unique
-from sluiceway.model.text import code, with_code_spans
+from sluiceway.model.text import message_to_markdown, to_code_span
 
 T = TypeVar("T")
 Change = Callable[[Board], Board]
@@ -256,7 +256,7 @@ def stacks_comment(run: WorkflowRun, heading: str, notes: Mapping[str, str]) -> 
 
 def stack_line(stack: str, note: str) -> str:
     """Return the line of one stack in a comment."""
-    return f"- {code(stack)}: {with_code_spans(note)}"
+    return f"- {to_code_span(stack)}: {message_to_markdown(note)}"
 
 
 def comment(step: Step, number: int, text: str, plain: str) -> None:

@@ -21,7 +21,7 @@ _SIMPLE_COMMAND = re.compile(
 """One command of a pipeline, an ``&&`` list or a subshell."""
 
 
-def with_context_in_commands(row: Row) -> Row:
+def add_context_to_commands(row: Row) -> Row:
     """Return ``row`` with the context in each advised command, if the stack chooses its context."""
     if row.destination is None or not row.destination.is_explicit:
         return row

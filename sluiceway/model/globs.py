@@ -8,7 +8,7 @@ import re
 from functools import lru_cache
 
 
-class Guess(str):
+class GuessedGlob(str):
     """A glob of files that a stack may read. A change of one scans it, and still counts as shared with all others."""
 
     __slots__ = ()
@@ -32,7 +32,7 @@ def glob_matches(glob: str, text: str) -> bool:
     return len(names) in reached
 
 
-def glob_of(text: str) -> str:
+def make_glob(text: str) -> str:
     """Return a glob that ``sluiceway.yaml`` takes for ``text``: what it can't hold or reads otherwise becomes ``?``."""
     return re.sub(r'[][{}"*]|^!', "?", text)
 

@@ -17,7 +17,7 @@ def diff_hash(diff: Diff) -> str:
     return hashlib.sha256(canonical_json(diff)).hexdigest()[:16]
 
 
-def without_shown_values(diff: Diff) -> Diff:
+def drop_shown_values(diff: Diff) -> Diff:
     """Return ``diff`` for a hash that has no key and must not confirm a guess of what is masked in a value."""
     changes, drift = (
         tuple(replace(change, values=()) for change in side) for side in (diff.changes, diff.drift)

@@ -7,7 +7,7 @@ from typing import TypeVar
 T = TypeVar("T")
 
 
-def code_units(text: str) -> bytes:
+def code_unit_key(text: str) -> bytes:
     """Return a sort key that orders text by UTF-16 code unit.
 
     Python orders ``str`` by code point, which differs for characters above U+FFFF.
@@ -18,14 +18,14 @@ def code_units(text: str) -> bytes:
 
 def by_code_unit(items: Iterable[T], key: Callable[[T], str] = str) -> list[T]:
     """Return ``items`` sorted by the UTF-16 code units of ``key(item)``."""
-    return sorted(items, key=lambda item: code_units(key(item)))
+    return sorted(items, key=lambda item: code_unit_key(key(item)))
 
 
 def sorted_unique(texts: Iterable[str]) -> tuple[str, ...]:
     """Return ``texts`` without duplicates, sorted by code unit."""
-    return tuple(sorted(set(texts), key=code_units))
+    return tuple(sorted(set(texts), key=code_unit_key))
 
 
-def naturally(text: str) -> bytes:
+def natural_key(text: str) -> bytes:
     """Return a sort key that puts ``rules[7]`` before ``rules[10]``."""
-    return code_units(re.sub("[0-9]+", lambda number: number[0].zfill(12), text))
+    return code_unit_key(re.sub("[0-9]+", lambda number: number[0].zfill(12), text))

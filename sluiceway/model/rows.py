@@ -8,9 +8,9 @@ from typing import Literal
 
 from sluiceway.model.changes import Change, Edit, ShownValue
 from sluiceway.model.notes import SHARED_OBJECTS, Note, edit_note, get_note_id
-from sluiceway.model.order import by_code_unit, naturally, sorted_unique
+from sluiceway.model.order import by_code_unit, natural_key, sorted_unique
 from sluiceway.model.reasons import Reason
-from sluiceway.model.show_values import masked
+from sluiceway.model.show_values import mask_value
 from sluiceway.model.stacks import Destination
 
 State = Literal["pending", "drift", "in-sync", "preview-failed"]
@@ -18,7 +18,7 @@ Outcome = Literal["deployed", "in-sync", "moved", "refused", "failed"]
 
 _MOST = 3
 """How many stacks, and how many objects, a note names."""
-BRACKET = r'\[(?:"(?:\\"|[^"])*+"?|[^\]])*+\]?'
+BRACKETED_SEGMENT = r'\[(?:"(?:\\"|[^"])*+"?|[^\]])*+\]?'
 """An index, the name of an item or a quoted key in a written path."""
 
 
@@ -78,7 +78,7 @@ class Row:
         return self.outcome or ("skipped" if self.skipped else self.state)
 
 
-def counts(changes: Iterable[Change]) -> dict[str, int]:
+def count_changes(changes: Iterable[Change]) -> dict[str, int]:
     """Count the changes by op; ``tracking`` counts those that have tracking, whatever their op."""
     result = {"create": 0, "update": 0, "replace": 0, "delete": 0, "tracking": 0}
     for change in changes:
@@ -97,11 +97,11 @@ def field_paths(keys: Iterable[str], edits: Sequence[Edit]) -> list[str]:
 def keys_without_edit(keys: Iterable[str], edits: Iterable[Edit]) -> list[str]:
     """Return the changed keys that no edit stands for, in the order a person expects."""
     return sorted(
-        sorted_unique(set(keys).difference(*(edit.keys for edit in edits))), key=naturally
+        sorted_unique(set(keys).difference(*(edit.keys for edit in edits))), key=natural_key
     )
 
 
-def sharing_notes(footprints: Mapping[str, Footprint]) -> dict[str, str]:
+def build_sharing_notes(footprints: Mapping[str, Footprint]) -> dict[str, str]:
     """Return a note for each stack that shares objects with another one. Both are by the stack's id."""
     owners: dict[tuple[str, str], list[str]] = defaultdict(list)
     for stack in by_code_unit(footprints):
@@ -118,7 +118,7 @@ def sharing_notes(footprints: Mapping[str, Footprint]) -> dict[str, str]:
     return notes
 
 
-def with_sharing(notes: Sequence[str], note: str) -> tuple[str, ...]:
+def replace_sharing_note(notes: Sequence[str], note: str) -> tuple[str, ...]:
     """Return a row's notes with that one in place of an earlier one, from a shard that saw fewer stacks."""
     return *(other for other in notes if get_note_id(other) != SHARED_OBJECTS), note
 
@@ -132,7 +132,7 @@ def _sharing_note(others: Sequence[str], shared: Sequence[str]) -> str:
     return Note(text, SHARED_OBJECTS)
 
 
-def without_secrets(
+def mask_row(
     row: Row, holds_secret: Callable[[str], bool], mask_secrets: Callable[[str], str] = str
 ) -> Row:
     """Return ``row`` with ``***`` for each secret in a shown value, and ``[***]`` for each name that holds one.
@@ -146,7 +146,7 @@ def without_secrets(
         return "***" if holds_secret(clean) else clean
 
     def mask_note(note: str) -> str:
-        if not any(holds_secret(bracket[1:-1]) for bracket in re.findall(BRACKET, note)):
+        if not any(holds_secret(bracket[1:-1]) for bracket in re.findall(BRACKETED_SEGMENT, note)):
             return note
         changes = (*row.changes, *(row.drift or ()))
         addresses = (*row.footprint.addresses, *(change.address for change in changes))
@@ -169,7 +169,7 @@ def _change_without_secrets(
     change: Change, holds_secret: Callable[[str], bool], mask: Callable[[str], str]
 ) -> Change:
     def value(shown: ShownValue) -> ShownValue:
-        old, new = (side and masked(side, mask) for side in (shown.old, shown.new))
+        old, new = (side and mask_value(side, mask) for side in (shown.old, shown.new))
         return ShownValue(_hidden(shown.path, change.address, holds_secret), old, new)
 
     def edit(it: Edit) -> Edit:
@@ -194,4 +194,4 @@ def _hidden(text: str, address: str, holds_secret: Callable[[str], bool]) -> str
         is_open = name.startswith('"') or name.isdigit() or name in address
         return found[0] if is_open or not holds_secret(name) else "[***]"
 
-    return re.sub(BRACKET, step, text)
+    return re.sub(BRACKETED_SEGMENT, step, text)

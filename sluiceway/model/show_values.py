@@ -9,10 +9,10 @@ from sluiceway.model.path_patterns import POD_LISTS, POD_SPECS, Item, Step, pars
 from sluiceway.model.paths import write_path
 from sluiceway.model.trees import MISSING, Float
 
-LONGEST = 40
+MAX_VALUE_LENGTH = 40
 """Code points that are shown whole; past that the first 19, an ellipsis, the last 20."""
 
-USUAL = (
+COMMON_PATHS = (
     "spec..containers[*].image",
     "spec..initContainers[*].image",
     "spec.replicas",
@@ -23,7 +23,7 @@ USUAL = (
 )
 """What everybody wants to see and nobody keeps secret: images, replicas, resources, chart versions, RBAC rules."""
 
-POD_SPEC = rf"(?:{'|'.join(re.escape(write_path(path)) for path in POD_SPECS)})\.(?=(?:{'|'.join(POD_LISTS)})\b)"
+POD_SPEC_PREFIX = rf"(?:{'|'.join(re.escape(write_path(path)) for path in POD_SPECS)})\.(?=(?:{'|'.join(POD_LISTS)})\b)"
 """The way to the containers and volumes of a workload, which a row leaves out."""
 
 _BY_INDEX = re.compile(r"(\[\**[0-9][0-9*]*\])")
@@ -53,7 +53,7 @@ def _expression(glob: str) -> str:
     except ValueError:
         return _starred(glob)
     names_an_item = any(isinstance(step, Item) and step.is_name for step in pattern.steps)
-    prefix = f"(?:{POD_SPEC})?" if pattern.starts_in_pod_spec or names_an_item else ""
+    prefix = f"(?:{POD_SPEC_PREFIX})?" if pattern.starts_in_pod_spec or names_an_item else ""
     start, deep = (
         "".join(map(_as_written, steps)) for steps in (pattern.steps, pattern.deep_steps)
     )
@@ -90,11 +90,11 @@ class Shortened(str):
     whole: str
 
 
-def masked(shown: str, mask_secrets: Callable[[str], str]) -> str:
+def mask_value(shown: str, mask_secrets: Callable[[str], str]) -> str:
     """Return a shown value without secrets, as a plain string. ``true`` and ``false`` give none away."""
     whole = shown.whole if isinstance(shown, Shortened) else shown
     clean = whole if whole in {"true", "false"} else mask_secrets(whole)
-    return str(shown if clean == whole else shortened(clean))
+    return str(shown if clean == whole else shorten(clean))
 
 
 def _cut(shown: str, whole: str) -> str:
@@ -105,16 +105,16 @@ def _cut(shown: str, whole: str) -> str:
     return cut
 
 
-def shown_value(path: str, before: Any, after: Any) -> ShownValue | None:
+def to_shown_value(path: str, before: Any, after: Any) -> ShownValue | None:
     """Return how the two sides of a changed path are shown, or None when one of them may not be."""
-    old, new = shown_scalar(before), shown_scalar(after)
+    old, new = format_scalar(before), format_scalar(after)
     hidden = (before is not MISSING and old is None) or (after is not MISSING and new is None)
     return None if hidden or (old is None and new is None) else ShownValue(path, old, new)
 
 
-def readable_value(path: str, before: Any, after: Any) -> ShownValue | None:
-    """Return :func:`shown_value`, but an image cut only where that hides neither its tag nor what changes."""
-    shown = shown_value(path, before, after)
+def to_readable_value(path: str, before: Any, after: Any) -> ShownValue | None:
+    """Return :func:`to_shown_value`, but an image cut only where that hides neither its tag nor what changes."""
+    shown = to_shown_value(path, before, after)
     old, new = (
         _IMAGE.fullmatch(side) if isinstance(side, str) else None for side in (before, after)
     )
@@ -132,20 +132,20 @@ def _image(image: re.Match[str], other: re.Match[str]) -> str:
     start = digest[: len("@sha256:") + 12]
     if start != digest and (digest == other[3] or not (other[3] or "").startswith(start)):
         digest = f"{start}…"
-    return _cut(f"{shortened(name) if name == other[1] else name}{tag}{digest}", image[0])
+    return _cut(f"{shorten(name) if name == other[1] else name}{tag}{digest}", image[0])
 
 
-def shown_scalar(value: Any) -> str | None:
+def format_scalar(value: Any) -> str | None:
     """Return a one-line text, number or boolean as it is shown, else None: never a tree, null or several lines."""
     if isinstance(value, bool):
         return "true" if value else "false"
     if isinstance(value, int | float | Float):
-        return shortened(str(value))
+        return shorten(str(value))
     if isinstance(value, str) and value.isprintable():
-        return shortened(value)
+        return shorten(value)
     return None
 
 
-def shortened(text: str) -> str:
-    """Cut a text that is longer than :data:`LONGEST` code points in the middle."""
-    return text if len(text) <= LONGEST else _cut(f"{text[:19]}…{text[-20:]}", text)
+def shorten(text: str) -> str:
+    """Cut a text that is longer than :data:`MAX_VALUE_LENGTH` code points in the middle."""
+    return text if len(text) <= MAX_VALUE_LENGTH else _cut(f"{text[:19]}…{text[-20:]}", text)

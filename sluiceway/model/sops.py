@@ -19,14 +19,14 @@ _FLAT_METADATA = re.compile(r"^(?:sops_mac=|\[sops\]\r?$)", re.MULTILINE)
 """How dotenv and INI files have it."""
 
 
-def holds_ciphertext(text: str) -> bool:
+def contains_ciphertext(text: str) -> bool:
     """Tell whether an encrypted value appears anywhere in ``text``."""
     return MARKER in text and _CIPHERTEXT.search(text) is not None
 
 
 def is_encrypted_file(content: str) -> bool:
     """Tell whether ``content`` has SOPS's metadata at the top level. SOPS writes a binary file as JSON."""
-    if not holds_ciphertext(content):
+    if not contains_ciphertext(content):
         return False
     try:
         tree = json.loads(content)

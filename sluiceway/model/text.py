@@ -43,7 +43,7 @@ def _escape(char: str) -> str:
     return char.encode("unicode_escape").decode("ascii")
 
 
-def code(text: str) -> str:
+def to_code_span(text: str) -> str:
     """Return ``text`` as a code span, in which nothing is a mention, a link, HTML or Markdown."""
     plain = _TOO_MANY.sub(r"\1\\x60", visible(text))
     longest = max((len(run) for run in re.findall("`+", plain)), default=0)
@@ -57,7 +57,7 @@ def code(text: str) -> str:
     return f"{fence}{space}{plain}{space}{fence}"
 
 
-def escaped(text: str) -> str:
+def escape_markdown(text: str) -> str:
     """Return a sentence that may hold names from outside, so that none of them does anything.
 
     Backslashes keep Markdown and HTML from being read; GitHub makes mentions, issue and web links and emoji
@@ -66,11 +66,13 @@ def escaped(text: str) -> str:
     span: so it can be copied as it is.
     """
     parts = _COMMIT.split(visible(text))
-    return "".join(code(part) if index % 2 else _inert(part) for index, part in enumerate(parts))
+    return "".join(
+        to_code_span(part) if index % 2 else _inert(part) for index, part in enumerate(parts)
+    )
 
 
-def with_code_spans(text: str, span: Callable[[str], str] = code) -> str:
-    """Return a note or a reason as :func:`escaped` does, but with what is to be copied in code spans.
+def message_to_markdown(text: str, span: Callable[[str], str] = to_code_span) -> str:
+    """Return a note or a reason as :func:`escape_markdown` does, but with what is to be copied in code spans.
 
     That is what stands between backticks, and a word with ``::`` such as a URN.
     """
@@ -78,9 +80,12 @@ def with_code_spans(text: str, span: Callable[[str], str] = code) -> str:
     for literal in _LITERAL.finditer(text):
         word = literal["word"] and literal["word"].rstrip(".,;:)")
         if literal["quoted"] or "::" in (word or ""):
-            parts += [escaped(text[position : literal.start()]), span(literal["quoted"] or word)]
+            parts += [
+                escape_markdown(text[position : literal.start()]),
+                span(literal["quoted"] or word),
+            ]
             position = literal.start() + len(word or literal[0])
-    return "".join([*parts, escaped(text[position:])])
+    return "".join([*parts, escape_markdown(text[position:])])
 
 
 def _inert(text: str) -> str:
@@ -99,7 +104,7 @@ def number(count: int, noun: str) -> str:
     return f"{count} {noun}" if count == 1 else f"{count} {noun}s"
 
 
-def duration(seconds: float) -> str:
+def format_duration(seconds: float) -> str:
     """Return wall time as ``0.4 s`` or ``2 min 5 s``."""
     if seconds < 60:  # noqa: PLR2004 - a minute
         return f"{seconds:.1f} s"

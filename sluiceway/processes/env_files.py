@@ -70,7 +70,7 @@ def parse_env(content: bytes) -> Variables | EnvFileProblem:
         text = content.decode("utf-8-sig").replace("\r\n", "\n")
     except UnicodeDecodeError as error:
         return _malformed([content.count(b"\n", 0, error.start) + 1], "UTF-8")
-    if any(sops.holds_ciphertext(line) for line in text.split("\n") if not _BLANK.match(line)):
+    if any(sops.contains_ciphertext(line) for line in text.split("\n") if not _BLANK.match(line)):
         return EnvFileProblem(sops.ENCRYPTED, is_encrypted=True)
     found = list(_assignments(text))
     malformed = [line for line, assignment in found if assignment is None]

@@ -23,7 +23,7 @@ from sluiceway.recordings.format import (
 )
 from sluiceway.recordings.paths import ROOT
 from sluiceway.repo_files import read_first_bytes
-from sluiceway.yaml_errors import cause_of
+from sluiceway.yaml_errors import explain_yaml_error
 
 FORMAT = 2
 MOST_MIB = 256
@@ -71,7 +71,7 @@ def parse_recording(data: bytes, file: Path) -> Recording:
         _refuse_too_much(data, file)
         return _recording(yaml.load(data, _LOADER), file)  # noqa: S506 # a safe one
     except yaml.YAMLError as error:
-        line = cause_of(data.decode("utf-8", "replace"), error).line
+        line = explain_yaml_error(data.decode("utf-8", "replace"), error).line
         raise RecordingError(f"{file} is damaged: line {line} can't be read as YAML") from None
     except (ArithmeticError, AttributeError, LookupError, TypeError, ValueError):
         raise RecordingError(

@@ -7,12 +7,12 @@ from dataclasses import dataclass, replace
 from itertools import groupby
 
 from sluiceway.model.changes import Change, Edit, Holder, ShownValue
+from sluiceway.model.list_alignment import common_prefix_length
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.paths import ancestors, write_path
-from sluiceway.model.rows import BRACKET, field_paths, keys_without_edit
-from sluiceway.model.show_values import POD_SPEC
+from sluiceway.model.rows import BRACKETED_SEGMENT, field_paths, keys_without_edit
+from sluiceway.model.show_values import POD_SPEC_PREFIX
 from sluiceway.model.text import visible
-from sluiceway.model.trees import shared_start
 
 FORCES = "forces the replace"
 
@@ -29,7 +29,7 @@ _DESCRIPTION = re.compile(
     r"(?:\.properties\.\w+|\.items|\.additionalProperties)*+\.description"
 )
 _TAGGED = re.compile(r"((?:[^/]*/)*+[^:@]+)[:@](.+)")
-_STEP = re.compile(rf"(?:{BRACKET}|[^.])++\.?|\.")
+_STEP = re.compile(rf"(?:{BRACKETED_SEGMENT}|[^.])++\.?|\.")
 
 Remark = tuple[str, str]
 """Words of ours, and the text from outside that follows them; either may be empty."""
@@ -65,7 +65,7 @@ def change_lines(change: Change) -> list[FieldLine]:
     """Return what a deploy does to the fields of an object. A key that no edit stands for has a line without a sign."""
     if change.op == "none" and change.tracking == "import":  # only a tool's own bookkeeping changes
         return []
-    shown = {item.path: value(item) for item in change.values}
+    shown = {item.path: format_value(item) for item in change.values}
     keys = keys_without_edit(
         change.changed_keys if change.edits else (*change.changed_keys, *shown), change.edits
     )
@@ -111,12 +111,12 @@ def drift_lines(change: Change) -> list[FieldLine]:
     return [*lines, *_drifted_fields(edits, keys_without_edit(rest, change.edits))]
 
 
-def field_count(lines: Iterable[FieldLine]) -> int:
+def count_fields(lines: Iterable[FieldLine]) -> int:
     """Return how many fields ``lines`` name."""
-    return sum(field_count(line.below) or 1 for line in lines)
+    return sum(count_fields(line.below) or 1 for line in lines)
 
 
-def bracketed(remarks: Iterable[Remark], inert: Callable[[str], str]) -> str:
+def format_remarks(remarks: Iterable[Remark], inert: Callable[[str], str]) -> str:
     """Return each remark in brackets behind a blank; ``inert`` writes what comes from outside."""
     return "".join(
         f" ({' '.join(filter(None, (ours, text and inert(text))))})" for ours, text in remarks
@@ -130,7 +130,7 @@ def as_markdown(
     for line in lines:
         name = code(f"{line.sign} {line.name}" if line.sign else line.name)
         shown = "" if line.value is None else f": {code(line.value)}"
-        yield f"{'  ' * depth}- {line.word and f'{line.word} '}{name}{shown}{bracketed(line.remarks, code)}"
+        yield f"{'  ' * depth}- {line.word and f'{line.word} '}{name}{shown}{format_remarks(line.remarks, code)}"
         yield from as_markdown(line.below, code, depth + 1)
 
 
@@ -151,7 +151,8 @@ def _holders(change: Change) -> dict[str, list[Holder]]:
 def _line(edit: Edit) -> FieldLine:
     """Return the line of an edit; of a subtree it names the values that may be shown, and the other parts."""
     shown = {
-        item.path.removeprefix(edit.path).removeprefix("."): value(item) for item in edit.values
+        item.path.removeprefix(edit.path).removeprefix("."): format_value(item)
+        for item in edit.values
     }
     own = shown.pop("", None)
     covered = {place for path in shown for place in ancestors(path)}
@@ -184,7 +185,7 @@ def _drifted_fields(edits: Sequence[Edit], keys: Iterable[str]) -> list[FieldLin
 def _shortened(lines: Iterable[FieldLine]) -> list[FieldLine]:
     """Leave out the way to a pod's containers and volumes, and say any other long start once."""
     return _grouped(
-        replace(it, name=re.sub(f"^{POD_SPEC}", "", it.name)) if it.sign or it.word else it
+        replace(it, name=re.sub(f"^{POD_SPEC_PREFIX}", "", it.name)) if it.sign or it.word else it
         for it in lines
     )
 
@@ -194,7 +195,7 @@ def _grouped(lines: Iterable[FieldLine], levels: int = 3) -> list[FieldLine]:
     for _, neighbours in groupby(lines, key=lambda line: line.name[:_LONG]):
         group = list(neighbours)
         ways = [_STEP.findall(line.name)[:-1] for line in group]
-        start = "".join(ways[0][: shared_start(*ways)])
+        start = "".join(ways[0][: common_prefix_length(*ways)])
         if levels and len(group) > 1 and len(start) >= _LONG:
             rest = (replace(line, name=line.name.removeprefix(start)) for line in group)
             group = [
@@ -206,7 +207,7 @@ def _grouped(lines: Iterable[FieldLine], levels: int = 3) -> list[FieldLine]:
     return found
 
 
-def value(shown: ShownValue) -> str:
+def format_value(shown: ShownValue) -> str:
     """Return what ``dashboard.showValues`` lets out at one path, as ``old → new``; an image's name is said once."""
     old, new = shown.old, shown.new
     if old and new and shown.path.endswith(".image"):

@@ -7,19 +7,19 @@ from xml.etree.ElementTree import Element
 
 from sluiceway.model.rows import Row
 from sluiceway.model.stacks import Problem, Stack
-from sluiceway.model.text import duration, number
-from sluiceway.reports.field_lines import FieldLine, Remark, field_count
+from sluiceway.model.text import format_duration, number
+from sluiceway.reports.field_lines import FieldLine, Remark, count_fields
 from sluiceway.reports.page import element, header, page
 from sluiceway.reports.view import (
-    MOST_IN_A_COMMAND,
+    MAX_STACKS_PER_COMMAND,
     ObjectView,
     RowView,
-    counted,
     deploy_command,
-    place,
+    describe_state,
+    format_location,
+    select_deployable,
     stack_options,
-    state_words,
-    waiting,
+    summarize_changes,
 )
 
 _LOOKS: Final = {
@@ -42,12 +42,14 @@ def rows_html(rows: Sequence[Row], options: Sequence[str] | None = (), act: str 
     views = {f"stack-{index}": RowView(row) for index, row in enumerate(rows, 1)}
     found = Counter(view.state for view in views.values())
     states = {state: found[state] for state in _LOOKS if found[state]}
-    tally = ", ".join(f"{count} {state_words(state)}" for state, count in states.items())
+    tally = ", ".join(f"{count} {describe_state(state)}" for state, count in states.items())
     losing = {anchor: view for anchor, view in views.items() if view.destructive}
     failed = {anchor: view for anchor, view in views.items() if view.reasons}
     lost = ", ".join(
         count.words
-        for count in counted([it.change for view in losing.values() for it in view.destructive])
+        for count in summarize_changes(
+            [it.change for view in losing.values() for it in view.destructive]
+        )
     )
     callouts = _callout(lost, losing), _callout(number(len(failed), "failure"), failed)
     return page(
@@ -69,7 +71,9 @@ def check_html(problems: Sequence[Problem], stacks: Sequence[Stack]) -> str:
         else f"No problems in {number(len(stacks), 'stack')}"
     )
     items = [
-        element("li", element("code", place(problem)), f": {problem.problem}", class_="said")
+        element(
+            "li", element("code", format_location(problem)), f": {problem.problem}", class_="said"
+        )
         for problem in problems
     ]
     return page(title, header(title), element("main", _list(items), id="report"))
@@ -102,7 +106,7 @@ def _tools(states: Mapping[str, int]) -> Element:
     """Return the search, which the page's script shows: without one it could do nothing."""
     options = [element("option", f"All ({sum(states.values())})", value="")]
     options += [
-        element("option", f"{state_words(it).capitalize()} ({n})", value=it)
+        element("option", f"{describe_state(it).capitalize()} ({n})", value=it)
         for it, n in states.items()
     ]
     search = "Search stacks, objects and fields"
@@ -154,7 +158,7 @@ def _facts(view: RowView) -> Element:
         facts += [f"{destination.kind} ", element("bdi", destination.name, class_="said"), ", "]
     tool = element("span", view.row.tool, class_="said")
     return element(
-        "p", *facts, element("span", tool, f", {duration(view.row.seconds)}", class_="faint")
+        "p", *facts, element("span", tool, f", {format_duration(view.row.seconds)}", class_="faint")
     )
 
 
@@ -168,7 +172,9 @@ def _lists(view: RowView) -> Iterator[Element]:
         yield element("div", _list(_objects(view.destructive)), class_="list")
     if view.others:
         yield _fold(
-            ", ".join(count.words for count in counted([it.change for it in view.others])),
+            ", ".join(
+                count.words for count in summarize_changes([it.change for it in view.others])
+            ),
             _objects(view.others),
         )
     if view.relabelled:
@@ -176,7 +182,7 @@ def _lists(view: RowView) -> Iterator[Element]:
             f"Updates of {view.relabelled.words}", _objects(view.relabelled.objects), closed=True
         )
     if view.drift:
-        yield _fold(view.drift_words, _objects(view.drift))
+        yield _fold(view.drift_summary, _objects(view.drift))
     for verb, addresses in view.done.items():
         if items := [
             _item(verb, "delete" if verb == "deleted" else "create", address)
@@ -235,7 +241,7 @@ def _paths(lines: Sequence[FieldLine]) -> Element | None:
     if len(lines) <= _MANY:
         return listed
     return element(
-        "details", element("summary", number(field_count(lines), "field")), listed, class_="paths"
+        "details", element("summary", number(count_fields(lines), "field")), listed, class_="paths"
     )
 
 
@@ -247,8 +253,8 @@ def _command(view: RowView, options: Sequence[str] | None) -> Iterator[Element]:
 
 def _together(rows: Sequence[Row], options: Sequence[str] | None) -> Element | None:
     """Return the command that deploys all. It stands at the end: one should have seen it all before."""
-    ready = waiting(rows)
-    if options is None or not 1 < len(ready) <= MOST_IN_A_COMMAND:
+    ready = select_deployable(rows)
+    if options is None or not 1 < len(ready) <= MAX_STACKS_PER_COMMAND:
         return None
     command = _with_copy_button(deploy_command(*ready, options=options), " the deploy of all")
     return element("footer", element("p", "To deploy exactly all this:"), command)

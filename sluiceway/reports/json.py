@@ -11,14 +11,14 @@ from typing import Any
 from sluiceway.model.changes import Change, Edit, Holder, Op, ShownValue
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.reasons import Reason
-from sluiceway.model.rows import Row, counts
+from sluiceway.model.rows import Row, count_changes
 from sluiceway.model.stacks import Problem, Stack
 from sluiceway.reports.view import RowView
 
 Document = dict[str, Any]
 
 
-def written(document: Mapping[str, Any]) -> str:
+def to_json(document: Mapping[str, Any]) -> str:
     """Return a document as it is printed: ASCII only, so that any terminal, encoding and log can carry it.
 
     A GitHub log reads ``##[`` as the start of a command wherever it stands, so it is written with an escape.
@@ -58,7 +58,7 @@ def row_document(row: Row) -> Document:
         state=row.state,
         hash=row.hash,
         seconds=round(row.seconds, 3),
-        counts=counts(row.changes),
+        counts=count_changes(row.changes),
         changes=[_change(change) for change in row.changes],
         drift=None if row.drift is None else [_drift(change) for change in row.drift],
         driftChecked=row.drift_checked,

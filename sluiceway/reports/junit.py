@@ -13,7 +13,7 @@ from sluiceway.model.stacks import Problem, Stack
 from sluiceway.model.text import visible
 from sluiceway.reports.lines import as_text
 from sluiceway.reports.text import problem_lines, row_lines
-from sluiceway.reports.view import RowView, place
+from sluiceway.reports.view import RowView, format_location
 
 
 def rows_junit(
@@ -47,7 +47,7 @@ def check_junit(problems: Sequence[Problem], stacks: Sequence[Stack]) -> str:
     wrong = [
         _case(
             "check",
-            place(problem),
+            format_location(problem),
             0.0,
             ("failure", "problem", problem.problem),
             as_text(problem_lines([problem])),

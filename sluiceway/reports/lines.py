@@ -22,12 +22,12 @@ class Line:
     """One line, without its end.
 
     A narrow terminal folds it, and what comes below the first part stands ``hang`` columns to the right. A line that is
-    ``whole`` is never folded: it is there to be copied.
+    ``copyable`` is never folded: it is there to be copied.
     """
 
     spans: tuple[Span, ...]
     hang: int = 0
-    whole: bool = False
+    copyable: bool = False
 
     @property
     def text(self) -> str:
@@ -35,11 +35,13 @@ class Line:
         return "".join(span.text for span in self.spans).rstrip()
 
 
-def line(*parts: str | Span, depth: int = 0, hang: int | None = None, whole: bool = False) -> Line:
+def make_line(
+    *parts: str | Span, depth: int = 0, hang: int | None = None, copyable: bool = False
+) -> Line:
     """Return a line of ``parts``, ``depth`` steps to the right; ``hang`` is one step more if nothing else is said."""
     spans = tuple(part if isinstance(part, Span) else Span(part) for part in parts)
     indent = (Span(INDENT * depth),) if depth else ()
-    return Line((*indent, *spans), len(INDENT) * (depth + 1) if hang is None else hang, whole)
+    return Line((*indent, *spans), len(INDENT) * (depth + 1) if hang is None else hang, copyable)
 
 
 def as_text(lines: Iterable[Line]) -> str:

@@ -6,15 +6,15 @@ from enum import IntEnum
 
 from sluiceway.model.rows import Row
 from sluiceway.model.stacks import Problem, Stack
-from sluiceway.model.text import code, escaped, number, with_code_spans
-from sluiceway.reports.field_lines import as_markdown, bracketed
+from sluiceway.model.text import escape_markdown, message_to_markdown, number, to_code_span
+from sluiceway.reports.field_lines import as_markdown, format_remarks
 from sluiceway.reports.view import (
     Count,
     ObjectView,
     Relabelled,
     RowView,
-    losses,
-    place,
+    describe_losses,
+    format_location,
     stack_options,
 )
 
@@ -46,7 +46,8 @@ def check_markdown(problems: Sequence[Problem], stacks: Sequence[Stack]) -> str:
     if not problems:
         return f"No problems in {number(len(stacks), 'stack')}.\n"
     return "".join(
-        f"- {code(place(problem))}: {escaped(problem.problem)}\n" for problem in problems
+        f"- {to_code_span(format_location(problem))}: {escape_markdown(problem.problem)}\n"
+        for problem in problems
     )
 
 
@@ -54,42 +55,42 @@ def stacks_markdown(stacks: Sequence[Stack]) -> str:
     """Return the stacks with their tools and options."""
     lines = []
     for stack, options in stack_options(stacks):
-        more = "".join(f", {code(name)} {code(text)}" for name, text in options)
+        more = "".join(f", {to_code_span(name)} {to_code_span(text)}" for name, text in options)
         lines.append(
-            f"- {code(stack.id)}: tool {code(stack.tool)}, path {code(stack.path)}{more}\n"
+            f"- {to_code_span(stack.id)}: tool {to_code_span(stack.tool)}, path {to_code_span(stack.path)}{more}\n"
         )
     return "".join(lines) or "No stacks.\n"
 
 
-def count_words(counts: Iterable[Count]) -> list[str]:
+def format_counts(counts: Iterable[Count]) -> list[str]:
     """Return the counts, deletes and replaces in bold."""
     return [f"**{it.words}**" if it.destructive else it.words for it in counts]
 
 
-def destination_words(row: Row, span: Span) -> str:
+def format_destination(row: Row, span: Span) -> str:
     """Return where a row goes; empty if that is not known."""
     return f"{row.destination.kind} {span(row.destination.name)}" if row.destination else ""
 
 
-def verb_words(it: ObjectView) -> str:
+def format_verb(it: ObjectView) -> str:
     """Return what happens to an object, in bold where it is taken away."""
     return f"**{it.verb}**" if it.destructive else it.verb
 
 
-def object_list(
+def list_objects(
     objects: Iterable[ObjectView],
     span: Span,
     *,
     fields: bool = True,
-    verb: Callable[[ObjectView], str] = verb_words,
+    verb: Callable[[ObjectView], str] = format_verb,
 ) -> Iterator[str]:
     """Yield a list item for each object, and below it its ``fields``."""
     for it in objects:
-        yield f"- {verb(it)} {span(it.change.address)}{bracketed(it.remarks, span)}"
+        yield f"- {verb(it)} {span(it.change.address)}{format_remarks(it.remarks, span)}"
         yield from as_markdown(it.fields, span) if fields else ()
 
 
-def relabelled_list(
+def list_relabelled(
     relabelled: Relabelled | None, span: Span, *, values: bool = True
 ) -> Iterator[str]:
     """Yield the one list item of objects that only get new labels, and below it their ``values``."""
@@ -106,21 +107,23 @@ def _row(view: RowView, options: Sequence[str] | None, detail: Detail = Detail.W
         shown = (
             it for it in objects if all_objects or (it.destructive and detail is Detail.LOSSES)
         )
-        return list(object_list(shown, code, fields=whole))
+        return list(list_objects(shown, to_code_span, fields=whole))
 
     changes = listed((*view.destructive, *view.others))
-    changes += relabelled_list(view.relabelled if all_objects else None, code, values=whole)
+    changes += list_relabelled(view.relabelled if all_objects else None, to_code_span, values=whole)
     drift, command = listed(view.drift), view.command(options)
     paragraphs = [
-        f"### {code(view.row.stack)}: {view.state_words}",
-        ", ".join(filter(None, (*count_words(view.counts), destination_words(view.row, code)))),
+        f"### {to_code_span(view.row.stack)}: {view.state_words}",
+        ", ".join(
+            filter(None, (*format_counts(view.counts), format_destination(view.row, to_code_span)))
+        ),
         "\n".join(changes),
         "\n".join(["Changed outside the code:\n", *drift]) if drift else "",
-        *(f"{label}: {with_code_spans(reason.text)}" for label, reason in view.reasons),
+        *(f"{label}: {message_to_markdown(reason.text)}" for label, reason in view.reasons),
         "\n".join(_done(view, named=all_objects)),
-        "\n".join(f"- Note: {with_code_spans(note)}" for note in view.row.notes),
+        "\n".join(f"- Note: {message_to_markdown(note)}" for note in view.row.notes),
         "" if whole else "This stack is shortened here: the log has all of it.",
-        command and f"To deploy exactly this: {code(command)}",
+        command and f"To deploy exactly this: {to_code_span(command)}",
     ]
     return "\n\n".join(filter(None, paragraphs))
 
@@ -128,7 +131,7 @@ def _row(view: RowView, options: Sequence[str] | None, detail: Detail = Detail.W
 def _done(view: RowView, *, named: bool) -> Iterator[str]:
     for verb, addresses in view.done.items():
         if named:
-            yield from (f"- {verb} {code(address)}" for address in addresses)
+            yield from (f"- {verb} {to_code_span(address)}" for address in addresses)
         elif addresses:
             yield f"- {verb} {number(len(addresses), 'object')}"
 
@@ -164,7 +167,9 @@ def _head(views: Sequence[RowView], act: str) -> Iterator[str]:
     tally = ", ".join(f"{count} {state}" for state, count in states)
     yield f"{number(len(views), 'stack')}: {tally}" if views else "No stacks."
     if losing := [
-        f"- **{losses(view.row)}** in {code(view.row.stack)}" for view in views if view.destructive
+        f"- **{describe_losses(view.row)}** in {to_code_span(view.row.stack)}"
+        for view in views
+        if view.destructive
     ]:
         more = (
             [f"- {number(len(losing) - _MOST_NAMED, 'more stack')}"]

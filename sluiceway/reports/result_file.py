@@ -4,18 +4,20 @@ from typing import Annotated, Any, Literal, NotRequired
 
 from typing_extensions import TypedDict
 
-from sluiceway.reports.schema import Says, strict_schema
+from sluiceway.reports.schema import Doc, strict_schema
 
 Command = Literal[
     "scan", "resolve", "apply", "settle", "auto", "pr-preview", "pr-comment", "check-github"
 ]
-Fate = Literal["queued", "waiting", "deployed", "in-sync", "moved", "refused", "failed", "error"]
+DeploymentOutcome = Literal[
+    "queued", "waiting", "deployed", "in-sync", "moved", "refused", "failed", "error"
+]
 
-_Stack = Annotated[str, Says("A stack's id. It is opaque: never split it.")]
-_Count = Annotated[int, Says("How many stacks.", minimum=0)]
-_Sentence = Annotated[str, Says("A sentence for a person.")]
-_Login = Annotated[str, Says("The login of the person.")]
-_Record = Annotated[int, Says("The id of the deployment record.", minimum=1)]
+_Stack = Annotated[str, Doc("A stack's id. It is opaque: never split it.")]
+_Count = Annotated[int, Doc("How many stacks.", minimum=0)]
+_Sentence = Annotated[str, Doc("A sentence for a person.")]
+_Login = Annotated[str, Doc("The login of the person.")]
+_Record = Annotated[int, Doc("The id of the deployment record.", minimum=1)]
 
 
 class CountsDocument(TypedDict):
@@ -34,11 +36,11 @@ class DeploymentDocument(TypedDict):
 
     deployment: _Record
     stack: _Stack
-    hash: Annotated[str, Says("What was approved.", pattern="^[0-9a-f]{16}$")]
+    hash: Annotated[str, Doc("What was approved.", pattern="^[0-9a-f]{16}$")]
     ticker: _Login
     outcome: Annotated[
-        Fate,
-        Says(
+        DeploymentOutcome,
+        Doc(
             "queued: an apply job follows; waiting: for other stacks; else how it ended (error: the run died)."
         ),
     ]
@@ -61,7 +63,7 @@ class GoDocument(TypedDict):
     environment: NotRequired[
         Annotated[
             str,
-            Says(
+            Doc(
                 "The stack's GitHub environment, else sluiceway. Its rules hold only a job that names it."
             ),
         ]
@@ -71,22 +73,22 @@ class GoDocument(TypedDict):
 class ResultDocument(TypedDict):
     """What one command of the dashboard came to."""
 
-    version: Annotated[Literal[1], Says("The version of this form.")]
-    command: Annotated[Command, Says("The command.")]
-    outcome: Annotated[Literal["ok", "failed"], Says("ok: the exit code is 0.")]
-    dashboardUrl: NotRequired[Annotated[str, Says("The page of the dashboard issue.")]]
-    commentUrl: NotRequired[Annotated[str, Says("The page of the comment on a pull request.")]]
+    version: Annotated[Literal[1], Doc("The version of this form.")]
+    command: Annotated[Command, Doc("The command.")]
+    outcome: Annotated[Literal["ok", "failed"], Doc("ok: the exit code is 0.")]
+    dashboardUrl: NotRequired[Annotated[str, Doc("The page of the dashboard issue.")]]
+    commentUrl: NotRequired[Annotated[str, Doc("The page of the comment on a pull request.")]]
     counts: NotRequired[CountsDocument]
     deployments: Annotated[
-        list[DeploymentDocument], Says("In the order in which they were dealt with.")
+        list[DeploymentDocument], Doc("In the order in which they were dealt with.")
     ]
-    refused: Annotated[list[RefusalDocument], Says("Ticks that deploy nothing.")]
-    matrix: Annotated[list[GoDocument], Says("What is to be deployed by apply jobs.")]
+    refused: Annotated[list[RefusalDocument], Doc("Ticks that deploy nothing.")]
+    matrix: Annotated[list[GoDocument], Doc("What is to be deployed by apply jobs.")]
     rescan: Annotated[
-        bool, Says("A scan is due: its box is ticked, a row is missing, or a tick waits for one.")
+        bool, Doc("A scan is due: its box is ticked, a row is missing, or a tick waits for one.")
     ]
     problems: Annotated[
-        list[_Sentence], Says("Why the outcome is failed, as far as no row says it.")
+        list[_Sentence], Doc("Why the outcome is failed, as far as no row says it.")
     ]
 
 

@@ -38,7 +38,7 @@ _TOGETHER = {
 
 
 @dataclass(frozen=True, slots=True)
-class Says:
+class Doc:
     """What the JSON Schema says of a field beside its type; nothing is checked at run time."""
 
     description: str
@@ -55,16 +55,16 @@ class Says:
 
 
 Version = Annotated[
-    Literal[1], Says("The format's version. It increases when a field is removed or renamed.")
+    Literal[1], Doc("The format's version. It increases when a field is removed or renamed.")
 ]
-Id = Annotated[str, Says("A stack's id. It is opaque: never split it.")]
-Address = Annotated[str, Says("An object's address: opaque, and unique within one list.")]
-Paths = Annotated[list[str], Says("Property paths, sorted.")]
-Count = Annotated[int, Says("How many changes.", minimum=0)]
-Tool = Annotated[str, Says("The tool that deploys the stack, as sluiceway.yaml names it.")]
-KindOfObject = Annotated[str, Says("The object's kind.")]
-Name = Annotated[str, Says("The object's name, or namespace/name.")]
-Text = Annotated[str, Says("The value as displayed, shortened if long.")]
+Id = Annotated[str, Doc("A stack's id. It is opaque: never split it.")]
+Address = Annotated[str, Doc("An object's address: opaque, and unique within one list.")]
+Paths = Annotated[list[str], Doc("Property paths, sorted.")]
+Count = Annotated[int, Doc("How many changes.", minimum=0)]
+Tool = Annotated[str, Doc("The tool that deploys the stack, as sluiceway.yaml names it.")]
+KindOfObject = Annotated[str, Doc("The object's kind.")]
+Name = Annotated[str, Doc("The object's name, or namespace/name.")]
+Text = Annotated[str, Doc("The value as displayed, shortened if long.")]
 
 
 class CountsDocument(TypedDict):
@@ -80,7 +80,7 @@ class CountsDocument(TypedDict):
 class ValueDocument(TypedDict):
     """One value that dashboard.showValues allows. A side without a value is omitted."""
 
-    path: Annotated[str, Says("The property path.")]
+    path: Annotated[str, Doc("The property path.")]
     old: NotRequired[Text]
     new: NotRequired[Text]
 
@@ -88,36 +88,36 @@ class ValueDocument(TypedDict):
 class EditDocument(TypedDict):
     """One line of a row: a field that is added, changed or removed, or a list whose items change places."""
 
-    op: Annotated[EditOp, Says("What the deploy does; in drift, what was done outside the code.")]
+    op: Annotated[EditOp, Doc("What the deploy does; in drift, what was done outside the code.")]
     path: Annotated[
-        str, Says("The whole path, with list items by their names where they have some.")
+        str, Doc("The whole path, with list items by their names where they have some.")
     ]
-    keys: Annotated[list[str], Says("The changedKeys that this line stands for, sorted.")]
+    keys: Annotated[list[str], Doc("The changedKeys that this line stands for, sorted.")]
     values: NotRequired[
         Annotated[
             list[ValueDocument],
-            Says("The values at or below path that dashboard.showValues allows."),
+            Doc("The values at or below path that dashboard.showValues allows."),
         ]
     ]
     parts: NotRequired[
-        Annotated[list[str], Says("The keys of a map that is added or removed as a whole.")]
+        Annotated[list[str], Doc("The keys of a map that is added or removed as a whole.")]
     ]
 
 
 Edits = Annotated[
-    list[EditDocument], Says("The same fields as lines of a row, if the adapter provides them.")
+    list[EditDocument], Doc("The same fields as lines of a row, if the adapter provides them.")
 ]
 
 
 class HolderDocument(TypedDict):
     """Another field manager that owns fields."""
 
-    manager: Annotated[str, Says("The field manager's name.")]
-    operation: Annotated[str, Says("How it wrote: Apply or Update.")]
+    manager: Annotated[str, Doc("The field manager's name.")]
+    operation: Annotated[str, Doc("How it wrote: Apply or Update.")]
     subresource: NotRequired[
-        Annotated[str, Says("The subresource that it wrote to, such as scale.")]
+        Annotated[str, Doc("The subresource that it wrote to, such as scale.")]
     ]
-    time: NotRequired[Annotated[str, Says("When the manager last wrote, RFC 3339.")]]
+    time: NotRequired[Annotated[str, Doc("When the manager last wrote, RFC 3339.")]]
     keys: Paths
     edits: NotRequired[Edits]
 
@@ -128,30 +128,28 @@ class ChangeDocument(TypedDict):
     address: Address
     type: KindOfObject
     name: Name
-    op: Annotated[Op, Says("What happens to the object; none if only its tracking changes.")]
-    changedKeys: Annotated[list[str], Says("The paths of the fields that change, sorted.")]
-    replaceKeys: Annotated[list[str], Says("The paths that force the replacement, sorted.")]
+    op: Annotated[Op, Doc("What happens to the object; none if only its tracking changes.")]
+    changedKeys: Annotated[list[str], Doc("The paths of the fields that change, sorted.")]
+    replaceKeys: Annotated[list[str], Doc("The paths that force the replacement, sorted.")]
     tracking: NotRequired[
         Annotated[
             Tracking,
-            Says(
-                "Whether the tool starts or stops managing the object, or gives it a new address."
-            ),
+            Doc("Whether the tool starts or stops managing the object, or gives it a new address."),
         ]
     ]
-    previousAddress: NotRequired[Annotated[str, Says("The address before a move.")]]
+    previousAddress: NotRequired[Annotated[str, Doc("The address before a move.")]]
     values: NotRequired[
-        Annotated[list[ValueDocument], Says("The values that dashboard.showValues allows.")]
+        Annotated[list[ValueDocument], Doc("The values that dashboard.showValues allows.")]
     ]
     edits: NotRequired[Edits]
     holders: NotRequired[
         Annotated[
             list[HolderDocument],
-            Says("Other owners of the changed fields, or the previous owner in a takeover."),
+            Doc("Other owners of the changed fields, or the previous owner in a takeover."),
         ]
     ]
     unchecked: NotRequired[
-        Annotated[bool, Says("True where the cluster could not check the object yet.")]
+        Annotated[bool, Doc("True where the cluster could not check the object yet.")]
     ]
 
 
@@ -163,11 +161,11 @@ class DriftDocument(TypedDict):
     name: Name
     op: Annotated[
         Literal["update", "delete"],
-        Says("delete: the object is gone; update: fields of it changed."),
+        Doc("delete: the object is gone; update: fields of it changed."),
     ]
-    changedKeys: Annotated[list[str], Says("The paths of the fields that someone changed, sorted.")]
+    changedKeys: Annotated[list[str], Doc("The paths of the fields that someone changed, sorted.")]
     holders: Annotated[
-        list[HolderDocument], Says("Who holds those fields; empty where the tool can't tell.")
+        list[HolderDocument], Doc("Who holds those fields; empty where the tool can't tell.")
     ]
     edits: NotRequired[Edits]
 
@@ -175,24 +173,24 @@ class DriftDocument(TypedDict):
 class ReasonDocument(TypedDict):
     """Why something failed, from a fixed list, in Sluiceway's own words."""
 
-    kind: Annotated[Kind, Says("What kind of failure it is.")]
+    kind: Annotated[Kind, Doc("What kind of failure it is.")]
     exitCode: NotRequired[
         Annotated[
-            int, Says("The tool's exit code, or the negative number of the signal that ended it.")
+            int, Doc("The tool's exit code, or the negative number of the signal that ended it.")
         ]
     ]
-    detail: NotRequired[Annotated[Detail, Says("The specific cause, if it was recognised.")]]
+    detail: NotRequired[Annotated[Detail, Doc("The specific cause, if it was recognised.")]]
     names: Annotated[
-        dict[str, str], Says("The names that the reason is about. Never a property value.")
+        dict[str, str], Doc("The names that the reason is about. Never a property value.")
     ]
-    text: Annotated[str, Says("The message and the next step.")]
+    text: Annotated[str, Doc("The message and the next step.")]
 
 
 class DoneDocument(TypedDict):
     """What a deploy did, even if it failed later."""
 
-    applied: Annotated[list[Address], Says("The objects that were applied, changed or not.")]
-    deleted: Annotated[list[Address], Says("The objects that were deleted.")]
+    applied: Annotated[list[Address], Doc("The objects that were applied, changed or not.")]
+    deleted: Annotated[list[Address], Doc("The objects that were deleted.")]
 
 
 class RowDocument(TypedDict):
@@ -201,87 +199,85 @@ class RowDocument(TypedDict):
     stack: Id
     tool: Tool
     context: NotRequired[
-        Annotated[str, Says("The kubeconfig context that was used, if it is known. Not hashed.")]
+        Annotated[str, Doc("The kubeconfig context that was used, if it is known. Not hashed.")]
     ]
     workspace: NotRequired[
-        Annotated[str, Says("The workspace of a root module, unless it is default.")]
+        Annotated[str, Doc("The workspace of a root module, unless it is default.")]
     ]
-    state: Annotated[State, Says("Whether there is something to deploy.")]
+    state: Annotated[State, Doc("Whether there is something to deploy.")]
     hash: NotRequired[
         Annotated[
             str,
-            Says(
+            Doc(
                 "The hash to approve. Present only if the preview is complete and can be deployed.",
                 "^[0-9a-f]{16}$",
             ),
         ]
     ]
-    seconds: Annotated[float, Says("Wall time.", minimum=0)]
-    counts: Annotated[CountsDocument, Says("How many changes of each kind.")]
+    seconds: Annotated[float, Doc("Wall time.", minimum=0)]
+    counts: Annotated[CountsDocument, Doc("How many changes of each kind.")]
     changes: Annotated[
-        list[ChangeDocument], Says("What a deploy would change, in the order of the addresses.")
+        list[ChangeDocument], Doc("What a deploy would change, in the order of the addresses.")
     ]
     drift: NotRequired[
         Annotated[
             list[DriftDocument],
-            Says("What changed outside the code, if a drift check was requested."),
+            Doc("What changed outside the code, if a drift check was requested."),
         ]
     ]
     driftChecked: NotRequired[
-        Annotated[bool, Says("Whether the requested drift check was possible and succeeded.")]
+        Annotated[bool, Doc("Whether the requested drift check was possible and succeeded.")]
     ]
     driftReason: NotRequired[
-        Annotated[ReasonDocument, Says("Why the drift check failed, if the preview did not.")]
+        Annotated[ReasonDocument, Doc("Why the drift check failed, if the preview did not.")]
     ]
-    notes: Annotated[list[str], Says("Remarks for the reader. They are not hashed.")]
-    reason: NotRequired[Annotated[ReasonDocument, Says("Why the preview or the deploy failed.")]]
+    notes: Annotated[list[str], Doc("Remarks for the reader. They are not hashed.")]
+    reason: NotRequired[Annotated[ReasonDocument, Doc("Why the preview or the deploy failed.")]]
     excused: NotRequired[
         Annotated[
             bool,
-            Says(
-                "True where the stack was found and nobody asked for it: its reasons fail no run."
-            ),
+            Doc("True where the stack was found and nobody asked for it: its reasons fail no run."),
         ]
     ]
     running: NotRequired[
-        Annotated[bool, Says("Whether the workloads of a stack that waits run, before a deploy.")]
+        Annotated[bool, Doc("Whether the workloads of a stack that waits run, before a deploy.")]
     ]
-    outcome: NotRequired[Annotated[Outcome, Says("How the deploy ended.")]]
-    done: NotRequired[Annotated[DoneDocument, Says("What the deploy did.")]]
+    outcome: NotRequired[Annotated[Outcome, Doc("How the deploy ended.")]]
+    done: NotRequired[Annotated[DoneDocument, Doc("What the deploy did.")]]
 
 
 class RowsDocument(TypedDict):
     """What preview, drift and deploy print."""
 
     version: Version
-    stacks: Annotated[list[RowDocument], Says("One row for each stack, in the order of their ids.")]
+    stacks: Annotated[list[RowDocument], Doc("One row for each stack, in the order of their ids.")]
 
 
 class ProblemDocument(TypedDict):
     """One problem of sluiceway.yaml or of the files that a stack names."""
 
-    file: Annotated[str, Says("Relative to the root, with forward slashes.")]
-    line: Annotated[int, Says("1-based; 0 where no line can be named.", minimum=0)]
-    key: Annotated[str, Says("The key path; empty for the file itself.")]
-    problem: Annotated[str, Says("What is wrong, and what to do.")]
+    file: Annotated[str, Doc("Relative to the root, with forward slashes.")]
+    line: Annotated[int, Doc("1-based; 0 where no line can be named.", minimum=0)]
+    key: Annotated[str, Doc("The key path; empty for the file itself.")]
+    problem: Annotated[str, Doc("What is wrong, and what to do.")]
 
 
 class CheckDocument(TypedDict):
     """What check prints. If there is a problem, stacks is empty."""
 
     version: Version
-    problems: Annotated[list[ProblemDocument], Says("Every problem, in the order of the file.")]
-    stacks: Annotated[list[Id], Says("The ids of the stacks, in order.")]
+    problems: Annotated[list[ProblemDocument], Doc("Every problem, in the order of the file.")]
+    stacks: Annotated[list[Id], Doc("The ids of the stacks, in order.")]
 
 
 class StackDocument(TypedDict):
     """One stack, as sluiceway.yaml declares it or as it was found."""
 
     stack: Id
-    path: Annotated[str, Says("Relative to the root, with forward slashes.")]
+    path: Annotated[str, Doc("Relative to the root, with forward slashes.")]
     tool: Tool
     options: Annotated[
-        dict[str, Any], Says("The tool's options that are set, spelled as in sluiceway.yaml.")
+        dict[str, Any], Doc("The tool's options that are set, spelled as in sluiceway.yaml.")
     ]
 
 
@@ -289,7 +285,7 @@ class StacksDocument(TypedDict):
     """What stacks prints."""
 
     version: Version
-    stacks: Annotated[list[StackDocument], Says("The stacks, in the order of their ids.")]
+    stacks: Annotated[list[StackDocument], Doc("The stacks, in the order of their ids.")]
 
 
 def output_schema() -> dict[str, Any]:

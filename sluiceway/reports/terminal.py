@@ -22,7 +22,7 @@ STYLES: Final[dict[Style, str]] = {
 """How each kind of words looks, as rich spells it. Only bold and the terminal's own colours, which fit its background.
 Words are plain or bold red, which have contrast on light and dark; green and yellow do not, and are only for signs."""
 
-NARROWEST: Final = 20
+MIN_WIDTH: Final = 20
 """Columns. Below that nothing is folded: every part would be a syllable."""
 
 # From the whole to its parts: what stands in brackets, words, the parts of a name or path, characters.
@@ -37,13 +37,13 @@ _LEVELS: Final = tuple(
 )
 
 
-def folded(line: Line, width: int) -> list[Line]:
+def wrap_line(line: Line, width: int) -> list[Line]:
     """Return ``line`` as lines of at most ``width`` columns, each after the first ``line.hang`` to the right.
 
     No character is lost but the space where it is folded.
     """
     text = line.text
-    if line.whole or width < NARROWEST or cell_len(text) <= width:
+    if line.copyable or width < MIN_WIDTH or cell_len(text) <= width:
         return [line]
     hang = min(line.hang, width // 2)
     starts = [0, *_Folding(width, hang).starts(text)]
@@ -102,14 +102,14 @@ class Painter:
             force_terminal=True, highlight=False, markup=False, emoji=False, soft_wrap=True
         )
 
-    def painted(self, line: Line) -> str:
+    def paint(self, line: Line) -> str:
         """Return ``line`` and its end."""
         with self._console.capture() as capture:
-            self._console.print(styled(line))
+            self._console.print(to_rich_text(line))
         return capture.get()
 
 
-def styled(line: Line) -> Text:
+def to_rich_text(line: Line) -> Text:
     """Return ``line`` as rich takes it, without spaces at its end."""
     text = Text.assemble(*((span.text, STYLES[span.style]) for span in line.spans))
     text.rstrip()

@@ -7,20 +7,20 @@ from typing import Final
 from sluiceway.model.changes import Change
 from sluiceway.model.rows import Row
 from sluiceway.model.stacks import Problem, Stack
-from sluiceway.model.text import duration, number, visible
-from sluiceway.reports.field_lines import FORCES, FieldLine, Remark, bracketed
-from sluiceway.reports.lines import Line, Span, Style, line
+from sluiceway.model.text import format_duration, number, visible
+from sluiceway.reports.field_lines import FORCES, FieldLine, Remark, format_remarks
+from sluiceway.reports.lines import Line, Span, Style, make_line
 from sluiceway.reports.view import (
-    MOST_IN_A_COMMAND,
+    MAX_STACKS_PER_COMMAND,
     ObjectView,
     RowView,
     deploy_command,
     deploy_options,
-    deployable,
-    losses,
+    describe_losses,
+    describe_state,
+    is_deployable,
+    select_deployable,
     stack_options,
-    state_words,
-    waiting,
 )
 
 _HEADS: Final[dict[str, tuple[str, Style]]] = {
@@ -59,7 +59,7 @@ def block_lines(rows: Iterable[tuple[Row, bool]]) -> Iterator[list[Line]]:
     before = 0
     for row, seen in rows:
         block = list(row_lines(row, seen=seen))
-        yield [line(""), *block] if before > 1 or (before and len(block) > 1) else block
+        yield [make_line(""), *block] if before > 1 or (before and len(block) > 1) else block
         before = len(block)
 
 
@@ -73,17 +73,17 @@ def row_lines(row: Row, *, seen: bool = False) -> Iterator[Line]:
     yield from _reasons(view)
     yield from _done(view)
     for note in row.notes:
-        yield line(Span("Note: ", "head"), visible(note), depth=1, hang=_WORDS)
-    if deployable(row) and not seen:
-        yield line(Span("Hash: ", "head"), row.hash or "", depth=1, whole=True)
+        yield make_line(Span("Note: ", "head"), visible(note), depth=1, hang=_WORDS)
+    if is_deployable(row) and not seen:
+        yield make_line(Span("Hash: ", "head"), row.hash or "", depth=1, copyable=True)
 
 
-def late_notes(notes: Mapping[str, str]) -> Iterator[Line]:
+def late_note_lines(notes: Mapping[str, str]) -> Iterator[Line]:
     """Yield the notes, by stack, that were known only when all rows had been written."""
     if notes:
-        yield line("")
+        yield make_line("")
     for stack, note in notes.items():
-        yield line(Span("Note: ", "head"), visible(f"{stack} {note}"), hang=len("Note: "))
+        yield make_line(Span("Note: ", "head"), visible(f"{stack} {note}"), hang=len("Note: "))
 
 
 def closing_lines(rows: Sequence[Row], options: Sequence[str] | None = ()) -> Iterator[Line]:
@@ -91,32 +91,32 @@ def closing_lines(rows: Sequence[Row], options: Sequence[str] | None = ()) -> It
 
     ``options`` are the command-line options that a deploy has to repeat; None where no command deploys it.
     """
-    ready = waiting(rows)
+    ready = select_deployable(rows)
     if len(rows) > 1:
-        states = Counter(state_words(row.shown_state).removeprefix("preview ") for row in rows)
-        yield line("")
-        yield line(
+        states = Counter(describe_state(row.shown_state).removeprefix("preview ") for row in rows)
+        yield make_line("")
+        yield make_line(
             Span(f"{number(len(rows), 'stack')}: ", "head"),
             ", ".join(f"{n} {it}" for it, n in states.items()),
         )
         # Said again: far above, it may have scrolled out of sight.
         yield from (
-            line(Span(losses(row), "delete"), f" in {visible(row.stack)}", depth=1)
+            make_line(Span(describe_losses(row), "delete"), f" in {visible(row.stack)}", depth=1)
             for row in ready
-            if losses(row)
+            if describe_losses(row)
         )
     if not ready or options is None:
         return
-    yield line("")
-    if len(ready) > MOST_IN_A_COMMAND:
-        yield line("To deploy some of them, by the hashes above:")
-        yield line(
+    yield make_line("")
+    if len(ready) > MAX_STACKS_PER_COMMAND:
+        yield make_line("To deploy some of them, by the hashes above:")
+        yield make_line(
             f"sluiceway deploy ID ID --hash ID=HASH --hash ID=HASH{deploy_options(ready, options)}",
             depth=1,
         )
         return
-    yield line("To deploy exactly this:" if len(ready) == 1 else "To deploy exactly all this:")
-    yield line(deploy_command(*ready, options=options), depth=1, whole=True)
+    yield make_line("To deploy exactly this:" if len(ready) == 1 else "To deploy exactly all this:")
+    yield make_line(deploy_command(*ready, options=options), depth=1, copyable=True)
 
 
 def problem_lines(problems: Sequence[Problem], level: str = "error") -> Iterator[Line]:
@@ -125,15 +125,15 @@ def problem_lines(problems: Sequence[Problem], level: str = "error") -> Iterator
         place = visible(problem.file) + (f":{problem.line}" if problem.line else "")
         key = f"{visible(problem.key)}: " if problem.key else ""
         style: Style = "failed" if level == "error" else "update"
-        yield line(f"{place}: ", Span(f"{level}: ", style), key, visible(problem.problem))
+        yield make_line(f"{place}: ", Span(f"{level}: ", style), key, visible(problem.problem))
 
 
 def stack_lines(stacks: Sequence[Stack]) -> Iterator[Line]:
     """Yield each stack with its path, tool and options."""
     for stack, options in stack_options(stacks):
-        yield line(Span(visible(stack.id), "head"))
+        yield make_line(Span(visible(stack.id), "head"))
         for name, text in (("path", stack.path), ("tool", stack.tool), *options):
-            yield line(f"{visible(name)}: {visible(text)}", depth=1)
+            yield make_line(f"{visible(name)}: {visible(text)}", depth=1)
 
 
 def _head(view: RowView) -> Line:
@@ -146,21 +146,21 @@ def _head(view: RowView) -> Line:
         ]
     if destination := view.row.destination:
         parts.append(Span(f"  in {destination.kind} {visible(destination.name)}"))
-    return line(*parts, f"  ({duration(view.row.seconds)})", hang=_NAMES)
+    return make_line(*parts, f"  ({format_duration(view.row.seconds)})", hang=_NAMES)
 
 
 def _changes(view: RowView) -> Iterator[Line]:
     yield from _objects((*view.destructive, *view.others), view.row.changes)
     if view.relabelled:
-        yield line(
+        yield make_line(
             Span("~   ", "update"), "update  ", view.relabelled.words, depth=1, hang=_OBJECTS
         )
-        yield from (line(shown, depth=7) for shown in view.relabelled.values)
+        yield from (make_line(shown, depth=7) for shown in view.relabelled.values)
 
 
 def _drift(view: RowView) -> Iterator[Line]:
     if view.row.drift:
-        yield line(Span("Changed outside the code:", "head"), depth=1)
+        yield make_line(Span("Changed outside the code:", "head"), depth=1)
         yield from _objects(view.drift, view.row.drift)
 
 
@@ -172,7 +172,7 @@ def _objects(objects: Iterable[ObjectView], among: Iterable[Change]) -> Iterator
         verb = Span(f"{it.verb.upper():<7} ", style) if it.destructive else f"{it.verb:<7} "
         name = _name(it.change)
         address = "" if names[name] == 1 else f"  ({visible(it.change.address)})"
-        yield line(
+        yield make_line(
             Span(f"{sign:<3} ", style),
             verb,
             name + address,
@@ -192,7 +192,7 @@ def _fields(fields: Iterable[FieldLine], depth: int = 7) -> Iterator[Line]:
     for field in fields:
         lead = field.sign or field.word
         name, bracket, facts = visible(field.name).partition(" (")
-        yield line(
+        yield make_line(
             Span(lead and f"{lead} ", _STYLES.get(lead, "plain")),
             Span(name, "head" if field.word == "by" else "plain"),
             bracket + facts,
@@ -205,7 +205,7 @@ def _fields(fields: Iterable[FieldLine], depth: int = 7) -> Iterator[Line]:
 
 def _remarks(remarks: Iterable[Remark]) -> list[Span]:
     return [
-        Span(f" {bracketed([it], visible)}", "delete" if it[0] == FORCES else "plain")
+        Span(f" {format_remarks([it], visible)}", "delete" if it[0] == FORCES else "plain")
         for it in remarks
     ]
 
@@ -213,7 +213,7 @@ def _remarks(remarks: Iterable[Remark]) -> list[Span]:
 def _reasons(view: RowView) -> Iterator[Line]:
     for label, reason in view.reasons:
         about = "" if label == "Why" else f"{label}: "
-        yield line(
+        yield make_line(
             Span("Why:  ", "head" if view.row.excused else "failed"),
             about,
             visible(f"{reason.what}."),
@@ -221,12 +221,14 @@ def _reasons(view: RowView) -> Iterator[Line]:
             hang=_WORDS,
         )
         if reason.next_step:
-            yield line(Span("Next: ", "head"), visible(reason.next_step), depth=1, hang=_WORDS)
+            yield make_line(Span("Next: ", "head"), visible(reason.next_step), depth=1, hang=_WORDS)
 
 
 def _done(view: RowView) -> Iterator[Line]:
     if view.row.done and view.state == "failed":
-        yield line(Span("Done all the same, before it failed:", "failed"), depth=1)
+        yield make_line(Span("Done all the same, before it failed:", "failed"), depth=1)
     for verb, addresses in view.done.items():
         lead = Span(f"{verb} ", "delete" if verb == "deleted" else "plain")
-        yield from (line(lead, visible(address), depth=1, hang=_WORDS + 2) for address in addresses)
+        yield from (
+            make_line(lead, visible(address), depth=1, hang=_WORDS + 2) for address in addresses
+        )

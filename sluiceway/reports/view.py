@@ -13,7 +13,7 @@ from sluiceway.model.changes import Change, Holder
 from sluiceway.model.order import by_code_unit, sorted_unique
 from sluiceway.model.paths import write_path
 from sluiceway.model.reasons import Reason
-from sluiceway.model.rows import Row, counts
+from sluiceway.model.rows import Row, count_changes
 from sluiceway.model.stacks import Problem, Stack
 from sluiceway.model.text import number, visible
 from sluiceway.reports.field_lines import (
@@ -21,13 +21,13 @@ from sluiceway.reports.field_lines import (
     Remark,
     change_lines,
     drift_lines,
+    format_value,
     object_remarks,
-    value,
 )
 
 DESTRUCTIVE = ("delete", "replace")
 """The ops that take something away: shown first, and not to be missed."""
-MOST_IN_A_COMMAND = 20
+MAX_STACKS_PER_COMMAND = 20
 """Stacks in one deploy command: with more, it is longer than anyone looks through."""
 
 _OPS = (*DESTRUCTIVE, "create", "update", "none")
@@ -93,7 +93,9 @@ class Relabelled:
     def values(self) -> tuple[str, ...]:
         """What ``dashboard.showValues`` lets out of their labels, each once."""
         return sorted_unique(
-            f"{shown.path}: {value(shown)}" for it in self.objects for shown in it.change.values
+            f"{shown.path}: {format_value(shown)}"
+            for it in self.objects
+            for shown in it.change.values
         )
 
 
@@ -106,11 +108,14 @@ class RowView:
     def __init__(self, row: Row) -> None:
         self.row = row
         self.state = row.shown_state
-        self.state_words = state_words(self.state)
-        self.drift_words = (
+        self.state_words = describe_state(self.state)
+        self.drift_summary = (
             f"{number(len(row.drift), 'object')} changed outside the code" if row.drift else ""
         )
-        self.counts = [*counted(row.changes), *([Count(self.drift_words)] if row.drift else [])]
+        self.counts = [
+            *summarize_changes(row.changes),
+            *([Count(self.drift_summary)] if row.drift else []),
+        ]
 
         changes = [ObjectView(change) for change in _in_reading_order(_without_drift_holders(row))]
         labels = [it for it in changes if _only_version_labels(it.change)]
@@ -145,19 +150,19 @@ class RowView:
         """Return the command that deploys exactly this, with ``options``; None where they are, or none would."""
         return (
             deploy_command(self.row, options=options)
-            if options is not None and deployable(self.row)
+            if options is not None and is_deployable(self.row)
             else None
         )
 
 
-def state_words(state: str) -> str:
+def describe_state(state: str) -> str:
     """Return a state or an outcome as a person reads it."""
     return _STATE_WORDS.get(state, state)
 
 
-def counted(changes: Sequence[Change]) -> list[Count]:
+def summarize_changes(changes: Sequence[Change]) -> list[Count]:
     """Return a count for each kind of change there is, deletes and replaces first."""
-    found = counts(changes)
+    found = count_changes(changes)
     taken_over = all(change.tracking in (None, "import") for change in changes)
     nouns = {op: op for op in _OPS[:-1]} | {
         "tracking": "takeover" if taken_over else "tracking change"
@@ -167,20 +172,20 @@ def counted(changes: Sequence[Change]) -> list[Count]:
     ]
 
 
-def losses(row: Row) -> str:
+def describe_losses(row: Row) -> str:
     """Return what a deploy of ``row`` takes away, as ``2 deletes, 1 replace``; empty where nothing is."""
-    return ", ".join(count.words for count in counted(row.changes) if count.destructive)
+    return ", ".join(count.words for count in summarize_changes(row.changes) if count.destructive)
 
 
-def deployable(row: Row) -> bool:
+def is_deployable(row: Row) -> bool:
     """Tell whether a deploy would do something for ``row``: it shows a difference, and a hash to approve it by."""
     free = row.hash is not None and row.reason is None
     return free and row.state in {"pending", "drift"} and row.outcome in {None, "moved", "refused"}
 
 
-def waiting(rows: Iterable[Row]) -> list[Row]:
+def select_deployable(rows: Iterable[Row]) -> list[Row]:
     """Return the rows that one command for all would deploy: not those that a person has just refused."""
-    return [row for row in rows if deployable(row) and row.outcome != "refused"]
+    return [row for row in rows if is_deployable(row) and row.outcome != "refused"]
 
 
 def deploy_command(*rows: Row, options: Sequence[str] = ()) -> str:
@@ -205,7 +210,7 @@ def deploy_options(rows: Sequence[Row], options: Sequence[str]) -> str:
     return "".join(f" {quote(visible(word))}" for word in words)
 
 
-def place(problem: Problem) -> str:
+def format_location(problem: Problem) -> str:
     """Return where a problem is, as ``sluiceway.yaml:3:stacks[0].path``, as far as it is known."""
     return ":".join(str(part) for part in (problem.file, problem.line, problem.key) if part)
 

@@ -6,9 +6,9 @@ from dataclasses import dataclass, field, replace
 from pathlib import Path
 
 from sluiceway.adapters.base import LooksAgain, Plan, Waits
-from sluiceway.model.advice import with_context_in_commands
+from sluiceway.model.advice import add_context_to_commands
 from sluiceway.model.changes import Diff
-from sluiceway.model.hashing import diff_hash, without_shown_values
+from sluiceway.model.hashing import diff_hash, drop_shown_values
 from sluiceway.model.notes import (
     MOVED,
     MOVED_BEFORE_SEALS,
@@ -19,7 +19,7 @@ from sluiceway.model.notes import (
 )
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Deployed, Failure
-from sluiceway.model.rows import Outcome, Row, without_secrets
+from sluiceway.model.rows import Outcome, Row, mask_row
 from sluiceway.model.sealing import Seals
 from sluiceway.model.stacks import Stack
 from sluiceway.model.text import listed
@@ -127,9 +127,9 @@ def deploy_stack(  # noqa: PLR0913 - all but two are options
     if job.wait is not None and not isinstance(job.host.find_adapter(stack.tool), Waits):
         note = NO_WAIT_HERE.format(flag="--wait" if job.wait else "--no-wait", tool=stack.tool)
         row = replace(row, notes=(*row.notes, note))
-    row = with_context_in_commands(row)
+    row = add_context_to_commands(row)
     return replace(
-        without_secrets(row, job.host.masker.contains_secret, job.host.masker.mask_secrets),
+        mask_row(row, job.host.masker.contains_secret, job.host.masker.mask_secrets),
         seconds=job.host.now() - started,
     )
 
@@ -261,7 +261,7 @@ def _approve_and_apply(
     job: Job, stack: Stack, private: Path, previewed: Previewed, options: DeployOptions
 ) -> Row:
     decision = (
-        options.approve(with_context_in_commands(previewed.row))
+        options.approve(add_context_to_commands(previewed.row))
         if previewed.row.hash
         else Declined(IN_VAIN)
     )
@@ -297,7 +297,7 @@ def _other_hashes(job: Job, stack: Stack, private: Path, previewed: Previewed) -
     changes = (*hashed.changes, *hashed.drift)
 
     def under(seals: Seals) -> Iterator[str]:
-        for diff in (hashed, without_shown_values(hashed)) if seals.digests is None else (hashed,):
+        for diff in (hashed, drop_shown_values(hashed)) if seals.digests is None else (hashed,):
             yield diff_hash(replace(diff, seal=seals.over(changes)))
 
     yield from under(replace(preview.seals, digests=None))

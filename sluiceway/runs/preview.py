@@ -6,15 +6,15 @@ from dataclasses import dataclass, field, replace
 from pathlib import Path
 
 from sluiceway.adapters.base import Preview
-from sluiceway.model.advice import with_context_in_commands
+from sluiceway.model.advice import add_context_to_commands
 from sluiceway.model.changes import Change, Diff, repeated_address, sort_changes
-from sluiceway.model.globs import glob_of
-from sluiceway.model.hashing import diff_hash, without_shown_values
+from sluiceway.model.globs import make_glob
+from sluiceway.model.hashing import diff_hash, drop_shown_values
 from sluiceway.model.notes import CLUSTER_NOT_TIED, VALUES_NOT_COVERED, Note
 from sluiceway.model.order import by_code_unit
 from sluiceway.model.reasons import Reason, unreadable
 from sluiceway.model.results import CannotCheck, DriftFound, Failure, ToolDiff
-from sluiceway.model.rows import Row, without_secrets
+from sluiceway.model.rows import Row, mask_row
 from sluiceway.model.sealing import NOT_COVERED, NOT_TIED
 from sluiceway.model.stacks import Stack
 from sluiceway.runs.job import Job
@@ -58,7 +58,7 @@ def preview_stack(job: Job, stack: Stack, *, drift: bool = False) -> Row:
             row = preview_row(job, stack, private, drift=drift).row
     except Exception as error:  # noqa: BLE001 - one stack's bug is one failed row, whatever it is
         row = failed_row(stack, job.report_exception(stack, error), drift=drift)
-    return replace(with_context_in_commands(_excused(stack, row)), seconds=job.host.now() - started)
+    return replace(add_context_to_commands(_excused(stack, row)), seconds=job.host.now() - started)
 
 
 def _excused(stack: Stack, row: Row) -> Row:
@@ -73,7 +73,7 @@ def _excused(stack: Stack, row: Row) -> Row:
         return row
     note = (
         "This fails no run, since no entry of sluiceway.yaml names the stack. Give it one to make it count, "
-        f'or leave it out with `ignore: ["{glob_of(stack.id)}"]`.'
+        f'or leave it out with `ignore: ["{make_glob(stack.id)}"]`.'
     )
     return replace(row, excused=True, notes=(*row.notes, note))
 
@@ -158,7 +158,7 @@ def preview_row(  # noqa: PLR0913 - all but three are options
     elif preview.hindrance is not None:
         row = replace(row, hash=None, reason=preview.hindrance)
     hashed = Diff(stack.id, row.changes, row.drift or ())
-    row = without_secrets(
+    row = mask_row(
         replace(row, destination=destination),
         job.host.masker.contains_secret,
         job.host.masker.mask_secrets,
@@ -170,7 +170,7 @@ def preview_row(  # noqa: PLR0913 - all but three are options
         and _has_masked_value(row, hashed)
     ):
         row = replace(
-            row, hash=diff_hash(replace(without_shown_values(hashed), seal=preview.seals.over(())))
+            row, hash=diff_hash(replace(drop_shown_values(hashed), seal=preview.seals.over(())))
         )
     return Previewed(_with_notes_on_approval(row, preview), preview, hashed)
 

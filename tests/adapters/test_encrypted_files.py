@@ -12,7 +12,7 @@ from sluiceway.adapters.kubectl.manifests.rendering import from_kustomize
 from sluiceway.adapters.kubernetes.ciphertext import ALLOW, undeclared_metadata
 from sluiceway.adapters.registry import find_adapter
 from sluiceway.commands.init.proposals import proposed
-from sluiceway.model.sops import holds_ciphertext, is_encrypted_file
+from sluiceway.model.sops import contains_ciphertext, is_encrypted_file
 from sluiceway.model.stacks import Stack
 from sluiceway.processes.env_files import EnvFileProblem, parse_env
 from tests.strategies import for_all, for_each, text_of
@@ -46,7 +46,7 @@ def test_values_for_a_sops_operator_are_no_encrypted_file(content: str) -> None:
 
 @for_all(text_of("sop: \n#{}[]mac", 30), text_of("sop: \n#{}[]mac", 30), examples=60)
 def test_ciphertext_is_found_in_any_text_and_no_text_raises(before: str, after: str) -> None:
-    assert holds_ciphertext(before + VALUE + after)
+    assert contains_ciphertext(before + VALUE + after)
     assert not is_encrypted_file(before + after)
     assert is_encrypted_file(f"{before}\n{FILES['values.yaml']}")
 

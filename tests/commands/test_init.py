@@ -15,7 +15,7 @@ from sluiceway.commands.output import Output
 from sluiceway.commands.project import open_project
 from sluiceway.config.discovery import Discovered, discover
 from sluiceway.config.file import NAMES
-from sluiceway.model.show_values import USUAL
+from sluiceway.model.show_values import COMMON_PATHS
 from sluiceway.workflows import check_workflows
 from tests.adapters.helm.chart.test_proposals import chart
 from tests.adapters.kubectl.manifests.test_inputs import write
@@ -68,7 +68,7 @@ def test_one_thing_is_left_to_fill_in_and_each_option_is_explained_once(tmp_path
     assert [text.count(f"# {option}:") for option in ("prune", "forceConflicts", "createNamespace")] == [1, 1, 1]
     assert "# May be the same application as charts/web: if so, keep one.\n  - path: k8s/web\n" in text
     written = yaml.safe_load(text)
-    assert (written["drift"], written["dashboard"]) == ({"enabled": True}, {"showValues": list(USUAL)})
+    assert (written["drift"], written["dashboard"]) == ({"enabled": True}, {"showValues": list(COMMON_PATHS)})
 
 
 def test_examples_give_way_to_a_stack_of_any_tool(tmp_path: Path) -> None:

@@ -10,7 +10,7 @@ from typing import TextIO
 import pytest
 
 from sluiceway.commands.output import Output, wants_colours
-from sluiceway.reports.lines import Span, line
+from sluiceway.reports.lines import Span, make_line
 
 
 class Screen(io.StringIO):
@@ -18,7 +18,7 @@ class Screen(io.StringIO):
         return True
 
 
-LINES = [line(Span("- DELETE ", "delete"), "x", depth=1), line(""), line("plain" + 300 * "x")]
+LINES = [make_line(Span("- DELETE ", "delete"), "x", depth=1), make_line(""), make_line("plain" + 300 * "x")]
 
 
 def test_plain_lines() -> None:
@@ -77,19 +77,19 @@ def read(master: int, lines: int) -> list[str]:
     return text.decode().splitlines()
 
 
-LONG = line("PENDING   web  ", "3 updates, 3 objects changed outside the code", hang=10)
+LONG = make_line("PENDING   web  ", "3 updates, 3 objects changed outside the code", hang=10)
 
 
 def test_on_a_terminal_a_line_that_is_too_wide_is_folded(narrow: tuple[TextIO, int]) -> None:
     stream, master = narrow
-    Output(stream).lines([LONG, line("x" * 50, whole=True)])
+    Output(stream).lines([LONG, make_line("x" * 50, copyable=True)])
     assert read(master, 3) == ["PENDING   web  3 updates, 3 objects", "          changed outside the code", 50 * "x"]
 
 
 def test_what_is_coloured_is_folded_alike(narrow: tuple[TextIO, int], monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("TERM", "xterm")
     stream, master = narrow
-    Output(stream, colours=True).lines([line(Span("DELETE " * 8, "delete"), hang=2)])
+    Output(stream, colours=True).lines([make_line(Span("DELETE " * 8, "delete"), hang=2)])
     first, second = read(master, 2)
     assert (first.count("DELETE"), second.count("DELETE")) == (5, 3)
     assert all("\x1b[1;31m" in text for text in (first, second))
@@ -113,6 +113,6 @@ def test_in_a_pipe_nothing_is_folded() -> None:
 )
 def test_signs_that_the_stream_cant_hold_are_written_in_ascii(encoding: str, written: str) -> None:
     stream = io.TextIOWrapper(io.BytesIO(), encoding=encoding)
-    Output(stream).lines([line("2 → 3 … \u6f22")])
+    Output(stream).lines([make_line("2 → 3 … \u6f22")])
     stream.seek(0)
     assert stream.read() == f"{written}\n"

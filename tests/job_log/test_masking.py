@@ -7,8 +7,8 @@ from urllib.parse import quote, quote_plus
 
 from sluiceway.job_log.masking import Masker, MaybeSecret
 from sluiceway.model.changes import Change, Edit, ShownValue
-from sluiceway.model.rows import Row, without_secrets
-from sluiceway.model.show_values import readable_value
+from sluiceway.model.rows import Row, mask_row
+from sluiceway.model.show_values import to_readable_value
 from tests.strategies import for_all, for_each, text_of
 
 PASSWORD = "s3cr3t/p@ss word+é"  # noqa: S105 - made up
@@ -69,14 +69,14 @@ def test_a_secret_is_masked_in_a_url_and_within_base64(middle: str, before: str,
 )
 def test_no_shown_value_holds_a_secret_even_where_it_is_cut(path: str, value: object, expected: str) -> None:
     masker = knowing(PASSWORD, "t0ken", "true", "123456", MaybeSecret("info"))
-    shown = readable_value(path, value, value)
+    shown = to_readable_value(path, value, value)
     assert shown is not None
     change = Change("a", "A", "a", "update", (path,), values=(shown,), edits=(Edit("change", path, (path,), (shown,)),))
     row = Row("app", "kubectl", "pending", changes=(change,))
-    (masked,) = without_secrets(row, masker.contains_secret, masker.mask_secrets).changes
+    (masked,) = mask_row(row, masker.contains_secret, masker.mask_secrets).changes
     assert masked.values == masked.edits[0].values == (ShownValue(path, expected, expected),)
     assert {type(side) for side in asdict(masked.values[0]).values()} == {str}
-    assert "cr3t" not in repr(without_secrets(row, masker.contains_secret))
+    assert "cr3t" not in repr(mask_row(row, masker.contains_secret))
 
 
 def test_a_secret_that_a_file_escapes_is_masked_when_yaml_quotes_that_file() -> None:

@@ -1,4 +1,4 @@
-from sluiceway.model.advice import with_context_in_commands
+from sluiceway.model.advice import add_context_to_commands
 from sluiceway.model.reasons import Reason
 from sluiceway.model.rows import Row
 from sluiceway.model.stacks import Destination
@@ -8,7 +8,7 @@ from tests.strategies import for_each
 def advised(text: str, *, is_explicit: bool = True) -> str:
     reason, destination = Reason("tool-error", "it failed", text), Destination("context", "my prod", is_explicit)
     row = Row("web", "helm", "pending", notes=(text,), reason=reason, drift_reason=reason, destination=destination)
-    row = with_context_in_commands(row)
+    row = add_context_to_commands(row)
     assert row.notes[0] == row.reason.next_step == row.drift_reason.next_step
     return row.notes[0]
 

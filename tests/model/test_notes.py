@@ -1,8 +1,8 @@
 from copy import deepcopy
 
-from sluiceway.model.advice import with_context_in_commands
+from sluiceway.model.advice import add_context_to_commands
 from sluiceway.model.notes import CLUSTER_NOT_TIED, VALUES_NOT_COVERED, Note, get_note_id
-from sluiceway.model.rows import Footprint, Row, without_secrets
+from sluiceway.model.rows import Footprint, Row, mask_row
 from sluiceway.model.sealing import NOT_COVERED, NOT_TIED
 from sluiceway.model.stacks import Destination
 
@@ -23,7 +23,7 @@ def test_id_survives_masking_and_added_context() -> None:
     note = Note("env[hunter2] stays: `kubectl edit pod a`", "some-id")
     row = Row("web", "kubectl", "pending", notes=(note,), destination=Destination("context", "prod", is_explicit=True))
 
-    (edited,) = with_context_in_commands(without_secrets(row, "hunter2".__eq__)).notes
+    (edited,) = add_context_to_commands(mask_row(row, "hunter2".__eq__)).notes
 
     assert edited == "env[***] stays: `kubectl edit pod a --context=prod`"
     assert get_note_id(edited) == "some-id"
@@ -32,4 +32,4 @@ def test_id_survives_masking_and_added_context() -> None:
 def test_item_name_is_not_masked_if_the_note_shows_it_in_an_address() -> None:
     notes = ("Pod/shop/postgres: containers[postgres]", "containers[postgres] of Pod/shop/postgres", "a[postgres]")
     row = Row("web", "kubectl", "pending", notes=notes, footprint=Footprint("", ("Pod/shop/postgres",)))
-    assert without_secrets(row, "postgres".__eq__).notes == (*notes[:2], "a[***]")
+    assert mask_row(row, "postgres".__eq__).notes == (*notes[:2], "a[***]")

@@ -1,4 +1,4 @@
-from sluiceway.model.order import by_code_unit, code_units, sorted_unique
+from sluiceway.model.order import by_code_unit, code_unit_key, sorted_unique
 from tests.strategies import any_text, for_all, some
 
 
@@ -31,7 +31,7 @@ def test_the_order_is_that_of_the_code_units(texts: list[str]) -> None:
 
 @for_all(any_text(6), any_text(6), examples=100)
 def test_every_text_has_a_key_of_its_own(one: str, other: str) -> None:
-    assert (code_units(one) == code_units(other)) is (units(one) == units(other))
+    assert (code_unit_key(one) == code_unit_key(other)) is (units(one) == units(other))
 
 
 def test_items_are_sorted_by_a_key_and_equal_ones_keep_their_order() -> None:

@@ -1,5 +1,5 @@
 from sluiceway.model.changes import Change
-from sluiceway.model.rows import Footprint, Row, counts, sharing_notes, with_sharing
+from sluiceway.model.rows import Footprint, Row, build_sharing_notes, count_changes, replace_sharing_note
 
 
 def test_changes_are_counted_by_op_and_tracking_apart() -> None:
@@ -12,8 +12,8 @@ def test_changes_are_counted_by_op_and_tracking_apart() -> None:
         Change("f", "A", "f", "none", tracking="import"),
         Change("g", "A", "g", "none", tracking="forget"),
     )
-    assert counts(changes) == {"create": 1, "update": 2, "replace": 1, "delete": 1, "tracking": 3}
-    assert counts(()) == {"create": 0, "update": 0, "replace": 0, "delete": 0, "tracking": 0}
+    assert count_changes(changes) == {"create": 1, "update": 2, "replace": 1, "delete": 1, "tracking": 3}
+    assert count_changes(()) == {"create": 0, "update": 0, "replace": 0, "delete": 0, "tracking": 0}
 
 
 def test_a_row_says_nothing_of_drift_where_it_was_not_asked_for() -> None:
@@ -28,21 +28,21 @@ def on(cluster: str, addresses: str) -> Footprint:
 
 def test_only_stacks_of_one_cluster_share() -> None:
     stacks = {"b": on("one", "X Y"), "a": on("one", "X Z"), "c": on("two", "X Y"), "d": on("one", "W")}
-    assert sharing_notes(stacks) == {
+    assert build_sharing_notes(stacks) == {
         "a": "shares objects with b, so one deploy can undo another: X",
         "b": "shares objects with a, so one deploy can undo another: X",
     }
 
 
 def test_the_note_of_all_shards_replaces_that_of_one() -> None:
-    few, every = (sharing_notes(dict.fromkeys(stacks, on("one", "X")))["a"] for stacks in ("ab", "abc"))
-    assert with_sharing(("other", few), every) == ("other", every)
+    few, every = (build_sharing_notes(dict.fromkeys(stacks, on("one", "X")))["a"] for stacks in ("ab", "abc"))
+    assert replace_sharing_note(("other", few), every) == ("other", every)
 
 
 def test_a_note_is_short_whatever_the_number_and_order_of_stacks() -> None:
     stacks = {f"s{number:04}": on("one", "E D C B A") for number in range(500)}
-    notes = sharing_notes(stacks)
-    assert notes == sharing_notes(dict(reversed(stacks.items())))
+    notes = build_sharing_notes(stacks)
+    assert notes == build_sharing_notes(dict(reversed(stacks.items())))
     assert notes["s0001"] == (
         "shares objects with s0000, s0002, s0003 and other stacks, so one deploy can undo another: A, B, C and 2 more"
     )

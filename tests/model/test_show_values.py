@@ -1,7 +1,7 @@
 from typing import Any
 
 from sluiceway.model.changes import ShownValue
-from sluiceway.model.show_values import ShowValues, shortened, shown_scalar, shown_value
+from sluiceway.model.show_values import ShowValues, format_scalar, shorten, to_shown_value
 from sluiceway.model.trees import MISSING, Float
 from tests.strategies import any_text, for_all, for_each
 
@@ -71,7 +71,7 @@ def test_one_glob_of_several_is_enough_and_none_shows_nothing() -> None:
     ]
 )
 def test_only_one_line_texts_numbers_and_booleans_are_shown(value: Any, shown: str | None) -> None:
-    assert shown_scalar(value) == shown
+    assert format_scalar(value) == shown
 
 
 @for_each(
@@ -91,17 +91,17 @@ def test_only_one_line_texts_numbers_and_booleans_are_shown(value: Any, shown: s
     ]
 )
 def test_both_sides_are_shown_or_none(before: Any, after: Any, value: ShownValue | None) -> None:
-    assert shown_value("p", before, after) == value
+    assert to_shown_value("p", before, after) == value
 
 
 def test_a_long_text_is_cut_in_the_middle_counted_in_code_points() -> None:
-    assert shortened("x" * 40) == "x" * 40
-    assert shortened("a" * 19 + "😀" * 2 + "b" * 20) == "a" * 19 + "…" + "b" * 20
-    assert shortened("😀" * 41) == "😀" * 19 + "…" + "😀" * 20
-    assert shown_scalar(10**50) == "1" + "0" * 18 + "…" + "0" * 20
+    assert shorten("x" * 40) == "x" * 40
+    assert shorten("a" * 19 + "😀" * 2 + "b" * 20) == "a" * 19 + "…" + "b" * 20
+    assert shorten("😀" * 41) == "😀" * 19 + "…" + "😀" * 20
+    assert format_scalar(10**50) == "1" + "0" * 18 + "…" + "0" * 20
 
 
 @for_all(any_text(80))
 def test_what_is_shown_is_never_longer_than_forty_code_points(text: str) -> None:
-    assert len(shortened(text)) <= 40
-    assert (shortened(text) == text) is (len(text) <= 40)
+    assert len(shorten(text)) <= 40
+    assert (shorten(text) == text) is (len(text) <= 40)

@@ -1,6 +1,6 @@
 import pytest
 
-from sluiceway.model.text import duration, number, visible, with_code_spans
+from sluiceway.model.text import format_duration, message_to_markdown, number, visible
 from tests.strategies import for_all, for_each, names
 
 
@@ -40,7 +40,7 @@ def test_number(count: int, words: str) -> None:
     ("seconds", "words"), [(0.04, "0.0 s"), (59.94, "59.9 s"), (60, "1 min 0 s"), (125.4, "2 min 5 s")]
 )
 def test_duration(seconds: float, words: str) -> None:
-    assert duration(seconds) == words
+    assert format_duration(seconds) == words
 
 
 @pytest.mark.parametrize(
@@ -52,4 +52,4 @@ def test_duration(seconds: float, words: str) -> None:
     ],
 )
 def test_what_is_to_be_copied_from_a_note_stays_as_it_is(note: str, markdown: str) -> None:
-    assert with_code_spans(note) == markdown
+    assert message_to_markdown(note) == markdown

@@ -18,7 +18,7 @@ from recorder.scenarios.model import Scenario
 from recorder.shown import MARKER
 from recorder.versions import server_minor, versions
 from sluiceway.model.rows import Row
-from sluiceway.reports.json import rows_document, written
+from sluiceway.reports.json import rows_document, to_json
 from sluiceway.reports.lines import as_text
 from sluiceway.reports.markdown import rows_markdown
 from sluiceway.reports.text import closing_lines, row_lines
@@ -69,7 +69,7 @@ def test_every_path_that_a_recorded_row_prints_can_be_pasted(played, tool: str) 
 def surfaces(rows: list[Row]) -> Iterator[tuple[str, str]]:
     """Yield everything that Sluiceway makes of ``rows``, by name."""
     yield "repr", repr(rows)
-    yield "JSON", written(rows_document(rows))
+    yield "JSON", to_json(rows_document(rows))
     yield "Markdown", rows_markdown(rows)
     yield "text", as_text([line for row in rows for line in row_lines(row)])
     yield "text seen", as_text([line for row in rows for line in row_lines(row, seen=True)])

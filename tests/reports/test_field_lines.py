@@ -10,7 +10,7 @@ from sluiceway.job_log.masking import Masker, MaybeSecret
 from sluiceway.model.changes import Change, Diff, Edit, Holder, ShownValue
 from sluiceway.model.hashing import diff_hash
 from sluiceway.model.reasons import Reason
-from sluiceway.model.rows import Row, without_secrets
+from sluiceway.model.rows import Row, mask_row
 from sluiceway.reports.field_lines import as_markdown, change_lines
 from sluiceway.reports.html import rows_html
 from sluiceway.reports.junit import rows_junit
@@ -78,7 +78,7 @@ def test_a_name_that_holds_a_secret_is_hidden() -> None:
     path = 'a[postgres].b[LOG_LEVEL].c[is-CANARY].d[name="] CANARY"]'
     edits = (Edit("add", path, values=(ShownValue(path, None, "1"),)),)
     change = replace(CHANGE, edits=edits, holders=(replace(HELD, edits=edits),))
-    row = without_secrets(
+    row = mask_row(
         replace(pending("web", HASH, change), drift=(change,), notes=(path,), reason=Reason("tool-error", path)),
         masker.contains_secret,
     )

@@ -9,7 +9,7 @@ from sluiceway.model.changes import Change, Holder, ShownValue
 from sluiceway.model.reasons import Reason
 from sluiceway.model.rows import Row
 from sluiceway.model.stacks import Problem, Stack
-from sluiceway.reports.json import check_document, row_document, rows_document, stacks_document, written
+from sluiceway.reports.json import check_document, row_document, rows_document, stacks_document, to_json
 from sluiceway.reports.schema import output_schema
 from tests.fakes import UPDATE
 from tests.strategies import for_all, for_each, rows, some
@@ -19,7 +19,7 @@ VALIDATOR = Draft202012Validator(output_schema())
 
 
 def test_the_committed_schema_is_the_generated_one() -> None:
-    assert SCHEMA.read_text("utf-8") == written(output_schema()), (
+    assert SCHEMA.read_text("utf-8") == to_json(output_schema()), (
         "run: sluiceway schema output > schema/output.schema.json"
     )
 
@@ -132,14 +132,14 @@ def test_done_gives_addresses() -> None:
 
 @for_all(some(rows, 3), examples=10)
 def test_every_row_keeps_to_the_schema(given_rows: list[Row]) -> None:
-    text = written(rows_document(given_rows))
+    text = to_json(rows_document(given_rows))
     assert text.isascii()
     VALIDATOR.validate(json.loads(text))
 
 
 def test_no_name_is_a_command_in_a_github_log() -> None:
     row = Row("##[add-mask]b", "kubectl", "in-sync", notes=("a ##[group]", "###[x]"))
-    text = written(rows_document([row]))
+    text = to_json(rows_document([row]))
     assert "##[" not in text
     (stack,) = json.loads(text)["stacks"]
     assert (stack["stack"], stack["notes"]) == (row.stack, list(row.notes))

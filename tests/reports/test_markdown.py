@@ -8,7 +8,7 @@ from sluiceway.model.changes import Change
 from sluiceway.model.reasons import Reason
 from sluiceway.model.rows import Row
 from sluiceway.model.stacks import Problem, Stack
-from sluiceway.model.text import code, escaped, visible
+from sluiceway.model.text import escape_markdown, to_code_span, visible
 from sluiceway.reports.markdown import check_markdown, rows_markdown, stacks_markdown, summary_markdown
 from tests.fakes import CREATE, DELETE, DRIFT, UPDATE
 from tests.strategies import HOSTILE, between, for_all, for_each, names, one_of, rows, some
@@ -73,14 +73,14 @@ def test_check_and_stacks() -> None:
 
 @for_all(names)
 def test_a_code_span_holds_a_name_and_nothing_else(name: str) -> None:
-    inline = [token for token in tokens(f"- {code(name)} x") if token.type in {"code_inline", "text"}]
+    inline = [token for token in tokens(f"- {to_code_span(name)} x") if token.type in {"code_inline", "text"}]
     assert [token.type for token in inline] == ["code_inline", "text"]
     assert inline[0].content.strip(" ") == visible(name).strip(" ")
 
 
 @for_all(one_of("deadbeef", names, names), examples=40)
 def test_a_sentence_is_text_and_nothing_else(name: str) -> None:
-    found = tokens(f"Note: {escaped(name)}.")
+    found = tokens(f"Note: {escape_markdown(name)}.")
     shown = [token for token in found if token.type in {"text", "text_special", "code_inline"}]
     assert {token.type for token in found if token not in shown} <= {"paragraph_open", "paragraph_close", "inline"}
     # What GitHub would link as a commit is a span.
@@ -90,7 +90,9 @@ def test_a_sentence_is_text_and_nothing_else(name: str) -> None:
 
 @for_each(["@octocat", "a@octocat", "#12", "o/r#12", "GH-12", "https://x.example", "www.x.example"])
 def test_nothing_in_a_sentence_is_linked(name: str) -> None:
-    read = "".join(token.content for token in tokens(f"x {escaped(name)}") if token.type in {"text", "text_special"})
+    read = "".join(
+        token.content for token in tokens(f"x {escape_markdown(name)}") if token.type in {"text", "text_special"}
+    )
     assert not re.search(r"@\w|#\d|GH-\d|://\w|www\.\w", read)
 
 

@@ -7,7 +7,7 @@ import pytest
 from sluiceway.dashboard.body import draw
 from sluiceway.model.changes import Change, ShownValue
 from sluiceway.model.rows import Row
-from sluiceway.reports.field_lines import value
+from sluiceway.reports.field_lines import format_value
 from sluiceway.reports.html import rows_html
 from sluiceway.reports.lines import as_text
 from sluiceway.reports.markdown import rows_markdown
@@ -43,7 +43,7 @@ def test_each_change_stands_in_the_view_once(row):
 
 @pytest.mark.parametrize(("old", "new", "words"), [("1", "2", "1 → 2"), (None, "2", "2"), ("1", None, "1")])
 def test_value(old: str | None, new: str | None, words: str) -> None:
-    assert value(ShownValue("p", old, new)) == words
+    assert format_value(ShownValue("p", old, new)) == words
 
 
 @pytest.mark.parametrize("name", ["web", "a b", "it's", "$(reboot)", "a;b", "-x"])

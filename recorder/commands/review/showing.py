@@ -10,8 +10,8 @@ from recorder.commands.review.decisions import Review
 from recorder.commands.review.hunks import SNAPSHOT_ALONE, Hunk
 from recorder.commands.review.pairs import Pair
 from recorder.commands.review.texts import Edit
+from sluiceway.model.list_alignment import common_prefix_length
 from sluiceway.model.text import number, visible
-from sluiceway.model.trees import shared_start
 
 _LINES = 12
 _NAMES = 4
@@ -130,8 +130,8 @@ def _context(text: str, full: bool) -> list[str]:
 
 def _marked(line: str, other: str, full: bool) -> str:
     """Return ``line`` with what differs from ``other`` highlighted. A long line is cut around that."""
-    start = shared_start(line, other)
-    stop = len(line) - shared_start(line[start:][::-1], other[start:][::-1])
+    start = common_prefix_length(line, other)
+    stop = len(line) - common_prefix_length(line[start:][::-1], other[start:][::-1])
     lead = line[:start] if full or start <= _WIDTH else f"…{line[start - _WIDTH // 4 : start]}"
     middle, trail = _clipped(line[start:stop], full), _clipped(line[stop:], full)
     return (

@@ -8,7 +8,7 @@ from sluiceway.adapters.base import FileProblem, JobSteps, Plan, Preview, Propos
 from sluiceway.adapters.builtin import BuiltInAdapter, expect_type
 from sluiceway.adapters.errors import returns_failure
 from sluiceway.model.results import CannotCheck, Deployed, DriftFound, Failure, ToolDiff
-from sluiceway.model.show_values import USUAL
+from sluiceway.model.show_values import COMMON_PATHS
 from sluiceway.model.stacks import Destination, Stack
 from sluiceway.processes import Runner
 
@@ -140,7 +140,7 @@ class HelmAdapter(BuiltInAdapter):
 
     def usual_values(self) -> Sequence[str]:
         """Return the paths of images, replicas, resources and rules."""
-        return USUAL
+        return COMMON_PATHS
 
     def job_steps(self, top: Path, paths: Sequence[str]) -> JobSteps:  # noqa: ARG002
         """Return the steps that give a GitHub job the diff plugin and a cluster."""

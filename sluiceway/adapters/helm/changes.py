@@ -4,7 +4,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
 from sluiceway.model.changes import Change, Edit, Holder
-from sluiceway.model.order import by_code_unit, naturally, sorted_unique
+from sluiceway.model.order import by_code_unit, natural_key, sorted_unique
 from sluiceway.model.paths import ancestors, is_within
 
 
@@ -133,6 +133,6 @@ def _lines(first: Sequence[Edit], second: Sequence[Edit]) -> tuple[Edit, ...]:
     return tuple(
         sorted(
             (*(it for it in first if it.path not in paths), *later),
-            key=lambda it: naturally(it.path),
+            key=lambda it: natural_key(it.path),
         )
     )

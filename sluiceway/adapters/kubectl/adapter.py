@@ -26,7 +26,7 @@ from sluiceway.adapters.versions import (
     parse_version,
 )
 from sluiceway.model.results import CannotCheck, Deployed, DriftFound, Failure, ToolDiff
-from sluiceway.model.show_values import USUAL
+from sluiceway.model.show_values import COMMON_PATHS
 from sluiceway.model.stacks import Destination, Stack
 from sluiceway.processes import Outcome, Runner
 
@@ -161,7 +161,7 @@ class KubectlAdapter(BuiltInAdapter):
 
     def usual_values(self) -> Sequence[str]:
         """Return the paths of images, replicas, resources and rules."""
-        return USUAL
+        return COMMON_PATHS
 
     def job_steps(self, top: Path, paths: Sequence[str]) -> JobSteps:  # noqa: ARG002
         """Return the steps that give a GitHub job a cluster."""

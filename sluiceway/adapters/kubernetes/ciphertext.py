@@ -111,7 +111,7 @@ def _is_sops_kind(tree: Tree) -> bool:
 
 
 def _is_encrypted(value: str) -> bool:
-    return sops.holds_ciphertext(value) or any(start in value for start in _IN_BASE64)
+    return sops.contains_ciphertext(value) or any(start in value for start in _IN_BASE64)
 
 
 def _strings(tree: Any) -> Iterator[str]:

@@ -17,7 +17,7 @@ from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.kubernetes import kubeconfig
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.sealing import Seals
-from sluiceway.model.trees import with_numbers
+from sluiceway.model.trees import convert_floats
 
 KEY_OBJECT = "kube-root-ca.crt"
 """The name of that ConfigMap."""
@@ -106,7 +106,7 @@ def equivalent_seals(
 
 def canonical(tree: Any) -> bytes:
     """Return a tree as JSON that is the same for the same values, however they were written."""
-    return json.dumps(with_numbers(tree), sort_keys=True, separators=(",", ":")).encode()
+    return json.dumps(convert_floats(tree), sort_keys=True, separators=(",", ":")).encode()
 
 
 def cluster_of(place: Workplace, context: str | None, server: str | None = None) -> str:

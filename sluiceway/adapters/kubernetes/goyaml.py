@@ -13,7 +13,7 @@ import yaml
 
 from sluiceway.adapters.kubernetes import goscalars
 from sluiceway.adapters.kubernetes.goscalars import LETTERS, WORDS, Resolved
-from sluiceway.yaml_errors import Cause, cause_of
+from sluiceway.yaml_errors import Cause, explain_yaml_error
 
 try:
     from yaml import CSafeLoader as _Loader
@@ -109,7 +109,7 @@ def _composed(text: str, *, alone: bool) -> tuple[str, yaml.Node | None]:
     try:
         return _in_gos_syntax(text, alone=alone)
     except yaml.reader.ReaderError as error:
-        cause = cause_of(text, error)
+        cause = explain_yaml_error(text, error)
         raise UnreadableYAML(cause.line, "printable characters", cause) from None
     except yaml.MarkedYAMLError as error:
         # What the composer says may name an alias, which is a password without its quotes as often as not.
@@ -121,7 +121,9 @@ def _composed(text: str, *, alone: bool) -> tuple[str, yaml.Node | None]:
                 "or put text that starts with `*` in quotes"
             ),
         )
-        cause = alias if "undefined alias" in (error.problem or "") else cause_of(text, error)
+        cause = (
+            alias if "undefined alias" in (error.problem or "") else explain_yaml_error(text, error)
+        )
         raise UnreadableYAML(_line_of(error), "YAML", cause) from None
     except yaml.YAMLError:
         raise UnreadableYAML(1, "YAML") from None

@@ -16,8 +16,9 @@ from itertools import combinations
 from typing import Any, NamedTuple
 
 from sluiceway.adapters.kubernetes.objects import Tree, mapping
+from sluiceway.model.list_alignment import align_items
 from sluiceway.model.paths import Path
-from sluiceway.model.trees import MISSING, Float, aligned, same
+from sluiceway.model.trees import MISSING, Float, same
 
 KEY_DEFAULTS = {"protocol": "TCP"}
 """The only built-in merge key with a default: the protocol of a container's or a Service's port."""
@@ -266,7 +267,7 @@ def pair_by_names(old: Sequence[Any], new: Sequence[Any], names: Sequence[str]) 
     without names, and items that share a name, are paired by similarity.
     """
     if not names:
-        return aligned(old, new)
+        return align_items(old, new)
 
     new_indexes_by_name = _group_indexes(names[len(old) :])
     pairs: dict[int, int] = {}
@@ -277,7 +278,7 @@ def pair_by_names(old: Sequence[Any], new: Sequence[Any], names: Sequence[str]) 
             continue
         old_namesakes = [old[index] for index in old_indexes]
         new_namesakes = [new[index] for index in new_indexes]
-        for old_position, new_position in aligned(old_namesakes, new_namesakes).items():
+        for old_position, new_position in align_items(old_namesakes, new_namesakes).items():
             pairs[old_indexes[old_position]] = new_indexes[new_position]
     return pairs
 

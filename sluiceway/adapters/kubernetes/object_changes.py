@@ -9,9 +9,9 @@ from typing import Any, Literal
 from sluiceway.adapters.kubernetes.objects import SECRET_PARTS, LiveObject, is_built_in, mapping
 from sluiceway.adapters.kubernetes.tree_diff import Difference, Side, TreeDiff
 from sluiceway.model.changes import Change, Edit, EditOp, ShownValue
-from sluiceway.model.order import by_code_unit, naturally, sorted_unique
+from sluiceway.model.order import by_code_unit, natural_key, sorted_unique
 from sluiceway.model.paths import Path, ancestors, is_within, write_path
-from sluiceway.model.show_values import readable_value, shown_value
+from sluiceway.model.show_values import to_readable_value, to_shown_value
 from sluiceway.model.trees import MISSING, at_path, changed_paths
 
 SERVER_FIELDS = frozenset(
@@ -144,7 +144,7 @@ def _values(
     for path in paths:
         written = write_path(path)
         if path != LAST_APPLIED_PATH and shows(written):
-            value = shown_value(written, at_path(before, path), at_path(after, path))
+            value = to_shown_value(written, at_path(before, path), at_path(after, path))
             if value is not None:
                 values[written] = value
     return tuple(by_code_unit(values.values(), key=lambda value: value.path))
@@ -166,7 +166,7 @@ class Edits:
         self._walk, self._secret, self._shows = TreeDiff(live), live.is_secret, shows
         found = self._walk.differences(Side(before), Side(after))
         self._found = sorted(
-            found, key=lambda one: (naturally(write_path(one.either.named)), one.op != "remove")
+            found, key=lambda one: (natural_key(write_path(one.either.named)), one.op != "remove")
         )
 
     def all(self, keys: Iterable[str]) -> tuple[Edit, ...]:
@@ -259,7 +259,7 @@ class Edits:
                 side.node is MISSING or any(map(self._shows, _spellings(side))) for side in sides
             )
             if allowed and (
-                value := readable_value(write_path(leaf.named), sides[0].node, sides[1].node)
+                value := to_readable_value(write_path(leaf.named), sides[0].node, sides[1].node)
             ):
                 yield leaf, value
 

@@ -12,7 +12,7 @@ from sluiceway.adapters.opentofu.plan.changes import Planned, edit, managed, nam
 from sluiceway.adapters.opentofu.plan.unstated import node_of, unknown_arguments
 from sluiceway.adapters.opentofu.planning import PlanRun
 from sluiceway.model.changes import Change
-from sluiceway.model.order import naturally, sorted_unique
+from sluiceway.model.order import natural_key, sorted_unique
 from sluiceway.model.paths import Path
 
 
@@ -47,7 +47,7 @@ def _drifted(run: PlanRun) -> Iterator[Change]:
 
 
 def _at_paths(change: Change, paths: Iterable[Changed]) -> Change:
-    edits = sorted(map(edit, paths), key=lambda line: naturally(line.path))
+    edits = sorted(map(edit, paths), key=lambda line: natural_key(line.path))
     return replace(
         change, changed_keys=sorted_unique(line.path for line in edits), edits=tuple(edits)
     )

@@ -11,9 +11,9 @@ from sluiceway.adapters.pulumi.events import Step, is_provider, type_and_name
 from sluiceway.adapters.pulumi.properties import Secrets, has_unknown, marks, surely_differ
 from sluiceway.adapters.pulumi.resource_options import TRIGGER, ResourceOptions
 from sluiceway.model.changes import Change, Edit, EditOp, Op, ShownValue, Tracking
-from sluiceway.model.order import naturally, sorted_unique
+from sluiceway.model.order import natural_key, sorted_unique
 from sluiceway.model.paths import Path, write_path
-from sluiceway.model.show_values import shown_value
+from sluiceway.model.show_values import to_shown_value
 from sluiceway.model.text import listed
 from sluiceway.model.trees import MISSING, at_path, changed_paths
 
@@ -329,7 +329,7 @@ def with_lines(change: Change, lines: Iterable[Line]) -> Change:
         change,
         changed_keys=sorted_unique(edits),
         replace_keys=sorted_unique(it.key for it in lines if it.forces),
-        edits=tuple(sorted(edits.values(), key=lambda it: naturally(it.path))),
+        edits=tuple(sorted(edits.values(), key=lambda it: natural_key(it.path))),
     )
 
 
@@ -350,7 +350,7 @@ def with_values(
                 at_path(state.get("inputs"), line.path) for state in (it.step.old, it.step.new)
             ]
             is_open = not any(secrets.in_value(side) or hides(side) for side in sides)
-            if is_open and sides[0] != sides[1] and (value := shown_value(line.key, *sides)):
+            if is_open and sides[0] != sides[1] and (value := to_shown_value(line.key, *sides)):
                 values[line.key] = value
     edits = (
         replace(edit, values=(values[edit.path],)) if edit.path in values else edit

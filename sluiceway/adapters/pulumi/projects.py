@@ -17,10 +17,10 @@ import yaml
 from sluiceway.adapters.base import FileProblem, Sighting
 from sluiceway.adapters.pulumi.mentioned_paths import mentioned_paths
 from sluiceway.git_checkout import find_checkout_top
-from sluiceway.model.globs import Guess
+from sluiceway.model.globs import GuessedGlob
 from sluiceway.model.stacks import Stack
 from sluiceway.repo_files import FileTooLarge, is_inside, read_file
-from sluiceway.yaml_errors import cause_of
+from sluiceway.yaml_errors import explain_yaml_error
 
 PROJECT_FILES = ("Pulumi.json", "Pulumi.yaml", "Pulumi.yml")
 """Of several, Pulumi takes the first."""
@@ -155,8 +155,8 @@ def _yaml(data: bytes) -> Any:
             return UnreadableOutput(f"is nested more than {DEEPEST} deep: nest it less", line)
         document = next(yaml.load_all(data, yaml.CBaseLoader), None)
     except yaml.YAMLError as error:
-        cause = cause_of(data.decode("utf-8", "replace"), error)
-        return UnreadableOutput(f"is not YAML: {cause.words}", cause.line)
+        cause = explain_yaml_error(data.decode("utf-8", "replace"), error)
+        return UnreadableOutput(f"is not YAML: {cause.message}", cause.line)
     if not isinstance(document, dict):
         return document
     merged = document.get("<<")
@@ -316,7 +316,7 @@ def reads(stack: Stack, root: Path) -> tuple[str, ...]:
     for path in mentioned_paths(starts, find_checkout_top(root)) - {
         Path(os.path.normpath(project.stack_directory.absolute()))
     }:
-        globs |= {Guess(f"{_from_root(path, root)}{below}") for below in ("", "/**")}
+        globs |= {GuessedGlob(f"{_from_root(path, root)}{below}") for below in ("", "/**")}
     own = "" if stack.path == "." else f"{stack.path}/"
     return tuple(
         sorted(glob for glob in globs if glob.startswith("../") or not f"{glob}/".startswith(own))

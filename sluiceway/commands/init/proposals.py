@@ -9,7 +9,7 @@ from sluiceway.adapters.layout import SAMPLES, and_above, samples_above
 from sluiceway.adapters.registry import find_adapter, known_tools
 from sluiceway.config.keys import repo_path
 from sluiceway.config.search import Found, Search
-from sluiceway.model.globs import glob_of
+from sluiceway.model.globs import make_glob
 from sluiceway.model.stacks import Stack
 
 Proposed = list[tuple[str, Proposal]]
@@ -188,7 +188,7 @@ def ignored(proposals: Proposed) -> list[str]:
 
 
 def _sample(tool: str, proposal: Proposal, above: str) -> Proposal:
-    glob = glob_of(above) + (":*" if proposal.path == above else "/**")
+    glob = make_glob(above) + (":*" if proposal.path == above else "/**")
     is_found = isinstance(find_adapter(tool), FindsStacks)
     return Proposal(above, {}, left_out=SAMPLES, ignore=glob if is_found else "")
 

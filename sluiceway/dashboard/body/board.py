@@ -6,7 +6,7 @@ from datetime import datetime
 
 from sluiceway.dashboard.body.markers import stamp
 from sluiceway.dashboard.body.rows import WORKING, DashboardRow
-from sluiceway.model.order import code_units, sorted_unique
+from sluiceway.model.order import code_unit_key, sorted_unique
 
 VERSION = "1"
 """Of the body's form. A body of another version is left alone."""
@@ -78,7 +78,7 @@ def with_recent(board: Board, *recent: Recent) -> Board:
 def newest_first(recent: Iterable[Recent]) -> tuple[Recent, ...]:
     """Return deploys in the order they are listed in, each once; of the same minute by stack."""
     once = {(found.stack, stamp(found.at), found.run): found for found in recent}
-    by_stack = sorted(once.values(), key=lambda found: (code_units(found.stack), found.run))
+    by_stack = sorted(once.values(), key=lambda found: (code_unit_key(found.stack), found.run))
     return tuple(sorted(by_stack, key=lambda found: stamp(found.at), reverse=True))
 
 

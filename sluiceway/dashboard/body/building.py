@@ -20,7 +20,7 @@ from sluiceway.dashboard.body.rows import (
 )
 from sluiceway.model.order import by_code_unit
 from sluiceway.model.text import number
-from sluiceway.reports.view import state_words
+from sluiceway.reports.view import describe_state
 
 ROOM = 61_000
 """What a body may grow to with what is said of rows after a scan: notes, and who deploys since when."""
@@ -152,7 +152,9 @@ def _root_marker(root: Root) -> Marker:
 
 def _counts(rows: Sequence[DashboardRow]) -> str:
     found = Counter(row.state for row in rows)
-    facts = [f"{found.pop(state)} {state_words(state)}" for state in KNOWN_STATES if state in found]
+    facts = [
+        f"{found.pop(state)} {describe_state(state)}" for state in KNOWN_STATES if state in found
+    ]
     facts += [f"{found.total()} in another state"] if found else []
     return f"**{number(len(rows), 'stack')}**: {', '.join(facts)}." if rows else "**No stacks.**"
 

@@ -30,16 +30,16 @@ from sluiceway.dashboard.body.rows import (
     units,
 )
 from sluiceway.model.notes import CLUSTER_NOT_TIED, VALUES_NOT_COVERED, get_note_id
-from sluiceway.model.order import code_units
+from sluiceway.model.order import code_unit_key
 from sluiceway.model.reasons import Kind, Reason
 from sluiceway.model.rows import Row
 from sluiceway.model.text import number
 from sluiceway.reports.markdown import (
-    count_words,
-    destination_words,
-    object_list,
-    relabelled_list,
-    verb_words,
+    format_counts,
+    format_destination,
+    format_verb,
+    list_objects,
+    list_relabelled,
 )
 from sluiceway.reports.view import ObjectView, RowView
 
@@ -226,10 +226,10 @@ class _Drawing:
 
     def texts(self) -> tuple[str, ...]:
         """Return the row in full, its summary and its first line alone, each only if it is shorter than the last."""
-        marker, counts = self.marker(why=False), count_words(self._view.counts)
+        marker, counts = self.marker(why=False), format_counts(self._view.counts)
         if self._unlisted and not self._failed:
             return (row_text("", marker),)
-        destination = "" if self._settings.redact else destination_words(self._row, code_span)
+        destination = "" if self._settings.redact else format_destination(self._row, code_span)
         line = self._line(*counts, destination, self._link())
         texts = [row_text(line, self.marker(why=True), list(self._below(whole=True, notes=True)))]
         # A summary gives up its notes before its deletes.
@@ -247,7 +247,7 @@ class _Drawing:
 
     def forms(self) -> tuple[str, ...]:
         """Return the forms of :meth:`texts` and :meth:`least` without notes, also those that would save nothing."""
-        marker, line = self.marker(why=False), self._line(*count_words(self._view.counts))
+        marker, line = self.marker(why=False), self._line(*format_counts(self._view.counts))
         longer = (
             row_text(line, marker, list(self._below(whole=whole, notes=False)))
             for whole in (True, False)
@@ -258,7 +258,7 @@ class _Drawing:
         """Return the last resort of a full issue: the first line in fewer words, and without the last deploy."""
         if not (self._failed or self._view.drift):
             return ""
-        counts = count_words(self._view.counts)
+        counts = format_counts(self._view.counts)
         if self._view.drift:
             counts[-1] = f"{len(self._view.drift)} drifted"
         return row_text(
@@ -300,7 +300,7 @@ class _Drawing:
             title = number(others, "other change" if view.destructive else "change")
             yield from _fold(title, self._others() if whole else None)
         if view.drift:
-            yield from _fold(view.drift_words, self._objects(view.drift) if whole else None)
+            yield from _fold(view.drift_summary, self._objects(view.drift) if whole else None)
 
     def _warnings(self, *, whole: bool) -> list[str]:
         """Return all deletes and replaces, or how many there are if no issue could hold them: never some of them."""
@@ -335,22 +335,22 @@ class _Drawing:
     def _others(self) -> Iterator[str]:
         view, redact = self._view, self._settings.redact
         yield from self._objects(view.others)
-        yield from relabelled_list(view.relabelled, code_span, values=not redact)
+        yield from list_relabelled(view.relabelled, code_span, values=not redact)
         if redact and (unchecked := sum(it.change.unchecked for it in view.others)):
             yield f"- {unchecked} of them not checked yet"
 
     def _objects(
         self,
         objects: Sequence[ObjectView],
-        verb: Callable[[ObjectView], str] = verb_words,
+        verb: Callable[[ObjectView], str] = format_verb,
         *,
         fields: bool = True,
     ) -> Iterable[str]:
         """Return a line for each object; on a redacted dashboard one for each type, with how many there are."""
         if not self._settings.redact:
-            return object_list(objects, code_span, fields=fields, verb=verb)
+            return list_objects(objects, code_span, fields=fields, verb=verb)
         found = Counter((verb(it), it.change.type) for it in objects)
-        ordered = sorted(found, key=lambda pair: (pair[0], code_units(pair[1])))
+        ordered = sorted(found, key=lambda pair: (pair[0], code_unit_key(pair[1])))
         return [
             f"- {words} {found[words, kind]} of type {code_span(kind)}" for words, kind in ordered
         ]

@@ -7,7 +7,7 @@ from functools import cache, partial
 from unicodedata import bidirectional
 
 from sluiceway.model.phrases import PHRASES, Phrase
-from sluiceway.model.text import code, escaped, with_code_spans
+from sluiceway.model.text import escape_markdown, message_to_markdown, to_code_span
 
 _UNSAFE = re.compile(r"[^A-Za-z0-9:/?#@!$&'*+,;=._~%-]")
 _UNREAD = {"<": r"\x3c", "[": r"\x5b"}
@@ -46,7 +46,7 @@ class BodySettings:
     def when(self, at: datetime) -> str:
         """Return a time as a person reads it: absolute, to the minute, with its zone."""
         local = at.astimezone(self.zone)
-        return escaped(f"{local:%Y-%m-%d %H:%M} {local.tzname() or ''}".rstrip())
+        return escape_markdown(f"{local:%Y-%m-%d %H:%M} {local.tzname() or ''}".rstrip())
 
     def run(self, run: str, words: str = "") -> str:
         """Return a link to the workflow run of this id, or its words alone where there is none.
@@ -70,14 +70,14 @@ def code_span(name: str) -> str:
     Markers are looked for as they are written, and GitHub ticks the box of a line that has ``[x]`` anywhere in it. A
     name that is read from right to left does not turn the line around that it stands in, nor move the number behind it.
     """
-    shown = code(_READ.sub(lambda found: _UNREAD[found[0]], name))
+    shown = to_code_span(_READ.sub(lambda found: _UNREAD[found[0]], name))
     turns = not shown.isascii() and any(bidirectional(char) in _RIGHT_TO_LEFT for char in shown)
     return f"{_LEFT_TO_RIGHT}{shown}{_LEFT_TO_RIGHT}" if turns else shown
 
 
 def prose(text: str) -> str:
     """Return a note or a reason, with its commands and URNs as code spans that can be copied."""
-    return with_code_spans(text, code_span)
+    return message_to_markdown(text, code_span)
 
 
 def link(words: str, url: str) -> str:

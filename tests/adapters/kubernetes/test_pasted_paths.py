@@ -12,7 +12,7 @@ from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.changes import Change
 from sluiceway.model.path_patterns import parse_pattern
 from sluiceway.model.rows import field_paths
-from sluiceway.model.show_values import USUAL, ShowValues
+from sluiceway.model.show_values import COMMON_PATHS, ShowValues
 from sluiceway.reports.field_lines import FieldLine, change_lines
 from tests.strategies import dice_itself, for_all, for_each, text_of
 
@@ -137,7 +137,7 @@ def test_every_spelling_of_an_image(path: str, covered: list[bool]) -> None:
 
 
 def test_what_init_and_conflicts_print_is_taken() -> None:
-    assert not list(rules("Deployment", *(path for path in USUAL if "rules" not in path)).unmatched([WEB]))
+    assert not list(rules("Deployment", *(path for path in COMMON_PATHS if "rules" not in path)).unmatched([WEB]))
     conflict = ['conflicts with "m":', "- .metadata.labels.a.io/b", "- .data.ca.crt", '- .spec.a[name="b"].c']
     fields = managers_and_fields([("ConfigMap", conflict)])["field"]
     assert fields == 'metadata.labels["a.io/b"], data["ca.crt"], spec.a[].c'

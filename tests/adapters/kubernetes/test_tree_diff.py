@@ -11,7 +11,7 @@ from sluiceway.adapters.kubernetes import object_changes
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.adapters.kubernetes.tree_diff import Side, TreeDiff
 from sluiceway.model.changes import Change, Holder, ShownValue
-from sluiceway.model.show_values import USUAL, ShowValues
+from sluiceway.model.show_values import COMMON_PATHS, ShowValues
 from sluiceway.model.trees import at_path, same
 from sluiceway.reports.field_lines import FieldLine, as_markdown, change_lines, drift_lines
 from tests.adapters.kubernetes import random_trees
@@ -139,7 +139,7 @@ def test_what_a_name_lets_out_is_among_the_values_that_are_hashed() -> None:
 
 def test_the_usual_list_shows_neither_settings_nor_the_environment() -> None:
     after = pod(WEB | env("image") | {"resources": {"limits": {"cpu": 1}}}) | {"data": {"image": "a"}}
-    assert lines({}, after, *USUAL) == [
+    assert lines({}, after, *COMMON_PATHS) == [
         "+ data.image",
         "+ containers[web] (image: nginx:1.29, resources.limits.cpu: 1)",
     ]
@@ -147,7 +147,7 @@ def test_the_usual_list_shows_neither_settings_nor_the_environment() -> None:
 
 def test_the_usual_list_shows_what_a_role_grants() -> None:
     rules = [rule("secrets", "list"), rule("pods", "delete"), rule("jobs") | {"apiGroups": ["", "batch"]}]
-    assert lines({"rules": [rule("pods")]}, {"rules": rules}, *USUAL) == [
+    assert lines({"rules": [rule("pods")]}, {"rules": rules}, *COMMON_PATHS) == [
         "+ rules[0] (resources: secrets; verbs: get, list)",
         "+ rules[1].verbs[1]: delete",
         '+ rules[2] (apiGroups: "", batch; resources: jobs; verbs: get)',
@@ -175,7 +175,7 @@ LONG = "registry.example.com/a-long-project/{}/and-a-long-name-of-an-image"
     ],
 )
 def test_an_image_shows_what_changes(old: str, new: str, expected: str) -> None:
-    assert lines(pod(WEB | {"image": old}), pod(WEB | {"image": new}), *USUAL) == [
+    assert lines(pod(WEB | {"image": old}), pod(WEB | {"image": new}), *COMMON_PATHS) == [
         f"~ containers[web].image: {expected}"
     ]
 

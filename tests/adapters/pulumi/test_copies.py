@@ -1,7 +1,7 @@
 import json
 
 from sluiceway.adapters.pulumi.state import State
-from sluiceway.model.rows import sharing_notes
+from sluiceway.model.rows import build_sharing_notes
 
 ROOT = "urn:pulumi:dev::shop::pulumi:pulumi:Stack::shop-dev"
 
@@ -13,7 +13,7 @@ def footprint(key):
 
 def test_stacks_of_one_name_share_objects_only_in_one_state():
     keys = {"a": "CANARY", "copy": "CANARY", "elsewhere": "other", "new": "", "newer": ""}
-    notes = sharing_notes({stack: footprint(key) for stack, key in keys.items()})
+    notes = build_sharing_notes({stack: footprint(key) for stack, key in keys.items()})
     assert notes.keys() == {"a", "copy"}
     assert notes["a"] == f"shares objects with copy, so one deploy can undo another: {ROOT}"
     assert "CANARY" not in footprint("CANARY").where

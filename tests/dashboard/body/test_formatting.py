@@ -9,7 +9,7 @@ import pytest
 from sluiceway.dashboard import body
 from sluiceway.dashboard.body.formatting import code_span, cut, link
 from sluiceway.dashboard.body.markers import stamp, stamped
-from sluiceway.model.text import escaped
+from sluiceway.model.text import escape_markdown
 from tests.dashboard.body.boards import AT, SETTINGS
 from tests.dashboard.body.rendering import DRAWN, LINKING, rendered
 from tests.strategies import for_all, for_each, names, text_of
@@ -36,7 +36,7 @@ def test_a_name_from_right_to_left_leaves_its_line_as_it_is(name: str) -> None:
 
 @for_all(names)
 def test_a_sentence_links_and_mentions_nobody(name: str) -> None:
-    page = rendered(f"Note: {escaped(name)}.")
+    page = rendered(f"Note: {escape_markdown(name)}.")
     assert page.tags <= {"html", "head", "body", "p", "code"}
     assert not LINKING.search(page.prose)
     assert not DRAWN.search(page.prose)
@@ -44,14 +44,14 @@ def test_a_sentence_links_and_mentions_nobody(name: str) -> None:
 
 @for_all(text_of("abf01 :+-_@/`.,", 60))
 def test_a_sentence_has_no_emoji_and_no_commit(text: str) -> None:
-    page = rendered(f"Note: {escaped(text)}.")
+    page = rendered(f"Note: {escape_markdown(text)}.")
     assert not DRAWN.search(page.prose)
     assert all(DRAWN.fullmatch(code) for code in page.codes)
 
 
 @pytest.mark.parametrize("name", [":smile:", ":+1:", "(:e-mail:)", "a:tada:b", ":a:b:c:", "12:30:45"])
 def test_an_emoji_is_the_text_that_it_was(name: str) -> None:
-    page = rendered(f"Note: {escaped(name)}.")
+    page = rendered(f"Note: {escape_markdown(name)}.")
     assert not DRAWN.search(page.prose)
     assert page.prose.replace("\u200b", "").strip() == f"Note: {name}."
 
@@ -59,19 +59,19 @@ def test_an_emoji_is_the_text_that_it_was(name: str) -> None:
 @pytest.mark.parametrize("sha", ["0123abc", "0123456789abcdef", "0" * 40, "DEADBEEF", "1234567"])
 def test_what_may_be_a_commit_is_code(sha: str) -> None:
     for sentence in (sha, f"({sha})", f"o/r@{sha}.", f"`{sha}`", f"{sha}...{sha}", f"#{sha}", f":{sha}:"):
-        page = rendered(f"Note: {escaped(sentence)}")
+        page = rendered(f"Note: {escape_markdown(sentence)}")
         assert page.codes == [sha] * sentence.count(sha)
         assert page.links == []
         assert page.tree.text().replace("\u200b", "").strip() == f"Note: {sentence}"
     for word in ("abcdef", "0" * 41, f"x{sha}", "sha256"):
-        assert rendered(escaped(word)).codes == []
+        assert rendered(escape_markdown(word)).codes == []
 
 
 @for_each("\u034f\u115f\u1160\u17b4\u180b\u200b\u200f\u2800\u3164\ufe00\ufe0f\uffa0\U000e0100")
 def test_what_shows_nothing_is_shown(char: str) -> None:
     escape = char.encode("unicode_escape").decode("ascii")
     assert code_span(f"web{char}") == f"`web{escape}`"
-    assert escaped(f"web{char}") == f"web\\{escape}"
+    assert escape_markdown(f"web{char}") == f"web\\{escape}"
 
 
 @for_each(
@@ -82,7 +82,7 @@ def test_what_shows_nothing_is_shown(char: str) -> None:
 )
 def test_what_markdown_makes_a_link_of(name: str) -> None:
     for sentence in (name, f"see {name}", f"*{name}*", f"~{name}~"):
-        page = rendered(f"Note: {escaped(sentence)}.\n\n[^1]: note\n")
+        page = rendered(f"Note: {escape_markdown(sentence)}.\n\n[^1]: note\n")
         assert page.links == []
         assert not LINKING.search(page.prose)
         assert page.prose.replace("\u200b", "").startswith(f"Note: {sentence}.")

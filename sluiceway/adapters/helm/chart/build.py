@@ -15,7 +15,7 @@ from sluiceway.adapters.helm import commands
 from sluiceway.adapters.helm.chart import charts, dependencies
 from sluiceway.adapters.helm.chart.charts import Chart, Dependency
 from sluiceway.adapters.helm.errors import dependency_build_failed
-from sluiceway.model.order import code_units
+from sluiceway.model.order import code_unit_key
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
 from sluiceway.model.stacks import Stack
@@ -63,7 +63,9 @@ def in_order(trees: Iterable[dict[str, Chart]]) -> list[Chart]:
         known = charts_by_path.get(chart.path)
         if known is None or known.level < chart.level:
             charts_by_path[chart.path] = chart
-    return sorted(charts_by_path.values(), key=lambda chart: (chart.level, code_units(chart.path)))
+    return sorted(
+        charts_by_path.values(), key=lambda chart: (chart.level, code_unit_key(chart.path))
+    )
 
 
 def _build(

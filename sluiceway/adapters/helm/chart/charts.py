@@ -70,18 +70,18 @@ def mapping_in(text: str) -> dict[str, Any] | Unread:
         tree = goyaml.load(text)
     except goyaml.UnreadableYAML as error:
         expected = "" if error.expected == "YAML" else f": expected {error.expected}"
-        cause = error.cause or yaml_errors.foreign(text, max(error.line, 1))
+        cause = error.cause or yaml_errors.find_non_yaml(text, max(error.line, 1))
         return no_yaml(cause) or Unread(f"can't be read as YAML{expected}", error.line)
     if tree is None or isinstance(tree, dict):
         return tree or {}
-    return no_yaml(yaml_errors.false_space(text)) or Unread(
+    return no_yaml(yaml_errors.find_fake_space(text)) or Unread(
         "holds no mapping: write keys with their values", _first_line(text)
     )
 
 
 def no_yaml(cause: yaml_errors.Cause | None) -> Unread | None:
     """Return why a file with such a cause can't be used; None without one."""
-    return Unread(f"can't be read as YAML: {cause.words}", cause.line) if cause else None
+    return Unread(f"can't be read as YAML: {cause.message}", cause.line) if cause else None
 
 
 def _decoded(data: bytes) -> str | Unread:

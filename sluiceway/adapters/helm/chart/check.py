@@ -10,7 +10,7 @@ from sluiceway.adapters.helm.chart.charts import Unread, mapping_in, no_yaml, te
 from sluiceway.adapters.helm.target import is_local
 from sluiceway.model.stacks import Stack
 from sluiceway.repo_files import is_inside, relative_to_root
-from sluiceway.yaml_errors import false_space
+from sluiceway.yaml_errors import find_fake_space
 
 # ruff: noqa: PTH110, PTH112, PTH113 - Path's own raise where a directory may not be read
 
@@ -39,7 +39,7 @@ def _unread_values(file: Path, root: Path) -> Unread | None:
     if isinstance(text, Unread):
         return text
     says = mapping_in(text)
-    return says if isinstance(says, Unread) else no_yaml(false_space(text))
+    return says if isinstance(says, Unread) else no_yaml(find_fake_space(text))
 
 
 def _local_chart(directory: Path, chart: str, root: Path) -> Iterator[FileProblem]:

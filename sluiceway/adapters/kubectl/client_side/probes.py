@@ -10,7 +10,7 @@ from sluiceway.adapters.kubectl.cluster.json_output import read_stream
 from sluiceway.adapters.kubectl.commands import PROBE
 from sluiceway.adapters.kubectl.manifests.documents import Manifest
 from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, items, mapping
-from sluiceway.model.trees import with_numbers
+from sluiceway.model.trees import convert_floats
 
 MOST_PROBES = 20
 """How many dry runs a preview takes at most to learn defaults, where some objects are refused."""
@@ -84,7 +84,7 @@ def probe_of(manifest: Manifest, number: int) -> Any:
         case "", "Service":
             tree["spec"] = _unallocated(spec)
     metadata = _without(mapping(tree.get("metadata")), "uid", "resourceVersion")
-    return with_numbers({**tree, "metadata": {**metadata, "name": name}})
+    return convert_floats({**tree, "metadata": {**metadata, "name": name}})
 
 
 def _unallocated(spec: Tree) -> Tree:

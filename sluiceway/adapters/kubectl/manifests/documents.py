@@ -308,7 +308,7 @@ def _read_yaml(document: Document) -> ParsedDocument:
     content = document.text
     if any(letter in content for letter in "\x85\u2028\u2029\ufeff"):
         _refuse_invisible(document)
-    if cause := yaml_errors.false_space(content):
+    if cause := yaml_errors.find_fake_space(content):
         raise not_yaml(document, cause)
     begin = comments_end(content)
     if _END.match(content, begin):
@@ -318,9 +318,9 @@ def _read_yaml(document: Document) -> ParsedDocument:
         tree: Any = goyaml.load(content, repeated=repeated, alone=True) if content else None
     except goyaml.UnreadableYAML as error:
         raise unparsable(document, error) from None
-    if isinstance(tree, str) and (cause := yaml_errors.foreign(content)):
+    if isinstance(tree, str) and (cause := yaml_errors.find_non_yaml(content)):
         raise RefusedManifest(
-            document.file, document.line + cause.line - 1, f"{_NO_OBJECT}: {cause.words}"
+            document.file, document.line + cause.line - 1, f"{_NO_OBJECT}: {cause.message}"
         )
     manifests = _objects(document.file, document.line_at(begin), tree)
     lines = [document.line + key.line - 1 for key in repeated]
@@ -357,7 +357,7 @@ def unparsable(document: Document, error: goyaml.UnreadableYAML) -> RefusedManif
     if document.text.startswith("%", begin):
         problem = "has a YAML directive (%…), which kubectl does not read"
         return RefusedManifest(document.file, document.line_at(begin), problem)
-    if cause := error.cause or yaml_errors.foreign(document.text, error.line):
+    if cause := error.cause or yaml_errors.find_non_yaml(document.text, error.line):
         return not_yaml(document, cause)
     problem = (
         _MORE
@@ -370,7 +370,7 @@ def unparsable(document: Document, error: goyaml.UnreadableYAML) -> RefusedManif
 def not_yaml(document: Document, cause: yaml_errors.Cause) -> RefusedManifest:
     """Return the refusal of a document for a cause whose line counts from its beginning."""
     return RefusedManifest(
-        document.file, document.line + cause.line - 1, f"can't be read as YAML: {cause.words}"
+        document.file, document.line + cause.line - 1, f"can't be read as YAML: {cause.message}"
     )
 
 

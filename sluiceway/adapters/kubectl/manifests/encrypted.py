@@ -103,6 +103,6 @@ def _in_generators(tree: Tree, kustomization: Path, root: Path) -> Iterator[Reas
             ]
             yield from map(sops.encrypted_file_reason, encrypted)
             literals = map(text, items(generator.get("literals")))
-            if not encrypted and any(map(sops.holds_ciphertext, literals)):
+            if not encrypted and any(map(sops.contains_ciphertext, literals)):
                 generated = {"kind": kind, "metadata": {"name": generator.get("name")}}
                 yield ciphertext.refusal(generated, from_root(kustomization, root))

@@ -62,7 +62,7 @@ class KustomizeFiles:
     def refuse_syntax(self) -> None:
         """Raise :class:`RefusedManifest` for the first file that is not YAML: kustomize's own error has no line."""
         for piece in self._pieces:
-            cause = yaml_errors.false_space(piece.text)
+            cause = yaml_errors.find_fake_space(piece.text)
             try:
                 goyaml.load(piece.text)
             except goyaml.UnreadableYAML as error:

@@ -29,7 +29,7 @@ from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.paths import Path, is_within, write_path
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
-from sluiceway.model.trees import MISSING, without_paths
+from sluiceway.model.trees import MISSING, remove_paths
 
 
 @dataclass(frozen=True, slots=True)
@@ -133,7 +133,7 @@ def _as_stated(
     gone.update(
         compare(manifest.tree, own.fields, live.tree, built_in=False).unstated if own else ()
     )
-    return LiveObject(without_paths(tree, gone))
+    return LiveObject(remove_paths(tree, gone))
 
 
 def _put(node: Any, field: Field) -> None:

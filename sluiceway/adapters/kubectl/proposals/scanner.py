@@ -105,7 +105,7 @@ def _is_encrypted(data: bytes) -> bool:
     content = data.decode("utf-8-sig", "replace")
     return (
         "apiVersion" in content
-        and sops.holds_ciphertext(content)
+        and sops.contains_ciphertext(content)
         and ciphertext.is_refused_file(content)
     )
 

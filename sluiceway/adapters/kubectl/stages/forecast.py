@@ -23,7 +23,7 @@ from sluiceway.adapters.kubernetes.object_changes import (
 )
 from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, items, mapping
 from sluiceway.model.paths import Path
-from sluiceway.model.trees import MISSING, Float, same, without_paths
+from sluiceway.model.trees import MISSING, Float, remove_paths, same
 
 _LIST_TYPE, _KEYS = "x-kubernetes-list-type", "x-kubernetes-list-map-keys"
 _METADATA = {
@@ -57,9 +57,9 @@ def applied(
         and not crd.has_own_status(definition, manifest.api_version)
     ):
         stated["status"] = manifest.tree["status"]
-    tree = _merged(without_paths(live.tree, set(_let_go(manifest, live, manager))), stated, schema)
+    tree = _merged(remove_paths(live.tree, set(_let_go(manifest, live, manager))), stated, schema)
     if definition:  # the server drops what the new schema does not declare
-        tree = without_paths(tree, set(crd.undeclared(LiveObject(tree), definition)))
+        tree = remove_paths(tree, set(crd.undeclared(LiveObject(tree), definition)))
     if "status" not in stated:
         tree = {
             key: node

@@ -10,9 +10,9 @@ from sluiceway.adapters.json_trees import Tree, canonical, child, holds_true, ma
 from sluiceway.adapters.opentofu.plan.attributes import Changed, Sides, changed, replace_paths
 from sluiceway.adapters.opentofu.plan.secrets import ObjectSecrets, Secrets
 from sluiceway.model.changes import Change, Edit, EditOp, Op, ShownValue, Tracking
-from sluiceway.model.order import naturally, sorted_unique
+from sluiceway.model.order import natural_key, sorted_unique
 from sluiceway.model.paths import Path, write_path
-from sluiceway.model.show_values import shown_value
+from sluiceway.model.show_values import to_shown_value
 from sluiceway.model.trees import MISSING
 
 _STEPS: dict[tuple[str, ...], Op] = {
@@ -144,7 +144,7 @@ def _with_keys(
         changed_keys=sorted_unique((*(it.path for it in edits), *replace_keys)),
         replace_keys=replace_keys,
         values=tuple(value for it in edits for value in it.values),
-        edits=tuple(sorted(edits, key=lambda it: naturally(it.path))),
+        edits=tuple(sorted(edits, key=lambda it: natural_key(it.path))),
     )
 
 
@@ -172,7 +172,7 @@ def _shown(it: Changed, key: str, secrets: ObjectSecrets) -> ShownValue | None:
     sides = it.sides.before, it.sides.after
     if it.closed or not it.known or any(map(secrets.in_value, sides)):
         return None
-    return shown_value(key, *(MISSING if side is None else side for side in sides))
+    return to_shown_value(key, *(MISSING if side is None else side for side in sides))
 
 
 def _stated(entry: Tree, op: Op, paths: tuple[Changed, ...]) -> str:
