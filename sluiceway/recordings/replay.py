@@ -22,7 +22,7 @@ from sluiceway.recordings.format import (
     as_bytes,
     as_text,
 )
-from sluiceway.recordings.older_plans import OlderPlans
+from sluiceway.recordings.legacy_plans import OlderPlans
 from sluiceway.recordings.paths import PathPlaceholders
 from sluiceway.recordings.reading import find_recording, load_recording
 
