@@ -60,9 +60,7 @@ def _list_index(place: Workplace, top: Path, directories: set[Path]) -> list[Pat
         pathspecs if len(pathspecs) <= _MOST_PATHSPECS else [os.path.commonpath(pathspecs) or "."]
     )
     argv = ("git", *options, "ls-files", "-z", "--recurse-submodules", "--", *pathspecs)
-    outcome = place.runner.run(
-        Command(argv, top, without=_OTHER_REPOSITORY, tried=True, newer=argv)
-    )
+    outcome = place.runner.run(Command(argv, top, without=_OTHER_REPOSITORY, tried=True))
     if not succeeded(outcome) or outcome.replayed:
         return None
     paths = (top / os.fsdecode(name) for name in outcome.stdout.split(b"\0") if name)

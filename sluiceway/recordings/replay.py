@@ -3,9 +3,10 @@
 import re
 import threading
 import weakref
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator
 from contextlib import ExitStack, contextmanager
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
+from itertools import chain
 from pathlib import Path
 from typing import Self
 
@@ -13,6 +14,7 @@ from sluiceway.model.stacks import Stack
 from sluiceway.processes import STDOUT_LIMIT_MIB, Command, Outcome, Runner
 from sluiceway.processes.streams import MIB, LineSplitter, StderrFilter
 from sluiceway.processes.temp_dirs import private_directory
+from sluiceway.recordings import legacy_commands
 from sluiceway.recordings.format import (
     Invocation,
     RecordedCommand,
@@ -28,9 +30,6 @@ from sluiceway.recordings.reading import find_recording, load_recording
 
 _TIME = re.compile(r"<time-step-(\d+)>")
 """What a recording holds in the place of a time."""
-
-_ONCE_ALWAYS_RUN = {("helm", "diff", "version")}
-"""The commands that older recordings have in every step, and that today only some steps need."""
 
 
 class Replay:
@@ -110,34 +109,22 @@ class Replay:
             for number, command in enumerate(self.step.commands, 1)
             if number not in self._used
             and number not in self._older.optional
-            and command.invocation.argv not in _ONCE_ALWAYS_RUN
+            and not legacy_commands.may_be_unused(command.invocation)
         )
 
-    def take(
-        self,
-        asked: Invocation,
-        stack_id: str = "",
-        *,
-        newer: int = 0,
-        formerly: tuple[str, ...] = (),
-        former_env: Mapping[str, str] | None = None,
-    ) -> RecordedCommand:
-        """Return the first unused recorded command that equals ``asked``; raise :class:`RecordingError` if none.
-
-        An older recording may lack the last ``newer`` words of the command, or all of it, or have it as ``formerly``.
-        """
-        older = replace(asked, argv=asked.argv[:-newer]) if newer else asked
-        former = replace(asked, argv=formerly, env=asked.env if former_env is None else former_env)
+    def take(self, command: Command, asked: Invocation, stack_id: str = "") -> RecordedCommand:
+        """Return the first unused recorded command that equals ``asked``; raise :class:`RecordingError` if none."""
+        forms = chain([asked], legacy_commands.older_forms(command, asked))
         with self._lock:
             number = (
                 self._older.answer(asked, stack_id)
-                or self._first_unused((asked, older, former))
+                or self._first_unused(forms)
                 or self._older.init_for(asked, self._used)
             )
             if number is not None:
                 self._used.add(number)
                 return self.step.commands[number - 1]
-        if not older.argv:
+        if legacy_commands.may_be_missing(command, asked):
             return RecordedCommand(asked, 0)
         # rarely needed
         from sluiceway.recordings.missing import how_to_record, no_answer  # noqa: PLC0415
@@ -146,7 +133,7 @@ class Replay:
         self.missing.append(text)
         raise RecordingError(f"{text}\n  {how_to_record(self.recording)}")
 
-    def _first_unused(self, spellings: tuple[Invocation, ...]) -> int | None:
+    def _first_unused(self, spellings: Iterable[Invocation]) -> int | None:
         for wanted in spellings:
             for number, command in enumerate(self.step.commands, 1):
                 if number not in self._used and command.invocation == wanted:
@@ -176,11 +163,7 @@ class _Replayer:
             self.replay.root, self.private, command.placeholders, command.originals
         )
         recorded = self.replay.take(
-            Invocation.from_command(command, places),
-            self.stack_id,
-            newer=len(command.newer),
-            formerly=command.formerly,
-            former_env=command.former_env,
+            command, Invocation.from_command(command, places), self.stack_id
         )
         return _Replayed(self, command, recorded, places)
 
@@ -198,7 +181,8 @@ class _Replayed:
     places: PathPlaceholders
 
     def wait(self) -> Outcome:
-        stdout, stderr = self._printed(self.recorded.stdout), self._printed(self.recorded.stderr)
+        upgraded = legacy_commands.upgrade_stdout(self.recorded.invocation, self.recorded.stdout)
+        stdout, stderr = self._printed(upgraded), self._printed(self.recorded.stderr)
         text = stderr.decode("utf-8", "replace")
         if self.recorded.exit_code is None:
             return Outcome("not-started", stderr=text)

@@ -120,17 +120,15 @@ def helm_version(root: Path) -> Command:
 
 def plugin_version(root: Path) -> Command:
     """Ask for the diff plugin's version; reaches no cluster."""
-    return if_recorded(Command(("helm", "diff", "version"), root, without=PLUGIN_VARIABLES))
+    return Command(("helm", "diff", "version"), root, without=PLUGIN_VARIABLES)
 
 
 def build_dependencies(copy: Path, originals: Mapping[str, str]) -> Command:
     """Package what the private ``copy`` of a chart lists into its ``charts`` directory."""
     argv = ("helm", "dependency", "build", ".")
-    command = Command(
+    return Command(
         argv, copy, cut=QUOTES, sieve=QuotedValues, originals=originals, chatter=_FOLLOWS_A_LINK
     )
-    # older recordings built no chart just to see if an object has moved to it
-    return if_recorded(command)
 
 
 @dataclass(frozen=True, slots=True)
@@ -175,12 +173,12 @@ class Commands:
 
     def checked_render(self, mode: RenderMode) -> Command:
         """Render the chart, and hold its objects against the schemas of the cluster as a deploy does."""
-        return replace(self.render(replace(mode, schemas=True)), formerly=self.render(mode).argv)
+        return self.render(replace(mode, schemas=True))
 
     def second_render(self, mode: RenderMode) -> Command:
         """Render the chart once more, to see what it draws. The first render has held the values against its schema."""
         command = self.render(mode)
-        return if_recorded(replace(command, argv=(*command.argv, "--skip-schema-validation")))
+        return replace(command, argv=(*command.argv, "--skip-schema-validation"))
 
     def dry_upgrade(self) -> Command:
         """Print the release that an upgrade would make: no other render knows its revision."""
@@ -190,10 +188,8 @@ class Commands:
             "--disable-openapi-validation",
             "--output=json",
         )
-        return if_recorded(
-            self._command(
-                "upgrade", *self.target.chart_flags(), *flags, *self.target.values_flags()
-            )
+        return self._command(
+            "upgrade", *self.target.chart_flags(), *flags, *self.target.values_flags()
         )
 
     def first_render(self) -> Command:
@@ -208,7 +204,7 @@ class Commands:
 
     def crds(self) -> Command:
         """Read the files in the ``crds`` directories of the chart and its subcharts."""
-        return if_recorded(self._show("crds"))
+        return self._show("crds")
 
     def trial_render(
         self, mode: RenderMode, *flags: str, told: Capabilities | None = None
@@ -232,7 +228,7 @@ class Commands:
             *RenderMode(validate=validate, schemas=False).flags(),
             "--dry-run=server",
         )
-        return if_recorded(self._command("template", "served", str(chart), *flags))
+        return self._command("template", "served", str(chart), *flags)
 
     def make_crds(self, chart: Path, *, helm_3: bool) -> Command:
         """Create the ``crds`` of a chart of ours. A server-side apply would change one that is there."""
@@ -251,19 +247,17 @@ class Commands:
         command = self._command(
             "list", self.target.namespace_flag(), "--filter=^$", "--output=json"
         )
-        return if_recorded(
-            replace(
-                command,
-                env={**command.env, "HELM_DRIVER_SQL_CONNECTION_STRING": "none"},
-                tried=True,
-            )
+        return replace(
+            command,
+            env={**command.env, "HELM_DRIVER_SQL_CONNECTION_STRING": "none"},
+            tried=True,
         )
 
     def lookup(self, chart: Path) -> Command:
         """Render our chart that reads live objects. A dry run of an install tells it the served kinds in every helm."""
         flags = (self.target.namespace_flag(), "--dry-run=server", "--disable-openapi-validation")
         argv = ("helm", "install", "sluiceway-live", str(chart), *flags)
-        return if_recorded(self._run(argv, without=("HELM_DEBUG",)))
+        return self._run(argv, without=("HELM_DEBUG",))
 
     def plugins(self) -> Command:
         """Ask where helm looks for plugins."""
@@ -271,28 +265,26 @@ class Commands:
 
     def which_helm(self) -> Command:
         """Ask for helm's version before a render, which decides its flags."""
-        return if_recorded(self._command("version", "--short"))
+        return self._command("version", "--short")
 
     def which_helm_lists(self) -> Command:
         """Ask the same for a list of the chart's objects. A replay must not take it for the stack's own preview."""
-        return if_recorded(self._command("version", "--short=true"))
+        return self._command("version", "--short=true")
 
     def release(self, revision: int | None = None) -> Command:
         """Read what helm stored for the release: for its last revision, or for the one named."""
         flags = () if revision is None else (f"--revision={revision}",)
         argv = ("helm", "get", "all", self.target.release, self.target.namespace_flag(), *flags)
-        command = replace(
+        return replace(
             self._run((*argv, f"--template={RELEASE_TEMPLATE}")), answers=frozenset({NOT_INSTALLED})
         )
-        command = replace(command, formerly=(*argv, f"--template={_STATE}{_OBJECTS}"))
-        return command if revision is None else if_recorded(command)
 
     def history(self) -> Command:
         """Read the revisions of the release and the status of each."""
         command = self._command(
             "history", self.target.release, self.target.namespace_flag(), "--output=json"
         )
-        return if_recorded(replace(command, answers=frozenset({NOT_INSTALLED})))
+        return replace(command, answers=frozenset({NOT_INSTALLED}))
 
     def metadata(self) -> Command:
         """Read the release's metadata, which says how helm applies it; it holds no value."""
@@ -317,7 +309,7 @@ class Commands:
             *self.target.values_flags(),
         )
         skip = "--skip-crds"  # they are made before, as far as they are on the row
-        return replace(self._command(*arguments, skip), writes=True, newer=(skip,))
+        return replace(self._command(*arguments, skip), writes=True)
 
     def _show(self, what: str) -> Command:
         version = (f"--version={self.target.version}",) if self.target.version else ()
@@ -351,8 +343,3 @@ class Commands:
             originals=self.originals,
             chatter=_FOLLOWS_A_LINK if self.originals else (),
         )
-
-
-def if_recorded(command: Command) -> Command:
-    """Mark a command that older recordings lack: a replay of one answers it with nothing."""
-    return replace(command, newer=command.argv)

@@ -218,12 +218,7 @@ class Commands:
         if not key:
             return command
         argv = (*command.argv, *self._from(KEY))
-        return replace(
-            command,
-            argv=argv,
-            answers=frozenset({f"{KEY_DENIED}*"}),
-            newer=argv[-2:] if files else argv,
-        )
+        return replace(command, argv=argv, answers=frozenset({f"{KEY_DENIED}*"}))
 
     def get_list(self, resources: Iterable[str], namespace: str | None) -> Command:
         """Read all objects of some kinds (``Deployment.v1.apps``) in one namespace; it may well be denied."""
@@ -376,9 +371,8 @@ class Commands:
         return [word for file in files for word in ("-f", str(self.private / file))]
 
     def _attempt(self, *arguments: str) -> Command:
-        """Return a command whose errors stay out of the job log, and that older recordings may lack."""
-        command = self._command(*arguments)
-        return replace(command, tried=True, newer=command.argv)
+        """Return a command whose errors stay out of the job log."""
+        return replace(self._command(*arguments), tried=True)
 
     def _command(self, *arguments: str) -> Command:
         return Command(

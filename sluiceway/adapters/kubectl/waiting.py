@@ -134,8 +134,6 @@ class _Reader:
             once = replace(
                 command, look=self.look, tried=self.failing, seconds=self.patience.seconds_left
             )
-            if not self.look:  # the definitions, which older recordings read in fewer cases
-                once = replace(once, newer=once.argv)
             outcome = self.kubectl.run(once)
             self.replayed = outcome.replayed
             found = (

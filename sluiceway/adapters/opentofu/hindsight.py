@@ -51,7 +51,7 @@ class Hindsight:
         return list(mapping(child(self._ask(command), "provider_schemas")).values())
 
     def _ask(self, command: Command) -> Tree | None:
-        outcome = self._commands.place.runner.run(replace(command, tried=True, newer=command.argv))
+        outcome = self._commands.place.runner.run(replace(command, tried=True))
         if not succeeded(outcome):
             return None
         try:

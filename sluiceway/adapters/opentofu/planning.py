@@ -159,7 +159,7 @@ class Planner:
         ):
             return False
         command = commands.state()
-        outcome = self.ready.place.runner.run(replace(command, tried=True, newer=command.argv))
+        outcome = self.ready.place.runner.run(replace(command, tried=True))
         return changes_a_provider(self.plain().file, json_of(outcome))
 
     def _run(self, run: PlanRun, *, is_quiet: bool) -> PlanRun:

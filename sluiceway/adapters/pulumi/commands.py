@@ -70,10 +70,7 @@ def preview(
     With ``document`` it prints the resources' options, and writes its events to a file beside the plan.
     """
     command = _command(place, ("preview", "--json"), *_refresh_flag(refresh))
-    saved = (f"--save-plan=<{plan.name}>",) if place.stack.options.get("exactPlan", True) else ()
-    command = replace(
-        command, formerly=(*command.argv, *saved), former_env=_ALWAYS, appended=(plan,)
-    )
+    command = replace(command, appended=(plan,))
     command = _with_config_file(_with_file(command, "--save-plan", plan), config_file)
     if not document:
         return command
@@ -123,43 +120,40 @@ def up(
 
 def config(place: Workplace, config_file: Path | None) -> Command:
     """Return the command that prints the stack's config, decrypted."""
-    return _aside(
+    return quietly(
         _with_config_file(_command(place, ("config", "--json", "--show-secrets")), config_file)
     )
 
 
 def decrypt(place: Workplace, secrets_file: Path) -> Command:
     """Return the command that decrypts the ciphertexts of a private stack file."""
-    return optional(_with_file(config(place, None), "--config-file", secrets_file))
+    return _with_file(config(place, None), "--config-file", secrets_file)
 
 
 def export(place: Workplace, *, decrypted: bool = False) -> Command:
     """Return the command that prints the state."""
-    return _aside(_command(place, ("stack", "export", *(("--show-secrets",) if decrypted else ()))))
+    return quietly(
+        _command(place, ("stack", "export", *(("--show-secrets",) if decrypted else ())))
+    )
 
 
 def export_for_outputs(place: Workplace, stack: str) -> Command:
     """Return the command that prints the decrypted state of ``stack``, which may be another one."""
     command = export(place, decrypted=True)
-    return optional(replace(command, argv=(*command.argv[:-1], f"--stack={stack}")))
+    return replace(command, argv=(*command.argv[:-1], f"--stack={stack}"))
 
 
 def whoami(place: Workplace) -> Command:
     """Return the command that names the project's backend."""
-    return optional(
+    return quietly(
         Command(
             ("pulumi", "whoami", "--json", "--non-interactive"), place.directory, _ALWAYS, _NEVER
         )
     )
 
 
-def optional(command: Command) -> Command:
-    """Return a command whose failure is no error, and that older recordings lack."""
-    return replace(command, tried=True, newer=command.argv, formerly=())
-
-
-def _aside(command: Command) -> Command:
-    """Keep a command's stderr out of the job log: the command that it runs beside says the same."""
+def quietly(command: Command) -> Command:
+    """Keep a command's stderr out of the job log: it may fail, or another one reports the same."""
     return replace(command, tried=True)
 
 

@@ -294,7 +294,7 @@ def _steps_of_another_preview(place: Workplace, request: _Request, context: Cont
     request = replace(request, plan=place.private / "plan-names", document=False)
     with ExitStack() as cleanup:
         request.create_files(cleanup)
-        outcome = place.runner.run(commands.optional(request.command(place, context.config_file)))
+        outcome = place.runner.run(commands.quietly(request.command(place, context.config_file)))
     return Stream.of(Printout.of(outcome.stdout).events, "").closed if succeeded(outcome) else []
 
 

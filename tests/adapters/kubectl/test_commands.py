@@ -124,14 +124,6 @@ def test_the_command_lines_exactly(command: Command, expected: tuple[str, ...]) 
     assert command.cwd == ROOT / "web"
 
 
-def test_what_older_recordings_lack_is_the_key_alone() -> None:
-    assert made().get_set(key=True).newer == ("-f", KEY)
-    assert made().get_files(commands.NAMED, key=True).newer == ("-f", KEY)
-    only = made().get_files(key=True)
-    assert only.newer == only.argv
-    assert made().get_set().newer == ()
-
-
 def test_a_candidate_read_alone_is_looked_for_where_it_was_written() -> None:
     reading = ("--ignore-not-found", "--show-managed-fields", "--output=json")
     alone = made().get_one

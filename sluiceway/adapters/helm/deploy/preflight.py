@@ -4,7 +4,7 @@ from collections.abc import Iterable
 from dataclasses import replace
 
 from sluiceway.adapters.base import Workplace
-from sluiceway.adapters.helm import manifests
+from sluiceway.adapters.helm import manifests, old_recordings
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.live.forecast import Forecast, forecast
 from sluiceway.adapters.helm.manifests import ChartManifest
@@ -34,7 +34,7 @@ def other_render(client: HelmClient, planned: ReleaseReadings) -> Failure | None
 
 def chance(place: Workplace, plan: HelmPlan) -> Failure | None:
     """Render the chart once more; return what is not as ``plan`` has it. A render that fails tells nothing."""
-    if plan.readings.mode.schemas:  # an older recording, which holds no render for this
+    if old_recordings.has_plain_render(plan.readings.mode):
         return None
     failure = other_render(HelmClient.at(place), plan.readings)
     return failure if failure is not None and failure.moved else None

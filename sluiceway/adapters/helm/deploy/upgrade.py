@@ -78,9 +78,7 @@ def _with_timeout(upgrade: Command, timeout: StepTimeout) -> Command:
     if timeout.seconds is None:
         return upgrade
     flag = f"--timeout={timeout.seconds}s"
-    return replace(
-        upgrade, argv=(*upgrade.argv, flag), newer=(*upgrade.newer, flag), formerly=upgrade.argv
-    )
+    return replace(upgrade, argv=(*upgrade.argv, flag))
 
 
 def _run_upgrade(

@@ -2,7 +2,6 @@
 
 import json
 import re
-from base64 import b64decode
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
 
@@ -90,7 +89,7 @@ class StatusRead:
         if outcome.replayed and not outcome.stdout:
             return StatusAnswer([], replayed=True, is_unrecorded=True)
         try:
-            answers = map(_decoded, _ANSWER.findall(outcome.stdout))
+            answers = (JSON.decode(line.decode()) for line in _ANSWER.findall(outcome.stdout))
             pairs = zip(self.wanted, answers, strict=True)
             return StatusAnswer(
                 [live for ref, answer in pairs for live in _objects(ref, answer)], outcome.replayed
@@ -106,11 +105,6 @@ class StatusAnswer:
     objects: list[LiveObject] | Reason
     replayed: bool
     is_unrecorded: bool = False
-
-
-def _decoded(line: bytes) -> object:
-    """Read one answer. Older recordings have it in base64, in which the recorder could not replace ids and times."""
-    return JSON.decode((line if line.startswith(b"{") else b64decode(line, validate=True)).decode())
 
 
 def _objects(ref: ObjectRef, answer: object) -> Iterator[LiveObject]:

@@ -4,7 +4,7 @@ from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.helm import versions
 from sluiceway.adapters.helm.client import HelmClient
-from sluiceway.adapters.helm.commands import Capabilities, RenderMode, if_recorded
+from sluiceway.adapters.helm.commands import Capabilities, RenderMode
 from sluiceway.adapters.helm.crds import unserved
 from sluiceway.adapters.helm.live.forecast import deleted_live_objects, keep_or_delete
 from sluiceway.adapters.helm.preview.readings import ReleaseReadings
@@ -60,7 +60,7 @@ def list_objects(place: Workplace) -> tuple[str, ...] | Failure:
     client = HelmClient.at(place)
     helm_3 = versions.is_helm_3(client.run(client.commands.which_helm_lists()))
     mode = RenderMode(upgrade=True, validate=helm_3, schemas=False)
-    outcome = client.run(if_recorded(client.commands.trial_render(mode, "--include-crds")))
+    outcome = client.run(client.commands.trial_render(mode, "--include-crds"))
     if not succeeded(outcome):  # the cluster may not serve the chart's kinds yet
         capabilities = unserved.capabilities(client, mode)
         if isinstance(capabilities, Capabilities):

@@ -5,7 +5,7 @@ from dataclasses import dataclass, field, replace
 from functools import cache
 
 from sluiceway.adapters.exits import succeeded
-from sluiceway.adapters.helm import manifests, rollback
+from sluiceway.adapters.helm import manifests, old_recordings, rollback
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.commands import PLAIN, RenderMode
 from sluiceway.adapters.helm.comparison import ManifestDiff, compare
@@ -201,7 +201,7 @@ def _with_render(
     if reason := other_version(client, chart) or rendered_twice(items):
         return reason
     client.spare_names((*items, *stored))
-    as_deployed = template.of_an_older_recording(client, mode, upgrade=upgrade)
+    as_deployed = old_recordings.read_deploy_render(client, mode, upgrade=upgrade)
     if isinstance(as_deployed, Reason):
         return as_deployed
     compared = compare(stored, items if as_deployed is None else as_deployed, client.target.ignored)

@@ -11,9 +11,9 @@ from dataclasses import dataclass, field, replace
 
 from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.exits import succeeded
-from sluiceway.adapters.helm import manifests, versions
+from sluiceway.adapters.helm import manifests, old_recordings, versions
 from sluiceway.adapters.helm.client import HelmClient
-from sluiceway.adapters.helm.commands import OTHER_KUBERNETES, PLAIN, RenderMode, if_recorded
+from sluiceway.adapters.helm.commands import OTHER_KUBERNETES, PLAIN, RenderMode
 from sluiceway.adapters.helm.crds import unserved
 from sluiceway.adapters.helm.crds.directory import Crds, ask_crds, read_crds
 from sluiceway.adapters.helm.manifests import ChartManifest
@@ -43,8 +43,7 @@ def as_deployed(
     A chart may ask ``.Release.IsUpgrade`` and ``.Capabilities``: the values of another render are not what goes out.
     For a first install its ``crds`` are read too: helm renders when it has made them.
     """
-    # an older recording, which holds the plain render
-    if succeeded(version) and not version.stdout:
+    if old_recordings.is_unrecorded(version):
         return *plainly(client, client.start(client.commands.first_render())), Crds()
     if warning := versions.warning(version):
         client.place.warn(warning)
@@ -60,20 +59,6 @@ def as_deployed(
         return brought
     mode = brought.first_install(mode)
     return run(client, mode) if mode.new_kinds else running.wait(), mode, brought
-
-
-def of_an_older_recording(
-    client: HelmClient, mode: RenderMode, *, upgrade: bool
-) -> list[ChartManifest] | Reason | None:
-    """Return what an older recording holds beside its plain render: the render of a deploy, or a refused install."""
-    if not mode.schemas:
-        return None
-    commands = client.commands
-    if not upgrade and not succeeded(outcome := client.run(if_recorded(commands.diff()))):
-        return client.failed(outcome, "helm diff upgrade")
-    modes = (it for it in (RenderMode(upgrade, validate=True), RenderMode(upgrade)) if it != mode)
-    outcomes = (client.run(if_recorded(commands.render(it))) for it in modes)
-    return next((client.read_render(it) for it in outcomes if it.stdout), None)
 
 
 def run(client: HelmClient, mode: RenderMode) -> Outcome:
@@ -166,8 +151,7 @@ class SecondRender:
         if self.probe and outcome is not None and not (succeeded(outcome) and outcome.stdout):
             stand_in = self.client.start(self.client.commands.second_render(self.mode))
             return replace(self, wait=stand_in.wait, probe=False).finish()
-        # an older recording holds no second render
-        if outcome is None or (succeeded(outcome) and not outcome.stdout):
+        if outcome is None or old_recordings.is_unrecorded(outcome):
             return DrawnValues(self.first)
         second = self._read(outcome)
         if isinstance(second, Reason):
@@ -188,7 +172,7 @@ class SecondRender:
             if self.reads_clock:
                 self.client.place.next_second()
             outcome = self.client.run(self.client.commands.dry_upgrade())
-            if succeeded(outcome) and not outcome.stdout:  # an older recording
+            if old_recordings.is_unrecorded(outcome):
                 return None
             again = self._read(outcome)
         if isinstance(again, Reason):

@@ -128,7 +128,7 @@ def fallback_key(kubectl: Kubectl) -> str:
     cache_key = ("fallback key", kubectl.target.context)
     if cache_key not in kubectl.place.shared:
         command = kubectl.commands.get_one("configmap", KEY_OBJECT, FALLBACK_NAMESPACE)
-        outcome = kubectl.run(replace(command, tried=True, newer=command.argv))
+        outcome = kubectl.run(replace(command, tried=True))
         kubectl.place.shared[cache_key] = "".join(live.uid for live in read_stream(outcome.stdout))
     return str(kubectl.place.shared[cache_key])
 

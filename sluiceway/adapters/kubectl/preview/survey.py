@@ -180,6 +180,7 @@ def _forced_diff(kubectl: Kubectl) -> list[DryRunDiff] | Failure:
 
     def ask(commands: Commands) -> Command:
         command = commands.diff_with_holders()
+        # Older recordings lack this diff. Its command line equals that of a stack that always forces.
         return replace(command, newer=command.argv)
 
     diffs = run_diff(kubectl, ask)

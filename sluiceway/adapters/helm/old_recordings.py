@@ -1,0 +1,49 @@
+"""What the Helm preview does differently when it replays a recording of the first release.
+
+That release rendered a chart with a plain ``helm template`` and did not ask for helm's version
+first. This takes more than another command line, so it can't be handled in
+``recordings/legacy_commands.py``. None of this code runs against a real helm.
+"""
+
+from dataclasses import replace
+
+from sluiceway.adapters.exits import succeeded
+from sluiceway.adapters.helm.client import HelmClient
+from sluiceway.adapters.helm.commands import RenderMode
+from sluiceway.adapters.helm.manifests import ChartManifest
+from sluiceway.model.reasons import Reason
+from sluiceway.processes import Command, Outcome
+
+
+def is_unrecorded(outcome: Outcome) -> bool:
+    """Recognise the empty answer that a replay gives to a command which its recording lacks."""
+    return succeeded(outcome) and not outcome.stdout
+
+
+def has_plain_render(mode: RenderMode) -> bool:
+    """Check whether the preview came from such a recording. Today's previews turn ``schemas`` off."""
+    return mode.schemas
+
+
+def read_deploy_render(
+    client: HelmClient, mode: RenderMode, *, upgrade: bool
+) -> list[ChartManifest] | Reason | None:
+    """Return the render of a deploy, or the refusal of an install, if the recording has one."""
+    if not has_plain_render(mode):
+        return None
+
+    if not upgrade:
+        outcome = _run_if_recorded(client, client.commands.diff())
+        if not succeeded(outcome):
+            return client.failed(outcome, "helm diff upgrade")
+
+    for deploy_mode in (RenderMode(upgrade, validate=True), RenderMode(upgrade)):
+        if deploy_mode != mode:
+            outcome = _run_if_recorded(client, client.commands.render(deploy_mode))
+            if outcome.stdout:
+                return client.read_render(outcome)
+    return None
+
+
+def _run_if_recorded(client: HelmClient, command: Command) -> Outcome:
+    return client.run(replace(command, newer=command.argv))
