@@ -129,7 +129,6 @@ class _StepReplay:
         self.lines: list[str] = []
         self.shows_inputs = False
         self._ask = ask
-        self._private_paths = re.compile(rf"{re.escape(str(scratch))}(?:/private-\w+)?")
         self.player = Player(
             self.replay.root,
             self.replay.repository,
@@ -156,7 +155,9 @@ class _StepReplay:
             yield InputsRunner(runner, private, inputs, mask) if self.shows_inputs else runner
 
     def _keep(self, stack: Stack, channel: Channel, text: str) -> None:
-        text = self._private_paths.sub(TMP, text.replace(str(self.replay.root), ROOT))
+        text = text.replace(str(self.replay.root), ROOT)
+        if (scratch := str(self.player.scratch)) in text:
+            text = re.sub(rf"{re.escape(scratch)}(?:/private-\w+)?", TMP, text)
         new_lines = [
             strip_escapes(line).rstrip()
             for line in re.split(r"\r\n|\n|\r", make_encodable(text, "utf-8"))
@@ -197,7 +198,10 @@ def _play_step(  # noqa: PLR0913
     else:
         rows = {row.stack: row for row in player.rows}
         is_worth_repeating = (
-            player.has_hidden_values and ask.does != "deploy" and not step.replay.missing
+            player.has_hidden_values
+            and any(row.changes for row in player.rows)
+            and ask.does != "deploy"
+            and not step.replay.missing
         )
         full_rows = (
             _rows_with_all_values(result.recording, ask, scratch, discovered)

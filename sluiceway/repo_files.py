@@ -37,7 +37,9 @@ def relative_to_root(path: Path, root: Path) -> str | None:
     """Return ``path`` relative to ``root``, after resolving symlinks, or None if it is outside."""
     try:
         resolved_path = os.path.realpath(path)
-        resolved_root = os.path.realpath(root)
+        # The start of a resolved path has no symlink, and resolving is slow.
+        is_resolved = resolved_path.startswith(f"{root}/")
+        resolved_root = str(root) if is_resolved else os.path.realpath(root)
     except ValueError:
         # The path contains a NUL, or a character that can't be encoded.
         return None

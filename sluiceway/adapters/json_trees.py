@@ -32,9 +32,9 @@ def loaded(printed: bytes | str, place: str) -> Tree:
             for it in (node.values() if type(node) is dict else node)
             if type(it) in _NESTED
         ]
-    if level:
-        raise too_deep
-    return tree
+        if not level:
+            return tree
+    raise too_deep
 
 
 _NESTED = (dict, list)

@@ -5,6 +5,7 @@ import re
 import threading
 from base64 import b64encode, urlsafe_b64encode
 from collections.abc import Iterable, Iterator, Mapping
+from functools import lru_cache
 from typing import NamedTuple, Self
 
 from sluiceway.job_log.escapes import strip_escapes
@@ -270,18 +271,19 @@ class _Texts:
                     yield start, start + length
 
 
-def _forms(value: str) -> Iterator[str]:
+@lru_cache(maxsize=1024)  # a value is added again with each reading of its object
+def _forms(value: str) -> frozenset[str]:
     pieces = {
         piece
         for line in (value, *value.splitlines())
         if len(piece := line.strip()) >= MIN_MASKED_LENGTH
     }
     if not pieces:
-        return
-    for whole in (value, value.strip()):
-        yield from _encoded(whole)
+        return frozenset()
+    forms = {*_encoded(value), *_encoded(value.strip())}
     for piece in {*pieces, value}:
-        yield from _spellings(piece)
+        forms.update(_spellings(piece))
+    return frozenset(forms)
 
 
 def _encoded(value: str) -> Iterator[str]:
