@@ -93,4 +93,21 @@ nav:
       - adapters.md
       - how-to/record-any-tool.md
       - api.md
-  - Decisions: decisions/
+  - Design:
+      - design/README.md
+      - design/approval.md
+      - design/secrets-and-errors.md
+      - design/configuration.md
+      - design/kubectl-preview.md
+      - design/field-ownership.md
+      - design/pruning.md
+      - design/manifests-and-stages.md
+      - design/helm-preview.md
+      - design/helm-deploy.md
+      - design/opentofu.md
+      - design/pulumi.md
+      - design/issue-body.md
+      - design/ticks.md
+      - design/scans.md
+      - design/github.md
+      - design/recorder.md

@@ -22,9 +22,9 @@ from sluiceway.model.reasons import Detail, Kind
 
 ROOT = Path(__file__).parents[1]
 DOCS = ROOT / "docs"
-RECORDS = sorted((DOCS / "decisions").glob("0*.md"))
+DESIGN_INDEX = DOCS / "design" / "README.md"
+DESIGN_PAGES = set(DESIGN_INDEX.parent.glob("*.md")) - {DESIGN_INDEX}
 FILES = [*sorted(ROOT.glob("*.md")), *sorted(DOCS.rglob("*.md")), *sorted((ROOT / "examples").rglob("*.md"))]
-FIRST_RECORD = 71
 PROGRAMS = {
     *("pulumi", "pip", "pytest", "python", "ruff", "mypy", "lint-imports", "mkdocs"),
     *("kubectl", "helm", "helm3", "kind", "jq", "less"),
@@ -265,35 +265,19 @@ def test_every_link_inside_leads_somewhere() -> None:
 
 
 def test_the_readme_links_to_every_page() -> None:
-    pages = {named(path) for path in DOCS.rglob("*.md")} - {named(path) for path in RECORDS}
+    pages = {named(path) for path in DOCS.rglob("*.md")} - {named(path) for path in DESIGN_PAGES}
 
     assert pages - set(_LINK.findall(prose(ROOT / "README.md"))) == set()
 
 
-def test_the_records_are_numbered_on_and_listed() -> None:
-    index = re.findall(r"\]\((0\d{3})-([\w-]+)\.md\)", (DOCS / "decisions" / "README.md").read_text(encoding="utf-8"))
-
-    assert [path.name for path in RECORDS] == [f"{number}-{name}.md" for number, name in index]
-    assert [int(path.name[:4]) for path in RECORDS] == list(range(FIRST_RECORD, FIRST_RECORD + len(RECORDS)))
+def test_the_design_index_links_to_every_design_page() -> None:
+    assert set(_LINK.findall(prose(DESIGN_INDEX))) == {path.name for path in DESIGN_PAGES}
 
 
-def test_a_record_says_why_what_and_what_follows() -> None:
-    optional = {"What was tried", "Example"}
-    for path in RECORDS:
-        text = path.read_text(encoding="utf-8")
-        parts = re.findall(r"^## (.+)$", text, re.MULTILINE)
-
-        assert text.startswith(f"# {path.name[:4]} · ")
-        assert [part for part in parts if part not in optional] == ["Context", "Decision", "Consequences"], path
-
-
-def test_every_record_and_page_that_the_code_names_is_there() -> None:
+def test_every_page_that_the_code_names_is_there() -> None:
     paths = [path for folder in ("sluiceway", "recorder", "benchmarks") for path in (ROOT / folder).rglob("*.py")]
     code = "\n".join(path.read_text(encoding="utf-8") for path in paths)
-    records = set(re.findall(r"(?:decision|record) (0\d{3})", code))
     pages = set(re.findall(r"docs/[\w/-]+\.md", code))
 
-    assert records
-    assert records <= {path.name[:4] for path in RECORDS}
     assert pages
     assert pages <= {named(path) for path in FILES}

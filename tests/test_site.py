@@ -49,7 +49,7 @@ def test_links_out_of_the_docs_lead_to_what_came_with_them(site: Path) -> None:
     assert (site / "schema" / "output.schema.json").read_bytes() == (
         ROOT / "schema" / "output.schema.json"
     ).read_bytes()
-    assert 'href="decisions/index.html"' in pages(site)["CONTRIBUTING.html"]
+    assert 'href="design/index.html"' in pages(site)["CONTRIBUTING.html"]
 
 
 def test_markdown_is_read_as_github_reads_it(site: Path) -> None:
@@ -65,4 +65,4 @@ def test_the_search_finds_pages(site: Path) -> None:
     index = json.loads((site / "search" / "search_index.json").read_text(encoding="utf-8"))
     places = {entry["location"].partition("#")[0] for entry in index["docs"]}
 
-    assert {"tutorial.html", "kubectl.html", "decisions/0076-what-is-never-pruned.html"} <= places
+    assert {"tutorial.html", "kubectl.html", "design/pruning.html"} <= places

@@ -121,7 +121,7 @@ class Ledger:
                 return True
             row = _row(after, tick)
             if not (row and row.deployable) and any(after.at <= died <= until for died in self.deaths):
-                return True  # a run that dies between such a write and its comment tells nobody (decision 0108)
+                return True  # a run that dies between such a write and its comment tells nobody
         return _stands(later[-1], tick) or self._is_commented(issue, tick)
 
     def _is_commented(self, issue: Issue, tick: Ticked) -> bool:

@@ -1,4 +1,4 @@
-"""kubectl really asks about several objects at once, and rows and errors are the same (decision 0099)."""
+"""kubectl really asks about several objects at once, and rows and errors are the same."""
 
 import threading
 import time

@@ -1,4 +1,4 @@
-"""A set with many objects of one kind: its live objects are read as a list where that is allowed (decision 0071)."""
+"""A set with many objects of one kind: its live objects are read as a list where that is allowed."""
 
 from typing import Any
 

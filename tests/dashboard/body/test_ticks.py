@@ -94,7 +94,7 @@ def test_a_tick_that_a_write_of_ours_lost_and_brought_back_is_still_the_persons(
     [
         ([bot(PLAIN)], True),
         ([bot(PLAIN), person(B)], True),
-        ([bot(MOVED), bot(PLAIN)], True),  # what a run that died left, and a scan after it (decision 0108)
+        ([bot(MOVED), bot(PLAIN)], True),  # what a run that died left, and a scan after it
         ([bot(None)], True),
         ([bot(NOTED), bot(PLAIN)], False),
         ([bot(PLAIN), bot(NOTED)], False),

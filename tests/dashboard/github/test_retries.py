@@ -1,4 +1,4 @@
-"""What is sent again, and what never is (decision 0105)."""
+"""What is sent again, and what never is."""
 
 from collections.abc import Callable
 from contextlib import suppress
