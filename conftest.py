@@ -14,6 +14,7 @@ pytest_plugins = ["recorder.plugin", "pytester"]
 
 # pytest-cov decides whether the run is distributed before any hook of this file can say so.
 _ONE_PROCESS = ("collectonly", "cov_source", "keyword", "lf", "record_mode", "update_snapshots", "usepdb")
+_MAX_WORKERS = 4  # each of them collects all tests
 _MEMORY = "/dev/shm"  # noqa: S108 - pytest and Sluiceway each make a private directory in it
 _MIN_FREE_BYTES = 2 * 1024**3
 _TOOL_OF_REPLAY = re.compile(r"scenarios/(\w+)/|tests/recorder/test_recordings\.py::\w+\[(\w+)\]")
@@ -29,8 +30,9 @@ def pytest_cmdline_main(config: pytest.Config) -> Generator[None, int, int]:
     is_whole = needs_no_tools and config.args_source is config.ArgsSource.TESTPATHS
     needs_one_process = any(getattr(option, name, None) for name in _ONE_PROCESS)
     is_undecided = getattr(option, "numprocesses", 0) is None and not hasattr(config, "workerinput")
-    if is_whole and is_undecided and not needs_one_process and (os.cpu_count() or 1) > 1:
-        option.numprocesses, option.dist = 3, "loadfile"  # one of them is mostly waiting for a process
+    workers = min(os.cpu_count() or 1, _MAX_WORKERS)
+    if is_whole and is_undecided and not needs_one_process and workers > 1:
+        option.numprocesses, option.dist = workers, "loadfile"
     return (yield)
 
 

@@ -13,6 +13,8 @@ import pytest
 from sluiceway.adapters.registry import BUILT_IN, find_adapter
 from tests.fakes import World
 
+_RECORDING_FIXTURES = {"block_network", "disable_recording", "record_mode", "vcr", "vcr_cassette_dir", "vcr_markers"}
+
 pytest.register_assert_rewrite("tests.live.reader")  # so that a page that differs is shown as a diff
 
 # A script's `pytest &` ignores the one, `nohup pytest` the other, and so would each program that a test sends them to.
@@ -39,12 +41,23 @@ def pytest_collection(session: pytest.Session) -> Iterator[None]:
 
 def _compile_own_share(config: pytest.Config) -> None:
     """Let each of several processes begin with other files, so that it finds the rest compiled."""
-    if worker := getattr(config, "workerinput", None):
+    worker = getattr(config, "workerinput", None)
+    if worker and config.args_source is config.ArgsSource.TESTPATHS:
         files = sorted(path.relative_to(config.rootpath) for path in Path(__file__).parent.rglob("test_*.py"))
         plain = [path for path in files if path.parts[1] not in ("live", "browser")]
         for path in plain[int(worker["workerid"][2:]) :: worker["workercount"]]:
             with suppress(Exception):  # collecting it tells what is wrong
                 import_module(".".join(path.with_suffix("").parts))
+
+
+def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
+    """Skip pytest-recording's automatic fixtures if they would do nothing. They cost more than most tests."""
+    if config.getoption("block_network"):
+        return
+    for item in items:
+        if type(item) is pytest.Function and not any(map(item.get_closest_marker, ("vcr", "block_network"))):
+            unused = _RECORDING_FIXTURES.difference(item._fixtureinfo.argnames)
+            item.fixturenames = [name for name in item.fixturenames if name not in unused]
 
 
 @pytest.fixture

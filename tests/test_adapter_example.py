@@ -82,6 +82,7 @@ def test_its_scenarios_are_replayed_without_the_tool(installed: dict[str, str]) 
     assert "2 passed" in done.stdout
 
 
+@pytest.mark.slow
 def test_its_released_snapshots_of_format_1_still_pass(installed: dict[str, str], tmp_path: Path) -> None:
     copy = tmp_path / "copy"
     shutil.copytree(EXAMPLE, copy, ignore=shutil.ignore_patterns("__pycache__", "snapshots"))
@@ -125,6 +126,7 @@ def test_a_deploy_with_the_real_tool(installed: dict[str, str], tmp_path: Path) 
     assert files(tmp_path / "served") == files(site / "www")
 
 
+@pytest.mark.slow
 def test_what_is_wrong_with_its_options_is_said_like_that_of_any_other(
     installed: dict[str, str], tmp_path: Path
 ) -> None:

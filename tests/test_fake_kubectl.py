@@ -214,6 +214,7 @@ def test_more_than_is_kept_is_never_read(machine: Machine, verb: str, monkeypatc
 
 @pytest.mark.usefixtures("hurried")
 @pytest.mark.parametrize("deaf", [False, True])
+@pytest.mark.slow
 def test_one_that_never_ends_is_ended(machine: Machine, deaf: bool) -> None:
     ids = machine.root / "ids"
     machine.is_said(diff=f"{'trap : INT;' if deaf else ''} echo $$ > {ids}; while :; do sleep 1; done")

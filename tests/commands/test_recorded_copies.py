@@ -24,6 +24,9 @@ SPELLINGS = re.compile(
     )
 )
 FORMS = ("text", "json", "markdown", "html", "junit")
+SAMPLE = {"changed-secret", "drift-and-change", "masked-values", "mixed"}
+"""The scenarios that go through the command line in a plain run. It searches the reports of all others too, in
+``tests/recorder/test_recordings.py``."""
 
 
 def steps() -> list[tuple[Path, str, str]]:
@@ -43,7 +46,12 @@ def named(path: Path) -> str:
     return "/".join(path.parts[-3:])
 
 
-@pytest.mark.parametrize(("path", "step", "does"), STEPS, ids=[f"{named(path)}:{step}" for path, step, _ in STEPS])
+def case(path: Path, step: str, does: str) -> object:
+    marks = () if path.stem in SAMPLE else pytest.mark.slow
+    return pytest.param(path, step, does, id=f"{named(path)}:{step}", marks=marks)
+
+
+@pytest.mark.parametrize(("path", "step", "does"), [case(*step) for step in STEPS])
 def test_no_value_is_in_any_form(
     path: Path, step: str, does: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -111,6 +111,7 @@ def test_a_wrong_variable_is_named(world: World) -> None:
     assert (outcome.code, f"{VARIABLE} takes" in outcome.log) == (2, True)
 
 
+@pytest.mark.slow
 def test_on_github_a_tool_that_writes_outlasts_its_grace_and_the_second_signal(tmp_path: Path) -> None:
     tool = (
         "trap 'kill -TERM $PPID; sleep 1.1; kill -TERM $PPID; sleep 0.2; exit 7' INT; kill -INT $PPID; sleep 9 & wait"

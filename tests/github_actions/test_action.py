@@ -215,6 +215,7 @@ def test_a_command_that_is_refused_is_red_and_swallows_no_option_of_the_action(r
     assert runner.server.exchanges == []
 
 
+@pytest.mark.slow
 def test_without_a_token_it_says_so(runner: Runner) -> None:
     used = runner.job.uses("", INSTALLED, root="all stacks", command="resolve")
 
@@ -239,6 +240,7 @@ def test_a_run_that_is_cancelled_ends_well(runner: Runner, signal_number: signal
     assert runner.server.state.issues == []
 
 
+@pytest.mark.slow
 def test_a_tool_outlives_the_step_that_the_runner_kills_and_the_next_step_waits(runner: Runner) -> None:
     waits, may_end = Path(f"{runner.notes}.waits"), Path(f"{runner.notes}.may-end")
     wind_up = f'until [ -e "{may_end}" ]; do sleep 0.05; done; echo "::error::wound up" >&2; exit 9'

@@ -187,6 +187,7 @@ def test_the_command_builds_only_what_is_missing(machine: Machine, calls: Path) 
     assert "etcd" not in calls.read_text(encoding="utf-8")
 
 
+@pytest.mark.slow
 def test_a_build_that_is_broken_off_leaves_nothing(machine: Machine) -> None:
     write_program(machine.bin / "go", f"echo > {machine.root}/started; exec sleep 60")
     argv = [sys.executable, "-m", "recorder", "tools", "--build"]

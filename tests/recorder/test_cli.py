@@ -26,10 +26,9 @@ def test_the_entry_loads_nothing_heavy() -> None:
 
 
 def test_help_names_the_commands() -> None:
-    result = subprocess.run(
-        [sys.executable, "-m", "recorder", "--help"], cwd=ROOT, capture_output=True, text=True, check=True
-    )
+    result = run("--help")
 
+    assert result.exit_code == 0
     assert "tools" in result.stdout
     assert "cluster" in result.stdout
 

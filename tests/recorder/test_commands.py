@@ -57,6 +57,7 @@ def recorded(repo: Repo) -> list[str]:
     )
 
 
+@pytest.mark.slow
 def test_record_makes_every_recording_anew(repo: Repo, monkeypatch) -> None:
     monkeypatch.setattr(sigterm, "run", REALLY_RUN)
     assert record(repo) == 0

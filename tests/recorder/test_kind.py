@@ -173,6 +173,7 @@ def test_a_kubeconfig_that_was_led_elsewhere_is_refused(machine: Machine) -> Non
 
 
 @pytest.mark.parametrize("number", [signal.SIGTERM, signal.SIGKILL])
+@pytest.mark.slow
 def test_a_cluster_is_deleted_when_its_holder_is_killed(machine: Machine, number: signal.Signals) -> None:
     machine.with_kind()
     holder = subprocess.Popen(

@@ -107,6 +107,7 @@ def test_a_wrong_file_is_one_failing_test_and_is_told_before_anything_is_recorde
     run(pytester, "scenarios/kubectl/x.yaml::v1.34.99", outcome={"failed": 1})
 
 
+@pytest.mark.slow
 def test_the_summary_counts_changed_and_unchanged_recordings(pytester: pytest.Pytester, repo: Repo) -> None:
     repo.scenario("other", SCENARIO)
     record(pytester, "once", passed=2)
@@ -114,6 +115,7 @@ def test_the_summary_counts_changed_and_unchanged_recordings(pytester: pytest.Py
     record(pytester, "rewrite", passed=2).stdout.fnmatch_lines(["0 new, 1 changed, 1 unchanged. *"])
 
 
+@pytest.mark.slow
 def test_a_failed_recording_writes_and_deletes_nothing(
     pytester: pytest.Pytester, repo: Repo, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -132,6 +134,7 @@ def test_a_failed_recording_writes_and_deletes_nothing(
     assert read_files(repo.root) == before
 
 
+@pytest.mark.slow
 def test_orphans_fail_a_whole_replay_and_no_other_run(pytester: pytest.Pytester, repo: Repo) -> None:
     repo.write(f"recordings/kubectl/{VERSION}/gone.yaml", "")
     record(pytester, "once", passed=1)
@@ -170,6 +173,7 @@ def test_without_a_mode_a_missing_recording_is_a_failing_test_for_each_version(
     assert not (repo.root / "recordings").exists()
 
 
+@pytest.mark.slow
 def test_mode_none_only_replays(pytester: pytest.Pytester, repo: Repo) -> None:
     run(pytester, "--record-mode=none", "--cluster=none", outcome={"failed": 1})
     record(pytester, "once", passed=1)
@@ -201,6 +205,7 @@ def test_mode_new_episodes_records_a_scenario_that_asks_for_something_new(
 
 @pytest.mark.parametrize("mode", ["all", "rewrite"])
 @pytest.mark.usefixtures("recorded")
+@pytest.mark.slow
 def test_modes_all_and_rewrite_record_anew_and_whole(pytester: pytest.Pytester, repo: Repo, mode: str) -> None:
     manifest = repo.recording()
     manifest.write_text(manifest.read_text().replace("says its version", "said"))
@@ -208,6 +213,7 @@ def test_modes_all_and_rewrite_record_anew_and_whole(pytester: pytest.Pytester, 
     assert "says its version" in manifest.read_text()
 
 
+@pytest.mark.slow
 def test_recording_twice_gives_the_same_bytes_and_touches_no_file(pytester: pytest.Pytester, repo: Repo) -> None:
     record(pytester, "rewrite", passed=1)
     before = {path: path.stat().st_mtime_ns for path in repo.recording().rglob("*")}
@@ -215,6 +221,7 @@ def test_recording_twice_gives_the_same_bytes_and_touches_no_file(pytester: pyte
     assert {path: path.stat().st_mtime_ns for path in repo.recording().rglob("*")} == before
 
 
+@pytest.mark.slow
 def test_a_subset_records_only_itself(pytester: pytest.Pytester, repo: Repo) -> None:
     repo.versions(VERSION, OTHER)
     repo.kubectl(OTHER)
@@ -267,6 +274,7 @@ def test_another_kind_of_cluster_is_a_usage_error(pytester: pytest.Pytester, rep
 
 
 @pytest.mark.usefixtures("recorded")
+@pytest.mark.slow
 def test_a_replay_reaches_no_network_also_when_nobody_asks_for_that(pytester: pytest.Pytester, repo: Repo) -> None:
     repo.write("conftest.py", PEEK)
     for arguments in ([], ["--block-network"]):
@@ -323,6 +331,7 @@ SUBSETS = [
 ]
 
 
+@pytest.mark.slow
 def test_a_subset_never_deletes_other_snapshots(pytester: pytest.Pytester, repo: Repo) -> None:
     repo.versions(VERSION, OTHER)
     repo.kubectl(OTHER)
@@ -338,6 +347,7 @@ def test_a_subset_never_deletes_other_snapshots(pytester: pytest.Pytester, repo:
         assert sorted(repo.root.rglob("snapshots/*/*.json")) == snapshots, subset
 
 
+@pytest.mark.slow
 def test_the_snapshot_of_a_scenario_that_is_gone_is_unused(pytester: pytest.Pytester, repo: Repo) -> None:
     gone = repo.scenario("gone", SCENARIO)
     record(pytester, "once", passed=2)
@@ -363,6 +373,7 @@ echo '{"clientVersion": {"gitVersion": "v1.34.0"}}'
 """
 
 
+@pytest.mark.slow
 def test_two_versions_are_recorded_side_by_side(pytester: pytest.Pytester, repo: Repo) -> None:
     repo.versions(VERSION, OTHER)
     waiting = "while [ ! -e {other} ]; do read -t 0.1 x < /dev/zero || :; done"
@@ -406,6 +417,7 @@ def environment(repo: Repo) -> dict[str, str]:
 
 
 @pytest.mark.usefixtures("recorded")
+@pytest.mark.slow
 def test_replay_needs_no_tool_and_no_cluster(repo: Repo) -> None:
     (repo.cache / "sluiceway/assets/kubectl/v1.34.0/kubectl").unlink()
     done = subprocess.run(
@@ -447,6 +459,7 @@ def test_importing_the_package_loads_nothing() -> None:
     assert done.stdout.strip() == "[]"
 
 
+@pytest.mark.slow
 def test_a_recording_says_what_made_it(pytester: pytest.Pytester, repo: Repo) -> None:
     record(pytester, "once", passed=1)
     document = yaml.safe_load(repo.recording().read_text())

@@ -18,7 +18,9 @@ from recorder.scenarios.model import Scenario
 from recorder.shown import MARKER
 from recorder.versions import server_minor, versions
 from sluiceway.model.rows import Row
+from sluiceway.reports.html import rows_html
 from sluiceway.reports.json import rows_document, to_json
+from sluiceway.reports.junit import rows_junit
 from sluiceway.reports.lines import as_text
 from sluiceway.reports.markdown import rows_markdown
 from sluiceway.reports.text import closing_lines, row_lines
@@ -71,6 +73,8 @@ def surfaces(rows: list[Row]) -> Iterator[tuple[str, str]]:
     yield "repr", repr(rows)
     yield "JSON", to_json(rows_document(rows))
     yield "Markdown", rows_markdown(rows)
+    yield "HTML", rows_html(rows)
+    yield "JUnit", rows_junit(rows)
     yield "text", as_text([line for row in rows for line in row_lines(row)])
     yield "text seen", as_text([line for row in rows for line in row_lines(row, seen=True)])
     yield "closing", as_text(closing_lines(rows))

@@ -121,6 +121,7 @@ def test_accepting_stages_the_snapshot_too_and_an_updated_snapshot_shows_the_sam
     assert refreshed.changes() == shown
 
 
+@pytest.mark.slow
 def test_rejecting_names_what_goes_and_puts_it_back_whole(refreshed):
     (refreshed.path / SNAPSHOT).write_text("[]")
     rejected = refreshed.file("update").read_bytes()
@@ -140,6 +141,7 @@ def test_no_decision_changes_nothing(refreshed, answers):
     assert [line[:2] for line in refreshed.status()] == [" M"] * 3
 
 
+@pytest.mark.slow
 def test_an_accepted_change_is_remembered_until_its_recording_changes(refreshed):
     field, compiler = refreshed.changes()
 

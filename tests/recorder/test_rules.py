@@ -102,6 +102,7 @@ def a_take(shape: Random, chance: Random) -> list[RecordedCommand]:
     return [command("up", "".join(made), "".join(links)), *shown]
 
 
+@pytest.mark.slow
 def test_takes_that_differ_by_chance_alone_become_the_same() -> None:
     for shape in range(40):
         takes = (a_take(Random(shape), Random(chance)) for chance in range(4))  # noqa: S311 # seeded

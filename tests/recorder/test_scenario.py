@@ -181,18 +181,19 @@ def test_what_is_wrong_is_named_with_its_line(repo: Repo, text: str, line: int, 
     assert str(error.value).startswith(f"{file}:{line}: {problem}")
 
 
-def test_whatever_is_mistyped_is_accepted_or_told_with_a_line(repo: Repo) -> None:
+@pytest.mark.parametrize("count", [40, pytest.param(400, marks=pytest.mark.slow)])
+def test_whatever_is_mistyped_is_accepted_or_told_with_a_line(repo: Repo, count: int) -> None:
     chance = random.Random(0)  # noqa: S311 # seeded
     slips = [*"[]{}:-#&*!?|>'\"\t\n\r\0\xa0 ~=", "", "<<: ", "!!int ", "!!timestamp ", "x" * 300]
     told = []
-    for _ in range(200):
+    for _ in range(count):
         at = chance.randrange(len(ALL))
         file = repo.scenario("a", ALL[:at] + chance.choice(slips) + ALL[at + chance.randrange(4) :])
         try:
             check(Scenario.load(file), ["v1.34.0"])
         except ScenarioError as error:
             told.append(str(error))
-    assert 0 < len(told) < 200
+    assert 0 < len(told) < count
     assert [text for text in told if not re.match(r".*/a\.yaml:\d+: ", text)] == []
 
 

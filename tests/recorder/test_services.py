@@ -56,6 +56,7 @@ def test_a_service_answers_at_its_written_address_and_is_gone_afterwards(way, ca
     assert (machine.calls(), process.alive, directory.exists()) == (calls, False, False)
 
 
+@pytest.mark.slow
 def test_containers_that_started_half_way_are_removed(docker, tmp_path):
     (docker.root / "fail").touch()
     with pytest.raises(ClusterError, match=r"start charts: .*no space left"), open_services(["charts"], tmp_path / "s"):
@@ -76,6 +77,7 @@ def test_an_interrupt_does_not_wait_for_images(docker, tmp_path):
     assert docker.calls() == ["pull charts", "down"]
 
 
+@pytest.mark.slow
 def test_a_killed_recorder_leaves_no_container(docker, tmp_path):
     program = """import os, pathlib, sys
 from recorder.services.starting import open_services

@@ -141,8 +141,9 @@ def project_texts(random):
 
 @pytest.mark.parametrize("count", [60, pytest.param(3000, marks=pytest.mark.slow)])
 def test_no_project_file_raises(tmp_path, count):
+    root = tmp_path / "a" / "b"  # else `main: ../..` reads the files of all other tests
     for seed in range(count):
-        holds(tmp_path, project_texts(Random(seed)))  # noqa: S311 - no secret
+        holds(root, project_texts(Random(seed)))  # noqa: S311 - no secret
 
 
 def holds(tmp_path, value):

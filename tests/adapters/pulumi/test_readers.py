@@ -2,6 +2,7 @@
 
 import time
 
+import pytest
 import yaml
 
 from sluiceway.adapters.pulumi.path_mentions import Mention, mentions_in_source, mentions_in_yaml
@@ -56,6 +57,7 @@ def test_a_difference_that_a_parser_could_lose_counts(first, second):
     assert digest_of_yaml(first.encode()) != digest_of_yaml(second.encode())
 
 
+@pytest.mark.slow
 def test_aliases_and_long_lines_take_linear_time():
     levels = "".join(f"l{level + 1}: &l{level + 1} [*l{level}, *l{level}]\n" for level in range(80))
     bomb = f"l0: &l0 [a/b]\n{levels}"

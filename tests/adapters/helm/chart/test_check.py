@@ -168,7 +168,7 @@ def test_a_link_inside_the_repo_is_a_file(root: Path) -> None:
 
 
 def test_a_file_that_may_not_be_read(root: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    def denied(_: Path) -> bytes:
+    def denied(*_: object) -> bytes:
         raise PermissionError(13, "Permission denied")
 
     (root / "web/values.yaml").touch()
