@@ -233,9 +233,14 @@ class _Taking:
             raise TakeError(f"{self.scenario.name}: stopped before step {number}")
         self.pace.before_step(number)
 
+    def _check_out(self) -> None:
+        workdir.check_out(self.source, self.root, self.rules.state_files)
+        if self.scenario.git:
+            workdir.track_files(self.root)
+
     def _ask(self, ask: Ask, number: int) -> None:
         self._begin(number)
-        workdir.check_out(self.source, self.root, self.rules.state_files)
+        self._check_out()
         tape = Tape() if ask.recorded else None
         files = read_files(self.source)
         variables = self._as_user(ask.user, number) | dict(ask.environment)

@@ -130,6 +130,8 @@ class Scenario:
     """Globs that replace ``dashboard.showValues``. They change no command, so they are no part of a recording."""
     show_inputs: bool = False
     """Whether snapshots hold the private files that commands name. No part of a recording either."""
+    git: bool = field(default=False, kw_only=True)
+    """Whether the repo is a git checkout, in which all files are tracked that no ``.gitignore`` names."""
     document: Located | None = field(default=None, compare=False, repr=False, kw_only=True)
 
     @property
@@ -191,6 +193,7 @@ class Scenario:
             "namespaces",
             "services",
             "pods",
+            "git",
             "showValues",
             "showInputs",
             "stacks",
@@ -216,11 +219,12 @@ class Scenario:
             pods="pods" in parts and parts["pods"].one_of(("ready", "pending")) == "ready",
             show_values=parts["showValues"].texts() if "showValues" in parts else None,
             show_inputs=_flag(parts, "showInputs"),
+            git=_flag(parts, "git"),
             document=document,
         )
 
 
-_PLAYED_KEYS: Final = ("example", "namespaces", "services", "pods", "stacks", "steps")
+_PLAYED_KEYS: Final = ("example", "namespaces", "services", "pods", "git", "stacks", "steps")
 
 
 def digest_of(document: Located) -> str:

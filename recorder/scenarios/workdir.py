@@ -1,6 +1,8 @@
 """The files of a scenario: the example copied fresh, and the steps that change them."""
 
+import os
 import shutil
+import subprocess
 from collections.abc import Iterable
 from pathlib import Path
 
@@ -29,6 +31,22 @@ def start(scenario: Scenario, root: Path) -> None:
             {"stacks": list(scenario.stacks)}, sort_keys=False, allow_unicode=True
         )
         (root / CONFIG).write_text(text, "utf-8")
+    if scenario.git:
+        # Enough for a replay to find the top of the checkout. What git prints is recorded.
+        _write(Write(".git/HEAD", "ref: refs/heads/main\n"), root / ".git" / "HEAD")
+
+
+def track_files(root: Path) -> None:
+    """Make ``root`` a git repository, and add all files to its index that no ``.gitignore`` names."""
+    # Without HOME and the system's settings, git reads no ignore rules or hooks of this machine.
+    environment = {"PATH": os.environ.get("PATH", os.defpath), "GIT_CONFIG_NOSYSTEM": "1"}
+    for argv in (["git", "init", "--template="], ["git", "add", "--all"]):
+        try:
+            subprocess.run(
+                argv, cwd=root, env=environment, capture_output=True, check=True, timeout=60
+            )
+        except (OSError, subprocess.SubprocessError) as error:
+            raise ScenarioError(f"the scenario needs git, which failed: {error}") from None
 
 
 def check_out(source: Path, root: Path, state_files: Iterable[str]) -> None:

@@ -61,7 +61,9 @@ def _list_index(place: Workplace, top: Path, directories: set[Path]) -> list[Pat
     )
     argv = ("git", *options, "ls-files", "-z", "--recurse-submodules", "--", *pathspecs)
     outcome = place.runner.run(Command(argv, top, without=_OTHER_REPOSITORY, tried=True))
-    if not succeeded(outcome) or outcome.replayed:
+    # A replay whose files lie inside some other checkout has no recorded answer.
+    is_unrecorded = outcome.replayed and top != real_path(place.root)
+    if not succeeded(outcome) or is_unrecorded:
         return None
     paths = (top / os.fsdecode(name) for name in outcome.stdout.split(b"\0") if name)
     return [

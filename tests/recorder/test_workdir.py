@@ -1,3 +1,4 @@
+import subprocess
 from pathlib import Path
 
 import pytest
@@ -5,6 +6,7 @@ import yaml
 
 from recorder.scenarios import workdir
 from recorder.scenarios.model import Edit, Remove, Scenario, ScenarioError, Write
+from sluiceway.git_checkout import find_checkout_top
 from sluiceway.recordings.reading import read_files
 from tests.recorder.repo import CONFIG, MANIFEST, SCENARIO, Repo
 
@@ -88,3 +90,19 @@ def test_a_state_file_inside_a_state_directory_is_kept(root: Path, tmp_path: Pat
     (tmp_path / "source").mkdir()
     workdir.check_out(tmp_path / "source", root, ["**/*.txt", "app"])
     assert list(read_files(root)) == ["app/a.txt"]
+
+
+def test_a_git_scenario_tracks_all_files_that_are_not_ignored(tmp_path: Path) -> None:
+    root = started(tmp_path, f"{SCENARIO}git: true\n")
+    assert find_checkout_top(root) == root.resolve()
+    (root / ".gitignore").write_text("/sluiceway.yaml\n")
+    workdir.track_files(root)
+    argv = ["git", "--git-dir=.git", "ls-files"]
+    listed = subprocess.run(argv, cwd=root, capture_output=True, check=True)
+    assert listed.stdout.split() == [b".gitignore", b"app/settings.yaml"]
+
+
+def test_a_git_scenario_says_that_git_is_missing(root: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setenv("PATH", str(root))
+    with pytest.raises(ScenarioError, match="needs git"):
+        workdir.track_files(root)
