@@ -1,4 +1,8 @@
-"""The protocol that the adapter of a tool implements, and what it is handed."""
+"""The interface between Sluiceway and the adapter of a tool.
+
+Every adapter implements ``Adapter``. The other protocols are optional: Sluiceway uses one if the
+adapter has its methods. All names here are public API.
+"""
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
@@ -52,71 +56,74 @@ class Workplace:
     root: Path
     runner: Runner
     private: Path
-    """A directory of mode 0700 that exists, and is removed on every way out."""
+    """An existing directory with mode 0700, which is removed however the job ends."""
     repository: str = ""
-    """``owner/name``, or empty."""
+    """``owner/name``, or an empty string."""
     shows: Callable[[str], bool] = lambda _path: False
-    """Tells whether ``dashboard.showValues`` lets the value at a written path be shown."""
+    """Checks whether ``dashboard.showValues`` allows showing the value at a field path."""
     neighbours: tuple[Stack, ...] = ()
     """The other stacks of the same ``sluiceway.yaml``."""
     conceal: Callable[[Iterable[str]], None] = lambda _values: None
-    """Takes values that must never reach the job log; call it before the command that could print them."""
+    """Masks values in the job log. Call it before running a command that could print them."""
     seal_key: str = field(default="", repr=False)
-    """The user's key for :class:`Seals`. If empty, the adapter finds one that readers of a row don't have."""
+    """The user's key for ``Seals``. If it is empty, the adapter finds a secret of its own."""
     shared: dict[object, Any] = field(default_factory=dict, repr=False, compare=False)
     """A cache for all stacks of the job whose tools run in the same environment."""
     built: Path | None = None
-    """What an adapter that :class:`Builds` made for this stack."""
+    """The path that ``Builds.build`` returned for this stack."""
     spare: Callable[[Iterable[str]], None] = lambda _names: None
-    """Takes the kinds and names of objects, within which a ``MaybeSecret`` is not concealed."""
+    """Exempts objects' kinds and names from the masking of values that only may be secret."""
     warn: Callable[[str], None] = lambda _text: None
-    """Writes a line to the job log, the same one only once in a job."""
+    """Writes a warning to the job log, once per job."""
     next_second: Callable[[], None] = lambda: None
-    """Waits until the clock shows another second."""
+    """Sleeps until the clock reaches the next second."""
     environment: Mapping[str, str] = field(default_factory=dict, repr=False, compare=False)
-    """That of the stack's tools."""
+    """The environment variables of the stack's tools."""
     environment_of: Callable[[Stack], Mapping[str, str] | None] = lambda _stack: {}
-    """Gives that of a neighbour's tools."""
+    """Returns the environment of another stack's tools, or None if it can't be set up."""
     relay: Callable[[str], None] = lambda _text: None
-    """Writes a line to the job log as a tool's stderr is written: for a tool that reports on stdout."""
+    """Logs a line like a tool's stderr. This is for tools that report errors on stdout."""
     requests: int = 1
-    """How many requests the stack's tools may have under way at once: its share of what the job asks of a server.
+    """How many concurrent requests the stack's tools may send to a server.
 
-    It is 1 only while recording and replaying, where neither the machine nor chance may decide which commands run.
+    It is 1 only while recording and replaying, which must run the same commands every time.
     """
     former_repositories: tuple[str, ...] = ()
-    """The names that the repository had before, as ``sluiceway.yaml`` lists them."""
+    """The repository's earlier names, from ``sluiceway.yaml``."""
     scanning: bool = False
-    """Whether it is previewed among many, with no deploy in between: what one has just read, the next may use."""
+    """Whether many stacks are previewed with no deploy in between, so they may share reads."""
     minutes: float | None = None
     """The time limit that the runner's commands share."""
     wait: bool | None = None
-    """What ``--wait`` or ``--no-wait`` asks of an adapter that :class:`Waits`. It must not change a row's hash."""
+    """The value of ``--wait`` or ``--no-wait``. It must not change a row's hash."""
     tell: Callable[[Sequence[str]], None] = lambda _lines: None
-    """Shows a person what is waited for now, a line for each thing. Never a value."""
+    """Shows the user what a deploy is waiting for, one line per object and without values."""
     holds_secret: Callable[[str], bool] = lambda _text: False
-    """Tells whether a text holds a secret that ``conceal`` was given."""
+    """Checks whether a string contains a secret that was passed to ``conceal``."""
     checks_drift: bool = False
-    """Whether a drift check follows the preview, so that one reading can serve both."""
+    """Whether a drift check follows the preview, so that one command can serve both."""
     approved: str = ""
-    """The hash that a deploy was given, if it is known before the preview. It may only save work."""
+    """The approved hash, if it is known before the preview. Use it only to save work."""
     objects_of: Callable[[Stack], Sequence[str] | None] = lambda _stack: ()
-    """Asks a neighbour's adapter, if it :class:`ListsObjects`, for its addresses. None if that fails."""
+    """Returns another stack's addresses from ``ListsObjects``, or None if listing them fails."""
 
     @property
     def directory(self) -> Path:
-        """The stack's directory; for an adapter that :class:`ChecksPath`, whatever its ``path`` names."""
+        """The stack's directory. With ``ChecksPath`` it can also be a file or a missing path."""
         return self.root / self.stack.path
 
 
 def working_directory(stack: Stack, root: Path) -> Path:
-    """Return where a stack's tools run: its directory, or for a file or missing path the nearest one above."""
+    """Return where a stack's tools run: its path, or the nearest directory above that."""
     path = Path(stack.path)
-    return next((root / place for place in (path, *path.parents) if (root / place).is_dir()), root)
+    for candidate in (path, *path.parents):
+        if (root / candidate).is_dir():
+            return root / candidate
+    return root
 
 
 class Plan(Protocol):
-    """What a preview keeps so that a deploy applies exactly that. Leaving it removes what it has on disk."""
+    """What a preview saves for the deploy. It is a context manager that removes its files."""
 
     def __enter__(self) -> Self: ...
 
@@ -130,223 +137,150 @@ class Plan(Protocol):
 
 @dataclass(frozen=True, slots=True)
 class Preview:
-    """What a deploy would change now.
-
-    ``fingerprint`` tells two renders of the same stack apart; it is a digest over values, so it never leaves the
-    process. ``plan`` is set when the caller asked to keep it. ``upkeep`` says that a deploy has something to do
-    although nothing of the code's differs (kubectl: the inventory). With ``seals`` an approval covers the values that
-    the code states of what is on the row; None is an adapter that vouches for none.
-    """
+    """What a deploy would change now."""
 
     diff: Diff
     notes: tuple[str, ...] = ()
     fingerprint: str = field(default="", repr=False)
+    """Distinguishes two renders of a stack. It digests values, so it never leaves the process."""
     plan: Plan | None = None
+    """Set if the caller passed ``keep``."""
     upkeep: bool = False
+    """Whether a deploy has work although no object changes, such as updating an inventory."""
     shape: tuple[str, ...] = ()
-    """What the saved plan holds, names only and in order, for snapshots."""
+    """The names of what the saved plan contains, in order. Only snapshots use them."""
     seals: Seals | None = None
+    """Digests that make an approval cover the values of the changed objects."""
     hindrance: Reason | None = None
-    """Why a deploy is sure to fail unless it repairs drift too: without a drift check the row has no hash."""
+    """Why only a repair can succeed. The row then has no hash until drift is checked."""
     drift: DriftFound = field(default_factory=DriftFound)
-    """What the preview's own readings tell of changes outside the code, for the adapter's drift check."""
+    """Drift that the preview already saw, for the adapter's own ``drift`` method."""
     footprint: Footprint = field(default=Footprint(), repr=False)
-    """All that the stack deploys, by which a run tells the stacks that share objects."""
+    """All objects that the stack deploys. A run uses it to find stacks that share objects."""
     running: bool | None = None
-    """Of a stack whose options say that it waits: whether its workloads run, as far as the preview's readings tell."""
+    """Whether the workloads are running, if the stack is configured to wait for them."""
     is_free_of_drift: bool = False
-    """Whether the preview read every object and found no drift, so that a drift check would give the same hash."""
+    """Whether the preview read every object, so that a drift check would give the same hash."""
     other_seals: Callable[[Workplace, Sequence[Change]], Iterable[Seals]] | None = field(
         default=None, repr=False, compare=False
     )
-    """Gives other seals of these changes under which an approval holds. Called only if the approved hash differs."""
+    """Returns other seals that an approval may have. Called only if the approved hash differs."""
 
     def hash_with(self, drift: tuple[Change, ...] = ()) -> str:
-        """Return the hash of the row, with ``drift`` beside its changes."""
+        """Return the hash of a row that has these changes and ``drift``."""
         seal = self.seals.over((*self.diff.changes, *drift)) if self.seals else ""
         return diff_hash(Diff(self.diff.stack_id, self.diff.changes, drift, seal))
 
 
 @dataclass(frozen=True, slots=True)
 class FileProblem:
-    """A problem that an adapter finds in the files of a stack.
-
-    ``key`` is relative to the stack's entry (``path``, ``options.recursive``); ``file`` and ``line`` name another
-    place than ``sluiceway.yaml``, relative to the root. A warning that ``fails_preview`` is an error of ``check``, but
-    unlike a problem of ``check_files`` it stops no other command.
-    """
+    """A problem that an adapter finds in the files of a stack."""
 
     key: str
+    """The key within the stack's entry, such as ``path`` or ``options.recursive``."""
     problem: str
     file: str | None = None
+    """The file with the problem, relative to the root. The default is ``sluiceway.yaml``."""
     line: int = 0
     fails_preview: bool = False
+    """Makes a warning an error of ``check``. Other commands still run."""
 
 
 @dataclass(frozen=True, slots=True)
 class Proposal:
-    """A stack that an adapter finds in the files of a repo that has no ``sluiceway.yaml`` yet.
-
-    ``options`` are as the file spells them; ``unsure`` says what a person has to look at, one thing a line.
-    ``explained`` are lines on the options, which the file holds once for all stacks. ``applications`` are the names of
-    what it deploys: where another tool has one of them too, that is said. With a reason in ``left_out`` it is no
-    stack, and only named in a comment; ``ignore`` is a glob that keeps it from being found all the same.
-    ``notices`` are sentences that ``init`` prints, each once. One on a proposal that is left out also says that the
-    repo uses the tool: if there is no stack at all, the workflow is set up for that tool.
-    """
+    """A stack that an adapter proposes for a repo that has no ``sluiceway.yaml`` yet."""
 
     path: str
     options: Mapping[str, Any]
+    """The options, with the keys of ``sluiceway.yaml``."""
     unsure: str = ""
+    """What the user should check, one item per line."""
     name: str = ""
     depends_on: tuple[str, ...] = ()
     explained: tuple[str, ...] = ()
+    """Comments that explain the options. Each is written once for all stacks."""
     applications: frozenset[str] = frozenset()
+    """The names of what it deploys. ``init`` points out if another tool deploys one too."""
     left_out: str = ""
+    """Why this is not proposed as a stack. It is then only named in a comment."""
     ignore: str = ""
+    """A glob for ``ignore``, if a stack that is left out would be found anyway."""
     notices: tuple[str, ...] = ()
+    """Sentences that ``init`` prints, each once.
+
+    A notice on a proposal that is left out also shows that the repo uses the tool. If there is no
+    stack at all, the workflow is then set up for that tool.
+    """
 
 
 @dataclass(frozen=True, slots=True)
 class Sighting:
-    """The stack ``name`` that ``file``, relative to the root, shows to be there.
-
-    With a ``problem``, at ``line`` of that file, it is no stack; ``name`` is empty where that is about all stacks of
-    the directory. A ``harmless`` problem stops nothing, and only ``check`` tells it.
-    """
+    """A stack that an adapter found in a directory, or a problem that it found instead."""
 
     name: str
+    """The stack's name. It is empty if the problem concerns all stacks of the directory."""
     file: str
+    """The file that declares the stack or has the problem, relative to the root."""
     problem: str = ""
     line: int = 0
     harmless: bool = False
-
-
-@runtime_checkable
-class FindsStacks(Protocol):
-    """An adapter whose stacks need no entry in ``sluiceway.yaml``. Their id is ``path:name``."""
-
-    @property
-    def marks(self) -> Sequence[str]:
-        """The names of files, one of which a directory with stacks has. Read at every search: load little for it."""
-        ...
-
-    def find(self, path: str, root: Path) -> list[Sighting]:
-        """Return what the directory ``path`` holds, which may not be there. Starts no tool."""
-        ...
-
-
-@runtime_checkable
-class Proposes(Protocol):
-    """An adapter that finds stacks: what ``sluiceway init`` writes. Optional."""
-
-    def propose(self, root: Path) -> list[Proposal]:
-        """Return the stacks that the files below ``root`` look like. Starts no tool."""
-        ...
-
-
-@runtime_checkable
-class EmbedsFiles(Protocol):
-    """An adapter whose code deploys files that look like another tool's stack: ``init`` leaves those out. Optional."""
-
-    def embedded_files(self, root: Path) -> Mapping[str, str]:
-        """Return those files and directories, each with the path of the code that reads it, relative to ``root``."""
-        ...
+    """Whether the problem stops nothing, so that only ``check`` reports it."""
 
 
 @dataclass(frozen=True, slots=True)
 class JobSteps:
-    """The steps that give a job of GitHub Actions a tool and its credentials.
+    """The steps that give a GitHub Actions job a tool and its credentials.
 
-    Each is YAML: items of ``steps`` and comments, at the left margin, with a line break at the end. An action is named
-    by a full commit, with its version as a comment.
+    The first three fields are unindented YAML: items of ``steps`` and comments, ending in a line
+    break. An action is pinned to a full commit, with its version as a comment.
     """
 
     install: str = ""
     credentials: str = ""
     preview_credentials: str = ""
-    """For a pull request, of an account that can't write. Empty where a preview runs the branch's own code."""
+    """Read-only credentials for pull requests. Empty if a preview runs the branch's own code."""
     to_do: str = ""
-    """A sentence on what is left for a person, which ``init`` prints."""
+    """A sentence for ``init`` to print about what the user still has to do."""
 
 
-@runtime_checkable
-class SetsUpJobs(Protocol):
-    """An adapter that knows what a GitHub job needs for its tool: the steps that ``init`` writes. Optional."""
+class Adapter(Protocol):
+    """Drives one tool. Its methods return failures as values, and an exception is a bug."""
 
-    def job_steps(self, top: Path, paths: Sequence[str]) -> JobSteps:
-        """Return the steps for the stacks at ``paths``, which are relative to ``top``, the top of the checkout."""
-        ...
+    tool: str
+    """The value of ``stacks[].tool``, and the name of the adapter's entry point."""
 
+    def options(self) -> Any:
+        """Return the pydantic model of ``stacks[].options``, a subclass of ``Options``."""
 
-@runtime_checkable
-class SuggestsValues(Protocol):
-    """An adapter whose stacks usually have values that are worth showing, and no secrets. Optional."""
+    def check_files(self, stack: Stack, root: Path) -> list[FileProblem]:
+        """Return the problems in the stack's files, without running a tool.
 
-    def usual_values(self) -> Sequence[str]:
-        """Return the globs that ``init`` writes as ``dashboard.showValues``."""
-        ...
-
-
-@runtime_checkable
-class ChecksJobs(Protocol):
-    """An adapter that tells what a GitHub job lacks for its tool: a warning of ``sluiceway check``. Optional."""
-
-    def check_job(self, runner: str, steps: Sequence[Mapping[str, Any]]) -> str:
-        """Return what a job with these steps lacks on ``runner``, one of GitHub's own, and what to do; else empty."""
-        ...
-
-
-@runtime_checkable
-class Warns(Protocol):
-    """An adapter that tells what may keep a valid stack from working: warnings of ``sluiceway check``. Optional."""
-
-    def warnings(
-        self, stack: Stack, root: Path, environment: Mapping[str, str]
-    ) -> list[FileProblem]:
-        """Return what the stack lacks in ``environment``, which includes its ``envFile``. Starts no tool."""
-        ...
-
-
-@runtime_checkable
-class NamesDestination(Protocol):
-    """An adapter whose rows say where they go."""
-
-    def destination(
-        self, stack: Stack, root: Path, environment: Mapping[str, str]
-    ) -> Destination | None:
-        """Return the context or workspace that the stack's tools use in ``environment``. Starts no tool."""
-        ...
-
-
-@runtime_checkable
-class ReadsElsewhere(Protocol):
-    """An adapter whose stacks read files outside of their directory."""
-
-    def reads(self, stack: Stack, root: Path) -> tuple[str, ...]:
-        """Return the globs of those files, relative to ``root``. Starts no tool, and misses none that it can find."""
-        ...
-
-
-@runtime_checkable
-class ChecksPath(Protocol):
-    """An adapter whose stacks need not be directories."""
-
-    def check_path(self, stack: Stack, root: Path) -> list[FileProblem]:
-        """Return what is wrong with a stack whose path is a file, or is not there; asked in place of ``check_files``.
-
-        No link on the path leads out of the repo, or to nothing.
+        Invalid options are missing from the stack, even required ones. That lets ``check`` report
+        all problems at once.
         """
-        ...
+
+    def check_version(self, runner: Runner, root: Path) -> Reason | None:
+        """Return why the installed tool can't be used, or None. Called once per job."""
+
+    def prepare(self, stacks: Sequence[Stack], root: Path, runner: Runner) -> dict[str, Failure]:
+        """Do the work that several stacks share. Return the failures by stack id."""
+
+    def preview(self, place: Workplace, *, keep: bool = False) -> Preview | Failure:
+        """Return what a deploy would change. With ``keep``, include a plan for ``deploy``."""
+
+    def drift(self, place: Workplace, preview: Preview) -> DriftFound | CannotCheck | Failure:
+        """Return what changed outside the code. ``preview`` is this stack's fresh preview."""
+
+    def tool_diff(self, place: Workplace) -> ToolDiff | Failure:
+        """Show the tool's own diff to the user."""
+
+    def deploy(
+        self, place: Workplace, plan: Plan, *, repair_drift: bool = False
+    ) -> Deployed | Failure:
+        """Apply exactly ``plan``. ``repair_drift`` is set if drift was found and approved."""
 
 
-@runtime_checkable
-class ChecksNeighbours(Protocol):
-    """An adapter whose stacks don't go with every other stack of their path."""
-
-    def check_neighbours(self, stack: Stack, earlier: Sequence[Stack]) -> list[FileProblem]:
-        """Return what is wrong with ``stack`` beside the stacks of the same path that are declared before it."""
-        ...
+# Optional protocols for previews and deploys
 
 
 @runtime_checkable
@@ -356,90 +290,146 @@ class Builds(Protocol):
     def build(
         self, stacks: Sequence[Stack], root: Path, runner: Runner, private: Path
     ) -> dict[str, Path | Failure]:
-        """Make them in ``private``, which lasts as long as the job; called after ``prepare``.
+        """Generate the files in ``private``, which lasts for the job. Called after ``prepare``.
 
-        Return, by the id of each stack that needs any, its ``Workplace.built``, or why it can't go on.
+        Return the ``Workplace.built`` or the failure of each stack that needs files, by its id.
         """
-        ...
-
-
-@runtime_checkable
-class ListsObjects(Protocol):
-    """An adapter whose objects can move to or from a stack of another tool, which then must not delete them."""
-
-    def list_objects(self, place: Workplace) -> Sequence[str] | Failure:
-        """Return the addresses of all objects in the stack's code, deployed or not. Changes nothing."""
-        ...
-
-
-@runtime_checkable
-class LooksAgain(Protocol):
-    """An adapter whose code can render something else each time: random values, or the time."""
-
-    def chance(self, place: Workplace, plan: Plan) -> Failure | None:
-        """Render the code once more, and return what is not as ``plan`` has it, or None.
-
-        Asked where a fresh preview is not what was approved, before that is said to have moved.
-        """
-        ...
 
 
 @runtime_checkable
 class ChecksVersionInPreview(Protocol):
-    """An adapter whose tool is slow to start: it asks for the version beside a preview, and the job does not wait."""
+    """An adapter whose tool is slow to start, and that checks its version during the preview."""
 
     checks_version_in_preview: bool
 
 
 @runtime_checkable
+class ListsObjects(Protocol):
+    """An adapter whose objects can move to or from another tool's stack without being deleted."""
+
+    def list_objects(self, place: Workplace) -> Sequence[str] | Failure:
+        """Return the addresses of all objects in the stack's code, deployed or not."""
+
+
+@runtime_checkable
+class LooksAgain(Protocol):
+    """An adapter whose code can render differently each time, as with random values."""
+
+    def chance(self, place: Workplace, plan: Plan) -> Failure | None:
+        """Render the code again, and return a failure if the result differs from ``plan``.
+
+        Called when a fresh preview doesn't match the approval, before reporting it as moved.
+        """
+
+
+@runtime_checkable
+class NamesDestination(Protocol):
+    """An adapter whose rows name their context or workspace."""
+
+    def destination(
+        self, stack: Stack, root: Path, environment: Mapping[str, str]
+    ) -> Destination | None:
+        """Return the context or workspace that the stack's tools use, without running a tool."""
+
+
+@runtime_checkable
 class Waits(Protocol):
-    """An adapter whose deploys can wait until what they applied runs."""
+    """An adapter whose deploys can wait until the workloads run."""
 
     def wait(self, place: Workplace, plan: Plan) -> Deployed | Failure:
-        """Wait for a stack that is in sync, if its options or ``place.wait`` ask for that. Changes nothing."""
-        ...
+        """Wait for a stack that is in sync, if its options or ``place.wait`` ask for that."""
 
 
-class Adapter(Protocol):
-    """One tool. Methods return failures as values; an exception is a bug."""
+# Optional protocols for finding and checking stacks. None of their methods runs a tool.
 
-    tool: str
-    """The value of ``stacks[].tool``, and the name of the entry point (group ``sluiceway.adapters``)."""
 
-    def options(self) -> Any:
-        """Return the pydantic model of ``stacks[].options``: strict, with keys spelled ``likeThis``."""
-        ...
+@runtime_checkable
+class FindsStacks(Protocol):
+    """An adapter whose stacks need no entry in ``sluiceway.yaml``. Their id is ``path:name``."""
 
-    def check_files(self, stack: Stack, root: Path) -> list[FileProblem]:
-        """Return what is wrong with the stack's files. Starts no tool, reaches no cluster.
+    @property
+    def marks(self) -> Sequence[str]:
+        """File names that mark a directory with stacks. Every search reads this: keep it cheap."""
 
-        Also called for a stack with wrong options, which are then left out, required ones too: all that is wrong is
-        told at once.
+    def find(self, path: str, root: Path) -> list[Sighting]:
+        """Return the stacks in the directory ``path``, which may not exist."""
+
+
+@runtime_checkable
+class ChecksPath(Protocol):
+    """An adapter whose stacks need not be directories."""
+
+    def check_path(self, stack: Stack, root: Path) -> list[FileProblem]:
+        """Replace ``check_files`` for a stack whose path is a file or doesn't exist.
+
+        The caller has checked that no symlink on the path is broken or leaves the repo.
         """
-        ...
 
-    def check_version(self, runner: Runner, root: Path) -> Reason | None:
-        """Return why the tool on this machine can't serve, or None. Called once per job."""
-        ...
 
-    def prepare(self, stacks: Sequence[Stack], root: Path, runner: Runner) -> dict[str, Failure]:
-        """Do what several stacks need once; return a failure for each stack that can't go on."""
-        ...
+@runtime_checkable
+class ChecksNeighbours(Protocol):
+    """An adapter whose stacks can conflict with other stacks of the same path."""
 
-    def preview(self, place: Workplace, *, keep: bool = False) -> Preview | Failure:
-        """Ask the tool what a deploy would change; with ``keep``, hold the saved plan for :meth:`deploy`."""
-        ...
+    def check_neighbours(self, stack: Stack, earlier: Sequence[Stack]) -> list[FileProblem]:
+        """Return the conflicts with the stacks of the same path that are declared earlier."""
 
-    def drift(self, place: Workplace, preview: Preview) -> DriftFound | CannotCheck | Failure:
-        """Tell which of the differences came from outside the code, after ``preview`` of the same stack."""
-        ...
 
-    def tool_diff(self, place: Workplace) -> ToolDiff | Failure:
-        """Show the tool's own diff to a person, with the job's own diff program."""
-        ...
+@runtime_checkable
+class ChecksJobs(Protocol):
+    """An adapter that warns in ``sluiceway check`` if a GitHub job lacks its tool."""
 
-    def deploy(
-        self, place: Workplace, plan: Plan, *, repair_drift: bool = False
-    ) -> Deployed | Failure:
-        """Apply exactly ``plan``; ``repair_drift`` when the preview's drift check found drift to be repaired."""
-        ...
+    def check_job(self, runner: str, steps: Sequence[Mapping[str, Any]]) -> str:
+        """Return what a job on the GitHub-hosted ``runner`` lacks, or an empty string."""
+
+
+@runtime_checkable
+class Warns(Protocol):
+    """An adapter that warns in ``sluiceway check`` about a valid stack that may not work."""
+
+    def warnings(
+        self, stack: Stack, root: Path, environment: Mapping[str, str]
+    ) -> list[FileProblem]:
+        """Return what the stack lacks in ``environment``, which includes its ``envFile``."""
+
+
+@runtime_checkable
+class ReadsElsewhere(Protocol):
+    """An adapter whose stacks read files outside of their directory."""
+
+    def reads(self, stack: Stack, root: Path) -> tuple[str, ...]:
+        """Return globs of those files, relative to ``root``. If in doubt, include a file."""
+
+
+# Optional protocols for ``sluiceway init``. None of their methods runs a tool.
+
+
+@runtime_checkable
+class Proposes(Protocol):
+    """An adapter that proposes stacks for ``sluiceway init``."""
+
+    def propose(self, root: Path) -> list[Proposal]:
+        """Return the likely stacks below ``root``."""
+
+
+@runtime_checkable
+class EmbedsFiles(Protocol):
+    """An adapter whose code deploys files that ``init`` must not propose for another tool."""
+
+    def embedded_files(self, root: Path) -> Mapping[str, str]:
+        """Map each such file or directory to the code that reads it, both relative to ``root``."""
+
+
+@runtime_checkable
+class SetsUpJobs(Protocol):
+    """An adapter that provides the workflow steps for its tool."""
+
+    def job_steps(self, top: Path, paths: Sequence[str]) -> JobSteps:
+        """Return the steps for the stacks at ``paths``, relative to the checkout ``top``."""
+
+
+@runtime_checkable
+class SuggestsValues(Protocol):
+    """An adapter that knows which fields are usually worth showing and not secret."""
+
+    def usual_values(self) -> Sequence[str]:
+        """Return the globs that ``init`` writes as ``dashboard.showValues``."""

@@ -15,21 +15,21 @@ _Expected = TypeVar("_Expected")
 
 
 class BuiltInAdapter(ABC):
-    """Implements the parts of the `Adapter` protocol that are the same for every tool.
+    """Implements the parts of the ``Adapter`` protocol that are the same for every tool.
 
     A subclass is a thin facade. Each method imports the module that does the work when it is
     called, because every import adds to the start-up time of a preview. Methods that run the tool
-    are decorated with `returns_failure`.
+    are decorated with ``returns_failure``.
     """
 
     tool: str
 
     checks_version_in_preview = False
-    """If true, the adapter checks the version during `preview`, and the job doesn't wait for it."""
+    """If true, ``preview`` checks the version, and the job doesn't check it first."""
 
     @abstractmethod
     def require_version(self, runner: Runner, root: Path) -> None:
-        """Raise `StepFailed` if the tool can't be started, prints no version or is too old."""
+        """Raise ``StepFailed`` if the tool can't be started, prints no version or is too old."""
 
     def check_version(self, runner: Runner, root: Path) -> Reason | None:
         try:
@@ -39,7 +39,7 @@ class BuiltInAdapter(ABC):
         return None
 
     def prepare(self, stacks: Sequence[Stack], root: Path, runner: Runner) -> dict[str, Failure]:  # noqa: ARG002
-        """Do nothing. The adapters that need generated files make them in `build`."""
+        """Do nothing. The adapters that need generated files make them in ``build``."""
         return {}
 
 

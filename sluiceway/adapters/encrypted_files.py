@@ -1,4 +1,8 @@
-"""Finds the files of a stack that SOPS encrypted, and words them for ``sluiceway check``."""
+"""Finds the files of a stack that are still encrypted with SOPS.
+
+Sluiceway doesn't decrypt, and the tools would deploy the ciphertext as if it were the value. So a
+preview fails on such a file, ``check`` reports it, and ``init`` leaves the stack out.
+"""
 
 import os
 from collections.abc import Iterable, Iterator
@@ -11,42 +15,45 @@ from sluiceway.repo_files import is_inside, read_first_bytes
 
 DECRYPT_FIRST = "decrypt it before Sluiceway runs"
 
-_LARGEST = 64 << 20
+_MAX_BYTES = 64 * 1024 * 1024
 
 
-def content_with_ciphertext(path: Path, root: Path) -> str:
-    """Return the text of a regular file inside ``root`` if it holds ciphertext, else an empty string."""
+def find_encrypted_files(paths: Iterable[Path], root: Path) -> Iterator[Reason]:
+    """Yield a reason for each of ``paths`` that SOPS encrypted."""
+    for path in dict.fromkeys(paths):
+        if sops.is_encrypted_file(read_if_encrypted(path, root)):
+            yield sops.encrypted_file_reason(display_path(path, root))
+
+
+def read_if_encrypted(path: Path, root: Path) -> str:
+    """Return the content of a file in the repo if it contains ciphertext, else an empty string."""
     try:
         if not path.is_file() or not is_inside(path, root):
             return ""
-        data = read_first_bytes(path, _LARGEST)
+        data = read_first_bytes(path, _MAX_BYTES)
     except (OSError, ValueError):
         return ""
-    content = data.decode("utf-8-sig", "replace") if sops.MARKER.encode() in data else ""
+
+    if sops.MARKER.encode() not in data:
+        return ""
+    content = data.decode("utf-8-sig", "replace")
     return content if sops.contains_ciphertext(content) else ""
 
 
-def from_root(path: Path, root: Path) -> str:
-    """Return the name of a file for a message."""
+def display_path(path: Path, root: Path) -> str:
     return Path(os.path.relpath(path, root)).as_posix()
 
 
-def encrypted_among(paths: Iterable[Path], root: Path) -> Iterator[Reason]:
-    """Yield the refusal of each of ``paths`` that SOPS encrypted."""
-    for path in dict.fromkeys(paths):
-        if sops.is_encrypted_file(content_with_ciphertext(path, root)):
-            yield sops.encrypted_file_reason(from_root(path, root))
+def explain_left_out(reasons: Iterable[Reason]) -> str:
+    """Return why ``init`` leaves out a stack with these reasons, or an empty string for none."""
+    first_reason = next(iter(reasons), None)
+    if first_reason is None:
+        return ""
+    subject = first_reason.names.get("file", "a value")
+    return f"{subject} {sops.ENCRYPTED}: {DECRYPT_FIRST}"
 
 
-def left_out_for(reasons: Iterable[Reason]) -> str:
-    """Return why ``init`` leaves out a stack with such refusals; an empty string if there are none."""
-    reason = next(iter(reasons), None)
-    return (
-        f"{reason.names.get('file', 'a value')} {sops.ENCRYPTED}: {DECRYPT_FIRST}" if reason else ""
-    )
-
-
-def as_problems(reasons: Iterable[Reason]) -> list[FileProblem]:
-    """Return refusals of previews as problems of ``sluiceway check``."""
-    texts = dict.fromkeys(reason.text.removesuffix(".") for reason in reasons)
-    return [FileProblem("path", text, fails_preview=True) for text in texts]
+def as_check_problems(reasons: Iterable[Reason]) -> list[FileProblem]:
+    """Convert the reasons for which a preview would fail to problems of ``sluiceway check``."""
+    messages = dict.fromkeys(reason.text.removesuffix(".") for reason in reasons)
+    return [FileProblem("path", message, fails_preview=True) for message in messages]

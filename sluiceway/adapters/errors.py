@@ -1,7 +1,7 @@
 """How failures travel inside an adapter.
 
-Code inside an adapter raises `StepFailed`. The adapter's public methods are decorated with
-`returns_failure`, which turns the exception into the `Failure` value that the protocol promises.
+Code inside an adapter raises ``StepFailed``. The adapter's public methods are decorated with
+``returns_failure``, which turns the exception into the ``Failure`` that the protocol promises.
 These exceptions name objects and places. They never contain a field's value or a tool's output.
 """
 
@@ -23,7 +23,7 @@ _MAX_STEP_NAMES = 5
 
 
 class StepFailed(Exception):
-    """Work on a stack can't continue. `failure` is what the adapter reports."""
+    """Work on a stack can't continue. ``failure`` is what the adapter reports."""
 
     def __init__(self, cause: Reason | Failure) -> None:
         self.failure = cause if isinstance(cause, Failure) else Failure(cause)
@@ -35,7 +35,7 @@ class StepFailed(Exception):
 
 
 class UnreadableOutput(StepFailed):
-    """A tool's output has something other than `expected` at `place`."""
+    """A tool's output has something other than ``expected`` at ``place``."""
 
     def __init__(self, place: str, expected: str) -> None:
         super().__init__(unreadable(place, expected))
@@ -64,7 +64,7 @@ class UnknownStep(UnreadableOutput):
 
 
 def returns_failure(function: Callable[_Params, _Result]) -> Callable[_Params, _Result | Failure]:
-    """Make `function` return a `Failure` instead of raising `StepFailed`."""
+    """Make ``function`` return a ``Failure`` instead of raising ``StepFailed``."""
 
     @wraps(function)
     def wrapper(*args: _Params.args, **kwargs: _Params.kwargs) -> _Result | Failure:
@@ -78,7 +78,7 @@ def returns_failure(function: Callable[_Params, _Result]) -> Callable[_Params, _
 
 @contextmanager
 def amend_failure(amend: Callable[[Failure], Failure]) -> Iterator[None]:
-    """Pass any failure that the block raises through `amend`, and raise the result."""
+    """Pass any failure that the block raises through ``amend``, and raise the result."""
     try:
         yield
     except StepFailed as error:
@@ -88,6 +88,6 @@ def amend_failure(amend: Callable[[Failure], Failure]) -> Iterator[None]:
 
 @contextmanager
 def failure_notes(*notes: str) -> Iterator[None]:
-    """Append `notes` to any failure that the block raises."""
+    """Append ``notes`` to any failure that the block raises."""
     with amend_failure(lambda failure: replace(failure, notes=(*failure.notes, *notes))):
         yield

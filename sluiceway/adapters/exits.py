@@ -1,45 +1,51 @@
-"""Reasons that follow from how a command ended, without reading what the tool wrote."""
+"""Reasons that follow from how a command ended. None of them reads the tool's output."""
 
 from sluiceway.model.reasons import Reason, timed_out, too_large
 from sluiceway.processes import STDOUT_LIMIT_MIB, Outcome
 
 
 def succeeded(outcome: Outcome) -> bool:
-    """Tell whether a command ended well."""
     return outcome.ended == "exited" and outcome.exit_code == 0
 
 
-def not_exited(outcome: Outcome, doing: str, tool: str) -> Reason | None:
-    """Return why a command that did not exit by itself ended; None for one that did."""
+def abnormal_end_reason(outcome: Outcome, action: str, tool: str) -> Reason | None:
+    """Return why a command didn't start or was stopped, or None if it exited by itself.
+
+    ``action`` names the command for the user, for example ``kubectl diff``.
+    """
     if outcome.ended == "timed-out":
-        return timed_out(outcome.limit or 0, doing)
+        return timed_out(outcome.limit or 0, action)
     if outcome.ended == "too-large":
-        return too_large(doing, STDOUT_LIMIT_MIB)
+        return too_large(action, STDOUT_LIMIT_MIB)
     if outcome.ended == "not-started":
-        return missing(tool, outcome.stderr)
+        return tool_missing_reason(tool, outcome.stderr)
     if outcome.ended == "interrupted":
-        what = f"{doing} was ended because Sluiceway was asked to end"
-        return Reason("tool-error", what, "Run it again.", outcome.exit_code)
+        message = f"{action} was ended because Sluiceway was asked to end"
+        return Reason("tool-error", message, "Run it again.", outcome.exit_code)
     return None
 
 
-def missing(tool: str, cause: str = "") -> Reason:
-    """Return the reason for a tool that can't be started; ``cause`` is the runner's own words, never a tool's."""
+def tool_missing_reason(tool: str, runner_error: str = "") -> Reason:
+    """Return the reason for a tool that can't be started.
+
+    ``runner_error`` is safe to show, because the runner wrote it and not the tool.
+    """
+    cause = runner_error.removeprefix(f"{tool}: ") or "it is not on PATH, or not executable"
     return Reason(
         "tool-missing",
-        f"{tool} can't be started: {cause.removeprefix(f'{tool}: ') or 'it is not on PATH, or not executable'}",
+        f"{tool} can't be started: {cause}",
         f"Install {tool} and put it on PATH.",
         names={"tool": tool},
     )
 
 
-def unexplained(outcome: Outcome, doing: str) -> Reason:
-    """Return the reason for a tool that exited with an error of which no more is told than that."""
+def exit_code_reason(outcome: Outcome, action: str) -> Reason:
+    """Return the fallback reason for an error that the adapter doesn't recognise."""
     code = outcome.exit_code or 0
-    ended = f"by signal {-code}" if code < 0 else f"with code {code}"
+    ending = f"by signal {-code}" if code < 0 else f"with code {code}"
     return Reason(
         "tool-error",
-        f"{doing} exited {ended}",
+        f"{action} exited {ending}",
         "Its own words are in the job log.",
         exit_code=outcome.exit_code,
     )

@@ -1,7 +1,7 @@
 """Lists and digests the files that a stack is made from, so that an approval can cover them.
 
-Two jobs must agree on the list. A job drops files of its own into the checkout (reports, credentials, old plans), so
-git decides what belongs to the code.
+The job that previews and the job that deploys must get the same list. Jobs drop files of their own
+into the checkout, such as reports and credentials, so git decides what belongs to the code.
 """
 
 import hashlib
@@ -11,6 +11,7 @@ from pathlib import Path
 
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.exits import succeeded
+from sluiceway.adapters.private_files import file_sha256
 from sluiceway.git_checkout import find_checkout_top
 from sluiceway.model.reasons import Reason
 from sluiceway.processes import Command
@@ -23,91 +24,120 @@ FILES_CHANGED = Reason(
     detail="set-changed",
 )
 
-_OTHER_REPOSITORY = ("GIT_DIR", "GIT_INDEX_FILE", "GIT_WORK_TREE")
-"""Variables that point git away from the checkout, as it does itself for a hook."""
-_MOST_PATHSPECS = 200
-"""Git compares each with each file, and a command line has a limit."""
+# These variables point git at another repository. Git sets them itself when it runs a hook.
+_GIT_LOCATION_VARIABLES = ("GIT_DIR", "GIT_INDEX_FILE", "GIT_WORK_TREE")
+
+# Git compares every pathspec with every file, and a command line has a maximum length.
+_MAX_PATHSPECS = 200
 
 
-def tracked_files(place: Workplace, directories: Iterable[Path]) -> set[Path] | None:
-    """Return the files below ``directories`` that git tracks, or None if git can't tell.
+def list_tracked_files(workplace: Workplace, directories: Iterable[Path]) -> set[Path] | None:
+    """Return the files below ``directories`` that git tracks, or None if git can't list them.
 
-    Paths are real up to their last part. A tracked link to a directory adds the tracked files of that directory.
+    Symlinks are resolved in all but the last part of each path. A tracked symlink to a directory
+    adds the tracked files of that directory.
     """
-    top = find_checkout_top(place.directory)
-    if top is None:
+    checkout = find_checkout_top(workplace.directory)
+    if checkout is None:
         return None
+
     files: set[Path] = set()
     listed: set[Path] = set()
     pending = {real_path(directory) for directory in directories}
-    while pending := {directory for directory in pending - listed if directory.is_relative_to(top)}:
-        paths = _list_index(place, top, pending)
+    while True:
+        batch = {directory for directory in pending - listed if directory.is_relative_to(checkout)}
+        if not batch:
+            return files
+        paths = _run_ls_files(workplace, checkout, batch)
         if paths is None:
             return None
-        listed |= pending
+        listed |= batch
         files.update(paths)
-        pending = {real_path(path) for path in paths if os.path.isdir(path) and path.is_symlink()}  # noqa: PTH112
-    return files
+        pending = {real_path(path) for path in paths if _is_link_to_directory(path)}
 
 
-def _list_index(place: Workplace, top: Path, directories: set[Path]) -> list[Path] | None:
-    options = ("-c", f"safe.directory={top}", "-c", "core.fsmonitor=false", "--literal-pathspecs")
-    outermost = (
-        directory for directory in directories if directories.isdisjoint(directory.parents)
-    )
-    pathspecs = sorted(directory.relative_to(top).as_posix() for directory in outermost)
-    pathspecs = (
-        pathspecs if len(pathspecs) <= _MOST_PATHSPECS else [os.path.commonpath(pathspecs) or "."]
-    )
-    argv = ("git", *options, "ls-files", "-z", "--recurse-submodules", "--", *pathspecs)
-    outcome = place.runner.run(Command(argv, top, without=_OTHER_REPOSITORY, tried=True))
-    # A replay whose files lie inside some other checkout has no recorded answer.
-    is_unrecorded = outcome.replayed and top != real_path(place.root)
+def _run_ls_files(
+    workplace: Workplace, checkout: Path, directories: set[Path]
+) -> list[Path] | None:
+    git = ("git", "-c", f"safe.directory={checkout}", "-c", "core.fsmonitor=false")
+    ls_files = ("--literal-pathspecs", "ls-files", "-z", "--recurse-submodules")
+    argv = (*git, *ls_files, "--", *_pathspecs(checkout, directories))
+    command = Command(argv, checkout, without=_GIT_LOCATION_VARIABLES, tried=True)
+    outcome = workplace.runner.run(command)
+    # A replay whose files are inside some other checkout has no recorded answer.
+    is_unrecorded = outcome.replayed and checkout != real_path(workplace.root)
     if not succeeded(outcome) or is_unrecorded:
         return None
-    paths = (top / os.fsdecode(name) for name in outcome.stdout.split(b"\0") if name)
-    return [
-        path for path in paths if path in directories or not directories.isdisjoint(path.parents)
-    ]
+
+    # A merged pathspec also matches files outside of the requested directories.
+    paths = []
+    for name in outcome.stdout.split(b"\0"):
+        path = checkout / os.fsdecode(name)
+        if name and (path in directories or _is_below_any(path, directories)):
+            paths.append(path)
+    return paths
 
 
-def walk_files(
-    top: Path, skips: Callable[[Path], bool] = lambda _directory: False
-) -> Iterator[Path]:
-    """Yield every file below ``top``, except in directories that ``skips`` rejects. Links are followed, each once."""
+def _pathspecs(checkout: Path, directories: set[Path]) -> list[str]:
+    """Return the outermost directories, or their common parent if there are too many."""
+    pathspecs = sorted(
+        directory.relative_to(checkout).as_posix()
+        for directory in directories
+        if not _is_below_any(directory, directories)
+    )
+    if len(pathspecs) > _MAX_PATHSPECS:
+        return [os.path.commonpath(pathspecs) or "."]
+    return pathspecs
+
+
+def _is_below_any(path: Path, directories: set[Path]) -> bool:
+    return not directories.isdisjoint(path.parents)
+
+
+def _is_link_to_directory(path: Path) -> bool:
+    # Unlike the methods of Path, os.path doesn't raise if a name is too long.
+    return os.path.isdir(path) and path.is_symlink()  # noqa: PTH112
+
+
+def walk_files(top: Path, skips: Callable[[Path], bool] = lambda _path: False) -> Iterator[Path]:
+    """Yield every file below ``top``, except in directories for which ``skips`` is true.
+
+    Symlinks are followed, but no directory is visited twice.
+    """
     visited = {real_path(top)}
-    for parent, subdirectories, names in os.walk(top, followlinks=True):
-        entered = []
-        for name in sorted(subdirectories):
+    for parent, subdirectory_names, file_names in os.walk(top, followlinks=True):
+        names_to_enter = []
+        for name in sorted(subdirectory_names):
             directory = Path(parent, name)
-            if (
-                name != ".git"
-                and not skips(directory)
-                and (target := real_path(directory)) not in visited
-            ):
+            if name == ".git" or skips(directory):
+                continue
+            target = real_path(directory)
+            if target not in visited:
                 visited.add(target)
-                entered.append(name)
-        subdirectories[:] = entered
-        yield from (Path(parent, name) for name in sorted(names))
+                names_to_enter.append(name)
+        subdirectory_names[:] = names_to_enter
+
+        for name in sorted(file_names):
+            yield Path(parent, name)
 
 
-def digest_of_files(files: Iterable[Path], base: Path) -> str:
+def digest_files(files: Iterable[Path], base: Path) -> str:
     """Return a digest of the contents of ``files`` and of their names relative to ``base``.
 
     A file that is missing from the working tree counts as if it were not listed.
     """
+    files_by_name = {os.path.relpath(file, base): file for file in files}
     digest = hashlib.sha256()
-    for name, file in sorted({os.path.relpath(file, base): file for file in files}.items()):
-        if content := _content_digest(file):
-            digest.update(ascii((name, content)).encode())
+    for name, file in sorted(files_by_name.items()):
+        content_digest = _digest_content(file)
+        if content_digest:
+            digest.update(ascii((name, content_digest)).encode())
     return digest.hexdigest()
 
 
-def _content_digest(file: Path) -> str:
-    if os.path.isfile(file):  # noqa: PTH113 - Path's own raises for a name that is too long
-        try:
-            with file.open("rb") as stream:
-                return hashlib.file_digest(stream, "sha256").hexdigest()
-        except OSError:
-            return "unreadable"
-    return f"link to {file.readlink()}" if os.path.islink(file) else ""  # noqa: PTH114
+def _digest_content(file: Path) -> str:
+    if os.path.isfile(file):  # noqa: PTH113 - Path.is_file raises if a name is too long
+        return file_sha256(file) or "unreadable"
+    if os.path.islink(file):  # noqa: PTH114
+        return f"link to {file.readlink()}"
+    return ""

@@ -1,4 +1,8 @@
-"""Parsed JSON of a tool, in which a node may be anything, and a number is kept as it was written."""
+"""Reads the JSON that a tool prints.
+
+A node may have any type, so the accessors here return an empty value for an unexpected type instead
+of raising. Numbers keep their original text, so that rounding never makes two of them equal.
+"""
 
 import json
 from collections.abc import Iterator
@@ -7,85 +11,90 @@ from typing import Any
 from sluiceway.adapters.errors import UnreadableOutput
 from sluiceway.model.trees import Float
 
-DEEPEST = 200
-"""How deep the JSON may be nested."""
+MAX_DEPTH = 200
 
 Tree = dict[str, Any]
 
+_CONTAINER_TYPES = (dict, list)
 
-def loaded(printed: bytes | str, place: str) -> Tree:
-    """Return the object that a command printed. Each number is a :class:`Float`: no two become one by rounding."""
-    too_deep = UnreadableOutput(place, f"JSON that is nested at most {DEEPEST} levels deep")
+
+def load_object(output: bytes | str, place: str) -> Tree:
+    """Parse output that must be one JSON object. ``place`` names the output in errors."""
+    too_deep = UnreadableOutput(place, f"JSON that is nested at most {MAX_DEPTH} levels deep")
     try:
-        tree = json.loads(printed, parse_int=Float, parse_float=Float)
+        tree = json.loads(output, parse_int=Float, parse_float=Float)
     except ValueError:
         tree = None
     except RecursionError:
         raise too_deep from None
+
     if not isinstance(tree, dict):
         raise UnreadableOutput(place, "one JSON object")
-    level: list[Any] = [tree]
-    for _ in range(DEEPEST):
-        level = [
-            it
-            for node in level
-            for it in (node.values() if type(node) is dict else node)
-            if type(it) in _NESTED
-        ]
-        if not level:
-            return tree
-    raise too_deep
+    if _exceeds_max_depth(tree):
+        raise too_deep
+    return tree
 
 
-_NESTED = (dict, list)
+def _exceeds_max_depth(tree: Tree) -> bool:
+    containers: list[Any] = [tree]
+    for _ in range(MAX_DEPTH):
+        nested_containers: list[Any] = []
+        for container in containers:
+            children = container.values() if type(container) is dict else container
+            nested_containers += [child for child in children if type(child) in _CONTAINER_TYPES]
+        if not nested_containers:
+            return False
+        containers = nested_containers
+    return True
 
 
-def mapping(node: Any) -> Tree:
-    """Return a node that is a map; an empty one for any other."""
+def as_mapping(node: Any) -> Tree:
     return node if isinstance(node, dict) else {}
 
 
-def items(node: Any) -> list[Any]:
-    """Return a node that is a list; an empty one for any other."""
+def as_list(node: Any) -> list[Any]:
     return node if isinstance(node, list) else []
 
 
-def text(node: Any) -> str:
-    """Return a node that is a text or a number; an empty text for any other."""
+def as_string(node: Any) -> str:
+    """Return a string, or the text of a number. Any other node gives an empty string."""
     return str(node) if isinstance(node, str) else ""
 
 
-def child(node: Any, key: str | int) -> Any:
-    """Return what a map or a list has at ``key``. The tools print null for what is not set, so absent is None too."""
+def get_child(node: Any, key: str | int) -> Any:
+    """Return the child at a key or index, or None. The tools also print null for an unset value."""
     if isinstance(key, str):
         return node.get(key) if isinstance(node, dict) else None
     return node[key] if isinstance(node, list) and key < len(node) else None
 
 
-def keys(node: Any) -> Iterator[str | int]:
-    """Yield the keys of a map or the indexes of a list."""
-    return iter(
-        node if isinstance(node, dict) else range(len(node)) if isinstance(node, list) else ()
-    )
+def child_keys(node: Any) -> Iterator[str | int]:
+    """Return the keys of a map or the indexes of a list. A scalar has none."""
+    if isinstance(node, dict):
+        return iter(node)
+    if isinstance(node, list):
+        return iter(range(len(node)))
+    return iter(())
 
 
-def holds_true(node: Any) -> bool:
-    """Tell whether a tree of marks or unknowns has one anywhere."""
-    return node is True or any(holds_true(node[key]) for key in keys(node))
+def contains_true(node: Any) -> bool:
+    """Check whether a tree of flags, such as a plan's sensitive marks, has ``true`` anywhere."""
+    return node is True or any(contains_true(node[key]) for key in child_keys(node))
 
 
-def canonical(node: Any, *, keep_null: bool = False) -> str:
-    """Return a text that is the same for trees that say the same, whatever the order of their keys.
+def canonical_string(node: Any, *, keep_null: bool = False) -> str:
+    """Serialise a tree so that the order of its keys doesn't matter.
 
     A key whose value is null counts as absent, unless ``keep_null`` is set.
     """
     if isinstance(node, dict):
-        names = [key for key in sorted(node) if keep_null or node[key] is not None]
-        return (
-            "{"
-            + ",".join(f"{key!a}:{canonical(node[key], keep_null=keep_null)}" for key in names)
-            + "}"
-        )
+        entries = [
+            f"{key!a}:{canonical_string(node[key], keep_null=keep_null)}"
+            for key in sorted(node)
+            if keep_null or node[key] is not None
+        ]
+        return "{" + ",".join(entries) + "}"
     if isinstance(node, list | tuple):
-        return "[" + ",".join(canonical(element, keep_null=keep_null) for element in node) + "]"
+        elements = [canonical_string(element, keep_null=keep_null) for element in node]
+        return "[" + ",".join(elements) + "]"
     return str(node) if isinstance(node, Float) else ascii(node)

@@ -1,4 +1,4 @@
-"""A cached property for values that take a command to get."""
+"""A cached property for values that are computed by running a command."""
 
 from collections.abc import Callable
 from typing import Any, Generic, TypeVar
@@ -7,9 +7,10 @@ _Value = TypeVar("_Value")
 
 
 class lazy(Generic[_Value]):  # noqa: N801 - a decorator
-    """Like ``functools.cached_property``, which before Python 3.12 holds one lock for all instances of the class.
+    """Like ``functools.cached_property``, but without a lock.
 
-    With that lock, stacks that are previewed concurrently would run the command one after the other.
+    Before Python 3.12, ``cached_property`` has one lock for all instances of a class. Stacks that
+    are previewed concurrently would then run their commands one after the other.
     """
 
     def __init__(self, compute: Callable[[Any], _Value]) -> None:
@@ -19,5 +20,6 @@ class lazy(Generic[_Value]):  # noqa: N801 - a decorator
     def __get__(self, instance: object, _owner: type | None = None) -> _Value:
         if instance is None:
             return self  # type: ignore[return-value]
-        value = vars(instance)[self._compute.__name__] = self._compute(instance)
+        value = self._compute(instance)
+        vars(instance)[self._compute.__name__] = value
         return value

@@ -1,6 +1,6 @@
-"""The building blocks of a tool's options: strict pydantic models.
+"""Building blocks for a tool's options, which are strict pydantic models.
 
-One declaration gives three things: the check of ``sluiceway.yaml``, the words of a problem, and the JSON Schema.
+One declaration validates ``sluiceway.yaml``, words the errors, and produces the JSON Schema.
 """
 
 import re
@@ -36,13 +36,14 @@ __all__ = [
 T = TypeVar("T")
 
 Misfits = Callable[[Mapping[str, Any]], Iterable[tuple[str, str]]]
-"""A function that takes the raw mapping and yields each key that contradicts the others, with the problem."""
+"""A function that takes the raw mapping and yields ``(key, problem)`` for conflicting keys."""
 
 
 class Options(BaseModel):
-    """A mapping of ``sluiceway.yaml``: unknown keys and wrong types are errors. Keys are spelled ``likeThis``.
+    """A mapping in ``sluiceway.yaml``. Unknown keys and wrong types are errors.
 
-    ``fits`` tells which keys don't fit together; it is asked beside what is wrong with single keys, and hides none.
+    Keys are spelled in camelCase. A subclass can set ``fits`` to check keys against each other.
+    Its problems are reported together with those of single keys.
     """
 
     fits: ClassVar[Misfits | None] = None
@@ -57,15 +58,15 @@ class Options(BaseModel):
             "(?<=[a-z])(?=[A-Z])", " ", model.__name__
         ).capitalize(),
         hide_input_in_errors=True,
-        # saves start-up: a model that is only part of another is never built alone
+        # This saves start-up time: a model that is only nested in another is never built by itself.
         defer_build=True,
     )
 
     @classmethod
     def __get_pydantic_core_schema__(cls, source: Any, handler: GetCoreSchemaHandler) -> CoreSchema:
-        """Return the model's schema, with :attr:`fits` around it where there is one."""
+        """Return the model's schema, wrapped in the ``fits`` check if there is one."""
         schema = handler(source)
-        # as a part of another model it has that already
+        # The schema of a nested model is already wrapped.
         if cls.fits is None or schema["type"] == "function-wrap":
             return schema
         return core_schema.no_info_wrap_validator_function(Fitting(cls.fits), schema)
@@ -78,22 +79,22 @@ class Fitting:
     misfits: Misfits
 
     def __call__(self, data: Any, handler: core_schema.ValidatorFunctionWrapHandler) -> Any:
-        """Return the model of ``data``; raise ``ValidationError`` for all that is wrong with it."""
-        errors = (
-            [_misfit(key, problem) for key, problem in self.misfits(data)]
-            if isinstance(data, Mapping)
-            else []
-        )
+        """Return the model for ``data``, or raise one ``ValidationError`` with all problems."""
+        errors = []
+        if isinstance(data, Mapping):
+            errors = [_conflict_error(key, problem) for key, problem in self.misfits(data)]
+
         try:
             model = handler(data)
         except ValidationError as error:
-            errors = [*map(_as_details, error.errors(include_url=False)), *errors]
+            key_errors = [_as_details(details) for details in error.errors(include_url=False)]
+            errors = key_errors + errors
         if errors:
             raise ValidationError.from_exception_data("Options", errors, hide_input=True)
         return model
 
 
-def _misfit(key: str, problem: str) -> InitErrorDetails:
+def _conflict_error(key: str, problem: str) -> InitErrorDetails:
     return InitErrorDetails(
         type=PydanticCustomError("value_error", "{error}", {"error": problem}),
         loc=(key,),
@@ -109,9 +110,10 @@ def _as_details(error: Any) -> InitErrorDetails:
 
 @dataclass(frozen=True, slots=True)
 class Text:
-    """Marks text that ``rule`` accepts: it returns the text, made plain, or raises ``ValueError`` with the problem.
+    """Annotates a string that ``rule`` validates.
 
-    ``pattern`` is what an editor checks: a regular expression for the whole text, without ``^`` and ``$``.
+    ``rule`` returns the normalised string, or raises ``ValueError`` with the problem. ``pattern``
+    goes into the JSON Schema. It must match the whole string, and has no ``^`` or ``$``.
     """
 
     rule: Callable[[str], str]
@@ -130,26 +132,25 @@ class Text:
 
 @dataclass(frozen=True, slots=True)
 class Matching:
-    """The rule that text matches ``pattern`` as a whole; ``expected`` says in words what that is."""
+    """A rule that a whole string matches ``pattern``. ``expected`` describes it for errors."""
 
     pattern: str
     expected: str
 
     def __call__(self, value: str) -> str:
-        """Return ``value`` as it is."""
         if not re.fullmatch(self.pattern, value):
             raise ValueError(f"expected {self.expected}")
         return value
 
 
 def text_of(pattern: str, expected: str) -> Text:
-    """Mark text that matches ``pattern`` as a whole; ``expected`` says in words what that is."""
+    """Annotate a string that must match ``pattern``. ``expected`` describes it for errors."""
     return Text(Matching(pattern, expected), pattern)
 
 
 @dataclass(frozen=True, slots=True)
 class Whole:
-    """Marks a whole number from ``least`` to ``most``."""
+    """Annotates an integer from ``least`` to ``most``."""
 
     least: int
     most: int
@@ -157,36 +158,35 @@ class Whole:
     def __get_pydantic_core_schema__(
         self, _source: Any, _handler: GetCoreSchemaHandler
     ) -> CoreSchema:
-        return core_schema.no_info_plain_validator_function(self._rule)
+        return core_schema.no_info_plain_validator_function(self._validate)
 
     def __get_pydantic_json_schema__(
         self, _schema: CoreSchema, _handler: GetJsonSchemaHandler
     ) -> dict[str, Any]:
         return {"type": "integer", "minimum": self.least, "maximum": self.most}
 
-    def _rule(self, value: Any) -> int:
+    def _validate(self, value: Any) -> int:
         if type(value) is int and self.least <= value <= self.most:
             return value
-        what = (
-            "another number"
-            if isinstance(value, (int, float)) and not isinstance(value, bool)
-            else found(value)
+        is_number = isinstance(value, (int, float)) and not isinstance(value, bool)
+        actual = "another number" if is_number else found(value)
+        raise ValueError(
+            f"expected a whole number from {self.least} to {self.most}, found {actual}"
         )
-        raise ValueError(f"expected a whole number from {self.least} to {self.most}, found {what}")
 
 
 class _NotNull:
-    """Marks ``X | None`` where None stands for a key that is absent: a key without a value is still a problem."""
+    """Annotates ``X | None`` if None means an absent key. An explicit null is an error."""
 
     def __get_pydantic_core_schema__(
         self, source: Any, handler: GetCoreSchemaHandler
     ) -> CoreSchema:
-        given = next(form for form in get_args(source) if form is not type(None))
-        return handler.generate_schema(given)
+        value_type = next(member for member in get_args(source) if member is not type(None))
+        return handler.generate_schema(value_type)
 
 
 Maybe = Annotated[T | None, _NotNull()]
-"""A key that may be left out; it then reads as None."""
+"""An optional key, which is None if it is absent."""
 
 Minutes = Annotated[int, Whole(1, 7 * 24 * 60)]
 """A time limit of up to a week."""
@@ -198,16 +198,17 @@ Line = Annotated[
         "text of one line, not empty and without control characters",
     ),
 ]
-"""Text of one line."""
+"""A non-empty string of one line."""
 
 Namespace = Annotated[
     str,
     text_of(
         r"[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?",
-        "a DNS label: at most 63 lower-case letters, digits and `-`, a letter or digit first and last",
+        "a DNS label: at most 63 lower-case letters, digits and `-`, "
+        "a letter or digit first and last",
     ),
 ]
-"""A Kubernetes namespace, one rule for every tool."""
+"""The name of a Kubernetes namespace."""
 
 
 def found(value: Any) -> str:

@@ -1,4 +1,4 @@
-"""What a tool writes into the private directory: its saved plan, and its temporary files."""
+"""Helpers for the files that a tool writes to the private directory, such as its saved plan."""
 
 import hashlib
 import os
@@ -15,29 +15,32 @@ PLAN_CHANGED = Reason(
     detail="set-changed",
 )
 
-_LONGEST_TMPDIR = 80
-"""Bytes. A provider listens on a socket in there, and the path of a socket has 104 at most."""
+# A provider creates a socket in TMPDIR, and the path of a socket is limited to 104 bytes.
+_MAX_TMPDIR_BYTES = 80
 
 
-def new_file(directory: Path, name: str) -> Path:
-    """Make an empty plan file. The tools keep the mode of one that is there, and else let everybody read it."""
+def create_plan_file(directory: Path, name: str) -> Path:
+    """Create an empty file that only the user can read.
+
+    The tools keep the mode of an existing plan file, but create a new one readable by everyone.
+    """
     file = directory / name
     file.touch(mode=0o600, exist_ok=False)
     return file
 
 
 def write_atomically(file: Path, content: bytes) -> None:
-    """Replace a file so that a concurrent reader sees the old content or the new. It keeps its mode."""
+    """Replace a file, keeping its mode. A concurrent reader sees the old content or the new."""
     file.parent.mkdir(parents=True, exist_ok=True)
-    staged = file.with_name(f".{file.name}.{os.getpid()}.{threading.get_ident()}")
-    staged.write_bytes(content)
+    temporary = file.with_name(f".{file.name}.{os.getpid()}.{threading.get_ident()}")
+    temporary.write_bytes(content)
     if file.exists():
-        shutil.copymode(file, staged)
-    staged.replace(file)
+        shutil.copymode(file, temporary)
+    temporary.replace(file)
 
 
-def digest_of(file: Path) -> str:
-    """Return the SHA-256 of a file; nothing where it is gone."""
+def file_sha256(file: Path) -> str:
+    """Return the SHA-256 of a file, or an empty string if it can't be read."""
     try:
         with file.open("rb") as stream:
             return hashlib.file_digest(stream, "sha256").hexdigest()
@@ -45,6 +48,12 @@ def digest_of(file: Path) -> str:
         return ""
 
 
-def temporary_files_in(private: Path) -> dict[str, str]:
-    """Return a command's ``tuning`` for that: no recording may hold what depends on the length of a path."""
-    return {"TMPDIR": str(private)} if len(bytes(private)) <= _LONGEST_TMPDIR else {}
+def private_tmpdir_env(private: Path) -> dict[str, str]:
+    """Return the variables that put a tool's temporary files into ``private``, if its path fits.
+
+    Pass them as the command's ``tuning``, which is not recorded, because they depend on the length
+    of a path on this machine.
+    """
+    if len(bytes(private)) > _MAX_TMPDIR_BYTES:
+        return {}
+    return {"TMPDIR": str(private)}

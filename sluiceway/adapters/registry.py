@@ -1,4 +1,4 @@
-"""Finds the adapter of a tool, without loading any other."""
+"""Finds the adapter of a tool without importing the other adapters."""
 
 from functools import cache
 from importlib import import_module
@@ -13,7 +13,8 @@ if TYPE_CHECKING:
 
 GROUP = "sluiceway.adapters"
 
-# Reading the installed packages' entry points takes about 45 ms, so the tools that come with the package are listed.
+# Reading the installed packages' entry points takes about 45 ms, so the built-in adapters are
+# listed here too.
 BUILT_IN = {
     "helm": "sluiceway.adapters.helm:adapter",
     "kubectl": "sluiceway.adapters.kubectl:adapter",
@@ -22,32 +23,33 @@ BUILT_IN = {
     "terraform": "sluiceway.adapters.opentofu:terraform",
 }
 
-FINDING = ("pulumi",)
-"""The tools whose stacks are searched for in every repo. Another package's are where an entry names the tool."""
+ALWAYS_SEARCHED_TOOLS = ("pulumi",)
+"""Every repo is searched for these tools' stacks. Other tools must be named by an entry first."""
 
 
 def find_adapter(tool: str) -> "Adapter | None":
-    """Return the adapter of ``tool``, or None when no installed package has one.
+    """Return the adapter of ``tool``, or None if no installed package provides one.
 
-    A tool that comes with Sluiceway can't be replaced by another package. An adapter that can't be imported raises
-    what its import raises: that is a broken installation, not a bad ``sluiceway.yaml``.
+    Another package can't replace a built-in adapter. Import errors propagate, because they mean a
+    broken installation and not a mistake in ``sluiceway.yaml``.
     """
     if tool in BUILT_IN:
         module, _, name = BUILT_IN[tool].partition(":")
         return cast("Adapter", getattr(import_module(module), name))
-    for point in _entry_points():
-        if point.name == tool:
-            return cast("Adapter", point.load())
+    for entry_point in _entry_points():
+        if entry_point.name == tool:
+            return cast("Adapter", entry_point.load())
     return None
 
 
 def known_tools() -> tuple[str, ...]:
-    """Return the names of all tools that have an adapter, sorted; loads none of them."""
-    return sorted_unique([*BUILT_IN, *(point.name for point in _entry_points())])
+    """Return the names of all tools that have an adapter, without importing any adapter."""
+    return sorted_unique([*BUILT_IN, *(entry_point.name for entry_point in _entry_points())])
 
 
 @cache
 def _entry_points() -> "list[EntryPoint]":
-    from importlib.metadata import entry_points  # noqa: PLC0415 - heavy, and only needed for tools of other packages
+    # This import is slow, and only adapters of other packages need it.
+    from importlib.metadata import entry_points  # noqa: PLC0415
 
     return list(entry_points(group=GROUP))

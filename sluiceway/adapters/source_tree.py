@@ -1,32 +1,38 @@
-"""Walks a repository in search of stacks, past the directories that hold other people's code."""
+"""Walks a repository in search of stacks, skipping directories that hold third-party code."""
 
 import os
 from collections.abc import Iterator
 from pathlib import Path
 
-_NOT_OURS = {"node_modules", "__pycache__", "testdata"}
-_OF_A_PACKAGE_MANAGER = {"modules.txt", "autoload.php"}
-"""What Go and Composer write into their ``vendor``."""
-MOST = 20_000
-"""Directories that are looked at; a repo with more is too large to guess at."""
+MAX_DIRECTORIES = 20_000
+"""The walk stops here, because guessing stacks in a larger repo would take too long."""
+
+_SKIPPED_DIRECTORIES = {"node_modules", "__pycache__", "testdata"}
+
+# Go and Composer write these files into their vendor directory.
+_PACKAGE_MANAGER_FILES = {"modules.txt", "autoload.php"}
 
 
-def directories(root: Path, *, vendored: bool = False) -> Iterator[tuple[str, list[str]]]:
-    """Yield each directory below ``root``, ``.`` first, with the names of its files, sorted; no link is followed.
+def walk_source_directories(
+    root: Path, *, vendored: bool = False
+) -> Iterator[tuple[str, list[str]]]:
+    """Yield the relative path and the sorted file names of each directory, starting with ``.``.
 
-    With ``vendored`` also those of a ``vendor`` that no package manager made.
+    Symlinks and hidden directories are skipped. So is ``vendor``, unless ``vendored`` is set and
+    no package manager created it.
     """
-    for count, (at, folders, names) in enumerate(os.walk(root)):
-        if count >= MOST:
+    for index, (directory, subdirectory_names, file_names) in enumerate(os.walk(root)):
+        if index >= MAX_DIRECTORIES:
             return
-        if (
-            count
-            and Path(at).name == "vendor"
-            and (not vendored or _OF_A_PACKAGE_MANAGER.intersection(names))
-        ):
-            folders.clear()
+
+        is_vendor = index > 0 and Path(directory).name == "vendor"
+        if is_vendor and (not vendored or _PACKAGE_MANAGER_FILES.intersection(file_names)):
+            subdirectory_names.clear()
             continue
-        folders[:] = sorted(
-            name for name in folders if not name.startswith(".") and name not in _NOT_OURS
+
+        subdirectory_names[:] = sorted(
+            name
+            for name in subdirectory_names
+            if not name.startswith(".") and name not in _SKIPPED_DIRECTORIES
         )
-        yield Path(at).relative_to(root).as_posix(), sorted(names)
+        yield Path(directory).relative_to(root).as_posix(), sorted(file_names)

@@ -16,7 +16,7 @@ _PRERELEASE_SUFFIXES = ("-alpha", "-beta", "-rc")
 
 @dataclass(frozen=True, slots=True)
 class ToolVersion:
-    """A version as a tool printed it. A vendor's suffix, such as `-eks-123`, is no pre-release."""
+    """A version as a tool printed it. A vendor's suffix like ``-eks-1`` is no pre-release."""
 
     text: str
     numbers: VersionNumbers
@@ -32,7 +32,7 @@ class ToolVersion:
 
 
 def parse_version(text: object) -> ToolVersion | None:
-    """Return the version in `text`, or None if `text` is anything but a version string."""
+    """Return the version in ``text``, or None if ``text`` is anything but a version string."""
     match = _VERSION.fullmatch(text) if isinstance(text, str) else None
     if match is None:
         return None
@@ -52,19 +52,19 @@ class VersionRequirement:
     tool: str
     minimum: VersionNumbers
     prefix: str = ""
-    """What the tool prints before its version number: `v` or nothing."""
+    """What the tool prints before its version number: ``v`` or nothing."""
     allows_prerelease: bool = False
-    """Whether a pre-release of `minimum` itself is new enough."""
+    """Whether a pre-release of ``minimum`` itself is new enough."""
     expected_output: str
     """Describes the output that contains the version."""
     check_hint: str
     """What to check if there is no version. The minimum version is appended to this sentence."""
     upgrade_hint: str
     names: Mapping[str, str] = field(default_factory=dict)
-    """Added to the `names` of each reason."""
+    """Added to the ``names`` of each reason."""
 
     def check(self, version: ToolVersion | None, exit_code: int | None = None) -> ToolVersion:
-        """Return `version`. Raise `StepFailed` if it is missing or too old."""
+        """Return ``version``. Raise ``StepFailed`` if it is missing or too old."""
         needed = self.prefix + format_version(self.minimum)
         if version is None:
             reason = Reason(

@@ -8,7 +8,7 @@ from functools import cache
 from pathlib import Path
 
 from sluiceway.adapters.base import FileProblem, Warns
-from sluiceway.adapters.encrypted_files import as_problems
+from sluiceway.adapters.encrypted_files import as_check_problems
 from sluiceway.adapters.registry import find_adapter
 from sluiceway.commands.arguments import Arguments, Exit, Format, UsageProblem
 from sluiceway.commands.output import Output
@@ -91,7 +91,7 @@ def _findings_of(stack: Stack, root: Path, environ: Mapping[str, str]) -> list[F
     findings = adapter.warnings(stack, root, environment) if isinstance(adapter, Warns) else []
     if isinstance(variables, Variables):
         return findings
-    encrypted = as_problems(
+    encrypted = as_check_problems(
         [encrypted_file_reason(stack.env_file or "")] if variables.is_encrypted else []
     )
     errors = [finding for finding in findings if finding.fails_preview]

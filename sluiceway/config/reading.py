@@ -10,7 +10,7 @@ from typing import Any, TypeVar
 from pydantic import BaseModel, ValidationError
 
 from sluiceway.adapters.base import Adapter
-from sluiceway.adapters.registry import FINDING, find_adapter, known_tools
+from sluiceway.adapters.registry import ALWAYS_SEARCHED_TOOLS, find_adapter, known_tools
 from sluiceway.config.document import (
     WHOLE_FILE,
     Finding,
@@ -93,7 +93,7 @@ def read(root: FilePath, find: Find = find_adapter) -> Reading:
     Other files are read only for what it says of stacks that are found. A repo without the file has an empty config.
     ``find`` gives the adapter of a tool.
     """
-    source, search = read_source(root), Search(root, FINDING, find)
+    source, search = read_source(root), Search(root, ALWAYS_SEARCHED_TOOLS, find)
     if source is None:
         return Reading(NAMES[0], Config(), search)
     name, text = source
@@ -108,7 +108,7 @@ def read(root: FilePath, find: Find = find_adapter) -> Reading:
             if isinstance(entry, dict)
         )
         reading.search = Search(
-            root, (*FINDING, *(tool for tool in named if isinstance(tool, str))), find
+            root, (*ALWAYS_SEARCHED_TOOLS, *(tool for tool in named if isinstance(tool, str))), find
         )
         _validate(reading, node, cache(find))
     elif node is not None:

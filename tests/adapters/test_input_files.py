@@ -6,7 +6,7 @@ import subprocess
 import pytest
 
 from sluiceway.adapters.base import Workplace
-from sluiceway.adapters.input_files import digest_of_files, tracked_files, walk_files
+from sluiceway.adapters.input_files import digest_files, list_tracked_files, walk_files
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import Outcome
 
@@ -34,7 +34,7 @@ def place(tmp_path):
 
 
 def test_outside_a_checkout_git_cannot_tell(place):
-    assert tracked_files(place, [place.directory]) is None
+    assert list_tracked_files(place, [place.directory]) is None
 
 
 def test_tracked_files_include_a_linked_directory_and_no_stray_file(place):
@@ -42,7 +42,7 @@ def test_tracked_files_include_a_linked_directory_and_no_stray_file(place):
     git(place.root, "init")
     git(place.root, "add", ".")
     write(place.root, {"app [1]/report.json": "{}"})
-    names = {os.path.relpath(file, place.root) for file in tracked_files(place, [place.directory])}
+    names = {os.path.relpath(file, place.root) for file in list_tracked_files(place, [place.directory])}
     assert names == {"app [1]/main.tf", "app [1]/sub/ü.txt", "app [1]/link", "shared/policy.json"}
 
 
@@ -58,6 +58,6 @@ def test_the_digest_covers_names_and_contents_but_not_the_checkouts_path(tmp_pat
     digests = {}
     for name, files in checkouts.items():
         write(tmp_path / name, files)
-        digests[name] = digest_of_files(walk_files(tmp_path / name), tmp_path / name)
+        digests[name] = digest_files(walk_files(tmp_path / name), tmp_path / name)
     assert digests["first"] == digests["second"]
     assert len(set(digests.values())) == 3

@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from sluiceway.adapters.exits import not_exited
+from sluiceway.adapters.exits import abnormal_end_reason
 from sluiceway.commands import context
 from sluiceway.dashboard.records import REQUESTS_A_DEPLOY
 from sluiceway.model.results import Failure
@@ -54,7 +54,7 @@ def test_a_cancelled_deploy_says_to_tick_again_and_gets_its_box_from_any_run(
 ) -> None:
     def cancelled(_place: object) -> Failure:
         monkeypatch.setattr(context, "interrupted_by", lambda: 2)
-        return Failure(not_exited(ToolOutcome(ended="interrupted"), "kubectl apply", "kubectl"))
+        return Failure(abnormal_end_reason(ToolOutcome(ended="interrupted"), "kubectl apply", "kubectl"))
 
     monkeypatch.setattr("sluiceway.dashboard.auto.AT_ONCE", 1)
     world.cluster.adapter.deploys = {**world.cluster.adapter.deploys, "db": cancelled}

@@ -40,11 +40,11 @@ class HelmAdapter(BuiltInAdapter):
         environment: Mapping[str, str],  # noqa: ARG002
     ) -> list[FileProblem]:
         """Return the files that the release reads and that SOPS encrypted, and time limits that contradict."""
-        from sluiceway.adapters.encrypted_files import as_problems
+        from sluiceway.adapters.encrypted_files import as_check_problems
         from sluiceway.adapters.helm.chart.encrypted import in_stack
         from sluiceway.adapters.helm.time_limit import contradictions
 
-        return [*as_problems(in_stack(stack, root)), *contradictions(stack)]
+        return [*as_check_problems(in_stack(stack, root)), *contradictions(stack)]
 
     def require_version(self, runner: Runner, root: Path) -> None:
         from sluiceway.adapters.helm import versions

@@ -10,7 +10,7 @@ from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Literal, cast
 
-from sluiceway.adapters.exits import not_exited, unexplained
+from sluiceway.adapters.exits import abnormal_end_reason, exit_code_reason
 from sluiceway.adapters.helm import commands
 from sluiceway.adapters.known_errors import Match
 from sluiceway.adapters.kubernetes.errors import conflicts
@@ -100,10 +100,10 @@ def failed(outcome: Outcome, doing: str, *, release: str = "", namespace: str = 
     """
     own = {key: name for key, name in (("release", release), ("namespace", namespace)) if name}
     return (
-        not_exited(outcome, doing, "helm")
+        abnormal_end_reason(outcome, doing, "helm")
         or (no_plugin(outcome) if doing.startswith("helm diff") else None)
         or _explained(outcome, doing, own)
-        or unexplained(outcome, doing)
+        or exit_code_reason(outcome, doing)
     )
 
 

@@ -76,10 +76,10 @@ class KubectlAdapter(BuiltInAdapter):
         environment: Mapping[str, str],  # noqa: ARG002
     ) -> list[FileProblem]:
         """Return the files with SOPS ciphertext that the stack would deploy."""
-        from sluiceway.adapters.encrypted_files import as_problems
+        from sluiceway.adapters.encrypted_files import as_check_problems
         from sluiceway.adapters.kubectl.manifests.encrypted import in_files
 
-        return as_problems(
+        return as_check_problems(
             in_files(root / stack.path, root, recursive=commands.KubectlTarget.of(stack).recursive)
         )
 

@@ -6,7 +6,7 @@ from dataclasses import replace
 from itertools import pairwise
 from pathlib import Path
 
-from sluiceway.adapters.exits import missing, not_exited, unexplained
+from sluiceway.adapters.exits import abnormal_end_reason, exit_code_reason, tool_missing_reason
 from sluiceway.adapters.kubernetes.errors import conflicts
 from sluiceway.adapters.kubernetes.errors.table import LOGIN_FAILED, NAME, ClusterErrorTables
 from sluiceway.model.reasons import Reason
@@ -39,9 +39,9 @@ def failed(outcome: Outcome, doing: str, about: Mapping[str, str] | None = None)
     ``about`` names the kind and the object that the error is about, where kubectl does not.
     """
     return (
-        not_exited(outcome, doing, "kubectl")
+        abnormal_end_reason(outcome, doing, "kubectl")
         or _explained(outcome, doing, about or {})
-        or unexplained(outcome, doing)
+        or exit_code_reason(outcome, doing)
     )
 
 
@@ -81,7 +81,7 @@ def _explained(outcome: Outcome, doing: str, about: Mapping[str, str]) -> Reason
         outcome.stderr[heads[-1] :],
     )
     if first.startswith(_NO_DIFF_PROGRAM):
-        return missing("diff")
+        return tool_missing_reason("diff")
     match = ERRORS.match(first)
     if match is None and re.search(LOGIN_FAILED, last[:4000]):
         match = ERRORS.match(last, "access")

@@ -60,12 +60,12 @@ class OpenTofuAdapter(BuiltInAdapter):
         self, stack: Stack, root: Path, environment: Mapping[str, str]
     ) -> list[FileProblem]:
         """Return the files that SOPS encrypted, and a warning if the stack's backend lacks a required setting."""
-        from sluiceway.adapters.encrypted_files import as_problems
+        from sluiceway.adapters.encrypted_files import as_check_problems
         from sluiceway.adapters.opentofu.code.files import warnings
         from sluiceway.adapters.opentofu.code.variables import encrypted_settings
 
         return [
-            *as_problems(encrypted_settings(stack, root, environment)),
+            *as_check_problems(encrypted_settings(stack, root, environment)),
             *warnings(stack, root, environment),
         ]
 

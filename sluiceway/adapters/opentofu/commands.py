@@ -13,7 +13,7 @@ from sluiceway.adapters.opentofu.code.modules import Module
 from sluiceway.adapters.opentofu.code.states import backend_arguments, workspace_of
 from sluiceway.adapters.opentofu.code.variables import flags_in
 from sluiceway.adapters.opentofu.tools import ALWAYS, LOGGING, TOOLS
-from sluiceway.adapters.private_files import temporary_files_in
+from sluiceway.adapters.private_files import private_tmpdir_env
 from sluiceway.adapters.versions import (
     parse_version,
 )
@@ -153,7 +153,7 @@ class Commands:
         if workspace := place.stack.options.get("workspace"):
             env["TF_WORKSPACE"] = workspace
         placeholders = {"<data>": str(self.data), **({f"<{file.name}>": str(file)} if file else {})}
-        tuning = temporary_files_in(place.private)
+        tuning = private_tmpdir_env(place.private)
         return Command(
             (self.tool.program, *words),
             place.directory,

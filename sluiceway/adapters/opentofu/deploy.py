@@ -15,7 +15,7 @@ from sluiceway.adapters.opentofu.planning import planning
 from sluiceway.adapters.opentofu.reporting import report_diagnostics
 from sluiceway.adapters.opentofu.row import preview_of
 from sluiceway.adapters.opentofu.saved_plan import SavedPlan
-from sluiceway.adapters.private_files import PLAN_CHANGED, digest_of
+from sluiceway.adapters.private_files import PLAN_CHANGED, file_sha256
 from sluiceway.model.changes import Change
 from sluiceway.model.order import by_code_unit
 from sluiceway.model.reasons import Reason
@@ -46,7 +46,7 @@ def _apply(ready: ReadyStack, saved: SavedPlan) -> Deployed | Failure:
     place = ready.place
     if ready.loses_state and place.environment.get("CI", "").lower() not in ("", "0", "false"):
         return Failure(_STATE_WOULD_BE_LOST, refused=True)
-    if digest_of(saved.file) != saved.digest:
+    if file_sha256(saved.file) != saved.digest:
         return Failure(PLAN_CHANGED, moved=True)
     if saved.files_changed():
         return Failure(FILES_CHANGED, moved=True)

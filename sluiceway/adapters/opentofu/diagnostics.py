@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 from typing import Any
 
-from sluiceway.adapters.json_trees import child, mapping, text
+from sluiceway.adapters.json_trees import as_mapping, as_string, get_child
 
 _PLAIN = re.compile(r"^(Error|Warning)(?:: | (?=refreshing state))(.*)\n?", re.MULTILINE)
 _PLAIN_PLACE = re.compile(r"^  on (.{1,300}?) line ([0-9]{1,9})\b", re.MULTILINE)
@@ -27,12 +27,15 @@ class Diagnostic:
 
 def json_diagnostic(said: dict[str, Any]) -> Diagnostic:
     """Return the diagnostic of a message of ``-json``."""
-    place = mapping(said.get("range"))
+    place = as_mapping(said.get("range"))
     severity, summary, detail, address = (
-        text(said.get(key)) for key in ("severity", "summary", "detail", "address")
+        as_string(said.get(key)) for key in ("severity", "summary", "detail", "address")
     )
-    file, line = text(place.get("filename")), text(mapping(place.get("start")).get("line"))
-    function = text(child(child(said.get("snippet"), "function_call"), "called_as"))
+    file, line = (
+        as_string(place.get("filename")),
+        as_string(as_mapping(place.get("start")).get("line")),
+    )
+    function = as_string(get_child(get_child(said.get("snippet"), "function_call"), "called_as"))
     return Diagnostic(severity, summary, detail, address, file, line, function)
 
 

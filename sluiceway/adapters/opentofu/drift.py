@@ -6,7 +6,7 @@ from dataclasses import replace
 from typing import Any
 
 from sluiceway.adapters.errors import UnknownStep
-from sluiceway.adapters.json_trees import Tree, canonical, child
+from sluiceway.adapters.json_trees import Tree, canonical_string, get_child
 from sluiceway.adapters.opentofu.plan.attributes import Changed, Sides, changed
 from sluiceway.adapters.opentofu.plan.changes import Planned, edit, managed, named, steps_of
 from sluiceway.adapters.opentofu.plan.unstated import node_of, unknown_arguments
@@ -110,7 +110,7 @@ def _is_respelled(difference: Changed, written: Changed | None) -> bool:
     if (
         written is not None
         and written.known
-        and canonical(written.sides.after) == canonical(before)
+        and canonical_string(written.sides.after) == canonical_string(before)
     ):
         return False  # the provider takes the two for different: it puts the old value back
     if before is None or after is None:
@@ -148,7 +148,7 @@ def _goes_back(planned: Planned, drift: Tree | None) -> bool:
     for path in (path for path in planned.paths if path.known):
         stored = (drift or planned.entry["change"]).get("before")
         for key in path.path:
-            stored = child(stored, key)
-        if canonical(stored) != canonical(path.sides.after):
+            stored = get_child(stored, key)
+        if canonical_string(stored) != canonical_string(path.sides.after):
             return False
     return True

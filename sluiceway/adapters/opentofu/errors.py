@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from pathlib import Path
 
-from sluiceway.adapters.exits import not_exited, unexplained
+from sluiceway.adapters.exits import abnormal_end_reason, exit_code_reason
 from sluiceway.adapters.known_errors import ErrorTables
 from sluiceway.adapters.opentofu.diagnostics import Diagnostic, plain_diagnostics
 from sluiceway.model.notes import Note, get_note_id
@@ -34,7 +34,7 @@ def failure(command: Command, outcome: Outcome, said: Sequence[Diagnostic] = ())
             if diagnostic.severity == "error" and _PREAMBLE not in diagnostic.summary
         ]
     )
-    if reason := not_exited(outcome, doing, program):
+    if reason := abnormal_end_reason(outcome, doing, program):
         if does == "apply" and outcome.ended == "interrupted":
             reason = replace(reason, next_step="Preview again: that shows what is left.")
         found = Failure(reason)
@@ -98,7 +98,7 @@ def _unknown(
     errors: Sequence[Diagnostic], outcome: Outcome, doing: str, *, is_init: bool
 ) -> Reason:
     reason = replace(
-        unexplained(outcome, doing), kind="preparation-failed" if is_init else "tool-error"
+        exit_code_reason(outcome, doing), kind="preparation-failed" if is_init else "tool-error"
     )
     return (
         replace(reason, what=f"{reason.what}{_at(errors[0])}", names=_place(errors[0]))

@@ -6,7 +6,7 @@ from typing import Any
 
 from sluiceway.adapters.errors import UnreadableOutput
 from sluiceway.adapters.exits import succeeded
-from sluiceway.adapters.json_trees import Tree, child, loaded, mapping
+from sluiceway.adapters.json_trees import Tree, as_mapping, get_child, load_object
 from sluiceway.adapters.lazy import lazy
 from sluiceway.adapters.opentofu.commands import Commands
 from sluiceway.adapters.opentofu.plan.secrets import state_secrets
@@ -34,10 +34,10 @@ class Hindsight:
         """Return the attributes and blocks of a type that are or hold a sensitive one; None for an unknown type."""
         if (kind, resource_type) not in self._names:
             schemas = (
-                child(child(provider, _SCHEMAS.get(kind, "")), resource_type)
+                get_child(get_child(provider, _SCHEMAS.get(kind, "")), resource_type)
                 for provider in self._providers
             )
-            blocks = [child(schema, "block") for schema in schemas if schema]
+            blocks = [get_child(schema, "block") for schema in schemas if schema]
             names = frozenset(name for block in blocks for name in _sensitive_names(block))
             self._names[kind, resource_type] = names if blocks else None
         return self._names[kind, resource_type]
@@ -48,7 +48,7 @@ class Hindsight:
         pull = self._commands.state()
         argv = (pull.argv[0], "providers", "schema", "-json", *pull.argv[3:])
         command = replace(pull, argv=argv, without=(*pull.without, "TF_CLI_ARGS_providers*"))
-        return list(mapping(child(self._ask(command), "provider_schemas")).values())
+        return list(as_mapping(get_child(self._ask(command), "provider_schemas")).values())
 
     def _ask(self, command: Command) -> Tree | None:
         outcome = self._commands.place.runner.run(replace(command, tried=True))
@@ -56,16 +56,22 @@ class Hindsight:
             return None
         try:
             # a stack without a state prints nothing
-            return loaded(json_of(outcome).strip() or b"{}", "stdout")
+            return load_object(json_of(outcome).strip() or b"{}", "stdout")
         except UnreadableOutput:
             return None
 
 
 def _sensitive_names(block: Any) -> Iterator[str]:
     for name, member in (
-        *mapping(child(block, "attributes")).items(),
-        *mapping(child(block, "block_types")).items(),
+        *as_mapping(get_child(block, "attributes")).items(),
+        *as_mapping(get_child(block, "block_types")).items(),
     ):
-        nested = list(_sensitive_names(child(member, "nested_type") or child(member, "block")))
-        if nested or child(member, "sensitive") is True or child(member, "write_only") is True:
+        nested = list(
+            _sensitive_names(get_child(member, "nested_type") or get_child(member, "block"))
+        )
+        if (
+            nested
+            or get_child(member, "sensitive") is True
+            or get_child(member, "write_only") is True
+        ):
             yield from (name, *nested)

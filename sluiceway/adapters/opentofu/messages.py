@@ -7,7 +7,7 @@ So nothing is passed on but diagnostics, without the code that they quote; of pr
 import json
 from typing import Any
 
-from sluiceway.adapters.json_trees import mapping, text
+from sluiceway.adapters.json_trees import as_mapping, as_string
 from sluiceway.adapters.opentofu.diagnostics import Diagnostic, json_diagnostic
 from sluiceway.adapters.opentofu.log import Log
 from sluiceway.adapters.opentofu.plan.outline import Outline
@@ -33,37 +33,40 @@ class Heard:
     def take(self, line: str) -> None:
         """Take one line of stdout."""
         try:
-            message = mapping(json.loads(line, parse_int=str, parse_float=str))
+            message = as_mapping(json.loads(line, parse_int=str, parse_float=str))
         except (ValueError, RecursionError):
             message = {}
         self.outline.take(message)
-        kind = text(message.get("type"))
+        kind = as_string(message.get("type"))
         if kind == "version":
             self.version = message.get("terraform", message.get("tofu"))
         elif kind == "diagnostic":
-            self.diagnostics.append(json_diagnostic(mapping(message.get("diagnostic"))))
+            self.diagnostics.append(json_diagnostic(as_mapping(message.get("diagnostic"))))
         elif kind == "change_summary":
-            self.complete = mapping(message.get("changes")).get("operation") == "apply"
+            self.complete = as_mapping(message.get("changes")).get("operation") == "apply"
         elif kind == "state_lock_acquire":
             self._log.say(f"waiting for the lock on the state, {self._lock_wait} at most")
-        elif kind == "log" and "Interrupt received" in text(message.get("@message")):
+        elif kind == "log" and "Interrupt received" in as_string(message.get("@message")):
             self._log.say(
                 "asked to end: it finishes what it is at, and writes the state. Another signal kills it, which can "
                 "lose the state and leave its lock behind"
             )
         elif kind.startswith(("apply_", "action_")):
-            self._step(kind, mapping(message.get("hook")))
+            self._step(kind, as_mapping(message.get("hook")))
 
     def _step(self, kind: str, hook: dict[str, Any]) -> None:
-        action, address = text(hook.get("action")), text(mapping(hook.get("resource")).get("addr"))
+        action, address = (
+            as_string(hook.get("action")),
+            as_string(as_mapping(hook.get("resource")).get("addr")),
+        )
         if kind == "action_complete":
-            trigger = mapping(hook.get("lifecycle"))
+            trigger = as_mapping(hook.get("lifecycle"))
             parts = (
-                mapping(hook.get("action")).get("addr"),
+                as_mapping(hook.get("action")).get("addr"),
                 "for",
-                mapping(trigger.get("resource")).get("addr"),
+                as_mapping(trigger.get("resource")).get("addr"),
             )
-            address = " ".join(map(text, (*parts, trigger.get("trigger_event"))))
+            address = " ".join(map(as_string, (*parts, trigger.get("trigger_event"))))
             self.finished.append(("invoke", address))
             self._log.progress(address, "invoked")
         elif action not in _DONE or not address:

@@ -7,7 +7,7 @@ from dataclasses import dataclass, field, replace
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.errors import StepFailed, UnreadableOutput
 from sluiceway.adapters.exits import succeeded
-from sluiceway.adapters.json_trees import Tree, loaded, text
+from sluiceway.adapters.json_trees import Tree, as_string, load_object
 from sluiceway.adapters.lazy import lazy
 from sluiceway.adapters.opentofu.code.configuration import Configuration
 from sluiceway.adapters.opentofu.errors import failure
@@ -20,7 +20,7 @@ from sluiceway.adapters.opentofu.plan.unstated import configured_modules
 from sluiceway.adapters.opentofu.reporting import report_diagnostics
 from sluiceway.adapters.opentofu.saved_plan import changes_a_provider
 from sluiceway.adapters.opentofu.tools import json_of
-from sluiceway.adapters.private_files import digest_of, new_file
+from sluiceway.adapters.private_files import create_plan_file, file_sha256
 from sluiceway.processes import Command, Outcome
 
 
@@ -38,7 +38,7 @@ class PlanRun:
 
     def __init__(self, ready: ReadyStack, name: str, *, refresh: bool, lock: bool = False) -> None:
         self.ready, self.refreshed, self._lock = ready, refresh, lock
-        self.file = new_file(ready.place.private, name)
+        self.file = create_plan_file(ready.place.private, name)
         self.heard = Heard(ready.log, "60 seconds")
         self.digest = ""
         self.replayed = False
@@ -56,7 +56,7 @@ class PlanRun:
             if not is_quiet:
                 report_diagnostics(self.ready, self.heard.diagnostics, shown=False)
             raise
-        self.digest, self.replayed = digest_of(self.file), outcome.replayed
+        self.digest, self.replayed = file_sha256(self.file), outcome.replayed
 
     def _check_outcome(self, command: Command, outcome: Outcome) -> None:
         if self.heard.version is not None:
@@ -94,7 +94,7 @@ class PlanRun:
         outcome = place.runner.run(command)
         if not succeeded(outcome):
             raise StepFailed(failure(command, outcome))
-        tree = loaded(json_of(outcome), f"stdout of {commands.tool.program} show")
+        tree = load_object(json_of(outcome), f"stdout of {commands.tool.program} show")
         secrets = Secrets(tree)
         place.conceal(secrets.texts)
         _check_whole(tree)
@@ -104,7 +104,7 @@ class PlanRun:
 
 def _check_whole(plan: Tree) -> None:
     """Raise :class:`UnreadableOutput` unless this is a whole plan in a format that we know."""
-    if not text(plan.get("format_version")).startswith("1."):
+    if not as_string(plan.get("format_version")).startswith("1."):
         raise UnreadableOutput("format_version of the plan", "1.x")
     if plan.get("errored") is not False:
         raise UnreadableOutput("errored of the plan", "false")

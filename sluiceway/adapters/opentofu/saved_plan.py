@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any, Self
 
-from sluiceway.adapters.json_trees import child, items, mapping, text
+from sluiceway.adapters.json_trees import as_list, as_mapping, as_string, get_child
 from sluiceway.model.changes import Change
 
 
@@ -57,18 +57,18 @@ def changes_a_provider(file: Path, state: bytes) -> bool:
 def _providers(state: bytes | None) -> dict[str, set[str]]:
     """Return the provider configurations of each resource in a state. With ``for_each`` its instances have them."""
     try:
-        resources = map(mapping, items(child(json.loads(state or b"{}"), "resources")))
+        resources = map(as_mapping, as_list(get_child(json.loads(state or b"{}"), "resources")))
     except (ValueError, RecursionError):
         return {}
     return {
         ascii([resource.get(key) for key in ("module", "type", "name")]): {
             ascii(
                 (
-                    child(instance, "index_key"),
-                    child(instance, "provider") or resource.get("provider"),
+                    get_child(instance, "index_key"),
+                    get_child(instance, "provider") or resource.get("provider"),
                 )
             )
-            for instance in items(resource.get("instances"))
+            for instance in as_list(resource.get("instances"))
         }
         for resource in resources
         if resource.get("mode") == "managed"
@@ -91,7 +91,11 @@ def lineage_of(state: bytes) -> str | None:
         )
     except (ValueError, RecursionError):
         return None
-    if not isinstance(child(tree, "lineage"), str):
+    if not isinstance(get_child(tree, "lineage"), str):
         return None
     # Before its first write a backend may make one up each time.
-    return "" if tree.get("serial") == "0" and not tree.get("resources") else text(tree["lineage"])
+    return (
+        ""
+        if tree.get("serial") == "0" and not tree.get("resources")
+        else as_string(tree["lineage"])
+    )

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from sluiceway.adapters.errors import StepFailed
-from sluiceway.adapters.exits import not_exited
+from sluiceway.adapters.exits import abnormal_end_reason
 from sluiceway.adapters.versions import (
     VersionRequirement,
     parse_version,
@@ -38,7 +38,7 @@ class Tool:
 
     def check_version_output(self, outcome: Outcome) -> None:
         """Raise `StepFailed` unless `version_command` printed a supported version."""
-        if reason := not_exited(outcome, f"{self.program} version", self.program):
+        if reason := abnormal_end_reason(outcome, f"{self.program} version", self.program):
             raise StepFailed(reason)
         try:
             version = json.loads(json_of(outcome))["terraform_version"]

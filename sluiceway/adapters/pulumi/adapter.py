@@ -43,11 +43,11 @@ class PulumiAdapter(BuiltInAdapter):
         environment: Mapping[str, str],  # noqa: ARG002
     ) -> list[FileProblem]:
         """Return the stack's files that SOPS encrypted."""
-        from sluiceway.adapters.encrypted_files import as_problems
+        from sluiceway.adapters.encrypted_files import as_check_problems
         from sluiceway.adapters.pulumi.projects import read_project
         from sluiceway.adapters.pulumi.stack_file import encrypted_with_sops
 
-        return as_problems(encrypted_with_sops(stack, root, read_project(root / stack.path)))
+        return as_check_problems(encrypted_with_sops(stack, root, read_project(root / stack.path)))
 
     @property
     def marks(self) -> Sequence[str]:

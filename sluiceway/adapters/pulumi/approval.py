@@ -8,8 +8,14 @@ from typing import Any
 
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.errors import UnreadableOutput
-from sluiceway.adapters.input_files import digest_of_files
-from sluiceway.adapters.json_trees import canonical, child, loaded, mapping, text
+from sluiceway.adapters.input_files import digest_files
+from sluiceway.adapters.json_trees import (
+    as_mapping,
+    as_string,
+    canonical_string,
+    get_child,
+    load_object,
+)
 from sluiceway.adapters.pulumi.changes import DYNAMIC_CODE, Planned
 from sluiceway.adapters.pulumi.context import Context
 from sluiceway.adapters.pulumi.decryption import stack_outputs
@@ -81,9 +87,11 @@ class Sealer:
         reads = self._reads(stream) if unstated.exists else {}
         files_digest = files.digest()
         outputs = self._values.of(stream.root) if stream.root else None
-        stated = {change.change.address: canonical(self._change(change)) for change in changes}
+        stated = {
+            change.change.address: canonical_string(self._change(change)) for change in changes
+        }
         # What belongs to the whole row goes with its first change.
-        stated[min(stated)] += canonical(
+        stated[min(stated)] += canonical_string(
             [self._steady(outputs), config, self._steady(reads), files_digest]
         )
         notes = (*self._limits(unstated, reads), *self._untracked(files))
@@ -99,7 +107,7 @@ class Sealer:
             step.new.get("id") if planned.change.tracking == "import" else None,
         ]
         settings = [step.new.get(name) for name in ("protect", "retainOnDelete", "parent")]
-        provider = text(step.new.get("provider")).rpartition("::")[0]
+        provider = as_string(step.new.get("provider")).rpartition("::")[0]
         # A dynamic provider is serialized with the paths of its checkout. Its source counts instead.
         inputs = self._values.of(step) | {DYNAMIC_CODE: None} if step.new else {}
         # The remarks tell whether the old object goes first, or stays.
@@ -171,11 +179,12 @@ class Sealer:
         return {urn: self._read_values(step) for urn, step in sorted(reads.items())}
 
     def _read_values(self, step: Step) -> Any:
-        outputs = mapping(step.new.get("outputs"))
+        outputs = as_mapping(step.new.get("outputs"))
         if not (_is_stack_reference(step) and is_hidden(outputs)):
             return outputs
         decrypted = stack_outputs(
-            self._place, text(child(step.new.get("inputs"), "name")) or text(step.new.get("id"))
+            self._place,
+            as_string(get_child(step.new.get("inputs"), "name")) or as_string(step.new.get("id")),
         )
         return outputs if decrypted is None else decrypted
 
@@ -216,7 +225,7 @@ def _either(alternatives: Sequence[str]) -> str:
 
 
 def _digest_with_stack_file(files: ProjectFiles, files_digest: str, context: Context) -> str:
-    return files_digest + digest_of_files([context.stack_file], files.base)
+    return files_digest + digest_files([context.stack_file], files.base)
 
 
 def _is_stack_reference(step: Step) -> bool:
@@ -237,7 +246,9 @@ def _strings_of_config(value: str) -> list[str]:
     """Return a config value, or the strings in it if it is a map or a list."""
     try:
         return (
-            list(texts(loaded(f'{{"":{value}}}', ""))) if value.startswith(("{", "[")) else [value]
+            list(texts(load_object(f'{{"":{value}}}', "")))
+            if value.startswith(("{", "["))
+            else [value]
         )
     except UnreadableOutput:
         return [value]

@@ -6,7 +6,7 @@ from dataclasses import dataclass, field, replace
 from typing import NamedTuple
 
 from sluiceway.adapters.errors import UnknownStep, UnreadableOutput
-from sluiceway.adapters.json_trees import Tree, child, items, mapping, text
+from sluiceway.adapters.json_trees import Tree, as_list, as_mapping, as_string, get_child
 from sluiceway.adapters.pulumi.events import Step, is_provider, type_and_name
 from sluiceway.adapters.pulumi.properties import Secrets, has_unknown, marks, surely_differ
 from sluiceway.adapters.pulumi.resource_options import TRIGGER, ResourceOptions
@@ -121,7 +121,7 @@ def _with_code(planned: Planned, hidden: Hidden) -> Planned:
         remarks.append(f"the deploy runs its hooks ({', '.join(hooks)})")
     calls_provider = step.op not in ("same", "read") and not step.is_component
     if calls_provider and any(
-        DYNAMIC_CODE in mapping(state.get("inputs")) for state in (step.old, step.new)
+        DYNAMIC_CODE in as_mapping(state.get("inputs")) for state in (step.old, step.new)
     ):
         remarks.append("the deploy runs the code of its dynamic provider")
     runs_code = bool(remarks) or (calls_provider and hidden.has_local_plugins)
@@ -133,7 +133,7 @@ def folded(steps: Iterable[Step]) -> tuple[dict[str, dict[str, Step]], dict[str,
     steps = list(steps)
     # A replacement under an alias has the new URN, and the delete of its old object the old one.
     replaced = {
-        (text(it.old.get("urn")), text(it.old.get("id"))): it.urn
+        (as_string(it.old.get("urn")), as_string(it.old.get("id"))): it.urn
         for it in steps
         if it.op == "replace"
     }
@@ -142,7 +142,7 @@ def folded(steps: Iterable[Step]) -> tuple[dict[str, dict[str, Step]], dict[str,
     left_over: dict[str, Step] = {}
     times = Counter[str]()
     for step in steps:
-        old_id = text(step.old.get("id"))
+        old_id = as_string(step.old.get("id"))
         urn = replaced.get((step.urn, old_id)) if step.op in _OLD_GOES else None
         if (
             step.op == "delete-replaced"
@@ -228,7 +228,7 @@ def _kept(
         lines += lines_of(own["create-replacement"], secrets) if "create-replacement" in own else ()
     elif not is_imported:
         lines += _now_secret(step, secrets, was_marked)
-    before = text(step.old.get("urn"))
+    before = as_string(step.old.get("urn"))
     tracking: Tracking | None = (
         "import" if is_imported else "move" if before not in ("", step.urn) else None
     )
@@ -248,12 +248,14 @@ def _kept(
 def lines_of(step: Step, secrets: Secrets) -> list[Line]:
     """Return the keys that the provider says differ. One that names none is taken at the inputs."""
     kinds = {
-        key: text(child(it, "diffKind"))
-        for key, it in mapping(step.metadata.get("detailedDiff")).items()
+        key: as_string(get_child(it, "diffKind"))
+        for key, it in as_mapping(step.metadata.get("detailedDiff")).items()
     }
-    kinds = kinds or dict.fromkeys(map(text, items(step.metadata.get("diffs"))), "")
+    kinds = kinds or dict.fromkeys(map(as_string, as_list(step.metadata.get("diffs"))), "")
     if not kinds and not step.metadata.get("keys"):
-        differing = changed_paths(mapping(step.old.get("inputs")), mapping(step.new.get("inputs")))
+        differing = changed_paths(
+            as_mapping(step.old.get("inputs")), as_mapping(step.new.get("inputs"))
+        )
         kinds = {write_path(path[:1]): "" for path in differing}
     lines = []
     for written, kind in kinds.items():
@@ -262,7 +264,9 @@ def lines_of(step: Step, secrets: Secrets) -> list[Line]:
         op = "change" if is_cut else _KINDS.get(kind.partition("-")[0], "change")
         lines.append(Line(key.written, op, key.path, kind.endswith("-replace")))
     if not any(it.forces for it in lines):
-        forcing = (secrets.key(step.urn, text(key)) for key in items(step.metadata.get("keys")))
+        forcing = (
+            secrets.key(step.urn, as_string(key)) for key in as_list(step.metadata.get("keys"))
+        )
         lines += [Line(key.written, path=key.path, forces=True) for key in forcing]
     # those are the provider's own
     return [it for it in lines if not it.key.startswith("__")] or lines
@@ -275,7 +279,7 @@ def _settings(step: Step, options: ResourceOptions) -> Iterator[Line]:
             yield Line(name, "add" if step.new.get(name) else "remove")
     if _provider(step.old.get("provider")) != _provider(step.new.get("provider")):
         yield Line("provider")
-    if text(step.old.get("parent")) != text(step.new.get("parent")):
+    if as_string(step.old.get("parent")) != as_string(step.new.get("parent")):
         yield Line("parent")
     for option in options.changes(step):
         yield Line(option.name, option.op, forces=option.forces_replace)
@@ -283,7 +287,7 @@ def _settings(step: Step, options: ResourceOptions) -> Iterator[Line]:
 
 def _provider(reference: object) -> str:
     """Return the URN of a provider that the program names. A default one changes with its version, and is no change."""
-    urn = text(reference).rpartition("::")[0]
+    urn = as_string(reference).rpartition("::")[0]
     return "" if _is_made_by_the_engine(urn) else urn
 
 
@@ -311,7 +315,7 @@ def _now_secret(step: Step, secrets: Secrets, was_marked: set[Path]) -> Iterator
 
 def _outputs(root: Step, secret_outputs: Collection[str]) -> Iterator[Line]:
     """Yield the stack's outputs that change. One that is not known yet follows from a change on the row."""
-    old, new = mapping(root.old.get("outputs")), mapping(root.new.get("outputs"))
+    old, new = as_mapping(root.old.get("outputs")), as_mapping(root.new.get("outputs"))
     for name in {**old, **new}:
         op: EditOp = (
             "add" if old.get(name) is None else "remove" if new.get(name) is None else "change"
@@ -371,7 +375,7 @@ def _remarks(step: Step, own: dict[str, Step]) -> Iterator[str]:
         yield "replaced because it is tainted"
     if step.op == "update" and step.old.get("initErrors"):
         yield "did not become ready in an earlier deploy"
-    if step.op == "same" and text(step.old.get("urn")) == step.urn:
+    if step.op == "same" and as_string(step.old.get("urn")) == step.urn:
         yield "only the state changes"
 
 

@@ -6,8 +6,8 @@ from pathlib import Path
 
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.errors import StepFailed
-from sluiceway.adapters.exits import not_exited
-from sluiceway.adapters.private_files import temporary_files_in
+from sluiceway.adapters.exits import abnormal_end_reason
+from sluiceway.adapters.private_files import private_tmpdir_env
 from sluiceway.adapters.versions import (
     VersionRequirement,
     parse_version,
@@ -55,7 +55,7 @@ def version_command(root: Path) -> Command:
 
 def check_version_output(outcome: Outcome) -> None:
     """Raise `StepFailed` unless `version_command` printed a supported version on a line."""
-    if reason := not_exited(outcome, "pulumi version", "pulumi"):
+    if reason := abnormal_end_reason(outcome, "pulumi version", "pulumi"):
         raise StepFailed(reason)
     lines = outcome.stdout.decode("utf-8", "replace").splitlines()
     versions = (parse_version(line) for line in lines)
@@ -175,7 +175,7 @@ def _with_config_file(command: Command, config_file: Path | None) -> Command:
 
 
 def _command(place: Workplace, words: tuple[str, ...], *last: str) -> Command:
-    tuning = temporary_files_in(place.private)
+    tuning = private_tmpdir_env(place.private)
     return Command(
         (
             "pulumi",

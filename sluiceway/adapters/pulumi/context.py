@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 from pathlib import Path
 
-from sluiceway.adapters.json_trees import child, mapping
+from sluiceway.adapters.json_trees import as_mapping, get_child
 from sluiceway.adapters.pulumi.projects import Project, content_of, read_mapping
 from sluiceway.adapters.pulumi.state import Config, State
 
@@ -23,7 +23,9 @@ class Context:
         """The keys of the config that the stack file or the project file names, as opposed to an ESC environment."""
         files = (self.stack_file, self.project.file)
         written = b"".join(map(content_of, files)).decode("utf-8", "replace")
-        parsed = {key for file in files for key in mapping(child(read_mapping(file), "config"))}
+        parsed = {
+            key for file in files for key in as_mapping(get_child(read_mapping(file), "config"))
+        }
         # `aws:config:region` is an older spelling of `aws:region`. The search in the text finds merged keys too.
         return {
             key

@@ -8,8 +8,8 @@ from typing import Any
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.errors import UnreadableOutput
 from sluiceway.adapters.exits import succeeded
-from sluiceway.adapters.json_trees import Tree, child, loaded, text
-from sluiceway.adapters.private_files import new_file
+from sluiceway.adapters.json_trees import Tree, as_string, get_child, load_object
+from sluiceway.adapters.private_files import create_plan_file
 from sluiceway.adapters.pulumi import commands
 from sluiceway.adapters.pulumi.properties import is_marked, nodes
 from sluiceway.adapters.pulumi.stack_file import encryption_settings
@@ -25,17 +25,20 @@ def decrypt(place: Workplace, stack_file: Path, trees: Mapping[str, Tree]) -> di
     if not secrets:
         return dict(trees)
     keys = {id(secret): f"sluiceway:secret{number}" for number, secret in enumerate(secrets)}
-    config = {keys[id(secret)]: {"secure": text(secret.get("ciphertext"))} for secret in secrets}
-    file = new_file(place.private, "secrets.json")
+    config = {
+        keys[id(secret)]: {"secure": as_string(secret.get("ciphertext"))} for secret in secrets
+    }
+    file = create_plan_file(place.private, "secrets.json")
     try:
         file.write_text(json.dumps({**encryption_settings(stack_file), "config": config}), "ascii")
         outcome = place.runner.run(commands.decrypt(place, file))
     finally:
         file.unlink()
     try:
-        entries = loaded(outcome.stdout, "") if succeeded(outcome) else {}
+        entries = load_object(outcome.stdout, "") if succeeded(outcome) else {}
         plaintexts = {
-            identity: text(child(entries.get(key), "value")) for identity, key in keys.items()
+            identity: as_string(get_child(entries.get(key), "value"))
+            for identity, key in keys.items()
         }
         return {name: _revealed(tree, plaintexts) for name, tree in trees.items()}
     except UnreadableOutput:
@@ -59,8 +62,8 @@ def _revealed(node: Any, plaintexts: Mapping[int, str] | None) -> Any:
             node.get("plaintext"),
             node.get("ciphertext") if plaintexts is None else plaintexts.get(id(node)),
         )
-        plaintext = next(filter(None, map(text, candidates)), "")
-        return _revealed(loaded(f'{{"":{plaintext}}}', "")[""], None) if plaintext else node
+        plaintext = next(filter(None, map(as_string, candidates)), "")
+        return _revealed(load_object(f'{{"":{plaintext}}}', "")[""], None) if plaintext else node
     if isinstance(node, dict):
         return {key: _revealed(value, plaintexts) for key, value in node.items()}
     return [_revealed(value, plaintexts) for value in node] if isinstance(node, list) else node

@@ -9,7 +9,7 @@ from sluiceway.adapters.builtin import expect_type
 from sluiceway.adapters.errors import UnreadableOutput
 from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.input_files import FILES_CHANGED
-from sluiceway.adapters.private_files import PLAN_CHANGED, digest_of
+from sluiceway.adapters.private_files import PLAN_CHANGED, file_sha256
 from sluiceway.adapters.pulumi import commands
 from sluiceway.adapters.pulumi.changes import NOTHING_WRITTEN, OF_A_REPLACE, folded
 from sluiceway.adapters.pulumi.errors import failure, tell
@@ -123,7 +123,7 @@ def _refusal(place: Workplace, reading: PreviewPlan) -> Failure | None:
     # The plan knows a resource by its URN alone, and would delete another object of that name.
     if state.objects != reading.context.state.objects:
         return Failure(_OTHER_OBJECTS, moved=True)
-    if reading.file and digest_of(reading.file) != reading.digest:
+    if reading.file and file_sha256(reading.file) != reading.digest:
         return Failure(PLAN_CHANGED, moved=True)
     # `up` runs the program again, and the plan does not hold what it left unknown.
     return (

@@ -7,8 +7,8 @@ from pathlib import Path
 
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.errors import UnreadableOutput
-from sluiceway.adapters.exits import not_exited, succeeded, unexplained
-from sluiceway.adapters.json_trees import mapping
+from sluiceway.adapters.exits import abnormal_end_reason, exit_code_reason, succeeded
+from sluiceway.adapters.json_trees import as_mapping
 from sluiceway.adapters.known_errors import ErrorTables
 from sluiceway.adapters.pulumi import commands
 from sluiceway.adapters.pulumi.events import Diagnostic, Stream
@@ -69,7 +69,7 @@ def _violations(stream: Stream) -> Iterator[str]:
         name
         for state in states
         for part in ("inputs", "outputs")
-        for name in mapping(state.get(part))
+        for name in as_mapping(state.get(part))
     }
     for error, found in errors:
         # Behind the first name stand values, and one of them may read like another name.
@@ -92,7 +92,7 @@ def failure(
     doing = "pulumi stack export" if does == "stack" else f"pulumi {does}"
     if command.tried and outcome.ended == "exited" and outcome.stderr.strip():
         place.relay(outcome.stderr.rstrip())
-    if reason := not_exited(outcome, doing, "pulumi"):
+    if reason := abnormal_end_reason(outcome, doing, "pulumi"):
         return Failure(reason)
     errors = [it for it in said if it.severity == "error"][:_MOST]
     written = "\n".join(it.message.rstrip() for it in said if it.severity == "info#err")
@@ -111,4 +111,4 @@ def failure(
                 names = {"object": urn, **match.names} if urn else match.names
                 reason = replace(entry.to_reason(names, values), exit_code=outcome.exit_code)
                 return Failure(reason, moved=entry.moved)
-    return Failure(unexplained(outcome, doing))
+    return Failure(exit_code_reason(outcome, doing))

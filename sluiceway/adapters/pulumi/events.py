@@ -4,7 +4,7 @@ from collections import Counter
 from dataclasses import dataclass, field, replace
 
 from sluiceway.adapters.errors import UnreadableOutput
-from sluiceway.adapters.json_trees import Tree, loaded, mapping, text
+from sluiceway.adapters.json_trees import Tree, as_mapping, as_string, load_object
 
 SECRET = "1b47061264138c4ac30d75fd1eb44270"  # noqa: S105 - the signature of one
 """What marks a map that stands for a secret."""
@@ -48,7 +48,7 @@ class Step:
     @property
     def identity(self) -> tuple[str, str, str]:
         """What tells it from the other steps. Several old objects may wait to be deleted under one URN."""
-        return self.urn, self.op, text(self.old.get("id"))
+        return self.urn, self.op, as_string(self.old.get("id"))
 
     @property
     def is_root(self) -> bool:
@@ -111,7 +111,7 @@ class Stream:
             return
         place = f"line {self._lines} of {self._source}"
         try:
-            event = loaded(line, place)
+            event = load_object(line, place)
             if not (self._has_events or any(key.endswith("Event") for key in event)):
                 raise UnreadableOutput(place, "an event")  # noqa: TRY301 - handled like any other text
             self._take_event(event, place, has_marks=SECRET in line)
@@ -127,7 +127,7 @@ class Stream:
             self._has_events = True
             self.diagnostics += [Diagnostic("info", line) for line in self._before]
         for kind, steps in zip(_STEPS, (self.begun, self.closed, self.failed), strict=True):
-            metadata = mapping(mapping(event.get(kind)).get("metadata"))
+            metadata = as_mapping(as_mapping(event.get(kind)).get("metadata"))
             if kind in event and metadata.get("op") not in _BOOKKEEPING:
                 step = _step(metadata, place, has_marks=has_marks)
                 # the engine puts new marks on both states before such a step ends
@@ -135,7 +135,7 @@ class Stream:
                     step = replace(step, old=self._old.setdefault(step.identity, step.old))
                 steps.append(step)
         if "summaryEvent" in event:
-            self._summary = mapping(event["summaryEvent"])
+            self._summary = as_mapping(event["summaryEvent"])
         if (said := _diagnostic(event)) and said.message.strip():
             self.diagnostics.append(said)
 
@@ -153,7 +153,7 @@ class Stream:
             op
             for _, op, _ in {step.identity for step in self.closed if not step.is_default_provider}
         )
-        counted = mapping(self._summary.get("resourceChanges"))
+        counted = as_mapping(self._summary.get("resourceChanges"))
         for op in _COUNTED:
             if str(read[op]) != counted.get(op, "0"):
                 raise UnreadableOutput(self._source, f"as many steps to {op} as the summary counts")
@@ -172,24 +172,24 @@ class Stream:
 
 
 def _step(metadata: Tree, place: str, *, has_marks: bool) -> Step:
-    op, urn = text(metadata.get("op")), text(metadata.get("urn"))
-    old, new = mapping(metadata.get("old")), mapping(metadata.get("new"))
+    op, urn = as_string(metadata.get("op")), as_string(metadata.get("urn"))
+    old, new = as_mapping(metadata.get("old")), as_mapping(metadata.get("new"))
     if not (op and type_and_name(urn)[0] and (old or new)):
         raise UnreadableOutput(place, "a step with an op, a URN and a state")
     return Step(op, urn, old, new, metadata, has_marks)
 
 
 def _diagnostic(event: Tree) -> Diagnostic | None:
-    if said := mapping(event.get("diagnosticEvent")):
-        severity = text(said.get("severity"))
+    if said := as_mapping(event.get("diagnosticEvent")):
+        severity = as_string(said.get("severity"))
         is_told = severity in _TOLD and not said.get("ephemeral")
         return (
-            Diagnostic(severity, text(said.get("message")), text(said.get("urn")))
+            Diagnostic(severity, as_string(said.get("message")), as_string(said.get("urn")))
             if is_told
             else None
         )
-    if said := mapping(event.get("policyEvent")):
+    if said := as_mapping(event.get("policyEvent")):
         severity = "error" if said.get("enforcementLevel") == "mandatory" else "warning"
-        message = f"policy {text(said.get('policyName'))} is violated: {text(said.get('message'))}"
-        return Diagnostic(severity, message, text(said.get("resourceUrn")))
-    return Diagnostic("error", text(mapping(event.get("errorEvent")).get("error")))
+        message = f"policy {as_string(said.get('policyName'))} is violated: {as_string(said.get('message'))}"
+        return Diagnostic(severity, message, as_string(said.get("resourceUrn")))
+    return Diagnostic("error", as_string(as_mapping(event.get("errorEvent")).get("error")))

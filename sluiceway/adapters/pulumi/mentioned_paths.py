@@ -5,7 +5,7 @@ import re
 from collections.abc import Iterable, Iterator
 from pathlib import Path
 
-from sluiceway.adapters.source_tree import directories
+from sluiceway.adapters.source_tree import walk_source_directories
 from sluiceway.repo_files import is_inside, read_first_bytes
 
 _UPWARDS = re.compile(rb"(?<![\w.-])(?:\.\./)+[\w@+.-][\w@+./-]*")
@@ -62,7 +62,7 @@ def _sources(place: Path) -> Iterator[Path]:
         yield from [place] if _READ.fullmatch(place.name) else ()
         return
     installed: list[Path] = []
-    for directory, names in directories(place):
+    for directory, names in walk_source_directories(place):
         if "pyvenv.cfg" in names:
             installed.append(Path(directory))
         if not any(map(Path(directory).is_relative_to, installed)):

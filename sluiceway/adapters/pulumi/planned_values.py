@@ -6,7 +6,14 @@ from pathlib import Path
 
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.errors import UnreadableOutput
-from sluiceway.adapters.json_trees import Tree, child, items, loaded, mapping, text
+from sluiceway.adapters.json_trees import (
+    Tree,
+    as_list,
+    as_mapping,
+    as_string,
+    get_child,
+    load_object,
+)
 from sluiceway.adapters.pulumi.decryption import decrypt, stack_outputs
 from sluiceway.adapters.pulumi.events import Step, is_provider
 from sluiceway.adapters.pulumi.properties import (
@@ -35,15 +42,19 @@ class PlannedValues:
         """Read and decrypt a plan. Raises :class:`UnreadableOutput`."""
         if plan is None:
             return cls()
-        resource_plans = loaded(plan, _PLAN).get("resourcePlans", {})
+        resource_plans = load_object(plan, _PLAN).get("resourcePlans", {})
         if not isinstance(resource_plans, dict):
             raise UnreadableOutput(_PLAN, "resourcePlans")
         changed_keys, new_values = {}, {}
         for urn, resource_plan in resource_plans.items():
-            if goal := mapping(child(resource_plan, "goal")):
-                diff = mapping(goal.get("outputDiff" if root and urn == root.urn else "inputDiff"))
-                values = mapping(diff.get("adds")) | mapping(diff.get("updates"))
-                changed_keys[urn] = frozenset({*values, *map(text, items(diff.get("deletes")))})
+            if goal := as_mapping(get_child(resource_plan, "goal")):
+                diff = as_mapping(
+                    goal.get("outputDiff" if root and urn == root.urn else "inputDiff")
+                )
+                values = as_mapping(diff.get("adds")) | as_mapping(diff.get("updates"))
+                changed_keys[urn] = frozenset(
+                    {*values, *map(as_string, as_list(diff.get("deletes")))}
+                )
                 if values and not is_provider(urn):
                     new_values[urn] = values
         return cls(changed_keys, decrypt(place, stack_file, new_values))
@@ -66,7 +77,7 @@ class PlannedValues:
         names = {
             name
             for name in planned
-            if name in mapping(root.old.get("outputs")) and is_hidden(printed.get(name))
+            if name in as_mapping(root.old.get("outputs")) and is_hidden(printed.get(name))
         }
         # The plan lists these whether or not they change: an exported resource has one more key in a preview.
         doubtful = {
@@ -84,4 +95,4 @@ class PlannedValues:
 
 def printed_values(step: Step) -> Tree:
     """Return a step's new inputs, or the stack's new outputs, as the events have them."""
-    return mapping(step.new.get("outputs" if step.is_root else "inputs"))
+    return as_mapping(step.new.get("outputs" if step.is_root else "inputs"))

@@ -9,7 +9,7 @@ from typing import Self
 from sluiceway.adapters.base import Preview, Workplace
 from sluiceway.adapters.errors import UnreadableOutput
 from sluiceway.adapters.exits import succeeded
-from sluiceway.adapters.private_files import digest_of, new_file
+from sluiceway.adapters.private_files import create_plan_file, file_sha256
 from sluiceway.adapters.pulumi import commands
 from sluiceway.adapters.pulumi.approval import Coverage, Sealer
 from sluiceway.adapters.pulumi.changes import Hidden, Planned, notes, planned, with_values
@@ -130,7 +130,7 @@ class _Request:
 
     def create_files(self, cleanup: ExitStack) -> None:
         for file in (self.plan, commands.event_log(self.plan)):
-            cleanup.callback(new_file(file.parent, file.name).unlink, missing_ok=True)
+            cleanup.callback(create_plan_file(file.parent, file.name).unlink, missing_ok=True)
 
 
 def read_preview(
@@ -263,7 +263,7 @@ def _read(
     return PreviewPlan(
         context,
         file,
-        digest_of(file) if file else "",
+        file_sha256(file) if file else "",
         request.refresh,
         tuple(changes),
         sort_changes(

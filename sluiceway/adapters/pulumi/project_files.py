@@ -11,7 +11,7 @@ from itertools import takewhile
 from pathlib import Path
 
 from sluiceway.adapters.base import Workplace
-from sluiceway.adapters.input_files import digest_of_files, tracked_files, walk_files
+from sluiceway.adapters.input_files import digest_files, list_tracked_files, walk_files
 from sluiceway.adapters.pulumi.path_mentions import (
     Mention,
     mentions_in_manifest,
@@ -73,7 +73,7 @@ class ProjectFiles:
             (os.path.relpath(file, self.base), digest_of_yaml(content_of(file)))
             for file in self.yaml_programs
         )
-        return digest_of_files(self.files, self.base) + ascii(programs)
+        return digest_files(self.files, self.base) + ascii(programs)
 
 
 def yaml_programs(project: Project) -> list[Path]:
@@ -267,7 +267,7 @@ class FileCollector:
                     self._files.add(file)
 
     def _list_tracked(self, directories: Iterable[Path]) -> set[Path]:
-        tracked = tracked_files(self._place, directories) if self._has_git else None
+        tracked = list_tracked_files(self._place, directories) if self._has_git else None
         self._has_git = tracked is not None
         self._tracked.update(tracked or ())
         return tracked or set()

@@ -10,7 +10,7 @@ from typing import Any, NamedTuple
 import yaml
 
 from sluiceway.adapters.errors import UnreadableOutput
-from sluiceway.adapters.json_trees import DEEPEST, child, keys, loaded
+from sluiceway.adapters.json_trees import MAX_DEPTH, child_keys, get_child, load_object
 from sluiceway.adapters.pulumi.events import SECRET, Step
 from sluiceway.job_log.masking import Masker
 from sluiceway.model.paths import Path, Segment
@@ -38,7 +38,7 @@ _SEGMENT = re.compile(
 
 def is_marked(node: Any) -> bool:
     """Tell whether a node stands for a secret."""
-    return bool(child(node, SIGNATURE) == SECRET)
+    return bool(get_child(node, SIGNATURE) == SECRET)
 
 
 def nodes(tree: Any, at: Path = ()) -> Iterator[tuple[Path, Any]]:
@@ -46,8 +46,8 @@ def nodes(tree: Any, at: Path = ()) -> Iterator[tuple[Path, Any]]:
     if is_marked(tree) or not isinstance(tree, dict | list):
         yield at, tree
     else:
-        for key in keys(tree):
-            yield from nodes(child(tree, key), (*at, key))
+        for key in child_keys(tree):
+            yield from nodes(get_child(tree, key), (*at, key))
 
 
 def marks(tree: Any) -> set[Path]:
@@ -188,7 +188,7 @@ class Secrets:
 def _values_in(document: str) -> Iterator[str]:
     """Yield the values of a map or list in JSON or YAML, as far as the text is one."""
     with suppress(UnreadableOutput):
-        yield from texts(loaded(f'{{"":{document}}}', ""))
+        yield from texts(load_object(f'{{"":{document}}}', ""))
         return
     is_value: list[Iterator[bool]] = []
     with suppress(yaml.YAMLError, UnicodeError):
@@ -199,7 +199,7 @@ def _values_in(document: str) -> Iterator[str]:
                 yield from [event.value] if isinstance(event, yaml.ScalarEvent) else []
             if isinstance(event, yaml.CollectionStartEvent):
                 is_value.append(cycle((isinstance(event, yaml.SequenceStartEvent), True)))
-            if len(is_value) > DEEPEST:  # the parser's time grows with the square of the depth
+            if len(is_value) > MAX_DEPTH:  # the parser's time grows with the square of the depth
                 return
 
 

@@ -7,7 +7,7 @@ A word is left out of the seal only if it is shown to be random: a commit id in 
 import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
 
-from sluiceway.adapters.json_trees import child, items, mapping, text
+from sluiceway.adapters.json_trees import as_list, as_mapping, as_string, get_child
 from sluiceway.adapters.pulumi.events import Step, type_and_name
 
 _NAMING = re.compile(r"(?:name|bucket|identifier|id|prefix)\Z", re.IGNORECASE)
@@ -52,16 +52,18 @@ class RandomNames:
 
 def _names(step: Step) -> dict[str, str]:
     """Return the inputs that may be the object's name."""
-    inputs = mapping(step.new.get("inputs"))
-    defaults = items(inputs.get("__defaults"))
+    inputs = as_mapping(step.new.get("inputs"))
+    defaults = as_list(inputs.get("__defaults"))
     names = {
-        key: text(value) for key, value in inputs.items() if key in defaults or _NAMING.search(key)
+        key: as_string(value)
+        for key, value in inputs.items()
+        if key in defaults or _NAMING.search(key)
     }
-    return names | {_KUBERNETES_NAME: text(child(inputs.get("metadata"), "name"))}
+    return names | {_KUBERNETES_NAME: as_string(get_child(inputs.get("metadata"), "name"))}
 
 
 def _is_provider_default(step: Step, key: str) -> bool:
-    return key in items(child(step.new.get("inputs"), "__defaults"))
+    return key in as_list(get_child(step.new.get("inputs"), "__defaults"))
 
 
 def _candidates(name: str, step: Step, *, has_pattern: bool) -> Iterator[str]:

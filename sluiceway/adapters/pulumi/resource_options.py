@@ -8,7 +8,15 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
 from sluiceway.adapters.errors import UnreadableOutput
-from sluiceway.adapters.json_trees import Tree, canonical, child, items, loaded, mapping, text
+from sluiceway.adapters.json_trees import (
+    Tree,
+    as_list,
+    as_mapping,
+    as_string,
+    canonical_string,
+    get_child,
+    load_object,
+)
 from sluiceway.adapters.pulumi.events import Step
 from sluiceway.adapters.pulumi.properties import is_withheld
 from sluiceway.model.changes import EditOp
@@ -53,20 +61,24 @@ class OptionChange(NamedTuple):
 
 def options_of(resource: Any) -> Tree:
     """Return the options that are set in a resource's state, under the names that programs use."""
-    resource = mapping(resource)
-    by_property = mapping(resource.get("propertyDependencies"))
-    dependencies = {("", text(urn)) for urn in items(resource.get("dependencies"))}
-    dependencies |= {(name, text(urn)) for name, urns in by_property.items() for urn in items(urns)}
+    resource = as_mapping(resource)
+    by_property = as_mapping(resource.get("propertyDependencies"))
+    dependencies = {("", as_string(urn)) for urn in as_list(resource.get("dependencies"))}
+    dependencies |= {
+        (name, as_string(urn)) for name, urns in by_property.items() for urn in as_list(urns)
+    }
     options = {
         **{
-            name: sorted(items(resource.get(stored)), key=canonical)
+            name: sorted(as_list(resource.get(stored)), key=canonical_string)
             for name, stored in _SETS.items()
         },
         _DEPENDS_ON: sorted(dependencies),
         "customTimeouts": resource.get("customTimeouts"),
         "deletedWith": resource.get("deletedWith"),
         "hooks": {
-            event: names for event, names in mapping(resource.get("resourceHooks")).items() if names
+            event: names
+            for event, names in as_mapping(resource.get("resourceHooks")).items()
+            if names
         },
     }
     trigger = {} if resource.get(TRIGGER) is None else {TRIGGER: resource[TRIGGER]}
@@ -83,7 +95,7 @@ class ResourceOptions:
         self._stored = stored
         self._declared = {} if document is None else _declared_options(document, steps)
         kept = [step for step in steps if step.old and step.new and step.op != "refresh"]
-        self._new_urns = {text(step.old.get("urn")): step.urn for step in kept}
+        self._new_urns = {as_string(step.old.get("urn")): step.urn for step in kept}
         self._leaving = (
             {urn for urn, _ in stored}
             - {step.urn for step in steps if step.new}
@@ -96,7 +108,7 @@ class ResourceOptions:
 
     def stored(self, step: Step) -> Tree:
         """Return the options that the state has for the step's resource."""
-        return self._stored.get((text(step.old.get("urn")), text(step.old.get("id"))), {})
+        return self._stored.get((as_string(step.old.get("urn")), as_string(step.old.get("id"))), {})
 
     def changes(self, step: Step) -> Iterator[OptionChange]:
         """Yield the options that a deploy writes for a resource that exists before and after it."""
@@ -106,7 +118,9 @@ class ResourceOptions:
         for name in sorted(old.keys() | new.keys()):
             # New inputs bring new dependencies, and the row shows the inputs.
             is_implied = name == _DEPENDS_ON and step.op != "same"
-            if not is_implied and canonical(old.get(name)) != canonical(new.get(name)):
+            if not is_implied and canonical_string(old.get(name)) != canonical_string(
+                new.get(name)
+            ):
                 op: EditOp = "add" if name not in old else "remove" if name not in new else "change"
                 yield OptionChange(name, op, forces_replace=name == TRIGGER and op == "change")
 
@@ -130,7 +144,7 @@ class ResourceOptions:
         """Return stored options with the new URNs of renamed resources, and without dependencies that get deleted."""
 
         def renamed(urn: Any) -> str:
-            return self._new_urns.get(text(urn), text(urn))
+            return self._new_urns.get(as_string(urn), as_string(urn))
 
         references = {
             _DEPENDS_ON: sorted(
@@ -141,7 +155,9 @@ class ResourceOptions:
                 }
             ),
             "deletedWith": renamed(options.get("deletedWith")),
-            "replaceWith": sorted(map(renamed, options.get("replaceWith", ())), key=canonical),
+            "replaceWith": sorted(
+                map(renamed, options.get("replaceWith", ())), key=canonical_string
+            ),
         }
         others = {name: value for name, value in options.items() if name not in references}
         return others | {name: value for name, value in references.items() if value}
@@ -149,9 +165,9 @@ class ResourceOptions:
 
 def _declared_options(document: bytes, steps: Sequence[Step]) -> dict[str, Tree]:
     declared = {
-        text(child(entry, "urn")): options_of(entry["newState"])
-        for entry in items(loaded(document, _DOCUMENT).get("steps"))
-        if child(entry, "op") in _WITH_NEW_STATE and child(entry, "newState")
+        as_string(get_child(entry, "urn")): options_of(entry["newState"])
+        for entry in as_list(load_object(document, _DOCUMENT).get("steps"))
+        if get_child(entry, "op") in _WITH_NEW_STATE and get_child(entry, "newState")
     }
     for step in steps:
         if (

@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import Any
 
 from sluiceway.adapters.errors import UnreadableOutput
-from sluiceway.adapters.json_trees import Tree, child, mapping
+from sluiceway.adapters.json_trees import Tree, as_mapping, get_child
 from sluiceway.adapters.pulumi.changes import DELETED_FIRST, Planned
 from sluiceway.adapters.pulumi.events import Step, Stream
 from sluiceway.adapters.pulumi.properties import UNKNOWN, holds_resource
@@ -24,11 +24,14 @@ def leave_open(file: Path, root: Step, outputs: Tree) -> None:
     """
     whole = {name for name, value in outputs.items() if holds_resource(value)}
     plan = _read(file) if whole else {}
-    differences = mapping(
-        child(child(child(plan.get("resourcePlans"), root.urn), "goal"), "outputDiff")
+    differences = as_mapping(
+        get_child(get_child(get_child(plan.get("resourcePlans"), root.urn), "goal"), "outputDiff")
     )
     if differences:
-        for planned in (mapping(differences.get("adds")), mapping(differences.get("updates"))):
+        for planned in (
+            as_mapping(differences.get("adds")),
+            as_mapping(differences.get("updates")),
+        ):
             planned.update(dict.fromkeys(whole & planned.keys(), UNKNOWN))
         file.write_text(json.dumps(plan), "ascii")
 
@@ -44,9 +47,12 @@ def leave_file_assets_open(file: Path, inputs: Mapping[str, Tree]) -> None:
         for urn, values in inputs.items()
     }
     plan = _read(file) if any(keys.values()) else {}
-    for urn, resource_plan in mapping(plan.get("resourcePlans")).items():
-        differences = mapping(child(child(resource_plan, "goal"), "inputDiff"))
-        for planned in (mapping(differences.get("adds")), mapping(differences.get("updates"))):
+    for urn, resource_plan in as_mapping(plan.get("resourcePlans")).items():
+        differences = as_mapping(get_child(get_child(resource_plan, "goal"), "inputDiff"))
+        for planned in (
+            as_mapping(differences.get("adds")),
+            as_mapping(differences.get("updates")),
+        ):
             planned.update(dict.fromkeys(keys.get(urn, set()) & planned.keys(), UNKNOWN))
     if plan:
         file.write_text(json.dumps(plan), "ascii")
@@ -61,7 +67,7 @@ def _read(file: Path) -> Tree:
         plan: Any = json.loads(file.read_bytes() or "{}")  # a recording leaves it empty
     except (OSError, ValueError, RecursionError):
         raise UnreadableOutput("the saved plan", "JSON") from None
-    return mapping(plan)
+    return as_mapping(plan)
 
 
 def cannot_hold(changes: Iterable[Planned]) -> Reason | None:

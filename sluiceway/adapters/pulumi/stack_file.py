@@ -4,11 +4,11 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from sluiceway.adapters.base import Workplace
-from sluiceway.adapters.encrypted_files import encrypted_among
+from sluiceway.adapters.encrypted_files import find_encrypted_files
 from sluiceway.adapters.errors import UnreadableOutput
 from sluiceway.adapters.exits import succeeded
-from sluiceway.adapters.json_trees import loaded, text
-from sluiceway.adapters.private_files import new_file
+from sluiceway.adapters.json_trees import as_string, load_object
+from sluiceway.adapters.private_files import create_plan_file
 from sluiceway.adapters.pulumi import commands
 from sluiceway.adapters.pulumi.projects import Project, content_of, read_mapping
 from sluiceway.model.reasons import Reason
@@ -23,13 +23,15 @@ def encryption_settings(stack_file: Path) -> dict[str, str]:
     if not isinstance(settings, dict):
         return {}
     return {
-        name: value for name in ("secretsprovider", *_KEYS) if (value := text(settings.get(name)))
+        name: value
+        for name in ("secretsprovider", *_KEYS)
+        if (value := as_string(settings.get(name)))
     }
 
 
 def encrypted_with_sops(stack: Stack, root: Path, project: Project | None) -> Iterator[Reason]:
     """Yield a refusal for the project file and the stack file if SOPS encrypted them: Pulumi takes them as they are."""
-    return encrypted_among(
+    return find_encrypted_files(
         [project.file, project.stack_file(stack.name or "")] if project else [], root
     )
 
@@ -43,7 +45,7 @@ def private_copy(place: Workplace, project: Project) -> Path | None:
     original = project.stack_file(place.stack.name or "")
     if encryption_settings(original).keys() & _KEYS or not _is_self_managed(place, project):
         return None
-    copy = new_file(place.private, f"stack{original.suffix}")
+    copy = create_plan_file(place.private, f"stack{original.suffix}")
     copy.write_bytes(content_of(original))
     return copy
 
@@ -53,7 +55,9 @@ def _is_self_managed(place: Workplace, project: Project) -> bool:
     if cache_key not in place.shared:
         outcome = place.runner.run(commands.whoami(place))
         try:
-            url = text(loaded(outcome.stdout, "").get("url")) if succeeded(outcome) else ""
+            url = (
+                as_string(load_object(outcome.stdout, "").get("url")) if succeeded(outcome) else ""
+            )
         except UnreadableOutput:
             url = ""
         if not url:  # the preview fails for the same reason, and explains it

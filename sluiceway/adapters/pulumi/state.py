@@ -5,7 +5,14 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 
 from sluiceway.adapters.errors import UnreadableOutput
-from sluiceway.adapters.json_trees import Tree, child, items, loaded, mapping, text
+from sluiceway.adapters.json_trees import (
+    Tree,
+    as_list,
+    as_mapping,
+    as_string,
+    get_child,
+    load_object,
+)
 from sluiceway.adapters.pulumi.events import ROOT_TYPE, is_provider, type_and_name
 from sluiceway.adapters.pulumi.properties import is_marked, marks, nodes, texts
 from sluiceway.adapters.pulumi.resource_options import TRIGGER, options_of
@@ -36,9 +43,11 @@ class State:
     def of(cls, stdout: bytes) -> "State":
         """Read an export. Raises :class:`UnreadableOutput`."""
         deployment = _deployment(stdout)
-        resources = items(deployment.get("resources"))
+        resources = as_list(deployment.get("resources"))
         objects = {
-            (text(child(entry, "urn")), text(child(entry, "id"))): options_of(entry)
+            (as_string(get_child(entry, "urn")), as_string(get_child(entry, "id"))): options_of(
+                entry
+            )
             for entry in resources
         }
         providers = [(urn, id_) for urn, id_ in objects if is_provider(urn) and id_]
@@ -48,8 +57,11 @@ class State:
             default=("", ""),
         )
         pending = [
-            (text(child(child(it, "resource"), "urn")), child(it, "type") == "creating")
-            for it in items(deployment.get("pending_operations"))
+            (
+                as_string(get_child(get_child(it, "resource"), "urn")),
+                get_child(it, "type") == "creating",
+            )
+            for it in as_list(deployment.get("pending_operations"))
         ]
         return cls(
             frozenset(objects),
@@ -99,23 +111,23 @@ def how_to_settle(stack: str) -> str:
 
 
 def _deployment(stdout: bytes) -> Tree:
-    export = loaded(stdout, _EXPORT)
+    export = load_object(stdout, _EXPORT)
     deployment = export.get("deployment", [])
     if deployment is not None and not isinstance(deployment, dict):
         raise UnreadableOutput(_EXPORT, "a deployment")
     for name in ("resources", "pending_operations"):
-        if not isinstance(mapping(deployment).get(name) or [], list):
+        if not isinstance(as_mapping(deployment).get(name) or [], list):
             raise UnreadableOutput(f"{name} in {_EXPORT}", "a list")
-    return mapping(deployment)
+    return as_mapping(deployment)
 
 
 def outputs_of_state(stdout: bytes) -> Tree:
     """Return the stack's outputs in an export. Raises :class:`UnreadableOutput`."""
-    for resource in items(_deployment(stdout).get("resources")):
-        if type_and_name(text(child(resource, "urn")))[0] == ROOT_TYPE and not child(
+    for resource in as_list(_deployment(stdout).get("resources")):
+        if type_and_name(as_string(get_child(resource, "urn")))[0] == ROOT_TYPE and not get_child(
             resource, "parent"
         ):
-            return mapping(child(resource, "outputs"))
+            return as_mapping(get_child(resource, "outputs"))
     return {}
 
 
@@ -126,7 +138,7 @@ def secrets_of_state(stdout: bytes) -> Iterator[str]:
         for _, node in nodes(trees.pop()):
             if is_marked(node):
                 # The value is JSON in a text, and may hold further secrets.
-                value = loaded(f'{{"":{text(node.get("plaintext"))}}}', _EXPORT)
+                value = load_object(f'{{"":{as_string(node.get("plaintext"))}}}', _EXPORT)
                 trees.append(value)
                 yield from texts(value)
 
@@ -143,8 +155,8 @@ class Config:
     @classmethod
     def of(cls, stdout: bytes) -> "Config":
         """Read what ``pulumi config`` printed. Raises :class:`UnreadableOutput`."""
-        entries = loaded(stdout, _CONFIG)
-        if not all(isinstance(child(entry, "value"), str) for entry in entries.values()):
+        entries = load_object(stdout, _CONFIG)
+        if not all(isinstance(get_child(entry, "value"), str) for entry in entries.values()):
             raise UnreadableOutput(_CONFIG, "a value for each key")
         secret = {key: entry for key, entry in entries.items() if entry.get("secret")}
         return cls(

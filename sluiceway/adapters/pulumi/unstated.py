@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
-from sluiceway.adapters.json_trees import Tree, canonical, items, mapping, text
+from sluiceway.adapters.json_trees import Tree, as_list, as_mapping, as_string, canonical_string
 from sluiceway.adapters.pulumi.changes import Planned
 from sluiceway.adapters.pulumi.events import Step, is_provider
 from sluiceway.adapters.pulumi.planned_values import PlannedValues, printed_values
@@ -67,11 +67,11 @@ def _add_values(unstated: Unstated, step: Step, values: PlannedValues, names: Ra
         is_kept = step.op in ("same", "update") and values.is_unchanged(step, key)
         if has_unknown(value) or (is_hidden(printed.get(key)) and not is_kept):
             unstated.add(is_unsealed=is_withheld(value))
-        if names.are_in(canonical(value)):
+        if names.are_in(canonical_string(value)):
             unstated.add(is_unsealed=False)
     for asset in assets_without_hash([printed, planned]):
         unstated.add(is_unsealed=False)
-        unstated.asset_paths.update(filter(None, [text(asset.get("path"))]))
+        unstated.asset_paths.update(filter(None, [as_string(asset.get("path"))]))
         unstated.has_remote_asset |= bool(asset.get("uri"))
 
 
@@ -89,5 +89,5 @@ def assets_without_hash(tree: Any) -> Iterator[Tree]:
         if is_marked(tree) or tree.get("hash") or tree[SIGNATURE] == _RESOURCE_REFERENCE:
             return
         yield tree
-    for value in (*mapping(tree).values(), *items(tree)):
+    for value in (*as_mapping(tree).values(), *as_list(tree)):
         yield from assets_without_hash(value)

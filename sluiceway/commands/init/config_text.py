@@ -11,7 +11,7 @@ from typing import Any
 import yaml
 
 from sluiceway.adapters.base import FindsStacks, Proposal
-from sluiceway.adapters.layout import SAMPLES
+from sluiceway.adapters.layout import SAMPLE_REASON
 from sluiceway.adapters.registry import find_adapter
 from sluiceway.commands.init.proposals import (
     USUAL_TOOL,
@@ -76,7 +76,7 @@ def config_text(proposals: Proposed, repository: str) -> str:
     stacks = f"{explained}stacks:\n" + "\n".join(_entry(tool, one) for tool, one in kept)
     tools = tools_in_use(proposals)
     left_out = _comment(_left_out([one for _tool, one in proposals if one.left_out]))
-    globs = [{"glob": glob, "reason": SAMPLES} for glob in ignored(proposals)]
+    globs = [{"glob": glob, "reason": SAMPLE_REASON} for glob in ignored(proposals)]
     ignore = "ignore:\n" + textwrap.indent(_dumped(globs), "  ") if globs else ""
     values = usual_values(proposals)
     shown = _SHOWN + textwrap.indent(yaml.safe_dump(values), "    ") if values else ""

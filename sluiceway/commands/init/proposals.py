@@ -5,7 +5,7 @@ from dataclasses import replace
 from pathlib import Path
 
 from sluiceway.adapters.base import EmbedsFiles, FindsStacks, Proposal, Proposes, SuggestsValues
-from sluiceway.adapters.layout import SAMPLES, and_above, samples_above
+from sluiceway.adapters.layout import SAMPLE_REASON, find_sample_directory, path_and_parents
 from sluiceway.adapters.registry import find_adapter, known_tools
 from sluiceway.config.keys import repo_path
 from sluiceway.config.search import Found, Search
@@ -84,7 +84,9 @@ def _without_embedded(
         for tool, adapter in adapters.items()
         for path, reader in adapter.embedded_files(root).items()
     }
-    below = {parent: reason for path, reason in reasons.items() for parent in and_above(path)}
+    below = {
+        parent: reason for path, reason in reasons.items() for parent in path_and_parents(path)
+    }
 
     def left_out(proposal: Proposal) -> str:
         return proposal.left_out or (below if proposal.options.get("recursive") else reasons).get(
@@ -96,10 +98,10 @@ def _without_embedded(
 
 def _without_parts_of(projects: Mapping[str, str], proposals: Proposed) -> Proposed:
     """Leave out the stacks if all lie in or directly above ``projects`` that have no stack: they are their inputs."""
-    parents = {and_above(path)[1] for path in projects} - {"."}
+    parents = {path_and_parents(path)[1] for path in projects} - {"."}
 
     def is_part(path: str) -> bool:
-        return path in parents or not projects.keys().isdisjoint(and_above(path))
+        return path in parents or not projects.keys().isdisjoint(path_and_parents(path))
 
     stacks = [(tool, proposal) for tool, proposal in proposals if not proposal.left_out]
     is_program = any(
@@ -147,7 +149,7 @@ def _from_search(root: Path, result: Found) -> Proposal:
 
 def _within(proposal: Proposal, programs: dict[str, str]) -> Proposal:
     """Warn that a stack in the directory of a program or a root module may be a part of that."""
-    path = next((path for path in and_above(proposal.path) if path in programs), None)
+    path = next((path for path in path_and_parents(proposal.path) if path in programs), None)
     if path is None:
         return proposal
     doubt = f"lies in {path}, and {programs[path]} may deploy it from there: if so, take it out"
@@ -170,7 +172,9 @@ def _refused(root: Path, tool: str, proposal: Proposal) -> str:
 
 def _without_samples(root: Path, proposals: Proposed) -> Proposed:
     """Leave out tests, docs and examples, unless the repo has nothing else."""
-    above = {proposal.path: samples_above(root, proposal.path) for _tool, proposal in proposals}
+    above = {
+        proposal.path: find_sample_directory(root, proposal.path) for _tool, proposal in proposals
+    }
     in_use = (
         proposal for _tool, proposal in proposals if proposal.notices or not proposal.left_out
     )
@@ -190,7 +194,7 @@ def ignored(proposals: Proposed) -> list[str]:
 def _sample(tool: str, proposal: Proposal, above: str) -> Proposal:
     glob = make_glob(above) + (":*" if proposal.path == above else "/**")
     is_found = isinstance(find_adapter(tool), FindsStacks)
-    return Proposal(above, {}, left_out=SAMPLES, ignore=glob if is_found else "")
+    return Proposal(above, {}, left_out=SAMPLE_REASON, ignore=glob if is_found else "")
 
 
 def _related(found: Proposed) -> Proposed:

@@ -9,7 +9,7 @@ from typing import Any, get_args
 import pytest
 
 import sluiceway.adapters
-from sluiceway.adapters.exits import missing
+from sluiceway.adapters.exits import tool_missing_reason
 from sluiceway.adapters.helm.errors import State
 from sluiceway.adapters.known_errors import KnownError
 from sluiceway.model.phrases import DRIFT_OFFERS_REPAIR
@@ -261,7 +261,7 @@ def test_a_tool_that_cannot_be_started_says_why_in_the_runners_words(tool: Tool)
     reason = tool.failed(Outcome("not-started", None, b"", f"{tool.name}: not on PATH"))
     assert (reason.kind, dict(reason.names)) == ("tool-missing", {"tool": tool.name})
     assert f"{tool.name} can't be started: not on PATH" in reason.text
-    assert missing("diff").text.startswith("diff can't be started: it is not on PATH")
+    assert tool_missing_reason("diff").text.startswith("diff can't be started: it is not on PATH")
 
 
 @each_tool

@@ -5,7 +5,7 @@ import json
 import pytest
 
 from sluiceway.adapters.errors import UnknownStep, UnreadableOutput
-from sluiceway.adapters.json_trees import loaded
+from sluiceway.adapters.json_trees import load_object
 from sluiceway.adapters.opentofu.plan.changes import planned_changes
 from sluiceway.adapters.opentofu.plan.secrets import Secrets
 
@@ -13,7 +13,7 @@ from sluiceway.adapters.opentofu.plan.secrets import Secrets
 def planned(before, after, actions=("update",), **more):
     change = {"actions": actions, "before": before, "after": after, **more}
     entry = {"address": "x_item.a", "type": "x_item", "mode": "managed", "change": change}
-    plan = loaded(json.dumps({"resource_changes": [entry]}).encode(), "here")
+    plan = load_object(json.dumps({"resource_changes": [entry]}).encode(), "here")
     (found,) = planned_changes(plan, Secrets(plan), lambda _path: True)
     return found
 
@@ -79,7 +79,7 @@ def test_an_unknown_step_is_never_in_sync(steps):
 @pytest.mark.parametrize("depth", [201, 100_000])
 def test_too_deep_a_plan_is_refused(depth):
     with pytest.raises(UnreadableOutput, match="200 levels"):
-        loaded(b'{"a":' * depth + b"1" + b"}" * depth, "here")
+        load_object(b'{"a":' * depth + b"1" + b"}" * depth, "here")
 
 
 def test_the_deepest_plan_is_read():

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from sluiceway.adapters.base import Workplace
-from sluiceway.adapters.json_trees import loaded
+from sluiceway.adapters.json_trees import load_object
 from sluiceway.adapters.opentofu.commands import Commands
 from sluiceway.adapters.opentofu.diagnostics import Diagnostic
 from sluiceway.adapters.opentofu.initialising import ReadyStack
@@ -200,7 +200,7 @@ def test_the_secrets_of_a_state_are_its_marked_attributes_and_outputs():
     path = [{"type": "get_attr", "value": "input"}, {"type": "index", "value": {"value": 1, "type": "number"}}]
     instance = {"attributes": {"input": {"value": ["open", "marked-1"], "type": []}}, "sensitive_attributes": [path]}
     outputs = {"a": {"value": {"key-2": "value-2"}, "sensitive": True}, "b": {"value": "open"}}
-    state = loaded(json.dumps({"resources": [{"instances": [instance]}], "outputs": outputs}), "state")
+    state = load_object(json.dumps({"resources": [{"instances": [instance]}], "outputs": outputs}), "state")
     assert state_secrets(state) == {"marked-1", "key-2", "value-2"}
 
 

@@ -100,7 +100,7 @@ def test_a_directory_with_the_name_of_an_attribute_does_not_count(tofu):
 
 
 def test_an_untracked_file_of_a_provider_is_named_as_not_covered(tofu, monkeypatch):
-    monkeypatch.setattr("sluiceway.adapters.opentofu.seal.files.tracked_files", lambda *_: set())
+    monkeypatch.setattr("sluiceway.adapters.opentofu.seal.files.list_tracked_files", lambda *_: set())
     code = 'resource "terraform_data" "a" {}\nprovider "terraform" { account = file("account.txt") }'
     write(tofu, {"main.tf": code, "account.txt": "1"})
 
@@ -123,7 +123,7 @@ def test_a_path_of_which_nothing_is_known_takes_in_no_stray_file_with_git(tofu, 
         return tofu.preview().hash
 
     tracked = {tofu.world.root.resolve() / "net/policy.json"} if has_git else None
-    monkeypatch.setattr("sluiceway.adapters.opentofu.seal.files.tracked_files", lambda *_: tracked)
+    monkeypatch.setattr("sluiceway.adapters.opentofu.seal.files.list_tracked_files", lambda *_: tracked)
     first = hash_with({"main.tf": unknown_argument('file(lower("POLICY.JSON"))'), "policy.json": "reader"})
 
     assert (hash_with({"kubeconfig": "of this job"}) == first) == has_git
@@ -146,7 +146,7 @@ def test_a_file_outside_the_repository_counts_wherever_the_checkout_is(tofu, tmp
 
 
 def test_moved_names_an_untracked_file_beside_the_stacks_directory(tofu, monkeypatch):
-    monkeypatch.setattr("sluiceway.adapters.opentofu.seal.files.tracked_files", lambda *_: set())
+    monkeypatch.setattr("sluiceway.adapters.opentofu.seal.files.list_tracked_files", lambda *_: set())
     write(tofu, {"main.tf": unknown_argument('filemd5("../build/app.zip")'), "../build/app.zip": "built"})
 
     assert "the untracked file ../build/app.zip." in tofu.deploy(lambda _row: Approved("0" * 16)).notes[-2]

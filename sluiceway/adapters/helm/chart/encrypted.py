@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
 from pathlib import Path
 
-from sluiceway.adapters.encrypted_files import content_with_ciphertext, encrypted_among, from_root
+from sluiceway.adapters.encrypted_files import display_path, find_encrypted_files, read_if_encrypted
 from sluiceway.adapters.helm.chart import charts, values
 from sluiceway.adapters.helm.manifests import ChartManifest
 from sluiceway.adapters.kubernetes import ciphertext
@@ -31,7 +31,7 @@ def in_values(stack: Stack, root: Path, local_charts: Iterable[str]) -> Iterator
     The render is not enough: a template may turn ciphertext into a number, a hash or a condition that is always true.
     """
     named = (root / stack.path / name for name in stack.options.get("valuesFiles", ()))
-    return encrypted_among(
+    return find_encrypted_files(
         [*named, *(chart / values.FILE for chart in _with_subcharts(root, local_charts))], root
     )
 
@@ -43,13 +43,13 @@ def in_chart_files(root: Path, local_charts: Iterable[str]) -> Iterator[Reason]:
         for file in dict.fromkeys(
             [*templates, *(read for path in templates for read in _read_by(path, chart, root))]
         ):
-            content = content_with_ciphertext(file, root)
+            content = read_if_encrypted(file, root)
             if (
                 sops.is_encrypted_file(content)
                 and ciphertext.is_refused_file(content)
                 and not _is_sops_kind(content)
             ):
-                yield sops.encrypted_file_reason(from_root(file, root))
+                yield sops.encrypted_file_reason(display_path(file, root))
 
 
 def in_render(

@@ -8,19 +8,19 @@ from dataclasses import replace
 from pathlib import Path
 
 from sluiceway.adapters.base import Proposal
-from sluiceway.adapters.encrypted_files import content_with_ciphertext, from_root, left_out_for
+from sluiceway.adapters.encrypted_files import display_path, explain_left_out, read_if_encrypted
 from sluiceway.adapters.helm.chart import charts, encrypted
 from sluiceway.adapters.helm.chart.charts import Unread, mapping_of
 from sluiceway.adapters.layout import (
-    UNINSTALLERS,
-    and_above,
-    environment_of,
+    UNINSTALLER_REASON,
+    find_sample_directory,
+    guess_environment,
     is_base,
     is_uninstaller,
-    samples_above,
-    words_of,
+    path_and_parents,
+    split_words,
 )
-from sluiceway.adapters.source_tree import directories
+from sluiceway.adapters.source_tree import walk_source_directories
 from sluiceway.model.sops import is_metadata
 from sluiceway.model.stacks import Stack
 from sluiceway.repo_files import is_inside, relative_to_root
@@ -48,7 +48,7 @@ def _values_inside(root: Path, chart: str) -> _ValuesFiles:
 
 def _values_above(root: Path, charts: list[str]) -> _ValuesFiles:
     """Return the values files that belong to the directories above some charts."""
-    places = {place for chart in charts for place in and_above(chart)}.difference(charts)
+    places = {place for chart in charts for place in path_and_parents(chart)}.difference(charts)
     return {
         file: name for place in sorted(places) for file, name in _at(root, place, _PLACES).items()
     }
@@ -64,13 +64,13 @@ def _by_environment(files: _ValuesFiles, chart: str) -> dict[str, list[str]]:
     common = [file for file, name in files.items() if is_base(name)]
     found: dict[str, list[str]] = {}
     for file, name in sorted(files.items()):
-        if file not in common and environment_of(os.path.relpath(file, chart)):
+        if file not in common and guess_environment(os.path.relpath(file, chart)):
             found.setdefault(name, [*common, file])
     return found or {"": common}
 
 
 def _is_environment(name: str) -> bool:
-    return bool(name) and all(map(environment_of, words_of(name)))
+    return bool(name) and all(map(guess_environment, split_words(name)))
 
 
 def _at(root: Path, directory: str, patterns: tuple[str, ...]) -> _ValuesFiles:
@@ -78,7 +78,7 @@ def _at(root: Path, directory: str, patterns: tuple[str, ...]) -> _ValuesFiles:
     for path in sorted(path for pattern in patterns for path in (root / directory).glob(pattern)):
         file = path.relative_to(root / directory)
         if re.fullmatch(r"\w[\w./-]*", file.as_posix(), re.ASCII) and _may_be_values(path, root):
-            words = words_of(file.with_suffix("").as_posix().split("/", 1)[-1])
+            words = split_words(file.with_suffix("").as_posix().split("/", 1)[-1])
             found[path.relative_to(root).as_posix()] = "-".join(
                 dict.fromkeys(it for it in words if it != "values")
             )
@@ -94,7 +94,9 @@ def _may_be_values(path: Path, root: Path) -> bool:
 
 def _encrypted_values(root: Path, chart: str) -> list[str]:
     """Return the encrypted files in and above a chart that look like values, as helm-secrets names them too."""
-    patterns: dict[str, tuple[str, ...]] = dict.fromkeys(and_above(chart), (*_PLACES, *_SECRETS))
+    patterns: dict[str, tuple[str, ...]] = dict.fromkeys(
+        path_and_parents(chart), (*_PLACES, *_SECRETS)
+    )
     patterns[chart] += ("*.y*ml",)
     paths = (
         path
@@ -102,9 +104,9 @@ def _encrypted_values(root: Path, chart: str) -> list[str]:
         for glob in globs
         for path in (root / place).glob(glob)
     )
-    trees = {path: mapping_of(path, root) for path in paths if content_with_ciphertext(path, root)}
+    trees = {path: mapping_of(path, root) for path in paths if read_if_encrypted(path, root)}
     return sorted(
-        from_root(path, root)
+        display_path(path, root)
         for path, tree in trees.items()
         if not isinstance(tree, Unread)
         and is_metadata(tree.get("sops"))
@@ -130,9 +132,11 @@ _LACKS_VALUES = (
 
 def propose(root: Path) -> list[Proposal]:
     """Return the releases of each chart that stands for itself, and the charts that are left out."""
-    found = [path for path, names in directories(root, vendored=True) if charts.FILE in names]
+    found = [
+        path for path, names in walk_source_directories(root, vendored=True) if charts.FILE in names
+    ]
     trees = {path: charts.tree(root / path, root) for path in found if not _is_held(path, found)}
-    samples = {path for path in trees if samples_above(root, path)}
+    samples = {path for path in trees if find_sample_directory(root, path)}
     # A chart that only its own example or test depends on is still the one that people install.
     needed = {
         need
@@ -154,7 +158,7 @@ def propose(root: Path) -> list[Proposal]:
             )
         elif flaw := _flaw(root, path):
             proposals.append(Proposal(path, {}, left_out=flaw))
-        elif (other := first.setdefault((chart.name, environment_of(path)), path)) != path:
+        elif (other := first.setdefault((chart.name, guess_environment(path)), path)) != path:
             proposals.append(Proposal(path, {}, left_out=f"the same chart name as {other}"))
     releases = {path: _slug(name) or "release" for (name, _environment), path in first.items()}
     return [*proposals, *_with_values(root, releases, samples)]
@@ -162,8 +166,8 @@ def propose(root: Path) -> list[Proposal]:
 
 def _flaw(root: Path, path: str) -> str:
     if is_uninstaller(path):
-        return UNINSTALLERS
-    return left_out_for(encrypted.in_stack(Stack(path, path, "helm", {"chart": "./"}), root))
+        return UNINSTALLER_REASON
+    return explain_left_out(encrypted.in_stack(Stack(path, path, "helm", {"chart": "./"}), root))
 
 
 def _is_held(path: str, found: Iterable[str]) -> bool:
@@ -196,7 +200,9 @@ def _with_values(root: Path, releases: dict[str, str], samples: set[str]) -> Ite
             if len(environments) > 1:
                 proposal = replace(_release(path, release, name, values), name=name)
             else:
-                proposal = _release(path, release, environment_of(posixpath.dirname(path)), values)
+                proposal = _release(
+                    path, release, guess_environment(posixpath.dirname(path)), values
+                )
             yield replace(proposal, unsure=_LACKS_VALUES if encrypted_files[path] else "")
     yield from (
         Proposal(file, {}, left_out=_ENCRYPTED)

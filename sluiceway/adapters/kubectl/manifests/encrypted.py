@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from pathlib import Path
 
-from sluiceway.adapters.encrypted_files import content_with_ciphertext, from_root
+from sluiceway.adapters.encrypted_files import display_path, read_if_encrypted
 from sluiceway.adapters.kubectl.manifests import documents
 from sluiceway.adapters.kubectl.manifests.documents import Manifest, RefusedManifest
 from sluiceway.adapters.kubectl.manifests.inputs import kustomization_of
@@ -40,9 +40,9 @@ def in_files(path: Path, root: Path, *, recursive: bool = False) -> Iterator[Rea
 
 
 def _in_manifest_file(file: Path, root: Path) -> Iterator[Reason]:
-    if not (content := content_with_ciphertext(file, root)):
+    if not (content := read_if_encrypted(file, root)):
         return
-    name = from_root(file, root)
+    name = display_path(file, root)
     try:
         parts = documents.split(name, documents.decode(name, content.encode()))
         yield from in_manifests(
@@ -60,7 +60,7 @@ def _in_kustomization(directory: Path, root: Path, seen: set[Path]) -> Iterator[
     seen.add(directory.resolve())
     tree = kustomization_of(directory)
     if sops.is_metadata(tree.get("sops")):
-        yield sops.encrypted_file_reason(from_root(directory / name, root))
+        yield sops.encrypted_file_reason(display_path(directory / name, root))
         return
     for entry in (text(entry) for key in _MANIFEST_LISTS for entry in items(tree.get(key))):
         with suppress(OSError, ValueError):  # a URL or inline text that can't be a file's name
@@ -70,9 +70,9 @@ def _in_kustomization(directory: Path, root: Path, seen: set[Path]) -> Iterator[
                 yield from _in_manifest_file(directory / entry, root)
     for patch in (patch for key in _PATCH_LISTS for patch in items(tree.get(key))):
         file = directory / (text(patch) or text(mapping(patch).get("path")))
-        content = content_with_ciphertext(file, root)
+        content = read_if_encrypted(file, root)
         if sops.is_encrypted_file(content) and ciphertext.is_refused_file(content):
-            yield sops.encrypted_file_reason(from_root(file, root))
+            yield sops.encrypted_file_reason(display_path(file, root))
     yield from _in_generators(tree, directory / name, root)
 
 
@@ -95,9 +95,7 @@ def _in_generators(tree: Tree, kustomization: Path, root: Path) -> Iterator[Reas
                 *items(generator.get("files")),
             )
             files = [kustomization.parent / text(entry).rpartition("=")[2] for entry in entries]
-            contents = {
-                from_root(file, root): content_with_ciphertext(file, root) for file in files
-            }
+            contents = {display_path(file, root): read_if_encrypted(file, root) for file in files}
             encrypted = [
                 file for file, content in contents.items() if sops.is_encrypted_file(content)
             ]
@@ -105,4 +103,4 @@ def _in_generators(tree: Tree, kustomization: Path, root: Path) -> Iterator[Reas
             literals = map(text, items(generator.get("literals")))
             if not encrypted and any(map(sops.contains_ciphertext, literals)):
                 generated = {"kind": kind, "metadata": {"name": generator.get("name")}}
-                yield ciphertext.refusal(generated, from_root(kustomization, root))
+                yield ciphertext.refusal(generated, display_path(kustomization, root))

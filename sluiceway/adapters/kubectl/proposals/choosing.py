@@ -8,7 +8,7 @@ from sluiceway.adapters.base import Proposal
 from sluiceway.adapters.kubectl.proposals.readme import Instructions
 from sluiceway.adapters.kubectl.proposals.sets import WORKLOADS, Form, Identity, ObjectSet
 from sluiceway.adapters.kubernetes.objects import is_built_in
-from sluiceway.adapters.layout import environment_of
+from sluiceway.adapters.layout import guess_environment
 
 _OPTIONS = {"prune": True, "forceConflicts": True}
 _USUAL_NAMES = frozenset({"default", "install"})
@@ -42,7 +42,7 @@ def _published_default(one: ObjectSet, told: Instructions) -> str:
     path = PurePosixPath(one.path)
     default = str(path.parent / "default")
     is_variant = (
-        path.parent.name == "overlays" and one.path != default and not environment_of(path.name)
+        path.parent.name == "overlays" and one.path != default and not guess_environment(path.name)
     )
     return default if is_variant and default in told.published else ""
 

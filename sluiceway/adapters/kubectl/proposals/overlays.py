@@ -5,7 +5,7 @@ import posixpath
 from collections.abc import Iterator
 from dataclasses import replace
 
-from sluiceway.adapters.encrypted_files import left_out_for
+from sluiceway.adapters.encrypted_files import explain_left_out
 from sluiceway.adapters.kubectl.manifests import encrypted
 from sluiceway.adapters.kubectl.manifests.inputs import kustomization_of, named_by
 from sluiceway.adapters.kubectl.manifests.kustomize import looks_remote
@@ -14,12 +14,12 @@ from sluiceway.adapters.kubectl.proposals.scanner import RETIRED, Scanner
 from sluiceway.adapters.kubectl.proposals.sets import DEFINITION, Form, Identity, ObjectSet
 from sluiceway.adapters.kubernetes.objects import Tree, items, mapping, text
 from sluiceway.adapters.layout import (
-    UNINSTALLERS,
-    and_above,
-    environment_of,
+    UNINSTALLER_REASON,
+    guess_environment,
     is_base,
     is_uninstaller,
-    words_of,
+    path_and_parents,
+    split_words,
 )
 from sluiceway.repo_files import is_inside
 
@@ -46,7 +46,9 @@ class Kustomizations:
 
     def sets(self) -> list[ObjectSet]:
         """Return what each builds, and the directories elsewhere whose files they read."""
-        elsewhere = [path for path in self._used if self._built.keys().isdisjoint(and_above(path))]
+        elsewhere = [
+            path for path in self._used if self._built.keys().isdisjoint(path_and_parents(path))
+        ]
         return [
             *(replace(built, left_out=self._left_out(built)) for built in self._found),
             *(ObjectSet(path, Form.DIRECTORY, left_out=_PART) for path in elsewhere),
@@ -57,8 +59,8 @@ class Kustomizations:
         if built.path in self._parts or (in_a_base and built.path not in self._documented):
             return _PART
         if is_uninstaller(built.path):
-            return UNINSTALLERS
-        return built.left_out or left_out_for(
+            return UNINSTALLER_REASON
+        return built.left_out or explain_left_out(
             encrypted.in_files(self._root / built.path, self._root)
         )
 
@@ -122,9 +124,9 @@ class Kustomizations:
         (here, name), (there, other) = posixpath.split(overlay), posixpath.split(base)
         beside = here == there
         meant = base in self._documented or (other == "default" and beside)
-        gathers = overlay in and_above(base)
+        gathers = overlay in path_and_parents(base)
         return meant and not (
-            gathers or is_base(other) or environment_of(name if beside else overlay)
+            gathers or is_base(other) or guess_environment(name if beside else overlay)
         )
 
     def _generated(self, path: str, tree: Tree) -> Iterator[ObjectSet]:
@@ -153,7 +155,9 @@ class Kustomizations:
 def _are_stages(overlay: str, base: str) -> bool:
     """Tell whether one environment builds on another beside it, as ``prod`` on ``staging``: both are deployed."""
     (here, name), (there, other) = posixpath.split(overlay), posixpath.split(base)
-    stages = all(map(environment_of, (name, other))) and not any(map(is_base, words_of(other)))
+    stages = all(map(guess_environment, (name, other))) and not any(
+        map(is_base, split_words(other))
+    )
     return here == there and stages and not name.startswith(other)
 
 

@@ -9,11 +9,11 @@ from sluiceway.adapters.kubectl.proposals.scanner import NO_MANIFEST, Scanner
 from sluiceway.adapters.kubectl.proposals.sets import DEFINITION, WORKLOADS, Form, ObjectSet
 from sluiceway.adapters.kubernetes.objects import is_built_in
 from sluiceway.adapters.layout import (
-    UNINSTALLERS,
-    and_above,
-    environment_of,
+    UNINSTALLER_REASON,
+    guess_environment,
     is_uninstaller,
-    words_of,
+    path_and_parents,
+    split_words,
 )
 
 _TWICE = "one object stands twice in it"
@@ -35,7 +35,7 @@ def plain_sets(directories: list[str], scanner: Scanner) -> Iterator[ObjectSet]:
     }
     below = defaultdict[str, list[ObjectSet]](list)
     for path, directory in found.items():
-        for above in and_above(path)[:-1]:
+        for above in path_and_parents(path)[:-1]:
             below[above].append(directory)
     for path, parts in sorted(below.items()):
         if all(part.path in found for part in parts) and (tree := _tree(path, parts, scanner)):
@@ -75,11 +75,11 @@ def _joined(path: str, form: Form, files: list[ObjectSet]) -> ObjectSet:
     if _holds_patches(path):
         flaw = "patches"
     if is_uninstaller(str(PurePosixPath(path).parent) if form is Form.FILE else path):
-        flaw = UNINSTALLERS
+        flaw = UNINSTALLER_REASON
     doubts = tuple(
         f"this deploys {file.path}: if that is only an example, let its name end in .example"
         for file in files
-        if file.objects and _EXAMPLE.intersection(words_of(PurePosixPath(file.path).stem)[-1:])
+        if file.objects and _EXAMPLE.intersection(split_words(PurePosixPath(file.path).stem)[-1:])
     )
     return ObjectSet(
         path, form, objects, _TWICE if len(set(objects)) < len(objects) else flaw, doubts=doubts
@@ -119,7 +119,7 @@ def _share_a_namespace(parts: list[ObjectSet]) -> bool:
 
 def _is_named_by_kind(part: ObjectSet) -> bool:
     """Tell whether a directory is one such as ``deployments`` or ``rbac``, which no application is called."""
-    name = "".join(words_of(PurePosixPath(part.path).name)).lstrip("0123456789")
+    name = "".join(split_words(PurePosixPath(part.path).name)).lstrip("0123456789")
     usual = name in {"rbac", "crd", "crds", "setup", "config", "storage", "volumes", "networking"}
     return usual or all(name.startswith(one.kind.lower().removesuffix("y")) for one in part.objects)
 
@@ -127,8 +127,8 @@ def _is_named_by_kind(part: ObjectSet) -> bool:
 def _by_environment(directory: ObjectSet, files: list[ObjectSet]) -> list[ObjectSet]:
     """Return each file as a set, where some state the same objects for several environments; else nothing."""
     manifests = [_joined(file.path, Form.FILE, [file]) for file in files if _is_manifest(file)]
-    own = [file for file in manifests if environment_of(PurePosixPath(file.path).stem)]
-    shared = [file for file in manifests if not environment_of(PurePosixPath(file.path).stem)]
+    own = [file for file in manifests if guess_environment(PurePosixPath(file.path).stem)]
+    shared = [file for file in manifests if not guess_environment(PurePosixPath(file.path).stem)]
     stated = [one for file in own for one in {(held.kind, held.name) for held in file.objects}]
     if (
         len(set(stated)) == len(stated)

@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from sluiceway.adapters.kubernetes import crd
 from sluiceway.adapters.kubernetes.objects import is_built_in, is_of_the_cluster
-from sluiceway.adapters.layout import environment_of
+from sluiceway.adapters.layout import guess_environment
 
 WORKLOADS = frozenset({"Deployment", "StatefulSet", "DaemonSet"})
 DEFINITION = crd.KIND
@@ -50,7 +50,7 @@ class ObjectSet:
     @cached_property
     def environment(self) -> str:
         """The environment that its path names."""
-        return environment_of(self.path)
+        return guess_environment(self.path)
 
     @cached_property
     def workloads(self) -> list[Identity]:

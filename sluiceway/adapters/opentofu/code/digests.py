@@ -13,7 +13,7 @@ from sluiceway.adapters.opentofu.code import hcl
 from sluiceway.adapters.opentofu.code.hcl import Block, Expression
 from sluiceway.adapters.opentofu.code.lexer import Token
 from sluiceway.adapters.opentofu.code.modules import Module, body_of, is_override
-from sluiceway.adapters.private_files import digest_of
+from sluiceway.adapters.private_files import file_sha256
 
 _COMMA = Token("sign", ",")
 
@@ -30,7 +30,7 @@ def module_digest(module: Module) -> str:
     for name, text in module.files.items():
         parts = _parts_of_file(text, is_json=name.endswith(".json")) if text else None
         if parts is None:
-            parts = [digest_of(module.directory / name)]
+            parts = [file_sha256(module.directory / name)]
         (overrides if is_override(name) else blocks).extend(parts)
     return digest((sorted(blocks), overrides))
 

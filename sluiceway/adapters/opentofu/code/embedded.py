@@ -8,7 +8,7 @@ from pathlib import Path
 from sluiceway.adapters.opentofu.code.expressions import UNKNOWN, Scope, calls
 from sluiceway.adapters.opentofu.code.hcl import Expression, Quoted
 from sluiceway.adapters.opentofu.code.modules import Module, names_in
-from sluiceway.adapters.source_tree import directories
+from sluiceway.adapters.source_tree import walk_source_directories
 from sluiceway.model.globs import glob_matches
 
 _YAML = (".yaml", ".yml")
@@ -104,6 +104,6 @@ def _matches(base: Path, glob: str) -> Iterator[Path]:
 
 def _yaml_files(base: Path, glob: str) -> Iterator[Path]:
     is_deep = "/" in glob or "**" in glob
-    for path, names in directories(base) if is_deep else [(".", names_in(base))]:
+    for path, names in walk_source_directories(base) if is_deep else [(".", names_in(base))]:
         files = (f"{path}/{name}".removeprefix("./") for name in names if name.endswith(_YAML))
         yield from (base / file for file in files if glob_matches(glob, file))

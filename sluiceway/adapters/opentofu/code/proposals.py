@@ -18,7 +18,7 @@ from sluiceway.adapters.opentofu.code.states import backend_kind, partial_backen
 from sluiceway.adapters.opentofu.code.terragrunt import Terragrunt
 from sluiceway.adapters.opentofu.code.variables import given
 from sluiceway.adapters.opentofu.tools import LOCK_FILE, TOOLS
-from sluiceway.adapters.source_tree import directories
+from sluiceway.adapters.source_tree import walk_source_directories
 from sluiceway.model.stacks import Stack
 
 _ALL = TOOLS["opentofu"].suffixes
@@ -56,7 +56,7 @@ def propose(root: Path, tool: str) -> list[Proposal]:
 
 def embedded_files(root: Path, tool: str) -> dict[str, str]:
     """Return the manifests and charts that the code for ``tool`` reads, each with the path of a module that does."""
-    tree = {path: names for path, names in directories(root) if code_files(names, _ALL)}
+    tree = {path: names for path, names in walk_source_directories(root) if code_files(names, _ALL)}
     modules = {path: Module(root / path, _ALL) for path in tree}
     own = {path: module for path, module in modules.items() if _tool_of(module, tree[path]) == tool}
     return embedded_paths(own, root)
@@ -67,7 +67,7 @@ class _Repo:
 
     def __init__(self, root: Path) -> None:
         self._root = root
-        self._tree = dict(directories(root))
+        self._tree = dict(walk_source_directories(root))
         self._terragrunt = Terragrunt(root, self._tree)
         modules = {
             path: Module(root / path, _ALL)

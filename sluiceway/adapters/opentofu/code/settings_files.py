@@ -6,7 +6,7 @@ from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from pathlib import Path
 
-from sluiceway.adapters.layout import and_above
+from sluiceway.adapters.layout import path_and_parents
 from sluiceway.adapters.opentofu.code.modules import settings_in
 
 _VAR_FILE = re.compile(r".+\.tfvars(?:\.json)?")
@@ -25,14 +25,14 @@ class _Index:
         self._files = defaultdict[tuple[str, str], list[str]](list)
 
     def add(self, file: str, names: Iterable[str]) -> None:
-        above = and_above(file)[1:]
+        above = path_and_parents(file)[1:]
         for files in (self._files[directory, name] for name in names for directory in above):
             if len(files) <= MAX_NAMED:
                 files.append(file)
 
     def nearest(self, path: str, names: Collection[str]) -> list[str]:
         """Return the files that set one of ``names``, below the nearest directory from ``path`` up that has any."""
-        for directory in and_above(path):
+        for directory in path_and_parents(path):
             if files := {file for name in names for file in self._files.get((directory, name), ())}:
                 return sorted(files)
         return []
@@ -49,7 +49,9 @@ class SettingsFiles:
         self._shared_vars, self._shared_backends, self._named_after = _Index(), _Index(), _Index()
         root_names = {posixpath.basename(path) for path in roots}
         for path, names in tree.items():
-            owner = next((directory for directory in and_above(path) if directory in roots), None)
+            owner = next(
+                (directory for directory in path_and_parents(path) if directory in roots), None
+            )
             for name in names:
                 file = f"{path}/{name}".removeprefix("./")
                 if _is_backend_file(path, name):

@@ -9,7 +9,7 @@ from sluiceway.adapters.opentofu.code.hcl import Expression
 from sluiceway.adapters.opentofu.code.modules import Module, code_files, is_local
 from sluiceway.adapters.opentofu.code.variables import given
 from sluiceway.adapters.opentofu.tools import TOOLS
-from sluiceway.adapters.source_tree import directories
+from sluiceway.adapters.source_tree import walk_source_directories
 from sluiceway.git_checkout import find_checkout_top
 from sluiceway.model.stacks import Stack
 
@@ -36,7 +36,7 @@ def possible_modules(stack: Stack, root: Path) -> tuple[list[Module], set[Path]]
                 searched.add(parent)
                 called = [
                     parent / path
-                    for path, names in directories(parent)
+                    for path, names in walk_source_directories(parent)
                     if code_files(names, suffixes)
                 ]
             for directory in map(os.path.realpath, called):

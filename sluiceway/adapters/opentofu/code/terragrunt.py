@@ -6,7 +6,7 @@ from collections import ChainMap, defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 
-from sluiceway.adapters.layout import and_above, samples_above
+from sluiceway.adapters.layout import find_sample_directory, path_and_parents
 from sluiceway.adapters.opentofu.code.expressions import UNKNOWN, Scope, one_of
 from sluiceway.adapters.opentofu.code.hcl import Block, Expression
 from sluiceway.adapters.opentofu.code.modules import body_of, text_of
@@ -24,11 +24,11 @@ class Terragrunt:
 
     def __init__(self, root: Path, tree: Mapping[str, Sequence[str]]) -> None:
         self.units = {path for path, names in tree.items() if UNIT_FILES.intersection(names)}
-        self.is_used = any(not samples_above(root, path) for path in self.units)
+        self.is_used = any(not find_sample_directory(root, path) for path in self.units)
         """Whether there is a unit outside of tests and examples."""
         self.has_unknown_source = False
         self._innermost = self.units - {
-            parent for path in self.units for parent in and_above(path)[1:]
+            parent for path in self.units for parent in path_and_parents(path)[1:]
         }
         """Units without units below them. A ``terragrunt.hcl`` further up is one that others include."""
         self._paths: set[str] = set()

@@ -5,7 +5,7 @@ import shlex
 from collections.abc import Iterator, Mapping
 from pathlib import Path
 
-from sluiceway.adapters.encrypted_files import encrypted_among
+from sluiceway.adapters.encrypted_files import find_encrypted_files
 from sluiceway.adapters.opentofu.code.hcl import Expression, Quoted, tokens_of
 from sluiceway.adapters.opentofu.code.modules import Module, names_in, settings_in
 from sluiceway.job_log.masking import MaybeSecret
@@ -65,7 +65,7 @@ def encrypted_settings(
         for flag, text in _plan_flags(stack, directory, environment)
         if flag == "-var-file" and text
     ]
-    return encrypted_among(
+    return find_encrypted_files(
         (directory / name for name in (*names, *stack.options.get("backendConfigFiles", ()))), root
     )
 

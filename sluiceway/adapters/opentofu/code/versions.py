@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from itertools import chain
 from pathlib import Path
 
-from sluiceway.adapters.layout import and_above
+from sluiceway.adapters.layout import path_and_parents
 from sluiceway.adapters.opentofu.code.modules import Module, text_of
 from sluiceway.adapters.opentofu.tools import TOOLS
 
@@ -104,7 +104,7 @@ def _pinned(tool: str, top: Path, path: str) -> list[_Constraint]:
         f".{tool}-version": rf"\A\s*+{_NUMBERS}\s*+$",
         ".tool-versions": rf"^{tool}[ \t]++{_NUMBERS}(?!\S)",
     }
-    for directory in and_above(path):
+    for directory in path_and_parents(path):
         for name, pattern in files.items():
             text = text_of(top / directory / name)
             if match := re.search(pattern, text, re.MULTILINE):

@@ -10,7 +10,7 @@ from collections.abc import Iterable
 from pathlib import Path
 from typing import Any
 
-from sluiceway.adapters.input_files import digest_of_files, walk_files
+from sluiceway.adapters.input_files import digest_files, walk_files
 from sluiceway.adapters.opentofu.code.configuration import Configuration, Node, Scope
 from sluiceway.adapters.opentofu.code.modules import MANIFEST, Module, installed_modules, is_local
 from sluiceway.adapters.opentofu.commands import Commands
@@ -62,7 +62,7 @@ def _move(package: Path, target: Path) -> None:
 
 
 def _content(package: Path) -> str:
-    return digest_of_files(walk_files(package), package)
+    return digest_files(walk_files(package), package)
 
 
 def load_configuration(commands: Commands, scopes: Iterable[Scope]) -> Configuration:

@@ -4,7 +4,15 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
-from sluiceway.adapters.json_trees import Tree, canonical, child, holds_true, items, keys, text
+from sluiceway.adapters.json_trees import (
+    Tree,
+    as_list,
+    as_string,
+    canonical_string,
+    child_keys,
+    contains_true,
+    get_child,
+)
 from sluiceway.adapters.opentofu.plan.secrets import ObjectSecrets
 from sluiceway.model.paths import Path
 from sluiceway.model.trees import Float
@@ -31,11 +39,15 @@ class Sides(NamedTuple):
 
     def at(self, key: str | int) -> "Sides":
         """Return the node below this one."""
-        return Sides(*(child(side, key) for side in self))
+        return Sides(*(get_child(side, key) for side in self))
 
     def below(self) -> list[str | int]:
         """Return the keys of both sides. An unknown attribute is missing from ``after``, and is not removed."""
-        return list(dict.fromkeys((*keys(self.before), *keys(self.after), *keys(self.unknown))))
+        return list(
+            dict.fromkeys(
+                (*child_keys(self.before), *child_keys(self.after), *child_keys(self.unknown))
+            )
+        )
 
     def is_closed(self) -> bool:
         """Tell whether a mark ends the path here."""
@@ -54,7 +66,7 @@ class Changed:
     @property
     def known(self) -> bool:
         """Whether the plan knows all of the new value."""
-        return not holds_true(self.sides.unknown)
+        return not contains_true(self.sides.unknown)
 
 
 def changed(sides: Sides, secrets: ObjectSecrets, path: Path = ()) -> Iterator[Changed]:
@@ -94,7 +106,9 @@ def _is_another_thing(sides: Sides, *, has_leaves: bool) -> bool:
 
 
 def _as_a_whole(sides: Sides, path: Path) -> Iterator[Changed]:
-    if holds_true(sides.unknown) or canonical(sides.before) != canonical(sides.after):
+    if contains_true(sides.unknown) or canonical_string(sides.before) != canonical_string(
+        sides.after
+    ):
         yield Changed(path, sides, closed=True)
     elif sides.after is not None and sides.was_marked is not sides.is_marked:
         yield Changed(path, sides, closed=True, only_mark=True)
@@ -102,14 +116,14 @@ def _as_a_whole(sides: Sides, path: Path) -> Iterator[Changed]:
 
 def replace_paths(change: Tree, secrets: ObjectSecrets) -> Iterator[Path]:
     """Yield the paths that force a replace, each ended where a changed path would end."""
-    for written in items(change.get("replace_paths")):
+    for written in as_list(change.get("replace_paths")):
         sides, path = Sides.of(change), list[str | int]()
-        for step in items(written):
+        for step in as_list(written):
             # Only a key or an index that is there counts: an element of a set is named by its value.
             key = (
                 int(step)
                 if isinstance(step, Float) and step.isdecimal() and not step[9:]
-                else text(step)
+                else as_string(step)
             )
             is_there = any(side is not None for side in sides.at(key)[:3])
             if path and (not is_there or sides.is_closed() or secrets.in_key(key)):

@@ -6,7 +6,14 @@ from dataclasses import dataclass, field, replace
 from typing import Any
 
 from sluiceway.adapters.errors import UnknownStep, UnreadableOutput
-from sluiceway.adapters.json_trees import Tree, canonical, child, holds_true, mapping, text
+from sluiceway.adapters.json_trees import (
+    Tree,
+    as_mapping,
+    as_string,
+    canonical_string,
+    contains_true,
+    get_child,
+)
 from sluiceway.adapters.opentofu.plan.attributes import Changed, Sides, changed, replace_paths
 from sluiceway.adapters.opentofu.plan.secrets import ObjectSecrets, Secrets
 from sluiceway.model.changes import Change, Edit, EditOp, Op, ShownValue, Tracking
@@ -57,7 +64,11 @@ def planned_changes(plan: Tree, secrets: Secrets, shows: Callable[[str], bool]) 
 def managed(plan: Tree, key: str) -> Iterator[Tree]:
     """Yield the entries of one of the plan's lists that are about objects: data and ephemeral values are none."""
     for entry in _entries(plan, key):
-        if not (text(entry.get("address")) and text(entry.get("type")) and text(entry.get("mode"))):
+        if not (
+            as_string(entry.get("address"))
+            and as_string(entry.get("type"))
+            and as_string(entry.get("mode"))
+        ):
             raise UnreadableOutput(key, "an address, a type and a mode in each entry")
         if entry["mode"] == "managed":
             yield entry
@@ -74,7 +85,7 @@ def _entries(plan: Tree, key: str) -> list[Tree]:
 
 def steps_of(change: Any, address: str) -> tuple[str, ...]:
     """Return the steps of a change."""
-    steps = child(change, "actions")
+    steps = get_child(change, "actions")
     if not isinstance(steps, list) or not all(type(step) is str for step in steps):
         raise UnreadableOutput(address, "a list of actions")
     return tuple(steps)
@@ -82,15 +93,15 @@ def steps_of(change: Any, address: str) -> tuple[str, ...]:
 
 def named(entry: Tree, op: Op, tracking: Tracking | None = None) -> Change:
     """Return a change with the address, type and name of an entry. Keys hold dots, so nothing is cut at one."""
-    address, kind, module = entry["address"], entry["type"], text(entry.get("module_address"))
-    address += f" deposed {text(entry['deposed'])}" if entry.get("deposed") else ""
+    address, kind, module = entry["address"], entry["type"], as_string(entry.get("module_address"))
+    address += f" deposed {as_string(entry['deposed'])}" if entry.get("deposed") else ""
     above = f"{module}." if module else ""
     name = (
         above + address.removeprefix(f"{above}{kind}.")
         if address.startswith(f"{above}{kind}.")
         else address
     )
-    previous = text(entry.get("previous_address")) if tracking == "move" else None
+    previous = as_string(entry.get("previous_address")) if tracking == "move" else None
     return Change(address, kind, name, op, tracking=tracking, previous_address=previous)
 
 
@@ -121,7 +132,9 @@ def _tracking(entry: Tree, steps: tuple[str, ...]) -> Tracking | None:
         return "forget"
     if entry["change"].get("importing") is not None:
         return "import"
-    return "move" if text(entry.get("previous_address")) not in ("", entry["address"]) else None
+    return (
+        "move" if as_string(entry.get("previous_address")) not in ("", entry["address"]) else None
+    )
 
 
 def _with_keys(
@@ -180,19 +193,19 @@ def _stated(entry: Tree, op: Op, paths: tuple[Changed, ...]) -> str:
     change, sides = entry["change"], Sides.of(entry["change"])
     # The steps tell the order of a replace.
     values: list[Any] = [entry.get("provider_name"), change["actions"]]
-    values += [child(change.get("importing"), key) for key in ("id", "identity")]
+    values += [get_child(change.get("importing"), key) for key in ("id", "identity")]
     if op in ("create", "replace"):
         # Without unset attributes, which another version of the provider may not have.
         attributes = {
-            name: value for name, value in mapping(sides.after).items() if value is not None
+            name: value for name, value in as_mapping(sides.after).items() if value is not None
         }
         values += [attributes, _unknowns(sides.unknown), _unknowns(sides.is_marked)]
     if op in ("delete", "replace"):
         # the approval is for this object, not for the next one of its name
-        values += [child(sides.before, "id")]
+        values += [get_child(sides.before, "id")]
     if op == "update":
-        values += sorted(canonical(_new_side(changed), keep_null=True) for changed in paths)
-    return canonical(values, keep_null=True)
+        values += sorted(canonical_string(_new_side(changed), keep_null=True) for changed in paths)
+    return canonical_string(values, keep_null=True)
 
 
 def _new_side(changed: Changed) -> list[Any]:
@@ -209,7 +222,7 @@ def _unknowns(node: Any) -> Any:
     if isinstance(node, dict):
         return {key: marks for key, inner in node.items() if (marks := _unknowns(inner))} or None
     if isinstance(node, list):
-        return list(map(_unknowns, node)) if holds_true(node) else None
+        return list(map(_unknowns, node)) if contains_true(node) else None
     return node or None
 
 
@@ -217,14 +230,14 @@ def _outputs(plan: Tree) -> Iterator[Planned]:
     outputs = plan.get("output_changes")
     if outputs is not None and not isinstance(outputs, dict):
         raise UnreadableOutput("output_changes", "an object")
-    for name, change in mapping(outputs).items():
+    for name, change in as_mapping(outputs).items():
         address = f"output.{name}"
         steps = steps_of(change, address)
         if steps not in _STEPS or "forget" in steps:
             raise UnknownStep(address, steps)
         if _STEPS[steps] != "none":
             sides = Sides.of(change)
-            stated = canonical(
+            stated = canonical_string(
                 [sides.after, _unknowns(sides.unknown), sides.is_marked is True], keep_null=True
             )
             yield Planned(
@@ -240,20 +253,23 @@ def _actions(plan: Tree) -> Iterator[Planned]:
     for entry, plain in zip(entries, addresses, strict=True):
         trigger = entry.get("lifecycle_action_trigger")
         indexes = (
-            text(child(trigger, key)) or "0"
+            as_string(get_child(trigger, key)) or "0"
             for key in ("action_trigger_block_index", "actions_list_index")
         )
         address = " ".join((plain, *indexes)) if times[plain] > 1 else plain
         name = address.replace(f"action.{entry['type']}.", "", 1)
-        stated = canonical([entry.get("config_values"), _unknowns(entry.get("config_unknown"))])
+        stated = canonical_string(
+            [entry.get("config_values"), _unknowns(entry.get("config_unknown"))]
+        )
         yield Planned(Change(address, f"action {entry['type']}", name, "create"), stated)
 
 
 def _invocation(entry: Tree) -> str:
-    if not (text(entry.get("address")) and text(entry.get("type"))):
+    if not (as_string(entry.get("address")) and as_string(entry.get("type"))):
         raise UnreadableOutput("action_invocations", "an address and a type in each entry")
-    trigger = mapping(entry.get("lifecycle_action_trigger"))
+    trigger = as_mapping(entry.get("lifecycle_action_trigger"))
     cause = [
-        text(trigger.get(key)) for key in ("triggering_resource_address", "action_trigger_event")
+        as_string(trigger.get(key))
+        for key in ("triggering_resource_address", "action_trigger_event")
     ]
     return " ".join((entry["address"], "for", *cause)) if trigger else str(entry["address"])

@@ -2,7 +2,14 @@
 
 from collections.abc import Iterable, Iterator, Sequence
 
-from sluiceway.adapters.json_trees import Tree, canonical, child, items, mapping, text
+from sluiceway.adapters.json_trees import (
+    Tree,
+    as_list,
+    as_mapping,
+    as_string,
+    canonical_string,
+    get_child,
+)
 from sluiceway.adapters.opentofu.plan.changes import Planned
 from sluiceway.adapters.opentofu.plan.secrets import prior_resources
 from sluiceway.adapters.opentofu.plan.unstated import Provisioners
@@ -40,9 +47,9 @@ def notes(
 
 def failing_checks(plan: Tree) -> Iterator[str]:
     """Yield a note for each check that fails. Its message holds values, so it is left out."""
-    for check in items(plan.get("checks")):
-        if child(check, "status") in ("fail", "error"):
-            yield f"check `{text(child(child(check, 'address'), 'to_display'))}` fails"
+    for check in as_list(plan.get("checks")):
+        if get_child(check, "status") in ("fail", "error"):
+            yield f"check `{as_string(get_child(get_child(check, 'address'), 'to_display'))}` fails"
 
 
 def about(changes: Iterable[Planned], what: str) -> Iterator[str]:
@@ -54,7 +61,8 @@ def about(changes: Iterable[Planned], what: str) -> Iterator[str]:
 def is_first(plan: Tree) -> bool:
     """Tell whether the state is empty. ``prior_state`` also holds the data and outputs that the plan itself found."""
     has_outputs = any(
-        child(it, "actions") != ["create"] for it in mapping(plan.get("output_changes")).values()
+        get_child(it, "actions") != ["create"]
+        for it in as_mapping(plan.get("output_changes")).values()
     )
     has_objects = any(it.get("mode") == "managed" for it in prior_resources(plan))
     return not (has_outputs or has_objects or plan.get("resource_drift"))
@@ -65,7 +73,7 @@ def _only_marks(it: Planned) -> bool:
         return False
     change = it.entry["change"]
     if it.change.type == "output" and not it.paths:
-        return not change.get("after_unknown") and canonical(change.get("before")) == canonical(
-            change.get("after")
-        )
+        return not change.get("after_unknown") and canonical_string(
+            change.get("before")
+        ) == canonical_string(change.get("after"))
     return bool(it.paths) and all(path.only_mark for path in it.paths)

@@ -2,7 +2,7 @@
 
 from collections import Counter
 
-from sluiceway.adapters.json_trees import Tree, child, mapping, text
+from sluiceway.adapters.json_trees import Tree, as_mapping, as_string, get_child
 
 DESTRUCTIVE = ("delete", "replace")
 
@@ -30,17 +30,18 @@ class Outline:
 
     def take(self, message: Tree) -> None:
         """Take one message. One that is not understood leaves the question to ``show``."""
-        kind = text(message.get("type"))
+        kind = as_string(message.get("type"))
         if kind == "planned_change":
             change = message.get("change")
             self._take_action(
-                text(child(change, "action")), text(child(child(change, "resource"), "addr"))
+                as_string(get_child(change, "action")),
+                as_string(get_child(get_child(change, "resource"), "addr")),
             )
         elif kind == "outputs":
-            for output in mapping(message.get("outputs")).values():
-                self._take_action(text(child(output, "action")))
+            for output in as_mapping(message.get("outputs")).values():
+                self._take_action(as_string(get_child(output, "action")))
         elif kind == "change_summary":
-            counts = mapping(message.get("changes"))
+            counts = as_mapping(message.get("changes"))
             self._has_summary = counts.get("operation") == "plan"
             self._has_more |= any(
                 count != "0" for name, count in counts.items() if name != "operation"

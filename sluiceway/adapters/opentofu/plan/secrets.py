@@ -5,7 +5,15 @@ from collections.abc import Container, Iterator
 from functools import cached_property
 from typing import Any
 
-from sluiceway.adapters.json_trees import Tree, child, holds_true, items, keys, mapping, text
+from sluiceway.adapters.json_trees import (
+    Tree,
+    as_list,
+    as_mapping,
+    as_string,
+    child_keys,
+    contains_true,
+    get_child,
+)
 from sluiceway.job_log.masking import MIN_MASKED_LENGTH, Masker, MaybeSecret
 from sluiceway.model.paths import Path
 
@@ -23,14 +31,14 @@ class Secrets:
     """
 
     def __init__(self, plan: Tree) -> None:
-        root = child(plan.get("configuration"), "root_module")
+        root = get_child(plan.get("configuration"), "root_module")
         variables = [
             node
-            for name, variable in mapping(child(root, "variables")).items()
-            if child(variable, "sensitive") is True
+            for name, variable in as_mapping(get_child(root, "variables")).items()
+            if get_child(variable, "sensitive") is True
             for node in (
-                child(variable, "default"),
-                child(child(plan.get("variables"), name), "value"),
+                get_child(variable, "default"),
+                get_child(get_child(plan.get("variables"), name), "value"),
             )
         ]
         self._attributes = set[str | int](_attribute_names(root))
@@ -52,7 +60,7 @@ class Secrets:
     def of(self, change: Tree) -> "ObjectSecrets":
         """Return what is secret in the object whose ``change`` this is."""
         return ObjectSecrets(
-            self, {text for node in _marked_sides(change) for text in self.texts_in(node)}
+            self, {as_string for node in _marked_sides(change) for as_string in self.texts_in(node)}
         )
 
     @cached_property
@@ -66,7 +74,7 @@ class Secrets:
     def distinct(self) -> Masker:
         """Finds those that are long enough to give themselves away inside a key."""
         found = Masker()
-        found.add(text for text in self.texts if len(text) >= _DISTINCT)
+        found.add(as_string for as_string in self.texts if len(as_string) >= _DISTINCT)
         return found
 
 
@@ -102,24 +110,26 @@ class ObjectSecrets:
 
 def state_secrets(state: Tree) -> set[str]:
     """Return the texts that a state file marks, in its objects and in its outputs."""
-    outputs = mapping(state.get("outputs")).values()
-    nodes = [child(output, "value") for output in outputs if child(output, "sensitive") is True]
-    for resource in items(state.get("resources")):
-        for instance in items(child(resource, "instances")):
-            paths = items(child(instance, "sensitive_attributes"))
-            nodes += [_at_state_path(child(instance, "attributes"), path) for path in paths]
+    outputs = as_mapping(state.get("outputs")).values()
+    nodes = [
+        get_child(output, "value") for output in outputs if get_child(output, "sensitive") is True
+    ]
+    for resource in as_list(state.get("resources")):
+        for instance in as_list(get_child(resource, "instances")):
+            paths = as_list(get_child(instance, "sensitive_attributes"))
+            nodes += [_at_state_path(get_child(instance, "attributes"), path) for path in paths]
     strings = {string for node in nodes for string in _state_texts(node)}
     return {MaybeSecret(string) if _SHORT_WORD.fullmatch(string) else string for string in strings}
 
 
 def _at_state_path(node: Any, path: Any) -> Any:
     """Return the node at a path of ``sensitive_attributes``."""
-    for step in items(path):
-        node, key = _untyped(node), text(_untyped(child(step, "value")))
+    for step in as_list(path):
+        node, key = _untyped(node), as_string(_untyped(get_child(step, "value")))
         if isinstance(node, list) and key.isdecimal() and not key[9:]:
-            node = child(node, int(key))
+            node = get_child(node, int(key))
         elif isinstance(node, dict):
-            node = child(node, key)
+            node = get_child(node, key)
     return node
 
 
@@ -145,17 +155,17 @@ def _unmarked_copies(plan: Tree) -> Iterator[str]:
         (resource.get("values"), resource.get("sensitive_values"))
         for resource in prior_resources(plan)
     ]
-    for entry in items(plan.get("resource_changes")):
-        change = mapping(child(entry, "change"))
+    for entry in as_list(plan.get("resource_changes")):
+        change = as_mapping(get_child(entry, "change"))
         objects += [
             (change.get(side), change.get(f"{side}_sensitive")) for side in ("before", "after")
         ]
     for values, marks in objects:
-        if holds_true(marks):
+        if contains_true(marks):
             leaves = {
                 leaf
-                for name in keys(values)
-                for leaf in _leaves(child(values, name), _marks_at(marks, name))
+                for name in child_keys(values)
+                for leaf in _leaves(get_child(values, name), _marks_at(marks, name))
             }
             yield from (
                 string
@@ -168,14 +178,14 @@ def _leaves(node: Any, marks: Any, path: Path = ()) -> Iterator[tuple[Path, str,
     """Yield each key and value of a tree with its path, and whether it is marked."""
     if isinstance(node, str):
         yield path, node, marks is True
-    for key in keys(node):
+    for key in child_keys(node):
         if isinstance(key, str):
             yield (*path, key), key, marks is True
         yield from _leaves(node[key], _marks_at(marks, key), (*path, key))
 
 
 def _marks_at(marks: Any, key: str | int) -> Any:
-    return marks is True or child(marks, key)
+    return marks is True or get_child(marks, key)
 
 
 def _attribute_names(root: Any) -> Iterator[str]:
@@ -184,33 +194,39 @@ def _attribute_names(root: Any) -> Iterator[str]:
     while modules:
         module = modules.pop()
         modules += [
-            child(call, "module") for call in mapping(child(module, "module_calls")).values()
+            get_child(call, "module")
+            for call in as_mapping(get_child(module, "module_calls")).values()
         ]
-        bodies += [child(resource, "expressions") for resource in items(child(module, "resources"))]
+        bodies += [
+            get_child(resource, "expressions")
+            for resource in as_list(get_child(module, "resources"))
+        ]
     while bodies:
-        for node in mapping(bodies.pop()).values():
-            bodies += items(node)
-            yield from (name for block in items(node) for name in mapping(block))
+        for node in as_mapping(bodies.pop()).values():
+            bodies += as_list(node)
+            yield from (name for block in as_list(node) for name in as_mapping(block))
 
 
 def _all_marked(plan: Tree) -> Iterator[Any]:
-    for entry in (*items(plan.get("resource_changes")), *items(plan.get("resource_drift"))):
-        yield from _marked_sides(mapping(child(entry, "change")))
-    for change in mapping(plan.get("output_changes")).values():
-        yield from _marked_sides(mapping(change))
-    for action in items(plan.get("action_invocations")):
-        yield from _marked(child(action, "config_values"), child(action, "config_sensitive"))
+    for entry in (*as_list(plan.get("resource_changes")), *as_list(plan.get("resource_drift"))):
+        yield from _marked_sides(as_mapping(get_child(entry, "change")))
+    for change in as_mapping(plan.get("output_changes")).values():
+        yield from _marked_sides(as_mapping(change))
+    for action in as_list(plan.get("action_invocations")):
+        yield from _marked(
+            get_child(action, "config_values"), get_child(action, "config_sensitive")
+        )
     for resource in prior_resources(plan):  # what data sources read stands only here
         yield from _marked(resource.get("values"), resource.get("sensitive_values"))
 
 
 def prior_resources(plan: Tree) -> Iterator[Tree]:
     """Yield the objects and data sources of the state that the plan starts from."""
-    modules = [child(child(plan.get("prior_state"), "values"), "root_module")]
+    modules = [get_child(get_child(plan.get("prior_state"), "values"), "root_module")]
     while modules:
         module = modules.pop()
-        yield from map(mapping, items(child(module, "resources")))
-        modules += items(child(module, "child_modules"))
+        yield from map(as_mapping, as_list(get_child(module, "resources")))
+        modules += as_list(get_child(module, "child_modules"))
 
 
 def _marked_sides(change: Tree) -> Iterator[Any]:
@@ -222,15 +238,15 @@ def _marked(value: Any, marks: Any) -> Iterator[Any]:
     if marks is True:
         yield value
     elif marks and value is not None:
-        for key in keys(marks):
-            yield from _marked(child(value, key), marks[key])
+        for key in child_keys(marks):
+            yield from _marked(get_child(value, key), marks[key])
 
 
 def _texts(node: Any, attributes: Container[str | int] | None = None) -> Iterator[str]:
     """Yield the keys and values of a tree. Of a block: without the names of ``attributes``, and of unset ones."""
     if isinstance(node, str):
         yield str(node)
-    for key in keys(node):
+    for key in child_keys(node):
         is_attribute = attributes is not None and (key in attributes or node[key] is None)
         if isinstance(key, str) and not is_attribute:
             yield key

@@ -3,7 +3,14 @@
 from collections.abc import Iterator, Sequence
 from typing import Any
 
-from sluiceway.adapters.json_trees import Tree, child, holds_true, items, mapping, text
+from sluiceway.adapters.json_trees import (
+    Tree,
+    as_list,
+    as_mapping,
+    as_string,
+    contains_true,
+    get_child,
+)
 from sluiceway.adapters.opentofu.code.configuration import (
     INSTANCE_KEY,
     Configuration,
@@ -23,8 +30,8 @@ def node_of(entry: Tree) -> Node:
     """Return the block of an object or a data source, from its entry in a plan."""
     kind = "data" if entry.get("mode") == "data" else "resource"
     return Node(
-        scope_of(text(entry.get("module_address"))),
-        (kind, text(entry.get("type")), text(entry.get("name"))),
+        scope_of(as_string(entry.get("module_address"))),
+        (kind, as_string(entry.get("type")), as_string(entry.get("name"))),
     )
 
 
@@ -32,13 +39,13 @@ def unknown_arguments(configuration: Configuration, entry: Tree) -> set[str]:
     """Return the attributes that the code sets and the plan does not know. The provider computes the other unknowns."""
     blocks, unknown = (
         configuration.blocks(node_of(entry)),
-        mapping(child(entry.get("change"), "after_unknown")),
+        as_mapping(get_child(entry.get("change"), "after_unknown")),
     )
     return {name for name, marks in unknown.items() if _sets_unknown(blocks, name, marks)}
 
 
 def _sets_unknown(blocks: Sequence[Block], name: str, marks: Any) -> bool:
-    if not holds_true(marks):
+    if not contains_true(marks):
         return False
     # JSON does not tell blocks from attributes, so there `dynamic` may make any block.
     if not blocks or any(
@@ -61,7 +68,7 @@ def _sets_unknown(blocks: Sequence[Block], name: str, marks: Any) -> bool:
     return any(
         _sets_unknown(inner, key, value)
         for element in elements
-        for key, value in mapping(element).items()
+        for key, value in as_mapping(element).items()
     )
 
 
@@ -86,7 +93,7 @@ def _inner_blocks(block: Block) -> Iterator[tuple[str, Block]]:
 def may_have_write_only(configuration: Configuration, entry: Tree) -> bool:
     """Tell whether the code sets an argument that is null in the plan, as a write-only one always is."""
     pending = [
-        (block, [child(entry.get("change"), "after")], True)
+        (block, [get_child(entry.get("change"), "after")], True)
         for block in configuration.blocks(node_of(entry))
     ]
     while pending:
@@ -95,14 +102,14 @@ def may_have_write_only(configuration: Configuration, entry: Tree) -> bool:
             if is_top and name in _META_ARGUMENTS:
                 continue
             is_null = expression == ("null",) and not isinstance(expression[0], Quoted)
-            if all(child(element, name) is None for element in planned) and not is_null:
+            if all(get_child(element, name) is None for element in planned) and not is_null:
                 return True
             if any(token.endswith("_wo") for token in expression):  # inside an object
                 return True
         for name, inner in _inner_blocks(block):
-            values = [child(element, name) for element in planned]
+            values = [get_child(element, name) for element in planned]
             elements = [
-                element for value in values for element in (items(value) or [value]) if element
+                element for value in values for element in (as_list(value) or [value]) if element
             ]
             if elements:
                 pending.append((inner, elements, False))
@@ -163,25 +170,27 @@ def _has_provisioner(block: Block) -> bool:
 def configured_modules(plan: Tree) -> Iterator[tuple[tuple[str, ...], Any]]:
     """Yield each module of the plan's ``configuration`` with the calls that lead to it, callers first."""
     pending: list[tuple[tuple[str, ...], Any]] = [
-        ((), child(plan.get("configuration"), "root_module"))
+        ((), get_child(plan.get("configuration"), "root_module"))
     ]
     while pending:
         scope, module = pending.pop()
         yield scope, module
-        calls = mapping(child(module, "module_calls"))
-        pending += [((*scope, name), child(call, "module")) for name, call in calls.items()]
+        calls = as_mapping(get_child(module, "module_calls"))
+        pending += [((*scope, name), get_child(call, "module")) for name, call in calls.items()]
 
 
 def configured_resources(plan: Tree) -> Iterator[tuple[str, Tree]]:
     """Yield each resource and data source of the plan's ``configuration``, with its address without instance keys."""
     for scope, module in configured_modules(plan):
-        for resource in map(mapping, items(child(module, "resources"))):
+        for resource in map(as_mapping, as_list(get_child(module, "resources"))):
             yield node_of(resource)._replace(scope=scope).address, resource
 
 
 def data_read_during_apply(plan: Tree) -> Iterator[Tree]:
     """Yield the entries of the data sources that the apply reads, except those that only a ``check`` block has."""
-    for entry in map(mapping, items(plan.get("resource_changes"))):
-        is_read = entry.get("mode") == "data" and child(entry.get("change"), "actions") == ["read"]
+    for entry in map(as_mapping, as_list(plan.get("resource_changes"))):
+        is_read = entry.get("mode") == "data" and get_child(entry.get("change"), "actions") == [
+            "read"
+        ]
         if is_read and entry.get("action_reason") != "read_because_check_nested_block":
             yield entry

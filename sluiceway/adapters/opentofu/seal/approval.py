@@ -10,7 +10,7 @@ from functools import cached_property
 from typing import Any
 
 from sluiceway.adapters.base import Workplace
-from sluiceway.adapters.json_trees import Tree, canonical, child, mapping, text
+from sluiceway.adapters.json_trees import Tree, as_mapping, as_string, canonical_string, get_child
 from sluiceway.adapters.opentofu.code.configuration import Configuration, Node, Reach
 from sluiceway.adapters.opentofu.code.digests import (
     block_digest,
@@ -66,7 +66,7 @@ def target_of(stack: Stack, workspace: str, plan: Tree, changes: Sequence[Planne
         (address, key)
         for address, resource in unstated.configured_resources(plan)
         if address in addresses
-        and "." in (key := text(resource.get("provider_config_key"))).rpartition(":")[2]
+        and "." in (key := as_string(resource.get("provider_config_key"))).rpartition(":")[2]
     )
     settings: list[Any] = [list(stack.options.get("varFiles", ())), backend_arguments(stack)]
     settings += [aliases] if aliases else []
@@ -248,10 +248,11 @@ class Sealer:
         used = {planned.entry.get("provider_name") for planned in self._objects}
         sources: dict[str, set[str]] = {}
         for provider in map(
-            mapping, mapping(child(self._plan.get("configuration"), "provider_config")).values()
+            as_mapping,
+            as_mapping(get_child(self._plan.get("configuration"), "provider_config")).values(),
         ):
-            sources.setdefault(text(provider.get("name")), set()).add(
-                text(provider.get("full_name"))
+            sources.setdefault(as_string(provider.get("name")), set()).add(
+                as_string(provider.get("full_name"))
             )
         unused = {name for name, full_names in sources.items() if used.isdisjoint(full_names)}
         nodes = self._configuration.nodes("provider")
@@ -370,4 +371,4 @@ class Sealer:
 
 
 def _written(values: dict[str, Any]) -> dict[str, str]:
-    return {name: canonical(value, keep_null=True) for name, value in values.items()}
+    return {name: canonical_string(value, keep_null=True) for name, value in values.items()}

@@ -9,7 +9,7 @@ from functools import cached_property
 from pathlib import Path
 
 from sluiceway.adapters.base import Workplace
-from sluiceway.adapters.input_files import digest_of_files, tracked_files, walk_files
+from sluiceway.adapters.input_files import digest_files, list_tracked_files, walk_files
 from sluiceway.adapters.opentofu.code.configuration import Node
 from sluiceway.adapters.opentofu.code.modules import Module
 from sluiceway.adapters.opentofu.code.states import backend_of
@@ -127,7 +127,7 @@ class InputFiles:
         searched = self._tracked_in | {
             file.parent for file in named | self._guessed if not self._is_fetched(file)
         }
-        tracked = tracked_files(self._place, searched) if searched else set()
+        tracked = list_tracked_files(self._place, searched) if searched else set()
         if tracked is None:
             walked = {
                 file for directory in self._named_directories for file in self._walk(directory)
@@ -147,8 +147,8 @@ class InputFiles:
     def digest(self, files: set[Path]) -> str:
         """Return a digest of ``files`` that does not depend on where the checkout is."""
         outside = sorted(filter(self._is_outside, files))
-        digests = [digest_of_files([file], file.parent) for file in outside]
-        return " ".join([digest_of_files(files.difference(outside), self._root), *digests])
+        digests = [digest_files([file], file.parent) for file in outside]
+        return " ".join([digest_files(files.difference(outside), self._root), *digests])
 
     def name_of(self, file: Path) -> str:
         """Return the name of a file for a note, without a path of this machine."""

@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
-from sluiceway.adapters.json_trees import holds_true
+from sluiceway.adapters.json_trees import contains_true
 from sluiceway.adapters.opentofu.code.configuration import Configuration, Node, Reference
 from sluiceway.adapters.opentofu.plan.changes import Planned
 from sluiceway.adapters.opentofu.plan.unstated import argument_names
@@ -46,7 +46,7 @@ class Outputs:
             elif self._follows_the_provider(reads.get(address, ())):
                 self.unsteady.append(address)
                 stated = ""
-            elif holds_true(planned.entry["change"].get("after_unknown")):
+            elif contains_true(planned.entry["change"].get("after_unknown")):
                 self.unknown.add(Node((), ("output", planned.change.name)))
             if planned.change.op == "create" and not is_alone:
                 self.beside_row[address] = stated

@@ -4,7 +4,7 @@ import json
 from collections.abc import Iterable, Iterator
 from typing import Any
 
-from sluiceway.adapters.json_trees import Tree, child, keys, mapping, text
+from sluiceway.adapters.json_trees import Tree, as_mapping, as_string, child_keys, get_child
 from sluiceway.adapters.opentofu.code.configuration import (
     INSTANCE_KEY,
     Index,
@@ -23,17 +23,18 @@ class PlanValues:
 
     def __init__(self, plan: Tree) -> None:
         self.variables = {
-            name: child(entry, "value") for name, entry in mapping(plan.get("variables")).items()
+            name: get_child(entry, "value")
+            for name, entry in as_mapping(plan.get("variables")).items()
         }
         self._instances: dict[str, list[Tree]] = {}
         for instance in prior_resources(plan):
             if not instance.get("deposed_key"):
                 self._instances.setdefault(
-                    INSTANCE_KEY.sub("", text(instance.get("address"))), []
+                    INSTANCE_KEY.sub("", as_string(instance.get("address"))), []
                 ).append(instance)
         self._drift: dict[Node, list[Tree]] = {}
         for entry in managed(plan, "resource_drift"):
-            self._drift.setdefault(node_of(entry), []).append(mapping(entry.get("change")))
+            self._drift.setdefault(node_of(entry), []).append(as_mapping(entry.get("change")))
 
     def read_by(
         self, reads: Iterable[Reference], names: frozenset[str] = frozenset()
@@ -47,13 +48,15 @@ class PlanValues:
         for read in set(map(self._of_any_instance, reads)):
             kind, data_type, _ = read.target.head
             for instance, path in self._selections(read):
-                attributes = mapping(instance.get("values"))
+                attributes = as_mapping(instance.get("values"))
                 if kind == "data" and not (path and tells_caller(data_type, path)):
                     path_read, value = _select(without_caller(data_type, attributes), path)
-                    values[".".join((text(instance.get("address")), *path_read))] = value
+                    values[".".join((as_string(instance.get("address")), *path_read))] = value
                 elif kind == "resource":
                     for name in path[:1] or attributes.keys() & names:
-                        values[f"{text(instance.get('address'))}.{name}"] = attributes.get(name)
+                        values[f"{as_string(instance.get('address'))}.{name}"] = attributes.get(
+                            name
+                        )
         return dict(sorted(values.items()))
 
     def callers(self, reads: Iterable[Reference]) -> list[str]:
@@ -76,7 +79,7 @@ class PlanValues:
         )
         changed = set[str]()
         for change in self._drift.get(read.target, ()):
-            before, after = mapping(change.get("before")), mapping(change.get("after"))
+            before, after = as_mapping(change.get("before")), as_mapping(change.get("after"))
             names = before.keys() | after.keys() if () in paths else {path[0] for path in paths}
             changed.update(name for name in names if after and before.get(name) != after.get(name))
         return changed
@@ -114,7 +117,7 @@ def strings_in(value: Any, *, with_keys: bool = True) -> Iterator[str]:
     """Yield the keys, strings, numbers and booleans in a value, as a template would write them."""
     if isinstance(value, str | bool):
         yield str(value) if isinstance(value, str) else json.dumps(value)
-    for key in keys(value):
+    for key in child_keys(value):
         if with_keys and isinstance(key, str):
             yield key
         yield from strings_in(value[key], with_keys=with_keys)
