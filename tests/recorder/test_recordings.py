@@ -158,8 +158,8 @@ def test_nothing_in_a_recording_is_of_one_run_or_one_machine(played, tool: str) 
             texts.setdefault(text, []).append((recording.path, place, files + constants))
     suspects = volatile_lines(texts)
     for text, places in texts.items():
-        if not suspects.isdisjoint(text.split("\n")):
-            assert [place for *place, files in places if any(volatile.find(text, stated=files))] == []
+        if lines := "\n".join(suspects.intersection(text.split("\n"))):
+            assert [place for *place, files in places if any(volatile.find(lines, stated=files))] == []
         for name in (name for name in here if name in text):
             assert not re.search(rf"(?<![\w-]){re.escape(name)}(?![\w-])", text), places[0][:2]
 
