@@ -3,6 +3,7 @@
 import os
 import re
 from collections.abc import Iterator, Mapping
+from functools import lru_cache
 from pathlib import Path
 
 from sluiceway.processes.protocol import replace_private_copies
@@ -70,5 +71,16 @@ def _starts_of(path: str, text: str) -> Iterator[int]:
 
 def _spellings(paths: Mapping[str, str]) -> Iterator[tuple[str, str]]:
     for placeholder, path in paths.items():
-        yield os.path.realpath(path), placeholder
+        yield _real_path(path), placeholder
         yield path, placeholder
+
+
+def _real_path(path: str) -> str:
+    """Resolve symlinks. The commands of a stack share a few directories, so those are cached."""
+    if not path.startswith("/") or os.path.islink(path):  # noqa: PTH114
+        return os.path.realpath(path)
+    directory, _, name = path.rpartition("/")
+    return os.path.normpath(f"{_real_directory(directory or '/').removesuffix('/')}/{name}")
+
+
+_real_directory = lru_cache(maxsize=32)(os.path.realpath)

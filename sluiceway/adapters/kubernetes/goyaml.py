@@ -7,6 +7,7 @@ and so is the order in which merged keys count. ``tests/live/test_yaml_as_kubect
 import re
 from base64 import b64decode
 from dataclasses import dataclass
+from functools import lru_cache
 from typing import Any
 
 import yaml
@@ -28,6 +29,7 @@ DEPTH_LIMIT = 200
 NOTHING_MORE = "nothing behind the end of the document"
 """What was expected where a second document follows."""
 
+_MAX_CACHED_LENGTH = 4096
 _FEW_ALIASED, _FEW_NODES = 100, 1000
 _MOST_ALIASED, _LEAST_ALIASED = 0.99, 0.10
 _RANGE_LOW, _RANGE_HIGH = 400_000, 4_000_000
@@ -86,7 +88,8 @@ def load(
     """
     if refuse_tags and _anchors(text):
         _refuse_anchors(text)
-    text, node = _composed(text, alone=alone)
+    compose = _composed_cached if len(text) <= _MAX_CACHED_LENGTH else _composed
+    text, node = compose(text, alone=alone)
     if node is None:
         return None
     return _Builder(text, refuse_tags=refuse_tags, repeated=repeated).build(node)
@@ -129,6 +132,10 @@ def _composed(text: str, *, alone: bool) -> tuple[str, yaml.Node | None]:
         raise UnreadableYAML(1, "YAML") from None
     except RecursionError:
         raise UnreadableYAML(1, f"at most {DEPTH_LIMIT} levels") from None
+
+
+_composed_cached = lru_cache(maxsize=256)(_composed)
+"""An unchanged object is read from the release and from each render. Nodes are never changed."""
 
 
 def _in_gos_syntax(text: str, *, alone: bool) -> tuple[str, yaml.Node | None]:
