@@ -1,6 +1,8 @@
-"""Explains why a text is not YAML, the same way for ``sluiceway.yaml``, workflows and manifests.
+"""Explains why a file is not valid YAML, for ``sluiceway.yaml``, workflows and manifests alike.
 
-All words are fixed ones, ours or the parser's: nothing of the text is in them.
+The parser's messages are cryptic, and often point past the real mistake. This module translates
+them, and looks for common causes such as a pasted Markdown fence or a no-break space. A message
+never quotes the file, which may contain secrets.
 """
 
 import re
@@ -9,57 +11,73 @@ from typing import NamedTuple
 
 import yaml
 
-try:
-    from yaml import CSafeLoader as _Loader
-# pragma: no cover - a PyYAML built without libyaml reads the same, ten times slower
-except ImportError:
-    from yaml import SafeLoader as _Loader  # type: ignore[assignment]
+# A PyYAML that was built without libyaml gives the same results, but is ten times slower.
+FastSafeLoader = yaml.CSafeLoader if yaml.__with_libyaml__ else yaml.SafeLoader
 
-_HINTS = {
+_TAB_IN_INDENTATION = "a tab in the indentation: indent with spaces"
+
+# Our message for each of the parser's.
+_MESSAGES = {
     "mapping values are not allowed in this context": (
         "a `: ` where no key can stand: check the indentation, and put text that holds `: ` in quotes"
     ),
     "found character that cannot start any token": (
-        "a tab, `@`, `%` or backquote can't start a value: indent with spaces, and put such text in quotes"
+        "a tab, `@`, `%` or backquote can't start a value: indent with spaces, and put such text "
+        "in quotes"
     ),
-    "could not find expected ':'": "a key without a `:`, or a line of text that is not indented enough",
-    "did not find expected node content": "a value is missing: write it, and close the `[` or `{` before it",
+    "could not find expected ':'": (
+        "a key without a `:`, or a line of text that is not indented enough"
+    ),
+    "did not find expected node content": (
+        "a value is missing: write it, and close the `[` or `{` before it"
+    ),
     "did not find expected key": "a line that fits no key: check the indentation and the quotes",
     "did not find expected '-' indicator": "a line among list items that doesn't start with `- `",
     "found unexpected end of stream": "a quote that is never closed: close it",
-    "found unknown escape character": "a backslash in double quotes that is no escape: double it, or use single quotes",
+    "found unknown escape character": (
+        "a backslash in double quotes that is no escape: double it, or use single quotes"
+    ),
     "exceeded maximum nesting depth": "it is nested too deep: nest it less",
     "did not find expected ',' or ']'": "a `[` without its `]`, or a missing comma",
     "did not find expected ',' or '}'": "a `{` without its `}`, or a missing comma",
+    "found a tab character that violates indentation": _TAB_IN_INDENTATION,
+    "found a tab character where an indentation space is expected": _TAB_IN_INDENTATION,
 }
-# The parser notices these where the file goes on or ends; a person has to look where the thing was opened.
-_OPENED_EARLIER = {
+
+# The parser reports these where it gives up, but the mistake is where the construct was opened.
+_UNCLOSED_PROBLEMS = {
     "could not find expected ':'",
     "found unexpected end of stream",
     "did not find expected ',' or ']'",
     "did not find expected ',' or '}'",
 }
-# A line that is no `key: value` is read on as text, up to the colon of the next.
-_BEGUN_ABOVE = {"mapping values are not allowed in this context"}
-_TABS = {
-    "found a tab character that violates indentation",
-    "found a tab character where an indentation space is expected",
-}
 
-_BREAK = re.compile("\r\n|[\r\n\x85\u2028\u2029]")
-_LIKE_A_SPACE = re.compile("[\xa0\u2000-\u200b\u202f\u205f\u2060\u3000\ufeff]")
-_AS_A_SPACE = re.compile(rf"""( *+)(?:(?:- ++)*+(?:[\w./"'-]++: *+)?|-)({_LIKE_A_SPACE.pattern})""")
-"""One of these in a line's indentation, or right behind its dash or its key."""
-_TITLE = re.compile(r"(?:\w|[/*=$]{1,3}[ \w=])(?!.*:(?:\s|$))")
-_TEMPLATE = re.compile(r"""[^"'#$]*?\{[{%]""")
-_PASTED = (
-    (("```", "~~~"), "a Markdown fence: take it out, and the text around it"),
-    (("<<<<<<< ", ">>>>>>> "), "a marker of a merge conflict: resolve the conflict"),
+# The parser reads a line that is not `key: value` as text, and fails at the next line's colon.
+_PROBLEMS_OF_PREVIOUS_LINE = {"mapping values are not allowed in this context"}
+
+_BYTE_ORDER_MARK = "\ufeff"
+_LINE_BREAK = re.compile("\r\n|[\r\n\x85\u2028\u2029]")
+
+# Characters that look like a space or are invisible, but that YAML treats as letters.
+_FAKE_SPACE = re.compile("[\xa0\u2000-\u200b\u202f\u205f\u2060\u3000\ufeff]")
+_FAKE_SPACE_NAMES = {"\xa0": "a no-break space", _BYTE_ORDER_MARK: "a byte order mark"}
+
+# A fake space in a line's indentation, or directly after its dash or its key.
+_MISPLACED_FAKE_SPACE = re.compile(
+    r"(?P<indent> *+)"
+    r"""(?:(?:- ++)*+(?:[\w./"'-]++: *+)?|-)"""
+    rf"(?P<character>{_FAKE_SPACE.pattern})"
 )
+
+# A line that starts like prose or a heading, and has no key.
+_TITLE = re.compile(r"(?:\w|[/*=$]{1,3}[ \w=])(?!.*:(?:\s|$))")
+
+# A line up to `{{` or `{%`, unless a quote, a comment or a `$` comes first.
+_TEMPLATE_START = re.compile(r"""[^"'#$]*?\{[{%]""")
 
 
 class Cause(NamedTuple):
-    """Where to look (1-based), and what is wrong there with what helps."""
+    """The 1-based position of a mistake, and a message that explains how to fix it."""
 
     line: int
     column: int
@@ -67,95 +85,116 @@ class Cause(NamedTuple):
 
 
 def explain_yaml_error(text: str, error: yaml.YAMLError) -> Cause:
-    """Return why the parser refused ``text``. What was pasted or saved into it counts more than where it gave up."""
+    """Explain why the parser rejected ``text``."""
     if isinstance(error, yaml.reader.ReaderError):
-        # libyaml counts bytes here
-        before = text.encode("utf-8", "replace")[: max(error.position, 0)]
-        return Cause(
-            before.count(b"\n") + 1,
-            1,
-            "a control character, as in the colours of a terminal: take it out",
-        )
-    said = getattr(error, "problem", None) or "can't be read"
-    names = (
-        ("context_mark", "problem_mark")
-        if said in _OPENED_EARLIER
-        else ("problem_mark", "context_mark")
-    )
-    places = [
-        (mark.line + 1, mark.column + 1) for name in names if (mark := getattr(error, name, None))
-    ] or [(1, 1)]
-    words = (
-        "a tab in the indentation: indent with spaces" if said in _TABS else _HINTS.get(said, said)
-    )
-    suspects = [line for line, _ in places]
-    if said in _BEGUN_ABOVE and suspects[0] > 1:
-        suspects.append(suspects[0] - 1)
-    return find_non_yaml(text, *suspects) or Cause(*places[0], words)
+        # libyaml gives this position in bytes.
+        preceding = text.encode("utf-8", "replace")[: max(error.position, 0)]
+        line = preceding.count(b"\n") + 1
+        return Cause(line, 1, "a control character, as in the colours of a terminal: take it out")
+
+    problem = getattr(error, "problem", None) or "can't be read"
+    positions = _get_positions(error, prefer_context=problem in _UNCLOSED_PROBLEMS)
+    line, column = positions[0]
+
+    suspect_lines = [position[0] for position in positions]
+    if problem in _PROBLEMS_OF_PREVIOUS_LINE and line > 1:
+        suspect_lines.append(line - 1)
+
+    # Pasted text is a more helpful explanation than the place where the parser gave up.
+    if cause := find_non_yaml(text, *suspect_lines):
+        return cause
+    return Cause(line, column, _MESSAGES.get(problem, problem))
 
 
-def find_non_yaml(text: str, *suspects: int) -> Cause | None:
-    """Return what is no YAML in a text that could not be used, if it can be told. ``suspects`` are lines to look at."""
-    lines = _lines(text)
-    for number, line in enumerate(lines, start=1):
-        for marks, words in _PASTED:
-            if line.startswith(marks):
-                return Cause(number, 1, words)
-    causes = (_in_line(number, lines[number - 1]) for number in suspects if number <= len(lines))
-    return find_fake_space(text) or next(filter(None, causes), None) or _title(lines)
+def find_non_yaml(text: str, *suspect_lines: int) -> Cause | None:
+    """Look for something that does not belong in a YAML file that has turned out to be unusable."""
+    lines = _split_lines(text)
+    if cause := _find_pasted_marker(lines) or find_fake_space(text):
+        return cause
+
+    for number in suspect_lines:
+        if number <= len(lines) and (cause := _check_suspect_line(number, lines[number - 1])):
+            return cause
+    return _find_title(lines)
 
 
 def find_fake_space(text: str) -> Cause | None:
-    """Return the first place where what only looks like a space shapes a line, as in text from a web page.
+    """Find the first fake space that changes a line's structure, as in text from a web page.
 
-    The parser may well take it: as a letter of a key, one level further out. In quotes and in a block text it is a
-    letter by right.
+    The parser often accepts one, as the first letter of a key that is then indented less than it
+    appears to be. In quoted strings and block scalars, such a character is legitimate.
     """
-    if text.isascii() or not _LIKE_A_SPACE.search(text, text.startswith("\ufeff")):
+    start = 1 if text.startswith(_BYTE_ORDER_MARK) else 0
+    if text.isascii() or not _FAKE_SPACE.search(text, start):
         return None
-    matches = enumerate(map(_AS_A_SPACE.match, _lines(text)))
-    suspects = {(number, found.end(1)): found for number, found in matches if found}
+
+    # The keys are 0-based positions at which a token with a fake space would start.
+    candidates = {}
+    for index, line in enumerate(_split_lines(text)):
+        if match := _MISPLACED_FAKE_SPACE.match(line):
+            candidates[index, match.end("indent")] = match
+    if not candidates:
+        return None
+
     with suppress(yaml.YAMLError):
-        for token in yaml.scan(text, _Loader) if suspects else ():
-            if isinstance(token, yaml.ScalarToken) and token.plain:
-                found = suspects.get((token.start_mark.line, token.start_mark.column))
-                if found and found[2] in token.value:
-                    return _no_space(token.start_mark.line + 1, found)
+        for token in yaml.scan(text, FastSafeLoader):
+            if not (isinstance(token, yaml.ScalarToken) and token.plain):
+                continue
+            match = candidates.get((token.start_mark.line, token.start_mark.column))
+            if match and match["character"] in token.value:
+                return _describe_fake_space(token.start_mark.line + 1, match)
     return None
 
 
-def _lines(text: str) -> list[str]:
-    return _BREAK.split(text.removeprefix("\ufeff"))
+def _get_positions(error: yaml.YAMLError, *, prefer_context: bool) -> list[tuple[int, int]]:
+    """Return the 1-based lines and columns that an error names, the most useful first."""
+    marks = [getattr(error, "problem_mark", None), getattr(error, "context_mark", None)]
+    if prefer_context:
+        marks.reverse()
+    positions = [(mark.line + 1, mark.column + 1) for mark in marks if mark]
+    return positions or [(1, 1)]
 
 
-def _in_line(number: int, line: str) -> Cause | None:
-    if found := _AS_A_SPACE.match(line):
-        return _no_space(number, found)
-    if found := _TEMPLATE.match(line):
-        return Cause(
-            number,
-            found.end() - 1,
-            "a placeholder of a template: fill it in first, or put it in quotes",
-        )
+def _split_lines(text: str) -> list[str]:
+    return _LINE_BREAK.split(text.removeprefix(_BYTE_ORDER_MARK))
+
+
+def _find_pasted_marker(lines: list[str]) -> Cause | None:
+    for number, line in enumerate(lines, start=1):
+        if line.startswith(("```", "~~~")):
+            return Cause(number, 1, "a Markdown fence: take it out, and the text around it")
+        if line.startswith(("<<<<<<< ", ">>>>>>> ")):
+            return Cause(number, 1, "a marker of a merge conflict: resolve the conflict")
     return None
 
 
-def _no_space(line: int, found: re.Match[str]) -> Cause:
-    name = {"\xa0": "a no-break space", "\ufeff": "a byte order mark"}.get(
-        found[2], "an invisible character"
+def _check_suspect_line(number: int, line: str) -> Cause | None:
+    if match := _MISPLACED_FAKE_SPACE.match(line):
+        return _describe_fake_space(number, match)
+    if match := _TEMPLATE_START.match(line):
+        message = "a placeholder of a template: fill it in first, or put it in quotes"
+        return Cause(number, match.end() - 1, message)
+    return None
+
+
+def _describe_fake_space(line: int, match: re.Match[str]) -> Cause:
+    character = match["character"]
+    name = _FAKE_SPACE_NAMES.get(character, "an invisible character")
+    message = (
+        f"{name} (U+{ord(character):04X}), which is no space to YAML: type a space in its place, "
+        "or take it out"
     )
-    words = f"{name} (U+{ord(found[2]):04X}), which is no space to YAML: type a space in its place, or take it out"
-    return Cause(line, found.end(), words)
+    return Cause(line, match.end(), message)
 
 
-def _title(lines: list[str]) -> Cause | None:
+def _find_title(lines: list[str]) -> Cause | None:
+    """Check whether the first line with content is prose instead of YAML."""
     for number, line in enumerate(lines, start=1):
         if _TITLE.match(line):
-            return Cause(
-                number,
-                1,
-                "a title, or other text that is no `key: value`: take it out, or put `#` before it",
+            message = (
+                "a title, or other text that is no `key: value`: take it out, or put `#` before it"
             )
+            return Cause(number, 1, message)
         if line.strip() and not line.lstrip().startswith(("#", "---")):
             break
     return None

@@ -42,6 +42,7 @@ from typing import Any
 import yaml
 
 from sluiceway.model.reasons import Detail, Kind, Reason
+from sluiceway.yaml_errors import FastSafeLoader
 
 _BUILT_IN_PARTS = {"anything": r"(?s:.*?)"}
 
@@ -181,7 +182,7 @@ class ErrorTables:
 
 @cache
 def _load_yaml(file: Path) -> Mapping[str, Any]:
-    document: Mapping[str, Any] = yaml.load(file.read_text("utf-8"), yaml.CSafeLoader)
+    document: Mapping[str, Any] = yaml.load(file.read_text("utf-8"), FastSafeLoader)  # noqa: S506 - a safe loader
     return document
 
 

@@ -9,7 +9,8 @@ from sluiceway.commands.arguments import Format
 from sluiceway.commands.context import CommandContext
 from sluiceway.job_log.log import JobLog
 from sluiceway.model.phrases import JOB_LOG
-from sluiceway.model.rows import Row, build_sharing_notes, replace_sharing_note
+from sluiceway.model.rows import Row
+from sluiceway.model.shared_objects import build_sharing_notes, replace_sharing_note
 from sluiceway.model.text import number, visible
 from sluiceway.reports.lines import Line, as_text
 from sluiceway.reports.text import block_lines, closing_lines, late_note_lines

@@ -1,1 +1,4 @@
-"""The data that every tool and command shares: stacks, changes, rows, reasons. Pure: no file, clock or process."""
+"""The data that all tools and commands share: stacks, changes, rows and reasons.
+
+Nothing in this package reads a file, looks at the clock or starts a process.
+"""

@@ -1,4 +1,8 @@
-"""Changes and diffs: what a deploy would do to each object, without any property value."""
+"""Describes what a deploy would do to each object, in the same form for every tool.
+
+A change names the fields that differ, but not their values, which may be secrets. The only values
+in it are those that ``dashboard.showValues`` allows.
+"""
 
 from dataclasses import dataclass, field
 from typing import Literal
@@ -25,9 +29,9 @@ EditOp = Literal["add", "change", "remove", "reorder"]
 
 @dataclass(frozen=True, slots=True)
 class ShownValue:
-    """One scalar that ``dashboard.showValues`` allows, already shortened for display.
+    """A scalar that ``dashboard.showValues`` allows, already shortened for display.
 
-    ``old`` and ``new`` are None where that side has no such value.
+    ``old`` or ``new`` is None if that side has no value at ``path``.
     """
 
     path: str
@@ -37,22 +41,22 @@ class ShownValue:
 
 @dataclass(frozen=True, slots=True)
 class Edit:
-    """One line of a row: a field that is added, changed or removed, or a list in another order. Never hashed.
-
-    ``path`` calls list items by their names. ``keys`` are the changed keys that it stands for, ``values`` what may be
-    shown at or below ``path``, ``parts`` the keys of a map that comes or goes as a whole.
-    """
+    """One line of a row: an added, changed or removed field, or a reordered list. Not hashed."""
 
     op: EditOp
     path: str
+    """The field's path, in which list items appear by name instead of by index."""
     keys: tuple[str, ...] = ()
+    """The changed keys that this line summarises."""
     values: tuple[ShownValue, ...] = ()
+    """The values at or below ``path`` that may be shown."""
     parts: tuple[str, ...] = ()
+    """The keys of a map that is added or removed as a whole."""
 
 
 @dataclass(frozen=True, slots=True)
 class Holder:
-    """Another field manager, with the ``keys`` that it holds and their ``edits``. Never hashed."""
+    """Another field manager, with the ``keys`` that it owns and their ``edits``. Not hashed."""
 
     manager: str
     operation: str
@@ -64,56 +68,55 @@ class Holder:
 
 @dataclass(frozen=True, slots=True)
 class Change:
-    """What a deploy would do to one object.
-
-    ``address`` is opaque and unique within a diff. ``changed_keys`` are property paths in the
-    common notation. ``edits`` say the same for people; in drift, what was done outside the code.
-    ``holders`` hold fields that change; with tracking ``import`` the object is taken over from them.
-    ``unchecked``: the cluster could not dry-run the object yet.
-    ``only_stored``: a hook that this deploy does not run. A note says so too; it is neither hashed nor in the JSON.
-    """
+    """What a deploy would do to one object."""
 
     address: str
+    """Identifies the object. It is opaque, and unique within a diff."""
     type: str
     name: str
     op: Op
     changed_keys: tuple[str, ...] = ()
+    """The paths of the changed fields, as ``write_path`` writes them."""
     replace_keys: tuple[str, ...] = ()
+    """The changed keys that force the object to be replaced."""
     tracking: Tracking | None = None
+    """Set if the tool starts or stops managing the object, or gives it a new address."""
     previous_address: str | None = None
     values: tuple[ShownValue, ...] = ()
     holders: tuple[Holder, ...] = ()
+    """Other owners of the changed fields. With ``import``, the object is taken over from them."""
     unchecked: bool = False
+    """True if the cluster could not dry-run the object yet."""
     edits: tuple[Edit, ...] = ()
+    """The changed keys in readable form. In drift, they describe what was done outside the code."""
     only_stored: bool = False
+    """True for a hook that this deploy stores but does not run. Not hashed, and not in the JSON."""
 
     def __post_init__(self) -> None:
-        """Refuse a change that cannot be one: misuse by an adapter, not a tool's output."""
+        # An inconsistent change is a bug in an adapter, and never caused by a tool's output.
         if self.op == "none" and self.tracking is None:
-            raise ValueError("a change has an op other than none, or tracking, or both")
+            raise ValueError("a change needs tracking or an op other than none")
         if self.previous_address is not None and self.tracking != "move":
-            raise ValueError("previous_address goes with tracking: move only")
+            raise ValueError("previous_address is for tracking: move only")
         if self.op in ("create", "delete") and self.changed_keys:
             raise ValueError("creates and deletes list no keys")
         if not set(self.replace_keys) <= set(self.changed_keys):
-            raise ValueError("replace_keys are part of changed_keys")
+            raise ValueError("replace_keys must be part of changed_keys")
 
 
 @dataclass(frozen=True, slots=True)
 class Diff:
-    """The changes of one stack and, separately, its drift.
-
-    ``seal`` stands for the values that the code states of them, empty where nobody vouches for those.
-    """
+    """The changes of one stack and, separately, its drift."""
 
     stack_id: str
     changes: tuple[Change, ...] = ()
     drift: tuple[Change, ...] = ()
     seal: str = field(default="", repr=False)
+    """A digest of the values that the code sets. It is empty if the adapter provides no seals."""
 
 
 def sort_changes(changes: tuple[Change, ...] | list[Change]) -> tuple[Change, ...]:
-    """Return ``changes`` in the order that is shown and hashed: by address."""
+    """Sort changes by address, which is the order in which they are shown and hashed."""
     return tuple(by_code_unit(changes, key=lambda change: change.address))
 
 

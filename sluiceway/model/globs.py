@@ -1,7 +1,8 @@
-"""Globs over stack ids and file paths (``ignore``, ``inputs``, ``scan.unrelated`` in ``sluiceway.yaml``).
+"""Matches the globs of ``ignore``, ``inputs`` and ``scan.unrelated`` against stack ids and paths.
 
-``*`` stands for any run of characters inside one name, ``?`` for one of them, ``**`` for any number of whole names,
-none too; all else is literal. ``envs/**`` matches everything below ``envs``, not ``envs`` itself.
+A path consists of segments, separated by slashes. ``*`` matches any characters within a segment,
+and ``?`` matches one. ``**`` matches zero or more whole segments. Everything else is literal.
+``envs/**`` matches everything below ``envs``, but not ``envs`` itself.
 """
 
 import re
@@ -9,42 +10,63 @@ from functools import lru_cache
 
 
 class GuessedGlob(str):
-    """A glob of files that a stack may read. A change of one scans it, and still counts as shared with all others."""
+    """A glob of files that a stack may or may not read.
+
+    A change to such a file triggers a scan of the stack. The file does not count as belonging to
+    the stack, though, so it is still treated as shared with all other stacks.
+    """
 
     __slots__ = ()
 
 
-def glob_matches(glob: str, text: str) -> bool:
-    """Tell whether ``glob`` matches the whole of ``text``, names being what stands between slashes.
+def glob_matches(glob: str, path: str) -> bool:
+    """Check whether ``glob`` matches the whole of ``path``.
 
-    Takes time in proportion to the product of both lengths at most, whatever they hold.
+    For any input, the time is at most proportional to the product of the two lengths.
     """
-    names = text.split("/")
-    reached = {0}
-    segments = glob.split("/")
-    for index, segment in enumerate(segments):
-        if segment == "**":
-            last = index == len(segments) - 1
-            reached = set(range(min(reached) + last, len(names) + 1)) if reached else reached
+    glob_segments = glob.split("/")
+    path_segments = path.split("/")
+    end = len(path_segments)
+
+    # Each position is a number of path segments that the glob so far can have matched.
+    positions = {0}
+    for index, glob_segment in enumerate(glob_segments):
+        if not positions:
+            return False
+        if glob_segment == "**":
+            # A trailing `**` must match at least one segment.
+            min_segments = 1 if index == len(glob_segments) - 1 else 0
+            positions = set(range(min(positions) + min_segments, end + 1))
         else:
-            name = _name(segment)
-            reached = {at + 1 for at in reached if at < len(names) and name.fullmatch(names[at])}
-    return len(names) in reached
+            pattern = _compile_segment(glob_segment)
+            positions = {
+                position + 1
+                for position in positions
+                if position < end and pattern.fullmatch(path_segments[position])
+            }
+    return end in positions
 
 
-def make_glob(text: str) -> str:
-    """Return a glob that ``sluiceway.yaml`` takes for ``text``: what it can't hold or reads otherwise becomes ``?``."""
-    return re.sub(r'[][{}"*]|^!', "?", text)
+def make_glob(path: str) -> str:
+    """Return a glob that matches ``path`` and that a user can paste into ``sluiceway.yaml``.
+
+    Characters that are special or not allowed there are replaced with ``?``.
+    """
+    return re.sub(r'[][{}"*]|^!', "?", path)
 
 
 @lru_cache(maxsize=8192)
-def _name(segment: str) -> re.Pattern[str]:
-    """Compile one segment. Atomic groups keep it from trying the same run of characters again."""
-    first, *rest = (
-        "".join("." if char == "?" else re.escape(char) for char in part)
-        for part in segment.split("*")
-    )
-    if not rest:
-        return re.compile(first, re.DOTALL)
-    middle = "".join(f"(?>.*?{part})" for part in rest[:-1] if part)
-    return re.compile(f"{first}{middle}.*{rest[-1]}", re.DOTALL)
+def _compile_segment(segment: str) -> re.Pattern[str]:
+    pieces = [_translate_piece(piece) for piece in segment.split("*")]
+    if len(pieces) == 1:
+        return re.compile(pieces[0], re.DOTALL)
+
+    first, *middle, last = pieces
+    # Atomic groups prevent backtracking, which would take exponential time with many stars.
+    middle_pattern = "".join(f"(?>.*?{piece})" for piece in middle if piece)
+    return re.compile(f"{first}{middle_pattern}.*{last}", re.DOTALL)
+
+
+def _translate_piece(piece: str) -> str:
+    """Translate the part of a glob between two stars into a regular expression."""
+    return "".join("." if char == "?" else re.escape(char) for char in piece)

@@ -1,46 +1,58 @@
-"""The diff hash: what a person approves, and what a deploy must find again before it changes anything."""
+"""Computes the hash of a diff.
+
+A reviewer approves a deploy by this hash. The deploy then previews the stack again, and goes ahead
+only if it gets the same hash. Approvals outlive upgrades of Sluiceway, so the bytes that are hashed
+must never change for a given diff.
+"""
 
 import hashlib
 import json
 from dataclasses import replace
 from typing import Any
 
-from sluiceway.model.changes import Change, Diff
+from sluiceway.model.changes import Change, Diff, ShownValue, sort_changes
 from sluiceway.model.order import by_code_unit, sorted_unique
+
+_HASH_LENGTH = 16
 
 
 def diff_hash(diff: Diff) -> str:
-    """Return the first 16 lower-case hex characters of the SHA-256 of the diff's canonical JSON.
+    """Return the first 16 hex digits of the SHA-256 of the diff's canonical JSON.
 
-    The order of the input never changes the hash; edits, holders and notes are not part of it.
+    The order of the changes does not matter. Edits and field owners are not hashed.
     """
-    return hashlib.sha256(canonical_json(diff)).hexdigest()[:16]
-
-
-def drop_shown_values(diff: Diff) -> Diff:
-    """Return ``diff`` for a hash that has no key and must not confirm a guess of what is masked in a value."""
-    changes, drift = (
-        tuple(replace(change, values=()) for change in side) for side in (diff.changes, diff.drift)
-    )
-    return replace(diff, changes=changes, drift=drift)
+    return hashlib.sha256(canonical_json(diff)).hexdigest()[:_HASH_LENGTH]
 
 
 def canonical_json(diff: Diff) -> bytes:
-    """Return the bytes that are hashed: sorted keys, no white space, non-ASCII as it is, UTF-8."""
-    document: dict[str, Any] = {"changes": _changes(diff.changes), "stackId": diff.stack_id}
+    """Return the bytes that are hashed: UTF-8 JSON with sorted keys and no white space."""
+    document: dict[str, Any] = {"changes": _encode_changes(diff.changes), "stackId": diff.stack_id}
     if diff.drift:
-        document["drift"] = _changes(diff.drift)
+        document["drift"] = _encode_changes(diff.drift)
     if diff.seal and (diff.changes or diff.drift):
         document["seal"] = diff.seal
+
     text = json.dumps(document, ensure_ascii=False, sort_keys=True, separators=(",", ":"))
     return text.encode("utf-8", "surrogatepass")
 
 
-def _changes(changes: tuple[Change, ...]) -> list[dict[str, Any]]:
-    return [_change(change) for change in by_code_unit(changes, key=lambda change: change.address)]
+def drop_shown_values(diff: Diff) -> Diff:
+    """Remove the shown values from a diff whose hash has no secret key.
+
+    Otherwise, anyone could use the hash to confirm a guess at the masked part of a value.
+    """
+    return replace(
+        diff,
+        changes=tuple(replace(change, values=()) for change in diff.changes),
+        drift=tuple(replace(change, values=()) for change in diff.drift),
+    )
 
 
-def _change(change: Change) -> dict[str, Any]:
+def _encode_changes(changes: tuple[Change, ...]) -> list[dict[str, Any]]:
+    return [_encode_change(change) for change in sort_changes(changes)]
+
+
+def _encode_change(change: Change) -> dict[str, Any]:
     document: dict[str, Any] = {
         "address": change.address,
         "changedKeys": list(sorted_unique(change.changed_keys)),
@@ -56,12 +68,15 @@ def _change(change: Change) -> dict[str, Any]:
     if change.unchecked:
         document["unchecked"] = True
     if change.values:
-        document["values"] = [
-            {
-                name: text
-                for name, text in (("new", value.new), ("old", value.old), ("path", value.path))
-                if text is not None
-            }
-            for value in by_code_unit(change.values, key=lambda value: value.path)
-        ]
+        values = by_code_unit(change.values, key=lambda value: value.path)
+        document["values"] = [_encode_value(value) for value in values]
+    return document
+
+
+def _encode_value(value: ShownValue) -> dict[str, str]:
+    document = {"path": value.path}
+    if value.old is not None:
+        document["old"] = value.old
+    if value.new is not None:
+        document["new"] = value.new
     return document

@@ -1,94 +1,149 @@
-"""Finds out which item of an old list became which item of a new one."""
+"""Works out which item of an old list became which item of a new one.
+
+This is for lists whose items have no names, such as a container's ``args``. Inserting an item
+shifts all later ones, so a comparison by index would report each of them as changed.
+"""
 
 from collections import defaultdict, deque
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from difflib import SequenceMatcher
-from itertools import product, takewhile
+from itertools import product
 from typing import Any
 
 from sluiceway.model.trees import at_path, leaves
 
-_MOST = 100
-"""Items that are each held against all others. More are paired in their order, so that time stays linear."""
+# Comparing each item with every other takes quadratic time, so longer lists are paired in order.
+_MAX_PAIRWISE_ITEMS = 100
+_MIN_SIMILARITY = 1 / 3
 
+# The leaves of an item in a hashable form.
 _Leaves = frozenset[tuple[Any, ...]]
 
 
 def align_items(old: Sequence[Any], new: Sequence[Any]) -> dict[int, int]:
-    """Return the new index by the old one: of items that are the same, then of similar ones at the same place.
+    """Map the index of each old item to its new index. Removed items are left out.
 
-    For lists whose items have no names: an inserted item shifts the others, and must not show them all as changed.
+    Equal items are paired first. The remaining items form gaps between those pairs, and similar
+    items in the same gap are paired next.
     """
-    pairs = _equal([_leaf_values(item) for item in old], [_leaf_values(item) for item in new])
-    came = _gaps(len(new), {there: there for there in pairs.values()})
-    for behind, went in _gaps(len(old), pairs).items():
-        pairs.update(_similar({at: old[at] for at in went}, {at: new[at] for at in came[behind]}))
+    pairs = _pair_equal_items(list(map(_freeze, old)), list(map(_freeze, new)))
+
+    old_gaps = _find_gaps(len(old), pairs)
+    new_gaps = _find_gaps(len(new), {new_index: new_index for new_index in pairs.values()})
+    for anchor, old_indexes in old_gaps.items():
+        old_items = {index: old[index] for index in old_indexes}
+        new_items = {index: new[index] for index in new_gaps[anchor]}
+        pairs.update(_pair_similar_items(old_items, new_items))
     return pairs
-
-
-def _leaf_values(item: Any) -> _Leaves:
-    return frozenset((path, type(leaf := at_path(item, path)), str(leaf)) for path in leaves(item))
-
-
-def _equal(old: list[_Leaves], new: list[_Leaves]) -> dict[int, int]:
-    pairs = dict(_in_order(old, new))
-    moved: dict[_Leaves, deque[int]] = defaultdict(deque)
-    for there in sorted(set(range(len(new))).difference(pairs.values())):
-        moved[new[there]].append(there)
-    return pairs | {
-        at: moved[item].popleft() for at, item in enumerate(old) if at not in pairs and moved[item]
-    }
-
-
-def _in_order(old: list[_Leaves], new: list[_Leaves]) -> Iterator[tuple[int, int]]:
-    start = common_prefix_length(old, new)
-    end = common_prefix_length(old[start:][::-1], new[start:][::-1])
-    yield from ((at, at) for at in range(start))
-    yield from ((len(old) - back, len(new) - back) for back in range(1, end + 1))
-    old, new = old[start : len(old) - end], new[start : len(new) - end]
-    if max(len(old), len(new)) <= _MOST:
-        for at, there, size in SequenceMatcher(None, old, new).get_matching_blocks():
-            yield from ((start + at + step, start + there + step) for step in range(size))
 
 
 def common_prefix_length(*sequences: Sequence[Any]) -> int:
-    """Return how many items at their start all ``sequences`` have in common."""
-    return sum(takewhile(bool, (len(set(items)) == 1 for items in zip(*sequences, strict=False))))
+    """Count the leading items that all ``sequences`` have in common."""
+    length = 0
+    for items in zip(*sequences, strict=False):
+        if len(set(items)) > 1:
+            break
+        length += 1
+    return length
 
 
-def _gaps(length: int, pairs: dict[int, int]) -> dict[int, list[int]]:
-    """Return the indexes that have no partner, by the new index of the paired item that they follow."""
-    gaps: dict[int, list[int]] = defaultdict(list)
-    behind = -1
-    for at in range(length):
-        behind = pairs.get(at, behind)
-        if at not in pairs:
-            gaps[behind].append(at)
-    return gaps
+def _pair_equal_items(old: list[_Leaves], new: list[_Leaves]) -> dict[int, int]:
+    pairs = dict(_pair_unmoved_items(old, new))
 
-
-def _similar(old: dict[int, Any], new: dict[int, Any]) -> dict[int, int]:
-    """Pair the most similar first, never across another pair. Large items that share little are not one item."""
-    if len(old) * len(new) > _MOST**2:
-        return dict(zip(old, new, strict=False))
-    was, now = ({at: _traits(item) for at, item in side.items()} for side in (old, new))
-    shares = {
-        (at, to): len(was[at] & now[to]) / max(len(was[at]), len(now[to]))
-        for at, to in product(old, new)
-    }
-    pairs: dict[int, int] = {}
-    for at, to in sorted(shares, key=lambda pair: -shares[pair]):
-        is_one = shares[at, to] >= 1 / 3 or min(len(was[at] - now[to]), len(now[to] - was[at])) <= 1
-        if is_one and all((at - other) * (to - its) > 0 for other, its in pairs.items()):
-            pairs[at] = to
+    # Any other equal items have moved.
+    paired_new_indexes = set(pairs.values())
+    unpaired: dict[_Leaves, deque[int]] = defaultdict(deque)
+    for new_index, item in enumerate(new):
+        if new_index not in paired_new_indexes:
+            unpaired[item].append(new_index)
+    for old_index, item in enumerate(old):
+        if old_index not in pairs and unpaired[item]:
+            pairs[old_index] = unpaired[item].popleft()
     return pairs
 
 
-def _traits(item: Any) -> _Leaves:
-    """Return what an item is known by: its leaves, wherever they stand in their lists; a ``--flag=1`` by the flag."""
-    if isinstance(item, str):
-        return _leaf_values(item.partition("=")[0])
-    return frozenset(
-        (*(step for step in path if isinstance(step, str)), text)
-        for path, _, text in _leaf_values(item)
+def _pair_unmoved_items(old: list[_Leaves], new: list[_Leaves]) -> Iterator[tuple[int, int]]:
+    """Yield the old and new indexes of the equal items that have kept their order."""
+    prefix = common_prefix_length(old, new)
+    for index in range(prefix):
+        yield index, index
+
+    suffix = common_prefix_length(old[prefix:][::-1], new[prefix:][::-1])
+    for distance in range(1, suffix + 1):
+        yield len(old) - distance, len(new) - distance
+
+    old_middle = old[prefix : len(old) - suffix]
+    new_middle = new[prefix : len(new) - suffix]
+    if max(len(old_middle), len(new_middle)) > _MAX_PAIRWISE_ITEMS:
+        return
+    blocks = SequenceMatcher(None, old_middle, new_middle).get_matching_blocks()
+    for old_start, new_start, size in blocks:
+        for offset in range(size):
+            yield prefix + old_start + offset, prefix + new_start + offset
+
+
+def _find_gaps(length: int, new_indexes: dict[int, int]) -> dict[int, list[int]]:
+    """Group the unpaired indexes by their anchor: the new index of the paired item before them."""
+    gaps: dict[int, list[int]] = defaultdict(list)
+    anchor = -1
+    for index in range(length):
+        if index in new_indexes:
+            anchor = new_indexes[index]
+        else:
+            gaps[anchor].append(index)
+    return gaps
+
+
+def _pair_similar_items(old: dict[int, Any], new: dict[int, Any]) -> dict[int, int]:
+    """Pair the items of one gap, which are given by index. The most similar ones go first."""
+    if len(old) * len(new) > _MAX_PAIRWISE_ITEMS**2:
+        return dict(zip(old, new, strict=False))
+
+    old_features = {index: _extract_features(item) for index, item in old.items()}
+    new_features = {index: _extract_features(item) for index, item in new.items()}
+    candidates = sorted(
+        product(old, new),
+        key=lambda pair: _similarity(old_features[pair[0]], new_features[pair[1]]),
+        reverse=True,
     )
+
+    pairs: dict[int, int] = {}
+    for old_index, new_index in candidates:
+        is_same_item = _could_be_same_item(old_features[old_index], new_features[new_index])
+        if is_same_item and _keeps_order(old_index, new_index, pairs.items()):
+            pairs[old_index] = new_index
+    return pairs
+
+
+def _similarity(old: _Leaves, new: _Leaves) -> float:
+    return len(old & new) / max(len(old), len(new))
+
+
+def _could_be_same_item(old: _Leaves, new: _Leaves) -> bool:
+    """Accept items that share enough, or of which one has at most one feature of its own."""
+    return _similarity(old, new) >= _MIN_SIMILARITY or min(len(old - new), len(new - old)) <= 1
+
+
+def _keeps_order(old_index: int, new_index: int, pairs: Iterable[tuple[int, int]]) -> bool:
+    """Check that a new pair neither crosses an existing pair nor shares an item with it."""
+    return all(
+        (old_index - paired_old) * (new_index - paired_new) > 0 for paired_old, paired_new in pairs
+    )
+
+
+def _extract_features(item: Any) -> _Leaves:
+    """Return an item's leaves without list indexes. ``--flag=1`` is identified by its flag."""
+    if isinstance(item, str):
+        return _freeze(item.partition("=")[0])
+
+    features = set()
+    for path, _type, value in _freeze(item):
+        keys = (segment for segment in path if isinstance(segment, str))
+        features.add((*keys, value))
+    return frozenset(features)
+
+
+def _freeze(item: Any) -> _Leaves:
+    """Return the path, the type and the text of each leaf."""
+    values = ((path, at_path(item, path)) for path in leaves(item))
+    return frozenset((path, type(value), str(value)) for path, value in values)

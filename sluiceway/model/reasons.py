@@ -1,4 +1,8 @@
-"""Why something failed: a fixed list of reasons in our own words."""
+"""Describes why something failed.
+
+A reason ends up in reports and on the dashboard, where everyone can read it. It is therefore
+written in our own words, and never quotes a tool's output or a field's value.
+"""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
@@ -54,39 +58,41 @@ Detail = Literal[
 
 @dataclass(frozen=True, slots=True)
 class Reason:
-    """One reason of the fixed list, its facts, and the next step. Holds names only, never a property value.
-
-    ``what`` says what could not be done, in our words; ``next_step`` what a person can do about it.
-    ``names`` are the names the facts are about (object, namespace, manager, field, file, line, found, needed, …).
-    """
+    """Why something failed, and what to do next. It contains names, but never a field's value."""
 
     kind: Kind
     what: str
+    """What happened, without a final full stop."""
     next_step: str = ""
+    """What the user can do about it, in full sentences."""
     exit_code: int | None = None
     detail: Detail | None = None
     names: Mapping[str, str] = field(default_factory=dict)
+    """The names that the reason is about, under keys such as object, namespace, field or file."""
     id: str = ""
     """Identifies the error for code, which never reads the wording. It is not in the JSON."""
 
     @property
     def text(self) -> str:
-        """The reason as a person reads it: one or two sentences."""
-        return f"{self.what}. {self.next_step}".strip() if self.next_step else f"{self.what}."
+        """The whole message: what happened, followed by the next step."""
+        if not self.next_step:
+            return f"{self.what}."
+        return f"{self.what}. {self.next_step}".strip()
 
 
 def timed_out(minutes: float, doing: str) -> Reason:
-    """Say that a tool was ended because its time limit, in minutes, ran out while ``doing``."""
+    """Return the reason for a command, described by ``doing``, that exceeded its time limit."""
+    plural = "" if minutes == 1 else "s"
     return Reason(
         "timed-out",
-        f"{doing} took longer than {minutes:g} minute{'' if minutes == 1 else 's'} and was ended",
+        f"{doing} took longer than {minutes:g} minute{plural} and was ended",
         "Raise previewTimeout or deployTimeout, or find out what it waits for.",
         names={"minutes": f"{minutes:g}"},
     )
 
 
 def unreadable(place: str, expected: str) -> Reason:
-    """Say that a tool's output can't be read: names the place and what was expected, never what was found."""
+    """Return the reason for output that can't be parsed. It never quotes what was found."""
     return Reason(
         "unreadable-output",
         f"The output can't be read: {place}: expected {expected}",
@@ -96,7 +102,7 @@ def unreadable(place: str, expected: str) -> Reason:
 
 
 def too_large(tool: str, limit_mib: int) -> Reason:
-    """Say that a tool printed more than is kept; a cut document is never parsed."""
+    """Return the reason for output that exceeds the size limit. Partial output is never parsed."""
     return Reason(
         "output-too-large",
         f"{tool} printed more than {limit_mib} MiB",
@@ -106,7 +112,7 @@ def too_large(tool: str, limit_mib: int) -> Reason:
 
 
 def internal_error(error: BaseException) -> Reason:
-    """Say that Sluiceway itself broke: the type of the exception only, since its text may hold values."""
+    """Return the reason for a bug. It omits the exception's message, which may contain values."""
     return Reason(
         "internal-error",
         f"Sluiceway itself failed ({type(error).__name__})",

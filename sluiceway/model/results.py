@@ -1,4 +1,4 @@
-"""What adapters return. Results are values, never exceptions."""
+"""The results that adapters return. An adapter reports a failure as a value, not by raising."""
 
 from dataclasses import dataclass
 from typing import Any
@@ -7,57 +7,58 @@ from sluiceway.model.changes import Change, Diff
 from sluiceway.model.reasons import Reason
 from sluiceway.model.sealing import Seals
 
+__all__ = ["CannotCheck", "Deployed", "Diff", "DriftFound", "Failure", "ToolDiff"]
+
 
 @dataclass(frozen=True, slots=True)
 class Failure:
-    """A step that could not be done, and why."""
+    """A step that failed, and why. ``done``, ``moved`` and ``refused`` apply only to a deploy."""
 
     reason: Reason
     notes: tuple[str, ...] = ()
     done: tuple[str, ...] = ()
-    """Of a failed deploy: what was done all the same, as ``applied <address>`` or ``deleted <address>``."""
+    """What the deploy completed before it failed, in the same form as ``Deployed.done``."""
     moved: bool = False
-    """Of a deploy: nothing was applied, because the stack no longer is what was previewed."""
+    """True if nothing was applied because the stack has changed since the preview."""
     refused: bool = False
-    """Of a deploy: nothing was applied, because the adapter will not deploy the stack from here."""
+    """True if nothing was applied because the adapter refuses to deploy the stack from here."""
 
 
 @dataclass(frozen=True, slots=True)
 class DriftFound:
-    """What changed outside the code: ops update and delete only, each with its holders. May be empty."""
+    """The result of a drift check: what changed outside the code, which may be nothing."""
 
     drift: tuple[Change, ...] = ()
+    """Updates and deletes only, each with the owners of its fields."""
     notes: tuple[str, ...] = ()
     seals: Seals | None = None
-    """In place of the preview's, where a repair applies objects that those don't cover."""
+    """Replaces the preview's seals, if a repair applies objects that those do not cover."""
     changes: tuple[Change, ...] = ()
-    """What a repair does besides, to objects that are not on the preview's row."""
+    """Further changes that a repair makes, to objects that are not in the preview."""
     repairable: bool = True
-    """False where a deploy would fail, or change nothing at all: the row has no hash, and a note names what helps."""
+    """False if a deploy would fail or change nothing. The row then has no hash, only a note."""
     preview: Any = None
-    """A ``Preview`` that takes the first one's place, with its plan: where a repair does more than put fields back."""
+    """A ``Preview`` and plan that replace the first, if a repair does more than restore fields."""
 
 
 @dataclass(frozen=True, slots=True)
 class CannotCheck:
-    """The drift check can't be made for this stack; ``note`` says why."""
+    """This stack can't be checked for drift. ``note`` explains why."""
 
     note: str
 
 
 @dataclass(frozen=True, slots=True)
 class Deployed:
-    """A deploy that went through; ``done`` holds ``applied <address>`` and ``deleted <address>``."""
+    """A successful deploy."""
 
     done: tuple[str, ...] = ()
+    """One entry per object: ``applied <address>`` or ``deleted <address>``."""
     notes: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)
 class ToolDiff:
-    """The tool's own diff was shown; ``differs`` says whether it showed a difference."""
+    """The tool's own diff was shown. ``differs`` is true if it found a difference."""
 
     differs: bool
-
-
-__all__ = ["CannotCheck", "Deployed", "Diff", "DriftFound", "Failure", "ToolDiff"]

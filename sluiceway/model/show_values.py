@@ -1,4 +1,8 @@
-"""What may be shown of a value: only what ``dashboard.showValues`` names, and only one-line scalars."""
+"""Decides which values a row may show, and formats them.
+
+Any value can be a secret, so rows show none by default. Users list the field paths that are safe
+in ``dashboard.showValues``. Even then, only scalars that fit on one line are shown.
+"""
 
 import re
 from collections.abc import Callable, Iterable
@@ -10,7 +14,7 @@ from sluiceway.model.paths import write_path
 from sluiceway.model.trees import MISSING, Float
 
 MAX_VALUE_LENGTH = 40
-"""Code points that are shown whole; past that the first 19, an ellipsis, the last 20."""
+"""In code points. A longer value is shortened in the middle."""
 
 COMMON_PATHS = (
     "spec..containers[*].image",
@@ -21,122 +25,103 @@ COMMON_PATHS = (
     'metadata.labels["helm.sh/chart"]',
     "rules[*].*[*]",
 )
-"""What everybody wants to see and nobody keeps secret: images, replicas, resources, chart versions, RBAC rules."""
+"""Values that are useful and not secret: images, replicas, resources, chart versions and RBAC."""
 
-POD_SPEC_PREFIX = rf"(?:{'|'.join(re.escape(write_path(path)) for path in POD_SPECS)})\.(?=(?:{'|'.join(POD_LISTS)})\b)"
-"""The way to the containers and volumes of a workload, which a row leaves out."""
+_ANY_POD_SPEC = "|".join(re.escape(write_path(path)) for path in POD_SPECS)
+_ANY_POD_LIST = "|".join(POD_LISTS)
+POD_SPEC_PREFIX = rf"(?:{_ANY_POD_SPEC})\.(?=(?:{_ANY_POD_LIST})\b)"
+"""A regular expression for the path before a workload's containers or volumes. Rows omit it."""
 
-_BY_INDEX = re.compile(r"(\[\**[0-9][0-9*]*\])")
+# A list index with optional wildcards, such as `[0]` or `[1*]`.
+_INDEX_GLOB = re.compile(r"(\[\**[0-9][0-9*]*\])")
+
 _IMAGE = re.compile(
-    r"((?:[\w.-]+:[0-9]+/)?[\w./-]{1,255})(:[\w.-]{1,128})?(@sha[0-9]+:[0-9a-f]{1,128})?"
+    r"(?P<name>(?:[\w.-]+:[0-9]+/)?[\w./-]{1,255})"
+    r"(?P<tag>:[\w.-]{1,128})?"
+    r"(?P<digest>@sha[0-9]+:[0-9a-f]{1,128})?"
 )
+_SHORT_DIGEST_LENGTH = len("@sha256:") + 12
 
 
 class ShowValues:
-    """The globs of ``dashboard.showValues``: ``*`` stands for a run of characters inside one name.
-
-    ``..`` stands for any depth. A glob may begin where the row does.
-    """
+    """Matches field paths against the patterns of ``dashboard.showValues``."""
 
     def __init__(self, globs: Iterable[str] = ()) -> None:
-        self._patterns = tuple(re.compile(_expression(glob)) for glob in globs)
+        self._patterns = tuple(re.compile(_translate_pattern(glob)) for glob in globs)
 
     def __call__(self, path: str) -> bool:
-        """Tell whether the value at a written property path may be shown."""
+        """Check whether the value at a written path may be shown."""
         return any(pattern.fullmatch(path) for pattern in self._patterns)
 
 
-def _expression(glob: str) -> str:
-    """Return a regular expression over written paths. A glob that is no path is matched as text."""
+def _translate_pattern(glob: str) -> str:
+    """Translate a pattern into a regular expression that matches written paths."""
     try:
         pattern = parse_pattern(glob)
     except ValueError:
-        return _starred(glob)
-    names_an_item = any(isinstance(step, Item) and step.is_name for step in pattern.steps)
-    prefix = f"(?:{POD_SPEC_PREFIX})?" if pattern.starts_in_pod_spec or names_an_item else ""
-    start, deep = (
-        "".join(map(_as_written, steps)) for steps in (pattern.steps, pattern.deep_steps)
-    )
-    return (
-        prefix
-        + _starred(start.removeprefix("."))
-        + (rf"(?:[.\[].*)?{_starred(deep)}" if deep else "")
-    )
+        # It is not a valid path, so match it as plain text with wildcards.
+        return _translate_wildcards(glob)
+
+    start = "".join(map(_write_step, pattern.steps)).removeprefix(".")
+    regex = _translate_wildcards(start)
+
+    has_named_item = any(isinstance(step, Item) and step.is_name for step in pattern.steps)
+    if pattern.starts_in_pod_spec or has_named_item:
+        regex = f"(?:{POD_SPEC_PREFIX})?{regex}"
+
+    if pattern.deep_steps:
+        end = "".join(map(_write_step, pattern.deep_steps))
+        regex += r"(?:[.\[].*)?" + _translate_wildcards(end)
+    return regex
 
 
-def _as_written(step: Step) -> str:
-    """Write a step as a row would. A key with a wildcard keeps its quotes, so `*` matches no more than it names."""
+def _write_step(step: Step) -> str:
+    """Write a step of a pattern as it would appear in a row."""
     if isinstance(step, Item):
         return f"[{step.glob}]"
-    is_plain = not write_path([step.glob.replace("*", "_")]).startswith("[")
-    if is_plain and not (step.is_quoted and "*" in step.glob):
-        return f".{step.glob}"
-    return write_path([step.glob])
+
+    needs_quotes = write_path([step.glob.replace("*", "_")]).startswith("[")
+    # `["*"]` keeps its quotes, so that it matches only quoted keys.
+    keeps_quotes = step.is_quoted and "*" in step.glob
+    if needs_quotes or keeps_quotes:
+        return write_path([step.glob])
+    return f".{step.glob}"
 
 
-def _starred(glob: str) -> str:
-    """Beside the digits of an index a star stands for digits: ``[1*]`` lets out no item by its name."""
-    stars = (r"[^.\[\]]*", "[0-9]*")
-    return "".join(
-        stars[at % 2].join(map(re.escape, part.split("*")))
-        for at, part in enumerate(_BY_INDEX.split(glob))
-    )
-
-
-class Shortened(str):
-    """A value that is cut for display. A secret can only be found in the ``whole``, which no report prints."""
-
-    __slots__ = ("whole",)
-    whole: str
-
-
-def mask_value(shown: str, mask_secrets: Callable[[str], str]) -> str:
-    """Return a shown value without secrets, as a plain string. ``true`` and ``false`` give none away."""
-    whole = shown.whole if isinstance(shown, Shortened) else shown
-    clean = whole if whole in {"true", "false"} else mask_secrets(whole)
-    return str(shown if clean == whole else shorten(clean))
-
-
-def _cut(shown: str, whole: str) -> str:
-    if shown == whole:
-        return whole
-    cut = Shortened(shown)
-    cut.whole = whole
-    return cut
+def _translate_wildcards(glob: str) -> str:
+    """Escape ``glob``, and let each ``*`` match any characters within one step."""
+    regex = ""
+    for part in _INDEX_GLOB.split(glob):
+        # Within an index, a star matches only digits: `[1*]` must not match an item's name.
+        wildcard = "[0-9]*" if _INDEX_GLOB.fullmatch(part) else r"[^.\[\]]*"
+        regex += wildcard.join(map(re.escape, part.split("*")))
+    return regex
 
 
 def to_shown_value(path: str, before: Any, after: Any) -> ShownValue | None:
-    """Return how the two sides of a changed path are shown, or None when one of them may not be."""
+    """Format both sides of a changed field. Return None if either side may not be shown."""
     old, new = format_scalar(before), format_scalar(after)
-    hidden = (before is not MISSING and old is None) or (after is not MISSING and new is None)
-    return None if hidden or (old is None and new is None) else ShownValue(path, old, new)
+    if old is None and new is None:
+        return None
+    if (old is None and before is not MISSING) or (new is None and after is not MISSING):
+        return None
+    return ShownValue(path, old, new)
 
 
 def to_readable_value(path: str, before: Any, after: Any) -> ShownValue | None:
-    """Return :func:`to_shown_value`, but an image cut only where that hides neither its tag nor what changes."""
+    """Like :func:`to_shown_value`, but never cut an image's tag or the part that changes."""
     shown = to_shown_value(path, before, after)
-    old, new = (
-        _IMAGE.fullmatch(side) if isinstance(side, str) else None for side in (before, after)
-    )
     if shown is None or not path.endswith(".image"):
         return shown
-    return ShownValue(
-        path,
-        _image(old, new or old) if old else shown.old,
-        _image(new, old or new) if new else shown.new,
-    )
 
-
-def _image(image: re.Match[str], other: re.Match[str]) -> str:
-    name, tag, digest = image.groups("")
-    start = digest[: len("@sha256:") + 12]
-    if start != digest and (digest == other[3] or not (other[3] or "").startswith(start)):
-        digest = f"{start}…"
-    return _cut(f"{shorten(name) if name == other[1] else name}{tag}{digest}", image[0])
+    old_image, new_image = _parse_image(before), _parse_image(after)
+    old = _shorten_image(old_image, new_image or old_image) if old_image else shown.old
+    new = _shorten_image(new_image, old_image or new_image) if new_image else shown.new
+    return ShownValue(path, old, new)
 
 
 def format_scalar(value: Any) -> str | None:
-    """Return a one-line text, number or boolean as it is shown, else None: never a tree, null or several lines."""
+    """Format a one-line string, a number or a boolean. Return None for any other value."""
     if isinstance(value, bool):
         return "true" if value else "false"
     if isinstance(value, int | float | Float):
@@ -147,5 +132,51 @@ def format_scalar(value: Any) -> str | None:
 
 
 def shorten(text: str) -> str:
-    """Cut a text that is longer than :data:`MAX_VALUE_LENGTH` code points in the middle."""
-    return text if len(text) <= MAX_VALUE_LENGTH else _cut(f"{text[:19]}…{text[-20:]}", text)
+    """Cut out the middle of a string that is longer than :data:`MAX_VALUE_LENGTH`."""
+    if len(text) <= MAX_VALUE_LENGTH:
+        return text
+    return _remember_original(f"{text[:19]}…{text[-20:]}", text)
+
+
+def mask_value(shown: str, mask_secrets: Callable[[str], str]) -> str:
+    """Mask the secrets in a shown value. The result is a plain string without the original."""
+    original = shown.original if isinstance(shown, _Shortened) else shown
+    # A boolean reveals nothing, even if some secret has the same text.
+    masked = original if original in {"true", "false"} else mask_secrets(original)
+    if masked == original:
+        return str(shown)
+    return str(shorten(masked))
+
+
+class _Shortened(str):
+    """A shortened value. Masking needs the original, because a cut secret is not recognisable."""
+
+    __slots__ = ("original",)
+    original: str
+
+
+def _remember_original(shown: str, original: str) -> str:
+    if shown == original:
+        return original
+    shortened = _Shortened(shown)
+    shortened.original = original
+    return shortened
+
+
+def _parse_image(value: Any) -> re.Match[str] | None:
+    return _IMAGE.fullmatch(value) if isinstance(value, str) else None
+
+
+def _shorten_image(image: re.Match[str], other_image: re.Match[str]) -> str:
+    """Shorten an image's name and digest, unless that would hide how the two images differ."""
+    name, tag, digest = image.groups("")
+    other_name, _, other_digest = other_image.groups("")
+
+    if name == other_name:
+        name = shorten(name)
+
+    short_digest = digest[:_SHORT_DIGEST_LENGTH]
+    would_hide_change = digest != other_digest and other_digest.startswith(short_digest)
+    if short_digest != digest and not would_hide_change:
+        digest = f"{short_digest}…"
+    return _remember_original(f"{name}{tag}{digest}", image[0])

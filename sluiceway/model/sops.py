@@ -1,4 +1,9 @@
-"""Recognises what SOPS encrypted. Sluiceway does not decrypt, so a tool would deploy the ciphertext as the value."""
+"""Recognises files and values that are encrypted with SOPS.
+
+Sluiceway does not decrypt them, so a tool would deploy the ciphertext as if it were the value.
+SOPS replaces each value with ``ENC[AES256_GCM,data:...]``, and adds its own metadata to the file
+under the key ``sops``.
+"""
 
 import json
 import re
@@ -9,54 +14,62 @@ from sluiceway.model.reasons import Reason
 MARKER = "ENC[AES256_GCM,"
 ENCRYPTED = "is encrypted with SOPS"
 
+# This is stricter than MARKER, which also appears in policies and scripts that check for it.
 _CIPHERTEXT = re.compile(r"ENC\[AES256_GCM,data:[A-Za-z0-9+/=]*+(?:,iv:|\]|\Z)")
-"""Stricter than the marker, which policies and scripts mention."""
-_YAML_METADATA = re.compile(
-    r"^sops:(?P<inline>.*+)\n?(?P<block>(?P<indent> *+)(?:(?<= ).*+\n?)?(?:[ #\r].*+\n?|\n)*+)",
-    re.MULTILINE,
+
+_YAML_SOPS_SECTION = re.compile(
+    r"""
+    ^sops: (?P<inline>.*+) \n?
+    (?P<block>
+        (?P<indent>[ ]*+) (?:(?<=[ ]).*+\n?)?   # the first line, if it is indented
+        (?:[ \#\r].*+\n? | \n)*+                # further indented lines, comments and blank lines
+    )
+    """,
+    re.MULTILINE | re.VERBOSE,
 )
-_FLAT_METADATA = re.compile(r"^(?:sops_mac=|\[sops\]\r?$)", re.MULTILINE)
-"""How dotenv and INI files have it."""
+_METADATA_KEY = "(?:mac|lastmodified):"
+_DOTENV_OR_INI_METADATA = re.compile(r"^(?:sops_mac=|\[sops\]\r?$)", re.MULTILINE)
 
 
 def contains_ciphertext(text: str) -> bool:
-    """Tell whether an encrypted value appears anywhere in ``text``."""
     return MARKER in text and _CIPHERTEXT.search(text) is not None
 
 
 def is_encrypted_file(content: str) -> bool:
-    """Tell whether ``content`` has SOPS's metadata at the top level. SOPS writes a binary file as JSON."""
+    """Check whether a file contains ciphertext, and SOPS's metadata at its top level."""
     if not contains_ciphertext(content):
         return False
+
+    # SOPS also stores binary files as JSON.
     try:
         tree = json.loads(content)
     except (ValueError, RecursionError):
-        return bool(_FLAT_METADATA.search(content)) or any(
-            map(_is_metadata, _YAML_METADATA.finditer(content))
-        )
+        return bool(_DOTENV_OR_INI_METADATA.search(content)) or _has_yaml_metadata(content)
     return isinstance(tree, dict) and is_metadata(tree.get("sops"))
 
 
 def is_metadata(node: object) -> bool:
-    """Tell the map that SOPS adds under the key ``sops`` from settings of the same name."""
+    """Check whether the value of a key ``sops`` is SOPS's metadata, and not a user's setting."""
     return isinstance(node, dict) and ("mac" in node or "lastmodified" in node)
 
 
-def _is_metadata(section: re.Match[str]) -> bool:
-    keys = "(?:mac|lastmodified):"
-    return bool(
-        re.search(rf"\b{keys}", section["inline"])
-        or re.search(f"(?m)^{section['indent']}{keys}", section["block"])
-    )
+def encrypted_file_reason(file: str) -> Reason:
+    """Return the reason for refusing a stack that reads the encrypted ``file``."""
+    what = f"{file} {ENCRYPTED}, and Sluiceway does not decrypt"
+    return Reason("preparation-failed", what, how_to_decrypt(file), names={"file": file})
 
 
 def how_to_decrypt(file: str = "") -> str:
-    """Return the next step for an encrypted ``file``, which is relative to the root; empty if it is unknown."""
-    command = f"sops --decrypt --in-place {shlex.quote(file) if file else 'FILE'}"
+    """Return the next step for an encrypted file. ``file`` is relative to the root, if known."""
+    argument = shlex.quote(file) if file else "FILE"
+    command = f"sops --decrypt --in-place {argument}"
     return f"Decrypt it before Sluiceway runs, and don't commit the result: `{command}`."
 
 
-def encrypted_file_reason(file: str) -> Reason:
-    """Return the refusal of a stack that reads the encrypted ``file``."""
-    what = f"{file} {ENCRYPTED}, and Sluiceway does not decrypt"
-    return Reason("preparation-failed", what, how_to_decrypt(file), names={"file": file})
+def _has_yaml_metadata(content: str) -> bool:
+    for section in _YAML_SOPS_SECTION.finditer(content):
+        if re.search(rf"\b{_METADATA_KEY}", section["inline"]):
+            return True
+        if re.search(f"^{section['indent']}{_METADATA_KEY}", section["block"], re.MULTILINE):
+            return True
+    return False

@@ -1,112 +1,135 @@
-"""Text for people: names from outside made harmless for a terminal, a log or Markdown; counts and durations.
+"""Formats text for users, and escapes untrusted text for terminals, logs and Markdown.
 
-All text from outside passes :func:`visible` before a person sees it.
+The names of stacks, objects and fields come from repos and clusters, so an attacker may have chosen
+them. All such text passes through :func:`visible` before a user sees it.
 """
 
 import re
 from collections.abc import Callable, Sequence
 
-_MARKUP = re.compile(r"[\\`*_\[\]<>&|~#@!$]")
-_ENTITIES = {"<": "&lt;", ">": "&gt;", "&": "&amp;"}
-_LINKING = re.compile(r"[@#]|:(?=//|[\w+-]+:)|GH-|www(?=\.)", re.IGNORECASE)
-_TOO_MANY = re.compile("(`{79})`")
-"""More backticks in a row than a code span can hold: GitHub's Markdown reads none whose fence is longer than 80."""
-_COMMIT = re.compile(r"((?<![0-9A-Za-z])[0-9A-Fa-f]{7,40}(?![0-9A-Za-z]))")
-_LITERAL = re.compile(r"(?<![^ (])(?:`(?P<quoted>[^`]++)`(?![^ .,;:)])|(?P<word>[^ (][^ ]*+))")
-"""A quotation or a word. Each begins behind a blank or a bracket, so that no two code spans touch."""
-_UNSEEN = re.compile(
-    "[\u034f\u115f\u1160\u17b4\u17b5\u180b-\u180f\u2800\u3164\ufe00-\ufe0f\uffa0\U00016fe4\U0001d159\U000e0100-\U000e01ef]"
+_SECONDS_PER_MINUTE = 60
+
+# Characters that Python considers printable, but that display nothing: fillers, the grapheme
+# joiner, variation selectors and blank symbols.
+_BLANK_CHARACTER = re.compile(
+    "[\u034f\u115f\u1160\u17b4\u17b5\u180b-\u180f\u2800\u3164\ufe00-\ufe0f\uffa0"
+    "\U00016fe4\U0001d159\U000e0100-\U000e01ef]"
 )
-"""What counts as printable, and yet shows nothing: fillers, the joiner and selectors that Unicode has renderers ignore,
-and signs that are drawn empty."""
+
+_MARKDOWN_SYNTAX = re.compile(r"[\\`*_\[\]<>&|~#@!$]")
+_HTML_ENTITIES = {"<": "&lt;", ">": "&gt;", "&": "&amp;"}
+
+# The start of what GitHub turns into a mention, an issue link, a web link or an emoji. The match
+# ends before `//` and `.`, because a character inserted after them would become part of the host.
+_AUTOLINK_START = re.compile(r"[@#]|:(?=//|[\w+-]+:)|GH-|www(?=\.)", re.IGNORECASE)
+_COMMIT_HASH = re.compile(r"((?<![0-9A-Za-z])[0-9A-Fa-f]{7,40}(?![0-9A-Za-z]))")
+
+# GitHub ignores a code span with a fence of more than 80 backticks, so a span can contain 79.
+_TOO_MANY_BACKTICKS = re.compile("(`{79})`")
+
+_QUOTATION_OR_WORD = re.compile(
+    r"""
+    (?<![^ (])   # Start after a space or a bracket, so that no two code spans touch.
+    (?: `(?P<quoted>[^`]++)` (?![^ .,;:)])
+      | (?P<word>[^ (][^ ]*+)
+    )
+    """,
+    re.VERBOSE,
+)
 
 
 def visible(text: str) -> str:
-    """Return ``text`` on one line, with everything that a terminal acts on or that can't be seen written as an escape.
+    """Return ``text`` on one line, with control characters and invisible characters escaped.
 
-    Names come from outside: a control character, an ANSI sequence or a bidi mark in one must not redraw a report, and
-    none may become a workflow command in a GitHub log: ``::`` where it starts a line, ``##[`` anywhere. Nor may two
-    names look alike because one holds what shows nothing.
+    This keeps a name from redrawing the terminal with an ANSI sequence or a bidi mark, and keeps
+    two different names from looking alike. It also escapes GitHub's workflow commands, which start
+    with ``::`` at the beginning of a line or with ``##[`` anywhere.
     """
     if not text.isprintable():
-        text = "".join(char if char.isprintable() else _escape(char) for char in text)
+        text = "".join(char if char.isprintable() else _escape_character(char) for char in text)
     if not text.isascii():
-        text = _UNSEEN.sub(lambda found: _escape(found[0]), text)
+        text = _BLANK_CHARACTER.sub(lambda match: _escape_character(match[0]), text)
+
     text = text.replace("##[", r"\x23#[")
-    start = len(text) - len(text.lstrip())
-    if text.startswith("::", start):
-        return rf"{text[:start]}\x3a{text[start + 1 :]}"
+    if text.lstrip().startswith("::"):
+        return text.replace(":", r"\x3a", 1)
     return text
 
 
-def _escape(char: str) -> str:
-    return char.encode("unicode_escape").decode("ascii")
-
-
 def to_code_span(text: str) -> str:
-    """Return ``text`` as a code span, in which nothing is a mention, a link, HTML or Markdown."""
-    plain = _TOO_MANY.sub(r"\1\\x60", visible(text))
-    longest = max((len(run) for run in re.findall("`+", plain)), default=0)
-    fence = "`" * (longest + 1)
-    # A span that starts or ends with a backtick or is only spaces needs a space of its own, which is not shown.
-    space = (
-        " "
-        if not plain.strip() or "`" in (plain[0], plain[-1]) or (plain[0] == plain[-1] == " ")
-        else ""
+    """Wrap ``text`` in a Markdown code span, in which nothing is a mention, a link or markup."""
+    content = _TOO_MANY_BACKTICKS.sub(r"\1\\x60", visible(text))
+    longest_run = max(map(len, re.findall("`+", content)), default=0)
+    fence = "`" * (longest_run + 1)
+
+    # Markdown strips one space from each end of a span, so the padding is not displayed.
+    needs_padding = (
+        not content.strip() or "`" in (content[0], content[-1]) or content[0] == content[-1] == " "
     )
-    return f"{fence}{space}{plain}{space}{fence}"
+    if needs_padding:
+        content = f" {content} "
+    return f"{fence}{content}{fence}"
 
 
 def escape_markdown(text: str) -> str:
-    """Return a sentence that may hold names from outside, so that none of them does anything.
+    """Escape a sentence with untrusted names, so that GitHub displays it as plain text."""
+    # GitHub also links anything that looks like a commit hash. A code span prevents that, and
+    # unlike a zero-width space it keeps the hash copyable.
+    parts = _COMMIT_HASH.split(visible(text))
+    parts[::2] = map(_escape_syntax_and_links, parts[::2])
+    parts[1::2] = map(to_code_span, parts[1::2])
+    return "".join(parts)
 
-    Backslashes keep Markdown and HTML from being read; GitHub makes mentions, issue and web links and emoji
-    (``:tada:``) out of the finished text, so a zero-width space breaks those. It stands before the ``//`` and the dot:
-    behind them it would be read as the first letter of a host. What may be a commit, which GitHub links too, is a code
-    span: so it can be copied as it is.
+
+def message_to_markdown(message: str, code_span: Callable[[str], str] = to_code_span) -> str:
+    """Escape a note or a reason, and put what the user may want to copy into code spans.
+
+    That is anything in backticks, and any word that contains ``::``, such as a Pulumi URN.
     """
-    parts = _COMMIT.split(visible(text))
-    return "".join(
-        to_code_span(part) if index % 2 else _inert(part) for index, part in enumerate(parts)
-    )
-
-
-def message_to_markdown(text: str, span: Callable[[str], str] = to_code_span) -> str:
-    """Return a note or a reason as :func:`escape_markdown` does, but with what is to be copied in code spans.
-
-    That is what stands between backticks, and a word with ``::`` such as a URN.
-    """
-    parts, position = [], 0
-    for literal in _LITERAL.finditer(text):
-        word = literal["word"] and literal["word"].rstrip(".,;:)")
-        if literal["quoted"] or "::" in (word or ""):
-            parts += [
-                escape_markdown(text[position : literal.start()]),
-                span(literal["quoted"] or word),
-            ]
-            position = literal.start() + len(word or literal[0])
-    return "".join([*parts, escape_markdown(text[position:])])
-
-
-def _inert(text: str) -> str:
-    broken = _LINKING.sub("\\g<0>\u200b", text)
-    return _MARKUP.sub(lambda found: _ENTITIES.get(found[0], f"\\{found[0]}"), broken)
+    parts = []
+    position = 0
+    for match in _QUOTATION_OR_WORD.finditer(message):
+        if match["quoted"]:
+            literal, end = match["quoted"], match.end()
+        else:
+            literal = match["word"].rstrip(".,;:)")
+            end = match.start() + len(literal)
+            if "::" not in literal:
+                continue
+        parts.append(escape_markdown(message[position : match.start()]))
+        parts.append(code_span(literal))
+        position = end
+    parts.append(escape_markdown(message[position:]))
+    return "".join(parts)
 
 
 def listed(names: Sequence[str], most: int = 5) -> str:
-    """Write names one after the other: at most ``most``, and how many more there are."""
-    more = f" and {len(names) - most} more" if len(names) > most else ""
-    return ", ".join(names[:most]) + more
+    """Join the first names with commas, and count the others: ``a, b and 3 more``."""
+    joined = ", ".join(names[:most])
+    if len(names) > most:
+        return f"{joined} and {len(names) - most} more"
+    return joined
 
 
 def number(count: int, noun: str) -> str:
-    """Return ``count`` with ``noun``, in the plural where there isn't exactly one."""
+    """Format a count as ``1 stack`` or ``2 stacks``."""
     return f"{count} {noun}" if count == 1 else f"{count} {noun}s"
 
 
 def format_duration(seconds: float) -> str:
-    """Return wall time as ``0.4 s`` or ``2 min 5 s``."""
-    if seconds < 60:  # noqa: PLR2004 - a minute
+    """Format a duration as ``0.4 s`` or ``2 min 5 s``."""
+    if seconds < _SECONDS_PER_MINUTE:
         return f"{seconds:.1f} s"
-    minutes, rest = divmod(round(seconds), 60)
-    return f"{minutes} min {rest} s"
+    minutes, remainder = divmod(round(seconds), _SECONDS_PER_MINUTE)
+    return f"{minutes} min {remainder} s"
+
+
+def _escape_character(char: str) -> str:
+    return char.encode("unicode_escape").decode("ascii")
+
+
+def _escape_syntax_and_links(text: str) -> str:
+    # GitHub finds links in the rendered text, so a backslash does not stop it. A zero-width space
+    # does.
+    text = _AUTOLINK_START.sub("\\g<0>\u200b", text)
+    return _MARKDOWN_SYNTAX.sub(lambda match: _HTML_ENTITIES.get(match[0], f"\\{match[0]}"), text)

@@ -1,7 +1,8 @@
-"""Comparing two trees (parsed YAML or JSON): which leaves differ, and which list item became which.
+"""Reads and compares trees, which are parsed YAML or JSON documents.
 
-A tree is made of ``dict`` (text keys), ``list`` and scalars: ``str``, ``int``, ``bool``, ``None``, ``float`` and
-:class:`Float`. Two scalars are the same only when their types are the same too: ``1``, ``True`` and ``"1"`` differ.
+A tree consists of dicts with string keys, lists and scalars. A scalar is a ``str``, ``int``,
+``bool``, ``float``, :class:`Float` or None. Comparisons include the type, so ``1``, ``True`` and
+``"1"`` all differ.
 """
 
 from collections.abc import Iterator
@@ -11,63 +12,66 @@ from sluiceway.model.paths import Path
 
 
 class Float(str):
-    """A float kept as it was written, so that no two texts become one number by rounding."""
+    """A float kept as it was written, so that rounding can't make two different numbers equal."""
 
     __slots__ = ()
 
 
 class _Missing:
-    """The side of a comparison that has no such node."""
+    """The type of :data:`MISSING`."""
 
 
 MISSING: Final = _Missing()
+"""A node that does not exist, as opposed to one that is null."""
 
 
-def changed_paths(before: Any, after: Any, at: Path = ()) -> Iterator[Path]:
-    """Yield the path of each leaf that differs between ``before`` and ``after``, each once.
+def changed_paths(before: Any, after: Any, prefix: Path = ()) -> Iterator[Path]:
+    """Yield the path of each leaf that differs between two trees, once.
 
-    Leaves are scalars and null. A subtree that only one side has gives each of its leaves; lists are compared by
-    index. An empty map or list is a leaf where the other side has nothing or another type there, and none where the
-    other side has a filled one. A scalar against a map or list gives the node's path and the leaves below.
+    - Lists are compared by index.
+    - If only one side has a subtree, all its leaves differ.
+    - If the types of two nodes differ, the leaves of both differ.
+    - An empty map or list counts as a leaf, unless the other side has a filled one.
     """
     if before is after:
         return
+
     if isinstance(before, dict) and isinstance(after, dict):
-        for key in [*before, *(key for key in after if key not in before)]:
-            yield from changed_paths(before.get(key, MISSING), after.get(key, MISSING), (*at, key))
+        for key in before | after:
+            old, new = before.get(key, MISSING), after.get(key, MISSING)
+            yield from changed_paths(old, new, (*prefix, key))
     elif isinstance(before, list) and isinstance(after, list):
         for index in range(max(len(before), len(after))):
-            yield from changed_paths(_item(before, index), _item(after, index), (*at, index))
+            old, new = _get_item(before, index), _get_item(after, index)
+            yield from changed_paths(old, new, (*prefix, index))
     elif not same(before, after):
-        seen: set[Path] = set()
-        for path in (*leaves(before, at), *leaves(after, at)):
-            if path not in seen:
-                seen.add(path)
-                yield path
+        paths = (*leaves(before, prefix), *leaves(after, prefix))
+        yield from dict.fromkeys(paths)
 
 
-def leaves(tree: Any, at: Path = ()) -> Iterator[Path]:
-    """Yield the path of each leaf of ``tree``; an empty map or list is a leaf of its own."""
+def leaves(tree: Any, prefix: Path = ()) -> Iterator[Path]:
+    """Yield the path of each leaf of ``tree``. An empty map or list counts as a leaf."""
     if tree is MISSING:
         return
+
     if isinstance(tree, dict) and tree:
         for key, child in tree.items():
-            yield from leaves(child, (*at, key))
+            yield from leaves(child, (*prefix, key))
     elif isinstance(tree, list) and tree:
         for index, child in enumerate(tree):
-            yield from leaves(child, (*at, index))
+            yield from leaves(child, (*prefix, index))
     else:
-        yield at
+        yield prefix
 
 
 def same(before: Any, after: Any) -> bool:
-    """Tell whether two trees are the same, types of scalars included."""
+    """Check whether two trees are equal, including the types of their scalars."""
     if type(before) is not type(after):
         return False
     if isinstance(before, dict):
-        return before.keys() == after.keys() and all(
-            same(child, after[key]) for key, child in before.items()
-        )
+        if before.keys() != after.keys():
+            return False
+        return all(same(child, after[key]) for key, child in before.items())
     if isinstance(before, list):
         return len(before) == len(after) and all(map(same, before, after))
     return bool(before == after)
@@ -75,39 +79,47 @@ def same(before: Any, after: Any) -> bool:
 
 def at_path(tree: Any, path: Path) -> Any:
     """Return the node at ``path``, or :data:`MISSING`."""
+    node = tree
     for segment in path:
-        if isinstance(tree, dict) and isinstance(segment, str):
-            tree = tree.get(segment, MISSING)
-        elif isinstance(tree, list) and isinstance(segment, int):
-            tree = _item(tree, segment)
+        if isinstance(node, dict) and isinstance(segment, str):
+            node = node.get(segment, MISSING)
+        elif isinstance(node, list) and isinstance(segment, int):
+            node = _get_item(node, segment)
         else:
             return MISSING
-    return tree
+    return node
 
 
-def remove_paths(node: Any, gone: set[Path], at: Path = ()) -> Any:
-    """Return a tree without some of its nodes, and without the maps and lists that this leaves empty."""
-    if at in gone:
+def remove_paths(tree: Any, paths: set[Path], prefix: Path = ()) -> Any:
+    """Return a copy of ``tree`` without the nodes at ``paths``.
+
+    A map or list that this empties is removed too. If nothing is left, the result is ``MISSING``.
+    """
+    if prefix in paths:
         return MISSING
-    if not node or not isinstance(node, dict | list):
-        return node
-    children = node.items() if isinstance(node, dict) else enumerate(node)
-    rest = {
-        key: new
-        for key, child in children
-        if (new := remove_paths(child, gone, (*at, key))) is not MISSING
-    }
-    return (rest if isinstance(node, dict) else list(rest.values())) or MISSING
+    if not tree or not isinstance(tree, dict | list):
+        return tree
+
+    children = tree.items() if isinstance(tree, dict) else enumerate(tree)
+    remaining = {}
+    for key, child in children:
+        new_child = remove_paths(child, paths, (*prefix, key))
+        if new_child is not MISSING:
+            remaining[key] = new_child
+
+    if not remaining:
+        return MISSING
+    return remaining if isinstance(tree, dict) else list(remaining.values())
 
 
 def convert_floats(tree: Any) -> Any:
-    """Return a tree in which a float is a number, not the text that it is kept as."""
+    """Return a copy of ``tree`` in which each :class:`Float` is a real ``float``."""
     if isinstance(tree, dict):
-        return {key: convert_floats(node) for key, node in tree.items()}
+        return {key: convert_floats(child) for key, child in tree.items()}
     if isinstance(tree, list):
-        return [convert_floats(node) for node in tree]
+        return [convert_floats(child) for child in tree]
     return float(tree) if isinstance(tree, Float) else tree
 
 
-def _item(items: list[Any], index: int) -> Any:
+def _get_item(items: list[Any], index: int) -> Any:
     return items[index] if index < len(items) else MISSING

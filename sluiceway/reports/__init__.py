@@ -1,5 +1,5 @@
-"""Reports as text, Markdown, JSON, JUnit XML and HTML.
+"""Renders rows as text, Markdown, JSON, JUnit XML and HTML.
 
-``view`` decides what is said of a row and in which order; each format only decides how that looks. Nothing here reads
-a file of the user's, a clock or the network.
+``view`` and ``field_lines`` decide what a report contains and in which order. Each format only
+decides how that looks. Nothing here reads a user's file, the clock or the network.
 """

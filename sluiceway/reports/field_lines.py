@@ -1,225 +1,310 @@
-"""The lines below an object in a report: its changed fields, the values that may be shown, and who holds them."""
+"""Builds the lines below an object in a report: its changed fields, their values and owners.
+
+Kubernetes paths are long and repetitive, so the lines are condensed. The path to a pod spec is
+omitted, a long prefix that neighbours share is shown once, and changed descriptions in a
+CustomResourceDefinition are only counted.
+"""
 
 import re
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from itertools import groupby
+from typing import NamedTuple
 
 from sluiceway.model.changes import Change, Edit, Holder, ShownValue
 from sluiceway.model.list_alignment import common_prefix_length
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.paths import ancestors, write_path
-from sluiceway.model.rows import BRACKETED_SEGMENT, field_paths, keys_without_edit
+from sluiceway.model.row_masking import BRACKETED_SEGMENT
+from sluiceway.model.rows import field_paths, keys_without_edit
 from sluiceway.model.show_values import POD_SPEC_PREFIX
 from sluiceway.model.text import visible
 
-FORCES = "forces the replace"
+_EDIT_SIGNS = {"add": "+", "change": "~", "remove": "-", "reorder": "~"}
 
-_SIGNS = {"add": "+", "change": "~", "remove": "-", "reorder": "~"}
-_DONE = {"add": "added", "change": "changed", "remove": "removed", "reorder": "reordered"}
-"""Drift is told in words: a sign would be read as what the deploy does, which is the opposite."""
+# Drift uses words. A sign would suggest what the deploy does, which is the opposite.
+_DRIFT_WORDS = {"add": "added", "change": "changed", "remove": "removed", "reorder": "reordered"}
 
-_LONG = 40
-"""Characters. A start of this length that neighbours share is said once, above them."""
-_MOST_PARTS = 6
-_INDEX = re.compile(r"\[[0-9]+\]$")
-_DESCRIPTION = re.compile(
+_MAX_PARTS = 6
+_MAX_DESCRIPTION_LINES = 6
+_MIN_SHARED_PREFIX_LENGTH = 40
+_MAX_GROUP_DEPTH = 3
+
+_TRAILING_INDEX = re.compile(r"\[[0-9]+\]$")
+_CRD_DESCRIPTION = re.compile(
     r"spec\.versions\[[\w-]+\]\.schema\.openAPIV3Schema"
     r"(?:\.properties\.\w+|\.items|\.additionalProperties)*+\.description"
 )
-_TAGGED = re.compile(r"((?:[^/]*/)*+[^:@]+)[:@](.+)")
-_STEP = re.compile(rf"(?:{BRACKETED_SEGMENT}|[^.])++\.?|\.")
+_IMAGE = re.compile(r"(?P<name>(?:[^/]*/)*+[^:@]+)[:@](?P<version>.+)")
 
-Remark = tuple[str, str]
-"""Words of ours, and the text from outside that follows them; either may be empty."""
+# A piece of a path up to and including the next dot that is not inside brackets.
+_PATH_STEP = re.compile(rf"(?:{BRACKETED_SEGMENT}|[^.])++\.?|\.")
+
+
+class Remark(NamedTuple):
+    """A comment in parentheses after an object or a field. Either string may be empty."""
+
+    label: str
+    """Our own words."""
+    text: str = ""
+    """Untrusted text, which each format must escape."""
+    destructive: bool = False
 
 
 @dataclass(frozen=True, slots=True)
 class FieldLine:
-    """One line: a ``word`` or a ``sign`` of ours, then ``name`` and ``value``, which come from outside."""
+    """One line. It starts with our own ``sign`` or ``word``, and the rest is untrusted."""
 
     name: str
+    """A field path, or the name of a field manager."""
     sign: str = ""
     word: str = ""
     value: str | None = None
     remarks: tuple[Remark, ...] = ()
     below: tuple["FieldLine", ...] = ()
+    owner_details: str = ""
+    """Set only if ``name`` is a field manager: how and when it wrote, in parentheses."""
+    is_owner: bool = False
 
-
-def object_remarks(change: Change) -> Iterator[Remark]:
-    """Yield what stands behind the name of an object."""
-    if change.previous_address:
-        yield "was", change.previous_address
-    if change.tracking == "import" and change.holders:
-        yield "from", _managers(change.holders)
-    elif of_no_field := [held for held in change.holders if not held.keys]:
-        yield "held by", _managers(of_no_field)
-    if change.unchecked:
-        yield "not checked yet", ""
-    if change.only_stored:
-        yield "a hook that this deploy does not run", ""
+    @property
+    def full_name(self) -> str:
+        return self.name + self.owner_details
 
 
 def change_lines(change: Change) -> list[FieldLine]:
-    """Return what a deploy does to the fields of an object. A key that no edit stands for has a line without a sign."""
-    if change.op == "none" and change.tracking == "import":  # only a tool's own bookkeeping changes
+    """Describe what a deploy does to the fields of an object."""
+    # A takeover without an update changes only the tool's own bookkeeping.
+    if change.op == "none" and change.tracking == "import":
         return []
-    shown = {item.path: format_value(item) for item in change.values}
-    keys = keys_without_edit(
-        change.changed_keys if change.edits else (*change.changed_keys, *shown), change.edits
-    )
-    lines = [(_line(edit), edit.keys) for edit in change.edits]
-    lines += [(FieldLine(key, value=shown.get(key)), (key,)) for key in keys]
-    held = _holders(change)
+
+    lines_with_keys = _lines_of_changed_keys(change)
+    owners = _owners_by_path(change)
     if change.tracking != "import":
-        lines += [
-            (FieldLine(path), ())
-            for path in sorted_unique(held.keys() - {line.name for line, _ in lines})
-        ]
-    forcing = set(change.replace_keys)
+        listed_paths = {line.name for line, _ in lines_with_keys}
+        for path in sorted_unique(owners.keys() - listed_paths):
+            lines_with_keys.append((FieldLine(path), ()))
 
-    def remarked(line: FieldLine, own: Sequence[str]) -> FieldLine:
-        forces = [] if forcing.isdisjoint(own) else [(FORCES, "")]
-        holds = [("held by", _managers(held[line.name]))] if line.name in held else []
-        return replace(line, remarks=(*line.remarks, *forces, *holds))
-
-    return _shortened(_descriptions_in_one([remarked(line, own) for line, own in lines]))
-
-
-def _descriptions_in_one(lines: list[FieldLine]) -> list[FieldLine]:
-    """Count the help texts of a CustomResourceDefinition: a new release changes thousands, and they decide nothing."""
-    rest = [it for it in lines if it.value or it.remarks or not _DESCRIPTION.fullmatch(it.name)]
-    texts = len(lines) - len(rest)
-    if texts <= _MOST_PARTS:
-        return lines
-    return [
-        *rest,
-        FieldLine("spec.versions", "~", remarks=((f"{texts} descriptions of fields", ""),)),
-    ]
+    replace_keys = set(change.replace_keys)
+    lines = []
+    for line, keys in lines_with_keys:
+        remarks = list(line.remarks)
+        if not replace_keys.isdisjoint(keys):
+            remarks.append(Remark("forces the replace", destructive=True))
+        if line.name in owners:
+            remarks.append(Remark("held by", _join_managers(owners[line.name])))
+        lines.append(replace(line, remarks=tuple(remarks)))
+    return _shorten_paths(_collapse_descriptions(lines))
 
 
 def drift_lines(change: Change) -> list[FieldLine]:
-    """Return what was done to the fields of an object outside the code, below each holder what it holds."""
-    lines = [
-        FieldLine(_holder(it), word="by", below=tuple(_drifted_fields(it.edits, it.keys)))
-        for it in change.holders
-    ]
-    rest = set(change.changed_keys).difference(*(held.keys for held in change.holders))
-    held_edits = {(edit.op, edit.path) for held in change.holders for edit in held.edits}
-    edits = [edit for edit in change.edits if (edit.op, edit.path) not in held_edits]
-    return [*lines, *_drifted_fields(edits, keys_without_edit(rest, change.edits))]
+    """Describe the drifted fields of an object, grouped by owner. Unowned fields come last."""
+    lines = []
+    unowned_keys = set(change.changed_keys)
+    owned_edits: set[tuple[str, str]] = set()
+    for holder in change.holders:
+        lines.append(_owner_line(holder))
+        unowned_keys.difference_update(holder.keys)
+        owned_edits.update((edit.op, edit.path) for edit in holder.edits)
+
+    unowned_edits = [edit for edit in change.edits if (edit.op, edit.path) not in owned_edits]
+    other_keys = keys_without_edit(unowned_keys, change.edits)
+    return lines + _drifted_field_lines(unowned_edits, other_keys)
+
+
+def object_remarks(change: Change) -> Iterator[Remark]:
+    """Yield the remarks that follow the name of an object."""
+    if change.previous_address:
+        yield Remark("was", change.previous_address)
+
+    owners_without_fields = [holder for holder in change.holders if not holder.keys]
+    if change.tracking == "import" and change.holders:
+        yield Remark("from", _join_managers(change.holders))
+    elif owners_without_fields:
+        yield Remark("held by", _join_managers(owners_without_fields))
+
+    if change.unchecked:
+        yield Remark("not checked yet")
+    if change.only_stored:
+        yield Remark("a hook that this deploy does not run")
 
 
 def count_fields(lines: Iterable[FieldLine]) -> int:
-    """Return how many fields ``lines`` name."""
-    return sum(count_fields(line.below) or 1 for line in lines)
+    """Count the fields in ``lines``, without the lines that only group others."""
+    return sum(count_fields(line.below) if line.below else 1 for line in lines)
 
 
-def format_remarks(remarks: Iterable[Remark], inert: Callable[[str], str]) -> str:
-    """Return each remark in brackets behind a blank; ``inert`` writes what comes from outside."""
-    return "".join(
-        f" ({' '.join(filter(None, (ours, text and inert(text))))})" for ours, text in remarks
-    )
-
-
-def as_markdown(
-    lines: Iterable[FieldLine], code: Callable[[str], str], depth: int = 1
-) -> Iterator[str]:
-    """Yield a list. The sign stands in the code span: outside it, ``+`` and ``-`` would begin another list."""
-    for line in lines:
-        name = code(f"{line.sign} {line.name}" if line.sign else line.name)
-        shown = "" if line.value is None else f": {code(line.value)}"
-        yield f"{'  ' * depth}- {line.word and f'{line.word} '}{name}{shown}{format_remarks(line.remarks, code)}"
-        yield from as_markdown(line.below, code, depth + 1)
-
-
-def _managers(holders: Iterable[Holder]) -> str:
-    return ", ".join(sorted_unique(held.manager for held in holders))
-
-
-def _holders(change: Change) -> dict[str, list[Holder]]:
-    """Return who holds each path; nothing where the object's own line names the only one."""
-    found: dict[str, list[Holder]] = defaultdict(list)
-    if change.tracking != "import" or len({held.manager for held in change.holders}) > 1:
-        for held in change.holders:
-            for path in field_paths(held.keys, held.edits):
-                found[path].append(held)
-    return found
-
-
-def _line(edit: Edit) -> FieldLine:
-    """Return the line of an edit; of a subtree it names the values that may be shown, and the other parts."""
-    shown = {
-        item.path.removeprefix(edit.path).removeprefix("."): format_value(item)
-        for item in edit.values
-    }
-    own = shown.pop("", None)
-    covered = {place for path in shown for place in ancestors(path)}
-    parts = [part for part in edit.parts if write_path((part,)) not in covered]
-    if len(parts) > _MOST_PARTS:
-        parts[_MOST_PARTS - 1 :] = [f"and {len(parts) - _MOST_PARTS + 1} more"]
-    inside = _inside(shown, parts)
-    remarks = (
-        [("in another order", "")] if edit.op == "reorder" else [("", inside)] if inside else []
-    )
-    return FieldLine(edit.path, _SIGNS[edit.op], value=own, remarks=tuple(remarks))
-
-
-def _inside(shown: dict[str, str], parts: list[str]) -> str:
-    """Return what a subtree holds, the items of a list behind its name: ``resources: secrets; verbs: get, list``."""
-    lists: dict[str, list[str]] = defaultdict(list)
-    for path, text in shown.items():
-        lists[_INDEX.sub("", path)].append(text)
-    if lists.get("apiGroups") == ['""']:  # the core group goes without saying
-        del lists["apiGroups"]
-    named = [f"{path}: {', '.join(texts)}".removeprefix(": ") for path, texts in lists.items()]
-    return (", " if lists.keys() == shown.keys() else "; ").join([*named, *parts])
-
-
-def _drifted_fields(edits: Sequence[Edit], keys: Iterable[str]) -> list[FieldLine]:
-    lines = [FieldLine(edit.path, word=_DONE[edit.op]) for edit in edits]
-    return _shortened([*lines, *map(FieldLine, keys_without_edit(keys, edits))])
-
-
-def _shortened(lines: Iterable[FieldLine]) -> list[FieldLine]:
-    """Leave out the way to a pod's containers and volumes, and say any other long start once."""
-    return _grouped(
-        replace(it, name=re.sub(f"^{POD_SPEC_PREFIX}", "", it.name)) if it.sign or it.word else it
-        for it in lines
-    )
-
-
-def _grouped(lines: Iterable[FieldLine], levels: int = 3) -> list[FieldLine]:
-    found: list[FieldLine] = []
-    for _, neighbours in groupby(lines, key=lambda line: line.name[:_LONG]):
-        group = list(neighbours)
-        ways = [_STEP.findall(line.name)[:-1] for line in group]
-        start = "".join(ways[0][: common_prefix_length(*ways)])
-        if levels and len(group) > 1 and len(start) >= _LONG:
-            rest = (replace(line, name=line.name.removeprefix(start)) for line in group)
-            group = [
-                FieldLine(
-                    start.removesuffix("."), word="in", below=tuple(_grouped(rest, levels - 1))
-                )
-            ]
-        found += group
-    return found
-
-
-def format_value(shown: ShownValue) -> str:
-    """Return what ``dashboard.showValues`` lets out at one path, as ``old → new``; an image's name is said once."""
-    old, new = shown.old, shown.new
-    if old and new and shown.path.endswith(".image"):
-        was, now = _TAGGED.fullmatch(old), _TAGGED.fullmatch(new)
-        new = now[2] if was and now and was[1] == now[1] else new
+def format_value(value: ShownValue) -> str:
+    """Format a value as ``old → new``. If an image keeps its name, the new side omits it."""
+    old, new = value.old, value.new
+    if old and new and value.path.endswith(".image"):
+        old_image, new_image = _IMAGE.fullmatch(old), _IMAGE.fullmatch(new)
+        if old_image and new_image and old_image["name"] == new_image["name"]:
+            new = new_image["version"]
     return " → ".join(visible(side) or '""' for side in (old, new) if side is not None)
 
 
-def _holder(held: Holder) -> str:
-    """Return who holds a drifted field: manager, operation, subresource, time."""
-    if (held.manager, held.subresource) == ("kubectl", "scale"):
-        return visible(f"kubectl scale ({held.time})" if held.time else "kubectl scale")
-    how = [held.operation, f"subresource {held.subresource}" if held.subresource else ""]
-    facts = [*(["scaling"] if held.subresource == "scale" else how), held.time or ""]
-    return visible(f"{held.manager} ({', '.join(fact for fact in facts if fact)})")
+def format_remarks(remarks: Iterable[Remark], escape: Callable[[str], str]) -> str:
+    """Format each remark as `` (label text)``. ``escape`` is applied to the untrusted text."""
+    formatted = ""
+    for remark in remarks:
+        text = escape(remark.text) if remark.text else ""
+        formatted += " (" + " ".join(filter(None, (remark.label, text))) + ")"
+    return formatted
+
+
+def _lines_of_changed_keys(change: Change) -> list[tuple[FieldLine, Sequence[str]]]:
+    """Return a line for each edit and for each remaining key, with the keys that it covers."""
+    lines: list[tuple[FieldLine, Sequence[str]]] = [
+        (_edit_line(edit), edit.keys) for edit in change.edits
+    ]
+
+    values = {value.path: format_value(value) for value in change.values}
+    # Edits carry their own values. Without edits, each value needs a line.
+    keys = change.changed_keys if change.edits else (*change.changed_keys, *values)
+    for key in keys_without_edit(keys, change.edits):
+        line = FieldLine(key, value=values.get(key))
+        lines.append((line, (key,)))
+    return lines
+
+
+def _edit_line(edit: Edit) -> FieldLine:
+    values_by_subpath = {
+        value.path.removeprefix(edit.path).removeprefix("."): format_value(value)
+        for value in edit.values
+    }
+    own_value = values_by_subpath.pop("", None)
+
+    remarks = []
+    if edit.op == "reorder":
+        remarks.append(Remark("in another order"))
+    elif contents := _describe_subtree(values_by_subpath, edit.parts):
+        remarks.append(Remark("", contents))
+    return FieldLine(edit.path, _EDIT_SIGNS[edit.op], value=own_value, remarks=tuple(remarks))
+
+
+def _describe_subtree(values: dict[str, str], parts: Sequence[str]) -> str:
+    """List a subtree's shown values and its other keys: ``verbs: get, list; resourceNames``."""
+    paths_with_values = {ancestor for path in values for ancestor in ancestors(path)}
+    other_parts = [part for part in parts if write_path((part,)) not in paths_with_values]
+    if len(other_parts) > _MAX_PARTS:
+        named = _MAX_PARTS - 1
+        other_parts = [*other_parts[:named], f"and {len(other_parts) - named} more"]
+
+    # The items of a list share one entry.
+    grouped_values: dict[str, list[str]] = defaultdict(list)
+    for path, value in values.items():
+        grouped_values[_TRAILING_INDEX.sub("", path)].append(value)
+
+    # In an RBAC rule, the core API group goes without saying.
+    if grouped_values.get("apiGroups") == ['""']:
+        del grouped_values["apiGroups"]
+
+    entries = []
+    for path, items in grouped_values.items():
+        joined = ", ".join(items)
+        entries.append(f"{path}: {joined}" if path else joined)
+    has_lists = grouped_values.keys() != values.keys()
+    separator = "; " if has_lists else ", "
+    return separator.join(entries + other_parts)
+
+
+def _owners_by_path(change: Change) -> dict[str, list[Holder]]:
+    # If an object is taken over from a single owner, the object's own line names that owner.
+    managers = {holder.manager for holder in change.holders}
+    if change.tracking == "import" and len(managers) <= 1:
+        return {}
+
+    owners: dict[str, list[Holder]] = {}
+    for holder in change.holders:
+        for path in field_paths(holder.keys, holder.edits):
+            owners.setdefault(path, []).append(holder)
+    return owners
+
+
+def _join_managers(holders: Iterable[Holder]) -> str:
+    return ", ".join(sorted_unique(holder.manager for holder in holders))
+
+
+def _owner_line(holder: Holder) -> FieldLine:
+    """Return the line of a field manager, with its drifted fields below it."""
+    is_kubectl_scale = (holder.manager, holder.subresource) == ("kubectl", "scale")
+    if is_kubectl_scale:
+        name = "kubectl scale"
+        details = f" ({holder.time})" if holder.time else ""
+    else:
+        name = holder.manager
+        details = f" ({_describe_write(holder)})"
+    return FieldLine(
+        visible(name),
+        word="by",
+        below=tuple(_drifted_field_lines(holder.edits, holder.keys)),
+        owner_details=visible(details),
+        is_owner=True,
+    )
+
+
+def _describe_write(holder: Holder) -> str:
+    """Describe how and when a field manager wrote, such as ``Update, subresource status``."""
+    if holder.subresource == "scale":
+        facts = ["scaling"]
+    elif holder.subresource:
+        facts = [holder.operation, f"subresource {holder.subresource}"]
+    else:
+        facts = [holder.operation]
+    return ", ".join(filter(None, (*facts, holder.time)))
+
+
+def _drifted_field_lines(edits: Sequence[Edit], keys: Iterable[str]) -> list[FieldLine]:
+    lines = [FieldLine(edit.path, word=_DRIFT_WORDS[edit.op]) for edit in edits]
+    lines += [FieldLine(key) for key in keys_without_edit(keys, edits)]
+    return _shorten_paths(lines)
+
+
+def _collapse_descriptions(lines: list[FieldLine]) -> list[FieldLine]:
+    """Replace the descriptions in a CRD with a count. A new release can change thousands."""
+    other_lines = [
+        line
+        for line in lines
+        if line.value or line.remarks or not _CRD_DESCRIPTION.fullmatch(line.name)
+    ]
+    descriptions = len(lines) - len(other_lines)
+    if descriptions <= _MAX_DESCRIPTION_LINES:
+        return lines
+    count = Remark(f"{descriptions} descriptions of fields")
+    return [*other_lines, FieldLine("spec.versions", "~", remarks=(count,))]
+
+
+def _shorten_paths(lines: Iterable[FieldLine]) -> list[FieldLine]:
+    return _group_by_prefix(map(_omit_pod_spec, lines), _MAX_GROUP_DEPTH)
+
+
+def _omit_pod_spec(line: FieldLine) -> FieldLine:
+    # A line without a sign or a word is a raw key, which is shown in full.
+    if not (line.sign or line.word):
+        return line
+    return replace(line, name=re.sub(f"^{POD_SPEC_PREFIX}", "", line.name))
+
+
+def _group_by_prefix(lines: Iterable[FieldLine], depth: int) -> list[FieldLine]:
+    """Nest neighbours that share a long prefix below one line that shows the prefix."""
+    if depth == 0:
+        return list(lines)
+
+    result = []
+    for _, neighbours in groupby(lines, key=lambda line: line.name[:_MIN_SHARED_PREFIX_LENGTH]):
+        group = list(neighbours)
+        prefix = _common_parent(group) if len(group) > 1 else ""
+        if len(prefix) < _MIN_SHARED_PREFIX_LENGTH:
+            result += group
+            continue
+        children = (replace(line, name=line.name.removeprefix(prefix)) for line in group)
+        below = tuple(_group_by_prefix(children, depth - 1))
+        result.append(FieldLine(prefix.removesuffix("."), word="in", below=below))
+    return result
+
+
+def _common_parent(lines: Sequence[FieldLine]) -> str:
+    """Return the longest path that is a parent of all lines, with its trailing dot."""
+    parents = [_PATH_STEP.findall(line.name)[:-1] for line in lines]
+    return "".join(parents[0][: common_prefix_length(*parents)])

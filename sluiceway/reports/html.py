@@ -1,4 +1,9 @@
-"""The HTML report: one file for a browser, with search and folds. It holds what the other reports hold, no more."""
+"""Renders reports as a single HTML file, with a search box and collapsible lists.
+
+The page has the same content as the other formats. ``page.js`` finds its way by these classes:
+``searchable`` text belongs to a whole stack, and each ``item`` of a ``list`` is filtered by itself.
+Controls that need the script are hidden until the script shows them.
+"""
 
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
@@ -9,7 +14,7 @@ from sluiceway.model.rows import Row
 from sluiceway.model.stacks import Problem, Stack
 from sluiceway.model.text import format_duration, number
 from sluiceway.reports.field_lines import FieldLine, Remark, count_fields
-from sluiceway.reports.page import element, header, page
+from sluiceway.reports.page import element, page_header, render_page
 from sluiceway.reports.view import (
     MAX_STACKS_PER_COMMAND,
     ObjectView,
@@ -22,108 +27,115 @@ from sluiceway.reports.view import (
     summarize_changes,
 )
 
-_LOOKS: Final = {
-    **dict.fromkeys(("failed", "preview-failed", "moved", "refused"), "bad"),
-    **dict.fromkeys(("pending", "drift"), "warm"),
-    **dict.fromkeys(("deployed", "in-sync"), "good"),
+# The CSS class of each state and outcome. The header lists them in this order, most urgent first.
+_STATE_CLASSES: Final = {
+    "failed": "bad",
+    "preview-failed": "bad",
+    "moved": "bad",
+    "refused": "bad",
+    "pending": "warning",
+    "drift": "warning",
+    "deployed": "good",
+    "in-sync": "good",
     "skipped": "plain",
 }
-"""The CSS class of each state and outcome; what needs someone comes first."""
+_SIGN_CLASSES: Final = {"+": "create", "~": "update", "-": "delete"}
 
-_SIGNS: Final = {"+": "create", "~": "update", "-": "delete"}
-
-_MANY = 25
-"""A fold of more entries is closed at first, and so is the list of a change with more fields."""
+# A longer list of objects or fields starts collapsed.
+_MAX_EXPANDED_ITEMS = 25
 
 
-def rows_html(rows: Sequence[Row], options: Sequence[str] | None = (), act: str = "preview") -> str:
-    """Return the page of ``rows`` that the command ``act`` gave; ``options`` are those that a deploy has to repeat."""
-    title = f"{act.capitalize()} of {number(len(rows), 'stack')}"
-    views = {f"stack-{index}": RowView(row) for index, row in enumerate(rows, 1)}
-    found = Counter(view.state for view in views.values())
-    states = {state: found[state] for state in _LOOKS if found[state]}
-    tally = ", ".join(f"{count} {describe_state(state)}" for state, count in states.items())
-    losing = {anchor: view for anchor, view in views.items() if view.destructive}
-    failed = {anchor: view for anchor, view in views.items() if view.reasons}
-    lost = ", ".join(
-        count.words
-        for count in summarize_changes(
-            [it.change for view in losing.values() for it in view.destructive]
-        )
-    )
-    callouts = _callout(lost, losing), _callout(number(len(failed), "failure"), failed)
-    return page(
+def rows_html(
+    rows: Sequence[Row], options: Sequence[str] | None = (), command: str = "preview"
+) -> str:
+    """Render the rows of a command. ``options`` are those that a deploy must repeat."""
+    title = f"{command.capitalize()} of {number(len(rows), 'stack')}"
+    views = {f"stack-{index}": RowView(row) for index, row in enumerate(rows, start=1)}
+
+    totals = Counter(row.shown_state for row in rows)
+    state_counts = {state: totals[state] for state in _STATE_CLASSES if totals[state]}
+    summary = ", ".join(f"{count} {describe_state(state)}" for state, count in state_counts.items())
+
+    articles = [_row_article(view, anchor, options) for anchor, view in views.items()]
+    return render_page(
         title,
-        header(title, element("p", f"{tally or 'No stacks'}."), *callouts),
-        _tools(states) if rows else None,
-        element(
-            "main", *(_row(view, anchor, options) for anchor, view in views.items()), id="report"
-        ),
-        _together(rows, options),
+        page_header(title, element("p", f"{summary or 'No stacks'}."), *_callouts(views)),
+        _toolbar(state_counts) if rows else None,
+        element("main", *articles, id="report"),
+        _footer(rows, options),
     )
 
 
 def check_html(problems: Sequence[Problem], stacks: Sequence[Stack]) -> str:
-    """Return the page of what ``check`` found."""
-    title = (
-        number(len(problems), "problem")
-        if problems
-        else f"No problems in {number(len(stacks), 'stack')}"
-    )
-    items = [
-        element(
-            "li", element("code", format_location(problem)), f": {problem.problem}", class_="said"
-        )
-        for problem in problems
-    ]
-    return page(title, header(title), element("main", _list(items), id="report"))
+    """Render the result of ``sluiceway check``."""
+    if problems:
+        title = number(len(problems), "problem")
+    else:
+        title = f"No problems in {number(len(stacks), 'stack')}"
+
+    items = []
+    for problem in problems:
+        location = element("code", format_location(problem))
+        items.append(element("li", location, f": {problem.problem}", class_="searchable"))
+    return render_page(title, page_header(title), element("main", _list(items), id="report"))
 
 
 def stacks_html(stacks: Sequence[Stack]) -> str:
-    """Return the page of the stacks with their tools and options."""
+    """Render the result of ``sluiceway stacks``."""
     title = number(len(stacks), "stack") if stacks else "No stacks"
     articles = []
     for stack, options in stack_options(stacks):
         facts = (("tool", stack.tool), ("path", stack.path), *options)
-        items = [element("li", f"{name}: ", element("code", text)) for name, text in facts]
+        items = [element("li", f"{name}: ", element("code", value)) for name, value in facts]
         articles.append(element("article", element("h2", element("bdi", stack.id)), _list(items)))
-    return page(title, header(title), element("main", *articles, id="report"))
+    return render_page(title, page_header(title), element("main", *articles, id="report"))
 
 
-def _callout(words: str, views: Mapping[str, RowView]) -> Element | None:
-    """Return what must be seen before anything else, with a link to each row that it is about."""
-    if not views:
-        return None
-    callout = element("p", element("span", words, class_="loud"), " in ", class_="callout")
+def _callouts(views: Mapping[str, RowView]) -> Iterator[Element]:
+    """Yield warnings about deletes and failures. The keys of ``views`` are their anchors."""
+    destructive_views = {anchor: view for anchor, view in views.items() if view.destructive}
+    if destructive_views:
+        objects = [obj for view in destructive_views.values() for obj in view.destructive]
+        yield _callout(_summarize(objects), destructive_views)
+
+    failed_views = {anchor: view for anchor, view in views.items() if view.reasons}
+    if failed_views:
+        yield _callout(number(len(failed_views), "failure"), failed_views)
+
+
+def _callout(summary: str, views: Mapping[str, RowView]) -> Element:
+    callout = element("p", element("span", summary, class_="danger"), " in ", class_="callout")
     for anchor, view in views.items():
-        callout.append(element("a", element("bdi", view.row.stack), href=f"#{anchor}"))
-        callout[-1].tail = ", "
+        link = element("a", element("bdi", view.row.stack), href=f"#{anchor}")
+        link.tail = ", "
+        callout.append(link)
     callout[-1].tail = None
     return callout
 
 
-def _tools(states: Mapping[str, int]) -> Element:
-    """Return the search, which the page's script shows: without one it could do nothing."""
-    options = [element("option", f"All ({sum(states.values())})", value="")]
-    options += [
-        element("option", f"{describe_state(it).capitalize()} ({n})", value=it)
-        for it, n in states.items()
-    ]
-    search = "Search stacks, objects and fields"
+def _toolbar(state_counts: Mapping[str, int]) -> Element:
+    search_box = element(
+        "div",
+        element("label", "Search stacks, objects and fields", for_="query"),
+        element("input", type="search", id="query", autocomplete="off", spellcheck="false"),
+        class_="wide",
+    )
+
+    options = [element("option", f"All ({sum(state_counts.values())})", value="")]
+    for state, count in state_counts.items():
+        label = f"{describe_state(state).capitalize()} ({count})"
+        options.append(element("option", label, value=state))
+    state_filter = element(
+        "div", element("label", "State", for_="state"), element("select", *options, id="state")
+    )
+
     return element(
         "div",
-        element(
-            "div",
-            element("label", search, for_="query"),
-            element("input", type="search", id="query", autocomplete="off", spellcheck="false"),
-            class_="wide",
-        ),
-        element(
-            "div", element("label", "State", for_="state"), element("select", *options, id="state")
-        ),
+        search_box,
+        state_filter,
         element("button", "Open all", type="button", id="open"),
         element("button", "Close all", type="button", id="close"),
-        element("p", role="status", id="count", class_="faint"),
+        element("p", role="status", id="count", class_="muted"),
         id="tools",
         class_="tools",
         role="search",
@@ -131,144 +143,150 @@ def _tools(states: Mapping[str, int]) -> Element:
     )
 
 
-def _row(view: RowView, anchor: str, options: Sequence[str] | None) -> Element:
-    state = element("span", view.state_words.capitalize(), class_="state")
+def _row_article(view: RowView, anchor: str, options: Sequence[str] | None) -> Element:
+    row = view.row
+    badge = element("span", view.state_label.capitalize(), class_="state")
+    content = [
+        element("h2", badge, " ", element("bdi", row.stack), id=anchor, tabindex="-1"),
+        _facts_paragraph(view),
+    ]
+    content += [_message_paragraph(label, reason.text) for label, reason in view.reasons]
+    content += _object_lists(view)
+    content += _done_lists(view)
+    content += [_message_paragraph("Note", note) for note in row.notes]
+    if command := view.command(options):
+        content.append(element("p", "To deploy exactly this:"))
+        content.append(_command_box(command, " the deploy of ", element("bdi", row.stack)))
+
     return element(
         "article",
-        element("h2", state, " ", element("bdi", view.row.stack), id=anchor, tabindex="-1"),
-        _facts(view),
-        *(_sentence(label, reason.text) for label, reason in view.reasons),
-        *_lists(view),
-        *(_sentence("Note", note) for note in view.row.notes),
-        *_command(view, options),
-        class_=_LOOKS[view.state],
+        *content,
+        class_=_STATE_CLASSES[view.state],
         data_state=view.state,
         aria_labelledby=anchor,
     )
 
 
-def _facts(view: RowView) -> Element:
+def _facts_paragraph(view: RowView) -> Element:
+    """Return a row's counts, destination, tool and duration."""
     facts: list[Element | str] = []
     for count in view.counts:
-        facts += [
-            element("strong", count.words, class_="loud") if count.destructive else count.words,
-            ", ",
-        ]
+        if count.destructive:
+            facts += [element("strong", count.text, class_="danger"), ", "]
+        else:
+            facts += [count.text, ", "]
     if destination := view.row.destination:
-        facts += [f"{destination.kind} ", element("bdi", destination.name, class_="said"), ", "]
-    tool = element("span", view.row.tool, class_="said")
-    return element(
-        "p", *facts, element("span", tool, f", {format_duration(view.row.seconds)}", class_="faint")
-    )
+        name = element("bdi", destination.name, class_="searchable")
+        facts += [f"{destination.kind} ", name, ", "]
+
+    tool = element("span", view.row.tool, class_="searchable")
+    facts.append(element("span", tool, f", {format_duration(view.row.seconds)}", class_="muted"))
+    return element("p", *facts)
 
 
-def _sentence(label: str, text: str) -> Element:
-    return element("p", element("strong", f"{label}:"), f" {text}", class_="said")
+def _message_paragraph(label: str, message: str) -> Element:
+    return element("p", element("strong", f"{label}:"), f" {message}", class_="searchable")
 
 
-def _lists(view: RowView) -> Iterator[Element]:
-    """Yield what takes something away in the open, the rest in folds, and mere new labels in a closed one."""
+def _object_lists(view: RowView) -> Iterator[Element]:
+    # Deletes and replaces can't be collapsed.
     if view.destructive:
-        yield element("div", _list(_objects(view.destructive)), class_="list")
+        yield element("div", _list(_object_items(view.destructive)), class_="list")
     if view.others:
-        yield _fold(
-            ", ".join(
-                count.words for count in summarize_changes([it.change for it in view.others])
-            ),
-            _objects(view.others),
-        )
+        yield _collapsible_list(_summarize(view.others), _object_items(view.others))
     if view.relabelled:
-        yield _fold(
-            f"Updates of {view.relabelled.words}", _objects(view.relabelled.objects), closed=True
-        )
+        title = f"Updates of {view.relabelled.summary}"
+        yield _collapsible_list(title, _object_items(view.relabelled.objects), collapsed=True)
     if view.drift:
-        yield _fold(view.drift_summary, _objects(view.drift))
+        yield _collapsible_list(view.drift_summary, _object_items(view.drift))
+
+
+def _done_lists(view: RowView) -> Iterator[Element]:
     for verb, addresses in view.done.items():
-        if items := [
-            _item(verb, "delete" if verb == "deleted" else "create", address)
-            for address in addresses
-        ]:
-            yield _fold(f"{number(len(items), 'object')} {verb}", items)
+        if addresses:
+            css_class = "delete" if verb == "deleted" else "create"
+            items = [_object_item(verb, css_class, address) for address in addresses]
+            yield _collapsible_list(f"{number(len(items), 'object')} {verb}", items)
 
 
-def _fold(title: str, items: Sequence[Element], *, closed: bool = False) -> Element:
-    is_open = None if closed or len(items) > _MANY else ""
-    return element("details", element("summary", title), _list(items), class_="list", open=is_open)
+def _summarize(objects: Iterable[ObjectView]) -> str:
+    counts = summarize_changes([obj.change for obj in objects])
+    return ", ".join(count.text for count in counts)
 
 
-def _list(items: Iterable[Element], looks: str = "items") -> Element:
-    return element("ul", *items, class_=looks)
+def _collapsible_list(title: str, items: Sequence[Element], *, collapsed: bool = False) -> Element:
+    details = element("details", element("summary", title), _list(items), class_="list")
+    if not collapsed and len(items) <= _MAX_EXPANDED_ITEMS:
+        details.set("open", "")
+    return details
 
 
-def _objects(objects: Iterable[ObjectView]) -> list[Element]:
-    return [
-        _item(it.verb, it.change.op, it.change.address, *_remarks(it.remarks), _paths(it.fields))
-        for it in objects
-    ]
+def _list(items: Iterable[Element], css_class: str = "items") -> Element:
+    return element("ul", *items, class_=css_class)
 
 
-def _item(verb: str, looks: str, address: str, *more: Element | None) -> Element:
-    op = element("span", verb, class_=f"op {looks}")
-    return element("li", op, " ", element("code", address), *more, class_="item")
+def _object_items(objects: Iterable[ObjectView]) -> list[Element]:
+    items = []
+    for obj in objects:
+        details = [*map(_remark_span, obj.remarks), _field_list(obj.fields)]
+        items.append(_object_item(obj.verb, obj.change.op, obj.change.address, *details))
+    return items
 
 
-def _remarks(remarks: Iterable[Remark]) -> Iterator[Element]:
-    for ours, text in remarks:
-        yield element(
-            "span", f" ({ours}", ours and text and " ", element("code", text) if text else None, ")"
-        )
+def _object_item(verb: str, css_class: str, address: str, *details: Element | None) -> Element:
+    label = element("span", verb, class_=f"op {css_class}")
+    return element("li", label, " ", element("code", address), *details, class_="item")
 
 
-def _path(line: FieldLine) -> Element:
-    sign = (
-        element("span", f"{line.sign} ", class_=f"sign {_SIGNS[line.sign]}") if line.sign else None
-    )
-    return element(
-        "li",
-        line.word and f"{line.word} ",
-        element("code", sign, line.name),
-        *(() if line.value is None else (": ", element("code", line.value, class_="value"))),
-        *_remarks(line.remarks),
-        _paths(line.below),
-        class_=None if line.below else "path",
-    )
+def _remark_span(remark: Remark) -> Element:
+    if not remark.text:
+        return element("span", f" ({remark.label})")
+    opening = f" ({remark.label} " if remark.label else " ("
+    return element("span", opening, element("code", remark.text), ")")
 
 
-def _paths(lines: Sequence[FieldLine]) -> Element | None:
+def _field_list(lines: Sequence[FieldLine]) -> Element | None:
     if not lines:
         return None
-    listed = _list(map(_path, lines), "paths")
-    if len(lines) <= _MANY:
-        return listed
-    return element(
-        "details", element("summary", number(count_fields(lines), "field")), listed, class_="paths"
-    )
+    field_list = _list(map(_field_item, lines), "paths")
+    if len(lines) <= _MAX_EXPANDED_ITEMS:
+        return field_list
+    summary = element("summary", number(count_fields(lines), "field"))
+    return element("details", summary, field_list, class_="paths")
 
 
-def _command(view: RowView, options: Sequence[str] | None) -> Iterator[Element]:
-    if command := view.command(options):
-        yield element("p", "To deploy exactly this:")
-        yield _with_copy_button(command, " the deploy of ", element("bdi", view.row.stack))
+def _field_item(line: FieldLine) -> Element:
+    sign = None
+    if line.sign:
+        sign = element("span", f"{line.sign} ", class_=f"sign {_SIGN_CLASSES[line.sign]}")
+
+    content: list[Element | str | None] = []
+    if line.word:
+        content.append(f"{line.word} ")
+    content.append(element("code", sign, line.full_name))
+    if line.value is not None:
+        content += [": ", element("code", line.value, class_="value")]
+    content += map(_remark_span, line.remarks)
+    content.append(_field_list(line.below))
+    return element("li", *content, class_=None if line.below else "path")
 
 
-def _together(rows: Sequence[Row], options: Sequence[str] | None) -> Element | None:
-    """Return the command that deploys all. It stands at the end: one should have seen it all before."""
-    ready = select_deployable(rows)
-    if options is None or not 1 < len(ready) <= MAX_STACKS_PER_COMMAND:
+def _footer(rows: Sequence[Row], options: Sequence[str] | None) -> Element | None:
+    """Return the command that deploys all stacks. It comes last, after everything it deploys."""
+    deployable_rows = select_deployable(rows)
+    if options is None or not 1 < len(deployable_rows) <= MAX_STACKS_PER_COMMAND:
         return None
-    command = _with_copy_button(deploy_command(*ready, options=options), " the deploy of all")
-    return element("footer", element("p", "To deploy exactly all this:"), command)
-
-
-def _with_copy_button(command: str, *label: str | Element) -> Element:
-    """Return a command and its button. ``label`` tells the buttons apart for a screen reader."""
-    button = element(
-        "button",
-        "Copy",
-        element("span", *label, class_="unseen"),
-        type="button",
-        class_="copy",
-        hidden="",
+    command = deploy_command(*deployable_rows, options=options)
+    return element(
+        "footer",
+        element("p", "To deploy exactly all this:"),
+        _command_box(command, " the deploy of all"),
     )
-    status = element("span", role="status", class_="faint")
+
+
+def _command_box(command: str, *label: str | Element) -> Element:
+    """Return a command with a copy button. ``label`` distinguishes buttons for screen readers."""
+    hidden_label = element("span", *label, class_="visually-hidden")
+    button = element("button", "Copy", hidden_label, type="button", class_="copy", hidden="")
+    status = element("span", role="status", class_="muted")
     return element("div", element("code", command), button, status, class_="command")

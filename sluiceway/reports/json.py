@@ -1,7 +1,8 @@
-"""The JSON report, version 1. It is the row's data in full, where the other reports word and fold it.
+"""Renders reports as JSON, format version 1.
 
-Others build on it: :mod:`sluiceway.reports.schema` describes each key, and the tests hold every document to that.
-A key without a value is left out, never null.
+Unlike the other formats, this one contains a row's data in full. Users' scripts depend on it, so
+keys are never removed or renamed. A key without a value is omitted rather than null.
+:mod:`sluiceway.reports.schema` describes each key, and the tests validate documents against it.
 """
 
 import json
@@ -17,131 +18,144 @@ from sluiceway.reports.view import RowView
 
 Document = dict[str, Any]
 
+_FORMAT_VERSION = 1
+
 
 def to_json(document: Mapping[str, Any]) -> str:
-    """Return a document as it is printed: ASCII only, so that any terminal, encoding and log can carry it.
-
-    A GitHub log reads ``##[`` as the start of a command wherever it stands, so it is written with an escape.
-    """
+    """Serialise a document as ASCII, which survives any terminal, encoding and log."""
     text = json.dumps(document, indent=2, ensure_ascii=True)
+    # In a GitHub log, `##[` starts a workflow command wherever it appears.
     return text.replace("##[", r"#\u0023[") + "\n"
 
 
 def rows_document(rows: Iterable[Row]) -> Document:
-    """Return what ``preview``, ``drift`` and ``deploy`` print."""
-    return {"version": 1, "stacks": [row_document(row) for row in rows]}
+    """Return the output of ``preview``, ``drift`` and ``deploy``."""
+    return {"version": _FORMAT_VERSION, "stacks": [row_document(row) for row in rows]}
 
 
 def check_document(problems: Iterable[Problem], stacks: Iterable[Stack]) -> Document:
-    """Return what ``check`` prints."""
-    found = [
-        _present(file=it.file, line=it.line, key=it.key, problem=it.problem) for it in problems
-    ]
-    return {"version": 1, "problems": found, "stacks": [stack.id for stack in stacks]}
+    """Return the output of ``check``."""
+    return {
+        "version": _FORMAT_VERSION,
+        "problems": [_problem_document(problem) for problem in problems],
+        "stacks": [stack.id for stack in stacks],
+    }
 
 
 def stacks_document(stacks: Iterable[Stack]) -> Document:
-    """Return what ``stacks`` prints."""
-    found = [
-        _present(stack=it.id, path=it.path, tool=it.tool, options=dict(it.options)) for it in stacks
-    ]
-    return {"version": 1, "stacks": found}
+    """Return the output of ``stacks``."""
+    return {"version": _FORMAT_VERSION, "stacks": [_stack_document(stack) for stack in stacks]}
 
 
 def row_document(row: Row) -> Document:
-    """Return one stack's part of :func:`rows_document`."""
-    done = RowView(row).done if row.outcome else None
-    return _present(
+    destination = {row.destination.kind: row.destination.name} if row.destination else {}
+    drift = None if row.drift is None else [_drift_document(change) for change in row.drift]
+    return _omit_none(
         stack=row.stack,
         tool=row.tool,
-        **({row.destination.kind: row.destination.name} if row.destination else {}),
+        **destination,
         state=row.state,
         hash=row.hash,
         seconds=round(row.seconds, 3),
         counts=count_changes(row.changes),
-        changes=[_change(change) for change in row.changes],
-        drift=None if row.drift is None else [_drift(change) for change in row.drift],
+        changes=[_change_document(change) for change in row.changes],
+        drift=drift,
         driftChecked=row.drift_checked,
-        driftReason=row.drift_reason and _reason(row.drift_reason),
+        driftReason=_reason_document(row.drift_reason),
         notes=list(row.notes),
-        reason=row.reason and _reason(row.reason),
+        reason=_reason_document(row.reason),
         excused=row.excused or None,
         running=row.running,
         outcome=row.outcome,
-        done=done and {"applied": done["applied"], "deleted": done["deleted"]},
+        done=_done_document(row),
     )
 
 
-def _present(**keys: object) -> Document:
-    """Return the keys that are not None, in their order."""
-    return {key: value for key, value in keys.items() if value is not None}
-
-
-def _change(change: Change) -> Document:
-    return _present(
-        **_object(change, change.op),
+def _change_document(change: Change) -> Document:
+    return _omit_none(
+        **_common_object_keys(change, change.op),
         replaceKeys=list(sorted_unique(change.replace_keys)),
         tracking=change.tracking,
         previousAddress=change.previous_address,
-        values=_values(change.values),
-        edits=_edits(change.edits),
-        holders=[_holder(holder) for holder in change.holders] or None,
+        values=[_value_document(value) for value in change.values] or None,
+        edits=[_edit_document(edit) for edit in change.edits] or None,
+        holders=[_holder_document(holder) for holder in change.holders] or None,
         unchecked=change.unchecked or None,
     )
 
 
-def _drift(change: Change) -> Document:
-    return _present(
-        **_object(change, "delete" if change.op == "delete" else "update"),
-        holders=[_holder(holder) for holder in change.holders],
-        edits=_edits(change.edits),
+def _drift_document(change: Change) -> Document:
+    op: Op = "delete" if change.op == "delete" else "update"
+    return _omit_none(
+        **_common_object_keys(change, op),
+        holders=[_holder_document(holder) for holder in change.holders],
+        edits=[_edit_document(edit) for edit in change.edits] or None,
     )
 
 
-def _object(change: Change, op: Op) -> Document:
-    keys = list(sorted_unique(change.changed_keys))
+def _common_object_keys(change: Change, op: Op) -> Document:
     return {
         "address": change.address,
         "type": change.type,
         "name": change.name,
         "op": op,
-        "changedKeys": keys,
+        "changedKeys": list(sorted_unique(change.changed_keys)),
     }
 
 
-def _edits(edits: Iterable[Edit]) -> list[Document] | None:
-    return [
-        _present(
-            op=it.op,
-            path=it.path,
-            keys=list(it.keys),
-            values=_values(it.values),
-            parts=list(it.parts) or None,
-        )
-        for it in edits
-    ] or None
+def _edit_document(edit: Edit) -> Document:
+    return _omit_none(
+        op=edit.op,
+        path=edit.path,
+        keys=list(edit.keys),
+        values=[_value_document(value) for value in edit.values] or None,
+        parts=list(edit.parts) or None,
+    )
 
 
-def _values(values: Iterable[ShownValue]) -> list[Document] | None:
-    return [_present(path=it.path, old=it.old, new=it.new) for it in values] or None
+def _value_document(value: ShownValue) -> Document:
+    return _omit_none(path=value.path, old=value.old, new=value.new)
 
 
-def _holder(holder: Holder) -> Document:
-    return _present(
+def _holder_document(holder: Holder) -> Document:
+    return _omit_none(
         manager=holder.manager,
         operation=holder.operation,
         keys=list(sorted_unique(holder.keys)),
         subresource=holder.subresource,
         time=holder.time,
-        edits=_edits(holder.edits),
+        edits=[_edit_document(edit) for edit in holder.edits] or None,
     )
 
 
-def _reason(reason: Reason) -> Document:
-    return _present(
+def _reason_document(reason: Reason | None) -> Document | None:
+    if reason is None:
+        return None
+    return _omit_none(
         kind=reason.kind,
         names=dict(reason.names),
         text=reason.text,
         exitCode=reason.exit_code,
         detail=reason.detail,
     )
+
+
+def _done_document(row: Row) -> Document | None:
+    if row.outcome is None:
+        return None
+    done = RowView(row).done
+    return {"applied": done["applied"], "deleted": done["deleted"]}
+
+
+def _problem_document(problem: Problem) -> Document:
+    return _omit_none(
+        file=problem.file, line=problem.line, key=problem.key, problem=problem.problem
+    )
+
+
+def _stack_document(stack: Stack) -> Document:
+    return _omit_none(stack=stack.id, path=stack.path, tool=stack.tool, options=dict(stack.options))
+
+
+def _omit_none(**items: object) -> Document:
+    return {key: value for key, value in items.items() if value is not None}

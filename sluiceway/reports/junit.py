@@ -1,11 +1,12 @@
-"""The report as JUnit XML, for CI systems that show tests: each stack is a test case.
+"""Renders reports as JUnit XML, for CI systems that display tests. Each stack is a test case.
 
-It keeps to what the schemas of Jenkins, strict as they are, have in common: test cases have no properties there, nor a
-file or line, so counts, hash and places stand in the text.
+The output uses only what all of Jenkins's strict schemas accept. There, a test case has no
+properties, file or line, so counts, hashes and locations appear only in its text.
 """
 
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
+from typing import Literal, NamedTuple
 from xml.etree.ElementTree import Element, SubElement, indent, tostring
 
 from sluiceway.model.rows import Row
@@ -15,103 +16,134 @@ from sluiceway.reports.lines import as_text
 from sluiceway.reports.text import problem_lines, row_lines
 from sluiceway.reports.view import RowView, format_location
 
+_XML_DECLARATION = '<?xml version="1.0" encoding="UTF-8"?>'
+
+
+class _Result(NamedTuple):
+    """The result of a test case that did not pass."""
+
+    tag: Literal["failure", "error", "skipped"]
+    type: str
+    message: str
+
 
 def rows_junit(
     rows: Sequence[Row],
     options: Sequence[str] | None = (),
-    act: str = "preview",
+    command: str = "preview",
     *,
     strict: bool = False,
 ) -> str:
-    """Return ``rows`` as the test suite of the command ``act``; ``options`` are those that a deploy has to repeat.
+    """Render the rows of a command as a test suite.
 
-    What could not be looked at is an error, a deploy that did not go through is a failure. A difference is neither,
-    unless ``strict``: then it is a failure. An error that is excused is a skipped test.
+    A failed preview or drift check is an error, or a skipped test if the row is excused. A deploy
+    that did not succeed is a failure. With ``strict``, any difference is a failure too. ``options``
+    are the command-line options that a deploy must repeat.
     """
-    views = [RowView(row) for row in rows]
-    cases = [
-        _case(act, it.row.stack, it.row.seconds, _trouble(it, strict=strict), _log(it, options))
-        for it in views
-    ]
-    states = Counter(view.state for view in views)
-    return _document(
-        act,
-        cases,
-        sum(row.seconds for row in rows),
-        {name: str(states[name]) for name in sorted(states)},
-    )
+    cases = []
+    for row in rows:
+        view = RowView(row)
+        case = _build_case(
+            command,
+            row.stack,
+            seconds=row.seconds,
+            result=_get_result(view, strict=strict),
+            output=_render_output(view, options),
+        )
+        cases.append(case)
+
+    states = Counter(row.shown_state for row in rows)
+    seconds = sum(row.seconds for row in rows)
+    return _render_suite(command, cases, seconds=seconds, properties=states)
 
 
 def check_junit(problems: Sequence[Problem], stacks: Sequence[Stack]) -> str:
-    """Return what ``check`` found: a failure for each problem, or that every stack is in order."""
-    wrong = [
-        _case(
-            "check",
-            format_location(problem),
-            0.0,
-            ("failure", "problem", problem.problem),
-            as_text(problem_lines([problem])),
-        )
-        for problem in problems
-    ]
-    names = [stack.id for stack in stacks] or ["sluiceway.yaml"]
-    return _document("check", wrong or [_case("check", name, 0.0) for name in names], 0.0)
+    """Render the result of ``check``: a failure per problem, or else a passing test per stack."""
+    if problems:
+        cases = [_build_problem_case(problem) for problem in problems]
+    else:
+        names = [stack.id for stack in stacks] or ["sluiceway.yaml"]
+        cases = [_build_case("check", name) for name in names]
+    return _render_suite("check", cases, seconds=0.0, properties={})
 
 
-def _trouble(view: RowView, *, strict: bool) -> tuple[str, str, str] | None:
-    """Return what is wrong with a row, as element, type and message."""
+def _get_result(view: RowView, *, strict: bool) -> _Result | None:
+    """Return the result of a row's test case, or None if it passes."""
+    row = view.row
     if view.state in {"moved", "refused", "failed"}:
-        why = view.row.reason.text if view.row.reason else " ".join(view.row.notes)
-        return "failure", view.state, why or f"The deploy ended as {view.state}."
-    for _, reason in view.reasons if view.row.failed else ():
-        return "error", reason.kind, reason.text
+        message = row.reason.text if row.reason else " ".join(row.notes)
+        return _Result("failure", view.state, message or f"The deploy ended as {view.state}.")
+
+    reason = row.reason or row.drift_reason
+    if reason and not row.excused:
+        return _Result("error", reason.kind, reason.text)
     if strict and view.state in {"pending", "drift"}:
-        return "failure", view.state, ", ".join(count.words for count in view.counts)
-    for _, reason in view.reasons:
-        return "skipped", reason.kind, reason.text
+        return _Result("failure", view.state, ", ".join(count.text for count in view.counts))
+    if reason:
+        return _Result("skipped", reason.kind, reason.text)
     return None
 
 
-def _log(view: RowView, options: Sequence[str] | None) -> str:
-    command = view.command(options)
-    return as_text(row_lines(view.row)) + (
-        f"To deploy exactly this: {command}\n" if command else ""
+def _render_output(view: RowView, options: Sequence[str] | None) -> str:
+    output = as_text(row_lines(view.row))
+    if deploy_command := view.command(options):
+        output += f"To deploy exactly this: {deploy_command}\n"
+    return output
+
+
+def _build_problem_case(problem: Problem) -> Element:
+    return _build_case(
+        "check",
+        format_location(problem),
+        result=_Result("failure", "problem", problem.problem),
+        output=as_text(problem_lines([problem])),
     )
 
 
-def _case(
-    act: str, name: str, seconds: float, trouble: tuple[str, str, str] | None = None, log: str = ""
+def _build_case(
+    command: str,
+    name: str,
+    *,
+    seconds: float = 0.0,
+    result: _Result | None = None,
+    output: str = "",
 ) -> Element:
     case = Element(
-        "testcase",
-        {"classname": f"sluiceway.{act}", "name": visible(name), "time": f"{seconds:.3f}"},
+        "testcase", classname=f"sluiceway.{command}", name=visible(name), time=f"{seconds:.3f}"
     )
-    if trouble is not None:
-        kind, word, message = trouble
-        typed = {} if kind == "skipped" else {"type": word}
-        SubElement(case, kind, {**typed, "message": visible(message)}).text = visible(message)
-    if log:
-        SubElement(case, "system-out").text = log
+    if result is not None:
+        child = SubElement(case, result.tag)
+        if result.tag != "skipped":
+            child.set("type", result.type)
+        child.text = visible(result.message)
+        child.set("message", child.text)
+    if output:
+        SubElement(case, "system-out").text = output
     return case
 
 
-def _document(
-    act: str, cases: Sequence[Element], seconds: float, facts: dict[str, str] | None = None
+def _render_suite(
+    command: str, cases: Sequence[Element], *, seconds: float, properties: Mapping[str, int]
 ) -> str:
     totals = {
         "tests": str(len(cases)),
-        "failures": str(sum(case.find("failure") is not None for case in cases)),
-        "errors": str(sum(case.find("error") is not None for case in cases)),
+        "failures": _count_cases_with("failure", cases),
+        "errors": _count_cases_with("error", cases),
         "time": f"{seconds:.3f}",
     }
-    skipped = sum(case.find("skipped") is not None for case in cases)
-    suite = Element("testsuite", {"name": f"sluiceway {act}", **totals, "skipped": str(skipped)})
-    if facts:
-        properties = SubElement(suite, "properties")
-        for name, value in facts.items():
-            SubElement(properties, "property", {"name": name, "value": value})
+    root = Element("testsuites", {"name": "sluiceway", **totals})
+    suite = SubElement(root, "testsuite", {"name": f"sluiceway {command}", **totals})
+    suite.set("skipped", _count_cases_with("skipped", cases))
+
+    if properties:
+        parent = SubElement(suite, "properties")
+        for name in sorted(properties):
+            SubElement(parent, "property", name=name, value=str(properties[name]))
     suite.extend(cases)
-    suites = Element("testsuites", {"name": "sluiceway", **totals})
-    suites.append(suite)
-    indent(suites)
-    return '<?xml version="1.0" encoding="UTF-8"?>\n' + tostring(suites, encoding="unicode") + "\n"
+
+    indent(root)
+    return f"{_XML_DECLARATION}\n{tostring(root, encoding='unicode')}\n"
+
+
+def _count_cases_with(tag: str, cases: Sequence[Element]) -> str:
+    return str(sum(case.find(tag) is not None for case in cases))

@@ -1,4 +1,7 @@
-"""The lines of a text report, as styled spans. A terminal may colour them; no meaning depends on colour."""
+"""The lines of a text report, made of styled spans.
+
+A terminal may colour the spans, but the meaning never depends on colour.
+"""
 
 from collections.abc import Iterable
 from dataclasses import dataclass
@@ -11,7 +14,7 @@ INDENT = "  "
 
 @dataclass(frozen=True, slots=True)
 class Span:
-    """A run of words of one kind."""
+    """A piece of a line that has one style."""
 
     text: str
     style: Style = "plain"
@@ -19,31 +22,30 @@ class Span:
 
 @dataclass(frozen=True, slots=True)
 class Line:
-    """One line, without its end.
-
-    A narrow terminal folds it, and what comes below the first part stands ``hang`` columns to the right. A line that is
-    ``copyable`` is never folded: it is there to be copied.
-    """
+    """One line, without the line break."""
 
     spans: tuple[Span, ...]
     hang: int = 0
+    """The hanging indent: the column at which the line continues if a terminal wraps it."""
     copyable: bool = False
+    """True for a line that users copy, such as a command. It is never wrapped."""
 
     @property
     def text(self) -> str:
-        """The line without any style."""
         return "".join(span.text for span in self.spans).rstrip()
 
 
 def make_line(
     *parts: str | Span, depth: int = 0, hang: int | None = None, copyable: bool = False
 ) -> Line:
-    """Return a line of ``parts``, ``depth`` steps to the right; ``hang`` is one step more if nothing else is said."""
-    spans = tuple(part if isinstance(part, Span) else Span(part) for part in parts)
-    indent = (Span(INDENT * depth),) if depth else ()
-    return Line((*indent, *spans), len(INDENT) * (depth + 1) if hang is None else hang, copyable)
+    """Build a line that is indented ``depth`` levels. By default, it wraps one level deeper."""
+    spans = [part if isinstance(part, Span) else Span(part) for part in parts]
+    if depth:
+        spans.insert(0, Span(INDENT * depth))
+    if hang is None:
+        hang = len(INDENT) * (depth + 1)
+    return Line(tuple(spans), hang, copyable)
 
 
 def as_text(lines: Iterable[Line]) -> str:
-    """Return ``lines`` as plain text."""
-    return "".join(f"{one.text}\n" for one in lines)
+    return "".join(f"{line.text}\n" for line in lines)

@@ -1,4 +1,8 @@
-"""The Markdown report, for a job summary or a comment. All text from outside is held in a code span or escaped."""
+"""Renders reports as Markdown, for a job summary or a comment.
+
+All untrusted text is either escaped or put in a code span. The dashboard reuses the lists of
+objects, with its own, stricter function for code spans.
+"""
 
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Sequence
@@ -7,7 +11,7 @@ from enum import IntEnum
 from sluiceway.model.rows import Row
 from sluiceway.model.stacks import Problem, Stack
 from sluiceway.model.text import escape_markdown, message_to_markdown, number, to_code_span
-from sluiceway.reports.field_lines import as_markdown, format_remarks
+from sluiceway.reports.field_lines import FieldLine, format_remarks
 from sluiceway.reports.view import (
     Count,
     ObjectView,
@@ -18,31 +22,49 @@ from sluiceway.reports.view import (
     stack_options,
 )
 
-_MOST_NAMED = 20
-"""Stacks with deletes that the head of a summary names."""
+_MAX_STACKS_IN_HEADER = 20
+_PARAGRAPH_BREAK = "\n\n"
 
-Span = Callable[[str], str]
-"""Writes a name from outside as a code span."""
+CodeSpan = Callable[[str], str]
+"""A function that wraps an untrusted name in a code span."""
 
 
-class Detail(IntEnum):
-    """How much of a row is said: all, no fields, of its objects only those that are taken away, or no object."""
+class _Detail(IntEnum):
+    """How much of a row is shown. Each level includes those below it."""
 
-    WHOLE = 0
-    OBJECTS = 1
-    LOSSES = 2
-    COUNTS = 3
+    COUNTS = 0
+    DESTRUCTIVE_OBJECTS = 1
+    ALL_OBJECTS = 2
+    FIELDS = 3
 
 
 def rows_markdown(rows: Sequence[Row], options: Sequence[str] | None = ()) -> str:
-    """Return the report of ``rows``; ``options`` are the command-line options that a deploy has to repeat."""
-    return (
-        "\n\n".join(_row(RowView(row), options) for row in rows) + "\n" if rows else "No stacks.\n"
-    )
+    """Render rows. ``options`` are the command-line options that a deploy must repeat."""
+    if not rows:
+        return "No stacks.\n"
+    sections = (_render_row(RowView(row), options, _Detail.FIELDS) for row in rows)
+    return _PARAGRAPH_BREAK.join(sections) + "\n"
+
+
+def summary_markdown(
+    rows: Sequence[Row], command: str, options: Sequence[str] | None, max_bytes: int
+) -> str:
+    """Render the job summary of a command in at most ``max_bytes`` of UTF-8.
+
+    If it is too long, the longest rows lose detail first. If that is not enough, the last rows are
+    only counted. If not even one row fits, the summary is empty.
+    """
+    views = [RowView(row) for row in rows]
+    header = _PARAGRAPH_BREAK.join(_header_paragraphs(views, command))
+    sections = _shorten_rows(views, options, max_bytes - _size(header) + len(_PARAGRAPH_BREAK))
+    paragraphs = _drop_overflow(header, sections, max_bytes)
+    if not paragraphs:
+        return ""
+    return _PARAGRAPH_BREAK.join(paragraphs) + "\n"
 
 
 def check_markdown(problems: Sequence[Problem], stacks: Sequence[Stack]) -> str:
-    """Return what ``check`` found."""
+    """Render the result of ``sluiceway check``."""
     if not problems:
         return f"No problems in {number(len(stacks), 'stack')}.\n"
     return "".join(
@@ -52,151 +74,181 @@ def check_markdown(problems: Sequence[Problem], stacks: Sequence[Stack]) -> str:
 
 
 def stacks_markdown(stacks: Sequence[Stack]) -> str:
-    """Return the stacks with their tools and options."""
+    """Render the result of ``sluiceway stacks``."""
+    if not stacks:
+        return "No stacks.\n"
     lines = []
     for stack, options in stack_options(stacks):
-        more = "".join(f", {to_code_span(name)} {to_code_span(text)}" for name, text in options)
-        lines.append(
-            f"- {to_code_span(stack.id)}: tool {to_code_span(stack.tool)}, path {to_code_span(stack.path)}{more}\n"
-        )
-    return "".join(lines) or "No stacks.\n"
+        facts = [f"tool {to_code_span(stack.tool)}", f"path {to_code_span(stack.path)}"]
+        facts += [f"{to_code_span(name)} {to_code_span(value)}" for name, value in options]
+        lines.append(f"- {to_code_span(stack.id)}: {', '.join(facts)}\n")
+    return "".join(lines)
 
 
 def format_counts(counts: Iterable[Count]) -> list[str]:
-    """Return the counts, deletes and replaces in bold."""
-    return [f"**{it.words}**" if it.destructive else it.words for it in counts]
+    return [f"**{count.text}**" if count.destructive else count.text for count in counts]
 
 
-def format_destination(row: Row, span: Span) -> str:
-    """Return where a row goes; empty if that is not known."""
-    return f"{row.destination.kind} {span(row.destination.name)}" if row.destination else ""
+def format_destination(row: Row, code_span: CodeSpan) -> str:
+    """Format the row's context or workspace. The result is empty if that is unknown."""
+    if row.destination is None:
+        return ""
+    return f"{row.destination.kind} {code_span(row.destination.name)}"
 
 
-def format_verb(it: ObjectView) -> str:
-    """Return what happens to an object, in bold where it is taken away."""
-    return f"**{it.verb}**" if it.destructive else it.verb
+def format_verb(obj: ObjectView) -> str:
+    return f"**{obj.verb}**" if obj.destructive else obj.verb
 
 
 def list_objects(
     objects: Iterable[ObjectView],
-    span: Span,
+    code_span: CodeSpan,
     *,
     fields: bool = True,
     verb: Callable[[ObjectView], str] = format_verb,
 ) -> Iterator[str]:
-    """Yield a list item for each object, and below it its ``fields``."""
-    for it in objects:
-        yield f"- {verb(it)} {span(it.change.address)}{format_remarks(it.remarks, span)}"
-        yield from as_markdown(it.fields, span) if fields else ()
+    """Yield a list item for each object and, with ``fields``, a nested list of its fields."""
+    for obj in objects:
+        remarks = format_remarks(obj.remarks, code_span)
+        yield f"- {verb(obj)} {code_span(obj.change.address)}{remarks}"
+        if fields:
+            yield from list_fields(obj.fields, code_span)
+
+
+def list_fields(lines: Iterable[FieldLine], code_span: CodeSpan, depth: int = 1) -> Iterator[str]:
+    """Yield a list item for each line, indented ``depth`` levels."""
+    indent = "  " * depth
+    for line in lines:
+        # The sign goes inside the code span. Outside it, `+` or `-` would start another list.
+        item = code_span(f"{line.sign} {line.full_name}" if line.sign else line.full_name)
+        if line.word:
+            item = f"{line.word} {item}"
+        if line.value is not None:
+            item += f": {code_span(line.value)}"
+        yield f"{indent}- {item}{format_remarks(line.remarks, code_span)}"
+        yield from list_fields(line.below, code_span, depth + 1)
 
 
 def list_relabelled(
-    relabelled: Relabelled | None, span: Span, *, values: bool = True
+    relabelled: Relabelled | None, code_span: CodeSpan, *, values: bool = True
 ) -> Iterator[str]:
-    """Yield the one list item of objects that only get new labels, and below it their ``values``."""
-    if relabelled:
-        yield f"- update {relabelled.words}"
-        yield from (f"  - {span(shown)}" for shown in relabelled.values if values)
+    """Yield the one list item for relabelled objects and, with ``values``, their new labels."""
+    if relabelled is None:
+        return
+    yield f"- update {relabelled.summary}"
+    if values:
+        yield from (f"  - {code_span(value)}" for value in relabelled.values)
 
 
-def _row(view: RowView, options: Sequence[str] | None, detail: Detail = Detail.WHOLE) -> str:
-    """Return the part of one row, without a line end. What is not whole says so."""
-    whole, all_objects = detail is Detail.WHOLE, detail < Detail.LOSSES
+def _render_row(view: RowView, options: Sequence[str] | None, detail: _Detail) -> str:
+    """Render the section of one stack, without a final line break."""
+    row = view.row
+    facts = [*format_counts(view.counts), format_destination(row, to_code_span)]
 
-    def listed(objects: Iterable[ObjectView]) -> list[str]:
-        shown = (
-            it for it in objects if all_objects or (it.destructive and detail is Detail.LOSSES)
-        )
-        return list(list_objects(shown, to_code_span, fields=whole))
+    changes = _list_at_detail((*view.destructive, *view.others), detail)
+    if detail >= _Detail.ALL_OBJECTS:
+        changes += list_relabelled(view.relabelled, to_code_span, values=detail is _Detail.FIELDS)
 
-    changes = listed((*view.destructive, *view.others))
-    changes += list_relabelled(view.relabelled if all_objects else None, to_code_span, values=whole)
-    drift, command = listed(view.drift), view.command(options)
     paragraphs = [
-        f"### {to_code_span(view.row.stack)}: {view.state_words}",
-        ", ".join(
-            filter(None, (*format_counts(view.counts), format_destination(view.row, to_code_span)))
-        ),
+        f"### {to_code_span(row.stack)}: {view.state_label}",
+        ", ".join(filter(None, facts)),
         "\n".join(changes),
-        "\n".join(["Changed outside the code:\n", *drift]) if drift else "",
-        *(f"{label}: {message_to_markdown(reason.text)}" for label, reason in view.reasons),
-        "\n".join(_done(view, named=all_objects)),
-        "\n".join(f"- Note: {message_to_markdown(note)}" for note in view.row.notes),
-        "" if whole else "This stack is shortened here: the log has all of it.",
-        command and f"To deploy exactly this: {to_code_span(command)}",
     ]
-    return "\n\n".join(filter(None, paragraphs))
+    if drift := _list_at_detail(view.drift, detail):
+        paragraphs += ["Changed outside the code:", "\n".join(drift)]
+    for label, reason in view.reasons:
+        paragraphs.append(f"{label}: {message_to_markdown(reason.text)}")
+    paragraphs.append("\n".join(_list_done(view, detail)))
+    paragraphs.append("\n".join(f"- Note: {message_to_markdown(note)}" for note in row.notes))
+    if detail is not _Detail.FIELDS:
+        paragraphs.append("This stack is shortened here: the log has all of it.")
+    if command := view.command(options):
+        paragraphs.append(f"To deploy exactly this: {to_code_span(command)}")
+    return _PARAGRAPH_BREAK.join(filter(None, paragraphs))
 
 
-def _done(view: RowView, *, named: bool) -> Iterator[str]:
+def _list_at_detail(objects: Iterable[ObjectView], detail: _Detail) -> list[str]:
+    """List objects. At any level, the destructive ones are either all shown or all omitted."""
+    if detail is _Detail.COUNTS:
+        return []
+    if detail is _Detail.DESTRUCTIVE_OBJECTS:
+        objects = (obj for obj in objects if obj.destructive)
+    return list(list_objects(objects, to_code_span, fields=detail is _Detail.FIELDS))
+
+
+def _list_done(view: RowView, detail: _Detail) -> Iterator[str]:
     for verb, addresses in view.done.items():
-        if named:
+        if detail >= _Detail.ALL_OBJECTS:
             yield from (f"- {verb} {to_code_span(address)}" for address in addresses)
         elif addresses:
             yield f"- {verb} {number(len(addresses), 'object')}"
 
 
-def summary_markdown(
-    rows: Sequence[Row], act: str, options: Sequence[str] | None, room: int
-) -> str:
-    """Return the report of what the command ``act`` gave, in at most ``room`` bytes of UTF-8.
+def _header_paragraphs(views: Sequence[RowView], command: str) -> Iterator[str]:
+    yield f"## sluiceway {command}"
+    if not views:
+        yield "No stacks."
+        return
 
-    The longest rows lose their fields first, then their creates and updates, then all but their counts: of a row's
-    deletes all are shown or none. Each says so. Rows for which there is no room at all are counted at the end; where
-    there is none even for that, the report is empty.
-    """
-    views = [RowView(row) for row in rows]
-    head = "\n\n".join(_head(views, act))
-    details = [Detail.WHOLE for _ in rows]
-    texts = [_row(view, options) for view in views]
-    left = room - _size(head, *texts) + len("\n\n")
-    while left < 0 and min(details, default=Detail.COUNTS) < Detail.COUNTS:
-        size, longest = max(
-            (_size(text), at) for at, text in enumerate(texts) if details[at] < Detail.COUNTS
-        )
-        details[longest] = Detail(details[longest] + 1)
-        texts[longest] = _row(views[longest], options, details[longest])
-        left += size - _size(texts[longest])
-    parts = _fitting(head, texts, room)
-    return "\n\n".join(parts) + "\n" if parts else ""
+    states = Counter(view.state_label for view in views)
+    totals = ", ".join(f"{states[state]} {state}" for state in sorted(states))
+    yield f"{number(len(views), 'stack')}: {totals}"
+
+    destructive_rows = [view.row for view in views if view.destructive]
+    items = [
+        f"- **{describe_losses(row)}** in {to_code_span(row.stack)}"
+        for row in destructive_rows[:_MAX_STACKS_IN_HEADER]
+    ]
+    if len(destructive_rows) > _MAX_STACKS_IN_HEADER:
+        items.append(f"- {number(len(destructive_rows) - _MAX_STACKS_IN_HEADER, 'more stack')}")
+    if items:
+        yield "\n".join(items)
 
 
-def _head(views: Sequence[RowView], act: str) -> Iterator[str]:
-    yield f"## sluiceway {act}"
-    states = sorted(Counter(view.state_words for view in views).items())
-    tally = ", ".join(f"{count} {state}" for state, count in states)
-    yield f"{number(len(views), 'stack')}: {tally}" if views else "No stacks."
-    if losing := [
-        f"- **{describe_losses(view.row)}** in {to_code_span(view.row.stack)}"
-        for view in views
-        if view.destructive
-    ]:
-        more = (
-            [f"- {number(len(losing) - _MOST_NAMED, 'more stack')}"]
-            if len(losing) > _MOST_NAMED
-            else []
-        )
-        yield "\n".join([*losing[:_MOST_NAMED], *more])
+def _shorten_rows(
+    views: Sequence[RowView], options: Sequence[str] | None, max_bytes: int
+) -> list[str]:
+    """Render rows, and reduce the detail of the longest until all fit or none can shrink."""
+    details = [_Detail.FIELDS] * len(views)
+    sections = [_render_row(view, options, _Detail.FIELDS) for view in views]
+    sizes = [_size(section) for section in sections]
 
-
-def _fitting(head: str, texts: Sequence[str], room: int) -> list[str]:
-    """Return what there is room for, in its order, with how many stacks there are besides."""
-    if _size(head, *texts) <= room:
-        return [head, *texts]
-    left = room - _size(head, _more(len(texts)))
-    kept: list[str] = []
-    for text in texts:
-        left -= _size(text)
-        if left < 0:
+    while sum(sizes) > max_bytes:
+        reducible = [index for index, detail in enumerate(details) if detail > _Detail.COUNTS]
+        if not reducible:
             break
-        kept.append(text)
-    return [head, *kept, _more(len(texts) - len(kept))] if kept or left >= 0 else []
+        longest = max(reducible, key=lambda index: (sizes[index], index))
+        details[longest] = _Detail(details[longest] - 1)
+        sections[longest] = _render_row(views[longest], options, details[longest])
+        sizes[longest] = _size(sections[longest])
+    return sections
 
 
-def _more(count: int) -> str:
+def _drop_overflow(header: str, sections: Sequence[str], max_bytes: int) -> list[str]:
+    """Return the paragraphs that fit, followed by a count of the omitted stacks."""
+    if _size(header, *sections) <= max_bytes:
+        return [header, *sections]
+
+    free_bytes = max_bytes - _size(header, _describe_omitted(len(sections)))
+    fitting = []
+    for section in sections:
+        free_bytes -= _size(section)
+        if free_bytes < 0:
+            break
+        fitting.append(section)
+
+    if not fitting and free_bytes < 0:
+        return []
+    return [header, *fitting, _describe_omitted(len(sections) - len(fitting))]
+
+
+def _describe_omitted(count: int) -> str:
     return f"{number(count, 'more stack')} did not fit here: the log has all of them."
 
 
 def _size(*paragraphs: str) -> int:
-    """Return the bytes that paragraphs take, each with the blank line behind it."""
-    return sum(len(text.encode("utf-8", "backslashreplace")) + len("\n\n") for text in paragraphs)
+    """Return the size of paragraphs in bytes, including the blank line after each."""
+    return sum(
+        len(paragraph.encode("utf-8", "backslashreplace")) + len(_PARAGRAPH_BREAK)
+        for paragraph in paragraphs
+    )

@@ -1,10 +1,14 @@
-"""The JSON file that a dashboard command writes with ``--result``: its types, and its schema."""
+"""Describes the JSON file that a dashboard command writes with ``--result``.
+
+The dashboard builds the file from these types. ``sluiceway schema result`` prints their JSON
+Schema, so users read the docstrings and descriptions.
+"""
 
 from typing import Annotated, Any, Literal, NotRequired
 
 from typing_extensions import TypedDict
 
-from sluiceway.reports.schema import Doc, strict_schema
+from sluiceway.reports.json_schema import Doc, generate_schema
 
 Command = Literal[
     "scan", "resolve", "apply", "settle", "auto", "pr-preview", "pr-comment", "check-github"
@@ -13,11 +17,11 @@ DeploymentOutcome = Literal[
     "queued", "waiting", "deployed", "in-sync", "moved", "refused", "failed", "error"
 ]
 
-_Stack = Annotated[str, Doc("A stack's id. It is opaque: never split it.")]
+_StackId = Annotated[str, Doc("A stack's id. It is opaque: never split it.")]
 _Count = Annotated[int, Doc("How many stacks.", minimum=0)]
-_Sentence = Annotated[str, Doc("A sentence for a person.")]
+_Message = Annotated[str, Doc("A sentence for a person.")]
 _Login = Annotated[str, Doc("The login of the person.")]
-_Record = Annotated[int, Doc("The id of the deployment record.", minimum=1)]
+_RecordId = Annotated[int, Doc("The id of the deployment record.", minimum=1)]
 
 
 class CountsDocument(TypedDict):
@@ -34,8 +38,8 @@ class CountsDocument(TypedDict):
 class DeploymentDocument(TypedDict):
     """A deployment record that the command opened, deployed, or gave a result."""
 
-    deployment: _Record
-    stack: _Stack
+    deployment: _RecordId
+    stack: _StackId
     hash: Annotated[str, Doc("What was approved.", pattern="^[0-9a-f]{16}$")]
     ticker: _Login
     outcome: Annotated[
@@ -44,22 +48,22 @@ class DeploymentDocument(TypedDict):
             "queued: an apply job follows; waiting: for other stacks; else how it ended (error: the run died)."
         ),
     ]
-    note: NotRequired[_Sentence]
+    note: NotRequired[_Message]
 
 
 class RefusalDocument(TypedDict):
     """A tick that deploys nothing, and why. Its box was cleared."""
 
-    stack: _Stack
+    stack: _StackId
     ticker: NotRequired[_Login]
-    why: _Sentence
+    why: _Message
 
 
 class GoDocument(TypedDict):
     """One apply job: ``sluiceway apply --deployment-id``."""
 
-    deployment: _Record
-    stack: _Stack
+    deployment: _RecordId
+    stack: _StackId
     environment: NotRequired[
         Annotated[
             str,
@@ -87,14 +91,9 @@ class ResultDocument(TypedDict):
     rescan: Annotated[
         bool, Doc("A scan is due: its box is ticked, a row is missing, or a tick waits for one.")
     ]
-    problems: Annotated[
-        list[_Sentence], Doc("Why the outcome is failed, as far as no row says it.")
-    ]
+    problems: Annotated[list[_Message], Doc("Why the outcome is failed, as far as no row says it.")]
 
 
 def result_schema() -> dict[str, Any]:
-    """Return the JSON Schema of the result file: draft 2020-12, strict."""
-    from pydantic import TypeAdapter  # noqa: PLC0415 - heavy, and needed only where a schema is made
-
     title = "What a command of the dashboard writes with --result, version 1"
-    return strict_schema(TypeAdapter(ResultDocument).json_schema(), title)
+    return generate_schema(ResultDocument, title)

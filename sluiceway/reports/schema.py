@@ -1,34 +1,41 @@
-"""The JSON Schema of the JSON report, and the types that it is generated from.
+"""Describes the JSON report: each TypedDict below is one definition of its JSON Schema.
 
-Committed as ``schema/output.schema.json``; ``sluiceway schema output`` prints it.
+``sluiceway schema output`` prints the schema, and ``schema/output.schema.json`` is a copy. Users
+read the docstrings and descriptions, which also become ``docs/json.md``.
 """
 
-from dataclasses import dataclass
 from typing import Annotated, Any, Literal, NotRequired
 
-from typing_extensions import TypedDict  # pydantic reads typing's own only from Python 3.12 on
+# Pydantic supports the TypedDict of `typing` only from Python 3.12.
+from typing_extensions import TypedDict
 
 from sluiceway.model.changes import EditOp, Op, Tracking
 from sluiceway.model.reasons import Detail, Kind
 from sluiceway.model.rows import Outcome, State
+from sluiceway.reports.json_schema import Doc, generate_schema
 
 _TITLE = "What sluiceway prints with --format json, version 1"
-_FAILED: dict[str, Any] = {"properties": {"state": {"const": "preview-failed"}}}
+
+# Rules about a row that a TypedDict can't express.
+_PREVIEW_FAILED: dict[str, Any] = {"properties": {"state": {"const": "preview-failed"}}}
 _ROW_RULES: list[dict[str, Any]] = [
-    {"if": _FAILED, "then": {"required": ["reason"], "properties": {"hash": False}}},
+    # A failed preview has a reason and no hash.
+    {"if": _PREVIEW_FAILED, "then": {"required": ["reason"], "properties": {"hash": False}}},
+    # These outcomes need a successful preview.
     {
         "if": {
             "properties": {"outcome": {"enum": ["deployed", "in-sync", "moved"]}},
             "required": ["outcome"],
         },
-        "then": {"required": ["hash"], "not": _FAILED},
+        "then": {"required": ["hash"], "not": _PREVIEW_FAILED},
     },
+    # A failed drift check leaves nothing to approve.
     {
         "if": {"required": ["driftReason"]},
         "then": {"properties": {"driftChecked": {"const": False}, "hash": False}},
     },
 ]
-_TOGETHER = {
+_DEPENDENT_KEYS = {
     "drift": ["driftChecked"],
     "driftChecked": ["drift"],
     "driftReason": ["drift"],
@@ -37,34 +44,23 @@ _TOGETHER = {
 }
 
 
-@dataclass(frozen=True, slots=True)
-class Doc:
-    """What the JSON Schema says of a field beside its type; nothing is checked at run time."""
-
-    description: str
-    pattern: str | None = None
-    minimum: int | None = None
-
-    def __get_pydantic_json_schema__(self, schema: Any, handler: Any) -> dict[str, Any]:
-        """Return the field's schema with these words in it; pydantic calls this, and only when one is generated."""
-        own = {"description": self.description, "pattern": self.pattern, "minimum": self.minimum}
-        return {
-            **handler(schema),
-            **{key: given for key, given in own.items() if given is not None},
-        }
+def output_schema() -> dict[str, Any]:
+    schema = generate_schema(RowsDocument | CheckDocument | StacksDocument, _TITLE)
+    schema["$defs"]["Row"].update(allOf=_ROW_RULES, dependentRequired=_DEPENDENT_KEYS)
+    return schema
 
 
 Version = Annotated[
     Literal[1], Doc("The format's version. It increases when a field is removed or renamed.")
 ]
-Id = Annotated[str, Doc("A stack's id. It is opaque: never split it.")]
+StackId = Annotated[str, Doc("A stack's id. It is opaque: never split it.")]
 Address = Annotated[str, Doc("An object's address: opaque, and unique within one list.")]
 Paths = Annotated[list[str], Doc("Property paths, sorted.")]
 Count = Annotated[int, Doc("How many changes.", minimum=0)]
 Tool = Annotated[str, Doc("The tool that deploys the stack, as sluiceway.yaml names it.")]
-KindOfObject = Annotated[str, Doc("The object's kind.")]
-Name = Annotated[str, Doc("The object's name, or namespace/name.")]
-Text = Annotated[str, Doc("The value as displayed, shortened if long.")]
+ObjectType = Annotated[str, Doc("The object's kind.")]
+ObjectName = Annotated[str, Doc("The object's name, or namespace/name.")]
+DisplayedValue = Annotated[str, Doc("The value as displayed, shortened if long.")]
 
 
 class CountsDocument(TypedDict):
@@ -81,8 +77,8 @@ class ValueDocument(TypedDict):
     """One value that dashboard.showValues allows. A side without a value is omitted."""
 
     path: Annotated[str, Doc("The property path.")]
-    old: NotRequired[Text]
-    new: NotRequired[Text]
+    old: NotRequired[DisplayedValue]
+    new: NotRequired[DisplayedValue]
 
 
 class EditDocument(TypedDict):
@@ -126,8 +122,8 @@ class ChangeDocument(TypedDict):
     """What a deploy would do to one object. Creates and deletes list no keys."""
 
     address: Address
-    type: KindOfObject
-    name: Name
+    type: ObjectType
+    name: ObjectName
     op: Annotated[Op, Doc("What happens to the object; none if only its tracking changes.")]
     changedKeys: Annotated[list[str], Doc("The paths of the fields that change, sorted.")]
     replaceKeys: Annotated[list[str], Doc("The paths that force the replacement, sorted.")]
@@ -157,8 +153,8 @@ class DriftDocument(TypedDict):
     """One object that was changed or deleted outside the code."""
 
     address: Address
-    type: KindOfObject
-    name: Name
+    type: ObjectType
+    name: ObjectName
     op: Annotated[
         Literal["update", "delete"],
         Doc("delete: the object is gone; update: fields of it changed."),
@@ -196,7 +192,7 @@ class DoneDocument(TypedDict):
 class RowDocument(TypedDict):
     """One stack as preview, drift and deploy show it."""
 
-    stack: Id
+    stack: StackId
     tool: Tool
     context: NotRequired[
         Annotated[str, Doc("The kubeconfig context that was used, if it is known. Not hashed.")]
@@ -210,7 +206,7 @@ class RowDocument(TypedDict):
             str,
             Doc(
                 "The hash to approve. Present only if the preview is complete and can be deployed.",
-                "^[0-9a-f]{16}$",
+                pattern="^[0-9a-f]{16}$",
             ),
         ]
     ]
@@ -267,13 +263,13 @@ class CheckDocument(TypedDict):
 
     version: Version
     problems: Annotated[list[ProblemDocument], Doc("Every problem, in the order of the file.")]
-    stacks: Annotated[list[Id], Doc("The ids of the stacks, in order.")]
+    stacks: Annotated[list[StackId], Doc("The ids of the stacks, in order.")]
 
 
 class StackDocument(TypedDict):
     """One stack, as sluiceway.yaml declares it or as it was found."""
 
-    stack: Id
+    stack: StackId
     path: Annotated[str, Doc("Relative to the root, with forward slashes.")]
     tool: Tool
     options: Annotated[
@@ -286,43 +282,3 @@ class StacksDocument(TypedDict):
 
     version: Version
     stacks: Annotated[list[StackDocument], Doc("The stacks, in the order of their ids.")]
-
-
-def output_schema() -> dict[str, Any]:
-    """Return the schema: draft 2020-12, strict (no key but those it names), one definition a document."""
-    from pydantic import TypeAdapter  # noqa: PLC0415 - heavy, and needed only where a schema is made
-
-    documents = TypeAdapter(RowsDocument | CheckDocument | StacksDocument).json_schema()
-    schema = strict_schema({"title": _TITLE, **documents}, _TITLE)
-    schema["$defs"]["Row"].update(allOf=_ROW_RULES, dependentRequired=_TOGETHER)
-    return schema
-
-
-def strict_schema(schema: dict[str, Any], title: str) -> dict[str, Any]:
-    """Return pydantic's ``schema`` with no key allowed but those it names, and without "Document" in its names."""
-    definitions = {
-        name.removesuffix("Document"): _strict(part)
-        for name, part in schema.pop("$defs", {}).items()
-    }
-    top = _strict(schema) if "properties" in schema else schema
-    draft = "https://json-schema.org/draft/2020-12/schema"
-    return {"$schema": draft, **_renamed(top), "title": title, "$defs": _renamed(definitions)}
-
-
-def _strict(definition: dict[str, Any]) -> dict[str, Any]:
-    for field in definition["properties"].values():
-        field.pop("title", None)
-    return {
-        **definition,
-        "title": definition["title"].removesuffix("Document"),
-        "additionalProperties": False,
-    }
-
-
-def _renamed(node: Any) -> Any:
-    if isinstance(node, dict):
-        return {
-            key: value.removesuffix("Document") if key == "$ref" else _renamed(value)
-            for key, value in node.items()
-        }
-    return [_renamed(item) for item in node] if isinstance(node, list) else node

@@ -1,16 +1,27 @@
-"""The text report: rows, problems and stacks as a person reads them in a terminal or a log."""
+"""Renders rows, problems and stacks as text, for a terminal or a log.
+
+A row becomes a block of lines::
+
+    PENDING   web  1 delete, 1 update  (2.2 s)
+      -   DELETE  ConfigMap shop/old
+      ~   update  ConfigMap shop/settings
+                  ~ data.greeting
+      Hash: 0123456789abcdef
+"""
 
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Final
 
 from sluiceway.model.changes import Change
+from sluiceway.model.reasons import Reason
 from sluiceway.model.rows import Row
 from sluiceway.model.stacks import Problem, Stack
 from sluiceway.model.text import format_duration, number, visible
-from sluiceway.reports.field_lines import FORCES, FieldLine, Remark, format_remarks
-from sluiceway.reports.lines import Line, Span, Style, make_line
+from sluiceway.reports.field_lines import FieldLine, Remark, format_remarks
+from sluiceway.reports.lines import INDENT, Line, Span, Style, make_line
 from sluiceway.reports.view import (
+    DRIFT_CHECK_FAILED,
     MAX_STACKS_PER_COMMAND,
     ObjectView,
     RowView,
@@ -23,7 +34,7 @@ from sluiceway.reports.view import (
     stack_options,
 )
 
-_HEADS: Final[dict[str, tuple[str, Style]]] = {
+_STATE_HEADINGS: Final[dict[str, tuple[str, Style]]] = {
     "pending": ("PENDING", "head"),
     "drift": ("DRIFTED", "head"),
     "in-sync": ("IN SYNC", "plain"),
@@ -34,201 +45,209 @@ _HEADS: Final[dict[str, tuple[str, Style]]] = {
     "refused": ("REFUSED", "failed"),
     "failed": ("FAILED", "failed"),
 }
-_SIGNS: Final[dict[str, tuple[str, Style]]] = {
+_OP_SIGNS: Final[dict[str, tuple[str, Style]]] = {
     "create": ("+", "create"),
     "update": ("~", "update"),
     "replace": ("-/+", "delete"),
     "delete": ("-", "delete"),
     "none": (">", "update"),
 }
-_STYLES: Final = dict(_SIGNS.values())
-_WIDTH = max(len(head) for head, _ in _HEADS.values())
-_NAMES = _WIDTH + 2
-"""The column where a stack's id begins."""
-_OBJECTS = 14
-"""The column where an object begins; its paths stand below it."""
-_WORDS = 8
-"""The column where a sentence begins that has a word before it."""
+_SIGN_STYLES: Final = dict(_OP_SIGNS.values())
+
+# The columns at which the parts of a block start.
+_STACK_COLUMN = max(len(heading) for heading, _ in _STATE_HEADINGS.values()) + 2
+_OBJECT_COLUMN = 14
+_MESSAGE_COLUMN = 8
+
+# Fields are aligned with the name of their object.
+_FIELD_DEPTH = _OBJECT_COLUMN // len(INDENT)
 
 
 def block_lines(rows: Iterable[tuple[Row, bool]]) -> Iterator[list[Line]]:
-    """Yield the block of each row as it comes; a block of several lines stands apart from its neighbours.
+    """Yield the block of each row as it arrives. Blank lines surround blocks of several lines.
 
-    Beside each row stands whether it was just seen, as :func:`row_lines` takes it.
+    Each row comes with the ``seen`` flag of :func:`row_lines`.
     """
-    before = 0
+    previous_length = 0
     for row, seen in rows:
         block = list(row_lines(row, seen=seen))
-        yield [make_line(""), *block] if before > 1 or (before and len(block) > 1) else block
-        before = len(block)
+        needs_gap = previous_length > 0 and max(previous_length, len(block)) > 1
+        previous_length = len(block)
+        yield [make_line(""), *block] if needs_gap else block
 
 
 def row_lines(row: Row, *, seen: bool = False) -> Iterator[Line]:
-    """Yield the block of one stack. ``seen`` leaves out its changes, drift and hash: they were just shown."""
+    """Yield the block of one stack. If the user has just ``seen`` its changes, omit them."""
     view = RowView(row)
-    yield _head(view)
+    yield _heading_line(view)
     if row.outcome != "deployed" and not seen:
-        yield from _changes(view)
-        yield from _drift(view)
-    yield from _reasons(view)
-    yield from _done(view)
+        yield from _change_lines(view)
+        yield from _drift_lines(view)
+    if row.reason:
+        yield from _reason_lines(row, row.reason)
+    if row.drift_reason:
+        yield from _reason_lines(row, row.drift_reason, prefix=f"{DRIFT_CHECK_FAILED}: ")
+    yield from _done_lines(view)
     for note in row.notes:
-        yield make_line(Span("Note: ", "head"), visible(note), depth=1, hang=_WORDS)
+        yield _message_line(Span("Note: ", "head"), note)
     if is_deployable(row) and not seen:
         yield make_line(Span("Hash: ", "head"), row.hash or "", depth=1, copyable=True)
 
 
 def late_note_lines(notes: Mapping[str, str]) -> Iterator[Line]:
-    """Yield the notes, by stack, that were known only when all rows had been written."""
+    """Yield the notes that became known only after all rows were printed. Keys are stack ids."""
     if notes:
         yield make_line("")
-    for stack, note in notes.items():
-        yield make_line(Span("Note: ", "head"), visible(f"{stack} {note}"), hang=len("Note: "))
+    for stack_id, note in notes.items():
+        yield make_line(Span("Note: ", "head"), visible(f"{stack_id} {note}"), hang=len("Note: "))
 
 
 def closing_lines(rows: Sequence[Row], options: Sequence[str] | None = ()) -> Iterator[Line]:
-    """Yield what stands below all rows: a count of several stacks, what goes, and how to deploy what is shown.
+    """Yield the end of a report: a summary if there are several stacks, and the deploy command.
 
-    ``options`` are the command-line options that a deploy has to repeat; None where no command deploys it.
+    ``options`` are the command-line options that a deploy must repeat, or None to offer no command.
     """
-    ready = select_deployable(rows)
+    deployable_rows = select_deployable(rows)
     if len(rows) > 1:
-        states = Counter(describe_state(row.shown_state).removeprefix("preview ") for row in rows)
         yield make_line("")
-        yield make_line(
-            Span(f"{number(len(rows), 'stack')}: ", "head"),
-            ", ".join(f"{n} {it}" for it, n in states.items()),
-        )
-        # Said again: far above, it may have scrolled out of sight.
-        yield from (
-            make_line(Span(describe_losses(row), "delete"), f" in {visible(row.stack)}", depth=1)
-            for row in ready
-            if describe_losses(row)
-        )
-    if not ready or options is None:
-        return
-    yield make_line("")
-    if len(ready) > MAX_STACKS_PER_COMMAND:
-        yield make_line("To deploy some of them, by the hashes above:")
-        yield make_line(
-            f"sluiceway deploy ID ID --hash ID=HASH --hash ID=HASH{deploy_options(ready, options)}",
-            depth=1,
-        )
-        return
-    yield make_line("To deploy exactly this:" if len(ready) == 1 else "To deploy exactly all this:")
-    yield make_line(deploy_command(*ready, options=options), depth=1, copyable=True)
+        yield _summary_line(rows)
+        # Repeat the deletes, which may have scrolled out of sight.
+        for row in deployable_rows:
+            if losses := describe_losses(row):
+                yield make_line(Span(losses, "delete"), f" in {visible(row.stack)}", depth=1)
+
+    if deployable_rows and options is not None:
+        yield make_line("")
+        yield from _command_lines(deployable_rows, options)
 
 
 def problem_lines(problems: Sequence[Problem], level: str = "error") -> Iterator[Line]:
-    """Yield each problem as ``file:line: key: problem``; ``level`` is how it reads: ``error`` or ``warning``."""
+    """Yield each problem as ``file:line: level: key: problem``. A level is error or warning."""
+    style: Style = "failed" if level == "error" else "update"
     for problem in problems:
-        place = visible(problem.file) + (f":{problem.line}" if problem.line else "")
+        location = visible(problem.file)
+        if problem.line:
+            location += f":{problem.line}"
         key = f"{visible(problem.key)}: " if problem.key else ""
-        style: Style = "failed" if level == "error" else "update"
-        yield make_line(f"{place}: ", Span(f"{level}: ", style), key, visible(problem.problem))
+        yield make_line(f"{location}: ", Span(f"{level}: ", style), key, visible(problem.problem))
 
 
 def stack_lines(stacks: Sequence[Stack]) -> Iterator[Line]:
     """Yield each stack with its path, tool and options."""
     for stack, options in stack_options(stacks):
         yield make_line(Span(visible(stack.id), "head"))
-        for name, text in (("path", stack.path), ("tool", stack.tool), *options):
-            yield make_line(f"{visible(name)}: {visible(text)}", depth=1)
+        for name, value in (("path", stack.path), ("tool", stack.tool), *options):
+            yield make_line(f"{visible(name)}: {visible(value)}", depth=1)
 
 
-def _head(view: RowView) -> Line:
-    word, style = _HEADS[view.state]
-    parts = [Span(f"{word:<{_WIDTH}}  ", style), Span(visible(view.row.stack), "head")]
+def _heading_line(view: RowView) -> Line:
+    heading, style = _STATE_HEADINGS[view.state]
+    spans = [Span(heading.ljust(_STACK_COLUMN), style), Span(visible(view.row.stack), "head")]
     for index, count in enumerate(view.counts):
-        parts += [
-            Span(", " if index else "  "),
-            Span(count.words, "delete" if count.destructive else "plain"),
-        ]
+        spans.append(Span(", " if index else "  "))
+        spans.append(Span(count.text, "delete" if count.destructive else "plain"))
     if destination := view.row.destination:
-        parts.append(Span(f"  in {destination.kind} {visible(destination.name)}"))
-    return make_line(*parts, f"  ({format_duration(view.row.seconds)})", hang=_NAMES)
+        spans.append(Span(f"  in {destination.kind} {visible(destination.name)}"))
+    spans.append(Span(f"  ({format_duration(view.row.seconds)})"))
+    return make_line(*spans, hang=_STACK_COLUMN)
 
 
-def _changes(view: RowView) -> Iterator[Line]:
-    yield from _objects((*view.destructive, *view.others), view.row.changes)
+def _change_lines(view: RowView) -> Iterator[Line]:
+    yield from _object_lines((*view.destructive, *view.others), view.row.changes)
     if view.relabelled:
-        yield make_line(
-            Span("~   ", "update"), "update  ", view.relabelled.words, depth=1, hang=_OBJECTS
-        )
-        yield from (make_line(shown, depth=7) for shown in view.relabelled.values)
+        summary = view.relabelled.summary
+        yield make_line(Span("~   ", "update"), "update  ", summary, depth=1, hang=_OBJECT_COLUMN)
+        for value in view.relabelled.values:
+            yield make_line(value, depth=_FIELD_DEPTH)
 
 
-def _drift(view: RowView) -> Iterator[Line]:
+def _drift_lines(view: RowView) -> Iterator[Line]:
     if view.row.drift:
         yield make_line(Span("Changed outside the code:", "head"), depth=1)
-        yield from _objects(view.drift, view.row.drift)
+        yield from _object_lines(view.drift, view.row.drift)
 
 
-def _objects(objects: Iterable[ObjectView], among: Iterable[Change]) -> Iterator[Line]:
-    """Yield each object by its name, and by its address too where another one ``among`` these has that name."""
-    names = Counter(map(_name, among))
-    for it in objects:
-        sign, style = _SIGNS[it.change.op]
-        verb = Span(f"{it.verb.upper():<7} ", style) if it.destructive else f"{it.verb:<7} "
-        name = _name(it.change)
-        address = "" if names[name] == 1 else f"  ({visible(it.change.address)})"
+def _object_lines(objects: Iterable[ObjectView], all_changes: Iterable[Change]) -> Iterator[Line]:
+    """Yield objects and their fields. A name that is ambiguous is followed by the address."""
+    name_counts = Counter(map(_display_name, all_changes))
+    for obj in objects:
+        name = _display_name(obj.change)
+        if name_counts[name] > 1:
+            name += f"  ({visible(obj.change.address)})"
+
+        sign, style = _OP_SIGNS[obj.change.op]
+        verb = f"{obj.verb:<7} "
         yield make_line(
             Span(f"{sign:<3} ", style),
-            verb,
-            name + address,
-            *_remarks(it.remarks),
+            Span(verb.upper(), style) if obj.destructive else verb,
+            name,
+            *map(_remark_span, obj.remarks),
             depth=1,
-            hang=_OBJECTS,
+            hang=_OBJECT_COLUMN,
         )
-        if it.verb != "gone":
-            yield from _fields(it.fields)
+        if not obj.is_gone:
+            yield from _field_lines(obj.fields, _FIELD_DEPTH)
 
 
-def _name(change: Change) -> str:
+def _display_name(change: Change) -> str:
     return visible(f"{change.type} {change.name}".strip() or change.address)
 
 
-def _fields(fields: Iterable[FieldLine], depth: int = 7) -> Iterator[Line]:
+def _field_lines(fields: Iterable[FieldLine], depth: int) -> Iterator[Line]:
     for field in fields:
-        lead = field.sign or field.word
-        name, bracket, facts = visible(field.name).partition(" (")
+        prefix = field.sign or field.word
         yield make_line(
-            Span(lead and f"{lead} ", _STYLES.get(lead, "plain")),
-            Span(name, "head" if field.word == "by" else "plain"),
-            bracket + facts,
+            Span(f"{prefix} " if prefix else "", _SIGN_STYLES.get(field.sign, "plain")),
+            Span(visible(field.name), "head" if field.is_owner else "plain"),
+            field.owner_details,
             "" if field.value is None else f": {field.value}",
-            *_remarks(field.remarks),
+            *map(_remark_span, field.remarks),
             depth=depth,
         )
-        yield from _fields(field.below, depth + 1)
+        yield from _field_lines(field.below, depth + 1)
 
 
-def _remarks(remarks: Iterable[Remark]) -> list[Span]:
-    return [
-        Span(f" {format_remarks([it], visible)}", "delete" if it[0] == FORCES else "plain")
-        for it in remarks
-    ]
+def _remark_span(remark: Remark) -> Span:
+    text = format_remarks([remark], visible)
+    return Span(f" {text}", "delete" if remark.destructive else "plain")
 
 
-def _reasons(view: RowView) -> Iterator[Line]:
-    for label, reason in view.reasons:
-        about = "" if label == "Why" else f"{label}: "
-        yield make_line(
-            Span("Why:  ", "head" if view.row.excused else "failed"),
-            about,
-            visible(f"{reason.what}."),
-            depth=1,
-            hang=_WORDS,
-        )
-        if reason.next_step:
-            yield make_line(Span("Next: ", "head"), visible(reason.next_step), depth=1, hang=_WORDS)
+def _reason_lines(row: Row, reason: Reason, prefix: str = "") -> Iterator[Line]:
+    label = Span("Why:  ", "head" if row.excused else "failed")
+    yield _message_line(label, f"{reason.what}.", prefix)
+    if reason.next_step:
+        yield _message_line(Span("Next: ", "head"), reason.next_step)
 
 
-def _done(view: RowView) -> Iterator[Line]:
+def _message_line(label: Span, message: str, prefix: str = "") -> Line:
+    return make_line(label, prefix + visible(message), depth=1, hang=_MESSAGE_COLUMN)
+
+
+def _done_lines(view: RowView) -> Iterator[Line]:
     if view.row.done and view.state == "failed":
         yield make_line(Span("Done all the same, before it failed:", "failed"), depth=1)
     for verb, addresses in view.done.items():
-        lead = Span(f"{verb} ", "delete" if verb == "deleted" else "plain")
-        yield from (
-            make_line(lead, visible(address), depth=1, hang=_WORDS + 2) for address in addresses
+        label = Span(f"{verb} ", "delete" if verb == "deleted" else "plain")
+        for address in addresses:
+            yield make_line(label, visible(address), depth=1, hang=len(INDENT + label.text))
+
+
+def _summary_line(rows: Sequence[Row]) -> Line:
+    # Failed previews and failed deploys are counted together.
+    states = Counter(
+        "failed" if row.shown_state == "preview-failed" else row.shown_state for row in rows
+    )
+    totals = ", ".join(f"{count} {describe_state(state)}" for state, count in states.items())
+    return make_line(Span(f"{number(len(rows), 'stack')}: ", "head"), totals)
+
+
+def _command_lines(rows: Sequence[Row], options: Sequence[str]) -> Iterator[Line]:
+    if len(rows) > MAX_STACKS_PER_COMMAND:
+        template = "sluiceway deploy ID ID --hash ID=HASH --hash ID=HASH"
+        yield make_line("To deploy some of them, by the hashes above:")
+        yield make_line(template + deploy_options(rows, options), depth=1)
+    else:
+        yield make_line(
+            "To deploy exactly this:" if len(rows) == 1 else "To deploy exactly all this:"
         )
+        yield make_line(deploy_command(*rows, options=options), depth=1, copyable=True)

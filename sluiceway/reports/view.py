@@ -1,12 +1,16 @@
-"""The view of a row that every report and the dashboard draw: what is said of a stack, in which words and order.
+"""Decides what a report says about a row, and in which order.
 
-Names in it come from outside and are not escaped yet: that is each format's job.
+All formats and the dashboard render the same :class:`RowView`, so they can't disagree. The names in
+a view are untrusted, and each format has to escape them.
+
+The dashboard compares a ticked row with a fresh one, line by line. Rewording a count or a verb
+therefore invalidates the ticks on rows that an earlier version wrote.
 """
 
+import shlex
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
-from shlex import quote
 from typing import NamedTuple
 
 from sluiceway.model.changes import Change, Holder
@@ -26,244 +30,272 @@ from sluiceway.reports.field_lines import (
 )
 
 DESTRUCTIVE = ("delete", "replace")
-"""The ops that take something away: shown first, and not to be missed."""
-MAX_STACKS_PER_COMMAND = 20
-"""Stacks in one deploy command: with more, it is longer than anyone looks through."""
+"""The ops that destroy an object. Reports show them first, and highlight them."""
 
-_OPS = (*DESTRUCTIVE, "create", "update", "none")
-_STATE_WORDS = {"drift": "drifted", "in-sync": "in sync", "preview-failed": "preview failed"}
+MAX_STACKS_PER_COMMAND = 20
+"""A deploy command for more stacks than this would be too long to review."""
+
+DRIFT_CHECK_FAILED = "Drift was not checked"
+
+_OP_ORDER = (*DESTRUCTIVE, "create", "update", "none")
+_STATE_LABELS = {"drift": "drifted", "in-sync": "in sync", "preview-failed": "preview failed"}
+
+# Only an object's own labels are harmless. Changing one in a pod template restarts the pods, and
+# changing one in a selector selects other pods.
 _VERSION_LABELS = frozenset(
     write_path(("metadata", "labels", label))
     for label in ("helm.sh/chart", "chart", "app.kubernetes.io/version")
 )
-"""Only the object's own labels: one in a pod template restarts pods, and one in a selector selects others."""
+
+
+class RowView:
+    """The content of a row, arranged for display.
+
+    Each change is in exactly one of ``destructive``, ``others`` and ``relabelled``. Objects are
+    sorted by op, starting with deletes and replaces, and then by address.
+    """
+
+    def __init__(self, row: Row) -> None:
+        self.row = row
+        self.state = row.shown_state
+        self.state_label = describe_state(self.state)
+
+        self.counts = summarize_changes(row.changes)
+        self.drift_summary = ""
+        if row.drift:
+            self.drift_summary = f"{number(len(row.drift), 'object')} changed outside the code"
+            self.counts.append(Count(self.drift_summary))
+
+        changes = _sort_for_display(_drop_owners_shown_in_drift(row))
+        objects = [ObjectView(change) for change in changes]
+        self.relabelled, objects = _split_off_relabelled(objects)
+        self.destructive = [obj for obj in objects if obj.destructive]
+        self.others = [obj for obj in objects if not obj.destructive]
+        self.drift = [
+            ObjectView(change, is_drift=True) for change in _sort_for_display(row.drift or ())
+        ]
+
+    @property
+    def reasons(self) -> list[tuple[str, Reason]]:
+        """The row's failures, each with the label to show before it."""
+        reasons = []
+        if self.row.reason:
+            reasons.append(("Why", self.row.reason))
+        if self.row.drift_reason:
+            reasons.append((DRIFT_CHECK_FAILED, self.row.drift_reason))
+        return reasons
+
+    @property
+    def done(self) -> dict[str, list[str]]:
+        """The addresses that a deploy has ``deleted`` and ``applied``, in that order."""
+        addresses: dict[str, list[str]] = {"deleted": [], "applied": []}
+        for entry in self.row.done:
+            verb, _, address = entry.partition(" ")
+            if verb in addresses:
+                addresses[verb].append(address)
+        return addresses
+
+    def command(self, options: Sequence[str] | None) -> str | None:
+        """Return the command that deploys this row, if any. See :func:`deploy_command`.
+
+        ``options`` is None if the report must not offer a command.
+        """
+        if options is None or not is_deployable(self.row):
+            return None
+        return deploy_command(self.row, options=options)
 
 
 class Count(NamedTuple):
-    """How many changes of one kind there are, as ``2 deletes``."""
+    """The number of changes of one kind, such as ``2 deletes``."""
 
-    words: str
+    text: str
     destructive: bool = False
 
 
 @dataclass(frozen=True)
 class ObjectView:
-    """One object of a row: a change that a deploy makes or, with ``is_drift``, one that was made outside the code."""
+    """One object of a row: a change that a deploy would make, or drift."""
 
     change: Change
     is_drift: bool = False
 
     @property
     def destructive(self) -> bool:
-        """Whether the object is deleted, replaced or gone."""
+        """Whether the object will be deleted or replaced or, in drift, is gone."""
         return self.change.op in DESTRUCTIVE
 
     @property
+    def is_gone(self) -> bool:
+        """Whether the object was deleted outside the code."""
+        return self.is_drift and self.change.op == "delete"
+
+    @property
     def verb(self) -> str:
-        """What happens to it: ``update``, ``take over``, ``update and move``; of drift, ``gone`` or ``changed``."""
-        op, tracking = self.change.op, self.change.tracking
+        """What happens to the object, such as ``update``, ``take over`` or ``update and move``."""
         if self.is_drift:
-            return "gone" if op == "delete" else "changed"
-        verbs = ("take over", op) if tracking == "import" else (op, tracking)
-        return " and ".join(verb for verb in verbs if verb and verb != "none")
+            return "gone" if self.is_gone else "changed"
+
+        op, tracking = self.change.op, self.change.tracking
+        verbs: list[str] = [] if op == "none" else [op]
+        if tracking == "import":
+            verbs.insert(0, "take over")
+        elif tracking:
+            verbs.append(tracking)
+        return " and ".join(verbs)
 
     @property
     def remarks(self) -> list[Remark]:
-        """What stands in brackets behind its name."""
+        """The remarks that follow the object's name."""
         return [] if self.is_drift else list(object_remarks(self.change))
 
     @cached_property
     def fields(self) -> list[FieldLine]:
-        """The lines below it: its fields, and who holds them."""
+        """The lines below the object: its changed fields and their owners."""
         return drift_lines(self.change) if self.is_drift else change_lines(self.change)
 
 
 @dataclass(frozen=True)
 class Relabelled:
-    """Updates of nothing but the labels of chart and version. They share a line: a new chart does that to all."""
+    """Objects of which only the chart and version labels change.
+
+    A new chart version does that to every object, so they share one line.
+    """
 
     objects: Sequence[ObjectView]
 
     @property
-    def words(self) -> str:
-        """What their line says."""
+    def summary(self) -> str:
         return f"{len(self.objects)} objects, only in their labels of chart and version"
 
     @property
     def values(self) -> tuple[str, ...]:
-        """What ``dashboard.showValues`` lets out of their labels, each once."""
-        return sorted_unique(
-            f"{shown.path}: {format_value(shown)}"
-            for it in self.objects
-            for shown in it.change.values
-        )
-
-
-class RowView:
-    """What is said of ``row``. Lists of objects are in reading order: deletes, replaces, the rest; each by address.
-
-    Each change stands in one of ``destructive``, ``others`` and ``relabelled``.
-    """
-
-    def __init__(self, row: Row) -> None:
-        self.row = row
-        self.state = row.shown_state
-        self.state_words = describe_state(self.state)
-        self.drift_summary = (
-            f"{number(len(row.drift), 'object')} changed outside the code" if row.drift else ""
-        )
-        self.counts = [
-            *summarize_changes(row.changes),
-            *([Count(self.drift_summary)] if row.drift else []),
-        ]
-
-        changes = [ObjectView(change) for change in _in_reading_order(_without_drift_holders(row))]
-        labels = [it for it in changes if _only_version_labels(it.change)]
-        self.relabelled = Relabelled(labels) if len(labels) > 1 else None
-        listed = (
-            [it for it in changes if not _only_version_labels(it.change)]
-            if self.relabelled
-            else changes
-        )
-        self.destructive = [it for it in listed if it.destructive]
-        self.others = [it for it in listed if not it.destructive]
-        self.drift = [
-            ObjectView(change, is_drift=True) for change in _in_reading_order(row.drift or ())
-        ]
-
-    @property
-    def reasons(self) -> list[tuple[str, Reason]]:
-        """Why the preview, the deploy or the drift check failed, each behind its label."""
-        both = (("Why", self.row.reason), ("Drift was not checked", self.row.drift_reason))
-        return [(label, reason) for label, reason in both if reason]
-
-    @property
-    def done(self) -> dict[str, list[str]]:
-        """The addresses that a deploy has ``deleted`` and ``applied``, in that order."""
-        entries = [entry.partition(" ") for entry in self.row.done]
-        return {
-            verb: [address for did, _, address in entries if did == verb]
-            for verb in ("deleted", "applied")
-        }
-
-    def command(self, options: Sequence[str] | None) -> str | None:
-        """Return the command that deploys exactly this, with ``options``; None where they are, or none would."""
-        return (
-            deploy_command(self.row, options=options)
-            if options is not None and is_deployable(self.row)
-            else None
-        )
+        """The label values that ``dashboard.showValues`` allows, without duplicates."""
+        values = (value for obj in self.objects for value in obj.change.values)
+        return sorted_unique(f"{value.path}: {format_value(value)}" for value in values)
 
 
 def describe_state(state: str) -> str:
-    """Return a state or an outcome as a person reads it."""
-    return _STATE_WORDS.get(state, state)
+    """Return the label for a state or an outcome."""
+    return _STATE_LABELS.get(state, state)
 
 
 def summarize_changes(changes: Sequence[Change]) -> list[Count]:
-    """Return a count for each kind of change there is, deletes and replaces first."""
-    found = count_changes(changes)
-    taken_over = all(change.tracking in (None, "import") for change in changes)
-    nouns = {op: op for op in _OPS[:-1]} | {
-        "tracking": "takeover" if taken_over else "tracking change"
-    }
-    return [
-        Count(number(found[op], noun), op in DESTRUCTIVE) for op, noun in nouns.items() if found[op]
+    """Count each kind of change that occurs, starting with deletes and replaces."""
+    totals = count_changes(changes)
+    counts = [
+        Count(number(totals[op], op), destructive=op in DESTRUCTIVE)
+        for op in _OP_ORDER
+        if totals.get(op)
     ]
+    if totals["tracking"]:
+        only_takeovers = all(change.tracking in (None, "import") for change in changes)
+        noun = "takeover" if only_takeovers else "tracking change"
+        counts.append(Count(number(totals["tracking"], noun)))
+    return counts
 
 
 def describe_losses(row: Row) -> str:
-    """Return what a deploy of ``row`` takes away, as ``2 deletes, 1 replace``; empty where nothing is."""
-    return ", ".join(count.words for count in summarize_changes(row.changes) if count.destructive)
+    """Return what a deploy would destroy, such as ``2 deletes, 1 replace``, or an empty string."""
+    return ", ".join(count.text for count in summarize_changes(row.changes) if count.destructive)
 
 
 def is_deployable(row: Row) -> bool:
-    """Tell whether a deploy would do something for ``row``: it shows a difference, and a hash to approve it by."""
-    free = row.hash is not None and row.reason is None
-    return free and row.state in {"pending", "drift"} and row.outcome in {None, "moved", "refused"}
+    """Check whether a row shows a difference that can still be approved by its hash."""
+    return (
+        row.hash is not None
+        and row.reason is None
+        and row.state in {"pending", "drift"}
+        and row.outcome in {None, "moved", "refused"}
+    )
 
 
 def select_deployable(rows: Iterable[Row]) -> list[Row]:
-    """Return the rows that one command for all would deploy: not those that a person has just refused."""
+    """Return the rows for a combined deploy command. It omits those that the user just refused."""
     return [row for row in rows if is_deployable(row) and row.outcome != "refused"]
 
 
 def deploy_command(*rows: Row, options: Sequence[str] = ()) -> str:
-    """Return the command that deploys exactly what ``rows`` show; ``options`` are those that led to the rows."""
-    # An id that begins with a hyphen would be taken for an option.
-    words = [
-        "sluiceway",
-        "deploy",
-        *(f"./{row.stack}" if row.stack.startswith("-") else row.stack for row in rows),
-    ]
+    """Return the command that deploys exactly what ``rows`` show.
+
+    ``options`` are the command-line options that produced the rows. The deploy must repeat them.
+    """
+    # An id that starts with a hyphen would be parsed as an option.
+    stack_ids = [f"./{row.stack}" if row.stack.startswith("-") else row.stack for row in rows]
+    arguments = ["sluiceway", "deploy", *stack_ids]
     for row in rows:
-        words += ["--hash", row.hash or "" if len(rows) == 1 else f"{row.stack}={row.hash}"]
-    return " ".join(quote(visible(word)) for word in words) + deploy_options(rows, options)
+        approved = (row.hash or "") if len(rows) == 1 else f"{row.stack}={row.hash}"
+        arguments += ["--hash", approved]
+    return shlex.join(map(visible, arguments)) + deploy_options(rows, options)
 
 
 def deploy_options(rows: Sequence[Row], options: Sequence[str]) -> str:
-    """Return the end of a command that deploys any of ``rows``, each word behind a blank."""
-    words = [
-        *options,
-        *(["--repair-drift"] if any(row.drift or row.refreshed for row in rows) else []),
-    ]
-    return "".join(f" {quote(visible(word))}" for word in words)
+    """Return the options at the end of a deploy command for ``rows``, with a leading space."""
+    arguments = list(options)
+    if any(row.drift or row.refreshed for row in rows):
+        arguments.append("--repair-drift")
+    return "".join(f" {shlex.quote(visible(argument))}" for argument in arguments)
 
 
 def format_location(problem: Problem) -> str:
-    """Return where a problem is, as ``sluiceway.yaml:3:stacks[0].path``, as far as it is known."""
+    """Return the known parts of a location, such as ``sluiceway.yaml:3:stacks[0].path``."""
     return ":".join(str(part) for part in (problem.file, problem.line, problem.key) if part)
 
 
 def stack_options(stacks: Iterable[Stack]) -> Iterator[tuple[Stack, list[tuple[str, str]]]]:
-    """Yield the stacks by id, each with its options as ``sluiceway.yaml`` spells them."""
+    """Yield the stacks in order of id, each with the names and formatted values of its options."""
     for stack in by_code_unit(stacks, key=lambda stack: stack.id):
-        yield (
-            stack,
-            [(name, _spelled(stack.options[name])) for name in sorted_unique(stack.options)],
-        )
+        names = sorted_unique(stack.options)
+        yield stack, [(name, _format_option(stack.options[name])) for name in names]
 
 
-def _spelled(given: object) -> str:
-    if isinstance(given, bool):
-        return "true" if given else "false"
-    if isinstance(given, list | tuple):
-        return ", ".join(map(_spelled, given))
-    if isinstance(given, dict):
-        return "{" + ", ".join(f"{key}: {_spelled(item)}" for key, item in given.items()) + "}"
-    return str(given)
+def _format_option(value: object) -> str:
+    if isinstance(value, bool):
+        return "true" if value else "false"
+    if isinstance(value, list | tuple):
+        return ", ".join(map(_format_option, value))
+    if isinstance(value, dict):
+        items = ", ".join(f"{key}: {_format_option(item)}" for key, item in value.items())
+        return "{" + items + "}"
+    return str(value)
 
 
-def _in_reading_order(changes: Iterable[Change]) -> list[Change]:
-    return sorted(
-        by_code_unit(changes, key=lambda change: change.address),
-        key=lambda change: _OPS.index(change.op),
-    )
+def _sort_for_display(changes: Iterable[Change]) -> list[Change]:
+    by_address = by_code_unit(changes, key=lambda change: change.address)
+    return sorted(by_address, key=lambda change: _OP_ORDER.index(change.op))
 
 
-def _without_drift_holders(row: Row) -> list[Change]:
-    """Return the changes of a row without the holders that its drift names for the same fields."""
-    named = {
-        (it.address, held.manager, key)
-        for it in row.drift or ()
-        for held in it.holders
-        for key in held.keys
-    }
+def _drop_owners_shown_in_drift(row: Row) -> list[Change]:
+    """Return the row's changes without the owners that its drift names for the same fields."""
+    keys_in_drift: dict[tuple[str, str], set[str]] = {}
+    for change in row.drift or ():
+        for holder in change.holders:
+            keys_in_drift.setdefault((change.address, holder.manager), set()).update(holder.keys)
 
-    def others(change: Change) -> Iterator[Holder]:
-        for held in change.holders:
-            if not held.keys or any(
-                (change.address, held.manager, key) not in named for key in held.keys
-            ):
-                yield held
+    def is_shown_in_drift(change: Change, holder: Holder) -> bool:
+        shown_keys = keys_in_drift.get((change.address, holder.manager), set())
+        return bool(holder.keys) and shown_keys.issuperset(holder.keys)
 
-    return [
-        replace(it, holders=tuple(others(it))) if named and it.tracking != "import" else it
-        for it in row.changes
-    ]
+    def drop_owners(change: Change) -> Change:
+        # A takeover always names the previous owners.
+        if not keys_in_drift or change.tracking == "import":
+            return change
+        holders = (holder for holder in change.holders if not is_shown_in_drift(change, holder))
+        return replace(change, holders=tuple(holders))
+
+    return list(map(drop_owners, row.changes))
 
 
-def _only_version_labels(change: Change) -> bool:
-    paths = {*change.changed_keys, *(shown.path for shown in change.values)}
-    is_plain = change.tracking is None and not change.holders and not change.unchecked
-    return change.op == "update" and is_plain and bool(paths) and paths <= _VERSION_LABELS
+def _split_off_relabelled(objects: list[ObjectView]) -> tuple[Relabelled | None, list[ObjectView]]:
+    """Group the objects that only get new version labels, if there are several. Return the rest."""
+    relabelled = [obj for obj in objects if _changes_only_version_labels(obj.change)]
+    if len(relabelled) <= 1:
+        return None, objects
+    others = [obj for obj in objects if not _changes_only_version_labels(obj.change)]
+    return Relabelled(relabelled), others
+
+
+def _changes_only_version_labels(change: Change) -> bool:
+    if change.op != "update" or change.tracking or change.holders or change.unchecked:
+        return False
+    paths = {*change.changed_keys, *(value.path for value in change.values)}
+    return bool(paths) and paths <= _VERSION_LABELS

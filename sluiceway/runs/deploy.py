@@ -19,7 +19,8 @@ from sluiceway.model.notes import (
 )
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Deployed, Failure
-from sluiceway.model.rows import Outcome, Row, mask_row
+from sluiceway.model.row_masking import mask_row
+from sluiceway.model.rows import Outcome, Row
 from sluiceway.model.sealing import Seals
 from sluiceway.model.stacks import Stack
 from sluiceway.model.text import listed

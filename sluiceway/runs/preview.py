@@ -14,7 +14,8 @@ from sluiceway.model.notes import CLUSTER_NOT_TIED, VALUES_NOT_COVERED, Note
 from sluiceway.model.order import by_code_unit
 from sluiceway.model.reasons import Reason, unreadable
 from sluiceway.model.results import CannotCheck, DriftFound, Failure, ToolDiff
-from sluiceway.model.rows import Row, mask_row
+from sluiceway.model.row_masking import mask_row
+from sluiceway.model.rows import Row
 from sluiceway.model.sealing import NOT_COVERED, NOT_TIED
 from sluiceway.model.stacks import Stack
 from sluiceway.runs.job import Job

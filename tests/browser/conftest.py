@@ -44,8 +44,8 @@ class Page:
     browser: Chrome
     file: Path
 
-    def open(self, rows: list[Row], *, act: str = "preview") -> None:
-        self.open_html(rows_html(rows, act=act))
+    def open(self, rows: list[Row], *, command: str = "preview") -> None:
+        self.open_html(rows_html(rows, command=command))
 
     def open_html(self, html: str) -> None:
         self.file.write_text(html, encoding="utf-8")

@@ -184,11 +184,11 @@ def test_colours_follow_the_system_until_someone_chooses(page: Page) -> None:
 
 
 @pytest.mark.parametrize("dark", [False, True])
-@pytest.mark.parametrize("act", ["preview", "deploy"])
-def test_all_text_can_be_read(page: Page, act: str, dark: bool) -> None:
+@pytest.mark.parametrize("command", ["preview", "deploy"])
+def test_all_text_can_be_read(page: Page, command: str, dark: bool) -> None:
     deployed = Row("web", "kubectl", "pending", HASH, 1, (DELETE,), outcome="deployed", done=("deleted ConfigMap/x",))
     page.be(dark=dark)
-    page.open([*ROWS, deployed], act=act)
+    page.open([*ROWS, deployed], command=command)
     page.search("e")
     seen: list[tuple[str, str, str]] = page.run(COLOURS)
     assert len({colour for _, colour, _ in seen}) >= 5
@@ -203,7 +203,7 @@ def test_nothing_is_wider_than_the_screen(page: Page, rows: list[Row], width: in
     page.open(rows)
     page.click("#open")
     assert page.run("return document.documentElement.scrollWidth") <= width
-    beyond = "(node) => !node.closest('.unseen') && node.getBoundingClientRect().right > innerWidth"
+    beyond = "(node) => !node.closest('.visually-hidden') && node.getBoundingClientRect().right > innerWidth"
     assert page.run(f"return [...document.querySelectorAll('body *')].filter({beyond})") == []
 
 

@@ -7,7 +7,8 @@ from urllib.parse import quote, quote_plus
 
 from sluiceway.job_log.masking import Masker, MaybeSecret
 from sluiceway.model.changes import Change, Edit, ShownValue
-from sluiceway.model.rows import Row, mask_row
+from sluiceway.model.row_masking import mask_row
+from sluiceway.model.rows import Row
 from sluiceway.model.show_values import to_readable_value
 from tests.strategies import for_all, for_each, text_of
 

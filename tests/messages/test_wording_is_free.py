@@ -17,7 +17,7 @@ ALLOWED = {
     "note.startswith(NOT_TIED)",
     # Masking looks for names in a note, not for words.
     "address in note",
-    "re.findall(BRACKET, note)",
+    "re.findall(BRACKETED_SEGMENT, note)",
     # The hint explains this term, so it is needed exactly if a message uses it.
     "JOB_LOG in row.reason.text",
 }

@@ -39,7 +39,7 @@ def test_commands_that_read_or_edit_get_the_flag_too(command: str) -> None:
 
 
 @for_each(["`helm repo add a b`", "`kubectl config get-contexts`", "`helm get values`", "kubectl delete pod a"])
-def test_other_text_stays(text: str) -> None:
+def test_other_commands_and_plain_text_are_unchanged(text: str) -> None:
     assert advised(text) == text
 
 

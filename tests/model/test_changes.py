@@ -6,7 +6,7 @@ from sluiceway.model.changes import Change, repeated_address, sort_changes
 
 
 @pytest.mark.parametrize(
-    ("fields", "why"),
+    ("fields", "message"),
     [
         ({"op": "none"}, "an op other than none"),
         ({"op": "create", "changed_keys": ("a",)}, "list no keys"),
@@ -16,8 +16,8 @@ from sluiceway.model.changes import Change, repeated_address, sort_changes
         ({"op": "replace", "changed_keys": ("a",), "replace_keys": ("b",)}, "part of changed_keys"),
     ],
 )
-def test_what_is_no_change(fields: dict[str, Any], why: str) -> None:
-    with pytest.raises(ValueError, match=why):
+def test_inconsistent_change_is_rejected(fields: dict[str, Any], message: str) -> None:
+    with pytest.raises(ValueError, match=message):
         Change("A/a", "A", "a", **fields)
 
 
@@ -33,7 +33,7 @@ def test_what_is_no_change(fields: dict[str, Any], why: str) -> None:
         {"op": "replace", "changed_keys": ("a", "b"), "replace_keys": ("b",)},
     ],
 )
-def test_what_is_a_change(fields: dict[str, Any]) -> None:
+def test_consistent_change_is_accepted(fields: dict[str, Any]) -> None:
     assert Change("A/a", "A", "a", **fields).op == fields["op"]
 
 
@@ -42,8 +42,8 @@ def test_changes_are_sorted_by_address() -> None:
     assert [change.address for change in sort_changes(changes)] == ["B", "a", "b", "😀", "\uffee"]
 
 
-def test_an_address_that_stands_twice_is_found() -> None:
-    once = [Change(address, "A", "a", "create") for address in ("a", "b")]
-    assert repeated_address(once) is None
-    assert repeated_address([*once, Change("a", "B", "b", "delete")]) == "a"
+def test_duplicate_address_is_found() -> None:
+    unique = [Change(address, "A", "a", "create") for address in ("a", "b")]
+    assert repeated_address(unique) is None
+    assert repeated_address([*unique, Change("a", "B", "b", "delete")]) == "a"
     assert repeated_address(()) is None

@@ -46,29 +46,29 @@ def test_what_a_glob_matches(glob: str, text: str, matches: bool) -> None:
     assert glob_matches(glob, text) is matches
 
 
-def test_a_hostile_glob_costs_little() -> None:
-    begun = time.process_time()
+def test_hostile_glob_is_matched_quickly() -> None:
+    start = time.process_time()
     assert not glob_matches("*a" * 200 + "b", "a" * 2000)
     assert not glob_matches("**/a/" * 50 + "b", "a/" * 500)
-    assert time.process_time() - begun < 5
+    assert time.process_time() - start < 5
 
 
 @for_all(any_text(12))
-def test_text_without_stars_matches_itself_alone(text: str) -> None:
+def test_glob_without_wildcards_matches_only_itself(text: str) -> None:
     glob = text.replace("*", "x").replace("?", "x")
     assert glob_matches(glob, glob)
     assert not glob_matches(glob, f"{glob}x")
 
 
-def _by_hand(glob: str, text: str) -> bool:
-    """Match one name in the plainest way there is."""
+def naive_match(glob: str, text: str) -> bool:
+    """Match one segment in the simplest possible way."""
     if not glob:
         return not text
     if glob[0] == "*":
-        return any(_by_hand(glob[1:], text[at:]) for at in range(len(text) + 1))
-    return bool(text) and glob[0] in ("?", text[0]) and _by_hand(glob[1:], text[1:])
+        return any(naive_match(glob[1:], text[index:]) for index in range(len(text) + 1))
+    return bool(text) and glob[0] in ("?", text[0]) and naive_match(glob[1:], text[1:])
 
 
 @for_all(text_of("ab*?", 8), text_of("ab", 8), examples=100)
-def test_a_name_is_matched_as_by_hand(glob: str, text: str) -> None:
-    assert glob_matches(glob, text) is _by_hand(glob, text)
+def test_segment_matches_like_a_naive_implementation(glob: str, text: str) -> None:
+    assert glob_matches(glob, text) is naive_match(glob, text)

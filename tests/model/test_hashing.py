@@ -7,31 +7,31 @@ from sluiceway.model.changes import Change, Diff, Holder, ShownValue
 from sluiceway.model.hashing import canonical_json, diff_hash
 from tests.strategies import builds, dice_itself, for_all, one_of, some, text_of
 
-texts = text_of('ab.-/"\\\0\x07\n\x7f\u2028é\uffee😀\U00010000\ud800', 5)
+strings = text_of('ab.-/"\\\0\x07\n\x7f\u2028é\uffee😀\U00010000\ud800', 5)
 
 
 def changes(dice):
     """Draw changes at different addresses."""
-    found = []
-    for address in dict.fromkeys(some(texts, 5)(dice)):
-        side = one_of(None, texts)
-        values = tuple(ShownValue(path, side(dice), side(dice)) for path in dict.fromkeys(some(texts, 3)(dice)))
-        holders = some(builds(Holder, texts, texts, side, side, some(texts, 1)), 2)(dice)
-        update = Change(address, "T", "n", "update", some(texts, 4)(dice), values=values, holders=holders)
-        found.append(dice.choice([update, Change(address, "T", "n", dice.choice(["create", "delete"]))]))
-    return tuple(found)
+    generated = []
+    for address in dict.fromkeys(some(strings, 5)(dice)):
+        side = one_of(None, strings)
+        values = tuple(ShownValue(path, side(dice), side(dice)) for path in dict.fromkeys(some(strings, 3)(dice)))
+        holders = some(builds(Holder, strings, strings, side, side, some(strings, 1)), 2)(dice)
+        update = Change(address, "T", "n", "update", some(strings, 4)(dice), values=values, holders=holders)
+        generated.append(dice.choice([update, Change(address, "T", "n", dice.choice(["create", "delete"]))]))
+    return tuple(generated)
 
 
-diffs = builds(Diff, texts, changes, changes)
+diffs = builds(Diff, strings, changes, changes)
 
 
-def test_the_known_hash_of_nothing() -> None:
+def test_hash_of_an_empty_diff() -> None:
     diff = Diff("envs/prod")
     assert canonical_json(diff) == b'{"changes":[],"stackId":"envs/prod"}'
     assert diff_hash(diff) == "e0f919130abe4bf7"
 
 
-def test_the_canonical_json_of_everything() -> None:
+def test_canonical_json_with_every_key() -> None:
     moved = Change(
         "B/b",
         "B",
@@ -66,18 +66,18 @@ def test_non_ascii_stays_as_it_is_and_control_characters_are_escaped() -> None:
 
 def test_changes_keys_and_values_are_sorted_by_utf_16_code_unit() -> None:
     high, low = "\uffee", "😀"
-    found = tuple(
+    generated = tuple(
         Change(name, "T", name, "update", (high, low), values=(ShownValue(high, "1"), ShownValue(low, "1")))
         for name in (high, low)
     )
-    document = json.loads(canonical_json(Diff("web", found, found)))
+    document = json.loads(canonical_json(Diff("web", generated, generated)))
     for listed in (document["changes"], document["drift"]):
         assert [change["address"] for change in listed] == [low, high]
         assert [change["changedKeys"] for change in listed] == [[low, high]] * 2
         assert [[value["path"] for value in change["values"]] for change in listed] == [[low, high]] * 2
 
 
-def test_an_empty_text_is_not_an_absent_one() -> None:
+def test_empty_value_differs_from_missing_value() -> None:
     empty = Change("A", "T", "n", "update", ("k",), values=(ShownValue("k", "", None),))
     assert b'"values":[{"old":"","path":"k"}]' in canonical_json(Diff("web", (empty,)))
 
@@ -87,23 +87,27 @@ def test_the_order_of_the_input_never_changes_the_hash(diff: Diff, random: Any) 
     def shuffled(items: tuple[Any, ...]) -> tuple[Any, ...]:
         return tuple(random.sample(items, len(items)))
 
-    def mixed(change: Change) -> Change:
+    def shuffle_change(change: Change) -> Change:
         return replace(
             change,
             changed_keys=shuffled((*change.changed_keys, *change.changed_keys[:1])),
             values=shuffled(change.values),
         )
 
-    other = Diff(diff.stack_id, shuffled(tuple(map(mixed, diff.changes))), shuffled(tuple(map(mixed, diff.drift))))
+    other = Diff(
+        diff.stack_id,
+        shuffled(tuple(map(shuffle_change, diff.changes))),
+        shuffled(tuple(map(shuffle_change, diff.drift))),
+    )
     assert canonical_json(other) == canonical_json(diff)
     assert diff_hash(other) == diff_hash(diff)
 
 
 @for_all(diffs)
-def test_the_canonical_json_is_sorted_without_white_space_and_never_holds_null(diff: Diff) -> None:
-    written = canonical_json(diff).decode("utf-8", "surrogatepass")
-    document = json.loads(written)
-    assert written == json.dumps(document, ensure_ascii=False, separators=(",", ":"), sort_keys=True)
+def test_canonical_json_is_sorted_compact_and_has_no_null(diff: Diff) -> None:
+    encoded = canonical_json(diff).decode("utf-8", "surrogatepass")
+    document = json.loads(encoded)
+    assert encoded == json.dumps(document, ensure_ascii=False, separators=(",", ":"), sort_keys=True)
     assert document.keys() == {"changes", "stackId", *(["drift"] if diff.drift else [])}
     known = {"address", "changedKeys", "name", "op", "replaceKeys", "type"}
     for change in (*document["changes"], *document.get("drift", [])):
@@ -119,16 +123,16 @@ def test_the_hash_is_the_beginning_of_a_sha_256(diff: Diff) -> None:
 
 
 @for_all(diffs)
-def test_who_holds_a_drifted_field_is_not_hashed(diff: Diff) -> None:
+def test_owners_of_drifted_fields_are_not_hashed(diff: Diff) -> None:
     bare = replace(diff, drift=tuple(replace(change, holders=()) for change in diff.drift))
     assert diff_hash(bare) == diff_hash(diff)
 
 
 @for_all(changes)
-def test_everything_that_is_shown_is_hashed(found: tuple[Change, ...]) -> None:
-    hashes = {diff_hash(Diff("web", tuple(found)))}
-    for number, change in enumerate(found):
-        others = found[:number], found[number + 1 :]
+def test_everything_that_is_shown_is_hashed(generated: tuple[Change, ...]) -> None:
+    hashes = {diff_hash(Diff("web", tuple(generated)))}
+    for number, change in enumerate(generated):
+        others = generated[:number], generated[number + 1 :]
         for other in (
             replace(change, name="other"),
             replace(change, type="Other"),
@@ -136,7 +140,7 @@ def test_everything_that_is_shown_is_hashed(found: tuple[Change, ...]) -> None:
             replace(change, op="replace"),
         ):
             hashes.add(diff_hash(Diff("web", (*others[0], other, *others[1]))))
-    assert len(hashes) == 1 + 4 * len(found)
+    assert len(hashes) == 1 + 4 * len(generated)
 
 
 def test_drift_is_hashed_apart_from_changes() -> None:

@@ -2,7 +2,8 @@ from copy import deepcopy
 
 from sluiceway.model.advice import add_context_to_commands
 from sluiceway.model.notes import CLUSTER_NOT_TIED, VALUES_NOT_COVERED, Note, get_note_id
-from sluiceway.model.rows import Footprint, Row, mask_row
+from sluiceway.model.row_masking import mask_row
+from sluiceway.model.rows import Footprint, Row
 from sluiceway.model.sealing import NOT_COVERED, NOT_TIED
 from sluiceway.model.stacks import Destination
 

@@ -4,34 +4,34 @@ from tests.strategies import any_text, for_all, some
 
 def units(text: str) -> list[int]:
     """Return the UTF-16 code units of a text by the arithmetic of the standard, not by a codec."""
-    found = []
+    code_units = []
     for point in map(ord, text):
         if point < 0x10000:
-            found.append(point)
+            code_units.append(point)
         else:
-            found += [0xD800 + ((point - 0x10000) >> 10), 0xDC00 + ((point - 0x10000) & 0x3FF)]
-    return found
+            code_units += [0xD800 + ((point - 0x10000) >> 10), 0xDC00 + ((point - 0x10000) & 0x3FF)]
+    return code_units
 
 
-def test_characters_past_the_first_plane_come_before_the_end_of_it() -> None:
-    texts = ["\uffee", "😀", "z", "\ue000", "a", "Z", "é", "-", "\U00010000", "\ud7ff"]
+def test_astral_characters_sort_before_the_end_of_the_basic_plane() -> None:
+    strings = ["\uffee", "😀", "z", "\ue000", "a", "Z", "é", "-", "\U00010000", "\ud7ff"]
     in_order = ["-", "Z", "a", "z", "é", "\ud7ff", "\U00010000", "😀", "\ue000", "\uffee"]
-    assert by_code_unit(texts) == in_order
-    assert sorted(texts) != in_order
+    assert by_code_unit(strings) == in_order
+    assert sorted(strings) != in_order
 
 
-def test_a_beginning_comes_first() -> None:
+def test_prefix_sorts_first() -> None:
     assert by_code_unit(["ab", "a", "", "a\0"]) == ["", "a", "a\0", "ab"]
 
 
 @for_all(some(any_text(6), 8), examples=100)
-def test_the_order_is_that_of_the_code_units(texts: list[str]) -> None:
-    assert by_code_unit(texts) == sorted(texts, key=units)
+def test_the_order_is_that_of_the_code_units(strings: list[str]) -> None:
+    assert by_code_unit(strings) == sorted(strings, key=units)
 
 
 @for_all(any_text(6), any_text(6), examples=100)
-def test_every_text_has_a_key_of_its_own(one: str, other: str) -> None:
-    assert (code_unit_key(one) == code_unit_key(other)) is (units(one) == units(other))
+def test_different_strings_have_different_keys(first: str, second: str) -> None:
+    assert (code_unit_key(first) == code_unit_key(second)) is (units(first) == units(second))
 
 
 def test_items_are_sorted_by_a_key_and_equal_ones_keep_their_order() -> None:
@@ -39,5 +39,5 @@ def test_items_are_sorted_by_a_key_and_equal_ones_keep_their_order() -> None:
 
 
 @for_all(some(any_text(6), 8), examples=100)
-def test_sorted_unique_drops_what_stands_twice(texts: list[str]) -> None:
-    assert sorted_unique([*texts, *texts]) == tuple(sorted(set(texts), key=units))
+def test_sorted_unique_drops_duplicates(strings: list[str]) -> None:
+    assert sorted_unique([*strings, *strings]) == tuple(sorted(set(strings), key=units))

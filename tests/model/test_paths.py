@@ -36,5 +36,5 @@ def test_a_path_begins_with_the_path_above_it(above: list[str | int], segment: s
 
 
 @for_all(segments, segments, examples=100)
-def test_two_names_are_never_written_alike(one: str | int, other: str | int) -> None:
-    assert (write_path((one,)) == write_path((other,))) is (one == other)
+def test_different_segments_are_written_differently(first: str | int, second: str | int) -> None:
+    assert (write_path((first,)) == write_path((second,))) is (first == second)

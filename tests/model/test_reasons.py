@@ -18,7 +18,7 @@ def test_a_time_limit_is_named_in_minutes(minutes: float, shown: str) -> None:
     assert reason.names == {"minutes": shown}
 
 
-def test_one_minute_is_one() -> None:
+def test_one_minute_is_singular() -> None:
     assert timed_out(1, "kubectl delete").text.startswith("kubectl delete took longer than 1 minute and was ended.")
 
 

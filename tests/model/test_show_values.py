@@ -37,7 +37,7 @@ from tests.strategies import any_text, for_all, for_each
         ("a[0]*", "a[0]", True),
     ]
 )
-def test_a_star_stands_for_a_run_of_characters_inside_one_name(glob: str, path: str, shown: bool) -> None:
+def test_star_matches_within_one_step(glob: str, path: str, shown: bool) -> None:
     assert ShowValues([glob])(path) is shown
 
 
@@ -70,7 +70,7 @@ def test_one_glob_of_several_is_enough_and_none_shows_nothing() -> None:
         (MISSING, None),
     ]
 )
-def test_only_one_line_texts_numbers_and_booleans_are_shown(value: Any, shown: str | None) -> None:
+def test_only_one_line_strings_numbers_and_booleans_are_shown(value: Any, shown: str | None) -> None:
     assert format_scalar(value) == shown
 
 

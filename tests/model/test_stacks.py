@@ -12,7 +12,7 @@ def test_the_defaults_of_a_stack_are_those_of_the_configuration() -> None:
     assert stack.options == {}
 
 
-def test_stacks_and_problems_are_values() -> None:
+def test_stacks_and_problems_are_immutable_values() -> None:
     assert Problem("a", 1, "k", "p") == Problem("a", 1, "k", "p")
     with pytest.raises(dataclasses.FrozenInstanceError):
         Stack("web", "web", "kubectl").id = "x"  # type: ignore[misc]

@@ -51,5 +51,5 @@ def test_duration(seconds: float, words: str) -> None:
         ("`a``b` and `cut *", r"\`a\`\`b\` and \`cut \*"),
     ],
 )
-def test_what_is_to_be_copied_from_a_note_stays_as_it_is(note: str, markdown: str) -> None:
+def test_copyable_parts_of_a_note_become_code_spans(note: str, markdown: str) -> None:
     assert message_to_markdown(note) == markdown

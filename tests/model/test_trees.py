@@ -75,9 +75,9 @@ def test_the_paths_that_differ(before: Any, after: Any, changed: list[Path]) -> 
 
 
 @for_all(trees, trees, examples=100)
-def test_no_path_stands_twice(before: Any, after: Any) -> None:
-    found = paths(before, after)
-    assert len(found) == len(set(found))
+def test_no_path_is_yielded_twice(before: Any, after: Any) -> None:
+    changed = paths(before, after)
+    assert len(changed) == len(set(changed))
 
 
 @for_all(trees, trees, examples=100)
@@ -86,12 +86,12 @@ def test_the_comparison_is_symmetric(before: Any, after: Any) -> None:
 
 
 @for_all(trees, trees, examples=100)
-def test_nothing_differs_exactly_where_the_trees_are_the_same(before: Any, after: Any) -> None:
+def test_no_path_differs_if_and_only_if_trees_are_equal(before: Any, after: Any) -> None:
     assert (paths(before, after) == []) is same(before, after)
 
 
 @for_all(trees, examples=100)
-def test_a_tree_differs_from_nothing_by_its_leaves_and_from_itself_by_none(tree: Any) -> None:
+def test_all_leaves_differ_from_missing_and_none_from_itself(tree: Any) -> None:
     assert paths(MISSING, tree) == list(leaves(tree)) != []
     assert paths(tree, tree) == []
 
@@ -102,16 +102,16 @@ def test_every_path_that_differs_is_a_leaf_of_one_side(before: Any, after: Any) 
 
 
 @for_all(trees, trees, examples=100)
-def test_at_every_path_that_differs_the_sides_differ_and_elsewhere_no_leaf_does(before: Any, after: Any) -> None:
-    found = set(paths(before, after))
-    assert all(not same(at_path(before, path), at_path(after, path)) for path in found)
-    for path in {*leaves(before), *leaves(after)} - found:
-        one, other = at_path(before, path), at_path(after, path)
-        assert same(one, other) or {type(one), type(other)} in ({dict}, {list})
+def test_changed_paths_are_exactly_the_leaves_that_differ(before: Any, after: Any) -> None:
+    changed = set(paths(before, after))
+    assert all(not same(at_path(before, path), at_path(after, path)) for path in changed)
+    for path in {*leaves(before), *leaves(after)} - changed:
+        first, second = at_path(before, path), at_path(after, path)
+        assert same(first, second) or {type(first), type(second)} in ({dict}, {list})
 
 
 @for_all(trees, examples=100)
-def test_leaves_hold_no_filled_map_or_list(tree: Any) -> None:
+def test_no_leaf_is_a_filled_map_or_list(tree: Any) -> None:
     for path in leaves(tree):
         assert at_path(tree, path) in ({}, []) or not isinstance(at_path(tree, path), dict | list)
 
@@ -126,8 +126,8 @@ def test_a_node_is_found_by_its_path() -> None:
 
 
 @for_all(trees, trees, examples=100)
-def test_same_tells_types_apart_and_not_the_order_of_keys(one: Any, other: Any) -> None:
-    assert same(one, other) is (repr(ordered(one)) == repr(ordered(other)))
+def test_equality_depends_on_types_but_not_on_key_order(first: Any, second: Any) -> None:
+    assert same(first, second) is (repr(ordered(first)) == repr(ordered(second)))
 
 
 def ordered(tree: Any) -> Any:

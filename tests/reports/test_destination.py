@@ -21,5 +21,5 @@ def test_every_format_names_the_context_as_text() -> None:
     assert "1 update, context `" in draw(ROW, SETTINGS).text()
 
 
-def test_a_redacted_dashboard_does_not() -> None:
+def test_redacted_dashboard_hides_the_context() -> None:
     assert "prod" not in draw(ROW, replace(SETTINGS, redact=True)).text()

@@ -1,8 +1,8 @@
-"""The page: what a browser reads in it, with names as hostile as the world can make them."""
+"""Checks the HTML report as a parser sees it, also with hostile names."""
 
 import re
 from base64 import b64encode
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from hashlib import sha256
 from html.parser import HTMLParser
 
@@ -17,8 +17,8 @@ from tests.strategies import HOSTILE, for_all, for_each, rows, some
 
 HASH = "0123456789abcdef"
 PENDING = Row("web", "kubectl", "pending", HASH, 1, (CREATE, DELETE, UPDATE), (DRIFT,), True, notes=("Mind <this>",))
-EMPTY = {"input", "meta"}
-OURS = {
+VOID_TAGS = {"input", "meta"}
+ALLOWED_TAGS = {
     *("a", "article", "bdi", "body", "button", "code", "details", "div", "footer", "h1", "h2", "head"),
     *(
         "header",
@@ -43,10 +43,9 @@ OURS = {
 @dataclass
 class Node:
     tag: str
-    given: dict[str, str | None]
-    inside: "Node | None" = None
+    attributes: dict[str, str | None]
+    parent: "Node | None" = None
     text: str = ""
-    below: "list[Node]" = field(default_factory=list)
 
     @property
     def shown(self) -> str:
@@ -54,7 +53,7 @@ class Node:
 
 
 class Page(HTMLParser):
-    """The elements of a page, each with all the text in it; an end that fits no start is an error."""
+    """Collects the elements of a page with their text. An unmatched end tag fails the test."""
 
     def __init__(self, html: str) -> None:
         super().__init__()
@@ -68,7 +67,7 @@ class Page(HTMLParser):
         assert len(dict(attrs)) == len(attrs), tag
         node = Node(tag, dict(attrs), self._open[-1] if self._open else None)
         self.nodes.append(node)
-        if tag not in EMPTY:
+        if tag not in VOID_TAGS:
             self._open.append(node)
 
     def handle_endtag(self, tag: str) -> None:
@@ -81,18 +80,19 @@ class Page(HTMLParser):
     def handle_comment(self, data: str) -> None:
         raise AssertionError(data)
 
-    def all(self, tag: str, **given: str) -> list[Node]:
+    def all(self, tag: str, **attributes: str) -> list[Node]:
         return [
             node
             for node in self.nodes
-            if node.tag == tag and all(node.given.get(name.rstrip("_")) == value for name, value in given.items())
+            if node.tag == tag
+            and all(node.attributes.get(name.rstrip("_")) == value for name, value in attributes.items())
         ]
 
-    def texts(self, tag: str, **given: str) -> list[str]:
-        return [node.shown for node in self.all(tag, **given)]
+    def texts(self, tag: str, **attributes: str) -> list[str]:
+        return [node.shown for node in self.all(tag, **attributes)]
 
 
-def test_what_is_taken_away_stands_first_in_the_page_and_in_its_row() -> None:
+def test_deletes_come_first_on_the_page_and_in_their_row() -> None:
     page = Page(rows_html([Row("db", "kubectl", "in-sync", HASH), PENDING]))
     (callout,) = page.all("p", class_="callout")
     assert callout.shown == "1 delete in web"
@@ -100,10 +100,10 @@ def test_what_is_taken_away_stands_first_in_the_page_and_in_its_row() -> None:
         "Pending web 1 delete, 1 create, 1 update, 1 object changed outside the code, kubectl, 1.0 s "
         "delete ConfigMap/shop/old 1 create, 1 update create Service/shop/web update ConfigMap/shop/settings"
     )
-    assert page.texts("strong", class_="loud") == ["1 delete"]
+    assert page.texts("strong", class_="danger") == ["1 delete"]
 
 
-def test_a_row_says_all_that_the_other_reports_say() -> None:
+def test_row_has_the_same_content_as_in_other_formats() -> None:
     page = Page(rows_html([PENDING], ["--root", "a b"]))
     assert page.texts("h1") == ["Preview of 1 stack"]
     assert page.texts("h2") == ["Pending web"]
@@ -115,7 +115,7 @@ def test_a_row_says_all_that_the_other_reports_say() -> None:
     assert page.texts("code")[-1] == "sluiceway deploy web --hash 0123456789abcdef --root 'a b' --repair-drift"
 
 
-def test_values_that_may_be_seen_and_paths_that_force_a_replace() -> None:
+def test_shown_values_and_paths_that_force_a_replace() -> None:
     replace = Change(
         "d", "disk", "d", "replace", ("size", "zone"), replace_keys=("zone",), values=(ShownValue("size", "1", "2"),)
     )
@@ -126,8 +126,8 @@ def test_values_that_may_be_seen_and_paths_that_force_a_replace() -> None:
 def test_failures_and_outcomes() -> None:
     reason = Reason("timed-out", "It was slow", "Try again.")
     failed = Row("net", "kubectl", "preview-failed", reason=reason)
-    gone = ("applied Service/a", "deleted Service/b")
-    deployed = Row("web", "kubectl", "pending", HASH, 1, (DELETE,), outcome="deployed", done=gone)
+    done = ("applied Service/a", "deleted Service/b")
+    deployed = Row("web", "kubectl", "pending", HASH, 1, (DELETE,), outcome="deployed", done=done)
     page = Page(rows_html([failed, deployed], (), "deploy"))
     assert page.texts("h1") == ["Deploy of 2 stacks"]
     assert page.texts("h2") == ["Preview failed net", "Deployed web"]
@@ -137,7 +137,7 @@ def test_failures_and_outcomes() -> None:
     assert page.all("button", class_="copy") == []
 
 
-def test_several_stacks_have_one_command_together_and_one_each() -> None:
+def test_several_stacks_get_a_combined_command_and_one_each() -> None:
     page = Page(rows_html([PENDING, Row("db", "kubectl", "pending", HASH, 1, (UPDATE,))]))
     assert [text for text in page.texts("code") if text.startswith("sluiceway")] == [
         f"sluiceway deploy web --hash {HASH} --repair-drift",
@@ -151,11 +151,11 @@ def test_several_stacks_have_one_command_together_and_one_each() -> None:
     ]
 
 
-def test_long_folds_are_closed_and_deletes_are_in_none() -> None:
+def test_long_lists_are_collapsed_but_deletes_never_are() -> None:
     many = tuple(Change(f"c{index}", "c", f"{index}", "create") for index in range(26))
     deletes = tuple(Change(f"d{index}", "d", f"{index}", "delete") for index in range(26))
     page = Page(rows_html([Row("web", "kubectl", "pending", HASH, 1, (*many, *deletes))]))
-    assert [("open" in fold.given, fold.shown[:10]) for fold in page.all("details")] == [(False, "26 creates")]
+    assert [("open" in fold.attributes, fold.shown[:10]) for fold in page.all("details")] == [(False, "26 creates")]
     assert len([text for text in page.texts("li", class_="item") if text.startswith("delete ")]) == 26
 
 
@@ -173,10 +173,10 @@ def test_check_and_stacks() -> None:
     assert Page(stacks_html([])).texts("h1") == ["No stacks"]
 
 
-def test_the_page_asks_for_nothing_and_takes_only_its_own_script_and_style() -> None:
+def test_page_fetches_nothing_and_allows_only_its_own_script_and_style() -> None:
     html = rows_html([PENDING])
     page = Page(html)
-    (policy,) = [node.given["content"] for node in page.all("meta") if "http-equiv" in node.given]
+    (policy,) = [node.attributes["content"] for node in page.all("meta") if "http-equiv" in node.attributes]
     script, style = page.all("script"), page.all("style")
 
     def digest(nodes: list[Node]) -> str:
@@ -187,49 +187,51 @@ def test_the_page_asks_for_nothing_and_takes_only_its_own_script_and_style() -> 
         f"default-src 'none'; script-src {digest(script)}; style-src {digest(style)}; "
         "base-uri 'none'; form-action 'none'"
     )
-    assert not {name for node in page.nodes for name in node.given if name.startswith("on") or name == "style"}
-    links = {node.given[name] for node in page.nodes for name in ("src", "href", "action") if name in node.given}
+    assert not {name for node in page.nodes for name in node.attributes if name.startswith("on") or name == "style"}
+    links = {
+        node.attributes[name] for node in page.nodes for name in ("src", "href", "action") if name in node.attributes
+    }
     assert links == {"#report", "#stack-1"}
-    assert not re.search(r"url\(|@import|https?:|//[a-z]", style[0].text + script[0].text.replace("// which", ""))
+    assert not re.search(r"url\(|@import|https?:|//[a-z]", style[0].text + script[0].text)
     assert "</" not in style[0].text + script[0].text
 
 
-def test_what_the_script_serves_is_hidden_without_it() -> None:
+def test_controls_are_hidden_without_the_script() -> None:
     page = Page(rows_html([PENDING]))
     (tools,) = page.all("div", id="tools")
-    hidden = [node for node in page.nodes if "hidden" in node.given]
+    hidden = [node for node in page.nodes if "hidden" in node.attributes]
 
     def parents(node: Node) -> list[Node]:
-        return [node, *(parents(node.inside) if node.inside else [])]
+        return [node, *(parents(node.parent) if node.parent else [])]
 
-    assert "hidden" in tools.given
+    assert "hidden" in tools.attributes
     for node in (*page.all("button"), *page.all("input"), *page.all("select")):
-        assert [parent for parent in parents(node) if parent in hidden], node.given
+        assert [parent for parent in parents(node) if parent in hidden], node.attributes
 
 
-def test_what_is_acted_on_has_a_name_and_what_is_named_is_there() -> None:
+def test_controls_have_labels_and_references_resolve() -> None:
     page = Page(rows_html([PENDING]))
-    ids = [node.given["id"] for node in page.nodes if "id" in node.given]
+    ids = [node.attributes["id"] for node in page.nodes if "id" in node.attributes]
     assert len(ids) == len(set(ids))
-    assert {node.given["for"] for node in page.all("label")} == {"query", "state"}
-    assert {str(node.given["href"])[1:] for node in page.all("a")} <= set(ids)
-    assert {node.given["aria-labelledby"] for node in page.all("article")} <= set(ids)
+    assert {node.attributes["for"] for node in page.all("label")} == {"query", "state"}
+    assert {str(node.attributes["href"])[1:] for node in page.all("a")} <= set(ids)
+    assert {node.attributes["aria-labelledby"] for node in page.all("article")} <= set(ids)
     assert all(node.shown for node in (*page.all("button"), *page.all("summary"), *page.all("a")))
     assert [node.tag for node in page.nodes if re.fullmatch("h[1-6]", node.tag)] == ["h1", "h2"]
 
 
 @for_all(some(rows, 3, least=1), examples=10)
-def test_no_name_is_ever_more_than_a_name(given_rows: list[Row]) -> None:
-    html = rows_html(given_rows)
+def test_names_never_become_markup(random_rows: list[Row]) -> None:
+    html = rows_html(random_rows)
     page = Page(html)
-    assert {node.tag for node in page.nodes} <= OURS
-    assert len(page.all("article")) == len(given_rows)
+    assert {node.tag for node in page.nodes} <= ALLOWED_TAGS
+    assert len(page.all("article")) == len(random_rows)
     assert len(page.all("script")) == 1
-    assert [node.text for node in page.all("bdi") if node.inside and node.inside.tag == "h2"] == [
-        visible(row.stack) for row in given_rows
+    assert [node.text for node in page.all("bdi") if node.parent and node.parent.tag == "h2"] == [
+        visible(row.stack) for row in random_rows
     ]
     assert all(char.isprintable() or char == "\n" for char in html)
-    assert html == rows_html(given_rows)
+    assert html == rows_html(random_rows)
 
 
 @for_each([*HOSTILE, "</script><script>alert(1)</script>", "\"' onfocus=alert(1) x='", "&lt;b&gt;"])
@@ -238,7 +240,7 @@ def test_hostile_names_in_each_place(name: str) -> None:
     problem, stack = Problem(name, 1, name, name), Stack(name, name, name, {name: name})
     for html in (rows_html([row], [name]), check_html([problem], []), stacks_html([stack])):
         page = Page(html)
-        assert {node.tag for node in page.nodes} <= OURS
+        assert {node.tag for node in page.nodes} <= ALLOWED_TAGS
         assert len(page.all("script")) == 1
         assert visible(name) in page.all("body")[0].text
         assert "##[" not in html

@@ -24,15 +24,17 @@ def test_the_committed_schema_is_the_generated_one() -> None:
     )
 
 
-def test_the_schema_is_a_schema() -> None:
+def test_schema_is_valid() -> None:
     Draft202012Validator.check_schema(output_schema())
 
 
 def test_the_schema_is_strict_everywhere() -> None:
-    assert [name for name, one in output_schema()["$defs"].items() if one["additionalProperties"] is not False] == []
+    assert [
+        name for name, definition in output_schema()["$defs"].items() if definition["additionalProperties"] is not False
+    ] == []
 
 
-def test_a_row_as_the_spec_writes_it() -> None:
+def test_row_with_changes_drift_and_reason() -> None:
     row = Row(
         "web",
         "kubectl",
@@ -99,12 +101,12 @@ def test_a_row_as_the_spec_writes_it() -> None:
     }
 
 
-def test_keys_stand_in_the_order_a_person_looks_for_them() -> None:
+def test_order_of_keys() -> None:
     document = row_document(Row("web", "kubectl", "pending", hash="0" * 16, changes=(UPDATE,), notes=("x",)))
     assert list(document) == ["stack", "tool", "state", "hash", "seconds", "counts", "changes", "notes"]
 
 
-def test_what_was_not_asked_for_is_left_out() -> None:
+def test_keys_without_a_value_are_omitted() -> None:
     document = row_document(Row("web", "kubectl", "in-sync", hash="0" * 16))
     assert {"drift", "driftChecked", "driftReason", "reason", "outcome", "done"}.isdisjoint(document)
 
@@ -125,14 +127,14 @@ def test_values_and_a_move() -> None:
     assert (document["tracking"], document["previousAddress"]) == ("move", "a.a")
 
 
-def test_done_gives_addresses() -> None:
+def test_done_lists_addresses() -> None:
     row = Row("web", "kubectl", "pending", hash="0" * 16, outcome="deployed", done=("applied a/b", "deleted c/d"))
     assert row_document(row)["done"] == {"applied": ["a/b"], "deleted": ["c/d"]}
 
 
 @for_all(some(rows, 3), examples=10)
-def test_every_row_keeps_to_the_schema(given_rows: list[Row]) -> None:
-    text = to_json(rows_document(given_rows))
+def test_every_row_matches_the_schema(random_rows: list[Row]) -> None:
+    text = to_json(rows_document(random_rows))
     assert text.isascii()
     VALIDATOR.validate(json.loads(text))
 
@@ -145,7 +147,7 @@ def test_no_name_is_a_command_in_a_github_log() -> None:
     assert (stack["stack"], stack["notes"]) == (row.stack, list(row.notes))
 
 
-def test_check_and_stacks_keep_to_the_schema() -> None:
+def test_check_and_stacks_match_the_schema() -> None:
     stacks = [Stack("web", "apps/web", "kubectl", {"prune": True, "namespace": "shop"})]
     problem = Problem("sluiceway.yaml", 3, "stacks[0].path", "there is no such directory")
     checked = check_document([problem], [])
@@ -174,13 +176,13 @@ FAILED = {**ROW, "state": "preview-failed", "reason": {"kind": "timed-out", "nam
         {**ROW, "outcome": "moved"},
         {**ROW, "seconds": -1},
         FAILED,
-        {key: given for key, given in ROW.items() if key != "notes"},
-        {key: given for key, given in FAILED.items() if key not in {"hash", "reason"}},
+        {key: value for key, value in ROW.items() if key != "notes"},
+        {key: value for key, value in FAILED.items() if key not in {"hash", "reason"}},
         {**ROW, "reason": {"kind": "bad-luck", "names": {}, "text": "x"}},
         {**ROW, "reason": {"kind": "timed-out", "names": {"minutes": 3}, "text": "x"}},
     ]
 )
-def test_the_schema_refuses_what_no_run_gives(wrong: dict[str, Any]) -> None:
+def test_schema_rejects_impossible_rows(wrong: dict[str, Any]) -> None:
     VALIDATOR.validate({"version": 1, "stacks": [ROW]})
     with pytest.raises(ValidationError):
         VALIDATOR.validate({"version": 1, "stacks": [wrong]})

@@ -14,14 +14,24 @@ from tests.fakes import CREATE, DELETE, DRIFT, UPDATE
 from tests.strategies import HOSTILE, between, for_all, for_each, names, one_of, rows, some
 
 HASH = "0123456789abcdef"
-OURS = {"heading", "paragraph", "bullet_list", "list_item", "inline", "text", "code_inline", "strong", "softbreak"}
+ALLOWED_TOKENS = {
+    "heading",
+    "paragraph",
+    "bullet_list",
+    "list_item",
+    "inline",
+    "text",
+    "code_inline",
+    "strong",
+    "softbreak",
+}
 
 
 def tokens(text: str) -> list[Token]:
-    found: list[Token] = []
+    parsed: list[Token] = []
     for token in MarkdownIt("commonmark").enable(["table", "strikethrough"]).parse(text):
-        found += [token, *(token.children or [])]
-    return found
+        parsed += [token, *(token.children or [])]
+    return parsed
 
 
 def kinds(text: str) -> set[str]:
@@ -72,17 +82,17 @@ def test_check_and_stacks() -> None:
 
 
 @for_all(names)
-def test_a_code_span_holds_a_name_and_nothing_else(name: str) -> None:
+def test_code_span_contains_exactly_the_name(name: str) -> None:
     inline = [token for token in tokens(f"- {to_code_span(name)} x") if token.type in {"code_inline", "text"}]
     assert [token.type for token in inline] == ["code_inline", "text"]
     assert inline[0].content.strip(" ") == visible(name).strip(" ")
 
 
 @for_all(one_of("deadbeef", names, names), examples=40)
-def test_a_sentence_is_text_and_nothing_else(name: str) -> None:
-    found = tokens(f"Note: {escape_markdown(name)}.")
-    shown = [token for token in found if token.type in {"text", "text_special", "code_inline"}]
-    assert {token.type for token in found if token not in shown} <= {"paragraph_open", "paragraph_close", "inline"}
+def test_escaped_sentence_contains_no_markup(name: str) -> None:
+    parsed = tokens(f"Note: {escape_markdown(name)}.")
+    shown = [token for token in parsed if token.type in {"text", "text_special", "code_inline"}]
+    assert {token.type for token in parsed if token not in shown} <= {"paragraph_open", "paragraph_close", "inline"}
     # What GitHub would link as a commit is a span.
     assert all(re.fullmatch("[0-9A-Fa-f]{7,40}", token.content) for token in shown if token.type == "code_inline")
     assert "".join(token.content for token in shown).replace("\u200b", "") == f"Note: {visible(name)}."
@@ -97,10 +107,10 @@ def test_nothing_in_a_sentence_is_linked(name: str) -> None:
 
 
 @for_all(some(rows, 3, least=1), examples=10)
-def test_no_name_is_ever_more_than_a_name(given_rows: list[Row]) -> None:
-    text = rows_markdown(given_rows)
-    assert kinds(text) - {"text_special"} <= OURS
-    assert sum(token.type == "heading_open" for token in tokens(text)) == len(given_rows)
+def test_names_never_become_markup(input_rows: list[Row]) -> None:
+    text = rows_markdown(input_rows)
+    assert kinds(text) - {"text_special"} <= ALLOWED_TOKENS
+    assert sum(token.type == "heading_open" for token in tokens(text)) == len(input_rows)
     assert all(char.isprintable() or char in "\n\u200b" for char in text)
 
 
@@ -109,7 +119,7 @@ def test_hostile_names_in_each_place(name: str) -> None:
     row = Row(name, name, "preview-failed", reason=Reason("timed-out", name, name), notes=(name,))
     problem, stack = Problem(name, 1, name, name), Stack(name, name, name, {name: name})
     for text in (rows_markdown([row]), check_markdown([problem], []), stacks_markdown([stack])):
-        assert kinds(text) - {"text_special"} <= OURS
+        assert kinds(text) - {"text_special"} <= ALLOWED_TOKENS
         assert "- [x]" not in {line.strip()[:5] for line in text.splitlines()}
         assert "##[" not in text
 
@@ -131,7 +141,7 @@ def size(text: str) -> int:
     return len(text.encode("utf-8", "backslashreplace"))
 
 
-def test_what_is_taken_away_stands_above_all_rows() -> None:
+def test_summary_lists_deletes_above_the_rows() -> None:
     text = summary_markdown([WEB, Row("db", "kubectl", "in-sync", HASH)], "drift", ("--root", "x"), FULL)
     head, rest = text.split("\n\n### ", 1)
     assert head == "## sluiceway drift\n\n2 stacks: 1 in sync, 1 pending\n\n- **1 delete** in `web`"
@@ -142,7 +152,7 @@ def test_a_summary_of_no_rows() -> None:
     assert summary_markdown([], "preview", (), FULL) == "## sluiceway preview\n\nNo stacks.\n"
 
 
-def test_the_longest_row_loses_most_and_says_so() -> None:
+def test_longest_row_is_shortened_first_and_marked() -> None:
     text = summary_markdown([MANY, WEB], "preview", (), 2000)
     many, web = text.split("### ")[1:]
     assert many == (
@@ -157,7 +167,7 @@ def test_a_row_loses_its_fields_before_its_objects_and_its_deletes_last() -> Non
     update = Change("b", "c", "b", "update", changed_keys=keys)
     creates = tuple(Change(f"create-{n:03}", "c", f"{n}", "create") for n in range(100))
     row = Row("web", "kubectl", "pending", HASH, 1, (DELETE, update, *creates), (DRIFT,), True)
-    shorter = [summary_markdown([row], "preview", (), room) for room in (9000, 4000, 500, 310)]
+    shorter = [summary_markdown([row], "preview", (), max_bytes) for max_bytes in (9000, 4000, 500, 310)]
     assert ["spec.field" in text for text in shorter] == [True, False, False, False]
     assert ["create-099" in text for text in shorter] == [True, True, False, False]
     assert ["**delete** `ConfigMap/shop/old`" in text for text in shorter] == [True, True, True, False]
@@ -165,22 +175,22 @@ def test_a_row_loses_its_fields_before_its_objects_and_its_deletes_last() -> Non
     assert all("**1 delete**, 100 creates, 1 update" in text and HASH in text for text in shorter)
 
 
-def test_stacks_without_room_are_counted() -> None:
-    given_rows = [Row(f"stack-{n:03}", "kubectl", "in-sync", HASH) for n in range(100)]
-    text = summary_markdown(given_rows, "preview", (), 500)
-    left = int(re.search(r"\n\n(\d+) more stacks did not fit here: the log has all of them\.\n$", text)[1])  # type: ignore[index]
-    assert text.count("### ") + left == 100
-    assert 0 < left < 100
+def test_stacks_that_do_not_fit_are_counted() -> None:
+    input_rows = [Row(f"stack-{n:03}", "kubectl", "in-sync", HASH) for n in range(100)]
+    text = summary_markdown(input_rows, "preview", (), 500)
+    omitted = int(re.search(r"\n\n(\d+) more stacks did not fit here: the log has all of them\.\n$", text)[1])  # type: ignore[index]
+    assert text.count("### ") + omitted == 100
+    assert 0 < omitted < 100
     assert size(text) <= 500
 
 
 @for_all(some(rows, 6, least=1), between(200, 3000), examples=10)
-def test_it_fits_and_nothing_in_it_is_cut(given_rows: list[Row], room: int) -> None:
-    text = summary_markdown(given_rows, "preview", (), room)
-    assert size(text) <= room
-    assert kinds(text) - {"text_special"} <= OURS
+def test_summary_fits_and_stays_valid_markdown(input_rows: list[Row], max_bytes: int) -> None:
+    text = summary_markdown(input_rows, "preview", (), max_bytes)
+    assert size(text) <= max_bytes
+    assert kinds(text) - {"text_special"} <= ALLOWED_TOKENS
 
 
-@pytest.mark.parametrize("room", [0, 1, 50])
-def test_no_room_at_all(room: int) -> None:
-    assert size(summary_markdown([WEB], "preview", (), room)) <= room
+@pytest.mark.parametrize("max_bytes", [0, 1, 50])
+def test_summary_respects_a_tiny_limit(max_bytes: int) -> None:
+    assert size(summary_markdown([WEB], "preview", (), max_bytes)) <= max_bytes

@@ -3,78 +3,78 @@ from rich.cells import cell_len
 
 from sluiceway.reports.lines import Line, Span, as_text, make_line
 from sluiceway.reports.terminal import MIN_WIDTH, STYLES, wrap_line
-from sluiceway.reports.text import _HEADS, _SIGNS, row_lines
+from sluiceway.reports.text import _OP_SIGNS, _STATE_HEADINGS, row_lines
 from tests.strategies import between, for_all, one_of, rows, text_of
 
 
-def shown(one: Line, width: int) -> list[str]:
-    return as_text(wrap_line(one, width)).splitlines()
+def wrapped_text(line: Line, width: int) -> list[str]:
+    return as_text(wrap_line(line, width)).splitlines()
 
 
 def test_a_line_that_fits_is_left_alone() -> None:
-    one = make_line("x" * 30)
-    assert wrap_line(one, 30) == [one]
+    line = make_line("x" * 30)
+    assert wrap_line(line, 30) == [line]
 
 
-def test_words_are_kept_and_what_follows_keeps_the_indent() -> None:
-    one = make_line(Span("Why:  ", "failed"), "another field manager holds a field", depth=1, hang=8)
-    assert shown(one, 26) == ["  Why:  another field", "        manager holds a", "        field"]
+def test_wraps_between_words_with_a_hanging_indent() -> None:
+    line = make_line(Span("Why:  ", "failed"), "another field manager holds a field", depth=1, hang=8)
+    assert wrapped_text(line, 26) == ["  Why:  another field", "        manager holds a", "        field"]
 
 
-def test_each_part_keeps_its_kind() -> None:
-    one = make_line(Span("first words ", "delete"), Span("other words", "head"), hang=4)
-    assert [[(span.text.strip(), span.style) for span in part.spans] for part in wrap_line(one, 20)] == [
+def test_wrapped_spans_keep_their_style() -> None:
+    line = make_line(Span("first words ", "delete"), Span("other words", "head"), hang=4)
+    assert [[(span.text.strip(), span.style) for span in part.spans] for part in wrap_line(line, 20)] == [
         [("first words", "delete"), ("other", "head")],
         [("", "plain"), ("words", "head")],
     ]
 
 
-def test_a_name_is_folded_after_its_own_marks() -> None:
-    one = make_line("spec.template.spec.containers[0].image", depth=2)
-    assert shown(one, 26) == ["    spec.template.spec.", "      containers[0].image"]
+def test_name_is_wrapped_after_punctuation() -> None:
+    line = make_line("spec.template.spec.containers[0].image", depth=2)
+    assert wrapped_text(line, 26) == ["    spec.template.spec.", "      containers[0].image"]
 
 
-def test_what_stands_in_brackets_stays_together_where_it_can() -> None:
-    assert shown(make_line("web  12 updates  (2 min 5 s)", hang=4), 24) == ["web  12 updates", "    (2 min 5 s)"]
+def test_parentheses_stay_on_one_line_if_possible() -> None:
+    assert wrapped_text(make_line("web  12 updates  (2 min 5 s)", hang=4), 24) == ["web  12 updates", "    (2 min 5 s)"]
 
 
-def test_a_word_without_marks_is_cut_at_the_edge() -> None:
-    assert shown(make_line("x" * 45, hang=2), 20) == ["x" * 20, "  " + "x" * 18, "  " + "x" * 7]
+def test_word_without_punctuation_is_broken_at_the_edge() -> None:
+    assert wrapped_text(make_line("x" * 45, hang=2), 20) == ["x" * 20, "  " + "x" * 18, "  " + "x" * 7]
 
 
 def test_a_wide_character_counts_twice() -> None:
-    assert shown(make_line("\u6f22" * 15, hang=0), 20) == ["\u6f22" * 10, "\u6f22" * 5]
+    assert wrapped_text(make_line("\u6f22" * 15, hang=0), 20) == ["\u6f22" * 10, "\u6f22" * 5]
 
 
-def test_what_is_there_to_be_copied_is_never_folded() -> None:
-    one = make_line("sluiceway deploy " + "web " * 20, copyable=True)
-    assert wrap_line(one, 20) == [one]
+def test_copyable_line_is_never_wrapped() -> None:
+    line = make_line("sluiceway deploy " + "web " * 20, copyable=True)
+    assert wrap_line(line, 20) == [line]
 
 
-def test_a_terminal_that_is_too_narrow_folds_nothing() -> None:
-    one = make_line("some words that are long")
-    assert wrap_line(one, MIN_WIDTH - 1) == [one]
+def test_nothing_is_wrapped_in_a_very_narrow_terminal() -> None:
+    line = make_line("some words that are long")
+    assert wrap_line(line, MIN_WIDTH - 1) == [line]
 
 
 @for_all(rows, between(MIN_WIDTH, 120))
 def test_no_character_is_lost_and_no_line_is_too_wide(row: object, width: int) -> None:
-    for one in row_lines(row):  # type: ignore[arg-type]  # a row
-        parts = wrap_line(one, width)
-        assert "".join(part.text for part in parts).replace(" ", "") == one.text.replace(" ", "")
-        assert one.copyable or all(cell_len(part.text) <= width for part in parts)
+    for line in row_lines(row):  # type: ignore[arg-type]  # a row
+        parts = wrap_line(line, width)
+        assert "".join(part.text for part in parts).replace(" ", "") == line.text.replace(" ", "")
+        assert line.copyable or all(cell_len(part.text) <= width for part in parts)
 
 
 @for_all(
     one_of("a\u0301" * 40, text_of("aÉяשس漢한\u0301\u093f.-(), \u3000©😀", 80)), between(MIN_WIDTH, 40), examples=40
 )
-def test_text_of_any_script_is_folded(text: str, width: int) -> None:
+def test_text_in_any_script_is_wrapped(text: str, width: int) -> None:
     parts = wrap_line(make_line(text, hang=4), width)
     assert "".join("".join(part.text.split()) for part in parts) == "".join(text.split())
     assert all(cell_len(part.text) <= width for part in parts)
 
 
 @pytest.mark.parametrize("width", [40, 80])
-def test_a_hang_takes_no_more_than_half_of_the_terminal(width: int) -> None:
+def test_hanging_indent_is_at_most_half_the_width(width: int) -> None:
     parts = wrap_line(make_line("word " * 60, hang=200), width)
     assert all(cell_len(part.spans[0].text) == width // 2 for part in parts[1:])
 
@@ -91,8 +91,8 @@ def luminance(colour: str) -> float:
     return 0.2126 * red + 0.7152 * green + 0.0722 * blue
 
 
-def contrast(one: str, other: str) -> float:
-    light, dark = sorted((luminance(one), luminance(other)), reverse=True)
+def contrast(first: str, second: str) -> float:
+    light, dark = sorted((luminance(first), luminance(second)), reverse=True)
     return (light + 0.05) / (dark + 0.05)
 
 
@@ -101,13 +101,15 @@ def test_red_can_be_read_on_light_and_dark(red: str) -> None:
     assert min(contrast(red, "ffffff"), contrast(red, "000000")) >= LEGIBLE
 
 
-def test_words_are_in_no_other_colour_than_red() -> None:
-    assert {STYLES[style] for _word, style in _HEADS.values()} == {"", "bold", "bold red"}
+def test_red_is_the_only_colour_for_words() -> None:
+    assert {STYLES[style] for _word, style in _STATE_HEADINGS.values()} == {"", "bold", "bold red"}
     coloured = {style for style, look in STYLES.items() if look.split()[-1:] in (["green"], ["yellow"])}
-    assert coloured == {style for _sign, style in _SIGNS.values()} - {"delete"}
+    assert coloured == {style for _sign, style in _OP_SIGNS.values()} - {"delete"}
     assert "dim" not in " ".join(STYLES.values())
 
 
-def test_what_differs_in_colour_differs_in_words() -> None:
-    assert len({sign for sign, _style in _SIGNS.values()}) == len(_SIGNS)
-    assert len({word for word, _style in _HEADS.values()}) == len(_HEADS) - 1  # a preview and a deploy both fail
+def test_meaning_never_depends_on_colour() -> None:
+    assert len({sign for sign, _style in _OP_SIGNS.values()}) == len(_OP_SIGNS)
+    assert (
+        len({word for word, _style in _STATE_HEADINGS.values()}) == len(_STATE_HEADINGS) - 1
+    )  # a preview and a deploy both fail

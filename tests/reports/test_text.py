@@ -32,12 +32,12 @@ def blocks(rows: list[Row]) -> str:
     return "".join(as_text(block) for block in block_lines((row, False) for row in rows))
 
 
-def shown(row: Row, *, seen: bool = False) -> str:
+def render(row: Row, *, seen: bool = False) -> str:
     return as_text(row_lines(row, seen=seen))
 
 
-def test_deletes_stand_first_and_loud() -> None:
-    assert shown(PENDING) == (
+def test_deletes_come_first_in_capitals() -> None:
+    assert render(PENDING) == (
         "PENDING   web  1 delete, 1 create, 1 update  (2.2 s)\n"
         "  -   DELETE  ConfigMap shop/old\n"
         "  +   create  Service shop/web\n"
@@ -48,7 +48,7 @@ def test_deletes_stand_first_and_loud() -> None:
 
 
 def test_values_replaces_and_moves() -> None:
-    assert shown(Row("web", "tofu", "pending", HASH, 61, (DEPLOYMENT, MOVE, REPLACE))) == (
+    assert render(Row("web", "tofu", "pending", HASH, 61, (DEPLOYMENT, MOVE, REPLACE))) == (
         "PENDING   web  1 replace, 1 update, 1 tracking change  (1 min 1 s)\n"
         "  -/+ REPLACE disk main\n"
         "              size\n"
@@ -61,14 +61,14 @@ def test_values_replaces_and_moves() -> None:
     )
 
 
-def test_drift_names_who_holds_each_path() -> None:
+def test_drift_names_the_owner_of_each_path() -> None:
     two = replace(
         DRIFT,
         changed_keys=("spec.paused", "spec.replicas", "metadata.labels.a"),
         holders=(*DRIFT.holders, Holder("kubectl-patch", "Update", None, None, ("spec.paused",))),
     )
     row = Row("web", "kubectl", "drift", HASH, 1, drift=(two, DELETE), drift_checked=True)
-    assert shown(row) == (
+    assert render(row) == (
         "DRIFTED   web  2 objects changed outside the code  (1.0 s)\n"
         "  Changed outside the code:\n"
         "  -   GONE    ConfigMap shop/old\n"
@@ -84,51 +84,51 @@ def test_drift_names_who_holds_each_path() -> None:
 
 def test_a_failure_says_why_and_what_next() -> None:
     row = Row("api", "kubectl", "preview-failed", reason=Reason("timed-out", "It took too long", "Try it by hand."))
-    assert shown(row) == "FAILED    api  (0.0 s)\n  Why:  It took too long.\n  Next: Try it by hand.\n"
+    assert render(row) == "FAILED    api  (0.0 s)\n  Why:  It took too long.\n  Next: Try it by hand.\n"
 
 
 def test_a_failed_drift_check_says_that_drift_was_not_checked() -> None:
     row = Row("api", "kubectl", "in-sync", drift=(), drift_checked=False, drift_reason=Reason("timed-out", "Too long"))
-    assert shown(row) == "IN SYNC   api  (0.0 s)\n  Why:  Drift was not checked: Too long.\n"
+    assert render(row) == "IN SYNC   api  (0.0 s)\n  Why:  Drift was not checked: Too long.\n"
 
 
 def test_a_deploy_says_what_was_done() -> None:
     row = replace(PENDING, outcome="deployed", done=("applied Service/shop/web", "deleted ConfigMap/shop/old"))
-    assert shown(row) == (
+    assert render(row) == (
         "DEPLOYED  web  1 delete, 1 create, 1 update  (2.2 s)\n"
         "  deleted ConfigMap/shop/old\n"
         "  applied Service/shop/web\n"
     )
 
 
-def test_a_failed_deploy_says_what_was_done_all_the_same() -> None:
+def test_failed_deploy_lists_what_it_completed() -> None:
     row = replace(
         PENDING, changes=(CREATE,), outcome="failed", done=("applied a/b",), reason=Reason("timed-out", "Slow")
     )
-    assert shown(row).splitlines()[2:] == ["  Why:  Slow.", "  Done all the same, before it failed:", "  applied a/b"]
+    assert render(row).splitlines()[2:] == ["  Why:  Slow.", "  Done all the same, before it failed:", "  applied a/b"]
 
 
 @pytest.mark.parametrize(
     ("outcome", "head"), [("in-sync", "IN SYNC"), ("moved", "MOVED"), ("refused", "REFUSED"), ("failed", "FAILED")]
 )
-def test_heads_of_outcomes(outcome: str, head: str) -> None:
-    assert shown(replace(PENDING, outcome=outcome)).startswith(f"{head:<8}  web")  # type: ignore[arg-type]
+def test_headings_of_outcomes(outcome: str, head: str) -> None:
+    assert render(replace(PENDING, outcome=outcome)).startswith(f"{head:<8}  web")  # type: ignore[arg-type]
 
 
 def test_a_row_just_seen_is_not_shown_again() -> None:
     row = replace(PENDING, outcome="refused", notes=("You said no.",))
-    assert shown(row, seen=True) == ("REFUSED   web  1 delete, 1 create, 1 update  (2.2 s)\n  Note: You said no.\n")
+    assert render(row, seen=True) == ("REFUSED   web  1 delete, 1 create, 1 update  (2.2 s)\n  Note: You said no.\n")
 
 
-def test_two_objects_that_read_alike_are_told_apart_by_address() -> None:
+def test_ambiguous_names_are_followed_by_the_address() -> None:
     other = replace(CREATE, address="Service.serving/shop/web")
-    text = shown(Row("web", "kubectl", "pending", HASH, changes=(CREATE, other)))
+    text = render(Row("web", "kubectl", "pending", HASH, changes=(CREATE, other)))
     assert "Service shop/web  (Service/shop/web)\n" in text
     assert "Service shop/web  (Service.serving/shop/web)\n" in text
 
 
 def test_an_object_with_neither_type_nor_name_goes_by_its_address() -> None:
-    assert "  +   create  some/where\n" in shown(
+    assert "  +   create  some/where\n" in render(
         Row("web", "x", "pending", HASH, changes=(Change("some/where", "", "", "create"),))
     )
 
@@ -147,7 +147,7 @@ def test_a_hash_over_drift_needs_the_flag() -> None:
     assert "--repair-drift" not in as_text(closing_lines([replace(row, drift=())]))
 
 
-def test_one_command_deploys_all_that_wait() -> None:
+def test_one_command_deploys_all_pending_stacks() -> None:
     drifted = replace(PENDING, stack="db=1", changes=(REPLACE,), drift=(DRIFT,), drift_checked=True)
     closing = as_text(closing_lines([PENDING, drifted, Row("net", "kubectl", "in-sync", HASH)]))
     assert closing == (
@@ -163,7 +163,7 @@ def test_deploy_takes_the_hashes_of_that_command() -> None:
     assert hashes(given_hashes, words[2:4], str) == {"web": HASH, "db=1": "f" * 16}
 
 
-def test_of_too_many_stacks_none_is_picked() -> None:
+def test_too_many_stacks_get_a_command_template() -> None:
     many = [replace(PENDING, stack=f"web-{index}", changes=(CREATE,)) for index in range(21)]
     assert "sluiceway deploy ID ID --hash ID=HASH --hash ID=HASH\n" in as_text(closing_lines(many))
     drifted = [*many[1:], replace(many[0], drift=(DRIFT,))]
@@ -182,18 +182,18 @@ def test_of_too_many_stacks_none_is_picked() -> None:
         replace(PENDING, outcome="failed"),
     ],
 )
-def test_where_there_is_nothing_to_deploy_no_command_is_given(row: Row) -> None:
+def test_no_command_if_there_is_nothing_to_deploy(row: Row) -> None:
     assert as_text(closing_lines([row])) == ""
-    assert HASH not in shown(row)
+    assert HASH not in render(row)
 
 
-def test_blocks_of_several_lines_stand_apart() -> None:
+def test_blank_lines_surround_multi_line_blocks() -> None:
     db = Row("db", "kubectl", "in-sync", HASH)
     lines = blocks([db, replace(db, stack="net"), PENDING, db]).splitlines()
     assert [index for index, text in enumerate(lines) if not text] == [2, 9]
 
 
-def test_problems_read_as_an_editor_links_them() -> None:
+def test_problems_start_with_file_and_line() -> None:
     problems = [Problem("sluiceway.yaml", 3, "stacks[0].path", "is \x1b[2Jodd"), Problem("a.yaml", 0, "", "is empty")]
     assert as_text(problem_lines(problems)) == (
         "sluiceway.yaml:3: error: stacks[0].path: is \\x1b[2Jodd\na.yaml: error: is empty\n"
@@ -213,8 +213,8 @@ def test_stacks_with_their_options() -> None:
 
 
 @for_all(some(rows, 3, least=1), examples=10)
-def test_no_name_can_draw_on_a_terminal(given_rows: list[Row]) -> None:
-    text = blocks(given_rows) + as_text(closing_lines(given_rows))
+def test_names_cannot_control_a_terminal(random_rows: list[Row]) -> None:
+    text = blocks(random_rows) + as_text(closing_lines(random_rows))
     assert all(char.isprintable() or char == "\n" for char in text)
     # A GitHub log reads a line that starts so as a command, whatever spaces stand before, and the old form anywhere.
     assert not any(line.lstrip().startswith("::") for line in text.splitlines())
@@ -225,19 +225,19 @@ def test_no_name_can_draw_on_a_terminal(given_rows: list[Row]) -> None:
 @for_each(HOSTILE)
 def test_a_hostile_name_adds_no_line(name: str) -> None:
     plain, odd = (
-        replace(PENDING, stack=one, changes=(replace(CREATE, name=one),), notes=(one,)) for one in ("x", name)
+        replace(PENDING, stack=text, changes=(replace(CREATE, name=text),), notes=(text,)) for text in ("x", name)
     )
-    assert shown(plain).count("\n") == shown(odd).count("\n")
+    assert render(plain).count("\n") == render(odd).count("\n")
 
 
-def test_the_names_of_a_row_are_looked_through_once(monkeypatch: pytest.MonkeyPatch) -> None:
-    asked: list[Change] = []
+def test_ambiguous_names_are_found_in_linear_time(monkeypatch: pytest.MonkeyPatch) -> None:
+    calls: list[Change] = []
 
     def counting(change: Change) -> str:
-        asked.append(change)
+        calls.append(change)
         return change.name
 
-    monkeypatch.setattr("sluiceway.reports.text._name", counting)
+    monkeypatch.setattr("sluiceway.reports.text._display_name", counting)
     many = tuple(Change(f"c{index}", "c", f"{index}", "create") for index in range(100))
     assert len(list(row_lines(Row("web", "kubectl", "pending", HASH, 1, many)))) == 102
-    assert len(asked) == 200
+    assert len(calls) == 200

@@ -18,7 +18,7 @@ from tests.fakes import CREATE, DELETE, DRIFT, UPDATE
 from tests.strategies import for_all, rows
 
 
-def test_counted_and_read_with_deletes_first() -> None:
+def test_deletes_come_first_in_counts_and_objects() -> None:
     moved = Change("x", "t", "n", "update", tracking="move")
     view = RowView(replace(pending("web", HASH, CREATE, UPDATE, DELETE, moved), drift=(DRIFT, DELETE)))
     assert view.counts == [
@@ -28,16 +28,22 @@ def test_counted_and_read_with_deletes_first() -> None:
         ("1 tracking change", False),
         ("2 objects changed outside the code", False),
     ]
-    assert [it.change for it in (*view.destructive, *view.others)] == [DELETE, CREATE, UPDATE, moved]
-    assert [it.verb for it in (*view.others, *view.drift)] == ["create", "update", "update and move", "gone", "changed"]
+    assert [obj.change for obj in (*view.destructive, *view.others)] == [DELETE, CREATE, UPDATE, moved]
+    assert [obj.verb for obj in (*view.others, *view.drift)] == [
+        "create",
+        "update",
+        "update and move",
+        "gone",
+        "changed",
+    ]
 
 
 @for_all(rows)
-def test_each_change_stands_in_the_view_once(row):
+def test_each_change_appears_in_the_view_once(row):
     view = RowView(row)
     objects = [*view.destructive, *view.others, *(view.relabelled.objects if view.relabelled else ())]
-    assert sorted((it.change.address, it.change.op) for it in objects) == sorted(
-        (it.address, it.op) for it in row.changes
+    assert sorted((obj.change.address, obj.change.op) for obj in objects) == sorted(
+        (obj.address, obj.op) for obj in row.changes
     )
 
 
@@ -47,7 +53,7 @@ def test_value(old: str | None, new: str | None, words: str) -> None:
 
 
 @pytest.mark.parametrize("name", ["web", "a b", "it's", "$(reboot)", "a;b", "-x"])
-def test_the_deploy_command_is_one_that_a_shell_reads_back(name: str) -> None:
+def test_deploy_command_is_quoted_for_a_shell(name: str) -> None:
     row = Row(name, "kubectl", "pending", "0123456789abcdef")
     assert shlex.split(deploy_command(row)) == [
         "sluiceway",
@@ -61,8 +67,8 @@ def test_the_deploy_command_is_one_that_a_shell_reads_back(name: str) -> None:
 def test_an_import_reads_as_a_takeover() -> None:
     changes = (Change("a", "A", "a", "none", tracking="import"), Change("b", "A", "b", "update", tracking="import"))
     view = RowView(pending("web", HASH, *changes))
-    assert [it.verb for it in view.others] == ["take over and update", "take over"]
-    assert [count.words for count in view.counts] == ["1 update", "2 takeovers"]
+    assert [obj.verb for obj in view.others] == ["take over and update", "take over"]
+    assert [count.text for count in view.counts] == ["1 update", "2 takeovers"]
 
 
 CHART, VERSION = 'metadata.labels["helm.sh/chart"]', 'metadata.labels["app.kubernetes.io/version"]'
@@ -73,9 +79,9 @@ def update(name: str, *keys: str) -> Change:
     return Change(f"Service/shop/{name}", "Service", f"shop/{name}", "update", keys)
 
 
-FOLDED = [update("aaa", CHART, VERSION), update("bbb", "metadata.labels.chart")]
-ROW = pending("web", HASH, *FOLDED, update("zzz", CHART, "spec.type"))
-TEXTS: list[Callable[[Row], str]] = [
+RELABELLED = [update("aaa", CHART, VERSION), update("bbb", "metadata.labels.chart")]
+ROW = pending("web", HASH, *RELABELLED, update("zzz", CHART, "spec.type"))
+TEXT_FORMATS: list[Callable[[Row], str]] = [
     lambda row: as_text(row_lines(row)),
     lambda row: rows_markdown([row]),
     lambda row: body(board(draw(row, SETTINGS))),
@@ -93,31 +99,31 @@ TEXTS: list[Callable[[Row], str]] = [
         replace(update("c", CHART), op="replace"),
     ],
 )
-def test_what_does_more_than_relabel_is_listed(other: Change) -> None:
-    view = RowView(pending("web", HASH, *FOLDED, other))
-    assert [it.change for it in (*view.destructive, *view.others)] == [other]
-    assert [it.change for it in view.relabelled.objects] == FOLDED
+def test_object_with_other_changes_is_not_grouped_as_relabelled(other: Change) -> None:
+    view = RowView(pending("web", HASH, *RELABELLED, other))
+    assert [obj.change for obj in (*view.destructive, *view.others)] == [other]
+    assert [obj.change for obj in view.relabelled.objects] == RELABELLED
 
 
-def test_one_alone_is_listed() -> None:
-    view = RowView(pending("web", HASH, FOLDED[0]))
-    assert ([it.change for it in view.others], view.relabelled) == (FOLDED[:1], None)
+def test_single_relabelled_object_is_listed_normally() -> None:
+    view = RowView(pending("web", HASH, RELABELLED[0]))
+    assert ([obj.change for obj in view.others], view.relabelled) == (RELABELLED[:1], None)
 
 
-@pytest.mark.parametrize("write", TEXTS)
-def test_they_share_a_line_behind_the_rest_and_are_counted(write: Callable[[Row], str]) -> None:
-    text = write(ROW)
+@pytest.mark.parametrize("render", TEXT_FORMATS)
+def test_relabelled_objects_share_the_last_line_and_are_counted(render: Callable[[Row], str]) -> None:
+    text = render(ROW)
     assert text.index("3 updates") < text.index("shop/zzz") < text.index(LINE)
     assert "shop/aaa" not in text
 
 
-@pytest.mark.parametrize("write", TEXTS)
-def test_a_value_that_may_be_shown_stands_once(write: Callable[[Row], str]) -> None:
+@pytest.mark.parametrize("render", TEXT_FORMATS)
+def test_label_value_of_relabelled_objects_appears_once(render: Callable[[Row], str]) -> None:
     changes = (replace(update(name, CHART), values=(ShownValue(CHART, "web-1", "web-2"),)) for name in "ab")
-    assert write(pending("web", HASH, *changes)).count("web-1 → web-2") == 1
+    assert render(pending("web", HASH, *changes)).count("web-1 → web-2") == 1
 
 
-def test_the_page_has_them_in_a_closed_fold() -> None:
+def test_html_collapses_relabelled_objects() -> None:
     before, _, inside = rows_html([ROW]).partition(f'<details class="list"><summary>Updates of {LINE}')
     assert "shop/zzz" in before
     assert "shop/aaa" in inside

@@ -1,96 +1,149 @@
+// Adds search, a dark mode switch and copy buttons to the HTML report. The report is complete
+// without this script, so each control stays hidden until it is set up here.
 (() => {
   "use strict";
 
-  const all = (selector, within = document) => [...within.querySelectorAll(selector)];
-  const folded = (node) => node.textContent.toLowerCase();
+  const byId = (id) => document.getElementById(id);
+  const findAll = (selector, parent = document) => [...parent.querySelectorAll(selector)];
+  const collapsibles = findAll("details");
 
-  const tools = document.getElementById("tools");
-  const query = document.getElementById("query");
-  const state = document.getElementById("state");
-  const together = document.querySelector("footer");
-  const count = document.getElementById("count");
-  const folds = all("details");
-  const rows = all("article").map((node) => ({
-    node,
-    state: node.dataset.state,
-    said: folded(node.querySelector("h2")) + all(".said", node).map(folded).join("\n"),
-    lists: all(".list", node),
-    items: all(".item", node).map((item) => ({ node: item, text: folded(item) })),
-  }));
-  const stackCount = `${rows.length} stack${rows.length === 1 ? "" : "s"}`;
-  let before = null; // which folds were open when a search began
+  setUpToolbar();
+  setUpThemeSwitch();
+  findAll("button.copy").forEach(setUpCopyButton);
+  expandWhilePrinting();
 
-  const holds = (terms, text) => terms.every((term) => text.includes(term));
+  function setUpToolbar() {
+    // Only a report with rows has a toolbar.
+    const toolbar = byId("tools");
+    if (!toolbar) return;
 
-  function search() {
-    const terms = query.value.toLowerCase().split(/\s+/).filter(Boolean);
-    if (terms.length && !before) before = folds.map((fold) => fold.open);
-    let stacks = 0;
-    let objects = 0;
-    for (const row of rows) {
-      const whole = holds(terms, row.said);
-      const found = row.items.filter((item) => whole || holds(terms, `${row.said}\n${item.text}`));
-      const fits = (!state.value || row.state === state.value) && (whole || found.length > 0);
-      for (const item of row.items) item.node.hidden = !found.includes(item);
-      for (const list of row.lists) list.hidden = all(".item:not([hidden])", list).length === 0;
-      row.node.hidden = !fits;
-      if (fits) {
-        stacks += 1;
-        objects += found.length;
+    toolbar.hidden = false;
+    byId("open").addEventListener("click", () => setOpen(collapsibles, true));
+    byId("close").addEventListener("click", () => setOpen(collapsibles, false));
+    setUpSearch();
+  }
+
+  function setUpSearch() {
+    const queryInput = byId("query");
+    const stateSelect = byId("state");
+    const deployAllFooter = document.querySelector("footer");
+    const rows = findAll("article").map(indexRow);
+    let openBeforeSearch = null;
+
+    // A search expands everything. Clearing it restores what the user had open.
+    function updateCollapsibles(isSearching) {
+      if (isSearching) {
+        openBeforeSearch ??= collapsibles.filter((details) => details.open);
+        setOpen(collapsibles, true);
+      } else if (openBeforeSearch) {
+        setOpen(collapsibles, false);
+        setOpen(openBeforeSearch, true);
+        openBeforeSearch = null;
       }
     }
-    if (terms.length) folds.forEach((fold) => { fold.open = true; });
-    else if (before) {
-      folds.forEach((fold, index) => { fold.open = before[index]; });
-      before = null;
+
+    function applyFilters() {
+      const terms = queryInput.value.toLowerCase().split(/\s+/).filter(Boolean);
+      const isFiltered = terms.length > 0 || stateSelect.value !== "";
+
+      for (const row of rows) filterRow(row, terms, stateSelect.value);
+      updateCollapsibles(terms.length > 0);
+      byId("count").textContent = isFiltered ? describeMatches(rows) : "";
+
+      // The command in the footer would also deploy the stacks that are now hidden.
+      if (deployAllFooter) deployAllFooter.hidden = isFiltered;
     }
-    const narrowed = terms.length > 0 || state.value !== "";
-    if (together) together.hidden = narrowed; // it deploys what is hidden now, too
-    const entries = `${objects} ${objects === 1 ? "entry" : "entries"}`;
-    count.textContent = narrowed ? `${stacks} of ${stackCount} shown, with ${entries}.` : "";
+
+    queryInput.addEventListener("input", applyFilters);
+    stateSelect.addEventListener("change", applyFilters);
   }
 
-  if (tools) {
-    tools.hidden = false;
-    query.addEventListener("input", search);
-    state.addEventListener("change", search);
-    for (const [id, open] of [["open", true], ["close", false]]) {
-      document.getElementById(id).addEventListener("click", () => folds.forEach((fold) => { fold.open = open; }));
-    }
+  // Collects the text of a stack once, so that a search does not have to read the page again.
+  function indexRow(article) {
+    const lowerCaseText = (element) => element.textContent.toLowerCase();
+    const heading = lowerCaseText(article.querySelector("h2"));
+    return {
+      element: article,
+      state: article.dataset.state,
+      text: heading + findAll(".searchable", article).map(lowerCaseText).join("\n"),
+      lists: findAll(".list", article),
+      items: findAll(".item", article).map((item) => ({ element: item, text: lowerCaseText(item) })),
+    };
   }
 
-  const theme = document.getElementById("theme");
-  const preference = matchMedia("(prefers-color-scheme: dark)");
-  let chosen = null;
-  const dark = () => (chosen === null ? preference.matches : chosen);
-  const shade = () => {
-    if (chosen !== null) document.documentElement.dataset.theme = chosen ? "dark" : "light";
-    theme.setAttribute("aria-pressed", String(dark()));
-  };
-  theme.addEventListener("click", () => { chosen = !dark(); shade(); });
-  preference.addEventListener("change", shade);
-  theme.hidden = false;
-  shade();
+  // An item matches if each term occurs in its own text or in the text of its stack.
+  function filterRow(row, terms, state) {
+    const matches = (text) => terms.every((term) => text.includes(term));
+    const rowMatches = matches(row.text);
 
-  for (const button of all("button.copy")) {
-    const code = button.parentElement.querySelector("code");
-    const told = button.parentElement.querySelector("[role=status]");
+    for (const item of row.items) {
+      item.element.hidden = !(rowMatches || matches(`${row.text}\n${item.text}`));
+    }
+    for (const list of row.lists) {
+      list.hidden = list.querySelector(".item:not([hidden])") === null;
+    }
+
+    const hasMatch = rowMatches || row.items.some(isShown);
+    const hasState = state === "" || row.state === state;
+    row.element.hidden = !(hasMatch && hasState);
+  }
+
+  function describeMatches(rows) {
+    const shownRows = rows.filter(isShown);
+    const itemCount = shownRows.flatMap((row) => row.items).filter(isShown).length;
+    const stacks = rows.length === 1 ? "stack" : "stacks";
+    const entries = itemCount === 1 ? "entry" : "entries";
+    return `${shownRows.length} of ${rows.length} ${stacks} shown, with ${itemCount} ${entries}.`;
+  }
+
+  // The page follows the system's colour scheme until the user presses the switch.
+  function setUpThemeSwitch() {
+    const button = byId("theme");
+    const settings = document.documentElement.dataset;
+    const systemIsDark = matchMedia("(prefers-color-scheme: dark)");
+    const isDark = () => (settings.theme ? settings.theme === "dark" : systemIsDark.matches);
+    const updateButton = () => button.setAttribute("aria-pressed", String(isDark()));
+
+    button.addEventListener("click", () => {
+      settings.theme = isDark() ? "light" : "dark";
+      updateButton();
+    });
+    systemIsDark.addEventListener("change", updateButton);
+    button.hidden = false;
+    updateButton();
+  }
+
+  function setUpCopyButton(button) {
+    const command = button.parentElement.querySelector("code");
+    const status = button.parentElement.querySelector("[role=status]");
+
     button.hidden = false;
     button.addEventListener("click", async () => {
       try {
-        await navigator.clipboard.writeText(code.textContent);
-        told.textContent = "Copied.";
+        await navigator.clipboard.writeText(command.textContent);
+        status.textContent = "Copied.";
       } catch {
-        getSelection().selectAllChildren(code);
-        told.textContent = "Selected: copy it with the keyboard.";
+        // The browser has denied access to the clipboard.
+        getSelection().selectAllChildren(command);
+        status.textContent = "Selected: copy it with the keyboard.";
       }
     });
   }
 
-  let shut = [];
-  addEventListener("beforeprint", () => {
-    shut = folds.filter((fold) => !fold.open);
-    shut.forEach((fold) => { fold.open = true; });
-  });
-  addEventListener("afterprint", () => { shut.forEach((fold) => { fold.open = false; }); });
+  function expandWhilePrinting() {
+    let collapsed = [];
+    addEventListener("beforeprint", () => {
+      collapsed = collapsibles.filter((details) => !details.open);
+      setOpen(collapsed, true);
+    });
+    addEventListener("afterprint", () => setOpen(collapsed, false));
+  }
+
+  function isShown(rowOrItem) {
+    return !rowOrItem.element.hidden;
+  }
+
+  function setOpen(elements, open) {
+    for (const details of elements) details.open = open;
+  }
 })();

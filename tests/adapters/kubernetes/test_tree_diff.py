@@ -13,7 +13,8 @@ from sluiceway.adapters.kubernetes.tree_diff import Side, TreeDiff
 from sluiceway.model.changes import Change, Holder, ShownValue
 from sluiceway.model.show_values import COMMON_PATHS, ShowValues
 from sluiceway.model.trees import at_path, same
-from sluiceway.reports.field_lines import FieldLine, as_markdown, change_lines, drift_lines
+from sluiceway.reports.field_lines import FieldLine, change_lines, drift_lines
+from sluiceway.reports.markdown import list_fields
 from tests.adapters.kubernetes import random_trees
 
 HEAD = {"apiVersion": "v1", "kind": "Thing", "metadata": {"name": "it"}}
@@ -28,7 +29,7 @@ def change(before: Any, after: Any, *globs: str) -> Change:
 
 
 def said(found: list[FieldLine]) -> list[str]:
-    return [line.strip().removeprefix("- ") for line in as_markdown(found, str)]
+    return [line.strip().removeprefix("- ") for line in list_fields(found, str)]
 
 
 def lines(before: Any, after: Any, *globs: str) -> list[str]:

@@ -1,7 +1,7 @@
 import json
 
 from sluiceway.adapters.pulumi.state import State
-from sluiceway.model.rows import build_sharing_notes
+from sluiceway.model.shared_objects import build_sharing_notes
 
 ROOT = "urn:pulumi:dev::shop::pulumi:pulumi:Stack::shop-dev"
 

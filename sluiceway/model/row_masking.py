@@ -1,0 +1,103 @@
+"""Masks known secrets in a row before it is reported.
+
+A secret can reach a row in two ways. A value that ``dashboard.showValues`` allows can contain one.
+And a field path such as ``env[TOKEN].value`` names a list item by the value of one of its fields,
+which can be a secret too.
+"""
+
+import re
+from collections.abc import Callable
+from dataclasses import dataclass, replace
+
+from sluiceway.model.changes import Change, Edit, ShownValue
+from sluiceway.model.notes import edit_note
+from sluiceway.model.rows import Row
+from sluiceway.model.show_values import mask_value
+
+BRACKETED_SEGMENT = r'\[(?:"(?:\\"|[^"])*+"?|[^\]])*+\]?'
+"""A regular expression for an index, an item's name or a quoted key in a written path."""
+
+
+def mask_row(
+    row: Row, contains_secret: Callable[[str], bool], mask_secrets: Callable[[str], str] = str
+) -> Row:
+    """Replace secrets in shown values with ``***``, and secret item names with ``[***]``."""
+    masker = _RowMasker(contains_secret, mask_secrets)
+    changes = tuple(map(masker.mask_change, row.changes))
+    drift = None if row.drift is None else tuple(map(masker.mask_change, row.drift))
+    notes = tuple(masker.mask_note(note, row) for note in row.notes)
+
+    reason = row.reason
+    if reason is not None:
+        reason = replace(reason, what=masker.mask_item_names(reason.what))
+    return replace(row, changes=changes, drift=drift, notes=notes, reason=reason)
+
+
+@dataclass(frozen=True, slots=True)
+class _RowMasker:
+    """Masks the parts of a row."""
+
+    contains_secret: Callable[[str], bool]
+    mask_secrets: Callable[[str], str]
+
+    def mask_change(self, change: Change) -> Change:
+        address = change.address
+        holders = tuple(
+            replace(holder, edits=self._mask_edits(holder.edits, address))
+            for holder in change.holders
+        )
+        return replace(
+            change,
+            values=self._mask_values(change.values, address),
+            edits=self._mask_edits(change.edits, address),
+            holders=holders,
+        )
+
+    def mask_note(self, note: str, row: Row) -> str:
+        # Most notes have nothing to mask, and a row can have thousands of addresses to search.
+        segments = re.findall(BRACKETED_SEGMENT, note)
+        if not any(self.contains_secret(segment[1:-1]) for segment in segments):
+            return note
+
+        changes = (*row.changes, *(row.drift or ()))
+        addresses = (*row.footprint.addresses, *(change.address for change in changes))
+        shown_addresses = "\n".join(address for address in addresses if address in note)
+        return edit_note(note, lambda text: self.mask_item_names(text, shown_addresses))
+
+    def mask_item_names(self, text: str, address: str = "") -> str:
+        """Mask the secret item names in ``text``, except those that ``address`` shows anyway."""
+
+        def mask_segment(match: re.Match[str]) -> str:
+            segment = match[0]
+            name = segment[1:-1]
+            is_key_or_index = name.startswith('"') or name.isdigit()
+            if is_key_or_index or name in address or not self.contains_secret(name):
+                return segment
+            return "[***]"
+
+        return re.sub(BRACKETED_SEGMENT, mask_segment, text)
+
+    def _mask_edits(self, edits: tuple[Edit, ...], address: str) -> tuple[Edit, ...]:
+        return tuple(
+            replace(
+                edit,
+                path=self.mask_item_names(edit.path, address),
+                values=self._mask_values(edit.values, address),
+            )
+            for edit in edits
+        )
+
+    def _mask_values(self, values: tuple[ShownValue, ...], address: str) -> tuple[ShownValue, ...]:
+        return tuple(
+            ShownValue(
+                path=self.mask_item_names(value.path, address),
+                old=value.old and mask_value(value.old, self._mask_text),
+                new=value.new and mask_value(value.new, self._mask_text),
+            )
+            for value in values
+        )
+
+    def _mask_text(self, text: str) -> str:
+        masked = self.mask_secrets(text)
+        # If a secret survived that, hide the whole value.
+        return "***" if self.contains_secret(masked) else masked
