@@ -19,7 +19,7 @@ _TAB_IN_INDENTATION = "a tab in the indentation: indent with spaces"
 # Our message for each of the parser's.
 _MESSAGES = {
     "mapping values are not allowed in this context": (
-        "a `: ` where no key can stand: check the indentation, and put text that holds `: ` in quotes"
+        "a `: ` where no key is allowed: check the indentation, and quote text that contains `: `"
     ),
     "found character that cannot start any token": (
         "a tab, `@`, `%` or backquote can't start a value: indent with spaces, and put such text "
@@ -31,13 +31,13 @@ _MESSAGES = {
     "did not find expected node content": (
         "a value is missing: write it, and close the `[` or `{` before it"
     ),
-    "did not find expected key": "a line that fits no key: check the indentation and the quotes",
+    "did not find expected key": "a line that belongs to no key: check the indentation and the quotes",
     "did not find expected '-' indicator": "a line among list items that doesn't start with `- `",
     "found unexpected end of stream": "a quote that is never closed: close it",
     "found unknown escape character": (
-        "a backslash in double quotes that is no escape: double it, or use single quotes"
+        "an invalid escape in double quotes: double the backslash, or use single quotes"
     ),
-    "exceeded maximum nesting depth": "it is nested too deep: nest it less",
+    "exceeded maximum nesting depth": "it is nested too deeply: use fewer levels",
     "did not find expected ',' or ']'": "a `[` without its `]`, or a missing comma",
     "did not find expected ',' or '}'": "a `{` without its `}`, or a missing comma",
     "found a tab character that violates indentation": _TAB_IN_INDENTATION,
@@ -90,7 +90,7 @@ def explain_yaml_error(text: str, error: yaml.YAMLError) -> Cause:
         # libyaml gives this position in bytes.
         preceding = text.encode("utf-8", "replace")[: max(error.position, 0)]
         line = preceding.count(b"\n") + 1
-        return Cause(line, 1, "a control character, as in the colours of a terminal: take it out")
+        return Cause(line, 1, "a control character, such as a terminal colour code: remove it")
 
     problem = getattr(error, "problem", None) or "can't be read"
     positions = _get_positions(error, prefer_context=problem in _UNCLOSED_PROBLEMS)
@@ -162,9 +162,9 @@ def _split_lines(text: str) -> list[str]:
 def _find_pasted_marker(lines: list[str]) -> Cause | None:
     for number, line in enumerate(lines, start=1):
         if line.startswith(("```", "~~~")):
-            return Cause(number, 1, "a Markdown fence: take it out, and the text around it")
+            return Cause(number, 1, "a Markdown fence: remove it and the text around it")
         if line.startswith(("<<<<<<< ", ">>>>>>> ")):
-            return Cause(number, 1, "a marker of a merge conflict: resolve the conflict")
+            return Cause(number, 1, "a merge conflict marker: resolve the conflict")
     return None
 
 
@@ -172,7 +172,7 @@ def _check_suspect_line(number: int, line: str) -> Cause | None:
     if match := _MISPLACED_FAKE_SPACE.match(line):
         return _describe_fake_space(number, match)
     if match := _TEMPLATE_START.match(line):
-        message = "a placeholder of a template: fill it in first, or put it in quotes"
+        message = "a template placeholder: fill it in first, or put it in quotes"
         return Cause(number, match.end() - 1, message)
     return None
 
@@ -181,8 +181,8 @@ def _describe_fake_space(line: int, match: re.Match[str]) -> Cause:
     character = match["character"]
     name = _FAKE_SPACE_NAMES.get(character, "an invisible character")
     message = (
-        f"{name} (U+{ord(character):04X}), which is no space to YAML: type a space in its place, "
-        "or take it out"
+        f"{name} (U+{ord(character):04X}), which YAML does not treat as a space: "
+        "replace it with a space, or remove it"
     )
     return Cause(line, match.end(), message)
 
@@ -191,9 +191,7 @@ def _find_title(lines: list[str]) -> Cause | None:
     """Check whether the first line with content is prose instead of YAML."""
     for number, line in enumerate(lines, start=1):
         if _TITLE.match(line):
-            message = (
-                "a title, or other text that is no `key: value`: take it out, or put `#` before it"
-            )
+            message = "a title or other text that is not `key: value`: remove it, or comment it out"
             return Cause(number, 1, message)
         if line.strip() and not line.lstrip().startswith(("#", "---")):
             break

@@ -85,8 +85,8 @@ def timed_out(minutes: float, doing: str) -> Reason:
     plural = "" if minutes == 1 else "s"
     return Reason(
         "timed-out",
-        f"{doing} took longer than {minutes:g} minute{plural} and was ended",
-        "Raise previewTimeout or deployTimeout, or find out what it waits for.",
+        f"{doing} took longer than {minutes:g} minute{plural} and was stopped",
+        "Raise previewTimeout or deployTimeout, or find out what it is waiting for.",
         names={"minutes": f"{minutes:g}"},
     )
 
@@ -96,7 +96,7 @@ def unreadable(place: str, expected: str) -> Reason:
     return Reason(
         "unreadable-output",
         f"The output can't be read: {place}: expected {expected}",
-        "Nothing was concluded from it. Run the command by hand to see the output, and report it.",
+        "The output was not used. Run the command yourself to see it, and report the problem.",
         names={"place": place, "expected": expected},
     )
 

@@ -92,7 +92,7 @@ def change_lines(change: Change) -> list[FieldLine]:
         if not replace_keys.isdisjoint(keys):
             remarks.append(Remark("forces the replace", destructive=True))
         if line.name in owners:
-            remarks.append(Remark("held by", _join_managers(owners[line.name])))
+            remarks.append(Remark("owned by", _join_managers(owners[line.name])))
         lines.append(replace(line, remarks=tuple(remarks)))
     return _shorten_paths(_collapse_descriptions(lines))
 
@@ -121,7 +121,7 @@ def object_remarks(change: Change) -> Iterator[Remark]:
     if change.tracking == "import" and change.holders:
         yield Remark("from", _join_managers(change.holders))
     elif owners_without_fields:
-        yield Remark("held by", _join_managers(owners_without_fields))
+        yield Remark("owned by", _join_managers(owners_without_fields))
 
     if change.unchecked:
         yield Remark("not checked yet")

@@ -161,7 +161,7 @@ def _render_row(view: RowView, options: Sequence[str] | None, detail: _Detail) -
     paragraphs.append("\n".join(_list_done(view, detail)))
     paragraphs.append("\n".join(f"- Note: {message_to_markdown(note)}" for note in row.notes))
     if detail is not _Detail.FIELDS:
-        paragraphs.append("This stack is shortened here: the log has all of it.")
+        paragraphs.append("This stack is shortened here. The log shows it in full.")
     if command := view.command(options):
         paragraphs.append(f"To deploy exactly this: {to_code_span(command)}")
     return _PARAGRAPH_BREAK.join(filter(None, paragraphs))
@@ -243,7 +243,7 @@ def _drop_overflow(header: str, sections: Sequence[str], max_bytes: int) -> list
 
 
 def _describe_omitted(count: int) -> str:
-    return f"{number(count, 'more stack')} did not fit here: the log has all of them."
+    return f"{number(count, 'more stack')} did not fit here. The log shows all stacks."
 
 
 def _size(*paragraphs: str) -> int:

@@ -19,13 +19,13 @@ DeploymentOutcome = Literal[
 
 _StackId = Annotated[str, Doc("A stack's id. It is opaque: never split it.")]
 _Count = Annotated[int, Doc("How many stacks.", minimum=0)]
-_Message = Annotated[str, Doc("A sentence for a person.")]
-_Login = Annotated[str, Doc("The login of the person.")]
+_Message = Annotated[str, Doc("A message for the user.")]
+_Login = Annotated[str, Doc("The user's GitHub login.")]
 _RecordId = Annotated[int, Doc("The id of the deployment record.", minimum=1)]
 
 
 class CountsDocument(TypedDict):
-    """How many rows of the dashboard are in which state."""
+    """The number of dashboard rows in each state."""
 
     deploying: _Count
     queued: _Count
@@ -36,7 +36,7 @@ class CountsDocument(TypedDict):
 
 
 class DeploymentDocument(TypedDict):
-    """A deployment record that the command opened, deployed, or gave a result."""
+    """A deployment record that the command created, deployed or closed."""
 
     deployment: _RecordId
     stack: _StackId
@@ -45,14 +45,15 @@ class DeploymentDocument(TypedDict):
     outcome: Annotated[
         DeploymentOutcome,
         Doc(
-            "queued: an apply job follows; waiting: for other stacks; else how it ended (error: the run died)."
+            "queued: an apply job follows. waiting: it waits for other stacks. "
+            "error: the run died. Any other value is how the deploy ended."
         ),
     ]
     note: NotRequired[_Message]
 
 
 class RefusalDocument(TypedDict):
-    """A tick that deploys nothing, and why. Its box was cleared."""
+    """A tick that was refused, and why. Its box was cleared."""
 
     stack: _StackId
     ticker: NotRequired[_Login]
@@ -68,32 +69,33 @@ class GoDocument(TypedDict):
         Annotated[
             str,
             Doc(
-                "The stack's GitHub environment, else sluiceway. Its rules hold only a job that names it."
+                "The stack's GitHub environment, or sluiceway by default. "
+                "Its protection rules apply only to a job that names it."
             ),
         ]
     ]
 
 
 class ResultDocument(TypedDict):
-    """What one command of the dashboard came to."""
+    """The result of one dashboard command."""
 
-    version: Annotated[Literal[1], Doc("The version of this form.")]
+    version: Annotated[Literal[1], Doc("The format's version.")]
     command: Annotated[Command, Doc("The command.")]
     outcome: Annotated[Literal["ok", "failed"], Doc("ok: the exit code is 0.")]
-    dashboardUrl: NotRequired[Annotated[str, Doc("The page of the dashboard issue.")]]
-    commentUrl: NotRequired[Annotated[str, Doc("The page of the comment on a pull request.")]]
+    dashboardUrl: NotRequired[Annotated[str, Doc("The URL of the dashboard issue.")]]
+    commentUrl: NotRequired[Annotated[str, Doc("The URL of the comment on a pull request.")]]
     counts: NotRequired[CountsDocument]
     deployments: Annotated[
-        list[DeploymentDocument], Doc("In the order in which they were dealt with.")
+        list[DeploymentDocument], Doc("In the order in which they were handled.")
     ]
-    refused: Annotated[list[RefusalDocument], Doc("Ticks that deploy nothing.")]
-    matrix: Annotated[list[GoDocument], Doc("What is to be deployed by apply jobs.")]
+    refused: Annotated[list[RefusalDocument], Doc("The ticks that were refused.")]
+    matrix: Annotated[list[GoDocument], Doc("The deployments that apply jobs must run.")]
     rescan: Annotated[
         bool, Doc("A scan is due: its box is ticked, a row is missing, or a tick waits for one.")
     ]
-    problems: Annotated[list[_Message], Doc("Why the outcome is failed, as far as no row says it.")]
+    problems: Annotated[list[_Message], Doc("Reasons for a failed outcome that no row shows.")]
 
 
 def result_schema() -> dict[str, Any]:
-    title = "What a command of the dashboard writes with --result, version 1"
+    title = "What a dashboard command writes with --result, version 1"
     return generate_schema(ResultDocument, title)

@@ -55,7 +55,7 @@ Version = Annotated[
 ]
 StackId = Annotated[str, Doc("A stack's id. It is opaque: never split it.")]
 Address = Annotated[str, Doc("An object's address: opaque, and unique within one list.")]
-Paths = Annotated[list[str], Doc("Property paths, sorted.")]
+Paths = Annotated[list[str], Doc("Field paths, sorted.")]
 Count = Annotated[int, Doc("How many changes.", minimum=0)]
 Tool = Annotated[str, Doc("The tool that deploys the stack, as sluiceway.yaml names it.")]
 ObjectType = Annotated[str, Doc("The object's kind.")]
@@ -64,7 +64,7 @@ DisplayedValue = Annotated[str, Doc("The value as displayed, shortened if long."
 
 
 class CountsDocument(TypedDict):
-    """The number of changes by op. tracking counts those that have tracking, whatever their op."""
+    """The number of changes by op. A change with tracking also counts under tracking."""
 
     create: Count
     update: Count
@@ -76,19 +76,17 @@ class CountsDocument(TypedDict):
 class ValueDocument(TypedDict):
     """One value that dashboard.showValues allows. A side without a value is omitted."""
 
-    path: Annotated[str, Doc("The property path.")]
+    path: Annotated[str, Doc("The field path.")]
     old: NotRequired[DisplayedValue]
     new: NotRequired[DisplayedValue]
 
 
 class EditDocument(TypedDict):
-    """One line of a row: a field that is added, changed or removed, or a list whose items change places."""
+    """One line of a row: an added, changed or removed field, or a reordered list."""
 
     op: Annotated[EditOp, Doc("What the deploy does; in drift, what was done outside the code.")]
-    path: Annotated[
-        str, Doc("The whole path, with list items by their names where they have some.")
-    ]
-    keys: Annotated[list[str], Doc("The changedKeys that this line stands for, sorted.")]
+    path: Annotated[str, Doc("The full path. List items appear by name if they have one.")]
+    keys: Annotated[list[str], Doc("The changedKeys that this line covers, sorted.")]
     values: NotRequired[
         Annotated[
             list[ValueDocument],
@@ -145,7 +143,7 @@ class ChangeDocument(TypedDict):
         ]
     ]
     unchecked: NotRequired[
-        Annotated[bool, Doc("True where the cluster could not check the object yet.")]
+        Annotated[bool, Doc("True if the cluster could not check the object yet.")]
     ]
 
 
@@ -161,13 +159,13 @@ class DriftDocument(TypedDict):
     ]
     changedKeys: Annotated[list[str], Doc("The paths of the fields that someone changed, sorted.")]
     holders: Annotated[
-        list[HolderDocument], Doc("Who holds those fields; empty where the tool can't tell.")
+        list[HolderDocument], Doc("The owners of those fields, if the tool reports them.")
     ]
     edits: NotRequired[Edits]
 
 
 class ReasonDocument(TypedDict):
-    """Why something failed, from a fixed list, in Sluiceway's own words."""
+    """Why something failed, in Sluiceway's own words."""
 
     kind: Annotated[Kind, Doc("What kind of failure it is.")]
     exitCode: NotRequired[
@@ -177,7 +175,7 @@ class ReasonDocument(TypedDict):
     ]
     detail: NotRequired[Annotated[Detail, Doc("The specific cause, if it was recognised.")]]
     names: Annotated[
-        dict[str, str], Doc("The names that the reason is about. Never a property value.")
+        dict[str, str], Doc("The names that the reason is about. Never a field's value.")
     ]
     text: Annotated[str, Doc("The message and the next step.")]
 
@@ -232,11 +230,11 @@ class RowDocument(TypedDict):
     excused: NotRequired[
         Annotated[
             bool,
-            Doc("True where the stack was found and nobody asked for it: its reasons fail no run."),
+            Doc("True if nobody asked for this discovered stack, so it can't fail the run."),
         ]
     ]
     running: NotRequired[
-        Annotated[bool, Doc("Whether the workloads of a stack that waits run, before a deploy.")]
+        Annotated[bool, Doc("Whether the workloads were running. Only for a stack that waits.")]
     ]
     outcome: NotRequired[Annotated[Outcome, Doc("How the deploy ended.")]]
     done: NotRequired[Annotated[DoneDocument, Doc("What the deploy did.")]]
@@ -253,7 +251,7 @@ class ProblemDocument(TypedDict):
     """One problem of sluiceway.yaml or of the files that a stack names."""
 
     file: Annotated[str, Doc("Relative to the root, with forward slashes.")]
-    line: Annotated[int, Doc("1-based; 0 where no line can be named.", minimum=0)]
+    line: Annotated[int, Doc("1-based, or 0 if the line is unknown.", minimum=0)]
     key: Annotated[str, Doc("The key path; empty for the file itself.")]
     problem: Annotated[str, Doc("What is wrong, and what to do.")]
 

@@ -225,7 +225,7 @@ def _message_line(label: Span, message: str, prefix: str = "") -> Line:
 
 def _done_lines(view: RowView) -> Iterator[Line]:
     if view.row.done and view.state == "failed":
-        yield make_line(Span("Done all the same, before it failed:", "failed"), depth=1)
+        yield make_line(Span("Completed before the deploy failed:", "failed"), depth=1)
     for verb, addresses in view.done.items():
         label = Span(f"{verb} ", "delete" if verb == "deleted" else "plain")
         for address in addresses:
@@ -244,7 +244,7 @@ def _summary_line(rows: Sequence[Row]) -> Line:
 def _command_lines(rows: Sequence[Row], options: Sequence[str]) -> Iterator[Line]:
     if len(rows) > MAX_STACKS_PER_COMMAND:
         template = "sluiceway deploy ID ID --hash ID=HASH --hash ID=HASH"
-        yield make_line("To deploy some of them, by the hashes above:")
+        yield make_line("To deploy some of them, use the hashes above:")
         yield make_line(template + deploy_options(rows, options), depth=1)
     else:
         yield make_line(

@@ -238,7 +238,7 @@ def test_a_command_that_can_not_be_copied_is_selected(page: Page) -> None:
     page.open(ROWS)
     page.run("Object.defineProperty(navigator, 'clipboard', {value: undefined})")
     page.click("article .copy")
-    assert page.shown("article .command [role=status]")[0] == "Selected: copy it with the keyboard."
+    assert page.shown("article .command [role=status]")[0] == "The command is selected. Copy it with the keyboard."
     assert page.run("return getSelection().toString()") == f"sluiceway deploy web --hash {HASH}"
 
 

@@ -64,7 +64,7 @@ def test_a_failed_deploy_says_what_was_done(program: Program) -> None:
     program.adapter.deploys = {"web": Failure(CONFLICT.reason, done=("applied a/b",))}
     ended = program("deploy", "web", "--hash", HASH)
     assert ended.code == 1
-    assert "Done all the same, before it failed:\n  applied a/b\n" in ended.out
+    assert "Completed before the deploy failed:\n  applied a/b\n" in ended.out
 
 
 @pytest.mark.parametrize("arguments", [(), ("--hash", OTHER)])

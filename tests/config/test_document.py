@@ -168,7 +168,7 @@ def test_a_key_is_text(key: str) -> None:
     assert told(f"a: 1\n{key}: b\n") == ["2:3 has a key that is a list or a mapping, expected text"]
 
 
-COLON = "is not YAML: a `: ` where no key can stand: check the indentation, and put text that holds `: ` in quotes"
+COLON = "is not YAML: a `: ` where no key is allowed: check the indentation, and quote text that contains `: `"
 START = "is not YAML: a tab, `@`, `%` or backquote can't start a value: indent with spaces, and put such text in quotes"
 
 
@@ -179,7 +179,7 @@ START = "is not YAML: a tab, `@`, `%` or backquote can't start a value: indent w
         ("a: @b", f"1:4 {START}"),
         ("a: 'b", "1:4 is not YAML: a quote that is never closed: close it"),
         ("a:\n  - b\n  c: d\n", "3:3 is not YAML: a line among list items that doesn't start with `- `"),
-        ("a: 'b' c\n", "1:8 is not YAML: a line that fits no key: check the indentation and the quotes"),
+        ("a: 'b' c\n", "1:8 is not YAML: a line that belongs to no key: check the indentation and the quotes"),
         ("a: 1\nb\n", "2:1 is not YAML: a key without a `:`, or a line of text that is not indented enough"),
         ("a: [1", "1:4 is not YAML: a `[` without its `]`, or a missing comma"),
         ("a: {b: 1\nc: 2\n", "1:4 is not YAML: a `{` without its `}`, or a missing comma"),

@@ -499,7 +499,7 @@ problems:
 
 unseen: # and why no case can show it
   "the others were not searched": it takes 200,000 directories
-  "as in the colours of a terminal": said of manifests; sluiceway.yaml is refused for it before it is parsed
+  "such as a terminal colour code": said of manifests; sluiceway.yaml is refused for it before it is parsed
   "it has no default": every key says what it is for
   "is a link that leads round in a circle": a newer Python follows it, and says that it leads nowhere
 

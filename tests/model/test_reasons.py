@@ -6,7 +6,7 @@ CANARY = "c4n4ry-v4lue"
 
 
 def test_the_text_is_what_happened_and_what_to_do() -> None:
-    assert Reason("tool-error", "it broke", "Mend it.").text == "it broke. Mend it."
+    assert Reason("tool-error", "it broke", "Fix it.").text == "it broke. Fix it."
     assert Reason("tool-error", "it broke").text == "it broke."
 
 
@@ -14,12 +14,12 @@ def test_the_text_is_what_happened_and_what_to_do() -> None:
 def test_a_time_limit_is_named_in_minutes(minutes: float, shown: str) -> None:
     reason = timed_out(minutes, "kubectl diff")
     assert reason.kind == "timed-out"
-    assert reason.text.startswith(f"kubectl diff took longer than {shown} minutes and was ended.")
+    assert reason.text.startswith(f"kubectl diff took longer than {shown} minutes and was stopped.")
     assert reason.names == {"minutes": shown}
 
 
 def test_one_minute_is_singular() -> None:
-    assert timed_out(1, "kubectl delete").text.startswith("kubectl delete took longer than 1 minute and was ended.")
+    assert timed_out(1, "kubectl delete").text.startswith("kubectl delete took longer than 1 minute and was stopped.")
 
 
 def test_output_that_cannot_be_read_names_the_place_and_what_was_expected() -> None:

@@ -35,7 +35,7 @@ def strip_markup(text: str) -> str:
 @pytest.mark.parametrize(
     ("change", "expected"),
     [
-        (CHANGE, "+ env[LOG_LEVEL] (held by kubectl-edit)"),
+        (CHANGE, "+ env[LOG_LEVEL] (owned by kubectl-edit)"),
         (replace(CHANGE, tracking="import"), "shop/postgres (from kubectl-edit)"),
         (replace(CHANGE, unchecked=True), "shop/postgres (not checked yet)"),
         (replace(CHANGE, changed_keys=(*ADDED.keys, "of.no.edit")), "of.no.edit"),

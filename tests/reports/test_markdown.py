@@ -156,7 +156,7 @@ def test_longest_row_is_shortened_first_and_marked() -> None:
     text = summary_markdown([MANY, WEB], "preview", (), 2000)
     many, web = text.split("### ")[1:]
     assert many == (
-        "`many`: pending\n\n300 creates\n\nThis stack is shortened here: the log has all of it.\n\n"
+        "`many`: pending\n\n300 creates\n\nThis stack is shortened here. The log shows it in full.\n\n"
         f"To deploy exactly this: `sluiceway deploy many --hash {HASH}`\n\n"
     )
     assert f"### {web}" == rows_markdown([WEB])
@@ -178,7 +178,7 @@ def test_a_row_loses_its_fields_before_its_objects_and_its_deletes_last() -> Non
 def test_stacks_that_do_not_fit_are_counted() -> None:
     input_rows = [Row(f"stack-{n:03}", "kubectl", "in-sync", HASH) for n in range(100)]
     text = summary_markdown(input_rows, "preview", (), 500)
-    omitted = int(re.search(r"\n\n(\d+) more stacks did not fit here: the log has all of them\.\n$", text)[1])  # type: ignore[index]
+    omitted = int(re.search(r"\n\n(\d+) more stacks did not fit here\. The log shows all stacks\.\n$", text)[1])  # type: ignore[index]
     assert text.count("### ") + omitted == 100
     assert 0 < omitted < 100
     assert size(text) <= 500

@@ -105,7 +105,7 @@ def test_failed_deploy_lists_what_it_completed() -> None:
     row = replace(
         PENDING, changes=(CREATE,), outcome="failed", done=("applied a/b",), reason=Reason("timed-out", "Slow")
     )
-    assert render(row).splitlines()[2:] == ["  Why:  Slow.", "  Done all the same, before it failed:", "  applied a/b"]
+    assert render(row).splitlines()[2:] == ["  Why:  Slow.", "  Completed before the deploy failed:", "  applied a/b"]
 
 
 @pytest.mark.parametrize(

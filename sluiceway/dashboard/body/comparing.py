@@ -34,7 +34,7 @@ _NAMES_A_CHANGE = re.compile(
     r"- \W*(?:\d+ \w+ )?(?:will be|create|update|delete|replace|take over|forget|move|gone|changed)\b",
     re.IGNORECASE,
 )
-_MANAGER_REMARK = re.compile(r" \((?:held by|from) `[^`]*`\)$")
+_MANAGER_REMARK = re.compile(r" \((?:owned by|from) `[^`]*`\)$")
 _MANAGER_LINE = re.compile(r"(?<=- by )`[^`]*`$")
 _FORMER_MANAGER_LINE = re.compile(r"  - by `[^`]+`: (?P<fields>`[^`]+`(?:, `[^`]+`)*+)")
 _MASK = "***"
@@ -158,6 +158,8 @@ def _shown(text: str, stack: str) -> _Shown | None:
 
 def _without_managers(line: str) -> list[str]:
     """Return a line without its field managers; of the first release's line of one, the lines that it is now."""
+    # Rows that earlier versions wrote use another word.
+    line = line.replace(" (held by `", " (owned by `")
     if former := _FORMER_MANAGER_LINE.fullmatch(line):
         return ["  - by ", *(f"    - {field}" for field in re.findall("`[^`]+`", former["fields"]))]
     return [_MANAGER_LINE.sub("", _MANAGER_REMARK.sub("", line))]

@@ -125,7 +125,7 @@
       } catch {
         // The browser has denied access to the clipboard.
         getSelection().selectAllChildren(command);
-        status.textContent = "Selected: copy it with the keyboard.";
+        status.textContent = "The command is selected. Copy it with the keyboard.";
       }
     });
   }

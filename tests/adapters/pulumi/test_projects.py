@@ -93,7 +93,7 @@ def test_a_project_file_is_read_however_it_was_saved(tmp_path, file, content):
         ("yaml", "", 0, "expected a mapping with a `name`"),
         ("yaml", "runtime: go\nname:\n", 0, "has no `name`: give it one"),
         ("yaml", "name: a\nx: [CANARY\n", 2, "is not YAML: a `[` without its `]`, or a missing comma"),
-        ("yaml", "\nname: {{ CANARY }}\n", 2, "is not YAML: a placeholder of a template: fill it in first, or put it"),
+        ("yaml", "\nname: {{ CANARY }}\n", 2, "is not YAML: a template placeholder: fill it in first, or put it"),
         ("yaml", "name: a\nx: " + "[" * 101, 2, "is nested more than 100 deep: nest it less"),
         ("yaml", "#" * (projects.LARGEST + 1), 0, "is larger than 4 MiB, and is not read: split it"),
         ("json", '{\n"name": CANARY}', 2, "is not JSON: mend it"),

@@ -125,3 +125,10 @@ def test_a_row_may_say_more_than_redact_lets_it_and_not_less() -> None:
     redacted = replace(SETTINGS, redact=True)
     assert misstatement(draw(update(), SETTINGS), update(), redacted, 0) is None
     assert misstatement(draw(update(), redacted), update(), SETTINGS, 0) == DIFFERS
+
+
+def test_row_of_an_earlier_version_that_says_held_by_still_matches() -> None:
+    ticked = draw(update(), SETTINGS)
+    assert "(owned by " in ticked.texts[0]
+    earlier = replace(ticked, texts=(ticked.texts[0].replace("(owned by ", "(held by "),))
+    assert misstatement(earlier, update(), SETTINGS, 0) is None

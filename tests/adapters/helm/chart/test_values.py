@@ -23,7 +23,7 @@ from tests.fakes import FakeRunner
         ("a:\n\xa0\xa0b: 1\n", 2, "a no-break space"),
         ("```yaml\na: 1\n```\n", 1, "a Markdown fence"),
         ("a: 1\nworker: *common\n", 2, "in the same file"),
-        ("a: 1\nb: {{ x }}\n", 2, "a placeholder of a template"),
+        ("a: 1\nb: {{ x }}\n", 2, "a template placeholder"),
     ],
 )
 def test_the_check_names_line_and_cause(tmp_path: Path, text: str, line: int, cause: str) -> None:

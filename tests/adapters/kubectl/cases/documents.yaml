@@ -122,7 +122,7 @@ what_is_no_yaml_is_refused_with_its_cause:
     data:
       k: "\c4n4ry-v4lue"
   line: 5
-  cause: a backslash
+  cause: an invalid escape
 - content: "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n--- # c\x1C\n"
   line: 4
   cause: a control character
