@@ -30,7 +30,7 @@ from sluiceway.adapters.kubectl.manifests import documents, rendering
 from sluiceway.adapters.kubectl.proposals import propose
 from sluiceway.adapters.kubectl.pruning import inventory
 from sluiceway.adapters.kubernetes import goyaml, managed_fields, object_changes
-from sluiceway.adapters.kubernetes.ignored_paths import covers, patterns_of
+from sluiceway.adapters.kubernetes.ignore_differences.paths import covers, patterns_of
 from sluiceway.adapters.kubernetes.managed_fields import Counterparts
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.adapters.pulumi import changes as pulumi_changes

@@ -24,7 +24,7 @@ from sluiceway.reports.junit import rows_junit
 from sluiceway.reports.lines import as_text
 from sluiceway.reports.markdown import rows_markdown
 from sluiceway.reports.text import closing_lines, row_lines
-from tests.adapters.kubernetes.test_pasted_paths import check_pasting
+from tests.adapters.kubernetes.ignore_differences.test_pasted_paths import check_pasting
 
 HOME = Path(__file__).parents[2]
 TOOLS = sorted(path for path in (HOME / "scenarios").iterdir() if path.is_dir())

@@ -16,11 +16,8 @@ from sluiceway.adapters.helm.manifests import (
     without_metadata,
 )
 from sluiceway.adapters.kubernetes import object_changes
-from sluiceway.adapters.kubernetes.ignore_differences import (
-    NO_IGNORE_RULES,
-    IgnoreRules,
-    keep_ignored,
-)
+from sluiceway.adapters.kubernetes.ignore_differences.live_values import keep_ignored
+from sluiceway.adapters.kubernetes.ignore_differences.rules import NO_IGNORE_RULES, IgnoreRules
 from sluiceway.adapters.kubernetes.managed_fields import with_entries
 from sluiceway.adapters.kubernetes.objects import TEXT_MAPS, LiveObject, ObjectRef
 from sluiceway.model.changes import Change

@@ -19,10 +19,11 @@ from sluiceway.adapters.helm.preview.readings import ReleaseReadings, with_live
 from sluiceway.adapters.helm.preview.row import HelmPreview
 from sluiceway.adapters.kubernetes.helm_ownership import MANAGER
 from sluiceway.adapters.kubernetes.object_changes import as_drift
-from sluiceway.adapters.kubernetes.wording import fields_and_holders, listed
+from sluiceway.adapters.kubernetes.wording import fields_and_holders
 from sluiceway.model.changes import Change, sort_changes
 from sluiceway.model.reasons import Reason, unreadable
 from sluiceway.model.results import DriftFound, Failure
+from sluiceway.model.text import listed
 from sluiceway.processes import Outcome, Running
 
 _DUPLICATE = "Found duplicate key"

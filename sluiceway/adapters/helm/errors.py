@@ -17,10 +17,10 @@ from sluiceway.adapters.kubernetes.errors import conflicts
 from sluiceway.adapters.kubernetes.errors.table import LOGIN_FAILED, NAME, ClusterErrorTables
 from sluiceway.adapters.kubernetes.helm_ownership import hand_over
 from sluiceway.adapters.kubernetes.objects import LiveObject
-from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.adapters.versions import format_version
 from sluiceway.model.phrases import DRIFT_OFFERS_REPAIR
 from sluiceway.model.reasons import Reason
+from sluiceway.model.text import listed
 from sluiceway.processes import Outcome
 
 FILE = r"[A-Za-z0-9_.][A-Za-z0-9_./+-]{0,300}"

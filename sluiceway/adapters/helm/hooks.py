@@ -25,11 +25,11 @@ from sluiceway.adapters.helm.release import Release
 from sluiceway.adapters.helm.target import HelmTarget
 from sluiceway.adapters.kubernetes import object_changes
 from sluiceway.adapters.kubernetes.helm_ownership import annotations, by_hand, release_of
-from sluiceway.adapters.kubernetes.ignore_differences import NO_IGNORE_RULES
+from sluiceway.adapters.kubernetes.ignore_differences.rules import NO_IGNORE_RULES
 from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef, Tree, items, mapping, text
-from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.changes import Change, sort_changes
 from sluiceway.model.reasons import Reason
+from sluiceway.model.text import listed
 from sluiceway.model.trees import MISSING, at_path
 
 _HOLD_DATA = frozenset({("", "PersistentVolumeClaim"), ("", "PersistentVolume"), ("", "Namespace")})

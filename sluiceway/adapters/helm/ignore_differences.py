@@ -18,9 +18,9 @@ from sluiceway.adapters.helm.live.lookup import ClusterState
 from sluiceway.adapters.helm.manifests import ChartManifest
 from sluiceway.adapters.helm.post_renderer import IgnoredFields
 from sluiceway.adapters.kubernetes.helm_ownership import is_applied
-from sluiceway.adapters.kubernetes.ignore_differences import IgnoreRules
-from sluiceway.adapters.kubernetes.wording import listed
+from sluiceway.adapters.kubernetes.ignore_differences.rules import IgnoreRules
 from sluiceway.model.reasons import Reason
+from sluiceway.model.text import listed
 from sluiceway.model.trees import leaves
 from sluiceway.processes import Command
 

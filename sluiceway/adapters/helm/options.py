@@ -10,7 +10,7 @@ from typing import Annotated, Any, ClassVar
 from pydantic import ConfigDict, Field
 
 from sluiceway.adapters.helm.target import is_local
-from sluiceway.adapters.kubernetes.options import IgnoreDifferences
+from sluiceway.adapters.kubernetes.ignore_differences.option import IgnoreDifferences
 from sluiceway.adapters.options import (
     Line,
     Maybe,

@@ -12,12 +12,12 @@ from sluiceway.adapters.helm.live.lookup import ClusterState
 from sluiceway.adapters.helm.manifests import ChartManifest, Document
 from sluiceway.adapters.kubernetes import gojson
 from sluiceway.adapters.kubernetes.helm_ownership import MANAGER
-from sluiceway.adapters.kubernetes.ignore_differences import (
-    IgnoreRules,
+from sluiceway.adapters.kubernetes.ignore_differences.live_values import (
     at_risk_in_apply,
     at_risk_in_patch,
     keep_ignored,
 )
+from sluiceway.adapters.kubernetes.ignore_differences.rules import IgnoreRules
 from sluiceway.adapters.kubernetes.objects import mapping, text
 from sluiceway.model.trees import at_path, same
 

@@ -13,8 +13,8 @@ from sluiceway.adapters.helm.manifests import ChartManifest
 from sluiceway.adapters.helm.release import DEPLOYED, SUPERSEDED, UNINSTALLED, History, Release
 from sluiceway.adapters.helm.target import HelmTarget
 from sluiceway.adapters.kubernetes.objects import ObjectRef
-from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.reasons import Reason
+from sluiceway.model.text import listed
 
 
 def objection(

@@ -2,7 +2,11 @@
 
 from dataclasses import dataclass, replace
 
-from sluiceway.adapters.kubernetes.ignore_differences import NO_IGNORE_RULES, OPTION, IgnoreRules
+from sluiceway.adapters.kubernetes.ignore_differences.rules import (
+    NO_IGNORE_RULES,
+    OPTION,
+    IgnoreRules,
+)
 from sluiceway.model.stacks import Stack
 
 

@@ -10,7 +10,11 @@ from pathlib import Path
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.kubernetes.digests import KEY_OBJECT
 from sluiceway.adapters.kubernetes.errors.quoted_values import QuotedValues
-from sluiceway.adapters.kubernetes.ignore_differences import NO_IGNORE_RULES, OPTION, IgnoreRules
+from sluiceway.adapters.kubernetes.ignore_differences.rules import (
+    NO_IGNORE_RULES,
+    OPTION,
+    IgnoreRules,
+)
 from sluiceway.adapters.kubernetes.secrets import QUOTES
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import Command

@@ -29,10 +29,10 @@ from sluiceway.adapters.kubectl.waiting import (
 )
 from sluiceway.adapters.kubernetes.errors.table import NAME
 from sluiceway.adapters.kubernetes.objects import ObjectRef
-from sluiceway.adapters.kubernetes.waiting.patience import Patience
-from sluiceway.adapters.kubernetes.wording import listed
+from sluiceway.adapters.kubernetes.waiting.deadline import Patience
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Deployed, Failure
+from sluiceway.model.text import listed
 from sluiceway.processes import Outcome
 
 _NOTHING_DEPLOYED = ("nothing was deployed",)

@@ -4,7 +4,7 @@ from typing import Annotated
 
 from pydantic import Field
 
-from sluiceway.adapters.kubernetes.options import IgnoreDifferences
+from sluiceway.adapters.kubernetes.ignore_differences.option import IgnoreDifferences
 from sluiceway.adapters.options import Line, Maybe, Namespace, Options, Whole, text_of
 
 FieldManager = Annotated[

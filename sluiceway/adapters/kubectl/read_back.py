@@ -8,8 +8,8 @@ from sluiceway.adapters.kubectl.cluster.live_objects import names_file, read_nam
 from sluiceway.adapters.kubectl.cluster.readings import ClusterReadings, Pair, pair
 from sluiceway.adapters.kubectl.commands import NAMED
 from sluiceway.adapters.kubectl.plan import KubectlPlan
-from sluiceway.adapters.kubernetes.missing_objects import missing_after_deploy
 from sluiceway.adapters.kubernetes.objects import LiveObject
+from sluiceway.adapters.kubernetes.wording import missing_after_deploy
 from sluiceway.model.results import Deployed, Failure
 
 

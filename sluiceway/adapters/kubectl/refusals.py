@@ -12,9 +12,9 @@ from sluiceway.adapters.kubectl.ownership.former_deployers import is_former, uns
 from sluiceway.adapters.kubernetes.field_managers import is_client_side
 from sluiceway.adapters.kubernetes.managed_fields import Held, UnreadableFields, entries_of
 from sluiceway.adapters.kubernetes.objects import LiveObject
-from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.paths import Path
 from sluiceway.model.reasons import Reason
+from sluiceway.model.text import listed
 from sluiceway.model.trees import MISSING, at_path, leaves
 from sluiceway.processes import Outcome
 

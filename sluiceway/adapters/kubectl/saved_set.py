@@ -13,7 +13,10 @@ from sluiceway.adapters.kubectl.pruning.inventory import inventory_manifest
 from sluiceway.adapters.kubectl.pruning.planning import Pruning, plan_pruning
 from sluiceway.adapters.kubectl.stages.needs import Missing, expecting
 from sluiceway.adapters.kubernetes import gojson
-from sluiceway.adapters.kubernetes.ignore_differences import at_risk_in_apply, keep_ignored
+from sluiceway.adapters.kubernetes.ignore_differences.live_values import (
+    at_risk_in_apply,
+    keep_ignored,
+)
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.results import Failure
 from sluiceway.model.trees import same

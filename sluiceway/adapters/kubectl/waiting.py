@@ -12,7 +12,7 @@ from sluiceway.adapters.kubectl.commands import NAMED
 from sluiceway.adapters.kubectl.errors import describe_cause, failed, is_webhook_down
 from sluiceway.adapters.kubectl.plan import KubectlPlan
 from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef
-from sluiceway.adapters.kubernetes.waiting.patience import Patience
+from sluiceway.adapters.kubernetes.waiting.deadline import Patience
 from sluiceway.adapters.kubernetes.waiting.readiness import has_readiness
 from sluiceway.adapters.kubernetes.waiting.wait import ended, until_running
 from sluiceway.adapters.kubernetes.waiting.watch import Awaited, Watch, is_refusal

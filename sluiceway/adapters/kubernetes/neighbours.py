@@ -13,8 +13,8 @@ from pathlib import Path
 from sluiceway.adapters.base import Workplace, working_directory
 from sluiceway.adapters.kubernetes import kubeconfig
 from sluiceway.adapters.kubernetes.objects import LiveObject, address_of
-from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.stacks import Stack
+from sluiceway.model.text import listed
 
 KUBECTL, HELM = "kubectl", "helm"
 

@@ -4,10 +4,9 @@ from collections.abc import Iterable, Mapping, Sequence
 
 from sluiceway.model.changes import Change
 from sluiceway.model.order import sorted_unique
+from sluiceway.model.reasons import Reason
 from sluiceway.model.rows import field_paths
 from sluiceway.model.text import listed
-
-__all__ = ["conflict_names", "fields_and_holders", "listed"]
 
 
 def fields_and_holders(changes: Iterable[Change]) -> str:
@@ -36,3 +35,14 @@ def conflict_names(changes: Sequence[Change]) -> Mapping[str, str]:
         "field": listed([key for it in changes for key in it.changed_keys]),
         "object": listed([f"{it.type} {it.name.rpartition('/')[2]}" for it in changes]),
     }
+
+
+def missing_after_deploy(addresses: Sequence[str], next_step: str = "Then deploy again.") -> Reason:
+    """Return the reason for objects that are gone, or being deleted, right after they were applied."""
+    return Reason(
+        "tool-error",
+        f"Applied, but gone from the cluster or being deleted right afterwards: {listed(addresses)}",
+        f"Find what deletes it: a controller, a hook, or an ownerReference to an object that is gone. {next_step}",
+        exit_code=0,
+        names={"objects": ", ".join(addresses)},
+    )

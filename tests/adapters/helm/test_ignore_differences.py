@@ -8,7 +8,7 @@ from sluiceway.adapters.helm.ignore_differences import by_address, reset_by_roll
 from sluiceway.adapters.helm.live.lookup import ClusterState
 from sluiceway.adapters.helm.manifests import ChartManifest
 from sluiceway.adapters.helm.post_renderer import IgnoredFields, Task
-from sluiceway.adapters.kubernetes.ignore_differences import IgnoreRules
+from sluiceway.adapters.kubernetes.ignore_differences.rules import IgnoreRules
 from sluiceway.model.reasons import Reason
 from tests.adapters.helm.answering import answered_by
 

@@ -7,7 +7,7 @@ import pytest
 from sluiceway.adapters.kubectl import commands
 from sluiceway.adapters.kubectl.commands import Commands, KubectlTarget
 from sluiceway.adapters.kubectl.options import KubectlOptions
-from sluiceway.adapters.kubernetes.ignore_differences import IgnoreRules
+from sluiceway.adapters.kubernetes.ignore_differences.rules import IgnoreRules
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import Command
 from sluiceway.processes.streams import StderrFilter

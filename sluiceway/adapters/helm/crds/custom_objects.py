@@ -13,10 +13,10 @@ from sluiceway.adapters.helm.manifests import ChartManifest, Event, says_keep
 from sluiceway.adapters.helm.release import ApplyMethod
 from sluiceway.adapters.kubernetes import ciphertext, crd
 from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef, group_of, is_built_in
-from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.changes import Change
 from sluiceway.model.paths import Path, write_path
 from sluiceway.model.reasons import Reason
+from sluiceway.model.text import listed
 
 _MOST = 12
 """How many files the command in a note names."""

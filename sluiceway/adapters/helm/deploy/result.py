@@ -25,12 +25,12 @@ from sluiceway.adapters.helm.preview.plan import HelmPlan
 from sluiceway.adapters.helm.preview.readings import ReleaseReadings
 from sluiceway.adapters.helm.release import History, read_history
 from sluiceway.adapters.helm.target import HelmTarget
-from sluiceway.adapters.kubernetes.missing_objects import missing_after_deploy
 from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef, mapping
-from sluiceway.adapters.kubernetes.wording import fields_and_holders, listed
+from sluiceway.adapters.kubernetes.wording import fields_and_holders, missing_after_deploy
 from sluiceway.model.order import by_code_unit, sorted_unique
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Deployed, Failure
+from sluiceway.model.text import listed
 from sluiceway.processes import Outcome
 
 NOTHING = "nothing was deployed"

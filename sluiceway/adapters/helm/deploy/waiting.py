@@ -14,7 +14,7 @@ from sluiceway.adapters.helm.preview.jobs import RERUN, is_plain_job
 from sluiceway.adapters.helm.preview.plan import HelmPlan
 from sluiceway.adapters.helm.preview.readings import ReleaseReadings
 from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef, is_built_in
-from sluiceway.adapters.kubernetes.waiting.patience import Patience
+from sluiceway.adapters.kubernetes.waiting.deadline import Patience
 from sluiceway.adapters.kubernetes.waiting.readiness import has_readiness
 from sluiceway.adapters.kubernetes.waiting.wait import unblocking_step, until_running
 from sluiceway.adapters.kubernetes.waiting.watch import Awaited, Watch, is_refusal

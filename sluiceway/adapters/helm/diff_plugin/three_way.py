@@ -12,7 +12,7 @@ from sluiceway.adapters.helm.live.lookup import ClusterState
 from sluiceway.adapters.helm.manifests import HOOK, ChartManifest
 from sluiceway.adapters.kubernetes import object_changes
 from sluiceway.adapters.kubernetes.defaults import is_filled_in
-from sluiceway.adapters.kubernetes.ignore_differences import NO_IGNORE_RULES, IgnoreRules
+from sluiceway.adapters.kubernetes.ignore_differences.rules import NO_IGNORE_RULES, IgnoreRules
 from sluiceway.adapters.kubernetes.object_changes import Edits
 from sluiceway.adapters.kubernetes.objects import LiveObject, is_built_in, mapping
 from sluiceway.model.changes import Change, sort_changes

@@ -16,15 +16,15 @@ from sluiceway.adapters.kubernetes import field_sets, object_changes
 from sluiceway.adapters.kubernetes.defaults import is_filled_in
 from sluiceway.adapters.kubernetes.field_managers import deploys
 from sluiceway.adapters.kubernetes.helm_ownership import MANAGER, MARKS
-from sluiceway.adapters.kubernetes.ignored_paths import IgnoredPaths
+from sluiceway.adapters.kubernetes.ignore_differences.paths import IgnoredPaths
 from sluiceway.adapters.kubernetes.list_items import (
     find_namesakes,
     has_duplicate_patch_keys,
     hashable,
 )
 from sluiceway.adapters.kubernetes.managed_fields import Entry, Held, entries_of
+from sluiceway.adapters.kubernetes.manifest_fields import Field, stated_fields
 from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, is_built_in, items, mapping
-from sluiceway.adapters.kubernetes.stated_fields import Field, stated_fields
 from sluiceway.model.changes import Change, Holder
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.paths import Path, Segment

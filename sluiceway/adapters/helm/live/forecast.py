@@ -33,12 +33,12 @@ from sluiceway.adapters.kubernetes.helm_ownership import (
     release_writers,
 )
 from sluiceway.adapters.kubernetes.managed_fields import UnreadableFields
+from sluiceway.adapters.kubernetes.manifest_fields import Field, stated_fields
 from sluiceway.adapters.kubernetes.objects import LiveObject
-from sluiceway.adapters.kubernetes.stated_fields import Field, stated_fields
-from sluiceway.adapters.kubernetes.wording import conflict_names, fields_and_holders, listed
+from sluiceway.adapters.kubernetes.wording import conflict_names, fields_and_holders
 from sluiceway.model.changes import Change
 from sluiceway.model.reasons import Reason, unreadable
-from sluiceway.model.text import number
+from sluiceway.model.text import listed, number
 from sluiceway.model.trees import MISSING, at_path
 
 

@@ -16,9 +16,9 @@ from sluiceway.adapters.helm.preview.plan import rollback_objection
 from sluiceway.adapters.helm.preview.readings import ReleaseReadings
 from sluiceway.adapters.helm.release import DEPLOYED, SUPERSEDED, Release
 from sluiceway.adapters.kubernetes.helm_ownership import is_applied
-from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.paths import write_path
+from sluiceway.model.text import listed
 from sluiceway.model.trees import MISSING, at_path, leaves
 
 

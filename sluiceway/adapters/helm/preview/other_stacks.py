@@ -16,9 +16,9 @@ from sluiceway.adapters.kubernetes.neighbours import (
     render_neighbours,
     stacks_in_cluster,
 )
-from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
+from sluiceway.model.text import listed
 
 
 def check_deletes(client: HelmClient, readings: ReleaseReadings) -> list[str] | Reason:

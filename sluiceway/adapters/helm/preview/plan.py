@@ -17,9 +17,9 @@ from sluiceway.adapters.helm.release import RELEASE
 from sluiceway.adapters.helm.target import HelmTarget
 from sluiceway.adapters.kubernetes.digests import Stated, equivalent_seals, seal, without_values
 from sluiceway.adapters.kubernetes.objects import ObjectRef
-from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.changes import Change
 from sluiceway.model.sealing import Seals
+from sluiceway.model.text import listed
 
 _UNREADABLE_UID = (
     "this account may not get an object that the row deletes, or a Secret that it changes"

@@ -28,8 +28,8 @@ from sluiceway.adapters.kubernetes.helm_ownership import (
     release_of,
 )
 from sluiceway.adapters.kubernetes.objects import LiveObject, is_built_in, mapping, text
-from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.reasons import Reason
+from sluiceway.model.text import listed
 from sluiceway.processes import Outcome, Running
 
 _LONGEST_VERSION = 128

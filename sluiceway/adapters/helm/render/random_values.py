@@ -12,12 +12,12 @@ from typing import Any
 
 from sluiceway.adapters.helm.live.lookup import ClusterState
 from sluiceway.adapters.helm.manifests import ANY, MARK, ChartManifest, Event, Key
-from sluiceway.adapters.kubernetes.ignore_differences import NO_IGNORE_RULES, IgnoreRules
+from sluiceway.adapters.kubernetes.ignore_differences.rules import NO_IGNORE_RULES, IgnoreRules
 from sluiceway.adapters.kubernetes.objects import SECRET_PARTS
-from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.paths import Path, write_path
 from sluiceway.model.reasons import Reason
+from sluiceway.model.text import listed
 from sluiceway.model.trees import MISSING, at_path, changed_paths
 
 NAME: Path = ("metadata", "name")

@@ -26,10 +26,10 @@ from sluiceway.adapters.kubernetes.object_changes import (
     was_applied,
 )
 from sluiceway.adapters.kubernetes.objects import LiveObject, is_built_in, items, mapping
-from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.paths import Path
 from sluiceway.model.reasons import Reason, unreadable
 from sluiceway.model.results import Failure
+from sluiceway.model.text import listed
 from sluiceway.model.trees import MISSING, at_path, same
 
 _CLIENT_SIDE = "kubectl-client-side-apply"

@@ -19,10 +19,10 @@ from sluiceway.adapters.kubernetes.field_sets import compare
 from sluiceway.adapters.kubernetes.managed_fields import UnreadableFields, entries_of
 from sluiceway.adapters.kubernetes.object_changes import FOLLOWERS, LAST_APPLIED
 from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, items
-from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.paths import write_path
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
+from sluiceway.model.text import listed
 
 _KEEPS_THE_ANNOTATION: Tree = {
     "manager": "kubectl-last-applied",

@@ -16,10 +16,10 @@ from sluiceway.adapters.kubernetes.managed_fields import (
 )
 from sluiceway.adapters.kubernetes.object_changes import differing
 from sluiceway.adapters.kubernetes.objects import LiveObject
-from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.paths import write_path
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
+from sluiceway.model.text import listed
 
 
 def written_since(

@@ -20,8 +20,8 @@ from sluiceway.adapters.kubernetes.field_managers import (
 )
 from sluiceway.adapters.kubernetes.field_sets import compare
 from sluiceway.adapters.kubernetes.helm_ownership import MARKS
-from sluiceway.adapters.kubernetes.ignore_differences import NO_IGNORE_RULES, IgnoreRules
-from sluiceway.adapters.kubernetes.ignored_paths import IgnoredPaths
+from sluiceway.adapters.kubernetes.ignore_differences.paths import IgnoredPaths
+from sluiceway.adapters.kubernetes.ignore_differences.rules import NO_IGNORE_RULES, IgnoreRules
 from sluiceway.adapters.kubernetes.managed_fields import (
     MADE_UP,
     Entry,
@@ -33,9 +33,9 @@ from sluiceway.adapters.kubernetes.managed_fields import (
 from sluiceway.adapters.kubernetes.object_changes import keys_of
 from sluiceway.adapters.kubernetes.objects import LiveObject, is_built_in, mapping
 from sluiceway.adapters.kubernetes.tree_diff import TreeDiff
-from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.paths import Path
+from sluiceway.model.text import listed
 from sluiceway.model.trees import at_path
 
 _OTHER_DEPLOYERS = re.compile(

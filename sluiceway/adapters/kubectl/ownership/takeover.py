@@ -13,11 +13,10 @@ from sluiceway.adapters.kubernetes.managed_fields import MADE_UP, Entry, entries
 from sluiceway.adapters.kubernetes.neighbours import HELM, release_of_stack, stacks_in_cluster
 from sluiceway.adapters.kubernetes.object_changes import LAST_APPLIED_PATH, edits_of
 from sluiceway.adapters.kubernetes.objects import LiveObject
-from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.changes import Change
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.paths import write_path
-from sluiceway.model.text import number
+from sluiceway.model.text import listed, number
 
 
 def with_holders(change: Change, found: Claims) -> Change:

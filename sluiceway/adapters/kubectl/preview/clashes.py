@@ -23,12 +23,12 @@ from sluiceway.adapters.kubectl.manifests.documents import Manifest
 from sluiceway.adapters.kubernetes.field_managers import came_before, is_a_person, is_taken_over
 from sluiceway.adapters.kubernetes.field_sets import compare
 from sluiceway.adapters.kubernetes.managed_fields import UnreadableFields, entries_of
+from sluiceway.adapters.kubernetes.manifest_fields import Field, stated_fields
 from sluiceway.adapters.kubernetes.objects import LiveObject
-from sluiceway.adapters.kubernetes.stated_fields import Field, stated_fields
-from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.paths import Path, is_within, write_path
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
+from sluiceway.model.text import listed
 from sluiceway.model.trees import MISSING, remove_paths
 
 

@@ -27,13 +27,13 @@ from sluiceway.adapters.kubectl.saved_set import SavedSet, save_set
 from sluiceway.adapters.kubernetes import object_changes
 from sluiceway.adapters.kubernetes.digests import Stated, cluster_of, equivalent_seals, seal
 from sluiceway.adapters.kubernetes.waiting.readiness import has_readiness
-from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.changes import Change, Diff, repeated_address
 from sluiceway.model.phrases import DEPLOY_COMMAND
 from sluiceway.model.reasons import Reason, unreadable
 from sluiceway.model.results import Failure
 from sluiceway.model.rows import Footprint
 from sluiceway.model.sealing import Seals
+from sluiceway.model.text import listed
 
 
 def preview(place: Workplace, *, keep: bool) -> Preview | Failure:

@@ -24,9 +24,9 @@ from sluiceway.adapters.kubectl.preview.clashes import find_clashes
 from sluiceway.adapters.kubectl.refusals import explain_diff
 from sluiceway.adapters.kubectl.stages.needs import expecting
 from sluiceway.adapters.kubectl.stages.split import Split, split_set
-from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
+from sluiceway.model.text import listed
 from sluiceway.processes import Command
 
 RETAKES = 3

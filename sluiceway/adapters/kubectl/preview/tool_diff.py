@@ -14,8 +14,8 @@ from sluiceway.adapters.kubectl.refusals import explain_diff
 from sluiceway.adapters.kubectl.saved_set import save_set
 from sluiceway.adapters.kubectl.stages.needs import expecting
 from sluiceway.adapters.kubectl.stages.split import Split, split_set
-from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.results import Failure, ToolDiff
+from sluiceway.model.text import listed
 
 
 def tool_diff(place: Workplace) -> ToolDiff | Failure:

@@ -27,9 +27,9 @@ from sluiceway.adapters.kubernetes.neighbours import (
     stacks_in_cluster,
 )
 from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef, address_of, text
-from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
+from sluiceway.model.text import listed
 
 _NOT_LISTED = (
     "the other inventories of the namespace can't be listed, so whether another stack holds an object that goes can't "

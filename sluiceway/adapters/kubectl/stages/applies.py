@@ -15,10 +15,10 @@ from sluiceway.adapters.kubernetes import crd
 from sluiceway.adapters.kubernetes.managed_fields import entries_of
 from sluiceway.adapters.kubernetes.object_changes import LAST_APPLIED_PATH, differing
 from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, items
-from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.paths import write_path
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
+from sluiceway.model.text import listed
 from sluiceway.processes import Command
 
 SERVED_WITHIN = 60

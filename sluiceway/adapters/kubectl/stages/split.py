@@ -23,10 +23,10 @@ from sluiceway.adapters.kubectl.stages.needs import (
 from sluiceway.adapters.kubectl.stages.validation import namespace_error, schema_error
 from sluiceway.adapters.kubernetes import crd
 from sluiceway.adapters.kubernetes.managed_fields import UnreadableFields
-from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.reasons import Reason, unreadable
 from sluiceway.model.results import Failure
+from sluiceway.model.text import listed
 
 
 @dataclass(frozen=True, slots=True)

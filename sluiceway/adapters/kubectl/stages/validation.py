@@ -10,10 +10,10 @@ from sluiceway.adapters.kubectl.stages.needs import Needs, is_namespace
 from sluiceway.adapters.kubernetes import ciphertext, crd
 from sluiceway.adapters.kubernetes.managed_fields import entries_of
 from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef
-from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.paths import Path, write_path
 from sluiceway.model.reasons import Detail, Reason
 from sluiceway.model.results import Failure
+from sluiceway.model.text import listed
 
 
 def schema_error(

@@ -5,8 +5,8 @@ from collections.abc import Iterable
 from itertools import takewhile
 
 from sluiceway.adapters.kubernetes.errors.table import KEYS, NAME
-from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.paths import write_path
+from sluiceway.model.text import listed
 
 _LINE = (
     rf'conflicts? with "(?:(?P<manager>{NAME})|[^"\n]{{0,300}})"(?: with subresource "[^"\n]{{1,300}}")?'

@@ -6,7 +6,7 @@ from dataclasses import replace
 
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.kubernetes.objects import LiveObject
-from sluiceway.adapters.kubernetes.waiting.patience import Patience
+from sluiceway.adapters.kubernetes.waiting.deadline import Patience
 from sluiceway.adapters.kubernetes.waiting.readiness import has_readiness, standing_of
 from sluiceway.adapters.kubernetes.waiting.watch import (
     Finding,
@@ -14,10 +14,9 @@ from sluiceway.adapters.kubernetes.waiting.watch import (
     cause_of,
     is_refusal,
 )
-from sluiceway.adapters.kubernetes.wording import listed
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Deployed, Failure
-from sluiceway.model.text import number
+from sluiceway.model.text import listed, number
 from sluiceway.processes import interrupted_by
 
 _MOST = 3

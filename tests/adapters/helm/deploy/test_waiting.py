@@ -11,7 +11,7 @@ from sluiceway.adapters.helm.manifests import ChartManifest
 from sluiceway.adapters.helm.preview.plan import HelmPlan
 from sluiceway.adapters.helm.preview.readings import ReleaseReadings
 from sluiceway.adapters.helm.target import HelmTarget
-from sluiceway.adapters.kubernetes.waiting.patience import Patience
+from sluiceway.adapters.kubernetes.waiting.deadline import Patience
 from sluiceway.adapters.kubernetes.waiting.watch import UNTOLD_END
 from sluiceway.model.results import Deployed
 from tests.adapters.kubectl.made import live, workplace

@@ -20,8 +20,8 @@ from sluiceway.adapters.helm.preview import refusals
 from sluiceway.adapters.helm.preview.plan import HelmPlan, rollback_objection
 from sluiceway.adapters.helm.preview.readings import ReleaseReadings
 from sluiceway.adapters.helm.release import ApplyMethod
+from sluiceway.adapters.kubernetes.manifest_fields import stated_fields
 from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef
-from sluiceway.adapters.kubernetes.stated_fields import stated_fields
 from sluiceway.adapters.kubernetes.wording import fields_and_holders
 from sluiceway.model.changes import Change
 from sluiceway.model.reasons import Reason

@@ -6,8 +6,8 @@ from typing import Any
 import pytest
 
 from sluiceway.adapters.kubernetes.objects import LiveObject
-from sluiceway.adapters.kubernetes.waiting import patience, watch
-from sluiceway.adapters.kubernetes.waiting.patience import Patience
+from sluiceway.adapters.kubernetes.waiting import deadline, watch
+from sluiceway.adapters.kubernetes.waiting.deadline import Patience
 from sluiceway.adapters.kubernetes.waiting.wait import until_running
 from sluiceway.adapters.kubernetes.waiting.watch import GRACE_SECONDS, UNTOLD_END, Awaited, Watch
 from sluiceway.model.reasons import Reason, timed_out
@@ -34,8 +34,8 @@ class Clock:
 @pytest.fixture(autouse=True)
 def clock(monkeypatch: pytest.MonkeyPatch) -> Clock:
     made = Clock()
-    monkeypatch.setattr(patience, "time", made)
-    monkeypatch.setattr(patience, "_NAP", 60)
+    monkeypatch.setattr(deadline, "time", made)
+    monkeypatch.setattr(deadline, "_NAP", 60)
     monkeypatch.setattr(watch, "time", made)
     return made
 

@@ -6,7 +6,8 @@ from typing import Any
 
 from sluiceway.adapters.kubectl.options import KubectlOptions
 from sluiceway.adapters.kubernetes.errors.conflicts import managers_and_fields
-from sluiceway.adapters.kubernetes.ignore_differences import IgnoreRules, keep_ignored
+from sluiceway.adapters.kubernetes.ignore_differences.live_values import keep_ignored
+from sluiceway.adapters.kubernetes.ignore_differences.rules import IgnoreRules
 from sluiceway.adapters.kubernetes.object_changes import differing, update
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.changes import Change

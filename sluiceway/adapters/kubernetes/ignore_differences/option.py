@@ -9,7 +9,7 @@ from typing import Annotated, Any, ClassVar
 
 from pydantic import AfterValidator, Field
 
-from sluiceway.adapters.kubernetes.ignored_paths import covers, patterns_of
+from sluiceway.adapters.kubernetes.ignore_differences.paths import covers, patterns_of
 from sluiceway.adapters.kubernetes.object_changes import SERVER_FIELDS
 from sluiceway.adapters.options import Maybe, Misfits, Namespace, Options, Text, text_of
 from sluiceway.model.path_patterns import Key

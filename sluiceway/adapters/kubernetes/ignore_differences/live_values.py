@@ -5,15 +5,13 @@ before and states no more, and replaces an atomic list as a whole. There the liv
 """
 
 from base64 import b64encode
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from typing import Any
 
-from sluiceway.adapters.kubernetes.ignored_paths import (
+from sluiceway.adapters.kubernetes.ignore_differences.paths import (
     IgnoredPaths,
     NamedIndex,
-    name_matches,
-    patterns_of,
 )
 from sluiceway.adapters.kubernetes.list_items import match_by_unique_fields
 from sluiceway.adapters.kubernetes.managed_fields import UnreadableFields, entries_of, nodes_of
@@ -22,67 +20,8 @@ from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, items, mappi
 from sluiceway.model.paths import Path
 from sluiceway.model.trees import MISSING, at_path
 
-OPTION = "ignoreDifferences"
-
 AtRisk = Callable[[Path], bool]
 """Tells whether the live node at a path would be lost if the deploy did not state it."""
-
-
-@dataclass(frozen=True, slots=True)
-class IgnoreRules:
-    """The entries of the option, which the configuration checked; false where there are none."""
-
-    entries: Sequence[Mapping[str, Any]] = ()
-
-    def __bool__(self) -> bool:
-        return bool(self.entries)
-
-    def of(self, live: LiveObject) -> IgnoredPaths:
-        """Return the ignored fields of an object, whose namespace must be filled in."""
-        paths = (path for entry in self.entries if _matches(entry, live) for path in entry["paths"])
-        return IgnoredPaths(tuple(pattern for path in paths for pattern in patterns_of(path)), live)
-
-    def may_name(self, kind: str, name: str) -> bool:
-        """Tell whether any entry may be about an object whose namespace is not known yet."""
-        return any(
-            entry["kind"] == kind and name_matches(entry.get("name", "*"), name)
-            for entry in self.entries
-        )
-
-    def unmatched(self, objects: Iterable[LiveObject]) -> Iterator[str]:
-        """Yield a note for each entry that is about none of a stack's ``objects``, and each path that fits none."""
-        objects = list(objects) if self else []
-        for number, entry in enumerate(self.entries):
-            if selected := [live for live in objects if _matches(entry, live)]:
-                yield from _futile_paths(number, entry["paths"], selected)
-            else:
-                keys = ", ".join(
-                    f"{key} {entry[key] or '(core)'}" for key in entry if key != "paths"
-                )
-                yield f"{OPTION}[{number}] ({keys}) matches no object of the stack, and leaves nothing to others"
-
-
-NO_IGNORE_RULES = IgnoreRules()
-
-
-def _futile_paths(
-    number: int, paths: Sequence[str], objects: Sequence[LiveObject]
-) -> Iterator[str]:
-    from sluiceway.adapters.kubernetes.futile_paths import why_futile  # noqa: PLC0415 - few stacks have the option
-
-    for index, path in enumerate(paths):
-        if all(why_futile(path, live) for live in objects):
-            why = why_futile(path, objects[0])
-            yield f"{OPTION}[{number}].paths[{index}] matches nothing in {objects[0].address}: {why}"
-
-
-def _matches(entry: Mapping[str, Any], live: LiveObject) -> bool:
-    return (
-        entry["kind"] == live.kind
-        and entry.get("group", live.group) == live.group
-        and entry.get("namespace", live.namespace) == live.namespace
-        and name_matches(entry.get("name", "*"), live.name)
-    )
 
 
 def keep_ignored(

@@ -7,7 +7,11 @@ from collections.abc import Iterator, Sequence
 from difflib import get_close_matches
 from typing import Any
 
-from sluiceway.adapters.kubernetes.ignored_paths import IgnoredPaths, patterns_of, step_matches
+from sluiceway.adapters.kubernetes.ignore_differences.paths import (
+    IgnoredPaths,
+    patterns_of,
+    step_matches,
+)
 from sluiceway.adapters.kubernetes.objects import TEXT_MAPS, LiveObject, is_built_in
 from sluiceway.model.path_patterns import POD_SPECS, Item, Key, PathPattern, Step
 from sluiceway.model.paths import Path, write_path

@@ -5,13 +5,13 @@ from pydantic import ValidationError
 from yaml import safe_load as tree
 
 from sluiceway.adapters.kubectl.options import KubectlOptions
-from sluiceway.adapters.kubernetes.ignore_differences import (
-    IgnoreRules,
+from sluiceway.adapters.kubernetes.ignore_differences.live_values import (
     at_risk_in_apply,
     at_risk_in_patch,
     keep_ignored,
 )
-from sluiceway.adapters.kubernetes.ignored_paths import IgnoredPaths, covers, patterns_of
+from sluiceway.adapters.kubernetes.ignore_differences.paths import IgnoredPaths, covers, patterns_of
+from sluiceway.adapters.kubernetes.ignore_differences.rules import IgnoreRules
 from sluiceway.adapters.kubernetes.object_changes import LAST_APPLIED
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.paths import Path, write_path
