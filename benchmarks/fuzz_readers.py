@@ -30,8 +30,8 @@ from sluiceway.adapters.kubectl.manifests import documents, rendering
 from sluiceway.adapters.kubectl.proposals import propose
 from sluiceway.adapters.kubectl.pruning import inventory
 from sluiceway.adapters.kubernetes import goyaml, managed_fields, object_changes
-from sluiceway.adapters.kubernetes.ignore_differences.paths import covers, patterns_of
-from sluiceway.adapters.kubernetes.managed_fields import Counterparts
+from sluiceway.adapters.kubernetes.ignore_differences.paths import expand_path, pattern_covers
+from sluiceway.adapters.kubernetes.managed_fields import PathTranslator
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.adapters.pulumi import changes as pulumi_changes
 from sluiceway.adapters.pulumi import projects
@@ -126,10 +126,12 @@ def _kubectl_diff(data: bytes) -> Iterator[str]:
         except diff_output.UnreadableDiff as error:
             yield from _texts(error)
             continue
-        narrow = {path for path in object_changes.differing(item.live, item.merged.tree) if path[:1] != ("status",)}
-        whole = {path for path in object_changes.differing(LiveObject(live), merged) if path[:1] != ("status",)}
+        narrow = {
+            path for path in object_changes.differing_paths(item.live, item.merged.tree) if path[:1] != ("status",)
+        }
+        whole = {path for path in object_changes.differing_paths(LiveObject(live), merged) if path[:1] != ("status",)}
         assert narrow == whole, "both sides read together differ elsewhere than read whole"  # noqa: S101 - a fuzz target
-        object_changes.update(item.live, item.merged.tree, narrow, lambda _path: True)
+        object_changes.update_change(item.live, item.merged.tree, narrow, lambda _path: True)
 
 
 def _pulumi_events(data: bytes) -> Iterator[str]:
@@ -155,18 +157,18 @@ def _pulumi_state(data: bytes) -> Iterator[str]:
 def _kubectl_objects(data: bytes) -> Iterator[str]:
     yield from _texts(json_output.read_objects(data, "kubectl get"))
     for live in json_output.read_stream(data):
-        object_changes.differing(live, _turned(live.tree))
+        object_changes.differing_paths(live, _turned(live.tree))
 
 
 def _managed_fields(data: bytes) -> Iterator[str]:
     for live in json_output.read_stream(data):
         other = {**live.tree, "spec": _turned(live.tree.get("spec"))}
         try:
-            for entry in managed_fields.entries_of(live):
-                held = managed_fields.Held.of(entry, live)
-                for path in sorted(held.explicit, key=repr)[:40]:
-                    held.holds(path)
-                    Counterparts([entry.fields], live.tree, other).find(path)
+            for entry in managed_fields.managed_entries(live):
+                held = managed_fields.Ownership.resolve(entry, live)
+                for path in sorted(held.owned_paths, key=repr)[:40]:
+                    held.owns(path)
+                    PathTranslator([entry.fields], live.tree, other).find_value(path)
         except managed_fields.UnreadableFields as error:
             yield from _texts(error)
 
@@ -209,7 +211,7 @@ def _manifests(data: bytes) -> Iterator[str]:
 def _yaml(data: bytes) -> Iterator[str]:
     text = data[1:].decode("utf-8", "replace")
     try:
-        goyaml.load(text, refuse_tags=bool(data[:1] > b"@"), repeated=[], alone=bool(data[:1] > b"a"))
+        goyaml.load(text, refuse_tags=bool(data[:1] > b"@"), repeated=[], single_document=bool(data[:1] > b"a"))
     except goyaml.UnreadableYAML as error:
         yield from _texts(error)
 
@@ -232,7 +234,7 @@ def _helm_diff(data: bytes) -> Iterator[str]:
         return
     for sides in found:
         if sides.before is not None and sides.after is not None:
-            object_changes.differing(LiveObject(sides.before), sides.after)
+            object_changes.differing_paths(LiveObject(sides.before), sides.after)
 
 
 def _release(data: bytes) -> Iterator[str]:
@@ -335,7 +337,7 @@ def _version_range(data: bytes) -> Iterator[str]:
 
 def _path_glob(data: bytes) -> Iterator[str]:
     try:
-        covers(patterns_of(data.decode("utf-8", "replace"))[0], ("spec", 0, "a.b"))
+        pattern_covers(expand_path(data.decode("utf-8", "replace"))[0], ("spec", 0, "a.b"))
     except ValueError as error:
         yield str(error)
 

@@ -94,7 +94,9 @@ def _diff(objects: int) -> bytes:
 
 
 def _compared(output: bytes) -> int:
-    return sum(len(object_changes.differing(d.live, d.merged.tree)) for d in read_diff(output) if d.live and d.merged)
+    return sum(
+        len(object_changes.differing_paths(d.live, d.merged.tree)) for d in read_diff(output) if d.live and d.merged
+    )
 
 
 def _loaded(output: bytes) -> None:

@@ -30,7 +30,7 @@ from recorder.clusters.api import wait_until
 from recorder.clusters.local import LocalCluster
 from sluiceway.adapters.base import Preview, Workplace
 from sluiceway.adapters.kubectl.adapter import KubectlAdapter
-from sluiceway.adapters.kubernetes.object_changes import comparable, cut
+from sluiceway.adapters.kubernetes.object_changes import truncate_secret_paths, without_server_fields
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.paths import write_path
 from sluiceway.model.results import Deployed, Failure
@@ -253,8 +253,10 @@ def difference(before: dict[str, Tree], after: dict[str, Tree]) -> Row:
     found = {address: ["delete"] for address in before.keys() - after.keys()}
     found |= {address: ["create"] for address in after.keys() - before.keys()}
     for address in before.keys() & after.keys():
-        paths = changed_paths(comparable(before[address]), comparable(after[address]))
-        written = {write_path(path) for path in cut(LiveObject(after[address]), paths)} - OF_CONTROLLERS
+        paths = changed_paths(without_server_fields(before[address]), without_server_fields(after[address]))
+        written = {
+            write_path(path) for path in truncate_secret_paths(LiveObject(after[address]), paths)
+        } - OF_CONTROLLERS
         if written:
             found[address] = sorted(written)
     return found

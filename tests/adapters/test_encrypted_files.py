@@ -9,7 +9,7 @@ import pytest
 
 from sluiceway.adapters.kubectl.manifests.encrypted import in_manifests
 from sluiceway.adapters.kubectl.manifests.rendering import from_kustomize
-from sluiceway.adapters.kubernetes.ciphertext import ALLOW, undeclared_metadata
+from sluiceway.adapters.kubernetes.ciphertext import ALLOW_ANNOTATION, undeclared_sops_reason
 from sluiceway.adapters.registry import find_adapter
 from sluiceway.commands.init.proposals import proposed
 from sluiceway.model.sops import contains_ciphertext, is_encrypted_file
@@ -73,7 +73,7 @@ def encoded(text: str) -> str:
             thing("ConfigMap", data={"script": "grep -q 'ENC[AES256_GCM,' file", "doc": "ENC[AES256_GCM,data:...]"}),
             False,
         ),
-        (thing("ConfigMap", annotations={ALLOW: "true"}, data={"a": VALUE}), False),
+        (thing("ConfigMap", annotations={ALLOW_ANNOTATION: "true"}, data={"a": VALUE}), False),
         (thing("Widget", "a.example/v1", spec=VALUE, sops={"mac": VALUE}), False),
         (thing("SopsSecret", "a.example/v1", spec=FILES["values.yaml"]), False),
         (thing("PostgresOpsRequest", "awsops.example/v1", spec=VALUE), True),
@@ -88,8 +88,8 @@ def test_which_rendered_objects_are_refused(tree: dict[str, Any], refused: bool)
 
 def test_a_sops_key_is_refused_only_if_the_kind_does_not_declare_it() -> None:
     tree = thing("Widget", "a.example/v1", sops={"mac": VALUE})
-    assert undeclared_metadata(tree, [("spec", "sops")], "a.yaml") is None
-    refusal = undeclared_metadata(tree, [("sops",)], "a.yaml")
+    assert undeclared_sops_reason(tree, [("spec", "sops")], "a.yaml") is None
+    refusal = undeclared_sops_reason(tree, [("sops",)], "a.yaml")
     assert refusal is not None
     assert refusal.what.startswith("a.yaml: Widget a is encrypted with SOPS")
 
@@ -121,7 +121,8 @@ def kustomization(text: str, content: str) -> dict[str, str]:
             "kubectl",
             {},
             kustomization(
-                f"secretGenerator: [{{files: [x], options: {{annotations: {{{ALLOW}: 'true'}}}}}}]", "token.env"
+                f"secretGenerator: [{{files: [x], options: {{annotations: {{{ALLOW_ANNOTATION}: 'true'}}}}}}]",
+                "token.env",
             ),
             None,
         ),

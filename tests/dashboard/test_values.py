@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from sluiceway.adapters.base import Preview, Workplace
-from sluiceway.adapters.kubernetes.digests import Stated, seal
+from sluiceway.adapters.kubernetes.digests import SealInput, seal_objects
 from sluiceway.model.changes import Diff
 from sluiceway.model.results import DriftFound
 from tests.dashboard.github.standin import Person
@@ -27,12 +27,12 @@ class Web:
     upkeep: bool = False
 
     def __call__(self, place: Workplace) -> Preview:
-        stated = [Stated(UPDATE.address, self.value)]
+        stated = [SealInput(UPDATE.address, self.value)]
         return Preview(
             Diff("web", (UPDATE,) if self.value else ()),
             notes=(KEPT, UNHELD) if self.upkeep else (KEPT,),
             upkeep=self.upkeep,
-            seals=None if self.key is None else seal(place.seal_key or self.key, stated),
+            seals=None if self.key is None else seal_objects(place.seal_key or self.key, stated),
         )
 
     def deployed(self, stack: str) -> None:
@@ -94,7 +94,7 @@ def test_of_the_values_nothing_is_left_anywhere_but_a_hash_that_takes_the_key(
     world.job("schedule")
     other, key = world.row("web").hash, "0f" * 16
     world.extra = {"SLUICEWAY_SEAL_KEY": key, "GITHUB_STEP_SUMMARY": str(tmp_path / "summary")}
-    seals = seal(key, [Stated(UPDATE.address, web.value)])
+    seals = seal_objects(key, [SealInput(UPDATE.address, web.value)])
     shard = world.command("scan", shard="1/1", rows=tmp_path / "rows")
     ticked(world, ada)
     body = world.dashboard.body

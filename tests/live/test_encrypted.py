@@ -2,7 +2,7 @@
 
 import pytest
 
-from sluiceway.adapters.kubernetes.ciphertext import ALLOW
+from sluiceway.adapters.kubernetes.ciphertext import ALLOW_ANNOTATION
 from tests.adapters.test_encrypted_files import CHART, write
 from tests.live.helm_repo import HelmRepo
 from tests.live.repo import Repo
@@ -25,7 +25,10 @@ def check_refused(repo: Repo, places: dict[str, str]) -> None:
 def test_kubectl_refuses_ciphertext(repo: Repo) -> None:
     generator = "secretGenerator: [{name: %s, envs: [x], options: {disableNameSuffixHash: true, annotations: {%s}}}]"
     write(repo.root / "generated", {"kustomization.yaml": generator % ("db", ""), "x": "token.env"})
-    write(repo.root / "app", {"kustomization.yaml": generator % ("meant", f"{ALLOW}: 'true'"), "x": "token.env"})
+    write(
+        repo.root / "app",
+        {"kustomization.yaml": generator % ("meant", f"{ALLOW_ANNOTATION}: 'true'"), "x": "token.env"},
+    )
     write(repo.root, {"part/x.yaml": "secret.yaml", "whole/x.yaml": "whole-secret.yaml"})
     repo.configure(*map(repo.stack, ("app", "generated", "part", "whole")))
     check_refused(repo, {"generated": "generated/x", "part": "part/x.yaml", "whole": "whole/x.yaml"})

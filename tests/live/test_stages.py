@@ -4,7 +4,7 @@ from copy import deepcopy
 
 import pytest
 
-from sluiceway.adapters.kubernetes.object_changes import differing
+from sluiceway.adapters.kubernetes.object_changes import differing_paths
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.paths import write_path
 from tests.live.repo import CANARY, SECRET, config_map, deployment, documents, secret
@@ -120,7 +120,9 @@ def test_objects_that_use_what_their_definition_gets_are_updates(repo, widgets, 
 
     after = repo.live("Widget", "w", gear["apiVersion"])
     assert unchecked(done) == {"Widget"}
-    assert done.changes[LiveObject(after).address] == sorted(map(write_path, differing(LiveObject(before), after)))
+    assert done.changes[LiveObject(after).address] == sorted(
+        map(write_path, differing_paths(LiveObject(before), after))
+    )
     assert after["metadata"]["uid"] == before["metadata"]["uid"]
     assert repo.preview().row["state"] == "in-sync"
 

@@ -52,7 +52,7 @@ class Kubectl:
         """Return the objects that it reads in the files of a directory."""
         answer = self.run("annotate", "--local", "-f", directory, "asked=true", "--output=json")
         assert answer is not None
-        trees = [value.tree for value in gojson.values(answer)]
+        trees = [value.tree for value in gojson.parse_values(answer)]
         for tree in trees:
             del tree["metadata"]["annotations"]
         return saved.spelled(trees)
@@ -133,7 +133,7 @@ def test_what_kubectl_prints_reads_back(kubectl: Kubectl) -> None:
     values = [{"value": text} for text in texts]
     as_keys = [{text: [{text: 1}]} for text in texts]
     items = [*values, *as_keys, {"number": 1.5e300}, {"number": 2**62}, {"a": [[], {}, [[None]], True]}]
-    read = goyaml.load(kubectl.prints(items), refuse_tags=True, alone=True)
+    read = goyaml.load(kubectl.prints(items), refuse_tags=True, single_document=True)
     assert [written(item) for item in items_of(read)] == [written(item) for item in JSON.decode(json.dumps(items))]
 
 

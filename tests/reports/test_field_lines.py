@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from sluiceway.adapters.kubernetes.wording import fields_and_holders
+from sluiceway.adapters.kubernetes.wording import describe_fields
 from sluiceway.dashboard.body import draw
 from sluiceway.job_log.masking import Masker, MaybeSecret
 from sluiceway.model.changes import Change, Diff, Edit, Holder, ShownValue
@@ -67,7 +67,7 @@ def test_unchecked_is_hashed_but_edits_and_owners_are_not() -> None:
 
 
 def test_a_sentence_names_fields_as_the_lines_do() -> None:
-    assert fields_and_holders([CHANGE]) == "env[LOG_LEVEL] of Pod/shop/postgres (kubectl-edit)"
+    assert describe_fields([CHANGE]) == "env[LOG_LEVEL] of Pod/shop/postgres (kubectl-edit)"
 
 
 def test_long_prefix_is_shown_once() -> None:

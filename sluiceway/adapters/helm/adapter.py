@@ -101,12 +101,12 @@ class HelmAdapter(BuiltInAdapter):
     def wait(self, place: Workplace, plan: Plan) -> Deployed | Failure:
         """Wait for a release in sync as after its upgrade, unless ``wait`` is off."""
         from sluiceway.adapters.helm.client import HelmClient
-        from sluiceway.adapters.helm.deploy.waiting import patience_of, wait_for
+        from sluiceway.adapters.helm.deploy.waiting import wait_deadline, wait_for
         from sluiceway.adapters.helm.preview.plan import HelmPlan
 
         plan = expect_type(plan, HelmPlan)
         client = HelmClient.at(place)
-        return wait_for(client, plan, patience_of(client))
+        return wait_for(client, plan, wait_deadline(client))
 
     @returns_failure
     def chance(self, place: Workplace, plan: Plan) -> Failure | None:

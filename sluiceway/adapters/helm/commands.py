@@ -9,7 +9,7 @@ from sluiceway.adapters.kubernetes.errors.quoted_values import QuotedValues
 from sluiceway.adapters.kubernetes.kubeconfig import (
     HELM_CONTEXT_VARIABLE,
 )
-from sluiceway.adapters.kubernetes.secrets import QUOTES
+from sluiceway.adapters.kubernetes.secrets import QUOTING_ERROR_PREFIXES
 from sluiceway.adapters.versions import format_version
 from sluiceway.processes import Command
 
@@ -127,7 +127,12 @@ def build_dependencies(copy: Path, originals: Mapping[str, str]) -> Command:
     """Package what the private ``copy`` of a chart lists into its ``charts`` directory."""
     argv = ("helm", "dependency", "build", ".")
     return Command(
-        argv, copy, cut=QUOTES, sieve=QuotedValues, originals=originals, chatter=_FOLLOWS_A_LINK
+        argv,
+        copy,
+        cut=QUOTING_ERROR_PREFIXES,
+        sieve=QuotedValues,
+        originals=originals,
+        chatter=_FOLLOWS_A_LINK,
     )
 
 
@@ -336,7 +341,7 @@ class Commands:
             self.directory,
             env={"TMPDIR": str(self.private), **context},
             without=without,
-            cut=QUOTES,
+            cut=QUOTING_ERROR_PREFIXES,
             sieve=QuotedValues,
             tuning=_LESS_COLLECTING,
             cut_all=_WHOLE_DOCUMENT,

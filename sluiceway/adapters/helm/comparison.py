@@ -18,8 +18,8 @@ from sluiceway.adapters.helm.manifests import (
 from sluiceway.adapters.kubernetes import object_changes
 from sluiceway.adapters.kubernetes.ignore_differences.live_values import keep_ignored
 from sluiceway.adapters.kubernetes.ignore_differences.rules import NO_IGNORE_RULES, IgnoreRules
-from sluiceway.adapters.kubernetes.managed_fields import with_entries
-from sluiceway.adapters.kubernetes.objects import TEXT_MAPS, LiveObject, ObjectRef
+from sluiceway.adapters.kubernetes.managed_fields import with_managed_fields
+from sluiceway.adapters.kubernetes.objects import STRING_MAPS, LiveObject, ObjectRef
 from sluiceway.model.changes import Change
 from sluiceway.model.paths import Path
 from sluiceway.model.trees import MISSING, at_path, changed_paths
@@ -107,7 +107,7 @@ def _as_stored(before: ChartManifest, after: ChartManifest, ignored: IgnoreRules
     tree = (
         after.tree
         if after.hook
-        else keep_ignored(after.tree, before.tree, ignored.of(after.object))
+        else keep_ignored(after.tree, before.tree, ignored.paths_for(after.object))
     )
     if tree["metadata"].get("annotations") == {} and "annotations" not in before.object.metadata:
         tree = without_metadata(tree, "annotations")
@@ -139,7 +139,7 @@ def stated(node: Any) -> Any:
     """
     if isinstance(node, dict):
         return {
-            key: _texts(child) if key in TEXT_MAPS else stated(child)
+            key: _texts(child) if key in STRING_MAPS else stated(child)
             for key, child in node.items()
             if child is not None
         }
@@ -211,12 +211,12 @@ def changed(
     """Return the change of an object. The managed fields of the one ``there`` name its list items."""
     live = item.either.object
     if item.op == "create":
-        return object_changes.create(live)
+        return object_changes.create_change(live)
     if item.op == "delete":
-        return object_changes.delete(live)
+        return object_changes.delete_change(live)
     if item.op == "forget":
-        return Change(live.address, live.kind, live.place, "none", tracking="forget")
-    before = with_entries(
+        return Change(live.address, live.kind, live.namespaced_name, "none", tracking="forget")
+    before = with_managed_fields(
         LiveObject(comparable(item.before)), there and there.metadata.get("managedFields")
     )
-    return object_changes.update(before, comparable(item.after), paths, shows)
+    return object_changes.update_change(before, comparable(item.after), paths, shows)

@@ -18,7 +18,9 @@ def destination(stack: Stack, root: Path, environment: Mapping[str, str]) -> Des
     """Return the context that says where the stack goes; None if no context does."""
     if environment.get(HELM_SERVER_VARIABLE):
         return None
-    return kubeconfig.destination(helm_context(stack, environment), environment, root / stack.path)
+    return kubeconfig.find_destination(
+        helm_context(stack, environment), environment, root / stack.path
+    )
 
 
 def surprises(stack: Stack, environment: Mapping[str, str]) -> Iterator[str]:

@@ -17,9 +17,9 @@ from sluiceway.adapters.helm.preview.notes import deploy_notes
 from sluiceway.adapters.helm.preview.plan import seals
 from sluiceway.adapters.helm.preview.readings import ReleaseReadings, with_live
 from sluiceway.adapters.helm.preview.row import HelmPreview
-from sluiceway.adapters.kubernetes.helm_ownership import MANAGER
+from sluiceway.adapters.kubernetes.helm_ownership import HELM_MANAGER
 from sluiceway.adapters.kubernetes.object_changes import as_drift
-from sluiceway.adapters.kubernetes.wording import fields_and_holders
+from sluiceway.adapters.kubernetes.wording import describe_fields
 from sluiceway.model.changes import Change, sort_changes
 from sluiceway.model.reasons import Reason, unreadable
 from sluiceway.model.results import DriftFound, Failure
@@ -174,7 +174,7 @@ def _not_repaired(
     namespace = client.target.namespace_flag()
     way_out = (
         f"This does, with all that the release has: `helm get manifest {client.target.release} {namespace} | "
-        f"kubectl apply {namespace} --server-side --force-conflicts --field-manager={MANAGER} -f -`"
+        f"kubectl apply {namespace} --server-side --force-conflicts --field-manager={HELM_MANAGER} -f -`"
     )
     elsewhere = {item.object.namespace for item in readings.stored} - {
         None,
@@ -183,7 +183,7 @@ def _not_repaired(
     if elsewhere or client.target.ignored:  # kubectl would refuse the one, and reset the other
         way_out = "Set it by hand, with `kubectl patch --type=json`"
     if lasting:
-        yield f"no deploy puts back {fields_and_holders(lasting)}: helm patches this release client-side. {way_out}"
+        yield f"no deploy puts back {describe_fields(lasting)}: helm patches this release client-side. {way_out}"
 
 
 def _despite_refusal(failure: Failure, ours: Forecast) -> DriftFound | Failure:
@@ -194,7 +194,7 @@ def _despite_refusal(failure: Failure, ours: Forecast) -> DriftFound | Failure:
         return failure
     refused = next((it for it in changed if _is_refused(it, failure.reason)), None)
     if refused is None:
-        fields = fields_and_holders(changed)
+        fields = describe_fields(changed)
         note = f"changed outside the code; if the cluster refuses the chart for that, undo it by hand: {fields}"
         return replace(failure, notes=(note,))
     field = failure.reason.names.get("field", "a field that can't be changed in place")

@@ -15,7 +15,7 @@ from sluiceway.adapters.helm import commands
 from sluiceway.adapters.known_errors import Match
 from sluiceway.adapters.kubernetes.errors import conflicts
 from sluiceway.adapters.kubernetes.errors.table import LOGIN_FAILED, NAME, ClusterErrorTables
-from sluiceway.adapters.kubernetes.helm_ownership import hand_over
+from sluiceway.adapters.kubernetes.helm_ownership import adoption_advice
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.adapters.versions import format_version
 from sluiceway.model.phrases import DRIFT_OFFERS_REPAIR
@@ -260,7 +260,7 @@ def _next_step(match: Match, names: Mapping[str, str], own: Mapping[str, str]) -
         unmarked = LiveObject(
             {"kind": names["kind"], "metadata": {**names, "name": names["object"]}}
         )
-        return hand_over([unmarked], values["release"], values["namespace"])
+        return adoption_advice([unmarked], values["release"], values["namespace"])
     return match.entry.format_next_step(values)
 
 
@@ -282,14 +282,14 @@ def _conflict_names(text: str) -> dict[str, str]:
         found.append((conflict["kind"], lines))
         if conflict["object"]:
             objects.append(f"{conflict['kind']} {conflict['object']}")
-    names = conflicts.managers_and_fields(found)
+    names = conflicts.parse_conflicts(found)
     return {**names, "object": listed(list(dict.fromkeys(objects)))} if objects else names
 
 
 def _conflict_lines(text: str, at: int) -> tuple[list[str], int]:
     """Return the lines of one object's conflicts, and where the next object's begin."""
     lines: list[str] = []
-    while (line := re.compile(_CONFLICT_LINE).match(text, at)) and conflicts.conflict_line(
+    while (line := re.compile(_CONFLICT_LINE).match(text, at)) and conflicts.match_conflict_line(
         line["text"]
     ):
         lines.append(line["text"])

@@ -24,9 +24,20 @@ from sluiceway.adapters.helm.manifests import (
 from sluiceway.adapters.helm.release import Release
 from sluiceway.adapters.helm.target import HelmTarget
 from sluiceway.adapters.kubernetes import object_changes
-from sluiceway.adapters.kubernetes.helm_ownership import annotations, by_hand, release_of
+from sluiceway.adapters.kubernetes.helm_ownership import (
+    kubectl_commands,
+    owning_release,
+    release_annotation_arguments,
+)
 from sluiceway.adapters.kubernetes.ignore_differences.rules import NO_IGNORE_RULES
-from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef, Tree, items, mapping, text
+from sluiceway.adapters.kubernetes.objects import (
+    LiveObject,
+    ObjectRef,
+    Tree,
+    as_list,
+    as_mapping,
+    as_string,
+)
 from sluiceway.model.changes import Change, sort_changes
 from sluiceway.model.reasons import Reason
 from sluiceway.model.text import listed
@@ -124,11 +135,11 @@ class HookRun:
 
     def change(self, of_the_code: Change | None) -> Change | None:
         """Return what stands on the row for the object, given what the chart changes of the hook."""
-        made = object_changes.create(self.hook.object)
+        made = object_changes.create_change(self.hook.object)
         if self.there is None and not self.may_be_there:
             return made if self._stays and not self.is_plain and not self._expires else of_the_code
         if not self._stays:
-            return object_changes.delete(self.hook.object)
+            return object_changes.delete_change(self.hook.object)
         if self.left_over is None or self.hook.deleted(SUCCEEDED):
             return replace(of_the_code or made, op="replace", tracking=None)
         if of_the_code is not None and of_the_code.op == "update":
@@ -154,14 +165,19 @@ class HookRun:
 
     def _applying(self, there: LiveObject) -> ObjectApply:
         return ObjectApply(
-            None, self.hook, there, server_side=lambda: True, ignored=NO_IGNORE_RULES.of(there)
+            None,
+            self.hook,
+            there,
+            server_side=lambda: True,
+            ignored=NO_IGNORE_RULES.paths_for(there),
         )
 
 
 def _has_failed(work: LiveObject) -> bool:
-    status = mapping(work.tree.get("status"))
+    status = as_mapping(work.tree.get("status"))
     conditions = (
-        (it.get("type"), it.get("status")) for it in map(mapping, items(status.get("conditions")))
+        (it.get("type"), it.get("status"))
+        for it in map(as_mapping, as_list(status.get("conditions")))
     )
     return status.get("phase") == "Failed" or ("Failed", "True") in conditions
 
@@ -267,7 +283,7 @@ def _left_over(objects: Sequence[LiveObject], why: str) -> Reason:
     ):
         step = (
             f"If it may be made anew, add {BEFORE} to the hook's annotation {HOOK_DELETE}, or for this once "
-            f"{by_hand('delete', objects)}. Else let only the install run the hook."
+            f"{kubectl_commands('delete', objects)}. Else let only the install run the hook."
         )
     return Reason(
         "preparation-failed",
@@ -337,7 +353,11 @@ def foreign_objects(
         if last and last.state == release.DEPLOYED
         else None
     )
-    until = max((text(entry.get("time")) for entry in _of_helm(ended)), default="") if ended else ""
+    until = (
+        max((as_string(entry.get("time")) for entry in _of_helm(ended)), default="")
+        if ended
+        else ""
+    )
     there = [
         (found, _is_ours(client.target, hook, found, until))
         for hook in hooks
@@ -363,10 +383,11 @@ def _hooks_run_by(revision: Release) -> set[str]:
 def _not_ours(target: HelmTarget, objects: Sequence[LiveObject]) -> Reason:
     """Return why a deploy does not start whose hooks have the names of these objects."""
     addresses = [found.address for found in objects]
-    free = [found for found in objects if not any(release_of(found))]
-    marks = annotations(target.release, target.namespace)
+    free = [found for found in objects if not any(owning_release(found))]
+    marks = release_annotation_arguments(target.release, target.namespace)
     hand_over = (
-        f" If an earlier install of this release left it, or it may be lost, {by_hand('annotate', free, marks)} "
+        f" If an earlier install of this release left it, or it may be lost, "
+        f"{kubectl_commands('annotate', free, marks)} "
         "gives it to the release: the next preview shows what the hook does to it."
     )
     return Reason(
@@ -380,14 +401,14 @@ def _not_ours(target: HelmTarget, objects: Sequence[LiveObject]) -> Reason:
 
 def _is_ours(target: HelmTarget, hook: ChartManifest, found: LiveObject, until: str) -> bool | None:
     """Tell it from the object; None for the hook of some release, made before this one's last deploy ended."""
-    if any(release_of(found)):
-        return release_of(found) == (target.release, target.namespace)
+    if any(owning_release(found)):
+        return owning_release(found) == (target.release, target.namespace)
     by_a_hook = any(at_path(entry, _HOOK_FIELD) is not MISSING for entry in _of_helm(found))
-    if not by_a_hook or "" < until < text(found.metadata.get("creationTimestamp")):
+    if not by_a_hook or "" < until < as_string(found.metadata.get("creationTimestamp")):
         return False
-    stated, held = (mapping(side.metadata.get("labels")) for side in (hook.object, found))
+    stated, held = (as_mapping(side.metadata.get("labels")) for side in (hook.object, found))
     names = {
-        text(held[label])
+        as_string(held[label])
         for label in _LABELS
         if label in held and stated.get(label) == target.release
     }
@@ -413,5 +434,5 @@ def _was_applied(found: LiveObject) -> bool:
 
 def _of_helm(found: LiveObject) -> Iterator[Tree]:
     """Yield helm's entries of the managed fields. It names them after its program, which may be ``helm3``."""
-    entries = map(mapping, items(found.metadata.get("managedFields")))
-    return (entry for entry in entries if "helm" in text(entry.get("manager")).lower())
+    entries = map(as_mapping, as_list(found.metadata.get("managedFields")))
+    return (entry for entry in entries if "helm" in as_string(entry.get("manager")).lower())

@@ -17,7 +17,7 @@ from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.live.lookup import ClusterState
 from sluiceway.adapters.helm.manifests import ChartManifest
 from sluiceway.adapters.helm.post_renderer import IgnoredFields
-from sluiceway.adapters.kubernetes.helm_ownership import is_applied
+from sluiceway.adapters.kubernetes.helm_ownership import is_applied_by_helm
 from sluiceway.adapters.kubernetes.ignore_differences.rules import IgnoreRules
 from sluiceway.model.reasons import Reason
 from sluiceway.model.text import listed
@@ -106,7 +106,7 @@ def by_address(items: Iterable[ChartManifest]) -> dict[str, ChartManifest]:
 
 def concerned(ignored: IgnoreRules, items: Iterable[ChartManifest]) -> list[ChartManifest]:
     """Return the objects that have ignored fields."""
-    return [item for item in items if not item.hook and ignored.of(item.object)]
+    return [item for item in items if not item.hook and ignored.paths_for(item.object)]
 
 
 def reset_by_rollback(
@@ -122,14 +122,14 @@ def reset_by_rollback(
     That a value is the live one now does not help: others may write while the deploy waits.
     """
     there = (it for item in concerned(ignored, stored) if (it := live.get(item.ref)))
-    server_side = not helm_3 and all(map(is_applied, there))
+    server_side = not helm_3 and all(map(is_applied_by_helm, there))
     forth = IgnoredFields(ignored, by_address(stored), live, server_side)
     applied = (replace(item, tree=forth.stated(item)) for item in concerned(ignored, items))
     back = replace(forth, before=by_address(applied))
     reset = [
         item.address
         for item in concerned(ignored, stored)
-        if any(map(ignored.of(item.object).cover, leaves(item.tree))) or back.changes(item)
+        if any(map(ignored.paths_for(item.object).covers, leaves(item.tree))) or back.changes(item)
     ]
     return (
         f"helm's rollback would reset fields that are left to others: {listed(reset)}"

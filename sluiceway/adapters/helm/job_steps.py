@@ -5,9 +5,9 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from sluiceway.adapters.helm import commands
-from sluiceway.adapters.kubernetes.job_steps import with_cluster
+from sluiceway.adapters.kubernetes.job_steps import cluster_job_steps
 
-STEPS = with_cluster(f"""\
+STEPS = cluster_job_steps(f"""\
 # The runner's helm is used. Helm 3 and 4 deploy differently, so name the version that you use:
 # - uses: azure/setup-helm@9bc31f4ebc9c6b171d7bfbaa5d006ae7abdb4310 # v5.0.1
 #   with: {{version: v4.3.0}}

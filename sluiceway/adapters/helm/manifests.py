@@ -11,15 +11,19 @@ from sluiceway.adapters.kubernetes import goyaml, helm_ownership
 from sluiceway.adapters.kubernetes.objects import (
     LiveObject,
     ObjectRef,
-    is_of_the_cluster,
-    items,
-    mapping,
-    text,
+    as_list,
+    as_mapping,
+    as_string,
+    is_cluster_scoped,
 )
-from sluiceway.adapters.kubernetes.secrets import from_base64, values_of_secret
+from sluiceway.adapters.kubernetes.secrets import decode_base64, secret_spellings
 from sluiceway.model.reasons import Reason, unreadable
 
-HOOK, HOOK_DELETE, POLICY = "helm.sh/hook", "helm.sh/hook-delete-policy", helm_ownership.POLICY
+HOOK, HOOK_DELETE, POLICY = (
+    "helm.sh/hook",
+    "helm.sh/hook-delete-policy",
+    helm_ownership.RESOURCE_POLICY,
+)
 """The annotations that make an object a hook, that say when helm deletes that, and that keep an object."""
 
 BEFORE, SUCCEEDED, FAILED = "before-hook-creation", "hook-succeeded", "hook-failed"
@@ -165,7 +169,7 @@ def without_metadata(tree: Mapping[str, Any], key: str) -> dict[str, Any]:
     return {
         **tree,
         "metadata": {
-            name: node for name, node in mapping(tree.get("metadata")).items() if name != key
+            name: node for name, node in as_mapping(tree.get("metadata")).items() if name != key
         },
     }
 
@@ -210,24 +214,24 @@ def secret_values(printed: bytes, namespace: str) -> list[str]:
             value
             for item in found
             if item.object.is_secret
-            for value in values_of_secret(item.tree)
+            for value in secret_spellings(item.tree)
         )
     return values
 
 
 def decoded_secret(tree: dict[str, Any]) -> dict[str, Any]:
     """Return a Secret with all it holds under ``data``, decoded: where a value is written makes no difference."""
-    held = {key: _decoded_value(value) for key, value in mapping(tree.get("data")).items()}
+    held = {key: _decoded_value(value) for key, value in as_mapping(tree.get("data")).items()}
     held |= {
         key: value.encode("utf-8", "replace") if type(value) is str else value
-        for key, value in mapping(tree.get("stringData")).items()
+        for key, value in as_mapping(tree.get("stringData")).items()
     }
     rest = {key: node for key, node in tree.items() if key not in ("data", "stringData")}
     return {**rest, "data": held} if held else rest
 
 
 def _decoded_value(value: Any) -> Any:
-    plain = from_base64(value)
+    plain = decode_base64(value)
     return value if plain is None else plain
 
 
@@ -262,13 +266,13 @@ def _flat(tree: dict[str, Any]) -> Iterator[dict[str, Any]]:
         if tree.get("apiVersion") or tree.get("kind"):
             yield tree
         return
-    kind = text(tree.get("kind"))
+    kind = as_string(tree.get("kind"))
     own = (
         {"apiVersion": tree.get("apiVersion"), "kind": kind.removesuffix("List")}
         if kind != "List"
         else {}
     )
-    for item in items(tree["items"]):
+    for item in as_list(tree["items"]):
         if isinstance(item, dict):
             yield from _flat({**own, **item})
 
@@ -277,9 +281,12 @@ def _scopes(trees: Iterable[dict[str, Any]]) -> Iterator[tuple[tuple[str, str], 
     """Yield each custom kind that the text defines, and whether it is cluster-scoped."""
     for tree in trees:
         if tree.get("kind") == "CustomResourceDefinition":
-            spec = mapping(tree.get("spec"))
+            spec = as_mapping(tree.get("spec"))
             yield (
-                (text(spec.get("group")), text(mapping(spec.get("names")).get("kind"))),
+                (
+                    as_string(spec.get("group")),
+                    as_string(as_mapping(spec.get("names")).get("kind")),
+                ),
                 spec.get("scope") == "Cluster",
             )
 
@@ -288,13 +295,13 @@ def _named(
     item: ChartManifest, namespace: str, scopes: dict[tuple[str, str], bool]
 ) -> ChartManifest:
     live = item.object
-    of_the_cluster = is_of_the_cluster(live.group, live.kind) or scopes.get(
+    of_the_cluster = is_cluster_scoped(live.group, live.kind) or scopes.get(
         (live.group, live.kind), False
     )
     place = None if of_the_cluster else live.namespace or namespace
     metadata = {key: node for key, node in live.metadata.items() if key != "namespace"}
     metadata = (
-        {"name": text(metadata.get("generateName")), **metadata}
+        {"name": as_string(metadata.get("generateName")), **metadata}
         if "name" not in metadata
         else metadata
     )
@@ -304,11 +311,11 @@ def _named(
 
 
 def _annotations(tree: Mapping[str, Any]) -> Mapping[str, Any]:
-    return mapping(mapping(tree.get("metadata")).get("annotations"))
+    return as_mapping(as_mapping(tree.get("metadata")).get("annotations"))
 
 
 def _words(tree: dict[str, Any], annotation: str) -> frozenset[str]:
     """Return what an annotation lists, as helm reads it."""
     return frozenset(
-        word.strip().lower() for word in text(_annotations(tree).get(annotation)).split(",")
+        word.strip().lower() for word in as_string(_annotations(tree).get(annotation)).split(",")
     )

@@ -11,14 +11,14 @@ from sluiceway.adapters.helm import manifests
 from sluiceway.adapters.helm.live.lookup import ClusterState
 from sluiceway.adapters.helm.manifests import ChartManifest, Document
 from sluiceway.adapters.kubernetes import gojson
-from sluiceway.adapters.kubernetes.helm_ownership import MANAGER
+from sluiceway.adapters.kubernetes.helm_ownership import HELM_MANAGER
 from sluiceway.adapters.kubernetes.ignore_differences.live_values import (
     at_risk_in_apply,
     at_risk_in_patch,
     keep_ignored,
 )
 from sluiceway.adapters.kubernetes.ignore_differences.rules import IgnoreRules
-from sluiceway.adapters.kubernetes.objects import mapping, text
+from sluiceway.adapters.kubernetes.objects import as_mapping, as_string
 from sluiceway.model.trees import at_path, same
 
 _FILE = "postrenderer.helm.sh/postrender-filename"
@@ -41,12 +41,12 @@ class IgnoredFields:
         if item.hook or live is None:
             return item.tree
         fields, before = (
-            self.rules.of(live),
+            self.rules.paths_for(live),
             self.before.get(item.address) or self.before.get(live.address),
         )
         was = before.tree if before else {}
         at_risk = (
-            at_risk_in_apply(live, MANAGER)
+            at_risk_in_apply(live, HELM_MANAGER)
             if self.server_side
             else at_risk_in_patch(was, item.tree, fields)
         )
@@ -79,7 +79,7 @@ class Task:
             return f"---\n{document.text}"
         head = f"---\n# Source: {document.source}\n" if document.source else "---\n"
         return "".join(
-            head + gojson.written(self._object(item, approved), sys.maxsize) for item in items
+            head + gojson.dump(self._object(item, approved), sys.maxsize) for item in items
         )
 
     def _object(self, item: ChartManifest, approved: dict[object, ChartManifest]) -> dict[str, Any]:
@@ -91,7 +91,7 @@ class Task:
             key: node for key, node in tree["metadata"].items() if not _filled_in(item, key)
         }
         if file:
-            metadata["annotations"] = {**mapping(metadata.get("annotations")), _FILE: file}
+            metadata["annotations"] = {**as_mapping(metadata.get("annotations")), _FILE: file}
         return {**tree, "metadata": metadata}
 
 
@@ -102,13 +102,13 @@ def main(task: str) -> None:
 
 
 def _file(item: ChartManifest) -> str:
-    return text(at_path(item.tree, ("metadata", "annotations", _FILE)))
+    return as_string(at_path(item.tree, ("metadata", "annotations", _FILE)))
 
 
 def _filled_in(item: ChartManifest, key: str) -> bool:
     """Tell whether a key of the metadata is one that our reading adds, and the chart did not write."""
     written = item.document if item.document and "items" not in item.document else item.tree
-    return key in ("name", "namespace") and key not in mapping(written.get("metadata"))
+    return key in ("name", "namespace") and key not in as_mapping(written.get("metadata"))
 
 
 def _mended(node: Any, approved: Any) -> Any:

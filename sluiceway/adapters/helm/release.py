@@ -12,7 +12,7 @@ from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.commands import NOT_INSTALLED
 from sluiceway.adapters.helm.manifests import ChartManifest
 from sluiceway.adapters.kubernetes import goyaml
-from sluiceway.adapters.kubernetes.objects import Tree, mapping
+from sluiceway.adapters.kubernetes.objects import Tree, as_mapping
 from sluiceway.model.reasons import Reason, unreadable
 from sluiceway.processes import Outcome
 
@@ -72,7 +72,7 @@ def read_release(outcome: Outcome, namespace: str) -> Release | Reason:
         return items
     try:
         return Release(
-            head[1], int(head[2]), items, mapping(goyaml.load(head[3])) if head[3] else {}
+            head[1], int(head[2]), items, as_mapping(goyaml.load(head[3])) if head[3] else {}
         )
     except goyaml.UnreadableYAML:
         return unreadable("helm get all", "the keys of the values")
@@ -154,7 +154,7 @@ def parse_history(printed: bytes) -> History | Reason:
     if not isinstance(entries, list):
         return unreadable("helm history", "a list of revisions")
     states = {}
-    for entry in map(mapping, entries):
+    for entry in map(as_mapping, entries):
         revision = entry.get("revision")
         if type(revision) is not int or revision < 1:
             return unreadable("helm history", "a revision")
@@ -187,7 +187,7 @@ def _applies_server_side(client: HelmClient) -> bool | Reason:
     outcome = client.run(client.commands.metadata())
     if not succeeded(outcome):
         return client.failed(outcome, "helm get metadata")
-    metadata = mapping(_json(outcome.stdout))
+    metadata = as_mapping(_json(outcome.stdout))
     if metadata.get("name") != client.target.release:
         return unreadable("helm get metadata", "the metadata of the release")
     method = metadata.get("applyMethod", "csa")

@@ -3,8 +3,8 @@
 from dataclasses import dataclass, replace
 
 from sluiceway.adapters.kubernetes.ignore_differences.rules import (
+    IGNORE_OPTION,
     NO_IGNORE_RULES,
-    OPTION,
     IgnoreRules,
 )
 from sluiceway.model.stacks import Stack
@@ -38,7 +38,7 @@ class HelmTarget:
             version=options.get("version"),
             values_files=tuple(options.get("valuesFiles", ())),
             create_namespace=options.get("createNamespace", False),
-            ignored=IgnoreRules(options.get(OPTION, ())),
+            ignored=IgnoreRules(options.get(IGNORE_OPTION, ())),
             wait=options.get("wait", True),
             rollback=options.get("wait", True) and options.get("rollback", True),
             wait_for_jobs=options.get("waitForJobs", False),

@@ -142,7 +142,7 @@ class KubectlAdapter(BuiltInAdapter):
         self, stack: Stack, root: Path, environment: Mapping[str, str]
     ) -> Destination | None:
         """Return the stack's context, or the kubeconfig's current one."""
-        return kubeconfig.destination(
+        return kubeconfig.find_destination(
             stack.options.get("context"), environment, working_directory(stack, root)
         )
 
@@ -165,9 +165,9 @@ class KubectlAdapter(BuiltInAdapter):
 
     def job_steps(self, top: Path, paths: Sequence[str]) -> JobSteps:  # noqa: ARG002
         """Return the steps that give a GitHub job a cluster."""
-        from sluiceway.adapters.kubernetes.job_steps import with_cluster
+        from sluiceway.adapters.kubernetes.job_steps import cluster_job_steps
 
-        return with_cluster(_INSTALL)
+        return cluster_job_steps(_INSTALL)
 
     def reads(self, stack: Stack, root: Path) -> tuple[str, ...]:
         """Return what the stack's kustomization reads outside of its directory."""

@@ -8,14 +8,14 @@ from dataclasses import dataclass, field, replace
 from pathlib import Path
 
 from sluiceway.adapters.base import Workplace
-from sluiceway.adapters.kubernetes.digests import KEY_OBJECT
+from sluiceway.adapters.kubernetes.digests import KEY_CONFIG_MAP
 from sluiceway.adapters.kubernetes.errors.quoted_values import QuotedValues
 from sluiceway.adapters.kubernetes.ignore_differences.rules import (
+    IGNORE_OPTION,
     NO_IGNORE_RULES,
-    OPTION,
     IgnoreRules,
 )
-from sluiceway.adapters.kubernetes.secrets import QUOTES
+from sluiceway.adapters.kubernetes.secrets import QUOTING_ERROR_PREFIXES
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import Command
 
@@ -39,7 +39,7 @@ PATCH = "patch.json"  # a patch of one object's managed fields
 NOT_SERVED = "Error from server (NotFound): the server could not find the requested resource"
 """The answer about a part of the API that the cluster does not have."""
 
-KEY_DENIED = f'Error from server (Forbidden): configmaps "{KEY_OBJECT}" is forbidden: '
+KEY_DENIED = f'Error from server (Forbidden): configmaps "{KEY_CONFIG_MAP}" is forbidden: '
 """How the answer begins where the account may not read the key of the seals."""
 
 _CONFLICT = frozenset(
@@ -99,7 +99,7 @@ class KubectlTarget:
             inventory_metadata={
                 part: options[key] for part, key in _INVENTORY_OPTIONS.items() if key in options
             },
-            ignored=IgnoreRules(options.get(OPTION, ())),
+            ignored=IgnoreRules(options.get(IGNORE_OPTION, ())),
             wait=options.get("wait", False),
         )
 
@@ -389,7 +389,7 @@ class Commands:
             },
             tuning=_LESS_COLLECTING,
             chatter=self.expected,
-            cut=QUOTES,
+            cut=QUOTING_ERROR_PREFIXES,
             sieve=QuotedValues,
         )
 

@@ -29,7 +29,7 @@ from sluiceway.adapters.kubectl.waiting import (
 )
 from sluiceway.adapters.kubernetes.errors.table import NAME
 from sluiceway.adapters.kubernetes.objects import ObjectRef
-from sluiceway.adapters.kubernetes.waiting.deadline import Patience
+from sluiceway.adapters.kubernetes.waiting.deadline import Deadline
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Deployed, Failure
 from sluiceway.model.text import listed
@@ -48,7 +48,7 @@ _MOST_NAMED = 20
 
 def deploy(place: Workplace, plan: KubectlPlan) -> Deployed | Failure:
     """Deploy ``plan``, unless its files or the cluster are no longer what the preview saw."""
-    patience = Patience(place.minutes) if waits(place) else None
+    deadline = Deadline(place.minutes) if waits(place) else None
     if not plan.is_unchanged():
         return Failure(_set_changed(place.stack.id, "the rendered set", "nothing was deployed"))
     saved = replace(plan.saved, kubectl=replace(plan.saved.kubectl, place=place))
@@ -68,7 +68,7 @@ def deploy(place: Workplace, plan: KubectlPlan) -> Deployed | Failure:
         and (reason := move_entries(kubectl, plan.replacing, plan.shown))
     ):
         return Failure(reason, notes=_NOTHING_DEPLOYED)
-    result = _apply_and_prune(kubectl, plan, patience)
+    result = _apply_and_prune(kubectl, plan, deadline)
     return (
         result
         if isinstance(result, Failure)
@@ -77,19 +77,19 @@ def deploy(place: Workplace, plan: KubectlPlan) -> Deployed | Failure:
 
 
 def _apply_and_prune(
-    kubectl: Kubectl, plan: KubectlPlan, patience: Patience | None
+    kubectl: Kubectl, plan: KubectlPlan, deadline: Deadline | None
 ) -> Deployed | Failure:
     said, stderr = Counter[str](), ""
     early = len(plan.split.stages) - 1 if plan.split else 0
     for number, stage in enumerate(stages_of(kubectl, plan.split) if plan.split else [kubectl]):
         if isinstance(stage, Reason):
             return _half_applied(stage, plan, said)
-        taken, warnings, refusal = _apply(stage, plan, patience)
+        taken, warnings, refusal = _apply(stage, plan, deadline)
         said.update(taken)
         stderr += warnings
         # its definitions, without which the next can't be checked
-        if patience and not refusal and number < early:
-            refusal = why_not_served(stage, plan, patience)
+        if deadline and not refusal and number < early:
+            refusal = why_not_served(stage, plan, deadline)
         if refusal:
             waited_in_vain = refusal.detail in ("not-ready", "workload-failed")
             return _half_applied(
@@ -98,7 +98,7 @@ def _apply_and_prune(
     done, pruning = _done(plan, said), plan.saved.pruning
     if reason := _left_over(stderr) or _applied_after_all(plan, said):
         return _nothing_deleted(reason, done)
-    waited = wait_for(kubectl, plan, patience) if patience else Deployed()
+    waited = wait_for(kubectl, plan, deadline) if deadline else Deployed()
     if isinstance(waited, Failure):
         return _nothing_deleted(_with_unpruned(waited.reason, plan), done)
     checked = read_back(kubectl, plan, done)
@@ -109,33 +109,33 @@ def _apply_and_prune(
 
 
 def _apply(
-    kubectl: Kubectl, plan: KubectlPlan, patience: Patience | None
+    kubectl: Kubectl, plan: KubectlPlan, deadline: Deadline | None
 ) -> tuple[Counter[str], str, Reason | None]:
     """Apply, and return what kubectl took, its stderr, and why it refused the rest.
 
-    With ``patience``, what only a webhook that is down refuses is applied again: its pods may be part of the set.
+    With ``deadline``, what only a webhook that is down refuses is applied again: its pods may be part of the set.
     """
     outcome = kubectl.run(kubectl.commands.apply())
     taken, stderr = Counter(applied_words(outcome.stdout)), outcome.stderr
-    if patience:
-        patience.begin()
+    if deadline:
+        deadline.reset_backoff()
     while not succeeded(outcome):
         reason = explain_apply(kubectl, outcome)
-        if patience is None or not _only_webhooks_are_down(outcome):
+        if deadline is None or not _only_webhooks_are_down(outcome):
             return taken, stderr, reason
         kubectl.place.tell([webhook_words(reason)])
-        if not patience.pause():
-            return taken, stderr, gave_up_on_webhook(reason, patience)
+        if not deadline.pause():
+            return taken, stderr, gave_up_on_webhook(reason, deadline)
         # Not the whole set: the inventory states the version that it was read with, so it can be applied only once.
-        missed = Counter(each.word for each in kubectl.objects) - taken
-        pairs = [each for each in plan.pairs if each.manifest.word in missed]
+        missed = Counter(each.kubectl_name for each in kubectl.objects) - taken
+        pairs = [each for each in plan.pairs if each.manifest.kubectl_name in missed]
         if plan.force and (moved := written_since(kubectl, pairs, plan.shown)):
             return taken, stderr, moved.reason
-        kubectl = kubectl.only(each for each in kubectl.objects if each.word in missed)
+        kubectl = kubectl.only(each for each in kubectl.objects if each.kubectl_name in missed)
         outcome = kubectl.run(replace(kubectl.commands.apply(), chatter=_WEBHOOK_DOWN))
         taken, stderr = taken | Counter(applied_words(outcome.stdout)), stderr + outcome.stderr
         if outcome.ended in ("timed-out", "interrupted"):
-            return taken, stderr, gave_up_on_webhook(reason, patience)
+            return taken, stderr, gave_up_on_webhook(reason, deadline)
     return taken, stderr, None
 
 
@@ -189,14 +189,14 @@ def _prune(
 
 def _asked(plan: KubectlPlan) -> Counter[str]:
     """Count the objects by how kubectl names them. It prints no namespace, so one name may stand for several."""
-    return Counter(each.word for each in plan.saved.kubectl.objects)
+    return Counter(each.kubectl_name for each in plan.saved.kubectl.objects)
 
 
 def _done(plan: KubectlPlan, said: Counter[str]) -> tuple[str, ...]:
     """Return what surely was applied."""
     missed = _asked(plan) - said
     return tuple(
-        f"applied {each.address}" for each in plan.pairs if each.manifest.word not in missed
+        f"applied {each.address}" for each in plan.pairs if each.manifest.kubectl_name not in missed
     )
 
 
@@ -204,7 +204,7 @@ def _applied_after_all(plan: KubectlPlan, said: Counter[str]) -> Reason | None:
     """Return why nothing may be deleted: kubectl named an object that should go more often than the manifests do."""
     extra = said - _asked(plan)
     found = ", ".join(
-        live.address for live in plan.saved.deletes if ObjectRef.of(live).word in extra
+        live.address for live in plan.saved.deletes if ObjectRef.of(live).kubectl_name in extra
     )
     if not found:
         return None
@@ -251,23 +251,23 @@ def _half_applied(reason: Reason, plan: KubectlPlan, said: Counter[str]) -> Fail
         return Failure(
             reason, notes=("nothing was applied, as far as kubectl said, and nothing was deleted",)
         )
-    named = [each for each in plan.pairs if said[each.manifest.word]]
-    rest = [each.address for each in plan.pairs if not said[each.manifest.word]]
-    if inventory and not said[inventory.word]:
+    named = [each for each in plan.pairs if said[each.manifest.kubectl_name]]
+    rest = [each.address for each in plan.pairs if not said[each.manifest.kubectl_name]]
+    if inventory and not said[inventory.kubectl_name]:
         rest.append(f"the stack's inventory {inventory.name}")
     # The inventory is on no row, so it is not counted.
-    applied = (Counter(each.manifest.word for each in plan.pairs) & said).total()
+    applied = (Counter(each.manifest.kubectl_name for each in plan.pairs) & said).total()
     half = f"this is half a deploy: {applied} of {len(plan.pairs)} objects were applied, and nothing was deleted"
     notes = [
         f"{half}; not applied: {', '.join(rest) or 'none'}. The next deploy applies the whole set again"
     ]
-    if unsure := ", ".join(each.address for each in named if each.manifest.word in missed):
+    if unsure := ", ".join(each.address for each in named if each.manifest.kubectl_name in missed):
         notes.append(
             f"only some of {unsure} were applied; which can't be told, for kubectl names no namespace"
         )
     if (
         inventory
-        and inventory.word in missed
+        and inventory.kubectl_name in missed
         and (created := ", ".join(each.address for each in named if not each.live))
     ):
         notes.append(

@@ -102,7 +102,7 @@ def _explained(outcome: Outcome, doing: str, about: Mapping[str, str]) -> Reason
 def _conflict_names(before: str, rest: str) -> Mapping[str, str]:
     """Return the managers, the fields and, where kubectl names it, the object. An unnamed one may be a Secret."""
     kind, name = (re.findall(_CONFLICTING_OBJECT, before) or [("Secret", "")])[-1]
-    names = conflicts.managers_and_fields([(kind, rest.split("\n"))])
+    names = conflicts.parse_conflicts([(kind, rest.split("\n"))])
     return {**names, "object": f"{kind} {name}"} if name else names
 
 

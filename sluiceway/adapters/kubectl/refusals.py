@@ -10,7 +10,11 @@ from sluiceway.adapters.kubectl.manifests.documents import Manifest
 from sluiceway.adapters.kubectl.manifests.locating import locate
 from sluiceway.adapters.kubectl.ownership.former_deployers import is_former, unshared
 from sluiceway.adapters.kubernetes.field_managers import is_client_side
-from sluiceway.adapters.kubernetes.managed_fields import Held, UnreadableFields, entries_of
+from sluiceway.adapters.kubernetes.managed_fields import (
+    Ownership,
+    UnreadableFields,
+    managed_entries,
+)
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.paths import Path
 from sluiceway.model.reasons import Reason
@@ -51,7 +55,9 @@ def _nameless(reason: Reason) -> bool:
 def _with_object(kubectl: Kubectl, outcome: Outcome, doing: str) -> Reason:
     """Return the reason with its object: kubectl applies in order, so its first error is of the first one it omits."""
     reason, taken = failed(outcome, doing), iter(applied_words(outcome.stdout))
-    omitted = next((each for each in kubectl.objects if next(taken, None) != each.word), None)
+    omitted = next(
+        (each for each in kubectl.objects if next(taken, None) != each.kubectl_name), None
+    )
     return (
         failed(outcome, doing, {"kind": omitted.kind, "object": omitted.name})
         if omitted and _nameless(reason)
@@ -73,16 +79,16 @@ def _way_out(
     if len(stated) != 1 or live is None:
         return reason
     try:
-        holders = [Held.of(entry, live) for entry in entries_of(live)]
+        holders = [Ownership.resolve(entry, live) for entry in managed_entries(live)]
     except UnreadableFields:
         return reason
     moving = [held for held in holders if is_client_side(held.entry)]
     for field in reason.names.get("field", "").split(", "):
         kept = _unstated(field, stated[0], live)
         entries = [
-            held.entry for held in holders if held not in moving and any(map(held.holds, kept))
+            held.entry for held in holders if held not in moving and any(map(held.owns, kept))
         ]
-        others = sorted({entry.manager for entry in entries if not entry.applied_by(manager)})
+        others = sorted({entry.manager for entry in entries if not entry.is_applied_by(manager)})
         if others:
             step = f"The manifest does not state {field}, and {listed(others)} keeps it in the cluster."
             return replace(
@@ -92,7 +98,7 @@ def _way_out(
         if kept and not entries and (not moving or reason.id == "default-kept"):
             return replace(reason, next_step=default_kept)
     unfinished = unshared(live, manager) or not any(
-        held.entry.applied_by(manager) for held in holders
+        held.entry.is_applied_by(manager) for held in holders
     )
     moving += [held for held in holders if unfinished and is_former(held.entry, manager)]
     if names := listed(sorted({held.entry.manager for held in moving})):

@@ -80,7 +80,9 @@ def save_set(kubectl: Kubectl) -> SavedSet | Failure:
 
 def _with_ignored_fields(kubectl: Kubectl) -> tuple[Pair, ...] | Failure:
     wanted = [
-        each for each in kubectl.manifests if kubectl.target.ignored.may_name(each.kind, each.name)
+        each
+        for each in kubectl.manifests
+        if kubectl.target.ignored.may_select(each.kind, each.name)
     ]
     if not wanted:
         return ()
@@ -100,10 +102,13 @@ def _restated(target: KubectlTarget, both: Pair) -> Manifest | None:
     if live is None:
         return None
     tree = keep_ignored(
-        manifest.tree, live.tree, target.ignored.of(live), at_risk_in_apply(live, target.manager)
+        manifest.tree,
+        live.tree,
+        target.ignored.paths_for(live),
+        at_risk_in_apply(live, target.manager),
     )
     return (
         None
         if same(tree, manifest.tree)
-        else replace(manifest, tree=tree, text=gojson.written(tree, SIZE_LIMIT))
+        else replace(manifest, tree=tree, text=gojson.dump(tree, SIZE_LIMIT))
     )

@@ -12,10 +12,10 @@ from sluiceway.adapters.kubectl.commands import NAMED
 from sluiceway.adapters.kubectl.errors import describe_cause, failed, is_webhook_down
 from sluiceway.adapters.kubectl.plan import KubectlPlan
 from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef
-from sluiceway.adapters.kubernetes.waiting.deadline import Patience
+from sluiceway.adapters.kubernetes.waiting.deadline import Deadline
 from sluiceway.adapters.kubernetes.waiting.readiness import has_readiness
-from sluiceway.adapters.kubernetes.waiting.wait import ended, until_running
-from sluiceway.adapters.kubernetes.waiting.watch import Awaited, Watch, is_refusal
+from sluiceway.adapters.kubernetes.waiting.wait import wait_ended_reason, wait_until_running
+from sluiceway.adapters.kubernetes.waiting.watch import AwaitedObject, Watch, is_permanent_failure
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Deployed, Failure
 from sluiceway.processes import Command
@@ -30,31 +30,35 @@ WEBHOOK_MINUTES = 1
 
 def wait_in_sync(place: Workplace, plan: KubectlPlan) -> Deployed | Failure:
     """Wait until the objects of a set run that needs no apply."""
-    return wait_for(replace(plan.saved.kubectl, place=place), plan, Patience(place.minutes))
+    return wait_for(replace(plan.saved.kubectl, place=place), plan, Deadline(place.minutes))
 
 
-def wait_for(kubectl: Kubectl, plan: KubectlPlan, patience: Patience) -> Deployed | Failure:
+def wait_for(kubectl: Kubectl, plan: KubectlPlan, deadline: Deadline) -> Deployed | Failure:
     """Wait until the objects of the set run."""
     awaited = []
     for each in plan.pairs:
-        seen, ignored = each.live or each.created, kubectl.target.ignored.may_name
+        seen, ignored = each.live or each.created, kubectl.target.ignored.may_select
         # Whether a Service has a load balancer is for the manifest to say: this deploy may have given it one.
         if seen and (has_readiness(seen) or has_readiness(LiveObject(each.manifest.tree))):
             seen = LiveObject({**seen.tree, "apiVersion": each.manifest.api_version})
             stated = {} if ignored(seen.kind, seen.name) else each.manifest.tree
-            awaited.append(Awaited(seen, each.live is None, each.address in plan.shown, stated))
+            awaited.append(
+                AwaitedObject(seen, each.live is None, each.address in plan.shown, stated)
+            )
     if not awaited:
         return Deployed()
-    acts = any(each.address in plan.shown for each in plan.pairs)
-    watch = Watch(awaited, _Reader(kubectl, patience), kubectl.place.holds_secret, acts=acts)
-    return until_running(kubectl.place, watch, patience)
+    has_changes = any(each.address in plan.shown for each in plan.pairs)
+    watch = Watch(
+        awaited, _Reader(kubectl, deadline), kubectl.place.holds_secret, has_changes=has_changes
+    )
+    return wait_until_running(kubectl.place, watch, deadline)
 
 
-def why_not_served(stage: Kubectl, plan: KubectlPlan, patience: Patience) -> Reason | None:
+def why_not_served(stage: Kubectl, plan: KubectlPlan, deadline: Deadline) -> Reason | None:
     """Wait for what an early stage has applied for later ones; return why that failed."""
     applied = {manifest.identity for manifest in stage.manifests}
     pairs = tuple(each for each in plan.pairs if each.manifest.identity in applied)
-    waited = wait_for(stage, replace(plan, pairs=pairs), patience)
+    waited = wait_for(stage, replace(plan, pairs=pairs), deadline)
     return waited.reason if isinstance(waited, Failure) else None
 
 
@@ -62,10 +66,10 @@ def once_webhooks_answer(
     place: Workplace, preview: Callable[[], Preview | Failure]
 ) -> Preview | Failure:
     """Take the preview of a deploy that waits again while a webhook is down, which its dry run asks too."""
-    patience = Patience(WEBHOOK_MINUTES)
+    deadline = Deadline(WEBHOOK_MINUTES)
     while isinstance(result := preview(), Failure) and is_webhook_down(result.reason):
         place.tell([webhook_words(result.reason)])
-        if not patience.pause():
+        if not deadline.pause():
             break
     return result
 
@@ -75,32 +79,32 @@ def webhook_words(reason: Reason) -> str:
     return f"waiting for the webhook {reason.names.get('webhook') or 'of ' + reason.names.get('kind', 'a kind')}"
 
 
-def gave_up_on_webhook(reason: Reason, patience: Patience) -> Reason:
+def gave_up_on_webhook(reason: Reason, deadline: Deadline) -> Reason:
     """Return why the wait for a webhook ended; ``reason`` is why the last apply failed."""
     cause = describe_cause(reason.id, reason.names)
-    return ended(patience, cause, reason.next_step, {**reason.names, "cause": cause})
+    return wait_ended_reason(deadline, cause, reason.next_step, {**reason.names, "cause": cause})
 
 
 @dataclass
 class _Reader:
-    """Reads with ``kubectl get`` (a ``Cluster``). ``refused`` are the lists that are not asked for again."""
+    """Reads with ``kubectl get`` (a ``ClusterReader``). ``refused`` are the lists that are not asked for again."""
 
     kubectl: Kubectl
-    patience: Patience
-    look: int = 0
+    deadline: Deadline
+    poll_number: int = 0
     replayed: bool = False
     failing: bool = False
     refused: dict[tuple[str, ...], Reason] = field(default_factory=dict)
 
     def read(self, wanted: Sequence[LiveObject]) -> list[LiveObject] | Reason:
         found = self._lists(wanted) if len(wanted) > FEW else None
-        if found is None or (isinstance(found, Reason) and is_refusal(found)):
+        if found is None or (isinstance(found, Reason) and is_permanent_failure(found)):
             self.kubectl.commands.write(NAMED, names_file(map(ObjectRef.of, wanted)))
             found = self._run([self.kubectl.commands.get_status(NAMED)])
         self.failing = isinstance(found, Reason)
         return found
 
-    def listed(
+    def list_kind(
         self, api_version: str, kind: str, namespaces: Collection[str | None]
     ) -> list[LiveObject] | Reason:
         return self._list(
@@ -119,7 +123,7 @@ class _Reader:
         if len(kinds.keys() - {None}) > FEW_NAMESPACES:
             every = dict.fromkeys(kind for found in kinds.values() for kind in found)
             found = self._run([commands.list_status(every, None)])
-            if not (isinstance(found, Reason) and is_refusal(found)):
+            if not (isinstance(found, Reason) and is_permanent_failure(found)):
                 return found
         return self._run(
             [commands.list_status(kinds[at], at) for at in sorted(kinds, key=lambda at: at or "")]
@@ -132,7 +136,10 @@ class _Reader:
                 return self.refused[command.argv]
             # The same error would else stand in the job log after each pause.
             once = replace(
-                command, look=self.look, tried=self.failing, seconds=self.patience.seconds_left
+                command,
+                look=self.poll_number,
+                tried=self.failing,
+                seconds=self.deadline.seconds_left,
             )
             outcome = self.kubectl.run(once)
             self.replayed = outcome.replayed
@@ -142,7 +149,7 @@ class _Reader:
                 else failed(outcome, "kubectl get")
             )
             if isinstance(found, Reason):
-                if is_refusal(found):
+                if is_permanent_failure(found):
                     self.refused[command.argv] = found
                 return found
             objects += found

@@ -9,18 +9,18 @@ from sluiceway.adapters.kubernetes import goyaml
 from sluiceway.adapters.kubernetes.objects import (
     LiveObject,
     Tree,
-    group_of,
+    api_group,
+    as_list,
+    as_mapping,
+    as_string,
     is_built_in,
-    items,
-    mapping,
-    text,
 )
-from sluiceway.adapters.kubernetes.secrets import from_base64
+from sluiceway.adapters.kubernetes.secrets import decode_base64
 from sluiceway.model import sops
 from sluiceway.model.paths import Path
 from sluiceway.model.reasons import Reason
 
-ALLOW = "sluiceway.dev/allow-ciphertext"
+ALLOW_ANNOTATION = "sluiceway.dev/allow-ciphertext"
 """The annotation of an object that holds ciphertext on purpose."""
 
 _IN_BASE64 = tuple(
@@ -33,7 +33,7 @@ _SOPS_AS_A_WORD = re.compile(r"\bsops|Sops|SOPS")
 _SEPARATOR = re.compile(r"^---(?=\s|\Z)", re.MULTILINE)
 
 
-def may_hold_ciphertext(content: str) -> bool:
+def may_contain_ciphertext(content: str) -> bool:
     """Tell whether the strings of the objects in ``content`` are worth searching."""
     return sops.MARKER in content or any(start in content for start in _IN_BASE64)
 
@@ -43,8 +43,8 @@ def is_refused(tree: Tree, *, search_strings: bool = True) -> bool:
 
     Base64 may be folded over lines, so the encoded fields are decoded whatever ``search_strings`` says.
     """
-    encoded = mapping(tree.get(_ENCODED_FIELDS.get(text(tree.get("kind")), "")))
-    decoded = ((from_base64(value) or b"").decode("latin-1") for value in encoded.values())
+    encoded = as_mapping(tree.get(_ENCODED_FIELDS.get(as_string(tree.get("kind")), "")))
+    decoded = ((decode_base64(value) or b"").decode("latin-1") for value in encoded.values())
     is_encrypted = any(map(_is_encrypted, decoded)) or (
         search_strings and any(map(_is_encrypted, _strings(tree)))
     )
@@ -61,12 +61,12 @@ def is_refused_file(content: str) -> bool:
         item
         for tree in trees
         if tree is not None
-        for item in items(mapping(tree).get("items")) or [tree]
+        for item in as_list(as_mapping(tree).get("items")) or [tree]
     )
     return any(not isinstance(tree, dict) or is_refused(tree) for tree in objects)
 
 
-def undeclared_metadata(tree: Tree, undeclared: Iterable[Path], place: str) -> Reason | None:
+def undeclared_sops_reason(tree: Tree, undeclared: Iterable[Path], place: str) -> Reason | None:
     """Refuse a custom object whose ``sops`` key is among the ``undeclared`` fields, else return None."""
     if ("sops",) not in undeclared or not sops.is_metadata(tree.get("sops")):
         return None
@@ -80,16 +80,19 @@ def undeclared_metadata(tree: Tree, undeclared: Iterable[Path], place: str) -> R
     )
 
 
-def refusal(tree: Tree, place: str, file: str = "") -> Reason:
+def refusal_reason(tree: Tree, place: str, file: str = "") -> Reason:
     """Return why an object at ``place`` is refused. ``file`` is the file to decrypt, if that is known."""
-    kind, name = text(tree.get("kind")), text(mapping(tree.get("metadata")).get("name"))
+    kind, name = (
+        as_string(tree.get("kind")),
+        as_string(as_mapping(tree.get("metadata")).get("name")),
+    )
     if file and sops.is_metadata(tree.get("sops")):
         return sops.encrypted_file_reason(file)
     is_named = kind and name and sops.MARKER not in kind + name
     what = f"{place}: {f'{kind} {name}' if is_named else 'an object'} holds a value that {sops.ENCRYPTED}"
     next_step = (
         "Decrypt the file that it comes from before Sluiceway runs: `sops --decrypt --in-place FILE`. If a program in "
-        f'the cluster decrypts it, give the object the annotation `{ALLOW}: "true"`.'
+        f'the cluster decrypts it, give the object the annotation `{ALLOW_ANNOTATION}: "true"`.'
     )
     names = {"kind": kind, "object": name} if is_named else {}
     return Reason(
@@ -98,12 +101,15 @@ def refusal(tree: Tree, place: str, file: str = "") -> Reason:
 
 
 def _is_meant(tree: Tree) -> bool:
-    api_version, kind = text(tree.get("apiVersion")), text(tree.get("kind"))
+    api_version, kind = as_string(tree.get("apiVersion")), as_string(tree.get("kind"))
     if sops.MARKER in api_version + kind:
         return False
-    if mapping(mapping(tree.get("metadata")).get("annotations")).get(ALLOW) == "true":
+    if (
+        as_mapping(as_mapping(tree.get("metadata")).get("annotations")).get(ALLOW_ANNOTATION)
+        == "true"
+    ):
         return True
-    return not is_built_in(group_of(api_version)) and ("sops" in tree or _is_sops_kind(tree))
+    return not is_built_in(api_group(api_version)) and ("sops" in tree or _is_sops_kind(tree))
 
 
 def _is_sops_kind(tree: Tree) -> bool:

@@ -6,7 +6,7 @@ default that is missing here only makes a note longer.
 
 from typing import Any
 
-from sluiceway.adapters.kubernetes.objects import mapping, text
+from sluiceway.adapters.kubernetes.objects import as_mapping, as_string
 from sluiceway.model.paths import Path
 from sluiceway.model.trees import at_path, leaves, same
 
@@ -102,24 +102,24 @@ _SAY_SOMETHING_EMPTY = frozenset({"egress", "emptyDir", "ingress", "selector", "
 _FOLLOWS = {"serviceAccount": "serviceAccountName", "targetPort": "port"}
 
 
-def is_filled_in(tree: Any, path: Path) -> bool:
+def is_server_default(tree: Any, path: Path) -> bool:
     """Tell whether all that an object has at ``path`` is what the API server would put there by itself."""
     return all(_is_default(tree, leaf) for leaf in leaves(at_path(tree, path), path))
 
 
 def _is_default(tree: Any, path: Path) -> bool:
-    value, beside = at_path(tree, path), mapping(at_path(tree, path[:-1]))
+    value, beside = at_path(tree, path), as_mapping(at_path(tree, path[:-1]))
     name = next(step for step in reversed(path) if isinstance(step, str))
     if value in (None, {}, []):
         return name not in _SAY_SOMETHING_EMPTY
     if not _FREE.isdisjoint(path):
         return name in _MARKS
     if name == "imagePullPolicy":
-        return bool(value == _pull_policy(text(beside.get("image"))))
+        return bool(value == _pull_policy(as_string(beside.get("image"))))
     if name in _FOLLOWS:
         return same(value, beside.get(_FOLLOWS[name]))
     if name == "policyTypes":
-        spec = mapping(tree.get("spec"))
+        spec = as_mapping(tree.get("spec"))
         return spec.get(name) == (["Ingress", "Egress"] if spec.get("egress") else ["Ingress"])
     # an APIService, a webhook
     defaults = (443,) if path[-2:] == ("service", "port") else _VALUES.get(name, ())

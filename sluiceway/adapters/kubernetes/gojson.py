@@ -29,10 +29,10 @@ class Value:
     tree: Any = field(repr=False)
     start: int
     end: int
-    repeats: bool
+    has_repeated_keys: bool
 
 
-def values(text: str) -> Iterator[Value]:
+def parse_values(text: str) -> Iterator[Value]:
     """Yield the values that ``text`` begins with, as far as it is JSON. Raises ``RecursionError``.
 
     Half a surrogate pair is U+FFFD, as for Go.
@@ -61,7 +61,7 @@ def values(text: str) -> Iterator[Value]:
         yield Value(tree, content.start(), end, repeats)
 
 
-def written(tree: Any, room: int) -> str:
+def dump(tree: Any, room: int) -> str:
     """Return a tree as one line, with only those escapes of JSON that YAML has too.
 
     Raises ``RecursionError`` for a tree that is nested too deep, and ``OverflowError`` as soon as its scalars are

@@ -18,7 +18,7 @@ Resolved = str | int | bool | float | None
 _TRUE = frozenset({"y", "Y", "yes", "Yes", "YES", "true", "True", "TRUE", "on", "On", "ON"})
 _FALSE = frozenset({"n", "N", "no", "No", "NO", "false", "False", "FALSE", "off", "Off", "OFF"})
 _NULL = frozenset({"", "~", "null", "Null", "NULL"})
-WORDS = _TRUE | _FALSE | _NULL
+KEYWORDS = _TRUE | _FALSE | _NULL
 """Plain scalars that are no text although they start with a letter."""
 
 LETTERS = frozenset("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz")
@@ -125,7 +125,7 @@ JSON = json.JSONDecoder(
 """Reads JSON so that a number is the same value as in YAML. Refuses ``NaN`` and ``Infinity``, as Go does."""
 
 
-def key_text(resolved: Resolved) -> str:
+def key_string(resolved: Resolved) -> str:
     """Return a resolved scalar as the key of a map. Raises ``ValueError`` for null and what is past a 64-bit integer.
 
     Keys are text always; a float is written as Go writes it with 32 bits, which is what kubectl does.

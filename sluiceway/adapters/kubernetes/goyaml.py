@@ -13,7 +13,7 @@ from typing import Any
 import yaml
 
 from sluiceway.adapters.kubernetes import goscalars
-from sluiceway.adapters.kubernetes.goscalars import LETTERS, WORDS, Resolved
+from sluiceway.adapters.kubernetes.goscalars import KEYWORDS, LETTERS, Resolved
 from sluiceway.yaml_errors import Cause, explain_yaml_error
 
 try:
@@ -26,7 +26,7 @@ except ImportError:
 DEPTH_LIMIT = 200
 """Deeper nesting than this is refused: no object of Kubernetes comes near it, a hostile file does."""
 
-NOTHING_MORE = "nothing behind the end of the document"
+END_OF_INPUT = "nothing behind the end of the document"
 """What was expected where a second document follows."""
 
 _MAX_CACHED_LENGTH = 4096
@@ -77,25 +77,26 @@ def load(
     *,
     refuse_tags: bool = False,
     repeated: list[RepeatedKey] | None = None,
-    alone: bool = False,
+    single_document: bool = False,
 ) -> Any:
     """Return the first document of ``text`` as Go would convert it to JSON; None for an empty one.
 
     ``refuse_tags`` refuses anchors, aliases and tags: what kubectl prints has none, and a ``<<`` in it is a key like
-    any other, which Go does not quote. Repeated keys are added to ``repeated``. ``alone`` refuses text in which a
+    any other, which Go does not quote. Repeated keys are added to ``repeated``.
+    ``single_document`` refuses text in which a
     second document follows, which kubectl would not read.
     Raises :class:`UnreadableYAML`.
     """
     if refuse_tags and _anchors(text):
         _refuse_anchors(text)
     compose = _composed_cached if len(text) <= _MAX_CACHED_LENGTH else _composed
-    text, node = compose(text, alone=alone)
+    text, node = compose(text, single_document=single_document)
     if node is None:
         return None
     return _Builder(text, refuse_tags=refuse_tags, repeated=repeated).build(node)
 
 
-def second_document(text: str) -> int | None:
+def find_second_document(text: str) -> int | None:
     """Return the line at which more than comments follows the first document; None also where that one is not YAML."""
     ended = False
     try:
@@ -108,9 +109,9 @@ def second_document(text: str) -> int | None:
     return None
 
 
-def _composed(text: str, *, alone: bool) -> tuple[str, yaml.Node | None]:
+def _composed(text: str, *, single_document: bool) -> tuple[str, yaml.Node | None]:
     try:
-        return _in_gos_syntax(text, alone=alone)
+        return _in_gos_syntax(text, single_document=single_document)
     except yaml.reader.ReaderError as error:
         cause = explain_yaml_error(text, error)
         raise UnreadableYAML(cause.line, "printable characters", cause) from None
@@ -138,7 +139,7 @@ _composed_cached = lru_cache(maxsize=256)(_composed)
 """An unchanged object is read from the release and from each render. Nodes are never changed."""
 
 
-def _in_gos_syntax(text: str, *, alone: bool) -> tuple[str, yaml.Node | None]:
+def _in_gos_syntax(text: str, *, single_document: bool) -> tuple[str, yaml.Node | None]:
     r"""Return the text that the places of the nodes count in, and the first node.
 
     Go takes two spellings that libyaml refuses: ``"it\'s"`` and ``[fd00::, a]``. Only a parser knows whether such a
@@ -146,12 +147,12 @@ def _in_gos_syntax(text: str, *, alone: bool) -> tuple[str, yaml.Node | None]:
     right by its style: one more pass, however many places there are.
     """
     try:
-        return text, _root(text, alone=alone)
+        return text, _root(text, single_document=single_document)
     except yaml.scanner.ScannerError as error:
         if error.problem not in _REFUSALS or _TAKEN.search(text):
             raise
     masked = _masked(text)
-    node = _root(masked, alone=alone)
+    node = _root(masked, single_document=single_document)
     if node is not None:
         _unmask(node)
     return masked, node
@@ -180,16 +181,16 @@ def _unmask(root: yaml.Node) -> None:
             waiting.extend(node.value)
 
 
-def _root(text: str, *, alone: bool) -> yaml.Node | None:
+def _root(text: str, *, single_document: bool) -> yaml.Node | None:
     try:
-        return _first_node(_Resolving(text), alone=alone)
+        return _first_node(_Resolving(text), single_document=single_document)
     except yaml.composer.ComposerError:
-        return _first_node(_Redefining(_Resolving(text)), alone=alone)
+        return _first_node(_Redefining(_Resolving(text)), single_document=single_document)
 
 
-def _first_node(loader: Any, *, alone: bool) -> yaml.Node | None:
+def _first_node(loader: Any, *, single_document: bool) -> yaml.Node | None:
     node: yaml.Node | None = loader.get_node() if loader.check_node() else None
-    if alone and node is not None:
+    if single_document and node is not None:
         _refuse_more(loader)
     return node
 
@@ -198,9 +199,9 @@ def _refuse_more(loader: Any) -> None:
     try:
         more = loader.get_node() if loader.check_node() else None
     except yaml.MarkedYAMLError as error:
-        raise UnreadableYAML(_line_of(error), NOTHING_MORE) from None
+        raise UnreadableYAML(_line_of(error), END_OF_INPUT) from None
     if more is not None:
-        raise UnreadableYAML(_line(more), NOTHING_MORE)
+        raise UnreadableYAML(_line(more), END_OF_INPUT)
 
 
 class _Resolving(_Loader):
@@ -358,18 +359,18 @@ class _Builder:
         if self._aliases is not None:
             self._aliases.leave(again=self._aliases.enter(node))
         written: str = node.value
-        if node.tag is _PLAIN and written[:1] in LETTERS and written not in WORDS:
+        if node.tag is _PLAIN and written[:1] in LETTERS and written not in KEYWORDS:
             return written
         if not isinstance(node, yaml.ScalarNode):
             raise UnreadableYAML(_line(node), "a text, number or boolean as a key")
         try:
-            return goscalars.key_text(self._resolved(node))
+            return goscalars.key_string(self._resolved(node))
         except ValueError:
             raise UnreadableYAML(_line(node), "a text, number or boolean as a key") from None
 
     def _scalar(self, node: yaml.ScalarNode) -> Any:
         text: str = node.value
-        if node.tag is _PLAIN and text[:1] in LETTERS and text not in WORDS:
+        if node.tag is _PLAIN and text[:1] in LETTERS and text not in KEYWORDS:
             return text
         try:
             return goscalars.json_value(self._resolved(node))

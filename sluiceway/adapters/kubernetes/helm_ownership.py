@@ -3,69 +3,73 @@
 import shlex
 from collections.abc import Iterable, Sequence
 
-from sluiceway.adapters.kubernetes.managed_fields import Entry, entries_of
-from sluiceway.adapters.kubernetes.objects import LiveObject, text
+from sluiceway.adapters.kubernetes.managed_fields import ManagedFieldsEntry, managed_entries
+from sluiceway.adapters.kubernetes.objects import LiveObject, as_string
 from sluiceway.model.paths import Path
 from sluiceway.model.trees import MISSING, at_path
 
-MANAGER = "helm"
+HELM_MANAGER = "helm"
 """Helm's name in managed fields."""
 
-LABEL: Path = ("metadata", "labels", "app.kubernetes.io/managed-by")
-RELEASE: Path = ("metadata", "annotations", "meta.helm.sh/release-name")
-NAMESPACE: Path = ("metadata", "annotations", "meta.helm.sh/release-namespace")
-MARKS = (LABEL, RELEASE, NAMESPACE)
+MANAGED_BY_PATH: Path = ("metadata", "labels", "app.kubernetes.io/managed-by")
+RELEASE_NAME_PATH: Path = ("metadata", "annotations", "meta.helm.sh/release-name")
+RELEASE_NAMESPACE_PATH: Path = ("metadata", "annotations", "meta.helm.sh/release-namespace")
+OWNERSHIP_PATHS = (MANAGED_BY_PATH, RELEASE_NAME_PATH, RELEASE_NAMESPACE_PATH)
 
-POLICY = "helm.sh/resource-policy"
+RESOURCE_POLICY = "helm.sh/resource-policy"
 
 
-def release_of(found: LiveObject) -> tuple[str, str]:
+def owning_release(found: LiveObject) -> tuple[str, str]:
     """Return the name and the namespace of the release that an object is marked for; empty for none."""
-    return text(at_path(found.tree, RELEASE)), text(at_path(found.tree, NAMESPACE))
+    return as_string(at_path(found.tree, RELEASE_NAME_PATH)), as_string(
+        at_path(found.tree, RELEASE_NAMESPACE_PATH)
+    )
 
 
-def release_writers(live: LiveObject) -> list[Entry]:
+def release_annotation_owners(live: LiveObject) -> list[ManagedFieldsEntry]:
     """Return the entries of the managed fields that own the annotation which names the release."""
-    field = tuple(f"f:{step}" for step in RELEASE)
-    return [entry for entry in entries_of(live) if at_path(entry.fields, field) is not MISSING]
+    field = tuple(f"f:{step}" for step in RELEASE_NAME_PATH)
+    return [entry for entry in managed_entries(live) if at_path(entry.fields, field) is not MISSING]
 
 
-def is_applied(found: LiveObject) -> bool:
+def is_applied_by_helm(found: LiveObject) -> bool:
     """Tell whether helm has applied an object server-side."""
-    return any(entry.applied_by(MANAGER) for entry in entries_of(found))
+    return any(entry.is_applied_by(HELM_MANAGER) for entry in managed_entries(found))
 
 
-def is_helm(entry: Entry) -> bool:
+def is_helm_entry(entry: ManagedFieldsEntry) -> bool:
     """Tell whether helm wrote an entry of managed fields. It names them after its program, which may be ``helm3``."""
-    return MANAGER in entry.manager.lower()
+    return HELM_MANAGER in entry.manager.lower()
 
 
-def is_kept(live: LiveObject) -> bool:
+def has_keep_policy(live: LiveObject) -> bool:
     """Tell whether an object has the annotation that keeps helm from deleting it."""
-    return text(at_path(live.tree, ("metadata", "annotations", POLICY))) == "keep"
+    return as_string(at_path(live.tree, ("metadata", "annotations", RESOURCE_POLICY))) == "keep"
 
 
-def keep(objects: Iterable[LiveObject]) -> str:
+def keep_commands(objects: Iterable[LiveObject]) -> str:
     """Return the commands after which helm no longer deletes these objects."""
-    return by_hand("annotate", objects, "--overwrite", f"{POLICY}=keep")
+    return kubectl_commands("annotate", objects, "--overwrite", f"{RESOURCE_POLICY}=keep")
 
 
-def annotations(release: str, namespace: str) -> str:
+def release_annotation_arguments(release: str, namespace: str) -> str:
     """Return the arguments of ``kubectl annotate`` that mark an object for a release."""
-    return f"{RELEASE[-1]}={release} {NAMESPACE[-1]}={namespace}"
+    return f"{RELEASE_NAME_PATH[-1]}={release} {RELEASE_NAMESPACE_PATH[-1]}={namespace}"
 
 
-def hand_over(found: Sequence[LiveObject], release: str, namespace: str) -> str:
+def adoption_advice(found: Sequence[LiveObject], release: str, namespace: str) -> str:
     """Return the next step for objects that the chart has too, and that are of no release."""
-    label = by_hand("label", found, "--overwrite", f"{LABEL[-1]}=Helm")
-    annotate = by_hand("annotate", found, "--overwrite", annotations(release, namespace))
+    label = kubectl_commands("label", found, "--overwrite", f"{MANAGED_BY_PATH[-1]}=Helm")
+    annotate = kubectl_commands(
+        "annotate", found, "--overwrite", release_annotation_arguments(release, namespace)
+    )
     return (
         "Use other names in the chart, or hand over to the release what is there: "
         f"{label} and {annotate}."
     )
 
 
-def name_the_release(release: str, namespace: str) -> str:
+def release_option_advice(release: str, namespace: str) -> str:
     """Return the next step where another release has the object and the stack's own is not installed."""
     return (
         f"If this stack is meant to deploy that release, set `release: {release}` and `namespace: {namespace}` in its "
@@ -74,15 +78,19 @@ def name_the_release(release: str, namespace: str) -> str:
     )
 
 
-def move_between_releases(live: LiveObject, release: str, namespace: str) -> str:
+def release_move_advice(live: LiveObject, release: str, namespace: str) -> str:
     """Return how an object of another release becomes this one's, such that the other one doesn't delete it."""
-    command = by_hand(
-        "annotate", [live], "--overwrite", f"{POLICY}=keep", annotations(release, namespace)
+    command = kubectl_commands(
+        "annotate",
+        [live],
+        "--overwrite",
+        f"{RESOURCE_POLICY}=keep",
+        release_annotation_arguments(release, namespace),
     )
     return f"To move the object to this release, take it out of the other chart and run {command}."
 
 
-def by_hand(verb: str, objects: Iterable[LiveObject], *more: str) -> str:
+def kubectl_commands(verb: str, objects: Iterable[LiveObject], *more: str) -> str:
     """Return the commands of kubectl that do something to objects, one for each namespace."""
     places: dict[str | None, list[str]] = {}
     for found in objects:

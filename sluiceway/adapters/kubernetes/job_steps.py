@@ -14,7 +14,7 @@ _KUBECONFIG = """\
 """
 
 
-def with_cluster(install: str) -> JobSteps:
+def cluster_job_steps(install: str) -> JobSteps:
     """Return the steps of a tool that ``install`` brings. The credentials are the same text for each such tool."""
     return JobSteps(
         install,

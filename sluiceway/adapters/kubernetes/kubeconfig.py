@@ -27,7 +27,7 @@ def helm_context(stack: Stack, environment: Mapping[str, str]) -> str | None:
     return stack.options.get("context") or environment.get(HELM_CONTEXT_VARIABLE) or None
 
 
-def destination(
+def find_destination(
     context: str | None, environment: Mapping[str, str], directory: Path
 ) -> Destination | None:
     """Return ``context``, else the current one of tools that run in ``directory``; None if there is none."""
@@ -35,7 +35,7 @@ def destination(
     return Destination("context", name, is_explicit=bool(context)) if name else None
 
 
-def files(environment: Mapping[str, str], directory: Path) -> list[Path]:
+def find_files(environment: Mapping[str, str], directory: Path) -> list[Path]:
     """Return the kubeconfig files of tools that run in ``directory``, in the order in which they are merged."""
     if listed := environment.get("KUBECONFIG"):
         return [directory / name for name in listed.split(":") if name]
@@ -45,7 +45,7 @@ def files(environment: Mapping[str, str], directory: Path) -> list[Path]:
 def current_context(environment: Mapping[str, str], directory: Path) -> str:
     """Return the current context of the first file that sets one. It is empty if a file can't be understood."""
     try:
-        for file in files(environment, directory):
+        for file in find_files(environment, directory):
             # A pipe can be read only once, and that is for the tool to do.
             if file.exists() and (name := _named_in(file) if file.is_file() else None) != "":
                 return name or ""

@@ -15,7 +15,7 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from itertools import combinations
 from typing import Any, NamedTuple
 
-from sluiceway.adapters.kubernetes.objects import Tree, mapping
+from sluiceway.adapters.kubernetes.objects import Tree, as_mapping
 from sluiceway.model.list_alignment import align_items
 from sluiceway.model.paths import Path
 from sluiceway.model.trees import MISSING, Float, same
@@ -86,7 +86,7 @@ def hashable(value: Any) -> Any:
 
 
 def _key_value(item: Any, key_name: str) -> Any:
-    return item if key_name == WHOLE_ITEM else mapping(item).get(key_name)
+    return item if key_name == WHOLE_ITEM else as_mapping(item).get(key_name)
 
 
 # Finding an item whose key is known
@@ -112,7 +112,7 @@ class ItemIndex:
 
     def _candidates(self, wanted: Any) -> list[int]:
         """Return the indexes of the items that have the same scalars as ``wanted``."""
-        key_names = tuple(mapping(wanted))
+        key_names = tuple(as_mapping(wanted))
         if key_names not in self._tables:
             table = self._tables[key_names] = {}
             for index, item in enumerate(self._items):
@@ -139,7 +139,7 @@ def find_with_omitted_keys(items: Sequence[Any], keys: Mapping[str, Any]) -> int
     if len(keys) == 1:
         return None
     for index, item in enumerate(items):
-        written = {name: value for name, value in keys.items() if name in mapping(item)}
+        written = {name: value for name, value in keys.items() if name in as_mapping(item)}
         if not written or not has_keys(item, written):
             continue
         omitted_with_default = (keys.keys() - written.keys()) & KEY_DEFAULTS.keys()
@@ -200,7 +200,7 @@ def find_same_item(item: Any, candidates: Sequence[Any], key_names: Sequence[str
     """Return the first candidate that agrees with ``item`` in all merge keys, or None."""
 
     def key_values(node: Any) -> list[Any]:
-        return [mapping(node).get(name, KEY_DEFAULTS.get(name)) for name in key_names]
+        return [as_mapping(node).get(name, KEY_DEFAULTS.get(name)) for name in key_names]
 
     wanted = key_values(item)
     return next((candidate for candidate in candidates if key_values(candidate) == wanted), None)
@@ -210,7 +210,7 @@ def has_duplicate_patch_keys(items: Sequence[Any], path: Path) -> bool:
     """Check whether a client-side patch would mistake two items of the list at ``path`` for one."""
     values: list[str] = []
     for name in _AMBIGUOUS_PATCH_KEYS.get(str(path[-1]), ()):
-        values.extend(str(item[name]) for item in items if name in mapping(item))
+        values.extend(str(item[name]) for item in items if name in as_mapping(item))
     return len(set(values)) < len(values)
 
 
@@ -248,7 +248,7 @@ def _index_by_field(items: Sequence[Any], field: str) -> dict[str | int, int]:
     """Return the index of each item by its ``field``; empty unless all have distinct values."""
     indexes = {}
     for index, item in enumerate(items):
-        value = mapping(item).get(field)
+        value = as_mapping(item).get(field)
         if isinstance(value, str | int):
             indexes[value] = index
     return indexes if len(indexes) == len(items) else {}
@@ -256,8 +256,10 @@ def _index_by_field(items: Sequence[Any], field: str) -> dict[str | int, int]:
 
 def find_namesakes(item: Any, candidates: Sequence[Any]) -> list[int]:
     """Return the indexes of the candidates that have the same ``name`` as ``item``, or none too."""
-    name = mapping(item).get("name")
-    return [index for index, other in enumerate(candidates) if mapping(other).get("name") == name]
+    name = as_mapping(item).get("name")
+    return [
+        index for index, other in enumerate(candidates) if as_mapping(other).get("name") == name
+    ]
 
 
 def pair_by_names(old: Sequence[Any], new: Sequence[Any], names: Sequence[str]) -> dict[int, int]:
@@ -300,7 +302,7 @@ def name_items(items: Sequence[Any], path: Path, key_names: Sequence[str]) -> li
     """
     candidates = [key_names] if key_names else _usual_key_names(path)
     for candidate in candidates:
-        names = [_format_name(mapping(item), candidate) for item in items]
+        names = [_format_name(as_mapping(item), candidate) for item in items]
         if all(names):
             return names
     return []
@@ -318,7 +320,7 @@ def usual_names(items: Sequence[Any], path: Path) -> list[set[str]]:
     """Return all names that a row may give each item if the list's merge keys are unknown."""
     names_by_item = [set[str]() for _ in items]
     for key_names in _usual_key_names(path):
-        names = [_format_name(mapping(item), key_names) for item in items]
+        names = [_format_name(as_mapping(item), key_names) for item in items]
         for index, numbered_name in enumerate(number_duplicates(names)):
             if names[index]:
                 names_by_item[index].add(numbered_name)
@@ -328,7 +330,7 @@ def usual_names(items: Sequence[Any], path: Path) -> list[set[str]]:
 def could_be_named(item: Any, name: str) -> bool:
     """Check whether a row would call ``item`` by ``name`` for some choice of merge keys."""
     candidates = []
-    for field, value in _with_defaults(mapping(item)).items():
+    for field, value in _with_defaults(as_mapping(item)).items():
         if field == "value" or not isinstance(value, str | int):
             continue
         if str(value) in name or f"{field}=" in name:
@@ -336,7 +338,7 @@ def could_be_named(item: Any, name: str) -> bool:
     candidates = sorted(candidates)[:_MAX_CANDIDATE_KEYS]
 
     return any(
-        _format_name(mapping(item), key_names) == name
+        _format_name(as_mapping(item), key_names) == name
         for size in range(1, len(candidates) + 1)
         for key_names in combinations(candidates, size)
     )

@@ -13,17 +13,17 @@ from sluiceway.adapters.kubernetes.list_items import (
     find_with_omitted_keys,
     hashable,
 )
-from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, items, mapping, text
+from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, as_list, as_mapping, as_string
 from sluiceway.model.changes import Holder
 from sluiceway.model.paths import Path, Segment
 from sluiceway.model.trees import MISSING, at_path
 
-MADE_UP = "before-first-apply"
+BEFORE_FIRST_APPLY = "before-first-apply"
 """The manager that the API server gives all of an object without managed fields, when that is applied."""
 
 
 @dataclass(frozen=True, slots=True)
-class Element:
+class PathElement:
     """One step of a managed path: a field, the list item with these keys or this value, or an index."""
 
     kind: str
@@ -31,7 +31,7 @@ class Element:
 
 
 @dataclass(frozen=True, slots=True)
-class Node:
+class FieldSetNode:
     """A node that an entry holds, as a property path of the live object.
 
     ``leaf``: the entry holds the whole of it, nothing is said of what is below (a scalar, an atomic list or map).
@@ -39,12 +39,12 @@ class Node:
     """
 
     path: Path
-    leaf: bool
-    explicit: bool
+    is_leaf: bool
+    is_owned: bool
 
 
 @dataclass(frozen=True, slots=True)
-class Entry:
+class ManagedFieldsEntry:
     """One entry of an object's managed fields. Managers, operations and times are not values and may be shown."""
 
     manager: str
@@ -54,15 +54,15 @@ class Entry:
     api_version: str
     fields: dict[str, Any] = field(repr=False)
 
-    def applied_by(self, manager: str) -> bool:
+    def is_applied_by(self, manager: str) -> bool:
         """Tell whether this is the ``Apply`` entry of ``manager``: the stack's own."""
         return self.operation == "Apply" and self.manager == manager and self.subresource is None
 
-    def holder(self, keys: tuple[str, ...] = ()) -> Holder:
+    def to_holder(self, keys: tuple[str, ...] = ()) -> Holder:
         """Return the entry as a row names it."""
         return Holder(self.manager, self.operation, self.subresource, self.time, keys)
 
-    def fields_in(self, live: LiveObject) -> dict[str, Any]:
+    def effective_fields(self, live: LiveObject) -> dict[str, Any]:
         """Return the fields as they stand in the object: ``stringData`` of a Secret holds its ``data``."""
         return (
             with_string_data(self.fields, "f:")
@@ -74,58 +74,60 @@ class Entry:
 def with_string_data(secret: dict[str, Any], mark: str = "") -> dict[str, Any]:
     """Return a Secret whose ``data`` has the keys of its ``stringData`` too; ``mark`` stands before each name."""
     data, strings = f"{mark}data", f"{mark}stringData"
-    return {**secret, data: {**mapping(secret.get(data)), **mapping(secret.get(strings))}}
+    return {**secret, data: {**as_mapping(secret.get(data)), **as_mapping(secret.get(strings))}}
 
 
 class UnreadableFields(Exception):
     """Managed fields of a shape that is not known. Carries no text of them."""
 
 
-def entries_of(live: LiveObject) -> list[Entry]:
+def managed_entries(live: LiveObject) -> list[ManagedFieldsEntry]:
     """Return the entries of an object; none where the managed fields are missing, empty or stripped."""
     return [
-        _entry(node) for node in items(live.metadata.get("managedFields")) if isinstance(node, dict)
+        _entry(node)
+        for node in as_list(live.metadata.get("managedFields"))
+        if isinstance(node, dict)
     ]
 
 
-def with_entries(live: LiveObject, managed_fields: Any) -> LiveObject:
+def with_managed_fields(live: LiveObject, managed_fields: Any) -> LiveObject:
     """Return the object with other managed fields."""
     return LiveObject({**live.tree, "metadata": {**live.metadata, "managedFields": managed_fields}})
 
 
-def _entry(node: dict[str, Any]) -> Entry:
+def _entry(node: dict[str, Any]) -> ManagedFieldsEntry:
     fields = node.get("fieldsV1")
-    return Entry(
-        manager=text(node.get("manager")),
-        operation=text(node.get("operation")),
-        subresource=text(node.get("subresource")) or None,
-        time=text(node.get("time")) or None,
-        api_version=text(node.get("apiVersion")),
+    return ManagedFieldsEntry(
+        manager=as_string(node.get("manager")),
+        operation=as_string(node.get("operation")),
+        subresource=as_string(node.get("subresource")) or None,
+        time=as_string(node.get("time")) or None,
+        api_version=as_string(node.get("apiVersion")),
         fields=fields if isinstance(fields, dict) else {},
     )
 
 
 @lru_cache(maxsize=4096)
-def read_element(written: str) -> Element:
+def parse_element(written: str) -> PathElement:
     """Read one key of ``fieldsV1``: ``f:name``, ``k:{…}``, ``v:…`` or ``i:…``. Raises :class:`UnreadableFields`."""
     kind, colon, rest = written.partition(":")
     if not colon or kind not in ("f", "k", "v", "i"):
         raise UnreadableFields
     if kind == "f":
-        return Element("f", rest)
+        return PathElement("f", rest)
     try:
         value = int(rest) if kind == "i" else JSON.decode(rest)
     except (ValueError, RecursionError):
         raise UnreadableFields from None
     if kind == "k" and not isinstance(value, dict):
         raise UnreadableFields
-    return Element(kind, value)
+    return PathElement(kind, value)
 
 
 @lru_cache(maxsize=1024)
 def element_key(written: str) -> ItemKey:
     """Return the key of the list item that an element names."""
-    element = read_element(written)
+    element = parse_element(written)
     keys = element.value if element.kind == "k" else {WHOLE_ITEM: element.value}
     return tuple(sorted((name, hashable(value)) for name, value in keys.items()))
 
@@ -135,42 +137,42 @@ def merge_keys_in(field_sets: Iterable[Tree]) -> Iterator[dict[str, Any]]:
     for fields in field_sets:
         for written in fields:
             if written.startswith("k:"):
-                yield read_element(written).value
+                yield parse_element(written).value
 
 
-def nodes_of(fields: dict[str, Any], tree: Any, at: Path = ()) -> Iterator[Node]:
+def resolve_fields(fields: dict[str, Any], tree: Any, at: Path = ()) -> Iterator[FieldSetNode]:
     """Yield what ``fields`` hold, as paths of ``tree``. An item that is not there any more gives none."""
-    there = Children(tree)
+    there = ChildFinder(tree)
     for written, below in fields.items():
         if written == ".":
             continue
-        step = there.find(read_element(written))
+        step = there.find(parse_element(written))
         if step is None:
             continue
         key, child = step
-        children = {name: node for name, node in mapping(below).items() if name != "."}
+        children = {name: node for name, node in as_mapping(below).items() if name != "."}
         path = (*at, key)
-        yield Node(
+        yield FieldSetNode(
             path,
-            leaf=not children and "." not in mapping(below),
-            explicit=not children or "." in below,
+            is_leaf=not children and "." not in as_mapping(below),
+            is_owned=not children or "." in below,
         )
         if children:
-            yield from nodes_of(children, child, path)
+            yield from resolve_fields(children, child, path)
 
 
-class Children:
+class ChildFinder:
     """The children of one node, found as managed fields name them. A list is gone through once, not for each item."""
 
     def __init__(self, node: Any) -> None:
         self._node = node
-        self._index = ItemIndex(items(node))
+        self._index = ItemIndex(as_list(node))
 
-    def find(self, element: Element) -> tuple[str | int, Any] | None:
+    def find(self, element: PathElement) -> tuple[str | int, Any] | None:
         """Return the key or index of an element, and the node there (``MISSING`` for a field that is gone)."""
         if element.kind == "f":
-            return element.value, mapping(self._node).get(element.value, MISSING)
-        listed = items(self._node)
+            return element.value, as_mapping(self._node).get(element.value, MISSING)
+        listed = as_list(self._node)
         if element.kind == "i":
             found = element.value if 0 <= element.value < len(listed) else None
         elif element.kind == "v":
@@ -181,31 +183,31 @@ class Children:
 
 
 @dataclass(frozen=True, slots=True)
-class Held:
+class Ownership:
     """All that one entry holds of a live object, ready to be asked about a path."""
 
-    entry: Entry
-    explicit: frozenset[Path]
-    leaves: frozenset[Path]
+    entry: ManagedFieldsEntry
+    owned_paths: frozenset[Path]
+    leaf_paths: frozenset[Path]
 
     @classmethod
-    def of(cls, entry: Entry, live: LiveObject) -> "Held":
+    def resolve(cls, entry: ManagedFieldsEntry, live: LiveObject) -> "Ownership":
         """Resolve an entry against the object. Raises :class:`UnreadableFields`."""
-        nodes = list(nodes_of(entry.fields_in(live), live.tree))
+        nodes = list(resolve_fields(entry.effective_fields(live), live.tree))
         return cls(
             entry,
-            explicit=frozenset(node.path for node in nodes if node.explicit),
-            leaves=frozenset(node.path for node in nodes if node.leaf),
+            owned_paths=frozenset(node.path for node in nodes if node.is_owned),
+            leaf_paths=frozenset(node.path for node in nodes if node.is_leaf),
         )
 
-    def holds(self, path: Path) -> bool:
+    def owns(self, path: Path) -> bool:
         """Tell whether the entry holds ``path``: itself, or a leaf above it (an atomic list or map)."""
-        return path in self.explicit or any(
-            path[:length] in self.leaves for length in range(1, len(path))
+        return path in self.owned_paths or any(
+            path[:length] in self.leaf_paths for length in range(1, len(path))
         )
 
 
-class Counterparts:
+class PathTranslator:
     """Where one of ``fields`` describes a list as keyed or as a set, its items are found by key or value, not by index.
 
     Each list is matched once: keep one of these for all paths of an object.
@@ -213,10 +215,10 @@ class Counterparts:
 
     def __init__(self, fields: Sequence[Tree], live: Any, other: Any) -> None:
         self._fields, self._live, self._other = fields, live, other
-        self._children = Children(other)
-        self._steps: dict[Segment, tuple[Segment, Counterparts] | None] = {}
+        self._children = ChildFinder(other)
+        self._steps: dict[Segment, tuple[Segment, PathTranslator] | None] = {}
 
-    def place(self, path: Path) -> Path | None:
+    def translate(self, path: Path) -> Path | None:
         """Return where the node at ``path`` of the live tree stands in the other, or None when it is not there."""
         if not path:
             return ()
@@ -225,45 +227,47 @@ class Counterparts:
         if (step := self._steps[path[0]]) is None:
             return None
         key, below = step
-        rest = below.place(path[1:])
+        rest = below.translate(path[1:])
         return None if rest is None else (key, *rest)
 
-    def node(self, path: Path) -> Any:
+    def find_node(self, path: Path) -> Any:
         """Return the node that stands for ``path`` of the live tree, null too; ``MISSING`` for none."""
-        place = self.place(path)
+        place = self.translate(path)
         return MISSING if place is None else at_path(self._other, place)
 
-    def find(self, path: Path) -> Any:
+    def find_value(self, path: Path) -> Any:
         """Return the same, but ``MISSING`` for null."""
-        node = self.node(path)
+        node = self.find_node(path)
         return MISSING if node is None else node
 
-    def _step(self, step: Segment) -> "tuple[Segment, Counterparts] | None":
+    def _step(self, step: Segment) -> "tuple[Segment, PathTranslator] | None":
         keyed = self._item_names.get(step, [])
         key, other = step, at_path(self._other, (step,))
         if keyed:
-            element = read_element(keyed[0])
+            element = parse_element(keyed[0])
             key, other = (
                 self._children.find(element) or _lenient(element, self._other) or (step, MISSING)
             )
         if other is MISSING:
             return None
         names = [f"f:{step}"] if isinstance(step, str) else [*keyed, f"i:{step}"]
-        fields = [mapping(known[name]) for known in self._fields for name in names if name in known]
-        return key, Counterparts(fields, at_path(self._live, (step,)), other)
+        fields = [
+            as_mapping(known[name]) for known in self._fields for name in names if name in known
+        ]
+        return key, PathTranslator(fields, at_path(self._live, (step,)), other)
 
     @cached_property
     def _item_names(self) -> dict[Segment, list[str]]:
         """How the fields name the items of the live list; of two items with the same keys they name the first."""
         names: dict[Segment, list[str]] = {}
-        children = Children(self._live)
+        children = ChildFinder(self._live)
         for name in dict.fromkeys(name for known in self._fields for name in known):
-            if name[:2] in ("k:", "v:") and (found := children.find(read_element(name))):
+            if name[:2] in ("k:", "v:") and (found := children.find(parse_element(name))):
                 names.setdefault(found[0], []).append(name)
         return names
 
 
-def _lenient(element: Element, other: Any) -> tuple[str | int, Any] | None:
+def _lenient(element: PathElement, other: Any) -> tuple[str | int, Any] | None:
     """Find an item that leaves out a key which the API server sets by default (a port's protocol)."""
-    index = find_with_omitted_keys(items(other), element.value) if element.kind == "k" else None
+    index = find_with_omitted_keys(as_list(other), element.value) if element.kind == "k" else None
     return None if index is None else (index, other[index])

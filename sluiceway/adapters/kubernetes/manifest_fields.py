@@ -6,9 +6,9 @@ from dataclasses import dataclass, field
 from decimal import Decimal
 from typing import Any
 
-from sluiceway.adapters.kubernetes.defaults import is_filled_in
-from sluiceway.adapters.kubernetes.field_sets import NEVER_HELD, NOT_ATOMIC
-from sluiceway.adapters.kubernetes.helm_ownership import MANAGER
+from sluiceway.adapters.kubernetes.defaults import is_server_default
+from sluiceway.adapters.kubernetes.field_sets import GRANULAR_MAPS, NEVER_OWNED
+from sluiceway.adapters.kubernetes.helm_ownership import HELM_MANAGER
 from sluiceway.adapters.kubernetes.list_items import (
     defaulted_item_key,
     hashable,
@@ -16,17 +16,17 @@ from sluiceway.adapters.kubernetes.list_items import (
     pair_by_keys,
 )
 from sluiceway.adapters.kubernetes.managed_fields import (
-    Entry,
+    ManagedFieldsEntry,
     element_key,
-    entries_of,
+    managed_entries,
 )
 from sluiceway.adapters.kubernetes.objects import (
-    TEXT_MAPS,
+    STRING_MAPS,
     LiveObject,
     Tree,
+    as_list,
+    as_mapping,
     is_built_in,
-    items,
-    mapping,
 )
 from sluiceway.model.paths import Path
 from sluiceway.model.trees import MISSING, Float, at_path, same
@@ -45,7 +45,7 @@ _UNITS = {
 
 
 @dataclass(frozen=True, slots=True)
-class Field:
+class ManifestField:
     """One leaf, or all of an item that a list lacks. ``path`` is its place in the manifest, ``there`` in the cluster.
 
     A side that lacks it is ``MISSING``: the manifest's only within a list or map that is written as a whole. ``alike``:
@@ -53,23 +53,23 @@ class Field:
     """
 
     path: Path
-    there: Path
-    stated: Any = field(repr=False)
-    live: Any = field(repr=False)
-    holders: tuple[Entry, ...]
-    alike: bool
-    has_parts: bool
-    in_whole_list: bool
+    live_path: Path
+    manifest_value: Any = field(repr=False)
+    live_value: Any = field(repr=False)
+    owners: tuple[ManagedFieldsEntry, ...]
+    is_equivalent: bool
+    has_owned_parts: bool
+    in_atomic_list: bool
 
     @property
-    def equal(self) -> bool:
+    def is_equal(self) -> bool:
         """Whether both sides are the same word for word, which is how a server-side apply looks for conflicts."""
-        return _equal(self.stated, self.live)
+        return _equal(self.manifest_value, self.live_value)
 
 
-def stated_fields(stated: Tree, live: LiveObject) -> list[Field]:
+def manifest_fields(stated: Tree, live: LiveObject) -> list[ManifestField]:
     """Return the fields of a manifest. Raises :class:`~.managed_fields.UnreadableFields`."""
-    held = [(entry, entry.fields_in(live)) for entry in entries_of(live)]
+    held = [(entry, entry.effective_fields(live)) for entry in managed_entries(live)]
     return list(_Walk(live, is_built_in(live.group)).node(stated, live.tree, _Place((), (), held)))
 
 
@@ -79,15 +79,15 @@ class _Place:
 
     path: Path
     there: Path
-    held: Sequence[tuple[Entry, Tree]]
-    whole: tuple[Entry, ...] = ()
+    held: Sequence[tuple[ManagedFieldsEntry, Tree]]
+    whole: tuple[ManagedFieldsEntry, ...] = ()
     in_whole_list: bool = False
 
     def below(
-        self, step: str | int, there: str | int, written: str, whole: tuple[Entry, ...]
+        self, step: str | int, there: str | int, written: str, whole: tuple[ManagedFieldsEntry, ...]
     ) -> "_Place":
         held = [
-            (entry, mapping(fields[written])) for entry, fields in self.held if written in fields
+            (entry, as_mapping(fields[written])) for entry, fields in self.held if written in fields
         ]
         return _Place(
             (*self.path, step),
@@ -98,7 +98,7 @@ class _Place:
         )
 
     @property
-    def holders(self) -> tuple[Entry, ...]:
+    def holders(self) -> tuple[ManagedFieldsEntry, ...]:
         return self.whole or tuple(entry for entry, _ in self.held)
 
     @property
@@ -106,7 +106,7 @@ class _Place:
         return any(fields for _, fields in self.held)
 
     @property
-    def as_one(self) -> tuple[Entry, ...]:
+    def as_one(self) -> tuple[ManagedFieldsEntry, ...]:
         """Who holds this node as one; nobody where its parts are held one by one."""
         return () if not self.path or self.has_parts else self.holders
 
@@ -116,31 +116,31 @@ class _Walk:
     live: LiveObject
     built_in: bool
 
-    def node(self, stated: Any, live: Any, place: _Place) -> Iterator[Field]:
-        if place.path in NEVER_HELD:
+    def node(self, stated: Any, live: Any, place: _Place) -> Iterator[ManifestField]:
+        if place.path in NEVER_OWNED:
             return
         if stated in ({}, []) and type(live) is type(stated):  # it states only that there is one
-            yield Field(
+            yield ManifestField(
                 place.path,
                 place.there,
                 stated,
                 stated,
                 (),
-                alike=True,
-                has_parts=False,
-                in_whole_list=False,
+                is_equivalent=True,
+                has_owned_parts=False,
+                in_atomic_list=False,
             )
         if isinstance(stated, dict) and (
             isinstance(live, dict) or (stated and _lacks_key(live, place))
         ):
-            yield from self._map(stated, mapping(live), place)
+            yield from self._map(stated, as_mapping(live), place)
         elif isinstance(stated, list) and (
             isinstance(live, list) or (stated and _lacks_key(live, place))
         ):
-            yield from self._list(stated, items(live), place)
+            yield from self._list(stated, as_list(live), place)
         else:
             alike = self._alike(stated, live, place)
-            yield Field(
+            yield ManifestField(
                 place.path,
                 place.there,
                 stated,
@@ -151,19 +151,19 @@ class _Walk:
                 place.in_whole_list,
             )
 
-    def _map(self, stated: Tree, live: Tree, place: _Place) -> Iterator[Field]:
+    def _map(self, stated: Tree, live: Tree, place: _Place) -> Iterator[ManifestField]:
         # An entry holds a map that was empty in the same words as one that is written as a whole.
-        filled = stated or any(entry.manager != MANAGER for entry in place.holders)
+        filled = stated or any(entry.manager != HELM_MANAGER for entry in place.holders)
         whole = (
             place.as_one
-            if filled and live and NOT_ATOMIC.isdisjoint(place.path[-1:])
+            if filled and live and GRANULAR_MAPS.isdisjoint(place.path[-1:])
             else place.whole
         )
         for key in {**stated, **live} if whole else stated:
             below = place.below(key, key, f"f:{key}", whole)
             yield from self.node(stated.get(key, MISSING), live.get(key, MISSING), below)
 
-    def _list(self, stated: list[Any], live: list[Any], place: _Place) -> Iterator[Field]:
+    def _list(self, stated: list[Any], live: list[Any], place: _Place) -> Iterator[ManifestField]:
         names = {
             element_key(name): name for _, fields in place.held for name in fields if name != "."
         }
@@ -176,7 +176,7 @@ class _Walk:
             yield from self.node(at_path(stated, (number,)), item, below)
 
     def _alike(self, stated: Any, live: Any, place: _Place) -> bool:
-        of_texts = not TEXT_MAPS.isdisjoint(place.path[-2:-1])
+        of_texts = not STRING_MAPS.isdisjoint(place.path[-2:-1])
         if live is MISSING or live is None:
             if of_texts or isinstance(place.path[-1], int):
                 return stated is None
@@ -186,7 +186,7 @@ class _Walk:
             return _equal(stated, live)
         if stated is MISSING or stated in (None, ""):
             return (stated is None and not live) or (
-                not of_texts and is_filled_in(self.live.tree, place.there)
+                not of_texts and is_server_default(self.live.tree, place.there)
             )
         if of_texts or _QUANTITIES.isdisjoint(place.path):
             return False

@@ -12,7 +12,7 @@ from pathlib import Path
 
 from sluiceway.adapters.base import Workplace, working_directory
 from sluiceway.adapters.kubernetes import kubeconfig
-from sluiceway.adapters.kubernetes.objects import LiveObject, address_of
+from sluiceway.adapters.kubernetes.objects import LiveObject, format_address
 from sluiceway.model.stacks import Stack
 from sluiceway.model.text import listed
 
@@ -26,14 +26,16 @@ class Neighbour:
     stack: Stack
     addresses: Sequence[str] | None
 
-    def has(self, live: LiveObject) -> bool:
+    def declares(self, live: LiveObject) -> bool:
         """Tell whether the stack's code has the object. One that names no namespace may go to any."""
-        namespaces = self._namespaces.get(address_of(live.group, live.kind, None, live.name), set())
+        namespaces = self._namespaces.get(
+            format_address(live.group, live.kind, None, live.name), set()
+        )
         return bool(namespaces) and (
             live.namespace is None or not namespaces.isdisjoint((live.namespace, ""))
         )
 
-    def may_have(self, live: LiveObject) -> bool:
+    def may_declare(self, live: LiveObject) -> bool:
         """Tell whether the stack can't be rendered, and its namespace doesn't rule the object out."""
         namespace = self.stack.options.get("namespace")
         return self.addresses is None and (namespace is None or live.namespace in (None, namespace))
@@ -61,7 +63,7 @@ def render_neighbours(place: Workplace, stacks: Iterable[Stack]) -> list[Neighbo
     return [Neighbour(stack, place.objects_of(stack)) for stack in stacks]
 
 
-def namespace_users(
+def namespace_loss_notes(
     deleted: Iterable[LiveObject], neighbours: Sequence[Neighbour]
 ) -> Iterator[str]:
     """Yield a note for each deleted Namespace that other stacks deploy to."""
@@ -72,7 +74,7 @@ def namespace_users(
             yield f"DATA IS LOST: {namespace.address} takes the objects of other stacks with it: {listed(stacks)}"
 
 
-def release_of_stack(stack: Stack) -> tuple[str, str] | None:
+def stack_release(stack: Stack) -> tuple[str, str] | None:
     """Return the name and the namespace of a Helm stack's release, or None for a stack of another tool."""
     return (stack.options["release"], stack.options["namespace"]) if stack.tool == HELM else None
 
@@ -106,5 +108,5 @@ def _cluster_choice(stack: Stack, root: Path, environment: Mapping[str, str]) ->
     return (
         context or kubeconfig.current_context(environment, directory),
         server,
-        *map(os.path.realpath, kubeconfig.files(environment, directory)),
+        *map(os.path.realpath, kubeconfig.find_files(environment, directory)),
     )

@@ -6,12 +6,12 @@ from typing import Any
 
 Tree = Mapping[str, Any]
 
-TEXT_MAPS = frozenset(
+STRING_MAPS = frozenset(
     {"annotations", "binaryData", "data", "labels", "matchLabels", "nodeSelector", "stringData"}
 )
 """Maps whose keys a person chooses: a field of digits is a key there, and an index in a list elsewhere."""
 
-SECRET_PARTS = frozenset({"data", "stringData"})
+SECRET_DATA_FIELDS = frozenset({"data", "stringData"})
 """Where the paths of a v1 Secret stop."""
 
 
@@ -50,7 +50,7 @@ _OTHER_GROUPS = frozenset(
 """The other built-in groups."""
 
 
-def is_of_the_cluster(group: str, kind: str) -> bool:
+def is_cluster_scoped(group: str, kind: str) -> bool:
     """Tell whether objects of a built-in kind have no namespace; False for every kind that is not built in."""
     return kind in _CLUSTER.get(group, "").split()
 
@@ -64,22 +64,22 @@ def is_built_in(group: str) -> bool:
     return group in _CLUSTER or group in _OTHER_GROUPS
 
 
-def group_of(api_version: str) -> str:
+def api_group(api_version: str) -> str:
     """Return the API group of an ``apiVersion``; empty for the core group."""
     group, slash, _ = api_version.partition("/")
     return group if slash else ""
 
 
-def address_of(group: str, kind: str, namespace: str | None, name: str) -> str:
+def format_address(group: str, kind: str, namespace: str | None, name: str) -> str:
     """Return ``Deployment.apps/shop/web`` or ``ClusterRole.rbac.authorization.k8s.io/reader``."""
     return (
-        f"{kind}.{group}/{place_of(namespace, name)}"
+        f"{kind}.{group}/{format_namespaced_name(namespace, name)}"
         if group
-        else f"{kind}/{place_of(namespace, name)}"
+        else f"{kind}/{format_namespaced_name(namespace, name)}"
     )
 
 
-def place_of(namespace: str | None, name: str) -> str:
+def format_namespaced_name(namespace: str | None, name: str) -> str:
     """Return ``namespace/name``, or ``name`` for an object without a namespace."""
     return f"{namespace}/{name}" if namespace else name
 
@@ -96,71 +96,72 @@ class LiveObject:
     @property
     def metadata(self) -> Tree:
         """The object's metadata, empty where it has none."""
-        return mapping(self.tree.get("metadata"))
+        return as_mapping(self.tree.get("metadata"))
 
     @property
     def api_version(self) -> str:
         """The version at which the cluster printed the object."""
-        return text(self.tree.get("apiVersion"))
+        return as_string(self.tree.get("apiVersion"))
 
     @property
     def group(self) -> str:
         """The API group."""
-        return group_of(self.api_version)
+        return api_group(self.api_version)
 
     @property
     def kind(self) -> str:
         """The kind."""
-        return text(self.tree.get("kind"))
+        return as_string(self.tree.get("kind"))
 
     @property
     def name(self) -> str:
         """The name."""
-        return text(self.metadata.get("name"))
+        return as_string(self.metadata.get("name"))
 
     @property
     def namespace(self) -> str | None:
         """The namespace, or None for an object of the cluster."""
-        return text(self.metadata.get("namespace")) or None
+        return as_string(self.metadata.get("namespace")) or None
 
     @property
     def uid(self) -> str:
         """The uid: another one is another object, whatever its name."""
-        return text(self.metadata.get("uid"))
+        return as_string(self.metadata.get("uid"))
 
     @property
     def resource_version(self) -> str:
         """The resourceVersion: another one means that someone wrote."""
-        return text(self.metadata.get("resourceVersion"))
+        return as_string(self.metadata.get("resourceVersion"))
 
     @property
     def deletion_time(self) -> str | None:
         """Since when the object is being deleted, or None."""
-        return text(self.metadata.get("deletionTimestamp")) or None
+        return as_string(self.metadata.get("deletionTimestamp")) or None
 
     @property
     def finalizers(self) -> tuple[str, ...]:
         """What the object waits for before it can be deleted."""
         return tuple(
-            item for item in items(self.metadata.get("finalizers")) if isinstance(item, str)
+            item for item in as_list(self.metadata.get("finalizers")) if isinstance(item, str)
         )
 
     @property
-    def owners(self) -> frozenset[str]:
+    def owner_uids(self) -> frozenset[str]:
         """The uids of what the object belongs to: it is deleted when the last of them is."""
         return frozenset(
-            text(mapping(owner).get("uid")) for owner in items(self.metadata.get("ownerReferences"))
+            as_string(as_mapping(owner).get("uid"))
+            for owner in as_list(self.metadata.get("ownerReferences"))
         )
 
     @property
     def address(self) -> str:
         """The address in a diff."""
-        return address_of(self.group, self.kind, self.namespace, self.name)
+        return format_address(self.group, self.kind, self.namespace, self.name)
 
     @property
-    def place(self) -> str:
+    def namespaced_name(self) -> str:
         """``namespace/name``, as a person sees it."""
-        return place_of(self.namespace, self.name)
+        return format_namespaced_name(self.namespace, self.name)
 
     @property
     def is_secret(self) -> bool:
@@ -175,11 +176,11 @@ class LiveObject:
     @property
     def deletes_itself(self) -> bool:
         """Whether this is a Job that goes some time after it is done."""
-        ttl = mapping(self.tree.get("spec")).get("ttlSecondsAfterFinished")
+        ttl = as_mapping(self.tree.get("spec")).get("ttlSecondsAfterFinished")
         return (self.group, self.kind) == ("batch", "Job") and ttl is not None
 
     @property
-    def is_object(self) -> bool:
+    def has_identity(self) -> bool:
         """Whether the tree names an object at all."""
         return bool(self.api_version and self.kind and self.name)
 
@@ -199,11 +200,11 @@ class ObjectRef:
 
     @property
     def group(self) -> str:
-        return group_of(self.api_version)
+        return api_group(self.api_version)
 
     @property
     def address(self) -> str:
-        return address_of(self.group, self.kind, self.namespace, self.name)
+        return format_address(self.group, self.kind, self.namespace, self.name)
 
     @property
     def identity(self) -> tuple[str, str, str | None, str]:
@@ -216,7 +217,7 @@ class ObjectRef:
         return f"{self.kind}.{self.group}" if self.group else self.kind
 
     @property
-    def word(self) -> str:
+    def kubectl_name(self) -> str:
         """The name that kubectl prints for the object, such as ``deployment.apps/web``."""
         return f"{self.resource.lower()}/{self.name}"
 
@@ -226,16 +227,16 @@ class ObjectRef:
         return live.namespace in (None, self.namespace or default_namespace)
 
 
-def mapping(node: Any) -> Tree:
+def as_mapping(node: Any) -> Tree:
     """Return ``node`` when it is a map, else an empty one."""
     return node if isinstance(node, dict) else {}
 
 
-def items(node: Any) -> list[Any]:
+def as_list(node: Any) -> list[Any]:
     """Return ``node`` when it is a list, else an empty one."""
     return node if isinstance(node, list) else []
 
 
-def text(node: Any) -> str:
+def as_string(node: Any) -> str:
     """Return ``node`` when it is text, else an empty one."""
     return node if isinstance(node, str) else ""

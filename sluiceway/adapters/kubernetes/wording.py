@@ -9,7 +9,7 @@ from sluiceway.model.rows import field_paths
 from sluiceway.model.text import listed
 
 
-def fields_and_holders(changes: Iterable[Change]) -> str:
+def describe_fields(changes: Iterable[Change]) -> str:
     """List the changed fields of some objects, and who holds them."""
     return listed(
         [

@@ -242,7 +242,7 @@ def checked(root: Path, tree: Tree, there: Tree) -> HelmPlan | Failure:
     """Check a plan that creates the hook, when an object of its name has come."""
     (item,) = read(tree)
     last = Release("deployed", 1, [item])
-    plan = HelmPlan(ReleaseReadings([item], last, last), (object_changes.create(item.object),))
+    plan = HelmPlan(ReleaseReadings([item], last, last), (object_changes.create_change(item.object),))
     now = ReleaseReadings(live=ClusterState({it.ref: it.object for it in read(there)}))
     return check_cluster(HelmClient.at(world(root, {}).place), plan, now)
 

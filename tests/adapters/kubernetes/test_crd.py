@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 
-from sluiceway.adapters.kubernetes.crd import differences, likely_names, misfits
+from sluiceway.adapters.kubernetes.crd import likely_names, schema_differences, schema_violations
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from tests.adapters.helm.kinds import custom, definition
 from tests.adapters.kubernetes.random_trees import dice_of, seeds, tree
@@ -33,7 +33,7 @@ def with_spec(schema: Any) -> LiveObject:
     ],
 )
 def test_what_does_not_fit(schema: Any, spec: Any, found: Any) -> None:
-    assert misfits(LiveObject({**custom(), "spec": spec}), with_spec(schema)) == found
+    assert schema_violations(LiveObject({**custom(), "spec": spec}), with_spec(schema)) == found
 
 
 @pytest.mark.parametrize(
@@ -46,7 +46,7 @@ def test_what_does_not_fit(schema: Any, spec: Any, found: Any) -> None:
     ],
 )
 def test_where_two_definitions_differ(more: Any, found: list[str]) -> None:
-    assert differences(with_spec({**OBJECT, **more}), with_spec(OBJECT)) == found
+    assert schema_differences(with_spec({**OBJECT, **more}), with_spec(OBJECT)) == found
 
 
 @seeds
@@ -54,8 +54,12 @@ def test_any_schema_is_read(seed: int) -> None:
     dice = dice_of(seed)
     for _ in range(100):
         one, other = (tree(dice, lambda: dice.choice([None, True, False, *KEYS]), KEYS) for _ in "ab")
-        assert differences(with_spec(one), with_spec(other)) == differences(with_spec(other), with_spec(one))
-        assert all(path[0] == "spec" for path in misfits(LiveObject({**custom(), "spec": other}), with_spec(one)))
+        assert schema_differences(with_spec(one), with_spec(other)) == schema_differences(
+            with_spec(other), with_spec(one)
+        )
+        assert all(
+            path[0] == "spec" for path in schema_violations(LiveObject({**custom(), "spec": other}), with_spec(one))
+        )
 
 
 @pytest.mark.parametrize("pair", ["Policy policies", "Gateway gateways", "Prometheus prometheuses", "Pod pods"])

@@ -4,7 +4,14 @@ from typing import Any
 
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.kubernetes import goyaml
-from sluiceway.adapters.kubernetes.digests import NO_KEY, Stated, cluster_of, equivalent_seals, seal, without_values
+from sluiceway.adapters.kubernetes.digests import (
+    NO_KEY,
+    SealInput,
+    cluster_digest,
+    equivalent_seals,
+    seal_objects,
+    seal_without_values,
+)
 from sluiceway.model.changes import Change
 from tests.adapters.kubernetes import random_trees
 from tests.fakes import FakeRunner, stack
@@ -12,7 +19,7 @@ from tests.strategies import any_text, between, for_all, one_of
 
 
 def cluster(path: str, context: str | None = None, **environment: str) -> str:
-    return cluster_of(Workplace(stack(path), Path("/repo"), FakeRunner(), Path(), environment=environment), context)
+    return cluster_digest(Workplace(stack(path), Path("/repo"), FakeRunner(), Path(), environment=environment), context)
 
 
 def test_a_cluster_is_told_by_kubeconfig_and_context() -> None:
@@ -26,7 +33,7 @@ KEY = "6f0c2a3e-1111-4222-8333-444455556666"
 
 
 def digest(tree: Any, key: str = KEY, **more: Any) -> str:
-    digests = seal(key, [Stated("A/a", tree, **more)]).digests
+    digests = seal_objects(key, [SealInput("A/a", tree, **more)]).digests
     assert digests is not None
     return digests["A/a"]
 
@@ -36,7 +43,7 @@ def read(text: str) -> Any:
 
 
 def test_without_a_key_there_is_no_digest_and_the_row_says_why() -> None:
-    assert seal("", [Stated("A/a", {"k": "v"})]) is NO_KEY
+    assert seal_objects("", [SealInput("A/a", {"k": "v"})]) is NO_KEY
     assert NO_KEY.digests is None
     assert "kube-root-ca.crt" in NO_KEY.why
 
@@ -70,24 +77,24 @@ def test_two_trees_have_one_digest_only_where_they_are_the_same(one: Any, other:
 
 def test_a_secret_is_sealed_with_what_only_its_readers_know() -> None:
     password = {"kind": "Secret", "data": {"p": "aHVudGVyMg=="}}
-    assert digest(password, secret=True) != digest(password)
-    assert digest(password, secret=True, salt="its uid") != digest(password, secret=True, salt="another")
+    assert digest(password, is_secret=True) != digest(password)
+    assert digest(password, is_secret=True, salt="its uid") != digest(password, is_secret=True, salt="another")
 
 
 def test_all_secrets_of_a_row_have_to_be_guessed_at_once() -> None:
     def first(second: str) -> str:
-        both = [Stated("Secret/a", {"p": "1"}, secret=True), Stated("Secret/b", {"p": second}, secret=True)]
-        return (seal(KEY, both).digests or {})["Secret/a"]
+        both = [SealInput("Secret/a", {"p": "1"}, is_secret=True), SealInput("Secret/b", {"p": second}, is_secret=True)]
+        return (seal_objects(KEY, both).digests or {})["Secret/a"]
 
     assert first("2") != first("3")
 
 
 def test_a_seal_is_accepted_only_on_its_own_cluster_or_if_it_is_tied_to_none() -> None:
-    objects, changes = [Stated("A/a", {"k": "v"})], [Change("A/a", "A", "a", "create")]
+    objects, changes = [SealInput("A/a", {"k": "v"})], [Change("A/a", "A", "a", "create")]
     for own_key in ("", "k" * 32):
         accepted = {seals.over(changes) for seals in equivalent_seals(own_key, ["here", "default"], objects)}
         for uid in ("here", "default", "", "elsewhere"):
-            for seals in (seal(uid, objects, own_key), without_values(uid, "why")):
+            for seals in (seal_objects(uid, objects, own_key), seal_without_values(uid, "why")):
                 assert (seals.over(changes) in accepted, seals.tied) == (uid != "elsewhere", uid != "")
-        assert seal("here", [Stated("A/a", {"k": "other"})], own_key).over(changes) not in accepted
-    assert seal("here", objects, "k" * 32) != seal("here", objects)
+        assert seal_objects("here", [SealInput("A/a", {"k": "other"})], own_key).over(changes) not in accepted
+    assert seal_objects("here", objects, "k" * 32) != seal_objects("here", objects)

@@ -4,7 +4,7 @@ import struct
 
 import pytest
 
-from sluiceway.adapters.kubernetes.goscalars import JSON, json_value, key_text, resolve
+from sluiceway.adapters.kubernetes.goscalars import JSON, json_value, key_string, resolve
 from sluiceway.model.trees import Float
 from tests.strategies import between, for_all, one_of, text_of
 
@@ -66,12 +66,12 @@ def test_json_holds_no_infinity(number: float) -> None:
 @pytest.mark.parametrize("value", [None, 2**63, 2**64 - 1])
 def test_what_is_no_key(value: int | None) -> None:
     with pytest.raises(ValueError):  # noqa: PT011 - it carries no words, since they would hold the value
-        key_text(value)
+        key_string(value)
 
 
 @for_all(floats("f"), examples=60)
 def test_a_float_key_is_the_shortest_text_of_its_32_bits(number: float) -> None:
-    written = key_text(number)
+    written = key_string(number)
     assert struct.pack("f", float(written)) == struct.pack("f", number)
     digits = len(written.partition("e")[0].lstrip("-0.").replace(".", "").rstrip("0"))
     assert digits <= 9

@@ -24,7 +24,7 @@ def refusal(text: str, **how: Any) -> UnreadableYAML:
 
 def read(written: str) -> Any:
     try:
-        (item,) = load(written, alone=True)
+        (item,) = load(written, single_document=True)
     except UnreadableYAML:
         return UnreadableYAML
     return item
@@ -56,7 +56,7 @@ def test_an_empty_document_is_none() -> None:
 
 
 def test_byte_order_marks_line_ends_and_document_marks_do_not_matter() -> None:
-    assert [text for text in CASES["same_document"] if load(text, alone=True) != {"a": 1, "b": 2}] == []
+    assert [text for text in CASES["same_document"] if load(text, single_document=True) != {"a": 1, "b": 2}] == []
 
 
 def test_only_the_first_document_is_read() -> None:
@@ -66,7 +66,7 @@ def test_only_the_first_document_is_read() -> None:
 
 def test_a_second_document_is_refused_where_the_first_stands_alone() -> None:
     for text in CASES["two_documents"]:
-        assert refusal(text, alone=True).expected == "nothing behind the end of the document", text
+        assert refusal(text, single_document=True).expected == "nothing behind the end of the document", text
 
 
 def test_a_refusal_names_the_line_and_never_the_text() -> None:
@@ -184,7 +184,7 @@ def test_floats_and_dates_are_never_objects_of_python() -> None:
 
 @for_all(trees)
 def test_what_kubectl_would_print_reads_back(tree: Any) -> None:
-    assert same(load(dump(tree), refuse_tags=True, alone=True), tree)
+    assert same(load(dump(tree), refuse_tags=True, single_document=True), tree)
 
 
 def test_any_text_is_read_or_refused_at_one_of_its_lines() -> None:

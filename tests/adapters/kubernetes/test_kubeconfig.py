@@ -5,7 +5,7 @@ from pathlib import Path
 
 import yaml
 
-from sluiceway.adapters.kubernetes.kubeconfig import current_context, destination
+from sluiceway.adapters.kubernetes.kubeconfig import current_context, find_destination
 from sluiceway.model.stacks import Destination
 from tests.strategies import any_text, for_all, for_each, text_of
 
@@ -65,9 +65,9 @@ def test_the_option_goes_first_and_the_home_directory_last(tmp_path: Path) -> No
     (tmp_path / ".kube").mkdir()
     (tmp_path / ".kube" / "config").write_text("current-context: home\n")
     environment = {"HOME": str(tmp_path), "KUBECONFIG": ""}
-    assert destination("named", environment, tmp_path) == Destination("context", "named", is_explicit=True)
-    assert destination(None, environment, tmp_path) == Destination("context", "home")
-    assert destination(None, {}, tmp_path) is None
+    assert find_destination("named", environment, tmp_path) == Destination("context", "named", is_explicit=True)
+    assert find_destination(None, environment, tmp_path) == Destination("context", "home")
+    assert find_destination(None, {}, tmp_path) is None
 
 
 def test_a_pipe_is_left_for_the_tool(tmp_path: Path) -> None:

@@ -6,15 +6,15 @@ import pytest
 
 from sluiceway.adapters.kubernetes.list_items import has_keys
 from sluiceway.adapters.kubernetes.managed_fields import (
-    Children,
-    Counterparts,
-    Element,
-    Held,
-    Node,
+    ChildFinder,
+    FieldSetNode,
+    Ownership,
+    PathElement,
+    PathTranslator,
     UnreadableFields,
-    entries_of,
-    nodes_of,
-    read_element,
+    managed_entries,
+    parse_element,
+    resolve_fields,
 )
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.paths import Path
@@ -32,25 +32,25 @@ NAME_A, NAME_B = 'k:{"name":"A"}', 'k:{"name":"B"}'
 @pytest.mark.parametrize(
     ("written", "element"),
     [
-        ("f:name", Element("f", "name")),
-        ("f:", Element("f", "")),
-        ("f:a:b", Element("f", "a:b")),
-        ("f:app.kubernetes.io/name", Element("f", "app.kubernetes.io/name")),
-        ("f:.", Element("f", ".")),
-        ('k:{"containerPort":80,"protocol":"TCP"}', Element("k", {"containerPort": 80, "protocol": "TCP"})),
-        ('k:{"protocol":"TCP","containerPort":80}', Element("k", {"containerPort": 80, "protocol": "TCP"})),
-        ('v:"navy"', Element("v", "navy")),
-        ("v:1", Element("v", 1)),
-        ("v:true", Element("v", True)),
-        ("v:null", Element("v", None)),
-        ("v:1.5", Element("v", Float("1.5"))),
-        ('v:{"a":[1]}', Element("v", {"a": [1]})),
-        ('v:"a:b"', Element("v", "a:b")),
-        ("i:3", Element("i", 3)),
+        ("f:name", PathElement("f", "name")),
+        ("f:", PathElement("f", "")),
+        ("f:a:b", PathElement("f", "a:b")),
+        ("f:app.kubernetes.io/name", PathElement("f", "app.kubernetes.io/name")),
+        ("f:.", PathElement("f", ".")),
+        ('k:{"containerPort":80,"protocol":"TCP"}', PathElement("k", {"containerPort": 80, "protocol": "TCP"})),
+        ('k:{"protocol":"TCP","containerPort":80}', PathElement("k", {"containerPort": 80, "protocol": "TCP"})),
+        ('v:"navy"', PathElement("v", "navy")),
+        ("v:1", PathElement("v", 1)),
+        ("v:true", PathElement("v", True)),
+        ("v:null", PathElement("v", None)),
+        ("v:1.5", PathElement("v", Float("1.5"))),
+        ('v:{"a":[1]}', PathElement("v", {"a": [1]})),
+        ('v:"a:b"', PathElement("v", "a:b")),
+        ("i:3", PathElement("i", 3)),
     ],
 )
-def test_each_kind_of_element_is_typed(written: str, element: Element) -> None:
-    read = read_element(written)
+def test_each_kind_of_element_is_typed(written: str, element: PathElement) -> None:
+    read = parse_element(written)
     assert (read.kind, read.value, type(read.value)) == (element.kind, element.value, type(element.value))
 
 
@@ -60,12 +60,12 @@ def test_each_kind_of_element_is_typed(written: str, element: Element) -> None:
 )
 def test_an_element_of_no_known_kind_is_refused_without_its_text(written: str) -> None:
     with pytest.raises(UnreadableFields) as caught:
-        read_element(f"{written}")
+        parse_element(f"{written}")
     assert str(caught.value) == ""
 
 
 def test_an_element_does_not_show_its_value() -> None:
-    assert CANARY not in repr(read_element(f'v:"{CANARY}"'))
+    assert CANARY not in repr(parse_element(f'v:"{CANARY}"'))
 
 
 # where an element is
@@ -95,16 +95,16 @@ LIST = [{"name": "A", "value": "1"}, {"name": "B"}, {"name": "A", "value": "2"},
     ],
 )
 def test_an_item_of_a_list_is_found_by_its_keys_value_or_index_and_by_type(written: str, index: int | None) -> None:
-    found = Children(LIST).find(read_element(written))
+    found = ChildFinder(LIST).find(parse_element(written))
     assert (found and found[0]) == index
     assert found is None or found[1] is LIST[found[0]]  # type: ignore[index]
 
 
 def test_a_field_is_found_in_a_map_whether_it_is_there_or_not() -> None:
-    assert Children({"a": 1}).find(read_element("f:a")) == ("a", 1)
-    assert Children({"a": 1}).find(read_element("f:b")) == ("b", MISSING)
-    assert Children([1]).find(read_element("f:b")) == ("b", MISSING)
-    assert Children({"name": "A"}).find(read_element(NAME_A)) is None
+    assert ChildFinder({"a": 1}).find(parse_element("f:a")) == ("a", 1)
+    assert ChildFinder({"a": 1}).find(parse_element("f:b")) == ("b", MISSING)
+    assert ChildFinder([1]).find(parse_element("f:b")) == ("b", MISSING)
+    assert ChildFinder({"name": "A"}).find(parse_element(NAME_A)) is None
 
 
 def test_the_order_of_keys_does_not_matter_and_their_types_do() -> None:
@@ -119,9 +119,9 @@ def test_the_order_of_keys_does_not_matter_and_their_types_do() -> None:
 
 
 def paths(fields: dict[str, Any], tree: Any) -> dict[Path, tuple[bool, bool]]:
-    found = list(nodes_of(fields, tree))
+    found = list(resolve_fields(fields, tree))
     assert len({node.path for node in found}) == len(found)
-    return {node.path: (node.leaf, node.explicit) for node in found}
+    return {node.path: (node.is_leaf, node.is_owned) for node in found}
 
 
 PASSED, SCALAR, NODE = (False, False), (True, True), (False, True)
@@ -209,14 +209,14 @@ def test_a_node_of_another_shape_is_a_leaf(below: Any) -> None:
 
 def test_an_element_that_is_not_known_is_refused_wherever_it_stands() -> None:
     with pytest.raises(UnreadableFields):
-        list(nodes_of({"f:a": {"f:b": {"x:c": {}}}}, {}))
+        list(resolve_fields({"f:a": {"f:b": {"x:c": {}}}}, {}))
 
 
 # entries
 
 
 def test_entries_are_read_with_all_they_say() -> None:
-    found = entries_of(
+    found = managed_entries(
         live(
             metadata=held_by(entry("kubectl", {"f:a": {}}, subresource="scale", time="2026-11-30T12:00:00Z"), applied())
         )
@@ -226,23 +226,23 @@ def test_entries_are_read_with_all_they_say() -> None:
         ("kubectl", "Apply", None, None, "v1"),
     ]
     assert found[0].fields == {"f:a": {}}
-    assert CANARY not in repr(entries_of(live(metadata=held_by(entry("m", {f'v:"{CANARY}"': {}})))))
+    assert CANARY not in repr(managed_entries(live(metadata=held_by(entry("m", {f'v:"{CANARY}"': {}})))))
 
 
 @pytest.mark.parametrize("managed", [None, [], {}, "x", [None, 1, "x"]])
 def test_managed_fields_that_are_missing_empty_or_stripped_have_no_entries(managed: Any) -> None:
-    assert entries_of(live(metadata={"managedFields": managed})) == []
-    assert entries_of(live()) == []
+    assert managed_entries(live(metadata={"managedFields": managed})) == []
+    assert managed_entries(live()) == []
 
 
 @pytest.mark.parametrize("odd", [{}, {"manager": 5, "fieldsV1": []}, {"manager": None, "fieldsV1": None}])
 def test_an_entry_that_says_little_holds_nothing(odd: dict[str, Any]) -> None:
-    (found,) = entries_of(live(metadata={"managedFields": [odd]}))
+    (found,) = managed_entries(live(metadata={"managedFields": [odd]}))
     assert (found.manager, found.fields) == ("", {})
 
 
 def test_own_is_the_name_and_the_operation_apply() -> None:
-    found = entries_of(
+    found = managed_entries(
         live(
             metadata=held_by(
                 applied(),
@@ -253,20 +253,20 @@ def test_own_is_the_name_and_the_operation_apply() -> None:
             )
         )
     )
-    assert [e.applied_by("kubectl") for e in found] == [True, False, False, False, False]
+    assert [e.is_applied_by("kubectl") for e in found] == [True, False, False, False, False]
 
 
 # what an entry holds
 
 
-def held(fields: dict[str, Any], found: LiveObject) -> Held:
-    (only,) = entries_of(LiveObject({**found.tree, "metadata": {**found.metadata, **held_by(entry("m", fields))}}))
-    return Held.of(only, found)
+def held(fields: dict[str, Any], found: LiveObject) -> Ownership:
+    (only,) = managed_entries(LiveObject({**found.tree, "metadata": {**found.metadata, **held_by(entry("m", fields))}}))
+    return Ownership.resolve(only, found)
 
 
 def test_an_entry_holds_its_nodes_and_not_what_it_passes_through() -> None:
     found = live(spec={"a": {"b": 1, "c": 2}, "t": [{"key": "x"}]})
-    holds = held({"f:spec": {"f:a": {".": {}, "f:b": {}}, "f:t": {}}}, found).holds
+    holds = held({"f:spec": {"f:a": {".": {}, "f:b": {}}, "f:t": {}}}, found).owns
     assert holds(("spec", "a", "b"))
     assert holds(("spec", "a"))
     assert not holds(("spec", "a", "c"))
@@ -276,7 +276,7 @@ def test_an_entry_holds_its_nodes_and_not_what_it_passes_through() -> None:
 
 def test_an_atomic_list_or_map_is_held_with_all_that_is_below() -> None:
     found = live(spec={"tolerations": [{"key": "x"}], "selector": {"app": "web"}})
-    holds = held({"f:spec": {"f:tolerations": {}, "f:selector": {}}}, found).holds
+    holds = held({"f:spec": {"f:tolerations": {}, "f:selector": {}}}, found).owns
     for path in (("spec", "tolerations"), ("spec", "tolerations", 0, "key"), ("spec", "tolerations", 4, "new")):
         assert holds(path)
     assert holds(("spec", "selector", "app"))
@@ -293,9 +293,9 @@ def test_an_atomic_list_or_map_is_held_with_all_that_is_below() -> None:
 )
 def test_string_data_of_a_secret_holds_its_data_too(fields: dict[str, Any]) -> None:
     found = live("Secret", data={"k": "***", "other": "***"})
-    assert held(fields, found).holds(("data", "k"))
-    assert held(fields, found).holds(("data", "other")) is ("f:other" in fields.get("f:data", {}))
-    assert not held({"f:stringData": {"f:k": {}}}, live(data={"k": "1"})).holds(("data", "k"))
+    assert held(fields, found).owns(("data", "k"))
+    assert held(fields, found).owns(("data", "other")) is ("f:other" in fields.get("f:data", {}))
+    assert not held({"f:stringData": {"f:k": {}}}, live(data={"k": "1"})).owns(("data", "k"))
 
 
 def test_an_entry_that_cannot_be_read_is_refused() -> None:
@@ -312,37 +312,41 @@ KEYED: dict[str, Any] = {"f:env": {NAME_A: {".": {}, "f:value": {}}, NAME_B: {".
 def test_an_item_is_found_by_its_keys_where_its_index_shifted() -> None:
     before = {"env": [{"name": "A", "value": "1"}, {"name": "B", "value": "2"}]}
     after = {"env": [{"name": "B", "value": "2"}, {"name": "A", "value": "3"}]}
-    assert Counterparts([KEYED], before, after).place(("env", 0, "value")) == ("env", 1, "value")
-    assert Counterparts([KEYED], before, after).find(("env", 0, "value")) == "3"
-    assert Counterparts([KEYED], before, after).place(("env", 1)) == ("env", 0)
+    assert PathTranslator([KEYED], before, after).translate(("env", 0, "value")) == ("env", 1, "value")
+    assert PathTranslator([KEYED], before, after).find_value(("env", 0, "value")) == "3"
+    assert PathTranslator([KEYED], before, after).translate(("env", 1)) == ("env", 0)
 
 
 def test_an_item_that_is_gone_is_nowhere() -> None:
     before = {"env": [{"name": "A", "value": "1"}, {"name": "B"}]}
     after = {"env": [{"name": "B"}]}
-    assert Counterparts([KEYED], before, after).place(("env", 0, "value")) is None
-    assert Counterparts([KEYED], before, after).find(("env", 0, "value")) is MISSING
+    assert PathTranslator([KEYED], before, after).translate(("env", 0, "value")) is None
+    assert PathTranslator([KEYED], before, after).find_value(("env", 0, "value")) is MISSING
 
 
 def test_where_no_entry_knows_the_list_the_index_counts() -> None:
     before, after = {"a": [1, 2]}, {"a": [2]}
-    assert Counterparts([{"f:a": {}}], before, after).place(("a", 0)) == ("a", 0)
-    assert Counterparts([{"f:a": {}}], before, after).place(("a", 1)) is None
-    assert Counterparts([], before, after).place(("a", 0)) == ("a", 0)
+    assert PathTranslator([{"f:a": {}}], before, after).translate(("a", 0)) == ("a", 0)
+    assert PathTranslator([{"f:a": {}}], before, after).translate(("a", 1)) is None
+    assert PathTranslator([], before, after).translate(("a", 0)) == ("a", 0)
 
 
 def test_items_of_a_set_are_found_by_value() -> None:
     fields: dict[str, Any] = {"f:metadata": {"f:finalizers": {'v:"a"': {}, 'v:"b"': {}}}}
     before, after = {"metadata": {"finalizers": ["a", "b"]}}, {"metadata": {"finalizers": ["b"]}}
-    assert Counterparts([fields], before, after).place(("metadata", "finalizers", 1)) == ("metadata", "finalizers", 0)
-    assert Counterparts([fields], before, after).place(("metadata", "finalizers", 0)) is None
+    assert PathTranslator([fields], before, after).translate(("metadata", "finalizers", 1)) == (
+        "metadata",
+        "finalizers",
+        0,
+    )
+    assert PathTranslator([fields], before, after).translate(("metadata", "finalizers", 0)) is None
 
 
 def test_one_entry_of_several_is_enough_to_know_a_list() -> None:
     before = {"env": [{"name": "A"}, {"name": "B", "value": "1"}]}
     after = {"env": [{"name": "B", "value": "1"}]}
     others: dict[str, Any] = {"f:env": {NAME_B: {"f:value": {}}}}
-    assert Counterparts([{"f:env": {NAME_A: {}}}, others], before, after).place(("env", 1, "value")) == (
+    assert PathTranslator([{"f:env": {NAME_A: {}}}, others], before, after).translate(("env", 1, "value")) == (
         "env",
         0,
         "value",
@@ -355,27 +359,33 @@ def test_lists_in_lists_are_followed() -> None:
     }
     before = {"c": [{"name": "web", "ports": [{"port": 80, "protocol": "TCP", "host": 1}]}]}
     after = {"c": [{"name": "x"}, {"name": "web", "ports": [{"port": 1}, {"port": 80, "host": 2}]}]}
-    assert Counterparts([fields], before, after).place(("c", 0, "ports", 0, "host")) == ("c", 1, "ports", 1, "host")
+    assert PathTranslator([fields], before, after).translate(("c", 0, "ports", 0, "host")) == (
+        "c",
+        1,
+        "ports",
+        1,
+        "host",
+    )
 
 
 def test_a_node_that_is_missing_or_null_is_not_stated() -> None:
-    assert Counterparts([], {"a": {"b": 1}}, {"a": {"b": None}}).find(("a", "b")) is MISSING
-    assert Counterparts([], {"a": {"b": 1}}, {"a": {}}).find(("a", "b")) is MISSING
-    assert Counterparts([], {"a": {"b": 1}}, {}).find(("a", "b")) is MISSING
-    assert Counterparts([], {"a": {"b": 1}}, {"a": {"b": 0}}).find(("a", "b")) == 0
+    assert PathTranslator([], {"a": {"b": 1}}, {"a": {"b": None}}).find_value(("a", "b")) is MISSING
+    assert PathTranslator([], {"a": {"b": 1}}, {"a": {}}).find_value(("a", "b")) is MISSING
+    assert PathTranslator([], {"a": {"b": 1}}, {}).find_value(("a", "b")) is MISSING
+    assert PathTranslator([], {"a": {"b": 1}}, {"a": {"b": 0}}).find_value(("a", "b")) == 0
 
 
 @for_all(lambda dice: dice.sample("ABCD", 4), lambda dice: dice.sample("ABCD", 4), between(0, 3))
 def test_a_keyed_item_is_itself_wherever_it_stands(before: list[str], after: list[str], index: int) -> None:
     fields: dict[str, Any] = {"f:env": {f"k:{json.dumps({'name': name})}": {"f:value": {}} for name in before}}
     trees = [{"env": [{"name": name, "value": name} for name in names]} for names in (before, after)]
-    assert Counterparts([fields], *trees).find(("env", index, "value")) == before[index]
+    assert PathTranslator([fields], *trees).find_value(("env", index, "value")) == before[index]
 
 
 @for_all(builds(lambda keys: dict.fromkeys(keys, 1), some(any_text(3), 4)))
 def test_every_field_that_is_written_is_held(tree: dict[str, int]) -> None:
     fields: dict[str, Any] = {f"f:{key}": {} for key in tree}
-    assert list(nodes_of(fields, tree)) == [Node((key,), leaf=True, explicit=True) for key in tree]
+    assert list(resolve_fields(fields, tree)) == [FieldSetNode((key,), is_leaf=True, is_owned=True) for key in tree]
 
 
 @pytest.mark.parametrize("count", [100, pytest.param(10_000, marks=pytest.mark.slow)])
@@ -383,7 +393,7 @@ def test_a_long_list_is_matched_in_linear_time(count: int) -> None:
     before = [{"name": str(number)} for number in range(count)]
     fields: dict[str, Any] = {f'k:{{"name":"{number}"}}': {} for number in range(count)}
     started = time.process_time()
-    after = Counterparts([fields], before, before[::2])
-    places = [after.place(node.path) for node in nodes_of(fields, before)]
+    after = PathTranslator([fields], before, before[::2])
+    places = [after.translate(node.path) for node in resolve_fields(fields, before)]
     assert places == [None if number % 2 else (number // 2,) for number in range(count)]
     assert time.process_time() - started < 5

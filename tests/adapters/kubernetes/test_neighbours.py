@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 
 from sluiceway.adapters.base import Workplace
-from sluiceway.adapters.kubernetes.neighbours import HELM, KUBECTL, Neighbour, namespace_users, stacks_in_cluster
+from sluiceway.adapters.kubernetes.neighbours import HELM, KUBECTL, Neighbour, namespace_loss_notes, stacks_in_cluster
 from sluiceway.model.stacks import Stack
 from tests.adapters.kubectl.made import live
 from tests.fakes import FakeRunner
@@ -61,21 +61,21 @@ def neighbour(addresses: list[str] | None, **options: str) -> Neighbour:
     [("ConfigMap/t/a", True), ("ConfigMap/a", True), ("ConfigMap/u/a", False), ("ConfigMap.e.com/t/a", False)],
 )
 def test_an_object_is_matched_by_group_kind_namespace_and_name(address: str, has: bool) -> None:
-    assert neighbour([address]).has(live()) == has
+    assert neighbour([address]).declares(live()) == has
 
 
 def test_a_cluster_scoped_object_is_matched_in_any_namespace() -> None:
-    assert neighbour(["ClusterRole.rbac.authorization.k8s.io/t/reader"]).has(ROLE)
+    assert neighbour(["ClusterRole.rbac.authorization.k8s.io/t/reader"]).declares(ROLE)
 
 
 def test_a_stack_that_cant_be_rendered_may_have_what_its_namespace_allows() -> None:
     broken = neighbour(None, namespace="t")
-    assert [broken.may_have(each) for each in (live(), ROLE, live(namespace="u"))] == [True, True, False]
-    assert (neighbour(None).may_have(live()), neighbour([]).may_have(live())) == (True, False)
+    assert [broken.may_declare(each) for each in (live(), ROLE, live(namespace="u"))] == [True, True, False]
+    assert (neighbour(None).may_declare(live()), neighbour([]).may_declare(live())) == (True, False)
 
 
 def test_a_deleted_namespace_names_the_stacks_in_it() -> None:
     deleted = [live("Namespace", "t", None), live("Namespace", "u", None), live(name="t")]
-    assert list(namespace_users(deleted, [neighbour(["Secret/t/s"])])) == [
+    assert list(namespace_loss_notes(deleted, [neighbour(["Secret/t/s"])])) == [
         "DATA IS LOST: Namespace/t takes the objects of other stacks with it: other"
     ]

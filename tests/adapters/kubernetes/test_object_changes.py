@@ -3,7 +3,13 @@ from typing import Any
 import pytest
 
 from sluiceway.adapters.kubernetes import object_changes
-from sluiceway.adapters.kubernetes.object_changes import SERVER_FIELDS, comparable, cut, differing, update
+from sluiceway.adapters.kubernetes.object_changes import (
+    SERVER_FIELDS,
+    differing_paths,
+    truncate_secret_paths,
+    update_change,
+    without_server_fields,
+)
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.changes import Change, ShownValue
 from sluiceway.model.paths import Path
@@ -18,7 +24,7 @@ LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 
 
 def changed(before: LiveObject, after: Any, *shown: str) -> Change:
-    return update(before, after, differing(before, after), ShowValues(shown))
+    return update_change(before, after, differing_paths(before, after), ShowValues(shown))
 
 
 def after(before: LiveObject, **content: Any) -> dict[str, Any]:
@@ -27,9 +33,9 @@ def after(before: LiveObject, **content: Any) -> dict[str, Any]:
 
 def test_a_create_and_a_delete_list_no_keys() -> None:
     found = live("Deployment", "web", "shop", version="apps/v1", spec={"replicas": 1})
-    assert object_changes.create(found) == Change("Deployment.apps/shop/web", "Deployment", "shop/web", "create")
-    assert object_changes.delete(found) == Change("Deployment.apps/shop/web", "Deployment", "shop/web", "delete")
-    assert object_changes.create(live("Namespace", "shop", None)).name == "shop"
+    assert object_changes.create_change(found) == Change("Deployment.apps/shop/web", "Deployment", "shop/web", "create")
+    assert object_changes.delete_change(found) == Change("Deployment.apps/shop/web", "Deployment", "shop/web", "delete")
+    assert object_changes.create_change(live("Namespace", "shop", None)).name == "shop"
 
 
 def test_an_update_lists_every_leaf_path_that_differs_sorted() -> None:
@@ -43,10 +49,12 @@ def test_an_update_lists_every_leaf_path_that_differs_sorted() -> None:
 def test_what_the_server_keeps_for_itself_is_no_change(field: str) -> None:
     before = live(metadata={field: "1", "labels": {"a": "b"}}, status={"x": 1})
     metadata = {**before.metadata, field: "2", "labels": {"a": "b"}}
-    assert differing(before, after(before, metadata=metadata, status={"x": 2})) == []
+    assert differing_paths(before, after(before, metadata=metadata, status={"x": 2})) == []
     del metadata[field]
     assert (
-        differing(before, {key: node for key, node in after(before, metadata=metadata).items() if key != "status"})
+        differing_paths(
+            before, {key: node for key, node in after(before, metadata=metadata).items() if key != "status"}
+        )
         == []
     )
 
@@ -55,23 +63,23 @@ def test_the_status_of_a_custom_object_is_what_an_apply_writes() -> None:
     """Where the kind has a subresource for it, the API server lets an apply change none, and both sides are alike."""
     before = live("Widget", version="e.com/v1", metadata={"resourceVersion": "1"}, status={"x": 1})
     stateless = {key: node for key, node in before.tree.items() if key != "status"}
-    assert differing(before, after(before, status={"x": 2, "y": 1})) == [("status", "x"), ("status", "y")]
-    assert differing(before, stateless) == [("status", "x")]
+    assert differing_paths(before, after(before, status={"x": 2, "y": 1})) == [("status", "x"), ("status", "y")]
+    assert differing_paths(before, stateless) == [("status", "x")]
     written = after(before, status={"x": 2}, metadata={**before.metadata, "resourceVersion": "2"})
-    assert differing(before, written) == []
+    assert differing_paths(before, written) == []
 
 
 def test_those_are_the_servers_fields_of_the_record_and_only_in_metadata() -> None:
     assert {"generation", "resourceVersion", "uid", "creationTimestamp", "managedFields", "selfLink"} == SERVER_FIELDS
     before = live(spec={"generation": 1, "status": 1, "metadata": {"uid": "1"}})
-    found = differing(before, after(before, spec={"generation": 2, "status": 2, "metadata": {"uid": "2"}}))
+    found = differing_paths(before, after(before, spec={"generation": 2, "status": 2, "metadata": {"uid": "2"}}))
     assert set(found) == {("spec", "generation"), ("spec", "status"), ("spec", "metadata", "uid")}
-    assert comparable(None) == {}
+    assert without_server_fields(None) == {}
 
 
 def test_a_deletion_time_and_finalizers_are_the_objects_own() -> None:
     before = live(metadata={"finalizers": ["a"]})
-    assert differing(before, after(before, metadata={**before.metadata, "finalizers": []})) == [
+    assert differing_paths(before, after(before, metadata={**before.metadata, "finalizers": []})) == [
         ("metadata", "finalizers", 0)
     ]
 
@@ -116,8 +124,13 @@ def test_data_that_appears_goes_or_is_emptied_is_the_one_path() -> None:
 
 def test_cutting_keeps_each_path_once_and_leaves_others_alone() -> None:
     paths: list[Path] = [("data", "a"), ("metadata", "labels", "a"), ("data", "b"), ("stringData",), ("x", "data")]
-    assert cut(live("Secret"), paths) == [("data",), ("metadata", "labels", "a"), ("stringData",), ("x", "data")]
-    assert cut(live(), paths) == paths
+    assert truncate_secret_paths(live("Secret"), paths) == [
+        ("data",),
+        ("metadata", "labels", "a"),
+        ("stringData",),
+        ("x", "data"),
+    ]
+    assert truncate_secret_paths(live(), paths) == paths
 
 
 # what may be shown

@@ -2,7 +2,15 @@ from typing import Any
 
 import pytest
 
-from sluiceway.adapters.kubernetes.objects import LiveObject, address_of, group_of, items, mapping, place_of, text
+from sluiceway.adapters.kubernetes.objects import (
+    LiveObject,
+    api_group,
+    as_list,
+    as_mapping,
+    as_string,
+    format_address,
+    format_namespaced_name,
+)
 from tests.adapters.kubectl.made import live
 
 CANARY = "c4n4ry-v4lue"
@@ -24,16 +32,16 @@ CANARY = "c4n4ry-v4lue"
 def test_the_address_is_kind_group_namespace_and_name_and_never_the_version(
     found: LiveObject, address: str, place: str
 ) -> None:
-    assert (found.address, found.place) == (address, place)
-    assert address_of(found.group, found.kind, found.namespace, found.name) == address
-    assert place_of(found.namespace, found.name) == place
+    assert (found.address, found.namespaced_name) == (address, place)
+    assert format_address(found.group, found.kind, found.namespace, found.name) == address
+    assert format_namespaced_name(found.namespace, found.name) == place
 
 
 @pytest.mark.parametrize(
     ("version", "group"), [("v1", ""), ("apps/v1", "apps"), ("a.b/v1/v2", "a.b"), ("", ""), ("/v1", "")]
 )
 def test_the_group_of_a_version(version: str, group: str) -> None:
-    assert group_of(version) == group
+    assert api_group(version) == group
 
 
 def test_only_a_v1_secret_is_a_secret() -> None:
@@ -59,9 +67,9 @@ def test_what_the_cluster_says_of_an_object() -> None:
 
 @pytest.mark.parametrize("metadata", [None, [], "x", {"name": 5}, {"name": None}, {}])
 def test_what_names_no_object(metadata: Any) -> None:
-    assert not LiveObject({"apiVersion": "v1", "kind": "A", "metadata": metadata}).is_object
-    assert not LiveObject({"kind": "A", "metadata": {"name": "a"}}).is_object
-    assert LiveObject({"apiVersion": "v1", "kind": "A", "metadata": {"name": "a"}}).is_object
+    assert not LiveObject({"apiVersion": "v1", "kind": "A", "metadata": metadata}).has_identity
+    assert not LiveObject({"kind": "A", "metadata": {"name": "a"}}).has_identity
+    assert LiveObject({"apiVersion": "v1", "kind": "A", "metadata": {"name": "a"}}).has_identity
 
 
 def test_an_object_shows_its_address_and_nothing_it_holds() -> None:
@@ -71,6 +79,6 @@ def test_an_object_shows_its_address_and_nothing_it_holds() -> None:
 
 @pytest.mark.parametrize("node", [None, 1, "x", True, [], {}, [1], {"a": 1}])
 def test_a_node_of_another_type_is_empty(node: Any) -> None:
-    assert mapping(node) == (node if isinstance(node, dict) else {})
-    assert items(node) == (node if isinstance(node, list) else [])
-    assert text(node) == (node if isinstance(node, str) else "")
+    assert as_mapping(node) == (node if isinstance(node, dict) else {})
+    assert as_list(node) == (node if isinstance(node, list) else [])
+    assert as_string(node) == (node if isinstance(node, str) else "")

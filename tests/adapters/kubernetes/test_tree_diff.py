@@ -25,7 +25,9 @@ PROXY = {"name": "proxy", "image": "envoy:1"}
 
 def change(before: Any, after: Any, *globs: str) -> Change:
     live = LiveObject(HEAD | before)
-    return object_changes.update(live, HEAD | after, object_changes.differing(live, HEAD | after), ShowValues(globs))
+    return object_changes.update_change(
+        live, HEAD | after, object_changes.differing_paths(live, HEAD | after), ShowValues(globs)
+    )
 
 
 def said(found: list[FieldLine]) -> list[str]:
@@ -101,7 +103,8 @@ def test_nothing_of_a_secret_is_named() -> None:
 
 def test_the_count_of_templates_is_no_second_line() -> None:
     old, new = (
-        {"metadata": {"name": "it", "annotations": {object_changes.TEMPLATE_COUNT_PATH[-1]: text}}} for text in "12"
+        {"metadata": {"name": "it", "annotations": {object_changes.TEMPLATE_GENERATION_PATH[-1]: text}}}
+        for text in "12"
     )
     assert lines(old, new | {"size": 1}) == ["+ size"]
 
@@ -185,20 +188,22 @@ def test_drift_says_all_that_was_done_to_a_list_outside_the_code() -> None:
     live, code = {"args": ["b", "d", "mine"], "size": 1}, {"args": ["a", "b", "c", "d"], "size": 2}
     keys = change(live, code | {"size": 1}).changed_keys
     found = replace(change({}, {}), changed_keys=keys, holders=(Holder("vi", "Update", None, None, keys),))
-    drift = object_changes.edits_of(LiveObject(HEAD | live), HEAD | code, lambda _path: True).drift(found, "before")
+    drift = object_changes.find_edits(LiveObject(HEAD | live), HEAD | code, lambda _path: True).to_drift(
+        found, "before"
+    )
     assert said(drift_lines(drift)) == ["by vi (Update)", "removed args[0]", "added args[2]", "removed args[2]"]
     assert "mine" not in repr(drift)
 
 
 def test_who_changed_a_field_of_an_item_that_the_code_drops_did_not_add_it() -> None:
     found = replace(change({}, {}), changed_keys=("env[1].value",))
-    drift = object_changes.edits_of(LiveObject(HEAD | env("A", "B")), HEAD | env("A")).drift(found, "before")
+    drift = object_changes.find_edits(LiveObject(HEAD | env("A", "B")), HEAD | env("A")).to_drift(found, "before")
     assert said(drift_lines(drift)) == ["changed env[B]"]
 
 
 def test_a_path_of_the_live_object_gets_its_names() -> None:
     walk = TreeDiff(LiveObject(HEAD | env("A", "B")))
-    assert list(walk.named([("env", 1, "value"), ("env", 2)])) == [("env", "B", "value"), ("env", 2)]
+    assert list(walk.name_paths([("env", 1, "value"), ("env", 2)])) == [("env", "B", "value"), ("env", 2)]
 
 
 @pytest.mark.parametrize("item", [rule, lambda at: at % 2, lambda at: {"name": "twin", "value": at}])
@@ -244,9 +249,9 @@ def _patched(before: Any, after: Any) -> Any:
     tree = json.loads(json.dumps(before))
 
     def turn(one: Any) -> tuple[int, ...]:
-        last = one.either.path[-1] if isinstance(one.either.path[-1], int) else 0
+        last = one.subject.path[-1] if isinstance(one.subject.path[-1], int) else 0
         rank = ["reorder", "change", "remove", "add"].index(one.op)
-        return -len(one.either.path), rank, -last if one.op == "remove" else last
+        return -len(one.subject.path), rank, -last if one.op == "remove" else last
 
     for one in sorted(found, key=turn):
         if one.op == "reorder":

@@ -11,7 +11,7 @@ from typing import Any
 from sluiceway import yaml_errors
 from sluiceway.adapters.helm.target import is_local
 from sluiceway.adapters.kubernetes import goyaml
-from sluiceway.adapters.kubernetes.objects import items, mapping, text
+from sluiceway.adapters.kubernetes.objects import as_list, as_mapping, as_string
 from sluiceway.model.stacks import Stack
 from sluiceway.model.trees import Float
 from sluiceway.repo_files import FileTooLarge, is_inside, read_file, relative_to_root
@@ -189,7 +189,7 @@ def tree(directory: Path, root: Path) -> dict[str, Chart]:
         elif path not in opened and not isinstance(says := read(place, root), Unread):
             dependencies = _dependencies(mapping_of(place / OLDER_FILE, root), says)
             places = [there for it in dependencies if (there := it.place(root / path))]
-            opened[path] = Chart(path, text(_value(says, "name")), bool(dependencies)), places
+            opened[path] = Chart(path, as_string(_value(says, "name")), bool(dependencies)), places
             ahead += [(place, True), *((it, False) for it in reversed(places))]
     return done
 
@@ -215,7 +215,7 @@ def stated(says: Mapping[str, Any], key: str) -> str:
 def _dependencies(*files: dict[str, Any] | Unread) -> list[Dependency]:
     """Return the list of the first of ``files`` that has one."""
     lists = (_value(says, "dependencies") for says in files if not isinstance(says, Unread))
-    entries = map(mapping, items(next((found for found in lists if found is not None), None)))
+    entries = map(as_mapping, as_list(next((found for found in lists if found is not None), None)))
     return [
         Dependency(stated(it, "name"), stated(it, "version"), stated(it, "repository"))
         for it in entries

@@ -56,12 +56,12 @@ def in_render(
     items: Sequence[ChartManifest], printed: str, root: Path, local_charts: Iterable[str]
 ) -> Reason | None:
     """Return the refusal of the first object that a deploy would apply with ciphertext, or None."""
-    search_strings = ciphertext.may_hold_ciphertext(printed)
+    search_strings = ciphertext.may_contain_ciphertext(printed)
     for item in items:
         if not item.only_a_test and ciphertext.is_refused(item.tree, search_strings=search_strings):
             return next(
                 in_chart_files(root, local_charts),
-                ciphertext.refusal(item.tree, item.source or "the render"),
+                ciphertext.refusal_reason(item.tree, item.source or "the render"),
             )
     return None
 
@@ -78,7 +78,11 @@ def _with_subcharts(root: Path, local_charts: Iterable[str]) -> Iterator[Path]:
 
 def _read_by(template: Path, chart: Path, root: Path) -> Iterator[Path]:
     content = charts.text_of(template, root)
-    if not isinstance(content, str) or ciphertext.ALLOW in content or _is_sops_kind(content):
+    if (
+        not isinstance(content, str)
+        or ciphertext.ALLOW_ANNOTATION in content
+        or _is_sops_kind(content)
+    ):
         return
     for function, name, piped in _READS_FILE.findall(content):
         if function != "Glob":

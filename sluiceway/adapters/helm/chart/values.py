@@ -10,7 +10,7 @@ from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.helm.chart.charts import Chart, Unread, mapping_in, text_of
 from sluiceway.adapters.helm.target import HelmTarget
 from sluiceway.adapters.kubernetes import goyaml
-from sluiceway.adapters.kubernetes.secrets import as_go_prints
+from sluiceway.adapters.kubernetes.secrets import go_number_spellings
 from sluiceway.job_log.masking import MaybeSecret
 from sluiceway.model.reasons import Reason
 from sluiceway.model.trees import Float
@@ -83,6 +83,6 @@ def _scalars(node: Any) -> Iterator[str]:
             yield from _scalars(child)
     elif isinstance(node, int | Float):
         if sum(map(str.isdigit, str(node))) >= FEWEST_DIGITS:
-            yield from (str(node), *as_go_prints(node))
+            yield from (str(node), *go_number_spellings(node))
     elif isinstance(node, str) and len(node) >= SHORTEST:
         yield node

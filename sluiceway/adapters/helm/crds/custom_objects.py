@@ -12,7 +12,7 @@ from sluiceway.adapters.helm.live.lookup import ClusterState
 from sluiceway.adapters.helm.manifests import ChartManifest, Event, says_keep
 from sluiceway.adapters.helm.release import ApplyMethod
 from sluiceway.adapters.kubernetes import ciphertext, crd
-from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef, group_of, is_built_in
+from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef, api_group, is_built_in
 from sluiceway.model.changes import Change
 from sluiceway.model.paths import Path, write_path
 from sluiceway.model.reasons import Reason
@@ -51,8 +51,8 @@ def with_crds_hint(client: HelmClient, reason: Reason, mode: RenderMode) -> Reas
 
 def _with_command(client: HelmClient, reason: Reason, brought: Crds, mode: RenderMode) -> Reason:
     version, kind = reason.names.get("version", ""), reason.names.get("kind", "")
-    definition = brought.kinds.get((group_of(version), kind))
-    if definition is None or version not in crd.schemas(definition):
+    definition = brought.kinds.get((api_group(version), kind))
+    if definition is None or version not in crd.served_schemas(definition):
         return reason
     needed = [it for it in brought.items if it.address == definition.address]
     command = apply_command(client, [*needed, *brought.missing(ClusterState())], mode)
@@ -134,7 +134,7 @@ class CustomKinds:
 
     def _deleted(self) -> dict[tuple[str, str], LiveObject]:
         dropped = (it.either for it in self.compared if it.after is None and not it.either.hook)
-        return crd.by_kind(
+        return crd.index_by_kind(
             it.object for it in dropped if not says_keep((self.live.get(it.ref) or it).tree)
         )
 
@@ -155,12 +155,12 @@ class CustomKinds:
 
     def _unserved(self) -> Iterator[Reason]:
         """Yield what no render has told: helm does not look at the kinds of hooks, nor at any in a render to files."""
-        first = crd.by_kind(item.object for item in self.made)
-        later = first | crd.by_kind(item.object for item in self._applied())
+        first = crd.index_by_kind(item.object for item in self.made)
+        later = first | crd.index_by_kind(item.object for item in self._applied())
         for item in self._applied():
             named, definition = item.ref, (later if item.hook else first).get(item.group_kind)
             if named not in self.live.unserved or (
-                definition and named.api_version in crd.schemas(definition)
+                definition and named.api_version in crd.served_schemas(definition)
             ):
                 continue
             if item.hook and item.group_kind not in self.brought.kinds:
@@ -168,15 +168,17 @@ class CustomKinds:
             yield _with_command(self.client, _no_such_kind(named), self.brought, self.mode)
 
     def _misfits(self) -> Iterator[_Misfit]:
-        there = crd.by_kind([*self.live.objects.values(), *(item.object for item in self.made)])
-        charts = self.brought.kinds | crd.by_kind(item.object for item in self._applied())
+        there = crd.index_by_kind(
+            [*self.live.objects.values(), *(item.object for item in self.made)]
+        )
+        charts = self.brought.kinds | crd.index_by_kind(item.object for item in self._applied())
         changed = {it.address for it in self.compared if it.op != "same"}
         for item in self._applied():
             if item.address in changed and item.group_kind in there:
-                found = crd.misfits(item.object, there[item.group_kind])
+                found = crd.schema_violations(item.object, there[item.group_kind])
                 own = charts.get(item.group_kind)
-                has_version = own and item.object.api_version in crd.schemas(own)
-                still = crd.misfits(item.object, own) if own and has_version else found
+                has_version = own and item.object.api_version in crd.served_schemas(own)
+                still = crd.schema_violations(item.object, own) if own and has_version else found
                 newer, unknown = (
                     [at for at in found if at not in still],
                     [at for at in found if still.get(at)],
@@ -202,7 +204,7 @@ class CustomKinds:
     def _unknown(self) -> Iterator[Reason]:
         """Yield the fields that fail a server-side apply. Any other one loses them, which a note says."""
         for it in self._misfits():
-            if encrypted := ciphertext.undeclared_metadata(
+            if encrypted := ciphertext.undeclared_sops_reason(
                 it.item.tree, it.unknown, it.item.source or "the render"
             ):
                 yield encrypted
@@ -223,7 +225,7 @@ class CustomKinds:
         ]
         for item in self.brought.items:
             there = self.live.get(item.ref)
-            if there and (differences := crd.differences(item.object, there)):
+            if there and (differences := crd.schema_differences(item.object, there)):
                 other.append((item, listed(differences, 3)))
         if other:
             command = apply_command(self.client, (item for item, _ in other[:_MOST]), self.mode)

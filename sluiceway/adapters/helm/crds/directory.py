@@ -34,7 +34,7 @@ class Crds:
     @property
     def kinds(self) -> dict[tuple[str, str], LiveObject]:
         """The definitions, by group and kind."""
-        return crd.by_kind(item.object for item in self.items)
+        return crd.index_by_kind(item.object for item in self.items)
 
     def first_install(self, mode: RenderMode) -> RenderMode:
         """Return how a first install renders: with the kinds that it has made by then."""
@@ -46,7 +46,9 @@ class Crds:
         served = self.cluster.kinds
         for item in self.items:
             named = item.ref
-            if not (live.get(named) if live.knows(named) else crd.defined(item.object) in served):
+            if not (
+                live.get(named) if live.knows(named) else crd.defined_kind(item.object) in served
+            ):
                 yield item
 
 
@@ -92,8 +94,8 @@ def _serving(cluster: Capabilities, brought: Iterable[LiveObject]) -> Capabiliti
     """Return the cluster as it is when those of the definitions are made whose kinds it lacks."""
     kinds, served = cluster.kinds, list(cluster.served)
     for definition in brought:
-        group, kind = crd.defined(definition)
-        for version in () if (group, kind) in kinds else crd.schemas(definition):
+        group, kind = crd.defined_kind(definition)
+        for version in () if (group, kind) in kinds else crd.served_schemas(definition):
             served += (version, f"{version}/{kind}")
     return replace(cluster, served=tuple(served))
 

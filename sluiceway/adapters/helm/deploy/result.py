@@ -25,8 +25,8 @@ from sluiceway.adapters.helm.preview.plan import HelmPlan
 from sluiceway.adapters.helm.preview.readings import ReleaseReadings
 from sluiceway.adapters.helm.release import History, read_history
 from sluiceway.adapters.helm.target import HelmTarget
-from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef, mapping
-from sluiceway.adapters.kubernetes.wording import fields_and_holders, missing_after_deploy
+from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef, as_mapping
+from sluiceway.adapters.kubernetes.wording import describe_fields, missing_after_deploy
 from sluiceway.model.order import by_code_unit, sorted_unique
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Deployed, Failure
@@ -122,7 +122,7 @@ def _went_through(
         (
             *(f"{address} should go, and {why}" for address, why in staying.items()),
             *(
-                [f"in the release, and not so in the cluster: {fields_and_holders(lost)}"]
+                [f"in the release, and not so in the cluster: {describe_fields(lost)}"]
                 if lost
                 else ()
             ),
@@ -235,7 +235,7 @@ class Leftovers:
 def _content(live: LiveObject) -> dict[str, Any]:
     annotations = {
         key: it
-        for key, it in mapping(live.metadata.get("annotations")).items()
+        for key, it in as_mapping(live.metadata.get("annotations")).items()
         if key not in _COUNTERS
     }
     return {**live.tree, "metadata": (live.metadata.get("labels"), annotations, live.deletion_time)}

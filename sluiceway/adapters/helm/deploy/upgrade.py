@@ -12,8 +12,8 @@ from sluiceway.adapters.helm.commands import CRDS_MADE
 from sluiceway.adapters.helm.deploy.preflight import check_cluster, other_render
 from sluiceway.adapters.helm.deploy.result import NOTHING, read_state, result_of
 from sluiceway.adapters.helm.deploy.waiting import (
-    patience_of,
     read_before,
+    wait_deadline,
     wait_for,
     with_blocked_rollout,
 )
@@ -36,7 +36,7 @@ def deploy(place: Workplace, plan: HelmPlan, *, repair_drift: bool) -> Deployed 
     All but the upgrade itself comes first: a render, a version or a metadata that can't be read deploys nothing.
     """
     client = HelmClient.at(place)
-    patience = patience_of(client)
+    deadline = wait_deadline(client)
     now = other_render(client, plan.readings) or read_state(client, plan)
     if not isinstance(now, ReleaseReadings):
         return _stopped(now)
@@ -58,7 +58,7 @@ def deploy(place: Workplace, plan: HelmPlan, *, repair_drift: bool) -> Deployed 
     upgrade = _with_timeout(post.on(client.commands.upgrade(*flags)), timeout)
     ended = _create_crds(client, checked) or _run_upgrade(client, checked, now, upgrade, timeout)
     if isinstance(ended, Deployed):
-        waited = wait_for(client, checked, patience, before)
+        waited = wait_for(client, checked, deadline, before)
         stays = (
             ["helm has deployed the release, and it is not rolled back"]
             if isinstance(waited, Failure)

@@ -14,19 +14,19 @@ from sluiceway.adapters.helm.preview.jobs import RERUN, is_plain_job
 from sluiceway.adapters.helm.preview.plan import HelmPlan
 from sluiceway.adapters.helm.preview.readings import ReleaseReadings
 from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef, is_built_in
-from sluiceway.adapters.kubernetes.waiting.deadline import Patience
+from sluiceway.adapters.kubernetes.waiting.deadline import Deadline
 from sluiceway.adapters.kubernetes.waiting.readiness import has_readiness
-from sluiceway.adapters.kubernetes.waiting.wait import unblocking_step, until_running
-from sluiceway.adapters.kubernetes.waiting.watch import Awaited, Watch, is_refusal
+from sluiceway.adapters.kubernetes.waiting.wait import unblocking_advice, wait_until_running
+from sluiceway.adapters.kubernetes.waiting.watch import AwaitedObject, Watch, is_permanent_failure
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Deployed, Failure
 
 _STILL_RUNS = "it still runs and may yet fail; waitForJobs: true waits for its end"
 
 
-def patience_of(client: HelmClient) -> Patience:
+def wait_deadline(client: HelmClient) -> Deadline:
     """Return the time for this wait: the rest of the deploy's limit, or else as long as helm gets for a step."""
-    return Patience(client.place.minutes, default=client.target.timeout)
+    return Deadline(client.place.minutes, default=client.target.timeout)
 
 
 def read_before(client: HelmClient, now: ReleaseReadings) -> list[LiveObject] | Reason:
@@ -37,14 +37,14 @@ def read_before(client: HelmClient, now: ReleaseReadings) -> list[LiveObject] | 
     there = [
         item.object for item in wanted if now.live.get(item.ref) or item.ref in now.live.denied
     ]
-    objects = _Reader(client, patience_of(client)).read(there) if there else []
+    objects = _Reader(client, wait_deadline(client)).read(there) if there else []
     return [] if isinstance(objects, Reason) and _may_go_unread(client, objects) else objects
 
 
 def wait_for(
     client: HelmClient,
     plan: HelmPlan,
-    patience: Patience,
+    deadline: Deadline,
     before: Sequence[LiveObject] | None = None,
 ) -> Deployed | Failure:
     """Wait until the objects of the release run; its hooks are over by then. ``before`` is None without an upgrade.
@@ -58,14 +58,14 @@ def wait_for(
         must_end = is_plain_job(item) and client.target.wait_for_jobs
         is_required = bool(client.place.wait) or (must_end and upgraded)
         awaited.append(
-            Awaited(
+            AwaitedObject(
                 seen.get(item.address, item.object),
-                new=item.address not in seen,
-                changed=upgraded
+                is_new=item.address not in seen,
+                was_changed=upgraded
                 and (is_required or item.address in written or item.address not in seen),
-                stated=item.tree if item.object.deletes_itself else {},
-                may_be_remade=True,
-                may_be_over=not upgraded,
+                manifest=item.tree if item.object.deletes_itself else {},
+                may_be_replaced=True,
+                may_be_long_gone=not upgraded,
                 is_optional=not is_required,
                 note_if_running=_STILL_RUNS
                 if is_plain_job(item) and not (must_end or is_required)
@@ -74,9 +74,9 @@ def wait_for(
         )
     if not awaited:
         return Deployed()
-    reader = _Reader(client, patience)
-    watch = Watch(awaited, reader, client.place.holds_secret, acts=upgraded)
-    result = until_running(client.place, watch, patience, RERUN)
+    reader = _Reader(client, deadline)
+    watch = Watch(awaited, reader, client.place.holds_secret, has_changes=upgraded)
+    result = wait_until_running(client.place, watch, deadline, RERUN)
     if reader.is_unrecorded:
         return Deployed()
     if isinstance(result, Failure) and _may_go_unread(client, result.reason):
@@ -98,17 +98,17 @@ def with_blocked_rollout(client: HelmClient, plan: HelmPlan, failure: Failure) -
     ]
     if not workloads:
         return failure
-    awaited = [Awaited(item.object, new=True) for item in workloads]
+    awaited = [AwaitedObject(item.object, is_new=True) for item in workloads]
     findings = Watch(
-        awaited, _Reader(client, patience_of(client)), client.place.holds_secret, acts=True
-    ).look()
+        awaited, _Reader(client, wait_deadline(client)), client.place.holds_secret, has_changes=True
+    ).poll()
     blocked = (
         []
         if isinstance(findings, Reason)
         else [finding for finding in findings if finding.blocking_pods]
     )
     notes = (
-        f"{finding.live.address}: {finding.cause}. {unblocking_step([finding]).removesuffix('.')}"
+        f"{finding.live.address}: {finding.cause}. {unblocking_advice([finding]).removesuffix('.')}"
         for finding in blocked
     )
     return replace(failure, notes=(*failure.notes, *notes))
@@ -129,11 +129,11 @@ def _may_go_unread(client: HelmClient, reason: Reason) -> bool:
 
 @dataclass
 class _Reader:
-    """Reads through a chart of ours (a ``Cluster``): by kind, or by name if it may not list."""
+    """Reads through a chart of ours (a ``ClusterReader``): by kind, or by name if it may not list."""
 
     client: HelmClient
-    patience: Patience
-    look: int = 0
+    deadline: Deadline
+    poll_number: int = 0
     replayed: bool = False
     may_list: bool = True
     is_unrecorded: bool = False
@@ -142,12 +142,12 @@ class _Reader:
         refs = [ObjectRef.of(live) for live in wanted]
         if self.may_list:
             objects = self._read((replace(ref, name="") for ref in refs), is_needed=True)
-            if not (isinstance(objects, Reason) and is_refusal(objects)):
+            if not (isinstance(objects, Reason) and is_permanent_failure(objects)):
                 return objects
             self.may_list = False
         return self._read(refs, is_needed=True)
 
-    def listed(
+    def list_kind(
         self, api_version: str, kind: str, namespaces: Collection[str | None]
     ) -> list[LiveObject] | Reason:
         return self._read(
@@ -156,7 +156,7 @@ class _Reader:
 
     def _read(self, refs: Iterable[ObjectRef], *, is_needed: bool) -> list[LiveObject] | Reason:
         reading = StatusRead.start(
-            self.client, "status", refs, look=self.look, seconds=self.patience.seconds_left
+            self.client, "status", refs, look=self.poll_number, seconds=self.deadline.seconds_left
         )
         answer = reading.finish()
         self.replayed = answer.replayed

@@ -10,7 +10,12 @@ from collections.abc import Collection, Iterator
 from typing import Any
 
 from sluiceway.adapters.helm.manifests import without_metadata
-from sluiceway.adapters.kubernetes.objects import TEXT_MAPS, LiveObject, group_of, is_of_the_cluster
+from sluiceway.adapters.kubernetes.objects import (
+    STRING_MAPS,
+    LiveObject,
+    api_group,
+    is_cluster_scoped,
+)
 from sluiceway.model.paths import Path, Segment
 from sluiceway.model.trees import MISSING, at_path, same
 
@@ -34,7 +39,7 @@ def named(api_version: str, kind: str, namespace: str, name: str) -> LiveObject 
     if not all(parts) or not all(part.isprintable() for part in parts):
         return None
     metadata = {"name": name}
-    if not is_of_the_cluster(group_of(api_version), kind):
+    if not is_cluster_scoped(api_group(api_version), kind):
         metadata["namespace"] = namespace
     return LiveObject({"apiVersion": api_version, "kind": kind, "metadata": metadata})
 
@@ -122,7 +127,7 @@ def _split(path_text: str, field: str) -> Path:
     path: list[Segment] = [
         segment for part in path_text.split(".") if part for segment in _indexed(part)
     ]
-    of_a_list = _is_short(field) and not (path and path[-1] in TEXT_MAPS)
+    of_a_list = _is_short(field) and not (path and path[-1] in STRING_MAPS)
     return (*path, int(field) if of_a_list else field)
 
 

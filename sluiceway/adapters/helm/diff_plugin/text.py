@@ -20,7 +20,7 @@ from sluiceway.adapters.helm.diff_plugin.structured import (
     unknown_step,
 )
 from sluiceway.adapters.kubernetes import goyaml
-from sluiceway.adapters.kubernetes.objects import LiveObject, mapping
+from sluiceway.adapters.kubernetes.objects import LiveObject, as_mapping
 from sluiceway.model.reasons import Reason, unreadable
 
 _STEPS: Final[dict[str, ChangeType]] = {
@@ -127,19 +127,19 @@ def _is_error(block: _Block) -> bool:
 
 def _tree(lines: list[str], place: str) -> dict[str, Any] | None:
     try:
-        tree = goyaml.load("\n".join(lines) + "\n", refuse_tags=True, alone=True)
+        tree = goyaml.load("\n".join(lines) + "\n", refuse_tags=True, single_document=True)
     except goyaml.UnreadableYAML as error:
         raise refused(f"{place}, its line {error.line}", error.expected) from None
     if tree is None:
         return None
-    if not isinstance(tree, dict) or not LiveObject(tree).is_object:
+    if not isinstance(tree, dict) or not LiveObject(tree).has_identity:
         raise refused(place, "an object with apiVersion, kind and name")
     return _concealed(tree, place) if tree["kind"] == _SECRET else tree
 
 
 def _concealed(tree: dict[str, Any], place: str) -> dict[str, Any]:
     """Return a Secret with words for its stand-ins, all of them under ``data``."""
-    held = {**mapping(tree.get("data")), **mapping(tree.get("stringData"))}
+    held = {**as_mapping(tree.get("data")), **as_mapping(tree.get("stringData"))}
     rest = {key: node for key, node in tree.items() if key not in ("data", "stringData")}
     return (
         {**rest, "data": {key: _word(value, place) for key, value in held.items()}}

@@ -11,10 +11,10 @@ from sluiceway.adapters.helm.diff_plugin.text import ObjectSides
 from sluiceway.adapters.helm.live.lookup import ClusterState
 from sluiceway.adapters.helm.manifests import HOOK, ChartManifest
 from sluiceway.adapters.kubernetes import object_changes
-from sluiceway.adapters.kubernetes.defaults import is_filled_in
+from sluiceway.adapters.kubernetes.defaults import is_server_default
 from sluiceway.adapters.kubernetes.ignore_differences.rules import NO_IGNORE_RULES, IgnoreRules
 from sluiceway.adapters.kubernetes.object_changes import Edits
-from sluiceway.adapters.kubernetes.objects import LiveObject, is_built_in, mapping
+from sluiceway.adapters.kubernetes.objects import LiveObject, as_mapping, is_built_in
 from sluiceway.model.changes import Change, sort_changes
 from sluiceway.model.order import by_code_unit
 from sluiceway.model.paths import Path, is_within, write_path
@@ -111,18 +111,18 @@ def _drifted(diffs: Diffs, address: str, shown: _Shown) -> Change | None:
         return None  # a hook is made anew by every deploy, and may be gone in between
     if live and live.change == "ADD":
         # else its name is one that this render drew
-        return object_changes.delete(live.object) if stored else None
+        return object_changes.delete_change(live.object) if stored else None
     seen = sides or live
     if seen is None or (live and live.change == "REMOVE"):
         return None
-    tree, ignored = comparable(stored[-1] if stored else None), diffs.ignored.of(seen.object)
+    tree, ignored = comparable(stored[-1] if stored else None), diffs.ignored.paths_for(seen.object)
     if ignored and of_the_code is None:
         plain = None  # it shows only ignored fields, and explains nothing
     paths = [
         path
         for path in _paths(live, sides, tree)
         if not any(
-            ignored.cover(path, side)
+            ignored.covers(path, side)
             for side in ((sides.before, sides.after) if sides else (tree,))
         )
         and not _follows(path, sides, tree)
@@ -130,13 +130,13 @@ def _drifted(diffs: Diffs, address: str, shown: _Shown) -> Change | None:
     ]
     if not paths:
         return None
-    change = object_changes.update(seen.object, {}, paths, lambda _path: False)
+    change = object_changes.update_change(seen.object, {}, paths, lambda _path: False)
     if sides is None or sides.before is None or sides.after is None:
         return change
     there = (diffs.cluster.get(stored[-1].ref) if stored else None) or seen.object
     return replace(
         change,
-        edits=Edits(there, stated(sides.before), stated(sides.after)).at(
+        edits=Edits(there, stated(sides.before), stated(sides.after)).at_keys(
             change.changed_keys, "both"
         ),
     )
@@ -168,7 +168,7 @@ def _follows(path: Path, sides: ObjectSides | None, stored: Mapping[str, Any]) -
     having = [
         side for side in (sides.before, sides.after) if at_path(side, path) not in (MISSING, {}, [])
     ]
-    return bool(having) and all(is_filled_in(side, path) for side in having)
+    return bool(having) and all(is_server_default(side, path) for side in having)
 
 
 def _unset(live: Any, stored: Any) -> Any:
@@ -186,7 +186,7 @@ def _unset(live: Any, stored: Any) -> Any:
     return {
         key: node
         for key, node in left.items()
-        if node != {} or None not in mapping(stored.get(key)).values()
+        if node != {} or None not in as_mapping(stored.get(key)).values()
     }
 
 

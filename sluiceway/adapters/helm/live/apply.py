@@ -13,18 +13,22 @@ from typing import Any
 from sluiceway.adapters.helm.comparison import covers
 from sluiceway.adapters.helm.manifests import ChartManifest, decoded_secret
 from sluiceway.adapters.kubernetes import field_sets, object_changes
-from sluiceway.adapters.kubernetes.defaults import is_filled_in
-from sluiceway.adapters.kubernetes.field_managers import deploys
-from sluiceway.adapters.kubernetes.helm_ownership import MANAGER, MARKS
+from sluiceway.adapters.kubernetes.defaults import is_server_default
+from sluiceway.adapters.kubernetes.field_managers import is_deploy_command
+from sluiceway.adapters.kubernetes.helm_ownership import HELM_MANAGER, OWNERSHIP_PATHS
 from sluiceway.adapters.kubernetes.ignore_differences.paths import IgnoredPaths
 from sluiceway.adapters.kubernetes.list_items import (
     find_namesakes,
     has_duplicate_patch_keys,
     hashable,
 )
-from sluiceway.adapters.kubernetes.managed_fields import Entry, Held, entries_of
-from sluiceway.adapters.kubernetes.manifest_fields import Field, stated_fields
-from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, is_built_in, items, mapping
+from sluiceway.adapters.kubernetes.managed_fields import (
+    ManagedFieldsEntry,
+    Ownership,
+    managed_entries,
+)
+from sluiceway.adapters.kubernetes.manifest_fields import ManifestField, manifest_fields
+from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, as_list, as_mapping, is_built_in
 from sluiceway.model.changes import Change, Holder
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.paths import Path, Segment
@@ -35,7 +39,7 @@ REPLICAS: Path = ("spec", "replicas")
 _DATA: Path = ("data",)
 _SCALED = frozenset({"Deployment", "ReplicaSet", "ReplicationController", "StatefulSet"})
 
-_HELMS_OWN = frozenset({*MARKS, *(path[:-1] for path in MARKS)})
+_HELMS_OWN = frozenset({*OWNERSHIP_PATHS, *(path[:-1] for path in OWNERSHIP_PATHS)})
 """Helm writes its marks there, whatever the chart says."""
 
 
@@ -53,96 +57,116 @@ class ObjectApply:
     ignored: IgnoredPaths = field(repr=False)
 
     @cached_property
-    def unequal(self) -> list[Field]:
+    def unequal(self) -> list[ManifestField]:
         """The fields that the cluster does not hold word for word as the chart states them."""
-        return [it for it in self._fields if not it.equal]
+        return [it for it in self._fields if not it.is_equal]
 
     @cached_property
-    def differing(self) -> list[Field]:
+    def differing(self) -> list[ManifestField]:
         """Those of them that mean something else. A null says something only of what somebody put there."""
         found = [
-            it for it in self.unequal if not it.alike and (it.stated is not None or it.holders)
+            it
+            for it in self.unequal
+            if not it.is_equivalent and (it.manifest_value is not None or it.owners)
         ]
         return [it for it in found if not self._says_nothing(it)]
 
     @property
-    def spared(self) -> list[Field]:
+    def spared(self) -> list[ManifestField]:
         """The nulls in place of a map or list that an apply passes over, where the diff plugin's patch does not."""
-        return [it for it in self.unequal if it.stated is None and self._says_nothing(it)]
+        return [it for it in self.unequal if it.manifest_value is None and self._says_nothing(it)]
 
-    def _says_nothing(self, one: Field) -> bool:
-        if one.stated is MISSING and isinstance(one.path[-1], str) and not one.in_whole_list:
+    def _says_nothing(self, one: ManifestField) -> bool:
+        if (
+            one.manifest_value is MISSING
+            and isinstance(one.path[-1], str)
+            and not one.in_atomic_list
+        ):
             return not self.server_side()  # a patch merges every map
-        return one.stated is None and one.has_parts and self.server_side()
+        return one.manifest_value is None and one.has_owned_parts and self.server_side()
 
     @cached_property
-    def outside(self) -> list[Field]:
+    def outside(self) -> list[ManifestField]:
         """The fields that somebody else changed or took away: what helm holds is only how the server has put it."""
-        if self.built_in and all(it.holders and not others(it.holders) for it in self.differing):
+        if self.built_in and all(it.owners and not others(it.owners) for it in self.differing):
             return []
-        stored = {it.there for it in self._stored if it.alike}
-        lacking = {_shape(it) for it in self._stored if it.live is MISSING and not it.alike}
+        stored = {it.live_path for it in self._stored if it.is_equivalent}
+        lacking = {
+            _shape(it) for it in self._stored if it.live_value is MISSING and not it.is_equivalent
+        }
         found = (
             it
             for it in self.differing
-            if (_shape(it) in lacking if it.live is MISSING else it.there not in stored)
+            if (_shape(it) in lacking if it.live_value is MISSING else it.live_path not in stored)
         )
         found = (it for it in found if not self._is_left_over(it) and not self._is_a_default(it))
         return [
-            it for it in found if others(it.holders) or not it.holders or self.is_left_by_helm(it)
+            it for it in found if others(it.owners) or not it.owners or self.is_left_by_helm(it)
         ]
 
-    def _is_a_default(self, one: Field) -> bool:
+    def _is_a_default(self, one: ManifestField) -> bool:
         """Tell whether the cluster filled in a value: nobody holds it, and the release stated none in its place."""
-        return one.live is not MISSING and not one.holders and one.there not in self._overwritten
+        return (
+            one.live_value is not MISSING
+            and not one.owners
+            and one.live_path not in self._overwritten
+        )
 
     @property
-    def put_back(self) -> list[Field]:
+    def put_back(self) -> list[ManifestField]:
         """The fields that somebody else changed and any deploy puts back."""
         conflicts = {it.path for it in self.contested}
-        found = [it for it in self.outside if it.path not in conflicts and it.stated is not None]
+        found = [
+            it for it in self.outside if it.path not in conflicts and it.manifest_value is not None
+        ]
         return [
             it for it in found if (self.built_in and not self.is_of_twins(it)) or self.server_side()
         ]
 
     @property
-    def conflicts(self) -> list[Field]:
+    def conflicts(self) -> list[ManifestField]:
         """The contested fields that only a repair takes."""
         taken = {it.path for it in self.taken}
         return [it for it in self.contested if it.path not in taken]
 
     @cached_property
-    def taken(self) -> list[Field]:
+    def taken(self) -> list[ManifestField]:
         """The contested fields that any deploy takes: all of a take-over, and later what a former deployer left."""
         return [it for it in self.contested if self.before is None or self._is_left_over(it)]
 
-    def _is_left_over(self, one: Field) -> bool:
+    def _is_left_over(self, one: ManifestField) -> bool:
         """Tell whether only former deployers hold a field, and none of them changed what the release put there."""
-        holders = others(one.holders)
-        return bool(holders) and all(map(deploys, holders)) and one.there not in self._overwritten
+        holders = others(one.owners)
+        return (
+            bool(holders)
+            and all(map(is_deploy_command, holders))
+            and one.live_path not in self._overwritten
+        )
 
     @cached_property
     def _overwritten(self) -> set[Path]:
-        return {it.there for it in self._stored if not it.alike}
+        return {it.live_path for it in self._stored if not it.is_equivalent}
 
     @property
-    def authors(self) -> list[Entry]:
+    def authors(self) -> list[ManagedFieldsEntry]:
         """Who else deployed the object, or holds a field that the chart states."""
-        holding = {entry.manager for it in self._fields for entry in it.holders}
-        return [entry for entry in self._others if entry.manager in holding or deploys(entry)]
+        holding = {entry.manager for it in self._fields for entry in it.owners}
+        return [
+            entry for entry in self._others if entry.manager in holding or is_deploy_command(entry)
+        ]
 
     @cached_property
-    def contested(self) -> list[Field]:
+    def contested(self) -> list[ManifestField]:
         """The fields on which a deploy fails unless it is forced."""
         held = [
             it
             for it in self.unequal
-            if not it.has_parts and not self._as_string_data(self.after, it)
+            if not it.has_owned_parts and not self._as_string_data(self.after, it)
         ]
         found = [
             it
             for it in held
-            if others(it.holders) or (self.before is None and _by_a_patch(it.holders))
+            if others(it.owners) or (self.before is None and _by_a_patch(it.owners))
         ]
         return found if found and self.server_side() else []
 
@@ -151,9 +175,11 @@ class ObjectApply:
         """Whether helm changes only what the chart changed, whatever the object holds."""
         return not self.built_in and not self.server_side()
 
-    def is_left_by_helm(self, one: Field) -> bool:
+    def is_left_by_helm(self, one: ManifestField) -> bool:
         """Tell whether a value may be that of a failed revision, which no later patch of a custom resource mends."""
-        a_default = one.stated is None or (one.stated is MISSING and isinstance(one.path[-1], str))
+        a_default = one.manifest_value is None or (
+            one.manifest_value is MISSING and isinstance(one.path[-1], str)
+        )
         return not a_default and self.is_patched_blindly
 
     @property
@@ -162,28 +188,30 @@ class ObjectApply:
         return is_built_in(self.live.group)
 
     @cached_property
-    def staying(self) -> list[Field]:
+    def staying(self) -> list[ManifestField]:
         """The fields that the chart drops and the object keeps."""
         if not self._others and not self.live.is_secret:
             return []
         dropped = [
             it
             for it in self._stored
-            if it.there not in self.stated and MISSING not in (it.live, it.stated)
+            if it.live_path not in self.stated and MISSING not in (it.live_value, it.manifest_value)
         ]
         return [
             it
             for it in dropped
-            if self._as_string_data(self.before, it) or (others(it.holders) and self.server_side())
+            if self._as_string_data(self.before, it) or (others(it.owners) and self.server_side())
         ]
 
     @cached_property
-    def written(self) -> list[Field]:
+    def written(self) -> list[ManifestField]:
         """The fields that the deploy sets although the chart is as it was there, or was not there at all."""
         found = self.differing
         if self.before is not None:
             found = [
-                it for it in found if it.stated is None and others(it.holders) and not it.has_parts
+                it
+                for it in found
+                if it.manifest_value is None and others(it.owners) and not it.has_owned_parts
             ]
         return [] if found and self.is_patched_blindly else found
 
@@ -198,12 +226,14 @@ class ObjectApply:
         if not self._others:
             return []
         before = {
-            it.there[:length]
+            it.live_path[:length]
             for it in self._stored
-            if it.stated is not None
-            for length in range(len(it.there) + 1)
+            if it.manifest_value is not None
+            for length in range(len(it.live_path) + 1)
         }
-        nulls = {it.there for it in self._fields if it.stated is None and it.has_parts}
+        nulls = {
+            it.live_path for it in self._fields if it.manifest_value is None and it.has_owned_parts
+        }
         going = (before - self.stated - _HELMS_OWN) | (nulls if self.built_in else nulls & before)
         if self.live.is_secret:  # the patch knows nothing of stringData
             had = self.before is not None and "data" in self.before.tree
@@ -213,12 +243,15 @@ class ObjectApply:
                 else going - {_DATA}
             )
         held = (
-            path for entry in self._others if going for path in Held.of(entry, self.live).leaves
+            path
+            for entry in self._others
+            if going
+            for path in Ownership.resolve(entry, self.live).leaf_paths
         )
         theirs = (
             path
             for path in held
-            if path not in before and path not in self.stated and not self.ignored.cover(path)
+            if path not in before and path not in self.stated and not self.ignored.covers(path)
         )
         found = [path for path in theirs if covers(going, path)]
         return [] if found and self.server_side() else found
@@ -236,18 +269,22 @@ class ObjectApply:
         if not self._others:
             return False
         by_hand = any(
-            not it.alike and it.stated not in (None, MISSING) and others(it.holders)
+            not it.is_equivalent and it.manifest_value not in (None, MISSING) and others(it.owners)
             for it in self._stored
         )
         return (
-            by_hand and not self.differing and all(it.there in self.stated for it in self._stored)
+            by_hand
+            and not self.differing
+            and all(it.live_path in self.stated for it in self._stored)
         )
 
     @property
-    def shared(self) -> list[Field]:
+    def shared(self) -> list[ManifestField]:
         """The fields with the chart's value that others go on holding, of whom only a repair takes them."""
         found = [
-            it for it in self._fields if it.equal and not all(map(deploys, others(it.holders)))
+            it
+            for it in self._fields
+            if it.is_equal and not all(map(is_deploy_command, others(it.owners)))
         ]
         return found if found and self.server_side() else []
 
@@ -262,7 +299,7 @@ class ObjectApply:
             return False
         stated = at_path(self.after.tree, REPLICAS)
         if stated is not MISSING:
-            return stated is None and not self.ignored.cover(REPLICAS)
+            return stated is None and not self.ignored.covers(REPLICAS)
         dropped = {it.path for it in self._stored} - {it.path for it in self.staying}
         return REPLICAS in dropped or REPLICAS in self.removed
 
@@ -285,7 +322,7 @@ class ObjectApply:
         ]
         return [] if found and self.server_side() else found
 
-    def is_unseen(self, one: Field) -> bool:
+    def is_unseen(self, one: ManifestField) -> bool:
         """Tell whether the diff plugin's three-way merge is blind to a field."""
         return (
             not self.built_in
@@ -293,17 +330,17 @@ class ObjectApply:
             or self.is_of_twins(one)
         )
 
-    def is_of_twins(self, one: Field) -> bool:
+    def is_of_twins(self, one: ManifestField) -> bool:
         """Tell whether a field lies in such a list."""
         return covers(self.twins, one.path)
 
     @cached_property
-    def _others(self) -> list[Entry]:
+    def _others(self) -> list[ManagedFieldsEntry]:
         """Who else has written to the object. Mostly nobody has, which spares all comparisons but one."""
-        return others(entries_of(self.live))
+        return others(managed_entries(self.live))
 
     @cached_property
-    def _fields(self) -> list[Field]:
+    def _fields(self) -> list[ManifestField]:
         return self._beside(self.after)
 
     @cached_property
@@ -311,17 +348,21 @@ class ObjectApply:
         """Every node of the live object that the chart states, or passes through."""
         return {
             ("metadata",),
-            *(it.there[:length] for it in self._fields for length in range(len(it.there) + 1)),
+            *(
+                it.live_path[:length]
+                for it in self._fields
+                for length in range(len(it.live_path) + 1)
+            ),
             (),
         }
 
     @cached_property
-    def _stored(self) -> list[Field]:
+    def _stored(self) -> list[ManifestField]:
         if self.before is None:
             return []
         return self._fields if self.before.tree == self.after.tree else self._beside(self.before)
 
-    def _beside(self, item: ChartManifest) -> list[Field]:
+    def _beside(self, item: ChartManifest) -> list[ManifestField]:
         stated, live = item.tree, self.live
         if live.is_secret:
             stated = {
@@ -331,53 +372,55 @@ class ObjectApply:
             live = LiveObject(decoded_secret(dict(live.tree)))
         return [
             stated_field
-            for stated_field in stated_fields(stated, live)
+            for stated_field in manifest_fields(stated, live)
             if stated_field.path not in _HELMS_OWN
-            and not self.ignored.cover(stated_field.path, stated)
+            and not self.ignored.covers(stated_field.path, stated)
         ]
 
-    def _as_string_data(self, item: ChartManifest | None, one: Field) -> bool:
+    def _as_string_data(self, item: ChartManifest | None, one: ManifestField) -> bool:
         """Tell whether a Secret's key is written so: the server copies it into ``data``, and never takes it out."""
-        written = mapping(item.tree.get("stringData")) if item and self.live.is_secret else {}
+        written = as_mapping(item.tree.get("stringData")) if item and self.live.is_secret else {}
         return one.path[0] == "data" and one.path[-1] in written
 
     def _once_ours(self) -> Iterator[Path]:
         """Yield what helm alone holds of a kept object and the chart no longer states: an apply takes that away."""
-        entries = entries_of(self.live)
-        theirs = [Held.of(entry, self.live) for entry in others(entries)]
-        for entry in (entry for entry in entries if entry.manager == MANAGER):
-            unstated = field_sets.compare(
+        entries = managed_entries(self.live)
+        theirs = [Ownership.resolve(entry, self.live) for entry in others(entries)]
+        for entry in (entry for entry in entries if entry.manager == HELM_MANAGER):
+            unstated = field_sets.compare_ownership(
                 self.after.tree, entry.fields, self.live.tree, built_in=self.built_in
-            ).unstated
+            ).undeclared
             for path in (
                 leaf for top in unstated for leaf in leaves(at_path(self.live.tree, top), top)
             ):
                 stays = (
-                    path in MARKS
-                    or self.ignored.cover(path)
-                    or any(held.holds(path) for held in theirs)
+                    path in OWNERSHIP_PATHS
+                    or self.ignored.covers(path)
+                    or any(held.owns(path) for held in theirs)
                 )
                 if (
                     not stays
-                    and not (self.built_in and is_filled_in(self.live.tree, path))
+                    and not (self.built_in and is_server_default(self.live.tree, path))
                     and self.server_side()
                 ):
                     yield path
 
 
-def others(holders: Iterable[Entry]) -> list[Entry]:
+def others(holders: Iterable[ManagedFieldsEntry]) -> list[ManagedFieldsEntry]:
     """Return the holders that are not helm."""
-    return [entry for entry in holders if entry.manager != MANAGER]
+    return [entry for entry in holders if entry.manager != HELM_MANAGER]
 
 
-def _by_a_patch(holders: Iterable[Entry]) -> bool:
+def _by_a_patch(holders: Iterable[ManagedFieldsEntry]) -> bool:
     """Tell whether a client-side helm holds a field: to an apply that is another manager."""
     return any(entry.operation != "Apply" for entry in holders)
 
 
-def _shape(one: Field) -> tuple[Path, Any]:
+def _shape(one: ManifestField) -> tuple[Path, Any]:
     """Return what tells a field that the cluster lacks from another: all items that a list lacks stand at its end."""
-    return one.there, hashable(one.stated) if isinstance(one.there[-1], int) else None
+    return one.live_path, hashable(one.manifest_value) if isinstance(
+        one.live_path[-1], int
+    ) else None
 
 
 def _twins(node: Any, at: Path) -> Iterator[Path]:
@@ -393,7 +436,7 @@ def _twins(node: Any, at: Path) -> Iterator[Path]:
 
 def as_change(
     one: ObjectApply,
-    fields: Sequence[Field],
+    fields: Sequence[ManifestField],
     more: Mapping[Path, Any] | None = None,
     shows: Callable[[str], bool] = lambda _path: False,
 ) -> Change:
@@ -402,10 +445,10 @@ def as_change(
     Its keys count the items of a list as the manifest does. Its edits are made of the live object, which may have more.
     """
     places = dict(_places(one, fields))
-    nodes = {place: it.stated for place, it in places.items()} | {**(more or {})}
+    nodes = {place: it.manifest_value for place, it in places.items()} | {**(more or {})}
     after = _with(one.live.tree, nodes)
-    change = object_changes.update(
-        one.live, after, [*nodes, *object_changes.differing(one.live, after)], shows
+    change = object_changes.update_change(
+        one.live, after, [*nodes, *object_changes.differing_paths(one.live, after)], shows
     )
     key = {
         _key(one, place): _key(one, places[place].path if place in places else place)
@@ -417,8 +460,8 @@ def as_change(
     )
     held: dict[Holder, set[str]] = defaultdict(set)
     for it in fields:
-        for entry in others(it.holders):
-            held[entry.holder()].add(_key(one, it.path))
+        for entry in others(it.owners):
+            held[entry.to_holder()].add(_key(one, it.path))
     holders = tuple(
         replace(
             who,
@@ -431,7 +474,7 @@ def as_change(
     return replace(
         change,
         address=named.address,
-        name=named.place,
+        name=named.namespaced_name,
         changed_keys=keys,
         edits=edits,
         holders=holders,
@@ -441,7 +484,7 @@ def as_change(
 def taken_over(one: ObjectApply, change: Change) -> Change:
     """Return the change of an object that the release takes over, with all from whom."""
     named = {it.manager for it in change.holders}
-    rest = (entry.holder() for entry in one.authors if entry.manager not in named)
+    rest = (entry.to_holder() for entry in one.authors if entry.manager not in named)
     return replace(
         change,
         op="update" if change.changed_keys else "none",
@@ -451,16 +494,18 @@ def taken_over(one: ObjectApply, change: Change) -> Change:
 
 
 def _key(one: ObjectApply, path: Path) -> str:
-    return object_changes.keys_of(one.live, [path])[0]
+    return object_changes.format_paths(one.live, [path])[0]
 
 
-def _places(one: ObjectApply, fields: Iterable[Field]) -> Iterator[tuple[Path, Field]]:
+def _places(
+    one: ObjectApply, fields: Iterable[ManifestField]
+) -> Iterator[tuple[Path, ManifestField]]:
     """Yield each field with its place in the live object. The items that a list lacks follow each other at its end."""
     ends: dict[Path, int] = {}
     for it in fields:
-        above, step = it.there[:-1], it.there[-1]
-        if it.live is MISSING and isinstance(step, int):
-            step = ends.get(above, len(items(at_path(one.live.tree, above))))
+        above, step = it.live_path[:-1], it.live_path[-1]
+        if it.live_value is MISSING and isinstance(step, int):
+            step = ends.get(above, len(as_list(at_path(one.live.tree, above))))
             ends[above] = step + 1
         yield (*above, step), it
 
@@ -473,52 +518,52 @@ def _with(tree: Any, nodes: Mapping[Path, Any]) -> Any:
     for path, node in nodes.items():
         below[path[0]][path[1:]] = node
     is_list = any(isinstance(step, int) for step in below)
-    parts: dict[Any, Any] = dict(enumerate(items(tree))) if is_list else dict(mapping(tree))
+    parts: dict[Any, Any] = dict(enumerate(as_list(tree))) if is_list else dict(as_mapping(tree))
     parts |= {step: _with(parts.get(step), inside) for step, inside in below.items()}
     kept = {step: node for step, node in parts.items() if node is not MISSING}
     return (list(kept.values()) if is_list else kept) or MISSING
 
 
-def stand_ins(one: ObjectApply) -> list[Field]:
+def stand_ins(one: ObjectApply) -> list[ManifestField]:
     """Return what somebody put in place of a field of the chart: a ``value`` for a ``valueFrom``, another port number.
 
     Neither a patch nor an apply takes it out, so a deploy would leave the object with both.
     """
     tree = one.live.tree
-    lost = (it for it in one.outside if it.live is MISSING and not it.in_whole_list)
+    lost = (it for it in one.outside if it.live_value is MISSING and not it.in_atomic_list)
     places = dict.fromkeys(
         path for it in lost for path in _next_to(it, tree) if path not in one.stated
     )
     held = (
-        [(entry, Held.of(entry, one.live)) for entry in others(entries_of(one.live))]
+        [(entry, Ownership.resolve(entry, one.live)) for entry in others(managed_entries(one.live))]
         if places
         else []
     )
     found = []
     for path in places:
         node = at_path(tree, path)
-        holders = tuple(entry for entry, its in held if any(map(its.holds, leaves(node, path))))
-        if holders and not one.ignored.cover(path):
+        holders = tuple(entry for entry, its in held if any(map(its.owns, leaves(node, path))))
+        if holders and not one.ignored.covers(path):
             found.append(
-                Field(
+                ManifestField(
                     path,
                     path,
                     MISSING,
                     node,
                     holders,
-                    alike=False,
-                    has_parts=False,
-                    in_whole_list=False,
+                    is_equivalent=False,
+                    has_owned_parts=False,
+                    in_atomic_list=False,
                 )
             )
     return found
 
 
-def _next_to(lost: Field, tree: Tree) -> Iterator[Path]:
+def _next_to(lost: ManifestField, tree: Tree) -> Iterator[Path]:
     """Yield the items that have the name of a lost item, or the fields beside one that an item has lost."""
-    above = lost.there
+    above = lost.live_path
     while (node := at_path(tree, above)) is MISSING:
         above = above[:-1]
-    yield from ((*above, index) for index in find_namesakes(lost.stated, items(node)))
+    yield from ((*above, index) for index in find_namesakes(lost.manifest_value, as_list(node)))
     if any(isinstance(step, int) for step in above):
-        yield from ((*above, key) for key in mapping(node))
+        yield from ((*above, key) for key in as_mapping(node))

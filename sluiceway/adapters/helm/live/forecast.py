@@ -22,20 +22,20 @@ from sluiceway.adapters.helm.target import HelmTarget
 from sluiceway.adapters.kubernetes import object_changes
 from sluiceway.adapters.kubernetes.errors.table import NAME
 from sluiceway.adapters.kubernetes.helm_ownership import (
-    LABEL,
-    by_hand,
-    hand_over,
-    is_helm,
-    keep,
-    move_between_releases,
-    name_the_release,
-    release_of,
-    release_writers,
+    MANAGED_BY_PATH,
+    adoption_advice,
+    is_helm_entry,
+    keep_commands,
+    kubectl_commands,
+    owning_release,
+    release_annotation_owners,
+    release_move_advice,
+    release_option_advice,
 )
 from sluiceway.adapters.kubernetes.managed_fields import UnreadableFields
-from sluiceway.adapters.kubernetes.manifest_fields import Field, stated_fields
+from sluiceway.adapters.kubernetes.manifest_fields import ManifestField, manifest_fields
 from sluiceway.adapters.kubernetes.objects import LiveObject
-from sluiceway.adapters.kubernetes.wording import conflict_names, fields_and_holders
+from sluiceway.adapters.kubernetes.wording import conflict_names, describe_fields
 from sluiceway.model.changes import Change
 from sluiceway.model.reasons import Reason, unreadable
 from sluiceway.model.text import listed, number
@@ -73,7 +73,7 @@ class Forecast:
         if self.gone:
             yield f"not in the cluster, and made by this deploy: {listed([it.address for it in self.gone])}"
         if self.outside:
-            yield f"this deploy also writes over what was changed outside the code: {fields_and_holders(self.outside)}"
+            yield f"this deploy also writes over what was changed outside the code: {describe_fields(self.outside)}"
 
     @property
     def held(self) -> tuple[Change, ...]:
@@ -87,7 +87,7 @@ class Forecast:
             return None
         return Reason(
             "tool-error",
-            f"helm would fail: another field manager holds what the chart sets: {fields_and_holders(self.conflicts)}",
+            f"helm would fail: another field manager holds what the chart sets: {describe_fields(self.conflicts)}",
             ERRORS["conflict"].format_next_step(),
             detail="conflict",
             names=conflict_names(self.conflicts),
@@ -115,7 +115,7 @@ def forecast(
             tuple(_of_objects(settled, live)),
             tuple(note for it in objects for note in _of_fields(it)),
             gone=tuple(
-                object_changes.create(it.after.object)
+                object_changes.create_change(it.after.object)
                 for it in plain
                 if it.before and it.after and live.lacks(it.after.ref)
             ),
@@ -145,9 +145,9 @@ def not_arrived(
         return ()
 
 
-def _is_lost(one: ObjectApply, field: Field) -> bool:
-    return field.stated != MARK and (
-        field.live is MISSING or one.is_of_twins(field) or one.is_left_by_helm(field)
+def _is_lost(one: ObjectApply, field: ManifestField) -> bool:
+    return field.manifest_value != MARK and (
+        field.live_value is MISSING or one.is_of_twins(field) or one.is_left_by_helm(field)
     )
 
 
@@ -160,7 +160,7 @@ def _objects(
     for one in compared:
         if one.after and (there := live.get(one.after.ref)):
             yield ObjectApply(
-                one.before, one.after, there, server_side, client.target.ignored.of(there)
+                one.before, one.after, there, server_side, client.target.ignored.paths_for(there)
             )
 
 
@@ -174,7 +174,7 @@ def _change(one: ObjectApply, shows: Callable[[str], bool]) -> Change | None:
 
 def _each(
     objects: Iterable[ObjectApply],
-    fields: Callable[[ObjectApply], Sequence[Field]],
+    fields: Callable[[ObjectApply], Sequence[ManifestField]],
     shows: Callable[[str], bool] = lambda _path: False,
 ) -> tuple[Change, ...]:
     return tuple(as_change(one, found, shows=shows) for one in objects if (found := fields(one)))
@@ -207,30 +207,31 @@ def _of_fields(one: ObjectApply) -> Iterator[str]:
             if stays.holders
             else "a key of stringData is never taken out"
         )
-        yield f"no longer in the chart, and stays in the cluster, since {why}: {fields_and_holders([stays])}"
+        yield f"no longer in the chart, and stays in the cluster, since {why}: {describe_fields([stays])}"
     if one.is_done_by_hand:
         yield f"{address} is in the cluster as the chart has it now: somebody has made this change there already"
     if one.wiped:
         yield (
-            f"{listed(object_changes.keys_of(one.live, one.wiped))} of {address} was put there by others, and GOES: "
+            f"{listed(object_changes.format_paths(one.live, one.wiped))} of {address} "
+            "was put there by others, and GOES: "
             "the chart drops the map or list around it, or has a null there. An empty one in the chart keeps it"
         )
     if one.before is None and one.shared:
-        shared = fields_and_holders([as_change(one, one.shared)])
+        shared = describe_fields([as_change(one, one.shared)])
         yield f"others go on holding {shared}: its first change takes --repair-drift"
     if one.mixed_up:
         yield (
-            f"two items of {listed(object_changes.keys_of(one.live, one.mixed_up))} of {address} have, or had, "
+            f"two items of {listed(object_changes.format_paths(one.live, one.mixed_up))} of {address} have, or had, "
             "one name or port: helm patches this release client-side, takes them for one, and may lose either"
         )
     if one.before is None and one.differing and one.is_patched_blindly:
-        unset = fields_and_holders([as_change(one, one.differing)])
+        unset = describe_fields([as_change(one, one.differing)])
         yield f"helm takes a custom resource over as it is, and does not set {unset}"
     elif (
         one.before is None
         and one.live.is_secret
         and "data"
-        in object_changes.keys_of(one.live, [*(it.path for it in one.written), *one.removed])
+        in object_changes.format_paths(one.live, [*(it.path for it in one.written), *one.removed])
     ):
         yield f"{address} is there already and holds other values than the chart: the deploy writes over them"
 
@@ -253,7 +254,7 @@ def ownership_refusal(
         owner = _other_release(there, target)
         if owner and one.after is not None:
             reason = _of_another(there, owner, installed=any(diff.before for diff in compared))
-            move = move_between_releases(there, target.release, target.namespace)
+            move = release_move_advice(there, target.release, target.namespace)
             return reason if one.before else replace(reason, next_step=f"{reason.next_step} {move}")
         if owner and not _is_kept(one, there):
             return _would_go(there, owner)
@@ -264,8 +265,8 @@ def ownership_refusal(
         ):
             return _applied_by_another(there, manager)
         marked = (
-            release_of(there) == (target.release, target.namespace)
-            and at_path(there.tree, LABEL) == "Helm"
+            owning_release(there) == (target.release, target.namespace)
+            and at_path(there.tree, MANAGED_BY_PATH) == "Helm"
         )
         if one.op == "create" and not marked:
             unmarked.append(there)
@@ -286,7 +287,7 @@ def deleted_live_objects(compared: Iterable[ManifestDiff], live: ClusterState) -
 
 def keep_or_delete(objects: Sequence[LiveObject]) -> str:
     """Return the next step for objects that the chart drops and that someone else has now."""
-    return f"Let it stay: {keep(objects)}. If it really should go: {by_hand('delete', objects)}."
+    return f"Let it stay: {keep_commands(objects)}. If it really should go: {kubectl_commands('delete', objects)}."
 
 
 def _deleted_namespaces(settled: Iterable[ManifestDiff]) -> list[LiveObject]:
@@ -310,7 +311,7 @@ def _namespace_in_use(settled: Sequence[ManifestDiff], target: HelmTarget) -> Re
     return Reason(
         "preparation-failed",
         f"the chart drops {namespace.address}, which would take everything in it along, even {users[namespace.name]}",
-        f"Let it stay: {keep([namespace])}.",
+        f"Let it stay: {keep_commands([namespace])}.",
         names={"kind": namespace.kind, "object": namespace.name},
     )
 
@@ -320,16 +321,16 @@ def _taken_over_by(stored: ChartManifest, live: LiveObject) -> str | None:
 
     A kubectl stack leaves an object so when it takes it over. One that went the other way was marked by hand.
     """
-    marked_by = release_writers(live)
-    if not marked_by or not all(map(is_helm, marked_by)):
+    marked_by = release_annotation_owners(live)
+    if not marked_by or not all(map(is_helm_entry, marked_by)):
         return None
     with suppress(UnreadableFields):
-        fields = stated_fields(stored.tree, live)
+        fields = manifest_fields(stored.tree, live)
         owners = [
-            owner for field in fields if field.path[0] != "metadata" for owner in field.holders
+            owner for field in fields if field.path[0] != "metadata" for owner in field.owners
         ]
-        appliers = [owner.manager for owner in owners if owner.applied_by(owner.manager)]
-        if appliers and not any(map(is_helm, owners)):
+        appliers = [owner.manager for owner in owners if owner.is_applied_by(owner.manager)]
+        if appliers and not any(map(is_helm_entry, owners)):
             return appliers[0]
     return None
 
@@ -349,7 +350,7 @@ def _is_kept(one: ManifestDiff, there: LiveObject) -> bool:
 
 
 def _other_release(there: LiveObject, target: HelmTarget) -> str:
-    release, namespace = release_of(there)
+    release, namespace = owning_release(there)
     ours = (release, namespace) == (target.release, target.namespace)
     return (
         f"{namespace}/{release}"
@@ -364,7 +365,7 @@ def _of_another(there: LiveObject, owner: str, *, installed: bool) -> Reason:
         f"{there.kind} {there.name} is there already, and is not this release's: it belongs to the release {owner}",
         ERRORS["not-owned"].format_next_step()
         if installed
-        else name_the_release(*release_of(there)),
+        else release_option_advice(*owning_release(there)),
         names=_names(there, owner),
     )
 
@@ -375,7 +376,7 @@ def _unmarked(objects: Sequence[LiveObject], target: HelmTarget) -> Reason:
     return Reason(
         "tool-error",
         f"{first.kind} {first.name} is there already, and is not this release's: it is not marked as helm's{more}",
-        hand_over(objects, target.release, target.namespace),
+        adoption_advice(objects, target.release, target.namespace),
         names=_names(first, ""),
     )
 
@@ -384,7 +385,7 @@ def _would_go(there: LiveObject, owner: str) -> Reason:
     return Reason(
         "preparation-failed",
         f"the chart drops {there.address}, which belongs to the release {owner} now: helm would delete it all the same",
-        f"Let it stay: {keep([there])}.",
+        f"Let it stay: {keep_commands([there])}.",
         names=_names(there, owner),
     )
 

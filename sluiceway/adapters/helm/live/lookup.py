@@ -10,17 +10,17 @@ from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.manifests import ChartManifest
 from sluiceway.adapters.helm.target import HelmTarget
-from sluiceway.adapters.kubernetes.digests import FALLBACK_NAMESPACE, KEY_OBJECT
+from sluiceway.adapters.kubernetes.digests import FALLBACK_NAMESPACE, KEY_CONFIG_MAP
 from sluiceway.adapters.kubernetes.goscalars import JSON
 from sluiceway.adapters.kubernetes.objects import (
     LiveObject,
     ObjectRef,
-    items,
-    mapping,
-    place_of,
-    text,
+    as_list,
+    as_mapping,
+    as_string,
+    format_namespaced_name,
 )
-from sluiceway.adapters.kubernetes.secrets import values_of_secret
+from sluiceway.adapters.kubernetes.secrets import secret_spellings
 from sluiceway.model.reasons import Reason, unreadable
 from sluiceway.model.trees import at_path
 from sluiceway.processes import Outcome
@@ -66,7 +66,7 @@ _DOING = "helm template of the chart that reads live objects"
 
 _MOST_REPLICAS = 100
 
-FALLBACK_KEY = ObjectRef("v1", "ConfigMap", FALLBACK_NAMESPACE, KEY_OBJECT)
+FALLBACK_KEY = ObjectRef("v1", "ConfigMap", FALLBACK_NAMESPACE, KEY_CONFIG_MAP)
 """The key of approvals for an install, if the release's namespace is not there yet."""
 
 
@@ -138,7 +138,7 @@ def _from_lookup_arguments(api_version: str, kind: str, namespace: str, name: st
 def _denied(named: ObjectRef) -> Reason:
     return Reason(
         "tool-error",
-        f"this account may not get {named.kind} {place_of(named.namespace, named.name)}",
+        f"this account may not get {named.kind} {format_namespaced_name(named.namespace, named.name)}",
         "Give it that right: what a deploy would do to the object can't be told without.",
         detail="denied",
         names={"kind": named.kind, "object": named.name},
@@ -163,7 +163,7 @@ def _refused(outcome: Outcome, wanted: Sequence[ObjectRef]) -> list[ObjectRef]:
         it
         for it in wanted[number:]
         if replace(it, name=first.name) == first
-        and (it.name == KEY_OBJECT) == (first.name == KEY_OBJECT)
+        and (it.name == KEY_CONFIG_MAP) == (first.name == KEY_CONFIG_MAP)
     ]
 
 
@@ -182,7 +182,7 @@ def _found(
     if printed and not trees:
         return unreadable(_DOING, "a line for each object")
     secrets = (live for live in objects.values() if live and live.is_secret)
-    client.place.conceal(value for live in secrets for value in values_of_secret(live.tree))
+    client.place.conceal(value for live in secrets for value in secret_spellings(live.tree))
     return ClusterState(
         objects, frozenset(named for named, tree in trees.items() if tree is None), denied
     )
@@ -191,13 +191,13 @@ def _found(
 def claims_of(rendered: Iterable[ChartManifest]) -> Iterator[ObjectRef]:
     """Yield the volume claims that the StatefulSets among some objects create. They are in no release."""
     for live in (item.object for item in _stateful_sets(rendered).values()):
-        spec = mapping(live.tree.get("spec"))
+        spec = as_mapping(live.tree.get("spec"))
         first, count = (
-            _number(mapping(spec.get("ordinals")).get("start"), 0),
+            _number(as_mapping(spec.get("ordinals")).get("start"), 0),
             _number(spec.get("replicas"), 1),
         )
-        for template in items(spec.get("volumeClaimTemplates")):
-            name = text(mapping(mapping(template).get("metadata")).get("name"))
+        for template in as_list(spec.get("volumeClaimTemplates")):
+            name = as_string(as_mapping(as_mapping(template).get("metadata")).get("name"))
             for number in range(first, first + min(count, _MOST_REPLICAS)):
                 yield ObjectRef(
                     "v1",
@@ -239,7 +239,7 @@ def namespace_ref(target: HelmTarget) -> ObjectRef:
 
 def key_ref(target: HelmTarget) -> ObjectRef:
     """Return the ConfigMap that the cluster puts into every namespace. Its uid is the default key of approvals."""
-    return ObjectRef("v1", "ConfigMap", target.namespace, KEY_OBJECT)
+    return ObjectRef("v1", "ConfigMap", target.namespace, KEY_CONFIG_MAP)
 
 
 def has_namespace(target: HelmTarget, live: ClusterState) -> bool:

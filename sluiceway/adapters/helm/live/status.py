@@ -9,7 +9,7 @@ from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.live.lookup import lookup_arguments
 from sluiceway.adapters.kubernetes.goscalars import JSON
-from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef, items, mapping
+from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef, as_list, as_mapping
 from sluiceway.model.reasons import Reason, unreadable
 from sluiceway.processes import Running
 
@@ -110,9 +110,9 @@ class StatusAnswer:
 def _objects(ref: ObjectRef, answer: object) -> Iterator[LiveObject]:
     """Yield the objects as the render names them: that has a namespace also if a custom kind has none."""
     for tree in map(
-        mapping, filter(None, [answer] if ref.name else items(mapping(answer).get("items")))
+        as_mapping, filter(None, [answer] if ref.name else as_list(as_mapping(answer).get("items")))
     ):
-        metadata = {**mapping(tree.get("metadata")), "namespace": ref.namespace or ""}
+        metadata = {**as_mapping(tree.get("metadata")), "namespace": ref.namespace or ""}
         yield LiveObject(
             {**tree, "apiVersion": ref.api_version, "kind": ref.kind, "metadata": metadata}
         )

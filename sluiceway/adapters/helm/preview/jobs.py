@@ -40,16 +40,16 @@ def report_on_jobs(
     if reading is None:
         return JobReport()
     # Loaded only here: start-up is part of every preview.
-    from sluiceway.adapters.kubernetes.waiting.readiness import standing_of  # noqa: PLC0415
-    from sluiceway.adapters.kubernetes.waiting.wait import not_running  # noqa: PLC0415
+    from sluiceway.adapters.kubernetes.waiting.readiness import assess_readiness  # noqa: PLC0415
+    from sluiceway.adapters.kubernetes.waiting.wait import describe_unready  # noqa: PLC0415
 
     jobs, target = reading.finish().objects, client.target
     if isinstance(jobs, Reason):
         return JobReport((f"whether a Job of the release has failed can't be told: {jobs.what}",))
     staying = {item.address for item in rendered if is_plain_job(item)}
     jobs = [job for job in jobs if job.address in staying and not job.deletion_time]
-    failed = [job for job in jobs if standing_of(job).state == "failed"]
-    causes = not_running(client.place, jobs if target.wait_for_jobs else failed)
+    failed = [job for job in jobs if assess_readiness(job).state == "failed"]
+    causes = describe_unready(client.place, jobs if target.wait_for_jobs else failed)
     if not causes:
         return JobReport()
     note = (

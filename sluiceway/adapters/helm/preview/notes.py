@@ -15,7 +15,7 @@ from sluiceway.adapters.helm.manifests import decoded_secret
 from sluiceway.adapters.helm.preview.plan import rollback_objection
 from sluiceway.adapters.helm.preview.readings import ReleaseReadings
 from sluiceway.adapters.helm.release import DEPLOYED, SUPERSEDED, Release
-from sluiceway.adapters.kubernetes.helm_ownership import is_applied
+from sluiceway.adapters.kubernetes.helm_ownership import is_applied_by_helm
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.paths import write_path
 from sluiceway.model.text import listed
@@ -77,7 +77,7 @@ def _added_fields(readings: ReleaseReadings, last: Release) -> Iterator[str]:
     for it in readings.compared:
         item = failed.get(it.after.key) if it.after else None
         live = readings.live.get(item.ref) if item else None
-        if not item or not live or is_applied(live):
+        if not item or not live or is_applied_by_helm(live):
             continue
         known = [comparable(side) for side in (it.before, it.after) if side]
         there = (
@@ -136,7 +136,7 @@ def _missing_namespace(client: HelmClient, live: ClusterState) -> Iterator[str]:
 def row_notes(client: HelmClient, readings: ReleaseReadings) -> Iterator[str]:
     """Yield the notes that any row may have, also one in sync."""
     yield from skipped(readings.render.stderr)
-    yield from client.target.ignored.unmatched(
+    yield from client.target.ignored.unmatched_notes(
         it.after.object for it in readings.compared if it.after and not it.after.hook
     )
     yield from _hook_notes(readings)

@@ -11,9 +11,9 @@ from sluiceway.adapters.helm.preview.readings import ReleaseReadings
 from sluiceway.adapters.kubernetes.neighbours import (
     HELM,
     KUBECTL,
-    namespace_users,
-    release_of_stack,
+    namespace_loss_notes,
     render_neighbours,
+    stack_release,
     stacks_in_cluster,
 )
 from sluiceway.model.reasons import Reason
@@ -26,15 +26,15 @@ def check_deletes(client: HelmClient, readings: ReleaseReadings) -> list[str] | 
     place, deleted = client.place, deleted_live_objects(readings.compared, readings.live)
     if not deleted:
         return []
-    release = release_of_stack(place.stack)
+    release = stack_release(place.stack)
     stacks = (
         stack
         for stack in stacks_in_cluster(place, KUBECTL, HELM)
-        if release_of_stack(stack) != release
+        if stack_release(stack) != release
     )
     neighbours = render_neighbours(place, stacks)
     for other in neighbours:
-        if moved := [live for live in deleted if other.has(live)]:
+        if moved := [live for live in deleted if other.declares(live)]:
             addresses = [live.address for live in moved]
             return Reason(
                 "preparation-failed",
@@ -43,8 +43,8 @@ def check_deletes(client: HelmClient, readings: ReleaseReadings) -> list[str] | 
                 keep_or_delete(moved),
                 names={"objects": ", ".join(addresses), "stack": other.stack.id},
             )
-    notes = list(namespace_users(deleted, neighbours))
-    if unknown := [other.stack.id for other in neighbours if any(map(other.may_have, deleted))]:
+    notes = list(namespace_loss_notes(deleted, neighbours))
+    if unknown := [other.stack.id for other in neighbours if any(map(other.may_declare, deleted))]:
         notes.append(
             f"what this row deletes may have moved to a stack that can't be rendered: {listed(unknown)}. Check that "
             "before you deploy"

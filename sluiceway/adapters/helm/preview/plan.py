@@ -15,7 +15,12 @@ from sluiceway.adapters.helm.manifests import ChartManifest
 from sluiceway.adapters.helm.preview.readings import ReleaseReadings
 from sluiceway.adapters.helm.release import RELEASE
 from sluiceway.adapters.helm.target import HelmTarget
-from sluiceway.adapters.kubernetes.digests import Stated, equivalent_seals, seal, without_values
+from sluiceway.adapters.kubernetes.digests import (
+    SealInput,
+    equivalent_seals,
+    seal_objects,
+    seal_without_values,
+)
 from sluiceway.adapters.kubernetes.objects import ObjectRef
 from sluiceway.model.changes import Change
 from sluiceway.model.sealing import Seals
@@ -82,9 +87,9 @@ def seals(client: HelmClient, readings: ReleaseReadings, changes: Sequence[Chang
     client.place.conceal([own_key, key_uid])
     stated = _stated(client.target, readings, changes)
     return (
-        without_values(key_uid, _UNREADABLE_UID)
+        seal_without_values(key_uid, _UNREADABLE_UID)
         if stated is None
-        else seal(key_uid, stated, own_key)
+        else seal_objects(key_uid, stated, own_key)
     )
 
 
@@ -100,7 +105,7 @@ def other_seals(
 
 def _stated(
     target: HelmTarget, readings: ReleaseReadings, changes: Sequence[Change]
-) -> list[Stated] | None:
+) -> list[SealInput] | None:
     """Return what the digests are made of; None if a uid that belongs in them may not be read.
 
     The uid of a live Secret is its salt, but only in the release's namespace: whoever runs helm may read those.
@@ -119,7 +124,7 @@ def _stated(
         {address: live.uid(ref) for address, ref in side.items()} for side in (deleted, secrets)
     )
     return [
-        Stated(
+        SealInput(
             address,
             [
                 [item.tree for item in sorted(items, key=lambda item: item.key)],
@@ -127,7 +132,7 @@ def _stated(
                 inputs,
             ],
             # the inputs may hold secrets
-            secret=bool(inputs) or any(item.object.is_secret for item in items),
+            is_secret=bool(inputs) or any(item.object.is_secret for item in items),
             salt=salts.get(address, ""),
         )
         for address, items in sorted(stated.items())

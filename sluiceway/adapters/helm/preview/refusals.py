@@ -23,11 +23,11 @@ from sluiceway.adapters.helm.manifests import ChartManifest
 from sluiceway.adapters.helm.target import HelmTarget
 from sluiceway.adapters.kubernetes import goyaml
 from sluiceway.adapters.kubernetes.helm_ownership import (
-    move_between_releases,
-    name_the_release,
-    release_of,
+    owning_release,
+    release_move_advice,
+    release_option_advice,
 )
-from sluiceway.adapters.kubernetes.objects import LiveObject, is_built_in, mapping, text
+from sluiceway.adapters.kubernetes.objects import LiveObject, as_mapping, as_string, is_built_in
 from sluiceway.model.reasons import Reason
 from sluiceway.model.text import listed
 from sluiceway.processes import Outcome, Running
@@ -105,13 +105,11 @@ def failed_install(client: HelmClient, reason: Reason, mode: RenderMode) -> Reas
         return reason
     if "owner" in reason.names:
         namespace = reason.names.get("owner_namespace", client.target.namespace)
-        step = name_the_release(reason.names["owner"], namespace)
+        step = release_option_advice(reason.names["owner"], namespace)
         if {"kind", "object"} <= reason.names.keys():
             metadata = {"name": reason.names["object"], "namespace": reason.names.get("namespace")}
             owned = LiveObject({"kind": reason.names["kind"], "metadata": metadata})
-            step += (
-                f" {move_between_releases(owned, client.target.release, client.target.namespace)}"
-            )
+            step += f" {release_move_advice(owned, client.target.release, client.target.namespace)}"
         return replace(reason, next_step=step)
     told = unserved.capabilities(client, mode)
     if not isinstance(told, Capabilities):
@@ -125,7 +123,7 @@ def failed_install(client: HelmClient, reason: Reason, mode: RenderMode) -> Reas
     if isinstance(live, Reason):
         return reason
     hooks = foreign_objects(client, (item for item in items if item.hook), live, None)
-    free = [found for found in hooks if not any(release_of(found))]
+    free = [found for found in hooks if not any(owning_release(found))]
     whole = ownership_refusal(compare((), items), live, client.target, free)
     return replace(whole, exit_code=reason.exit_code) if whole else reason
 
@@ -143,7 +141,7 @@ def other_version(client: HelmClient, asked: Running | None) -> Reason | None:
         chart = goyaml.load(outcome.stdout.decode("utf-8", "replace"))
     except goyaml.UnreadableYAML:
         return None
-    found, stated = text(mapping(chart).get("version")), client.target.version or ""
+    found, stated = as_string(as_mapping(chart).get("version")), client.target.version or ""
     if not found or found.removeprefix("v") == stated.removeprefix("v"):
         return None
     named = found if len(found) <= _LONGEST_VERSION and found.isprintable() else "another one"

@@ -20,7 +20,7 @@ from sluiceway.adapters.helm.preview.readings import ReleaseReadings, read_all, 
 from sluiceway.adapters.helm.preview.refusals import too_large, unserved_version
 from sluiceway.adapters.helm.release import RELEASE, Release
 from sluiceway.adapters.kubernetes import object_changes
-from sluiceway.adapters.kubernetes.digests import cluster_of
+from sluiceway.adapters.kubernetes.digests import cluster_digest
 from sluiceway.adapters.kubernetes.kubeconfig import (
     HELM_SERVER_VARIABLE,
     helm_context,
@@ -59,7 +59,7 @@ def _row(client: HelmClient, readings: ReleaseReadings, *, keep: bool) -> Previe
     kinds = CustomKinds(
         client, readings.mode, readings.event, readings.compared, readings.crds, live, method
     )
-    made = (object_changes.create(item.object) for item in kinds.made)
+    made = (object_changes.create_change(item.object) for item in kinds.made)
     differing = changes_of(readings.compared, client.place.shows, live.get)
     changes = (*differing, *made, *_of_the_release(client, readings.release))
     notes = list(row_notes(client, readings))
@@ -158,7 +158,7 @@ def _with_stored_hooks(changes: Iterable[Change], readings: ReleaseReadings) -> 
 
 
 def _footprint(place: Workplace, items: Sequence[ChartManifest]) -> Footprint:
-    cluster = cluster_of(
+    cluster = cluster_digest(
         place,
         helm_context(place.stack, place.environment),
         place.environment.get(HELM_SERVER_VARIABLE),

@@ -10,7 +10,7 @@ from pathlib import Path, PurePosixPath
 from sluiceway.adapters.helm.chart import charts, values
 from sluiceway.adapters.helm.chart.charts import LARGEST_MIB, Unread
 from sluiceway.adapters.helm.client import HelmClient
-from sluiceway.adapters.kubernetes.digests import canonical
+from sluiceway.adapters.kubernetes.digests import canonical_json
 from sluiceway.repo_files import is_inside, read_regular_file, relative_to_root
 
 _LARGEST = LARGEST_MIB * 1024 * 1024
@@ -74,7 +74,7 @@ def digest(client: HelmClient) -> str:
     )
     given = [_digested(data, parsed=True) for _, data in _of_the_stack(client)]
     return hashlib.sha256(
-        canonical([client.target.chart, client.target.version, chart, given])
+        canonical_json([client.target.chart, client.target.version, chart, given])
     ).hexdigest()
 
 
@@ -86,7 +86,7 @@ def _digested(data: bytes | None, *, parsed: bool) -> str:
         else []
     )
     readable = parsed and not any(isinstance(it, Unread) for it in said)
-    return hashlib.sha256(canonical(said) if readable else held).hexdigest()
+    return hashlib.sha256(canonical_json(said) if readable else held).hexdigest()
 
 
 def _of_the_stack(client: HelmClient) -> Iterator[File]:

@@ -13,7 +13,7 @@ from typing import Any
 from sluiceway.adapters.helm.live.lookup import ClusterState
 from sluiceway.adapters.helm.manifests import ANY, MARK, ChartManifest, Event, Key
 from sluiceway.adapters.kubernetes.ignore_differences.rules import NO_IGNORE_RULES, IgnoreRules
-from sluiceway.adapters.kubernetes.objects import SECRET_PARTS
+from sluiceway.adapters.kubernetes.objects import SECRET_DATA_FIELDS
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.paths import Path, write_path
 from sluiceway.model.reasons import Reason
@@ -75,7 +75,7 @@ class DrawnValues:
             # a database still wants the password of a lost Secret
             there = live.get(named) or stored.get(item.key)
             if there and not item.hook:
-                paths = tuple(filterfalse(ignored.of(item.object).cover, paths))
+                paths = tuple(filterfalse(ignored.paths_for(item.object).covers, paths))
             held = [path for path in paths if there and _holds(item, there.tree, path)]
             new += _told(item, {*paths} - {*held} - (set() if ANY in named.name else {NAME}))
             anew += _told(item, held)
@@ -194,14 +194,17 @@ def _marked(node: Any, marks: Mapping[Path, str], at: Path) -> Any:
 
 
 def _holds(item: ChartManifest, there: Mapping[str, Any], path: Path) -> bool:
-    places = SECRET_PARTS if item.object.is_secret and path[0] in SECRET_PARTS else path[:1]
+    places = (
+        SECRET_DATA_FIELDS if item.object.is_secret and path[0] in SECRET_DATA_FIELDS else path[:1]
+    )
     return path != NAME and any(_is_value(there, (place, *path[1:])) for place in places)
 
 
 def _told(item: ChartManifest, paths: Iterable[Path]) -> list[str]:
     """Write an object with its paths, nothing where there are none. A Secret's are ``data``, as on the row."""
     cut = (
-        ("data",) if item.object.is_secret and path[0] in SECRET_PARTS else path for path in paths
+        ("data",) if item.object.is_secret and path[0] in SECRET_DATA_FIELDS else path
+        for path in paths
     )
     written = sorted_unique(map(write_path, cut))
     return [f"{item.address} ({', '.join(written)})"] if written else []

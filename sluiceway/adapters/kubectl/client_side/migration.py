@@ -16,19 +16,19 @@ from sluiceway.adapters.kubectl.manifests.documents import Manifest
 from sluiceway.adapters.kubernetes.field_managers import is_client_side
 from sluiceway.adapters.kubernetes.list_items import find_same_item
 from sluiceway.adapters.kubernetes.managed_fields import (
-    Counterparts,
-    Held,
-    entries_of,
+    Ownership,
+    PathTranslator,
+    managed_entries,
     merge_keys_in,
     with_string_data,
 )
 from sluiceway.adapters.kubernetes.object_changes import (
     LAST_APPLIED,
     LAST_APPLIED_PATH,
-    TEMPLATE_COUNT_PATH,
-    comparable,
+    TEMPLATE_GENERATION_PATH,
+    without_server_fields,
 )
-from sluiceway.adapters.kubernetes.objects import LiveObject, items, mapping
+from sluiceway.adapters.kubernetes.objects import LiveObject, as_list, as_mapping
 from sluiceway.model.paths import Path
 from sluiceway.model.trees import MISSING, at_path, same
 from sluiceway.model.trees import leaves as tree_leaves
@@ -41,7 +41,7 @@ _DAEMON_SET = ("apps", "DaemonSet")
 _TEMPLATE: Path = ("spec", "template")
 
 _KEPT: dict[tuple[str, str], Path] = {
-    _DAEMON_SET: TEMPLATE_COUNT_PATH,
+    _DAEMON_SET: TEMPLATE_GENERATION_PATH,
     ("", "Namespace"): ("metadata", "labels", "kubernetes.io/metadata.name"),
     ("", "Secret"): ("type",),
 }
@@ -97,7 +97,7 @@ def _without_default(live: LiveObject, path: Path) -> bool:
 
 def migration_of(live: LiveObject, manifest: Manifest, manager: str) -> Migration | None:
     """Return what the deploy would migrate of ``live``, or None. Raises :class:`~.managed_fields.UnreadableFields`."""
-    entries = entries_of(live)
+    entries = managed_entries(live)
     names = {
         entry.manager for entry in entries if is_client_side(entry) and entry.subresource is None
     }
@@ -109,12 +109,14 @@ def migration_of(live: LiveObject, manifest: Manifest, manager: str) -> Migratio
         if entry.operation == "Update" and entry.subresource is None and entry.manager in names
     ]
     same_version = [
-        Held.of(entry, live) for entry in moved if entry.api_version == manifest.api_version
+        Ownership.resolve(entry, live)
+        for entry in moved
+        if entry.api_version == manifest.api_version
     ]
     others = [
-        Held.of(entry, live)
+        Ownership.resolve(entry, live)
         for entry in entries
-        if entry not in moved and not entry.applied_by(manager)
+        if entry not in moved and not entry.is_applied_by(manager)
     ]
     stated = with_string_data(manifest.tree) if live.is_secret else manifest.tree
     # kubectl keeps its copy of the manifest up to date, as long as it applies under its own name.
@@ -123,29 +125,29 @@ def migration_of(live: LiveObject, manifest: Manifest, manager: str) -> Migratio
         LAST_APPLIED_PATH if manager == DEFAULT_MANAGER else (),
     )
     fields = tuple(held.entry.fields for held in same_version)
-    in_manifest = Counterparts(fields, live.tree, stated)
+    in_manifest = PathTranslator(fields, live.tree, stated)
     doomed = frozenset(
         path
         for held in same_version
-        for path in held.explicit
+        for path in held.owned_paths
         if path not in kept
-        and not any(other.holds(path) for other in others)
-        and in_manifest.find(path) is MISSING
+        and not any(other.owns(path) for other in others)
+        and in_manifest.find_value(path) is MISSING
     )
     if not doomed:
         return None
-    everyone = [Held.of(entry, live) for entry in entries]
+    everyone = [Ownership.resolve(entry, live) for entry in entries]
     unheld = frozenset(
-        p for p in _below_metadata(live.tree) if not any(held.holds(p) for held in everyone)
+        p for p in _below_metadata(live.tree) if not any(held.owns(p) for held in everyone)
     )
-    staying = (*kept, *(path for other in others for path in other.explicit))
+    staying = (*kept, *(path for other in others for path in other.owned_paths))
     shared = {path[:length] for path in staying for length in range(1, len(path))}
     whole = doomed - shared
     return Migration(live, manifest, doomed, whole, unheld, frozenset(names), fields)
 
 
 def _below_metadata(tree: Any) -> Iterable[Path]:
-    return (path for path in tree_leaves(comparable(tree)) if path[0] not in _IDENTITY)
+    return (path for path in tree_leaves(without_server_fields(tree)) if path[0] not in _IDENTITY)
 
 
 def after_migration(migration: Migration, merged: Any, probe: Any) -> Any:
@@ -154,14 +156,14 @@ def after_migration(migration: Migration, merged: Any, probe: Any) -> Any:
     ``probe`` is what the API server makes of the manifest alone, :data:`MISSING` where no default can be set.
     """
     live, fields = migration.live.tree, list(migration.fields)
-    in_merged, in_probe = Counterparts(fields, live, merged), Counterparts(fields, live, probe)
+    in_merged, in_probe = PathTranslator(fields, live, merged), PathTranslator(fields, live, probe)
     actions: dict[Path, _Action] = {}
     retyped: set[Path] = set()
     for path in migration.doomed:
-        place = in_merged.place(path)
+        place = in_merged.translate(path)
         if place is None:
             continue
-        default = in_probe.node(path)  # a null too: a Role without rules has ``rules: null``
+        default = in_probe.find_node(path)  # a null too: a Role without rules has ``rules: null``
         if _only_when_made(migration.live, path):
             default = MISSING
         if default is not MISSING and _is_allocated(migration.live, path):
@@ -202,13 +204,16 @@ def _only_when_made(live: LiveObject, path: Path) -> bool:
 
 def _counted(after: Any, merged: Any) -> Any:
     """Count a DaemonSet's templates as the API server does: one more with each apply that changes it, never less."""
-    count = at_path(merged, TEMPLATE_COUNT_PATH)
+    count = at_path(merged, TEMPLATE_GENERATION_PATH)
     if not isinstance(count, str) or not count.isdigit():
         return after
     if not same(at_path(after, _TEMPLATE), at_path(merged, _TEMPLATE)):
         count = str(int(count) + 1)
-    metadata = mapping(after.get("metadata"))
-    annotations = {**mapping(metadata.get("annotations")), str(TEMPLATE_COUNT_PATH[-1]): count}
+    metadata = as_mapping(after.get("metadata"))
+    annotations = {
+        **as_mapping(metadata.get("annotations")),
+        str(TEMPLATE_GENERATION_PATH[-1]): count,
+    }
     return {**after, "metadata": {**metadata, "annotations": annotations}}
 
 
@@ -216,12 +221,18 @@ def _consequences(migration: Migration, merged: Any, probe: Any) -> dict[Path, "
     """Return what the API server drops by itself once another default stands somewhere (a node port, for example)."""
     live, fields = migration.live.tree, list(migration.fields)
     # The probe leaves out what only one object can have.
-    kept = [Counterparts(fields, live, tree) for tree in (probe, migration.manifest.tree)]
-    gone = (path for path in migration.unheld if all(tree.find(path) is MISSING for tree in kept))
+    kept = [PathTranslator(fields, live, tree) for tree in (probe, migration.manifest.tree)]
+    gone = (
+        path for path in migration.unheld if all(tree.find_value(path) is MISSING for tree in kept)
+    )
     places = [
-        place for place in map(Counterparts(fields, live, merged).place, gone) if place is not None
+        place
+        for place in map(PathTranslator(fields, live, merged).translate, gone)
+        if place is not None
     ]
-    rest = {key: node for key, node in comparable(merged).items() if key not in _IDENTITY}
+    rest = {
+        key: node for key, node in without_server_fields(merged).items() if key not in _IDENTITY
+    }
     places.extend(_filled_in(rest, [live, migration.manifest.tree, probe], fields))
     return {place: _Action(MISSING, whole=True) for place in places}
 
@@ -239,7 +250,7 @@ def _filled_in(node: Any, others: list[Any], fields: _Fields, at: Path = ()) -> 
             there = [
                 match
                 for other in others
-                if (match := find_same_item(item, items(other), keys)) is not None
+                if (match := find_same_item(item, as_list(other), keys)) is not None
             ]
             yield from _filled_in(item, there, _below(fields, 0), (*at, number)) if there else ()
 
@@ -253,15 +264,15 @@ def _fill(node: Any, defaults: Any, fields: _Fields) -> None:
                 node[key] = value
     elif isinstance(node, list) and (keys := _keys_of_items(fields)):
         for item in node:
-            _fill(item, find_same_item(item, items(defaults), keys), _below(fields, 0))
+            _fill(item, find_same_item(item, as_list(defaults), keys), _below(fields, 0))
 
 
 def _below(fields: _Fields, step: str | int) -> _Fields:
     """Return the managed fields below a field, or below any item of a list."""
     if isinstance(step, str):
-        return [dict(mapping(known[f"f:{step}"])) for known in fields if f"f:{step}" in known]
+        return [dict(as_mapping(known[f"f:{step}"])) for known in fields if f"f:{step}" in known]
     return [
-        dict(mapping(below))
+        dict(as_mapping(below))
         for known in fields
         for name, below in known.items()
         if name.startswith("k:")
@@ -307,7 +318,7 @@ def was_stated(migration: Migration) -> frozenset[Path]:
 
     An annotation that can't be read leaves every doomed path in.
     """
-    annotation = mapping(migration.live.metadata.get("annotations")).get(LAST_APPLIED)
+    annotation = as_mapping(migration.live.metadata.get("annotations")).get(LAST_APPLIED)
     try:
         tree = json.loads(annotation) if isinstance(annotation, str) else None
     except (ValueError, RecursionError):
@@ -316,5 +327,5 @@ def was_stated(migration: Migration) -> frozenset[Path]:
         return migration.doomed
     if migration.live.is_secret:
         tree = with_string_data(tree)
-    applied = Counterparts(migration.fields, migration.live.tree, tree)
-    return frozenset(p for p in migration.doomed if applied.find(p) is not MISSING)
+    applied = PathTranslator(migration.fields, migration.live.tree, tree)
+    return frozenset(p for p in migration.doomed if applied.find_value(p) is not MISSING)

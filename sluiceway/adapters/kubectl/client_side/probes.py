@@ -9,7 +9,7 @@ from sluiceway.adapters.kubectl.cluster.client import Kubectl
 from sluiceway.adapters.kubectl.cluster.json_output import read_stream
 from sluiceway.adapters.kubectl.commands import PROBE
 from sluiceway.adapters.kubectl.manifests.documents import Manifest
-from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, items, mapping
+from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, as_list, as_mapping
 from sluiceway.model.trees import convert_floats
 
 MOST_PROBES = 20
@@ -71,10 +71,10 @@ def _asked(kubectl: Kubectl, manifests: list[Manifest]) -> tuple[dict[int, LiveO
 def probe_of(manifest: Manifest, number: int) -> Any:
     """Return a manifest under a name that it can have and that is not there, without what only one object can have."""
     name, group = f"{_NAME}{number}", manifest.name.partition(".")[2]
-    tree, spec = dict(manifest.tree), mapping(manifest.tree.get("spec"))
+    tree, spec = dict(manifest.tree), as_mapping(manifest.tree.get("spec"))
     match manifest.group, manifest.kind:
         case "apiextensions.k8s.io", "CustomResourceDefinition":
-            tree["spec"] = {**spec, "names": {**mapping(spec.get("names")), "plural": name}}
+            tree["spec"] = {**spec, "names": {**as_mapping(spec.get("names")), "plural": name}}
             name = f"{name}.{group}"
         case "apiregistration.k8s.io", "APIService":
             tree["spec"] = {**spec, "version": name}
@@ -83,18 +83,20 @@ def probe_of(manifest: Manifest, number: int) -> Any:
             tree = _without(tree, "globalDefault")
         case "", "Service":
             tree["spec"] = _unallocated(spec)
-    metadata = _without(mapping(tree.get("metadata")), "uid", "resourceVersion")
+    metadata = _without(as_mapping(tree.get("metadata")), "uid", "resourceVersion")
     return convert_floats({**tree, "metadata": {**metadata, "name": name}})
 
 
 def _unallocated(spec: Tree) -> Tree:
     """Leave out the addresses and ports that the live Service has taken, where a new one is given its own."""
-    if "None" not in (spec.get("clusterIP"), *items(spec.get("clusterIPs"))):
+    if "None" not in (spec.get("clusterIP"), *as_list(spec.get("clusterIPs"))):
         spec = _without(spec, "clusterIP", "clusterIPs")
     if spec.get("type") in ("NodePort", "LoadBalancer"):
         spec = {
             **spec,
-            "ports": [_without(mapping(port), "nodePort") for port in items(spec.get("ports"))],
+            "ports": [
+                _without(as_mapping(port), "nodePort") for port in as_list(spec.get("ports"))
+            ],
         }
     if (spec.get("type"), spec.get("externalTrafficPolicy")) == ("LoadBalancer", "Local"):
         spec = _without(spec, "healthCheckNodePort")

@@ -11,21 +11,21 @@ from sluiceway.adapters.kubectl.cluster.client import Kubectl
 from sluiceway.adapters.kubectl.cluster.diff_output import DryRunDiff, UnreadableDiff
 from sluiceway.adapters.kubectl.cluster.readings import Pair, Pairing, run_diff
 from sluiceway.adapters.kubectl.commands import Commands
-from sluiceway.adapters.kubernetes.defaults import is_filled_in
+from sluiceway.adapters.kubernetes.defaults import is_server_default
 from sluiceway.adapters.kubernetes.managed_fields import (
-    MADE_UP,
-    Counterparts,
+    BEFORE_FIRST_APPLY,
+    PathTranslator,
     UnreadableFields,
-    entries_of,
-    with_entries,
+    managed_entries,
+    with_managed_fields,
 )
 from sluiceway.adapters.kubernetes.object_changes import (
     LAST_APPLIED,
     LAST_APPLIED_PATH,
-    differing,
-    was_applied,
+    differing_paths,
+    was_applied_client_side,
 )
-from sluiceway.adapters.kubernetes.objects import LiveObject, is_built_in, items, mapping
+from sluiceway.adapters.kubernetes.objects import LiveObject, as_list, as_mapping, is_built_in
 from sluiceway.model.paths import Path
 from sluiceway.model.reasons import Reason, unreadable
 from sluiceway.model.results import Failure
@@ -64,7 +64,7 @@ class Removals:
 def find_removals(kubectl: Kubectl, pairing: Pairing) -> Removals | Failure:
     """Find the removals of a set. That takes one more dry run where a default may take a field's place."""
     result = Removals()
-    if not any(map(was_applied, pairing.live)):
+    if not any(map(was_applied_client_side, pairing.live)):
         return result
     kubectl = kubectl.forcing() if pairing.readings.forced else kubectl
     pairs = _with_managed_fields(kubectl, [each for each in pairing.pairs if not each.unchecked])
@@ -89,7 +89,11 @@ def _with_managed_fields(kubectl: Kubectl, pairs: list[Pair]) -> list[Pair] | Fa
     That entry holds all of the object, the last-applied annotation too, so kubectl migrates it. Only the server knows
     which lists and maps it holds item by item: a dry run tells.
     """
-    bare = {p.address for p in pairs if p.live and was_applied(p.live) and not entries_of(p.live)}
+    bare = {
+        p.address
+        for p in pairs
+        if p.live and was_applied_client_side(p.live) and not managed_entries(p.live)
+    }
     diffs = run_diff(kubectl, Commands.diff_with_holders) if bare else []
     if isinstance(diffs, Failure):
         return diffs
@@ -102,10 +106,10 @@ def _with_managed_fields(kubectl: Kubectl, pairs: list[Pair]) -> list[Pair] | Fa
     def tracked(live: LiveObject) -> LiveObject:
         made_up = [
             entry
-            for entry in items(entries.get(live.address))
-            if mapping(entry).get("manager") == MADE_UP
+            for entry in as_list(entries.get(live.address))
+            if as_mapping(entry).get("manager") == BEFORE_FIRST_APPLY
         ]
-        return with_entries(live, made_up)
+        return with_managed_fields(live, made_up)
 
     return [replace(p, live=tracked(p.live)) if p.live and p.address in bare else p for p in pairs]
 
@@ -144,18 +148,18 @@ def _may_lose(item: Migration, merged: Any) -> bool:
     paths = item.open_to_defaults
     if paths & (migration.was_stated(item) | _added_by_others(item)):
         return True
-    places = map(Counterparts(item.fields, item.live.tree, merged).place, paths)
+    places = map(PathTranslator(item.fields, item.live.tree, merged).translate, paths)
     return is_built_in(item.live.group) and not all(
-        is_filled_in(merged, place) for place in places if place
+        is_server_default(merged, place) for place in places if place
     )
 
 
 def _added_by_others(item: Migration) -> set[Path]:
     """Return what goes of an object without managed fields, and is neither a default nor was ever applied."""
-    if all(entry.manager != MADE_UP for entry in entries_of(item.live)):
+    if all(entry.manager != BEFORE_FIRST_APPLY for entry in managed_entries(item.live)):
         return set()
     rest = item.doomed - migration.was_stated(item) - {LAST_APPLIED_PATH, LAST_APPLIED_PATH[:-1]}
-    return {path for path in rest if not is_filled_in(item.live.tree, path)}
+    return {path for path in rest if not is_server_default(item.live.tree, path)}
 
 
 def _would_jam(item: Migration) -> bool:
@@ -192,7 +196,7 @@ def _settle(
     after = migration.after_migration(item, merged, probe)
     result.sides[live.address] = before, after
     if live.is_secret:
-        result.secret_paths[live.address] = differing(live, after)
+        result.secret_paths[live.address] = differing_paths(live, after)
     if any(not same(at_path(live.tree, path), at_path(after, path)) for path in by_others):
         result.notes.append(
             f"{live.address} has no managed fields, so the deploy takes out what others added to it too. To keep that, "

@@ -14,11 +14,11 @@ from sluiceway.adapters.kubectl.cluster.live_objects import patch_managed_fields
 from sluiceway.adapters.kubectl.cluster.readings import Pair, run_diff
 from sluiceway.adapters.kubectl.commands import DEFAULT_MANAGER, Commands
 from sluiceway.adapters.kubectl.manifests.documents import Manifest
-from sluiceway.adapters.kubernetes.field_managers import deploys, is_client_side
-from sluiceway.adapters.kubernetes.field_sets import compare
-from sluiceway.adapters.kubernetes.managed_fields import UnreadableFields, entries_of
-from sluiceway.adapters.kubernetes.object_changes import FOLLOWERS, LAST_APPLIED
-from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, items
+from sluiceway.adapters.kubernetes.field_managers import is_client_side, is_deploy_command
+from sluiceway.adapters.kubernetes.field_sets import compare_ownership
+from sluiceway.adapters.kubernetes.managed_fields import UnreadableFields, managed_entries
+from sluiceway.adapters.kubernetes.object_changes import DERIVED_ANNOTATIONS, LAST_APPLIED
+from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, as_list
 from sluiceway.model.paths import write_path
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
@@ -67,7 +67,8 @@ def move_entries(
         address, real = diff.either.address, set(map(write_path, diff.changed_paths()))
         if fields := listed(
             sorted(
-                real.symmetric_difference(shown.get(address, ())) - set(map(write_path, FOLLOWERS))
+                real.symmetric_difference(shown.get(address, ()))
+                - set(map(write_path, DERIVED_ANNOTATIONS))
             )
         ):
             return Reason(
@@ -81,20 +82,21 @@ def move_entries(
 
 def _others_keep_more(live: LiveObject, after: LiveObject) -> bool:
     """Tell whether another manager holds something that goes: only a client-side apply would take that out."""
-    others = (entry for entry in entries_of(live) if not is_client_side(entry))
+    others = (entry for entry in managed_entries(live) if not is_client_side(entry))
     return any(
-        compare(after.tree, entry.fields, live.tree, built_in=False).unstated for entry in others
+        compare_ownership(after.tree, entry.fields, live.tree, built_in=False).undeclared
+        for entry in others
     )
 
 
 def _moved(live: LiveObject, manager: str) -> list[Tree] | None:
     """Return the managed fields with the client-side entry as the stack's; None unless that is a plain renaming."""
-    entries, nodes = entries_of(live), list(items(live.metadata.get("managedFields")))
-    found = [entry for entry in entries if is_client_side(entry) and deploys(entry)]
+    entries, nodes = managed_entries(live), list(as_list(live.metadata.get("managedFields")))
+    found = [entry for entry in entries if is_client_side(entry) and is_deploy_command(entry)]
     if (
         len(found) != 1
         or found[0].api_version != live.api_version
-        or any(it.applied_by(manager) for it in entries)
+        or any(it.is_applied_by(manager) for it in entries)
     ):
         return None
     own = {**nodes.pop(entries.index(found[0])), "manager": manager, "operation": "Apply"}

@@ -11,7 +11,7 @@ from sluiceway.adapters.kubectl.errors import failed
 from sluiceway.adapters.kubectl.manifests import documents
 from sluiceway.adapters.kubectl.manifests.documents import Manifest
 from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef
-from sluiceway.adapters.kubernetes.secrets import values_of_secret
+from sluiceway.adapters.kubernetes.secrets import secret_spellings
 from sluiceway.model.reasons import Reason
 from sluiceway.processes import Command, Outcome
 
@@ -83,7 +83,7 @@ class Kubectl:
     def conceal_live(self, objects: Iterable[LiveObject]) -> None:
         """Conceal what live Secrets hold: an old value can stand in an annotation that kubectl does not mask."""
         self.place.conceal(
-            value for live in objects if live.is_secret for value in values_of_secret(live.tree)
+            value for live in objects if live.is_secret for value in secret_spellings(live.tree)
         )
 
     def content(self) -> str:

@@ -8,7 +8,7 @@ from typing import Any
 from sluiceway.adapters.errors import UnreadableOutput
 from sluiceway.adapters.kubectl.cluster.diff_sides import load_sides, load_whole
 from sluiceway.adapters.kubernetes import goyaml
-from sluiceway.adapters.kubernetes.object_changes import differing
+from sluiceway.adapters.kubernetes.object_changes import differing_paths
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.paths import Path
 
@@ -59,7 +59,7 @@ class DryRunDiff:
 
     def changed_paths(self) -> list[Path]:
         """Return the paths that differ; none of an object that is created."""
-        return differing(self.live, self.either.tree) if self.live else []
+        return differing_paths(self.live, self.either.tree) if self.live else []
 
     @property
     def either(self) -> LiveObject:
@@ -167,7 +167,7 @@ def _unreadable(hunk: Hunk, error: goyaml.UnreadableYAML) -> UnreadableDiff:
 def _side(tree: Any, number: int, name: str) -> LiveObject | None:
     if tree is None:
         return None
-    if not isinstance(tree, dict) or not LiveObject(tree).is_object:
+    if not isinstance(tree, dict) or not LiveObject(tree).has_identity:
         raise UnreadableDiff(
             f"object {number} of the diff, {name} side", "an object with apiVersion, kind and name"
         )

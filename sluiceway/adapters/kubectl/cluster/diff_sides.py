@@ -10,7 +10,7 @@ import re
 from typing import Any
 
 from sluiceway.adapters.kubernetes import goyaml
-from sluiceway.adapters.kubernetes.goscalars import WORDS, json_value, resolve
+from sluiceway.adapters.kubernetes.goscalars import KEYWORDS, json_value, resolve
 
 _KEY = re.compile(r"( *)([A-Za-z_][A-Za-z0-9_./-]*):( |\Z)")
 _WORD = re.compile(r" *[^:]+: ([A-Za-z0-9_][A-Za-z0-9_./-]*)\Z")
@@ -52,7 +52,7 @@ def _plain(content: str) -> bool:
 
 def load_whole(content: str) -> Any:
     """Return one side as a tree, None where there is none. Raises ``UnreadableYAML``."""
-    return goyaml.load(content, refuse_tags=True, alone=True)
+    return goyaml.load(content, refuse_tags=True, single_document=True)
 
 
 def _lines(content: str) -> list[str]:
@@ -119,7 +119,7 @@ def _blocks(lines: list[str], indent: int) -> dict[str, _Block] | None:
             block.append(line)
             continue
         found = _KEY.match(line)
-        if found is None or len(found[1]) != indent or found[2] in blocks or found[2] in WORDS:
+        if found is None or len(found[1]) != indent or found[2] in blocks or found[2] in KEYWORDS:
             return None
         block = blocks[found[2]] = [line]
     return blocks

@@ -5,7 +5,7 @@ from contextlib import suppress
 from typing import Any
 
 from sluiceway.adapters.kubernetes.goscalars import JSON
-from sluiceway.adapters.kubernetes.objects import LiveObject, mapping
+from sluiceway.adapters.kubernetes.objects import LiveObject, as_mapping
 from sluiceway.model.reasons import Reason, unreadable
 
 # A role's name may hold a space.
@@ -22,10 +22,10 @@ def read_objects(output: bytes, place: str) -> list[LiveObject] | Reason:
         tree = None
     if not isinstance(tree, dict):
         return unreadable(place, "one JSON object or a List")
-    objects = [LiveObject(mapping(node)) for node in _unlisted(tree)]
+    objects = [LiveObject(as_mapping(node)) for node in _unlisted(tree)]
     return (
         objects
-        if all(live.is_object for live in objects)
+        if all(live.has_identity for live in objects)
         else unreadable(place, "objects with apiVersion, kind and name")
     )
 
@@ -43,7 +43,7 @@ def read_stream(output: bytes) -> list[LiveObject]:
 
 
 def _unlisted(tree: Any) -> list[Any]:
-    found = mapping(tree).get("items")
+    found = as_mapping(tree).get("items")
     return found if isinstance(found, list) else [tree]
 
 

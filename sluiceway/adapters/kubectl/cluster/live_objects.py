@@ -22,13 +22,17 @@ from sluiceway.adapters.kubectl.errors import failed
 from sluiceway.adapters.kubectl.manifests import documents
 from sluiceway.adapters.kubectl.manifests.documents import Manifest
 from sluiceway.adapters.kubectl.manifests.locating import locate
-from sluiceway.adapters.kubernetes.digests import FALLBACK_NAMESPACE, KEY_OBJECT, is_key
+from sluiceway.adapters.kubernetes.digests import (
+    FALLBACK_NAMESPACE,
+    KEY_CONFIG_MAP,
+    is_key_config_map,
+)
 from sluiceway.adapters.kubernetes.objects import (
     LiveObject,
     ObjectRef,
     Tree,
-    group_of,
-    is_of_the_cluster,
+    api_group,
+    is_cluster_scoped,
 )
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
@@ -116,8 +120,8 @@ def _with_key(
     others = _joined(kubectl, outcomes)
     if isinstance(others, Failure):
         return others
-    keys = [live for live in others if is_key(live)]
-    stated = sum(is_key(LiveObject(manifest.tree)) for manifest in kubectl.manifests)
+    keys = [live for live in others if is_key_config_map(live)]
+    stated = sum(is_key_config_map(LiveObject(manifest.tree)) for manifest in kubectl.manifests)
     own = others[:-1] if len(keys) > stated else others  # the key is named last
     live = _in_order(kubectl, [*listed, *own]) if listed else tuple(own)
     return ClusterReadings(live=live, key=keys[-1].uid if keys else "")
@@ -127,7 +131,7 @@ def fallback_key(kubectl: Kubectl) -> str:
     """Return the uid of the key object in ``default``; empty if it can't be read. The stacks of a job ask once."""
     cache_key = ("fallback key", kubectl.target.context)
     if cache_key not in kubectl.place.shared:
-        command = kubectl.commands.get_one("configmap", KEY_OBJECT, FALLBACK_NAMESPACE)
+        command = kubectl.commands.get_one("configmap", KEY_CONFIG_MAP, FALLBACK_NAMESPACE)
         outcome = kubectl.run(replace(command, tried=True))
         kubectl.place.shared[cache_key] = "".join(live.uid for live in read_stream(outcome.stdout))
     return str(kubectl.place.shared[cache_key])
@@ -251,10 +255,10 @@ def key_file(namespace: str | None, manifests: Iterable[Manifest]) -> bytes:
     another where someone else deploys, counts only where the code names none.
     """
     written = (
-        m.namespace for m in manifests if m.namespace and not is_of_the_cluster(m.group, m.kind)
+        m.namespace for m in manifests if m.namespace and not is_cluster_scoped(m.group, m.kind)
     )
     found = None if namespace else min(written, default=None)
-    return json.dumps(_stub(ObjectRef("v1", "ConfigMap", found, KEY_OBJECT))).encode()
+    return json.dumps(_stub(ObjectRef("v1", "ConfigMap", found, KEY_CONFIG_MAP))).encode()
 
 
 def _stub(ref: ObjectRef) -> Tree:
@@ -293,5 +297,5 @@ def resource_of(found: ObjectRef | LiveObject) -> str:
 
 def resource_name(api_version: str, kind: str) -> str:
     """Return a kind at a version as ``kubectl get`` takes it: ``Deployment.v1.apps``, ``Pod.v1.``."""
-    group = group_of(api_version)
+    group = api_group(api_version)
     return f"{kind}.{api_version.removeprefix(f'{group}/')}.{group}"

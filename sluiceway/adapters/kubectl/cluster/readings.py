@@ -10,8 +10,8 @@ from sluiceway.adapters.kubectl.cluster.diff_output import DryRunDiff, Unreadabl
 from sluiceway.adapters.kubectl.errors import failed
 from sluiceway.adapters.kubectl.manifests.documents import Manifest
 from sluiceway.adapters.kubectl.manifests.locating import locate
-from sluiceway.adapters.kubernetes.object_changes import differing
-from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef, address_of
+from sluiceway.adapters.kubernetes.object_changes import differing_paths
+from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef, format_address
 from sluiceway.model.reasons import unreadable
 from sluiceway.model.results import Failure
 from sluiceway.processes import Outcome
@@ -80,7 +80,7 @@ def _written_between(diff: DryRunDiff, read: LiveObject | None) -> bool:
     if read is None or read.resource_version == diff.either.resource_version:
         return False
     try:
-        return bool(differing(read, diff.whole()[0]))
+        return bool(differing_paths(read, diff.whole()[0]))
     except UnreadableDiff:
         return True
 
@@ -167,7 +167,7 @@ def pair(manifests: Sequence[Manifest], readings: ClusterReadings, home: str | N
             side.get((group, kind, namespace or home, name)) or side.get((group, kind, None, name))
             for side in sides
         )
-        address = address_of(
+        address = format_address(
             manifest.group, manifest.kind, manifest.namespace or home, manifest.name
         )
         address = found.address if (found := live or created) else address

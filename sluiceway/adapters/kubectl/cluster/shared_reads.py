@@ -20,7 +20,7 @@ from sluiceway.adapters.kubectl.cluster.live_objects import (
 )
 from sluiceway.adapters.kubectl.cluster.readings import ClusterReadings
 from sluiceway.adapters.kubectl.manifests.documents import Manifest
-from sluiceway.adapters.kubernetes.object_changes import was_applied
+from sluiceway.adapters.kubernetes.object_changes import was_applied_client_side
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.reasons import Reason
 from sluiceway.processes import STDOUT_LIMIT_MIB
@@ -81,7 +81,7 @@ def shared_read(kubectl: Kubectl) -> ClusterReadings | None:
     live = tuple(it for each in kubectl.objects if (it := found[each.identity]))
     return (
         None
-        if any(it.deletion_time or was_applied(it) for it in live)
+        if any(it.deletion_time or was_applied_client_side(it) for it in live)
         else ClusterReadings(live=live, key=key, shared=True)
     )
 

@@ -9,7 +9,7 @@ from typing import Any, Generic, TypeVar
 
 from sluiceway import yaml_errors
 from sluiceway.adapters.kubernetes import gojson, goyaml
-from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef, mapping, text
+from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef, as_mapping, as_string
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
 
@@ -100,7 +100,9 @@ class Manifest(ObjectRef):
     @property
     def generated_name(self) -> bool:
         """Whether it has a ``generateName`` in the place of a name."""
-        return not self.name and bool(text(mapping(self.tree.get("metadata")).get("generateName")))
+        return not self.name and bool(
+            as_string(as_mapping(self.tree.get("metadata")).get("generateName"))
+        )
 
     @property
     def is_secret(self) -> bool:
@@ -272,7 +274,7 @@ def read(document: Document) -> ParsedDocument:
         document.separator and _ODD_BREAK.search(content)
     ):
         try:
-            values = list(gojson.values(content))
+            values = list(gojson.parse_values(content))
         except RecursionError:
             raise RefusedManifest(document.file, document.line, "is nested too deep") from None
         if values:
@@ -295,7 +297,7 @@ def _read_json(document: Document, values: list[gojson.Value]) -> ParsedDocument
         manifests = _objects(document.file, line, value.tree)
         reading.manifests.extend(manifests)
         reading.anew.extend([manifest.tree for manifest in manifests] or [value.tree])
-        if value.repeats:
+        if value.has_repeated_keys:
             repeated: list[goyaml.RepeatedKey] = []
             # what only JSON can say is noted at the value's first line
             with suppress(goyaml.UnreadableYAML):
@@ -315,7 +317,9 @@ def _read_yaml(document: Document) -> ParsedDocument:
         content = _without_end(document)
     repeated: list[goyaml.RepeatedKey] = []
     try:
-        tree: Any = goyaml.load(content, repeated=repeated, alone=True) if content else None
+        tree: Any = (
+            goyaml.load(content, repeated=repeated, single_document=True) if content else None
+        )
     except goyaml.UnreadableYAML as error:
         raise unparsable(document, error) from None
     if isinstance(tree, str) and (cause := yaml_errors.find_non_yaml(content)):
@@ -361,7 +365,7 @@ def unparsable(document: Document, error: goyaml.UnreadableYAML) -> RefusedManif
         return not_yaml(document, cause)
     problem = (
         _MORE
-        if error.expected == goyaml.NOTHING_MORE
+        if error.expected == goyaml.END_OF_INPUT
         else f"can't be read as YAML: expected {error.expected}"
     )
     return RefusedManifest(document.file, document.line + error.line - 1, problem)
@@ -402,15 +406,21 @@ def _item(file: str, line: int, item: Any, whole: dict[str, Any]) -> Manifest:
         raise RefusedManifest(
             file, line, "holds a list in a list: kubectl reads the outer one only"
         )
-    if not text(item.get("apiVersion")) and not text(item.get("kind")):
-        kind = text(whole.get("kind")).removesuffix("List")
+    if not as_string(item.get("apiVersion")) and not as_string(item.get("kind")):
+        kind = as_string(whole.get("kind")).removesuffix("List")
         item = {**item, "apiVersion": whole.get("apiVersion"), "kind": kind}
     return _manifest(file, line, item)
 
 
 def _manifest(file: str, line: int, tree: dict[str, Any]) -> Manifest:
-    metadata = mapping(tree.get("metadata"))
-    namespace, name = text(metadata.get("namespace")) or None, text(metadata.get("name"))
+    metadata = as_mapping(tree.get("metadata"))
+    namespace, name = as_string(metadata.get("namespace")) or None, as_string(metadata.get("name"))
     return Manifest(
-        text(tree.get("apiVersion")), text(tree.get("kind")), namespace, name, file, line, tree
+        as_string(tree.get("apiVersion")),
+        as_string(tree.get("kind")),
+        namespace,
+        name,
+        file,
+        line,
+        tree,
     )

@@ -10,7 +10,7 @@ from sluiceway.adapters.kubectl.manifests.documents import Manifest, RefusedMani
 from sluiceway.adapters.kubectl.manifests.inputs import kustomization_of
 from sluiceway.adapters.kubectl.manifests.paths import kustomization_in, manifest_files
 from sluiceway.adapters.kubernetes import ciphertext
-from sluiceway.adapters.kubernetes.objects import Tree, items, mapping, text
+from sluiceway.adapters.kubernetes.objects import Tree, as_list, as_mapping, as_string
 from sluiceway.model import sops
 from sluiceway.model.reasons import Reason
 from sluiceway.repo_files import is_inside
@@ -22,11 +22,11 @@ _GENERATORS = {"secretGenerator": "Secret", "configMapGenerator": "ConfigMap"}
 
 def in_manifests(manifests: Sequence[Manifest], content: str) -> Iterator[Reason]:
     """Yield the refusal of each manifest that holds ciphertext; ``content`` is the text of them all."""
-    search_strings = ciphertext.may_hold_ciphertext(content)
+    search_strings = ciphertext.may_contain_ciphertext(content)
     for manifest in manifests:
         if ciphertext.is_refused(manifest.tree, search_strings=search_strings):
             file = "" if manifest.file.endswith(documents.RENDERED) else manifest.file
-            yield ciphertext.refusal(manifest.tree, manifest.place, file)
+            yield ciphertext.refusal_reason(manifest.tree, manifest.place, file)
 
 
 def in_files(path: Path, root: Path, *, recursive: bool = False) -> Iterator[Reason]:
@@ -62,14 +62,14 @@ def _in_kustomization(directory: Path, root: Path, seen: set[Path]) -> Iterator[
     if sops.is_metadata(tree.get("sops")):
         yield sops.encrypted_file_reason(display_path(directory / name, root))
         return
-    for entry in (text(entry) for key in _MANIFEST_LISTS for entry in items(tree.get(key))):
+    for entry in (as_string(entry) for key in _MANIFEST_LISTS for entry in as_list(tree.get(key))):
         with suppress(OSError, ValueError):  # a URL or inline text that can't be a file's name
             if entry and (directory / entry).is_dir():
                 yield from _in_kustomization(directory / entry, root, seen)
             else:
                 yield from _in_manifest_file(directory / entry, root)
-    for patch in (patch for key in _PATCH_LISTS for patch in items(tree.get(key))):
-        file = directory / (text(patch) or text(mapping(patch).get("path")))
+    for patch in (patch for key in _PATCH_LISTS for patch in as_list(tree.get(key))):
+        file = directory / (as_string(patch) or as_string(as_mapping(patch).get("path")))
         content = read_if_encrypted(file, root)
         if sops.is_encrypted_file(content) and ciphertext.is_refused_file(content):
             yield sops.encrypted_file_reason(display_path(file, root))
@@ -78,29 +78,31 @@ def _in_kustomization(directory: Path, root: Path, seen: set[Path]) -> Iterator[
 
 def _in_generators(tree: Tree, kustomization: Path, root: Path) -> Iterator[Reason]:
     shared = {
-        **mapping(tree.get("commonAnnotations")),
-        **mapping(mapping(tree.get("generatorOptions")).get("annotations")),
+        **as_mapping(tree.get("commonAnnotations")),
+        **as_mapping(as_mapping(tree.get("generatorOptions")).get("annotations")),
     }
     for key, kind in _GENERATORS.items():
-        for generator in map(mapping, items(tree.get(key))):
+        for generator in map(as_mapping, as_list(tree.get(key))):
             annotations = {
                 **shared,
-                **mapping(mapping(generator.get("options")).get("annotations")),
+                **as_mapping(as_mapping(generator.get("options")).get("annotations")),
             }
-            if annotations.get(ciphertext.ALLOW) == "true":
+            if annotations.get(ciphertext.ALLOW_ANNOTATION) == "true":
                 continue
             entries = (
-                *items(generator.get("envs")),
+                *as_list(generator.get("envs")),
                 generator.get("env"),
-                *items(generator.get("files")),
+                *as_list(generator.get("files")),
             )
-            files = [kustomization.parent / text(entry).rpartition("=")[2] for entry in entries]
+            files = [
+                kustomization.parent / as_string(entry).rpartition("=")[2] for entry in entries
+            ]
             contents = {display_path(file, root): read_if_encrypted(file, root) for file in files}
             encrypted = [
                 file for file, content in contents.items() if sops.is_encrypted_file(content)
             ]
             yield from map(sops.encrypted_file_reason, encrypted)
-            literals = map(text, items(generator.get("literals")))
+            literals = map(as_string, as_list(generator.get("literals")))
             if not encrypted and any(map(sops.contains_ciphertext, literals)):
                 generated = {"kind": kind, "metadata": {"name": generator.get("name")}}
-                yield ciphertext.refusal(generated, display_path(kustomization, root))
+                yield ciphertext.refusal_reason(generated, display_path(kustomization, root))

@@ -6,7 +6,7 @@ from typing import Any
 
 from sluiceway.adapters.kubectl.manifests.paths import kustomization_in
 from sluiceway.adapters.kubernetes import goyaml
-from sluiceway.adapters.kubernetes.objects import Tree, mapping
+from sluiceway.adapters.kubernetes.objects import Tree, as_mapping
 from sluiceway.model.stacks import Stack
 from sluiceway.repo_files import is_inside
 
@@ -67,6 +67,8 @@ def kustomization_of(directory: Path) -> Tree:
     """Return what the kustomization of a directory says; nothing where there is none, or it can't be read."""
     name = kustomization_in(directory)
     try:
-        return mapping(goyaml.load((directory / name).read_text(encoding="utf-8"))) if name else {}
+        return (
+            as_mapping(goyaml.load((directory / name).read_text(encoding="utf-8"))) if name else {}
+        )
     except (OSError, UnicodeDecodeError, goyaml.UnreadableYAML):
         return {}

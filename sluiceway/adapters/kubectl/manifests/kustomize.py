@@ -17,7 +17,7 @@ from sluiceway.adapters.kubectl.manifests import documents
 from sluiceway.adapters.kubectl.manifests.documents import SIZE_LIMIT, Document, RefusedManifest
 from sluiceway.adapters.kubectl.manifests.paths import kustomization_in
 from sluiceway.adapters.kubernetes import goyaml
-from sluiceway.adapters.kubernetes.objects import Tree, items, mapping
+from sluiceway.adapters.kubernetes.objects import Tree, as_list, as_mapping
 from sluiceway.repo_files import is_inside, read_first_bytes
 
 _LISTS = ("resources", "bases", "components", "generators", "transformers", "validators")
@@ -124,20 +124,20 @@ def _parse(kustomization: list[Document]) -> Tree:
 
 def _fields(node: object) -> Tree:
     """Return a map by its keys in lower case: kustomize takes them in any, and of two the one that sorts last."""
-    return {key.casefold(): value for key, value in sorted(mapping(node).items())}
+    return {key.casefold(): value for key, value in sorted(as_mapping(node).items())}
 
 
 def _entries(tree: Tree) -> Iterator[tuple[str, str]]:
     for name in _LISTS:
-        for index, entry in enumerate(items(tree.get(name))):
+        for index, entry in enumerate(as_list(tree.get(name))):
             if isinstance(entry, str) and "\n" not in entry and entry:
                 yield f"{name}[{index}]", entry
 
 
 def _literals(tree: Tree) -> Iterator[str]:
-    for generator in map(_fields, items(tree.get("secretgenerator"))):
+    for generator in map(_fields, as_list(tree.get("secretgenerator"))):
         for key in ("literals", "envs", "files"):
-            for entry in map(str, items(generator.get(key))):
+            for entry in map(str, as_list(generator.get(key))):
                 value = entry.partition("=")[2]
                 if key == "literals" or (value and not (key == "files" and _PATH.search(value))):
                     yield entry
@@ -169,7 +169,7 @@ def _refuse_loss(piece: Document, *, wide: bool) -> None:
     if _is_one_map(piece.text):
         return
     in_separator = piece.line > 1 and _MORE_IN_LINE.match(piece.text)
-    if not (line := 1 if in_separator else goyaml.second_document(piece.text)):
+    if not (line := 1 if in_separator else goyaml.find_second_document(piece.text)):
         return
     if wide:
         cause = "the file is UTF-16, save it as UTF-8"

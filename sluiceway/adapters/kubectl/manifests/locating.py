@@ -7,7 +7,7 @@ from dataclasses import replace
 from sluiceway.adapters.kubectl.errors import ERRORS, describe_cause, describe_exit
 from sluiceway.adapters.kubectl.manifests.documents import Manifest
 from sluiceway.adapters.kubernetes.errors.table import NAME
-from sluiceway.adapters.kubernetes.objects import Tree, mapping
+from sluiceway.adapters.kubernetes.objects import Tree, as_mapping
 from sluiceway.model.reasons import Reason
 
 
@@ -44,7 +44,7 @@ def _exported(reason: Reason, manifests: Sequence[Manifest], doing: str) -> Reas
     """Tell an object that was written in between from a manifest that states a version: another preview ends alike."""
     named = (manifest for manifest in manifests if manifest.name == reason.names["object"])
     stated = next(
-        (m for m in named if mapping(m.tree.get("metadata")).get("resourceVersion")), None
+        (m for m in named if as_mapping(m.tree.get("metadata")).get("resourceVersion")), None
     )
     if stated is None:
         return reason
@@ -90,7 +90,8 @@ def _meant(reason: Reason, manifests: Sequence[Manifest]) -> list[Manifest]:
             one
             for one in manifests
             if not all(
-                isinstance(value, str | None) for value in mapping(_metadata(one).get(key)).values()
+                isinstance(value, str | None)
+                for value in as_mapping(_metadata(one).get(key)).values()
             )
         ]
     else:
@@ -113,4 +114,4 @@ def _has_the_flaw(manifest: Manifest, reason: Reason) -> bool:
 
 
 def _metadata(manifest: Manifest) -> Tree:
-    return mapping(manifest.tree.get("metadata"))
+    return as_mapping(manifest.tree.get("metadata"))

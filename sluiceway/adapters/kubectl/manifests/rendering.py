@@ -22,7 +22,7 @@ from sluiceway.adapters.kubectl.manifests.paths import (
     manifest_files,
 )
 from sluiceway.adapters.kubernetes import gojson
-from sluiceway.adapters.kubernetes.secrets import values_of_secret
+from sluiceway.adapters.kubernetes.secrets import secret_spellings
 from sluiceway.git_checkout import is_sparse, lacks_submodule
 from sluiceway.model import sops
 from sluiceway.model.reasons import Reason
@@ -180,7 +180,7 @@ class _Collected:
 
     def _written(self, document: Document, tree: object) -> str:
         try:
-            text = gojson.written(tree, self._room)
+            text = gojson.dump(tree, self._room)
         except RecursionError:
             raise RefusedManifest(document.file, document.line, "is nested too deep") from None
         except OverflowError:
@@ -230,7 +230,7 @@ def secret_values(manifests: tuple[Manifest, ...]) -> Iterator[str]:
     """Yield every value of every Secret of the set, plain and as written, so that it can be concealed."""
     for manifest in manifests:
         if manifest.is_secret:
-            yield from values_of_secret(manifest.tree)
+            yield from secret_spellings(manifest.tree)
 
 
 def _empty(place: Workplace, target: KubectlTarget, rendered: Rendered) -> Rendered | Failure:

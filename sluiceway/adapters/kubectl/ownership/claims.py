@@ -7,14 +7,18 @@ from typing import Any
 from sluiceway.adapters.kubectl.cluster.diff_output import DryRunDiff
 from sluiceway.adapters.kubernetes import field_managers
 from sluiceway.adapters.kubernetes.managed_fields import (
-    Counterparts,
-    Entry,
-    Held,
+    ManagedFieldsEntry,
+    Ownership,
+    PathTranslator,
     UnreadableFields,
-    entries_of,
-    with_entries,
+    managed_entries,
+    with_managed_fields,
 )
-from sluiceway.adapters.kubernetes.object_changes import FOLLOWERS, differing, keys_of
+from sluiceway.adapters.kubernetes.object_changes import (
+    DERIVED_ANNOTATIONS,
+    differing_paths,
+    format_paths,
+)
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.changes import Holder
 from sluiceway.model.order import by_code_unit, sorted_unique
@@ -32,7 +36,7 @@ class Claim:
     take: it needs ``--repair-drift`` or ``forceConflicts``.
     """
 
-    entry: Entry
+    entry: ManagedFieldsEntry
     paths: tuple[Path, ...]
     outside: tuple[Path, ...] = ()
     contested: tuple[Path, ...] = ()
@@ -48,20 +52,22 @@ class Claims:
     claims: tuple[Claim, ...] = ()
     doubt: str | None = None
 
-    def holders(self, held: Iterable[tuple[Entry, Iterable[Path]]]) -> tuple[Holder, ...]:
+    def holders(
+        self, held: Iterable[tuple[ManagedFieldsEntry, Iterable[Path]]]
+    ) -> tuple[Holder, ...]:
         """Return some entries, each with some paths, as a row names them."""
-        found = (it.holder(keys_of(self.before, paths)) for it, paths in held)
+        found = (it.to_holder(format_paths(self.before, paths)) for it, paths in held)
         return tuple(
             by_code_unit(found, key=lambda it: f"{it.manager}\0{it.subresource}\0{it.keys}")
         )
 
 
-def losing(diff: DryRunDiff | None) -> list[Entry]:
+def losing(diff: DryRunDiff | None) -> list[ManagedFieldsEntry]:
     """Return the entries from which the forced dry run took something."""
     if diff is None or diff.live is None or not diff.forced:
         return []
-    after = entries_of(diff.either)
-    return [entry for entry in entries_of(diff.live) if entry not in after]
+    after = managed_entries(diff.either)
+    return [entry for entry in managed_entries(diff.live) if entry not in after]
 
 
 def claims_on(
@@ -75,17 +81,19 @@ def claims_on(
     """Return the claims on an object that changes. Unlike the ``diff``, ``sides`` have what the dry run hides."""
     tracked = diff.live if diff and diff.live and diff.forced else live
     before, after = (
-        with_entries(LiveObject(sides[0]), tracked.metadata.get("managedFields")),
+        with_managed_fields(LiveObject(sides[0]), tracked.metadata.get("managedFields")),
         LiveObject(sides[1]),
     )
     result = Claims(before, after, taken_over)
-    changed = tuple(path for path in differing(before, after.tree) if path not in FOLLOWERS)
+    changed = tuple(
+        path for path in differing_paths(before, after.tree) if path not in DERIVED_ANNOTATIONS
+    )
     entries = [
         entry
-        for entry in entries_of(before)
+        for entry in managed_entries(before)
         if entry.subresource != "status" or entry in losing(diff)
     ]
-    own = next((entry for entry in entries if entry.applied_by(manager)), None)
+    own = next((entry for entry in entries if entry.is_applied_by(manager)), None)
     others = [entry for entry in entries if entry is not own]
     if not changed or (own and not others):
         return result
@@ -107,14 +115,18 @@ def claims_on(
     return replace(result, claims=tuple(found), doubt=_doubt(live, own, others))
 
 
-def _resolved(entries: list[Entry], live: LiveObject) -> list[Held]:
+def _resolved(entries: list[ManagedFieldsEntry], live: LiveObject) -> list[Ownership]:
     """Return what each entry holds. An empty map reads like an atomic one, but is none where anybody holds a part."""
-    held = [Held.of(entry, live) for entry in entries]
-    with_parts = {path[:end] for it in held for path in it.explicit for end in range(1, len(path))}
-    return [replace(it, leaves=it.leaves - with_parts) for it in held]
+    held = [Ownership.resolve(entry, live) for entry in entries]
+    with_parts = {
+        path[:end] for it in held for path in it.owned_paths for end in range(1, len(path))
+    }
+    return [replace(it, leaf_paths=it.leaf_paths - with_parts) for it in held]
 
 
-def _doubt(live: LiveObject, own: Entry | None, others: list[Entry]) -> str | None:
+def _doubt(
+    live: LiveObject, own: ManagedFieldsEntry | None, others: list[ManagedFieldsEntry]
+) -> str | None:
     if not others:
         return f"it has no managed fields, {_UNTOLD}"
     if own and own.api_version != live.api_version:
@@ -134,14 +146,16 @@ class _ChangingObject:
     sides: Claims
     live: LiveObject
     changed: tuple[Path, ...]
-    own: Held | None
+    own: Ownership | None
     diff: DryRunDiff | None
 
-    def claim(self, held: Held) -> Claim:
+    def claim(self, held: Ownership) -> Claim:
         entry, own = held.entry, self.own.entry if self.own else None
         paths = self._changing(held)
-        person = field_managers.is_a_person(entry)
-        if (person and self.sides.taken_over) or field_managers.came_before(entry, own, self.live):
+        person = field_managers.is_user_command(entry)
+        if (person and self.sides.taken_over) or field_managers.is_former_deploy(
+            entry, own, self.live
+        ):
             return Claim(entry, paths)
         alone = self._not_ours(paths)
         readable = all(it.api_version == self.live.api_version for it in (entry, own) if it)
@@ -156,11 +170,11 @@ class _ChangingObject:
         contested = (alone if person else paths) if conflicts else ()
         return Claim(entry, paths, alone if readable else (), contested)
 
-    def _changing(self, held: Held) -> tuple[Path, ...]:
+    def _changing(self, held: Ownership) -> tuple[Path, ...]:
         entry = held.entry
-        after = Counterparts([entry.fields], self.sides.before.tree, self.sides.after.tree)
+        after = PathTranslator([entry.fields], self.sides.before.tree, self.sides.after.tree)
         paths = tuple(
-            path for path in self.changed if held.holds(path) and self._differs(path, after)
+            path for path in self.changed if held.owns(path) and self._differs(path, after)
         )
         if entry not in losing(self.diff):
             # Who once patched a Secret holds its data for ever, beside the stack's stringData.
@@ -176,11 +190,11 @@ class _ChangingObject:
         return paths
 
     def _not_ours(self, paths: tuple[Path, ...]) -> tuple[Path, ...]:
-        return tuple(path for path in paths if not (self.own and self.own.holds(path)))
+        return tuple(path for path in paths if not (self.own and self.own.owns(path)))
 
-    def _differs(self, path: Path, after: Counterparts) -> bool:
+    def _differs(self, path: Path, after: PathTranslator) -> bool:
         """Tell whether the same item, found by its keys, differs afterwards: a shifted index is no change."""
         before = at_path(self.sides.before.tree, path)
         if not any(isinstance(step, int) for step in path) or before is MISSING:
             return True
-        return not same(before, after.node(path))
+        return not same(before, after.find_node(path))

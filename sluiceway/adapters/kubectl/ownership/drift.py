@@ -12,11 +12,11 @@ from sluiceway.adapters.kubectl.cluster.readings import Pairing
 from sluiceway.adapters.kubectl.ownership import takeover
 from sluiceway.adapters.kubectl.ownership.claims import Claim, Claims, claims_on, losing
 from sluiceway.adapters.kubectl.ownership.leftovers import grouped_notes
-from sluiceway.adapters.kubernetes.field_managers import is_a_person, is_taken_over
-from sluiceway.adapters.kubernetes.managed_fields import entries_of
-from sluiceway.adapters.kubernetes.object_changes import edits_of
+from sluiceway.adapters.kubernetes.field_managers import is_takeover, is_user_command
+from sluiceway.adapters.kubernetes.managed_fields import managed_entries
+from sluiceway.adapters.kubernetes.object_changes import find_edits
 from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef
-from sluiceway.adapters.kubernetes.wording import conflict_names, fields_and_holders
+from sluiceway.adapters.kubernetes.wording import conflict_names, describe_fields
 from sluiceway.model.changes import Change, sort_changes
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.paths import Path
@@ -59,7 +59,7 @@ def ownership_of(
     found: dict[str, Claims] = {}
     for each in pairing.pairs:
         if (live := each.live) and each.address in row:
-            new = each.address not in deployed and is_taken_over(
+            new = each.address not in deployed and is_takeover(
                 each.manifest.tree, live, target.manager
             )
             found[each.address] = claims_on(
@@ -93,8 +93,8 @@ def _deployed(kubectl: Kubectl, listed: Sequence[ObjectRef], pairing: Pairing) -
     """Return the objects that the stack has deployed; none where it did so under another field manager."""
     live = pairing.readings.live
     read = (*live, *(diff.live for diff in pairing.readings.diffs if diff.live))
-    entries = [entry for it in read if kubectl.is_inventory(it) for entry in entries_of(it)]
-    if entries and not any(entry.applied_by(kubectl.target.manager) for entry in entries):
+    entries = [entry for it in read if kubectl.is_inventory(it) for entry in managed_entries(it)]
+    if entries and not any(entry.is_applied_by(kubectl.target.manager) for entry in entries):
         return set()
     return {it.address for it in _among(listed, live, pairing.home)}
 
@@ -109,7 +109,9 @@ def deleted(
     if listed is None:
         return DriftFound(notes=(DELETES_UNKNOWN,) if created else ())
     found = (it for it in _among(listed, created, home) if not it.deletes_itself)
-    return DriftFound(tuple(Change(it.address, it.kind, it.place, "delete") for it in found))
+    return DriftFound(
+        tuple(Change(it.address, it.kind, it.namespaced_name, "delete") for it in found)
+    )
 
 
 def _among(
@@ -132,7 +134,7 @@ def changed(objects: Sequence[Claims], *, force_conflicts: bool) -> DriftFound:
     sure = (it for it in objects if not it.doubt)
     if shared := _updates(sure, lambda claim: set(claim.contested).difference(claim.outside)):
         notes.append(
-            f"listed only because another manager sets the same value as the last deploy: {fields_and_holders(shared)}"
+            f"listed only because another manager sets the same value as the last deploy: {describe_fields(shared)}"
         )
     return DriftFound(
         tuple(_updates(objects, lambda claim: claim.contested or claim.outside)), tuple(notes)
@@ -147,15 +149,17 @@ def _updates(objects: Iterable[Claims], paths: Callable[[Claim], Collection[Path
             (claim.entry, held) for claim in it.claims if (held := paths(claim))
         ):
             live, keys = it.before, sorted_unique(key for holder in holders for key in holder.keys)
-            change = Change(live.address, live.kind, live.place, "update", keys, holders=holders)
-            found.append(edits_of(live, it.after.tree).drift(change, "before"))
+            change = Change(
+                live.address, live.kind, live.namespaced_name, "update", keys, holders=holders
+            )
+            found.append(find_edits(live, it.after.tree).to_drift(change, "before"))
     return list(sort_changes(found))
 
 
 def _hindrance(stack: str, contested: list[Change]) -> Reason:
     return Reason(
         "tool-error",
-        f"another field manager holds what the deploy would change: {fields_and_holders(contested)}",
+        f"another field manager holds what the deploy would change: {describe_fields(contested)}",
         f"To take it back, {DEPLOY_REPAIR.for_stack(stack)}, or set "
         "forceConflicts: true. To leave it to them, list it in ignoreDifferences or take it out of the manifests.",
         detail="conflict",
@@ -171,7 +175,11 @@ def _respelled(pairing: Pairing, found: dict[str, Claims], manager: str) -> Iter
             [claim.entry for claim in found[each.address].claims] if each.address in found else []
         )
         for entry in losing(each.diff):
-            if entry not in named and not entry.applied_by(manager) and not is_a_person(entry):
+            if (
+                entry not in named
+                and not entry.is_applied_by(manager)
+                and not is_user_command(entry)
+            ):
                 said = f"a deploy takes from {entry.manager} what the manifest only spells differently; the value stays"
                 objects.setdefault(said, []).append(each.address)
     return grouped_notes(objects)

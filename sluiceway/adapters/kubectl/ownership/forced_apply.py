@@ -8,13 +8,13 @@ from sluiceway.adapters.kubectl.cluster.live_objects import read_named
 from sluiceway.adapters.kubectl.cluster.readings import Pair
 from sluiceway.adapters.kubectl.commands import KubectlTarget
 from sluiceway.adapters.kubernetes.field_managers import is_client_side
-from sluiceway.adapters.kubernetes.field_sets import compare
+from sluiceway.adapters.kubernetes.field_sets import compare_ownership
 from sluiceway.adapters.kubernetes.managed_fields import (
     UnreadableFields,
-    entries_of,
+    managed_entries,
     with_string_data,
 )
-from sluiceway.adapters.kubernetes.object_changes import differing
+from sluiceway.adapters.kubernetes.object_changes import differing_paths
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.paths import write_path
 from sluiceway.model.reasons import Reason
@@ -60,20 +60,22 @@ def _is_touched(
     """Tell whether an object is new, or changed in more than the row shows and others keep beside the manifest."""
     if pair is None or pair.live is None:
         return True
-    ignored = target.ignored.of(now)
+    ignored = target.ignored.paths_for(now)
     paths = [
         path
-        for path in differing(pair.live, now.tree)
-        if not ignored.cover(path) and write_path(path) not in shown
+        for path in differing_paths(pair.live, now.tree)
+        if not ignored.covers(path) and write_path(path) not in shown
     ]
     stated = with_string_data(pair.manifest.tree) if now.is_secret else pair.manifest.tree
     try:
         theirs = {
             path
             for live in ((pair.live, now) if paths else ())
-            for entry in entries_of(live)
-            if not entry.applied_by(target.manager) and not is_client_side(entry)
-            for path in compare(stated, entry.fields_in(live), live.tree, built_in=False).unstated
+            for entry in managed_entries(live)
+            if not entry.is_applied_by(target.manager) and not is_client_side(entry)
+            for path in compare_ownership(
+                stated, entry.effective_fields(live), live.tree, built_in=False
+            ).undeclared
         }
     except UnreadableFields:
         return True

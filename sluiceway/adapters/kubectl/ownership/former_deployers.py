@@ -10,19 +10,23 @@ from sluiceway.adapters.kubectl.cluster.client import Kubectl
 from sluiceway.adapters.kubectl.cluster.live_objects import patch_managed_fields
 from sluiceway.adapters.kubectl.cluster.readings import Pair
 from sluiceway.adapters.kubectl.commands import DEFAULT_MANAGER
-from sluiceway.adapters.kubernetes.defaults import is_filled_in
-from sluiceway.adapters.kubernetes.field_managers import deploys, is_client_side, is_taken_over
-from sluiceway.adapters.kubernetes.field_sets import compare
+from sluiceway.adapters.kubernetes.defaults import is_server_default
+from sluiceway.adapters.kubernetes.field_managers import (
+    is_client_side,
+    is_deploy_command,
+    is_takeover,
+)
+from sluiceway.adapters.kubernetes.field_sets import compare_ownership
 from sluiceway.adapters.kubernetes.managed_fields import (
-    Children,
-    Entry,
+    ChildFinder,
+    ManagedFieldsEntry,
     UnreadableFields,
-    entries_of,
-    read_element,
+    managed_entries,
+    parse_element,
     with_string_data,
 )
-from sluiceway.adapters.kubernetes.object_changes import was_applied
-from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, is_built_in, items, mapping
+from sluiceway.adapters.kubernetes.object_changes import was_applied_client_side
+from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, as_list, as_mapping, is_built_in
 from sluiceway.model.paths import Path
 from sluiceway.model.trees import MISSING, at_path
 
@@ -44,11 +48,11 @@ def hand_over(kubectl: Kubectl, pairs: Iterable[Pair]) -> tuple[str, ...]:
     return ()
 
 
-def is_former(entry: Entry, manager: str) -> bool:
+def is_former(entry: ManagedFieldsEntry, manager: str) -> bool:
     """Tell whether an entry is to give way. kubectl moves a client-side one itself; its own name may be a stack's."""
-    of_a_stack = entry.applied_by(manager) or entry.applied_by(DEFAULT_MANAGER)
+    of_a_stack = entry.is_applied_by(manager) or entry.is_applied_by(DEFAULT_MANAGER)
     return (
-        deploys(entry)
+        is_deploy_command(entry)
         and entry.subresource is None
         and not is_client_side(entry)
         and not of_a_stack
@@ -57,12 +61,15 @@ def is_former(entry: Entry, manager: str) -> bool:
 
 def will_share(manifest: dict[str, Any], live: LiveObject, manager: str) -> bool:
     """Tell whether the stack may share fields of an object with a former deployer after its apply."""
-    if not (entries := entries_of(live)):  # the apply makes one up
-        return not was_applied(live) and is_taken_over(manifest, live, manager)
+    if not (entries := managed_entries(live)):  # the apply makes one up
+        return not was_applied_client_side(live) and is_takeover(manifest, live, manager)
     stated = with_string_data(manifest) if live.is_secret else manifest
-    former = (entry.fields_in(live) for entry in entries if is_former(entry, manager))
+    former = (entry.effective_fields(live) for entry in entries if is_former(entry, manager))
     try:
-        shared = any(compare(stated, fields, live.tree, built_in=False).shared for fields in former)
+        shared = any(
+            compare_ownership(stated, fields, live.tree, built_in=False).shared_count
+            for fields in former
+        )
     except UnreadableFields:
         return False
     return shared or unshared(live, manager) is not None
@@ -70,13 +77,17 @@ def will_share(manifest: dict[str, Any], live: LiveObject, manager: str) -> bool
 
 def unshared(live: LiveObject, manager: str) -> list[Tree] | None:
     """Return the managed fields in which no former deployer has what the stack holds; None where they are so."""
-    entries = entries_of(live)
-    own = next((entry.fields_in(live) for entry in entries if entry.applied_by(manager)), None)
+    entries = managed_entries(live)
+    own = next(
+        (entry.effective_fields(live) for entry in entries if entry.is_applied_by(manager)), None
+    )
     if own is None:
         return None
     if live.is_secret and "f:data" in own:
         own = {**own, "f:stringData": own["f:data"]}
-    before = [node for node in items(live.metadata.get("managedFields")) if isinstance(node, dict)]
+    before = [
+        node for node in as_list(live.metadata.get("managedFields")) if isinstance(node, dict)
+    ]
     after: list[Tree] = []
     try:
         for entry, node in zip(entries, before, strict=True):
@@ -95,14 +106,14 @@ def _rest(fields: Tree, own: Tree, tree: Any, at: Path) -> dict[str, Any]:
 
     A default that somebody holds would keep the map around it, such as a probe that the code drops.
     """
-    rest, children = {}, Children(at_path(tree, at))
+    rest, children = {}, ChildFinder(at_path(tree, at))
     for name, below in fields.items():
         if name == ".":
             continue
-        step, node = children.find(read_element(name)) or (name, MISSING)
+        step, node = children.find(parse_element(name)) or (name, MISSING)
         if name in own:
-            if kept := _rest(mapping(below), mapping(own[name]), tree, (*at, step)):
+            if kept := _rest(as_mapping(below), as_mapping(own[name]), tree, (*at, step)):
                 rest[name] = kept
-        elif node is MISSING or not is_filled_in(tree, (*at, step)):
+        elif node is MISSING or not is_server_default(tree, (*at, step)):
             rest[name] = below
     return rest

@@ -11,27 +11,27 @@ from dataclasses import dataclass, field
 
 from sluiceway.adapters.kubectl.cluster.readings import Pair
 from sluiceway.adapters.kubectl.manifests.documents import Manifest
-from sluiceway.adapters.kubernetes.defaults import is_filled_in
+from sluiceway.adapters.kubernetes.defaults import is_server_default
 from sluiceway.adapters.kubernetes.field_managers import (
-    LIKE_A_CONTROLLER,
-    deploys,
+    CONTROLLER_NAME,
     is_client_side,
-    is_taken_over,
+    is_deploy_command,
+    is_takeover,
 )
-from sluiceway.adapters.kubernetes.field_sets import compare
-from sluiceway.adapters.kubernetes.helm_ownership import MARKS
+from sluiceway.adapters.kubernetes.field_sets import compare_ownership
+from sluiceway.adapters.kubernetes.helm_ownership import OWNERSHIP_PATHS
 from sluiceway.adapters.kubernetes.ignore_differences.paths import IgnoredPaths
 from sluiceway.adapters.kubernetes.ignore_differences.rules import NO_IGNORE_RULES, IgnoreRules
 from sluiceway.adapters.kubernetes.managed_fields import (
-    MADE_UP,
-    Entry,
+    BEFORE_FIRST_APPLY,
+    ManagedFieldsEntry,
     UnreadableFields,
-    entries_of,
-    with_entries,
+    managed_entries,
+    with_managed_fields,
     with_string_data,
 )
-from sluiceway.adapters.kubernetes.object_changes import keys_of
-from sluiceway.adapters.kubernetes.objects import LiveObject, is_built_in, mapping
+from sluiceway.adapters.kubernetes.object_changes import format_paths
+from sluiceway.adapters.kubernetes.objects import LiveObject, as_mapping, is_built_in
 from sluiceway.adapters.kubernetes.tree_diff import TreeDiff
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.paths import Path
@@ -87,17 +87,17 @@ def find_leftovers(
         live = pair.live
         if live is None or (live.group, live.kind) == _UNTRACKED:
             continue
-        entries = [entry for entry in entries_of(live) if entry.subresource is None]
-        own = next((entry for entry in entries if entry.applied_by(manager)), None)
+        entries = [entry for entry in managed_entries(live) if entry.subresource is None]
+        own = next((entry for entry in entries if entry.is_applied_by(manager)), None)
         others = [entry for entry in entries if entry is not own]
-        theirs = ignored.of(live)
+        theirs = ignored.paths_for(live)
         with suppress(UnreadableFields):
             for said in (
                 ()
                 if live.address in changing
                 else _unheld(pair.manifest, live, own, others, theirs)
             ):
-                if own is None and is_taken_over(pair.manifest.tree, live, manager):
+                if own is None and is_takeover(pair.manifest.tree, live, manager):
                     result.taken_over.append(live)
                 else:
                     result.unheld.setdefault(said, []).append(live.address)
@@ -109,12 +109,12 @@ def find_leftovers(
 def _unheld(
     manifest: Manifest,
     live: LiveObject,
-    own: Entry | None,
-    others: list[Entry],
+    own: ManagedFieldsEntry | None,
+    others: list[ManagedFieldsEntry],
     theirs: IgnoredPaths,
 ) -> Iterator[str]:
     fields = [entry.fields for entry in others if entry.api_version == manifest.api_version]
-    found = compare(
+    found = compare_ownership(
         manifest.tree,
         own.fields if own else {},
         live.tree,
@@ -122,8 +122,8 @@ def _unheld(
         built_in=is_built_in(live.group),
     )
     unheld, unstated = (
-        [path for path in paths if not theirs.cover(path)]
-        for paths in (found.unheld, found.unstated)
+        [path for path in paths if not theirs.covers(path)]
+        for paths in (found.unowned, found.undeclared)
     )
     if unheld and own is None:
         holders = listed(
@@ -132,7 +132,7 @@ def _unheld(
         yield f"the stack does not hold it yet{holders and f'; it is held by {holders}'}"
     # Whoever fills a map that the manifest leaves empty takes it over.
     elif filled := [path for path in unheld if at_path(manifest.tree, path) != {}]:
-        stated = with_entries(LiveObject(manifest.tree), live.metadata.get("managedFields"))
+        stated = with_managed_fields(LiveObject(manifest.tree), live.metadata.get("managedFields"))
         yield f"the stack does not hold {_paths(stated, filled)} yet"
     if unstated:
         yield f"the stack still holds {_paths(live, unstated)}, which no manifest states (the value stays)"
@@ -141,8 +141,8 @@ def _unheld(
 def _left(
     manifest: Manifest,
     live: LiveObject,
-    own: Entry | None,
-    others: list[Entry],
+    own: ManagedFieldsEntry | None,
+    others: list[ManagedFieldsEntry],
     theirs: IgnoredPaths,
 ) -> Iterator[str]:
     if live.is_secret and own:
@@ -153,7 +153,7 @@ def _left(
         paths = [
             path
             for path in _kept_by(entry, manifest, live, own)
-            if not theirs.cover(path) and path not in MARKS
+            if not theirs.covers(path) and path not in OWNERSHIP_PATHS
         ]
         if paths:
             fields, are, stay = (
@@ -165,56 +165,66 @@ def _left(
             )
 
 
-def migrates(entry: Entry, manifest: Manifest) -> bool:
+def migrates(entry: ManagedFieldsEntry, manifest: Manifest) -> bool:
     """Tell whether the deploy takes out what an entry holds beyond the manifest: the row has that as a change."""
     return is_client_side(entry) and entry.api_version == manifest.api_version
 
 
-def _kept_by(entry: Entry, manifest: Manifest, live: LiveObject, own: Entry | None) -> list[Path]:
+def _kept_by(
+    entry: ManagedFieldsEntry, manifest: Manifest, live: LiveObject, own: ManagedFieldsEntry | None
+) -> list[Path]:
     """Return what an entry keeps as a former holder; what someone adds beside the stack is theirs."""
     stated = with_string_data(manifest.tree) if live.is_secret else manifest.tree
-    found = compare(stated, entry.fields_in(live), live.tree, built_in=False)
-    if entry.manager == MADE_UP and not (found.shared or found.unheld):
+    found = compare_ownership(stated, entry.effective_fields(live), live.tree, built_in=False)
+    if entry.manager == BEFORE_FIRST_APPLY and not (found.shared_count or found.unowned):
         return []  # a manifest that states nothing, applied twice
     with_defaults = entry.operation == "Update" and is_built_in(live.group)
     paths = [
         p
-        for p in found.unstated
-        if not (with_defaults and (p[:2] in _BOUND or is_filled_in(live.tree, p)))
+        for p in found.undeclared
+        if not (with_defaults and (p[:2] in _BOUND or is_server_default(live.tree, p)))
     ]
     # Who made an object holds its maps themselves, also when all that is stated in them has changed hands.
     made = entry.operation == "Update" and any(
-        "." in mapping(entry.fields.get(f"f:{key}")) for key in stated if stated[key]
+        "." in as_mapping(entry.fields.get(f"f:{key}")) for key in stated if stated[key]
     )
     if (
         not paths
-        or found.shared
+        or found.shared_count
         or made
-        or deploys(entry)
+        or is_deploy_command(entry)
         or _OTHER_DEPLOYERS.fullmatch(entry.manager)
     ):
         return paths
     leaving = (
-        set(compare(stated, own.fields_in(live), live.tree, built_in=False).unstated)
+        set(
+            compare_ownership(
+                stated, own.effective_fields(live), live.tree, built_in=False
+            ).undeclared
+        )
         if own
         else set()
     )
-    applies = entry.operation == "Apply" and not LIKE_A_CONTROLLER.search(entry.manager)
+    applies = entry.operation == "Apply" and not CONTROLLER_NAME.search(entry.manager)
     return [path for path in paths if applies or path in leaving]
 
 
-def _holder(entry: Entry) -> str:
+def _holder(entry: ManagedFieldsEntry) -> str:
     return f"{entry.manager} ({entry.operation})"
 
 
 def _paths(live: LiveObject, paths: list[Path]) -> str:
     """Write paths, those of the metadata last: every tool leaves its labels there."""
-    written = keys_of(live, TreeDiff(live).named(paths))
+    written = format_paths(live, TreeDiff(live).name_paths(paths))
     return listed(sorted(written, key=lambda path: path.startswith("metadata")), most=10)
 
 
 def _stranded_keys(
-    manifest: Manifest, live: LiveObject, own: Entry, others: list[Entry], theirs: IgnoredPaths
+    manifest: Manifest,
+    live: LiveObject,
+    own: ManagedFieldsEntry,
+    others: list[ManagedFieldsEntry],
+    theirs: IgnoredPaths,
 ) -> Iterator[str]:
     """Count the keys that stay in a Secret: the server merges ``stringData`` into ``data``, which nobody owns."""
     if (
@@ -224,12 +234,12 @@ def _stranded_keys(
     ):
         # the deploy takes out the last key that anybody holds, and the whole map goes with it
         return
-    holders = (own.fields, *(entry.fields_in(live) for entry in others))
-    held = {name for fields in holders for name in mapping(fields.get("f:data"))}
+    holders = (own.fields, *(entry.effective_fields(live) for entry in others))
+    held = {name for fields in holders for name in as_mapping(fields.get("f:data"))}
     unstated = (
-        mapping(live.tree.get("data")).keys() - with_string_data(manifest.tree)["data"].keys()
+        as_mapping(live.tree.get("data")).keys() - with_string_data(manifest.tree)["data"].keys()
     )
-    count = sum(f"f:{key}" not in held and not theirs.cover(("data", key)) for key in unstated)
+    count = sum(f"f:{key}" not in held and not theirs.covers(("data", key)) for key in unstated)
     if count:
         keys, stay, them = ("key", "stays", "it") if count == 1 else ("keys", "stay", "them")
         yield (

@@ -8,10 +8,18 @@ from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.kubectl.ownership.claims import Claims
 from sluiceway.adapters.kubernetes import field_managers
 from sluiceway.adapters.kubernetes.errors.table import NAME
-from sluiceway.adapters.kubernetes.helm_ownership import POLICY, is_kept, release_of
-from sluiceway.adapters.kubernetes.managed_fields import MADE_UP, Entry, entries_of
-from sluiceway.adapters.kubernetes.neighbours import HELM, release_of_stack, stacks_in_cluster
-from sluiceway.adapters.kubernetes.object_changes import LAST_APPLIED_PATH, edits_of
+from sluiceway.adapters.kubernetes.helm_ownership import (
+    RESOURCE_POLICY,
+    has_keep_policy,
+    owning_release,
+)
+from sluiceway.adapters.kubernetes.managed_fields import (
+    BEFORE_FIRST_APPLY,
+    ManagedFieldsEntry,
+    managed_entries,
+)
+from sluiceway.adapters.kubernetes.neighbours import HELM, stack_release, stacks_in_cluster
+from sluiceway.adapters.kubernetes.object_changes import LAST_APPLIED_PATH, find_edits
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.changes import Change
 from sluiceway.model.order import sorted_unique
@@ -35,7 +43,9 @@ def with_holders(change: Change, found: Claims) -> Change:
         ]
     change = replace(change, holders=found.holders(held))
     return (
-        edits_of(found.before, found.after.tree).held(change, "before") if found.claims else change
+        find_edits(found.before, found.after.tree).with_owner_edits(change, "before")
+        if found.claims
+        else change
     )
 
 
@@ -71,21 +81,21 @@ def _of_releases(place: Workplace, objects: Sequence[LiveObject]) -> Iterator[st
     """Warn once of each Helm release whose objects are taken over. One that is a stack is in use, and must stay."""
     releases = [
         release
-        for release in dict.fromkeys(map(release_of, objects))
+        for release in dict.fromkeys(map(owning_release, objects))
         if all(re.fullmatch(NAME, part) for part in release)
     ]
     stacks = (
-        {release_of_stack(stack): stack.id for stack in stacks_in_cluster(place, HELM)}
+        {stack_release(stack): stack.id for stack in stacks_in_cluster(place, HELM)}
         if releases
         else {}
     )
-    at_risk = {release_of(live) for live in objects if not is_kept(live)}
+    at_risk = {owning_release(live) for live in objects if not has_keep_policy(live)}
     for name, namespace in releases:
         stack = stacks.get((name, namespace))
         if stack and (name, namespace) in at_risk:
             yield (
                 f"what is taken over comes from the release of the stack {stack}. Take it out of that chart: the "
-                f"preview of {stack} then gives the command that sets {POLICY}=keep, so that helm leaves it"
+                f"preview of {stack} then gives the command that sets {RESOURCE_POLICY}=keep, so that helm leaves it"
             )
         elif not stack:
             yield (
@@ -95,9 +105,9 @@ def _of_releases(place: Workplace, objects: Sequence[LiveObject]) -> Iterator[st
             )
 
 
-def _deployers(live: LiveObject) -> list[Entry]:
+def _deployers(live: LiveObject) -> list[ManagedFieldsEntry]:
     return [
         entry
-        for entry in entries_of(live)
-        if field_managers.deploys(entry) and entry.manager != MADE_UP
+        for entry in managed_entries(live)
+        if field_managers.is_deploy_command(entry) and entry.manager != BEFORE_FIRST_APPLY
     ]

@@ -8,8 +8,8 @@ from sluiceway.adapters.kubectl.cluster.client import Kubectl
 from sluiceway.adapters.kubectl.cluster.diff_output import DryRunDiff
 from sluiceway.adapters.kubectl.cluster.readings import ClusterReadings
 from sluiceway.adapters.kubernetes import object_changes
-from sluiceway.adapters.kubernetes.managed_fields import with_entries
-from sluiceway.adapters.kubernetes.object_changes import LAST_APPLIED_PATH, differing
+from sluiceway.adapters.kubernetes.managed_fields import with_managed_fields
+from sluiceway.adapters.kubernetes.object_changes import LAST_APPLIED_PATH, differing_paths
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.changes import Change
 from sluiceway.model.order import sorted_unique
@@ -36,7 +36,7 @@ def changes_of(kubectl: Kubectl, readings: ClusterReadings, removals: Removals) 
             change
             and live
             and change.changed_keys == _ONLY_LAST_APPLIED
-            and kubectl.target.ignored.of(live)
+            and kubectl.target.ignored.paths_for(live)
         ):
             continue  # the server's copy of what was applied follows the ignored fields
         if change:
@@ -52,20 +52,22 @@ def _change(
 ) -> Change | None:
     unchecked = diff is not None and diff.unchecked
     if diff and diff.live is None:
-        return replace(object_changes.create(diff.either), unchecked=unchecked)
+        return replace(object_changes.create_change(diff.either), unchecked=unchecked)
     if diff and diff.merged is None:
-        return object_changes.delete(diff.either)
+        return object_changes.delete_change(diff.either)
     known = diff.live if diff else live
     if known is None or (diff is None and known.address not in removals.sides):
         return None
     before, after = removals.sides_of(known, diff)
-    tracked = with_entries(LiveObject(before), live.metadata.get("managedFields") if live else None)
+    tracked = with_managed_fields(
+        LiveObject(before), live.metadata.get("managedFields") if live else None
+    )
     paths = [
-        *differing(tracked, after),
+        *differing_paths(tracked, after),
         *(removals.secret_paths.get(known.address, ()) if diff else ()),
     ]
     return (
-        replace(object_changes.update(tracked, after, paths, shows), unchecked=unchecked)
+        replace(object_changes.update_change(tracked, after, paths, shows), unchecked=unchecked)
         if paths
         else None
     )
@@ -74,7 +76,7 @@ def _change(
 def _being_deleted(live: LiveObject, change: Change | None) -> Change:
     """Return the change of an object that is being deleted: never in sync, although kubectl finds nothing to do."""
     if change is None:
-        change = Change(live.address, live.kind, live.place, "update")
+        change = Change(live.address, live.kind, live.namespaced_name, "update")
     if change.op != "update":
         return change
     return replace(

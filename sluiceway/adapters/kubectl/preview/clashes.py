@@ -20,10 +20,14 @@ from sluiceway.adapters.kubectl.cluster.live_objects import read_named
 from sluiceway.adapters.kubectl.cluster.readings import ClusterReadings, Pair, pair
 from sluiceway.adapters.kubectl.errors import each_error, failed
 from sluiceway.adapters.kubectl.manifests.documents import Manifest
-from sluiceway.adapters.kubernetes.field_managers import came_before, is_a_person, is_taken_over
-from sluiceway.adapters.kubernetes.field_sets import compare
-from sluiceway.adapters.kubernetes.managed_fields import UnreadableFields, entries_of
-from sluiceway.adapters.kubernetes.manifest_fields import Field, stated_fields
+from sluiceway.adapters.kubernetes.field_managers import (
+    is_former_deploy,
+    is_takeover,
+    is_user_command,
+)
+from sluiceway.adapters.kubernetes.field_sets import compare_ownership
+from sluiceway.adapters.kubernetes.managed_fields import UnreadableFields, managed_entries
+from sluiceway.adapters.kubernetes.manifest_fields import ManifestField, manifest_fields
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.paths import Path, is_within, write_path
 from sluiceway.model.reasons import Reason
@@ -104,45 +108,53 @@ def _as_stated(
     manifest: Manifest, live: LiveObject, places: set[str], manager: str
 ) -> LiveObject | None:
     """Return an object as its manifest has it; None unless a person has written within the refused ``places``."""
-    if live.is_secret or is_taken_over(manifest.tree, live, manager):
+    if live.is_secret or is_takeover(manifest.tree, live, manager):
         return None
-    entries = entries_of(live)
-    own = next((entry for entry in entries if entry.applied_by(manager)), None)
+    entries = managed_entries(live)
+    own = next((entry for entry in entries if entry.is_applied_by(manager)), None)
     people = [
-        it for it in entries if it is not own and is_a_person(it) and not came_before(it, own, live)
+        it
+        for it in entries
+        if it is not own and is_user_command(it) and not is_former_deploy(it, own, live)
     ]
     differing = [
-        it for it in stated_fields(manifest.tree, live) if not it.alike and it.stated is not None
+        it
+        for it in manifest_fields(manifest.tree, live)
+        if not it.is_equivalent and it.manifest_value is not None
     ]
-    changed = [it.there for it in differing if any(holder in people for holder in it.holders)]
+    changed = [it.live_path for it in differing if any(holder in people for holder in it.owners)]
     added = [
         path
         for it in people
-        for path in compare(manifest.tree, it.fields, live.tree, built_in=False).unstated
+        for path in compare_ownership(
+            manifest.tree, it.fields, live.tree, built_in=False
+        ).undeclared
     ]
     clashing = {path for path in (*changed, *added) if is_within(write_path(path), places)}
     if not clashing:
         return None
     tree = deepcopy(dict(live.tree))
     for field in differing:
-        if field.stated is not MISSING:
+        if field.manifest_value is not MISSING:
             _put(tree, field)
     gone: set[Path] = clashing.difference(changed) | {
-        it.there for it in differing if it.stated is MISSING
+        it.live_path for it in differing if it.manifest_value is MISSING
     }
     gone.update(
-        compare(manifest.tree, own.fields, live.tree, built_in=False).unstated if own else ()
+        compare_ownership(manifest.tree, own.fields, live.tree, built_in=False).undeclared
+        if own
+        else ()
     )
     return LiveObject(remove_paths(tree, gone))
 
 
-def _put(node: Any, field: Field) -> None:
-    *way, last = field.there
-    for step, following in zip(way, field.there[1:], strict=True):
+def _put(node: Any, field: ManifestField) -> None:
+    *way, last = field.live_path
+    for step, following in zip(way, field.live_path[1:], strict=True):
         if isinstance(step, str) and node.get(step) is None:
             node[step] = [] if isinstance(following, int) else {}
         node = node[step]
-    if isinstance(last, int) and field.live is MISSING:
-        node.append(field.stated)
+    if isinstance(last, int) and field.live_value is MISSING:
+        node.append(field.manifest_value)
     else:
-        node[last] = field.stated
+        node[last] = field.manifest_value

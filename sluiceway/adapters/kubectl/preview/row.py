@@ -25,7 +25,12 @@ from sluiceway.adapters.kubectl.pruning.in_use import WAY_OUT
 from sluiceway.adapters.kubectl.pruning.planning import settle_deletes
 from sluiceway.adapters.kubectl.saved_set import SavedSet, save_set
 from sluiceway.adapters.kubernetes import object_changes
-from sluiceway.adapters.kubernetes.digests import Stated, cluster_of, equivalent_seals, seal
+from sluiceway.adapters.kubernetes.digests import (
+    SealInput,
+    cluster_digest,
+    equivalent_seals,
+    seal_objects,
+)
 from sluiceway.adapters.kubernetes.waiting.readiness import has_readiness
 from sluiceway.model.changes import Change, Diff, repeated_address
 from sluiceway.model.phrases import DEPLOY_COMMAND
@@ -72,7 +77,7 @@ def _preview(saved: SavedSet, *, keep: bool) -> Preview | Failure:
     settled = _with_deletes(saved, pairing, changes=bool(changes))
     if isinstance(settled, Reason):
         return Failure(settled)
-    changes += map(object_changes.delete, settled.deletes)
+    changes += map(object_changes.delete_change, settled.deletes)
     shown = Counter(diff.either.address for diff in readings.diffs)
     if twice := next(
         (address for address in shown if shown[address] > 1), None
@@ -96,7 +101,7 @@ def _preview(saved: SavedSet, *, keep: bool) -> Preview | Failure:
         upkeep=upkeep,
         shape=_shape(saved),
         footprint=Footprint(
-            cluster_of(kubectl.place, kubectl.target.context),
+            cluster_digest(kubectl.place, kubectl.target.context),
             tuple(it.address for it in pairing.pairs),
         ),
         seals=_seals(kubectl, readings.key, stated),
@@ -109,9 +114,9 @@ def _preview(saved: SavedSet, *, keep: bool) -> Preview | Failure:
 
 def _running(saved: SavedSet, pairing: Pairing, *, keep: bool) -> tuple[bool, list[str]]:
     """Tell whether the workloads of a stack that waits run, by the live objects that were read anyway."""
-    from sluiceway.adapters.kubernetes.waiting.wait import not_running  # noqa: PLC0415 - most stacks don't wait
+    from sluiceway.adapters.kubernetes.waiting.wait import describe_unready  # noqa: PLC0415 - most stacks don't wait
 
-    causes = not_running(saved.kubectl.place, pairing.live)
+    causes = describe_unready(saved.kubectl.place, pairing.live)
     is_missing = any(each.created and has_readiness(each.created) for each in pairing.pairs)
     way_out = [f"the deletes come after the wait. {WAY_OUT}"] if saved.deletes else []
     # a deploy's wait says it
@@ -177,7 +182,7 @@ def _notes(saved: SavedSet, pairing: Pairing) -> Iterator[str]:
     if saved.deletes and (empty := listed(saved.rendered.empty_files)):
         yield f"{empty}: empty, no object in it. If that is a mistake, this row deletes what it held"
     yield from pairing.readings.notes
-    yield from kubectl.target.ignored.unmatched(
+    yield from kubectl.target.ignored.unmatched_notes(
         it for each in pairing.pairs if (it := each.live or each.created)
     )
     if saved.pruning and not kubectl.place.repository:
@@ -206,27 +211,27 @@ def _notes(saved: SavedSet, pairing: Pairing) -> Iterator[str]:
         )
 
 
-def _stated(saved: SavedSet, pairing: Pairing, changes: list[Change]) -> list[Stated]:
+def _stated(saved: SavedSet, pairing: Pairing, changes: list[Change]) -> list[SealInput]:
     """Return what the code states of the objects on the row, and which ones are deleted."""
     stated = {
-        each.address: Stated(
+        each.address: SealInput(
             each.address, manifest.tree, manifest.is_secret, each.live.uid if each.live else ""
         )
         for each, manifest in zip(pairing.pairs, saved.rendered.manifests, strict=True)
     }
-    stated |= {live.address: Stated(live.address, live.uid) for live in saved.deletes}
+    stated |= {live.address: SealInput(live.address, live.uid) for live in saved.deletes}
     return [stated[change.address] for change in changes]
 
 
-def _seals(kubectl: Kubectl, key_uid: str, stated: list[Stated]) -> Seals:
+def _seals(kubectl: Kubectl, key_uid: str, stated: list[SealInput]) -> Seals:
     if stated and not key_uid:
         key_uid = fallback_key(kubectl)
     kubectl.place.conceal([kubectl.place.seal_key, key_uid])
-    return seal(key_uid, stated, kubectl.place.seal_key)
+    return seal_objects(key_uid, stated, kubectl.place.seal_key)
 
 
 def _other_seals(
-    key_uid: str, stated: list[Stated], place: Workplace, _changes: Sequence[Change]
+    key_uid: str, stated: list[SealInput], place: Workplace, _changes: Sequence[Change]
 ) -> Iterator[Seals]:
     return equivalent_seals(place.seal_key, (key_uid, fallback_key(Kubectl.at(place))), stated)
 
@@ -242,7 +247,7 @@ def _shape(saved: SavedSet) -> tuple[str, ...]:
             f"inventory {line}"
             for line in (saved.pruning.objects.splitlines() if saved.pruning else ())
         ),
-        *(f"prune {live.api_version} {live.kind} {live.place}" for live in saved.deletes),
+        *(f"prune {live.api_version} {live.kind} {live.namespaced_name}" for live in saved.deletes),
     )
 
 

@@ -226,7 +226,7 @@ def disagreement_on_names(kubectl: Kubectl, readings: ClusterReadings) -> Reason
     if not succeeded(outcome):
         return failed(outcome, "kubectl annotate --local")
     # By lines on both sides: the name of a role may hold a line break.
-    ours = Counter("".join(f"{each.word}\n" for each in kubectl.objects).split("\n"))
+    ours = Counter("".join(f"{each.kubectl_name}\n" for each in kubectl.objects).split("\n"))
     theirs = Counter(outcome.stdout.decode("utf-8", "surrogateescape").split("\n"))
     return _disagreed(filter(None, theirs - ours), ours - theirs)
 

@@ -12,7 +12,7 @@ from sluiceway.adapters.kubectl.manifests.kustomize import looks_remote
 from sluiceway.adapters.kubectl.manifests.paths import kustomization_in
 from sluiceway.adapters.kubectl.proposals.scanner import RETIRED, Scanner
 from sluiceway.adapters.kubectl.proposals.sets import DEFINITION, Form, Identity, ObjectSet
-from sluiceway.adapters.kubernetes.objects import Tree, items, mapping, text
+from sluiceway.adapters.kubernetes.objects import Tree, as_list, as_mapping, as_string
 from sluiceway.adapters.layout import (
     UNINSTALLER_REASON,
     guess_environment,
@@ -77,9 +77,9 @@ class Kustomizations:
             self._parts.add(path)
         self._note_used(path, tree)
         listed = [
-            text(entry)
+            as_string(entry)
             for key in ("resources", "bases", "components")
-            for entry in items(tree.get(key))
+            for entry in as_list(tree.get(key))
         ]
         parts = [
             *(self._entry(path, entry) for entry in listed if entry),
@@ -131,14 +131,17 @@ class Kustomizations:
 
     def _generated(self, path: str, tree: Tree) -> Iterator[ObjectSet]:
         for key, kind in _GENERATORS.items():
-            for generator in map(mapping, items(tree.get(key))):
+            for generator in map(as_mapping, as_list(tree.get(key))):
                 files = [
-                    text(one).rpartition("=")[2]
+                    as_string(one).rpartition("=")[2]
                     for key in ("files", "envs")
-                    for one in items(generator.get(key))
+                    for one in as_list(generator.get(key))
                 ]
                 made = Identity(
-                    "", kind, text(generator.get("namespace")), text(generator.get("name"))
+                    "",
+                    kind,
+                    as_string(generator.get("namespace")),
+                    as_string(generator.get("name")),
                 )
                 whole = all(self._holds(f"{path}/{file}") for file in files)
                 yield ObjectSet(
@@ -163,12 +166,12 @@ def _are_stages(overlay: str, base: str) -> bool:
 
 def _renamed(one: Identity, tree: Tree) -> Identity:
     """Return an object as the ``namespace``, ``namePrefix`` and ``nameSuffix`` of a kustomization leave it."""
-    namespace = text(tree.get("namespace"))
+    namespace = as_string(tree.get("namespace"))
     if one.kind == "Namespace":
         return one._replace(name=namespace or one.name)
     if one.kind in {DEFINITION, "APIService"}:
         return one
-    name = f"{text(tree.get('namePrefix'))}{one.name}{text(tree.get('nameSuffix'))}"
+    name = f"{as_string(tree.get('namePrefix'))}{one.name}{as_string(tree.get('nameSuffix'))}"
     return one._replace(
         name=name, namespace=namespace if namespace and one.namespaced else one.namespace
     )

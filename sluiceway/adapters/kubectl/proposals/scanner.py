@@ -19,7 +19,7 @@ from sluiceway.adapters.kubectl.proposals.sets import (
     ObjectSet,
 )
 from sluiceway.adapters.kubernetes import ciphertext
-from sluiceway.adapters.kubernetes.objects import is_built_in, mapping
+from sluiceway.adapters.kubernetes.objects import as_mapping, is_built_in
 from sluiceway.adapters.layout import is_uninstaller
 from sluiceway.model import sops
 from sluiceway.repo_files import read_file
@@ -147,7 +147,7 @@ def _flaw(manifest: Manifest, document: Document) -> str:
         workload and _IMAGE_PLACEHOLDER.search(document.text)
     ):
         return _TEMPLATE
-    if workload and "selector" not in mapping(manifest.tree.get("spec")):
+    if workload and "selector" not in as_mapping(manifest.tree.get("spec")):
         return "is a patch"
     is_encrypted = "sops" in manifest.tree and is_built_in(manifest.group)
     return (

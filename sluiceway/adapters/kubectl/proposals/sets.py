@@ -6,7 +6,7 @@ from functools import cached_property
 from typing import NamedTuple
 
 from sluiceway.adapters.kubernetes import crd
-from sluiceway.adapters.kubernetes.objects import is_built_in, is_of_the_cluster
+from sluiceway.adapters.kubernetes.objects import is_built_in, is_cluster_scoped
 from sluiceway.adapters.layout import guess_environment
 
 WORKLOADS = frozenset({"Deployment", "StatefulSet", "DaemonSet"})
@@ -24,7 +24,7 @@ class Identity(NamedTuple):
     @property
     def namespaced(self) -> bool:
         """Whether it may live in a namespace."""
-        return not is_of_the_cluster(self.group, self.kind)
+        return not is_cluster_scoped(self.group, self.kind)
 
 
 class Form(IntEnum):

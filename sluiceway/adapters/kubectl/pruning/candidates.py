@@ -19,11 +19,11 @@ from sluiceway.adapters.kubectl.pruning.rules import Candidate
 from sluiceway.adapters.kubernetes.objects import (
     LiveObject,
     ObjectRef,
+    as_list,
+    as_mapping,
+    as_string,
+    format_namespaced_name,
     is_built_in,
-    items,
-    mapping,
-    place_of,
-    text,
 )
 from sluiceway.model.reasons import Reason
 
@@ -137,7 +137,7 @@ def read_one_by_one(kubectl: Kubectl, named: Iterable[ObjectRef]) -> Found | Rea
         else:
             answering.add(ref.group)
             notes.append(
-                f"{ref.resource} {place_of(ref.namespace, ref.name)} is gone with its kind"
+                f"{ref.resource} {format_namespaced_name(ref.namespace, ref.name)} is gone with its kind"
             )
     return Found(tuple(live), tuple(notes))
 
@@ -161,7 +161,7 @@ def _discover(kubectl: Kubectl, part: str, key: str, name: str) -> list[str] | R
             else failed(outcome, f"kubectl get --raw=/apis/{part}")
         )
     return [
-        text(mapping(item).get(name))
+        as_string(as_mapping(item).get(name))
         for it in read_stream(outcome.stdout)
-        for item in items(it.tree.get(key))
+        for item in as_list(it.tree.get(key))
     ]

@@ -14,11 +14,11 @@ from sluiceway.adapters.kubectl.cluster.readings import Pairing
 from sluiceway.adapters.kubectl.commands import NAMED
 from sluiceway.adapters.kubectl.manifests.documents import Manifest
 from sluiceway.adapters.kubectl.pruning.rules import Candidate
-from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef, mapping, text
+from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef, as_mapping, as_string
 from sluiceway.adapters.kubernetes.waiting.readiness import (
     may_have_old_pods,
-    owners_of,
     replaces_pods,
+    workload_addresses,
 )
 from sluiceway.model.reasons import Reason
 
@@ -240,7 +240,7 @@ def _readers(
             staying = (
                 pod
                 for pod in pods
-                if not any(it in ending for it in (pod.address, *owners_of(pod)))
+                if not any(it in ending for it in (pod.address, *workload_addresses(pod)))
             )
             readers |= _users(pod for pod in staying if not pod.deletion_time)
         elif pods.detail == "denied":
@@ -275,7 +275,7 @@ def _replaced(generated: Iterable[Candidate], pairing: Pairing, users: dict[str,
     def age(live: LiveObject) -> tuple[bool, str, str]:
         return (
             live.address in users,
-            text(live.metadata.get("creationTimestamp")),
+            as_string(live.metadata.get("creationTimestamp")),
             live.resource_version.zfill(20),
         )
 
@@ -305,5 +305,5 @@ def _references(node: Any, kind: str = "") -> Iterator[tuple[str, str]]:
         yield kind, node
     for item in node if isinstance(node, list) else ():
         yield from _references(item, kind)
-    for key, child in mapping(node).items():
+    for key, child in as_mapping(node).items():
         yield from _references(child, kind if key == "name" else _REFERENCES.get(key, ""))

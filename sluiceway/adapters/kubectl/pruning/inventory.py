@@ -10,7 +10,7 @@ from typing import Any
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
 from sluiceway.adapters.kubectl.manifests.documents import Manifest
-from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef, Tree, mapping, text
+from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef, Tree, as_mapping, as_string
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.reasons import Reason, unreadable
 
@@ -61,11 +61,11 @@ class Inventory:
     @property
     def mark(self) -> str:
         """The :func:`leaving_mark` of the deploy that wrote it."""
-        return text(self.metadata("annotations").get(LEAVING_ANNOTATION))
+        return as_string(self.metadata("annotations").get(LEAVING_ANNOTATION))
 
     def metadata(self, part: str) -> Tree:
         """Return its ``labels`` or ``annotations``."""
-        return mapping(self.live.metadata.get(part)) if self.live else {}
+        return as_mapping(self.live.metadata.get(part)) if self.live else {}
 
 
 def inventory_name(repository: str, stack_id: str) -> str:
@@ -172,7 +172,7 @@ def quoted(word: str) -> str:
 
 def read_inventory(live: LiveObject) -> tuple[ObjectRef, ...]:
     """Return what a live inventory lists. Raises :class:`UnreadableInventory`."""
-    objects = mapping(live.tree.get("data")).get("objects")
+    objects = as_mapping(live.tree.get("data")).get("objects")
     if not isinstance(objects, str):
         raise UnreadableInventory(0, "data.objects")
     lines = objects.removesuffix("\n").split("\n") if objects else []
@@ -191,7 +191,7 @@ def _listed(number: int, line: str) -> ObjectRef:
     if any(_NO_WORD.search(value) for value in node.values()) or node["kind"].startswith("-"):
         raise UnreadableInventory(number, "the names of an object")
     return ObjectRef(
-        node["apiVersion"], node["kind"], text(node.get("namespace")) or None, node["name"]
+        node["apiVersion"], node["kind"], as_string(node.get("namespace")) or None, node["name"]
     )
 
 

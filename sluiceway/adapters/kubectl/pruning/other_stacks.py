@@ -18,7 +18,7 @@ from sluiceway.adapters.kubectl.pruning.inventory import (
 )
 from sluiceway.adapters.kubectl.pruning.releases import release_uses
 from sluiceway.adapters.kubectl.pruning.rules import Candidate, OtherUse, by_object
-from sluiceway.adapters.kubernetes.managed_fields import entries_of
+from sluiceway.adapters.kubernetes.managed_fields import managed_entries
 from sluiceway.adapters.kubernetes.neighbours import (
     HELM,
     KUBECTL,
@@ -26,7 +26,7 @@ from sluiceway.adapters.kubernetes.neighbours import (
     render_neighbours,
     stacks_in_cluster,
 )
-from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef, address_of, text
+from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef, as_string, format_address
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
 from sluiceway.model.text import listed
@@ -83,7 +83,9 @@ def list_objects(place: Workplace) -> tuple[str, ...] | Failure:
 
 
 def _addresses(stated: Iterable[ObjectRef], home: str | None) -> tuple[str, ...]:
-    return tuple(address_of(ref.group, ref.kind, ref.namespace or home, ref.name) for ref in stated)
+    return tuple(
+        format_address(ref.group, ref.kind, ref.namespace or home, ref.name) for ref in stated
+    )
 
 
 def read_inventories(
@@ -117,7 +119,7 @@ def earlier_inventories(
     applied = [
         one
         for one in live
-        if any(entry.applied_by(kubectl.target.manager) for entry in entries_of(one))
+        if any(entry.is_applied_by(kubectl.target.manager) for entry in managed_entries(one))
     ]
     if own.live or own.former or not applied:
         return
@@ -166,7 +168,7 @@ def _in_inventories(
     ):
         # one that can't be read fails the preview of its own stack
         if isinstance(other, Inventory):
-            stack = text(other.metadata("annotations").get(STACK_ANNOTATION))
+            stack = as_string(other.metadata("annotations").get(STACK_ANNOTATION))
             by = f"the inventory {other.name}" + (f" (stack {stack})" if stack else "")
             yield from listed_uses(other, by, _advice(place, other.name, stack))
 
@@ -223,9 +225,9 @@ def _in_manifests(
 
 def _in_charts(charts: Sequence[Neighbour], candidates: Iterable[LiveObject]) -> Iterator[OtherUse]:
     for live in candidates:
-        if chart := next((chart for chart in charts if chart.has(live)), None):
+        if chart := next((chart for chart in charts if chart.declares(live)), None):
             yield OtherUse(ObjectRef.of(live), f"the stack {chart.stack.id}")
-        elif chart := next((chart for chart in charts if chart.may_have(live)), None):
+        elif chart := next((chart for chart in charts if chart.may_declare(live)), None):
             yield OtherUse(
                 ObjectRef.of(live), f"the stack {chart.stack.id}, which can't be rendered, perhaps"
             )

@@ -31,7 +31,7 @@ from sluiceway.adapters.kubectl.pruning.other_stacks import (
     read_other_uses,
 )
 from sluiceway.adapters.kubectl.pruning.rules import Candidate, Rules
-from sluiceway.adapters.kubernetes.neighbours import namespace_users
+from sluiceway.adapters.kubernetes.neighbours import namespace_loss_notes
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
@@ -81,7 +81,7 @@ def plan_pruning(kubectl: Kubectl) -> Pruning | Failure:
     deletes, kept, notes = Rules(manifests, kubectl.target.manager, inventory, others.uses).sort(
         found.live
     )
-    notes += namespace_users((candidate.live for candidate in deletes), others.neighbours)
+    notes += namespace_loss_notes((candidate.live for candidate in deletes), others.neighbours)
     objects = objects_text([*manifests, *(candidate.listed for candidate in (*deletes, *kept))])
     if not fits(objects):
         return Failure(_overfull(kubectl.place.stack.id, len(manifests), len(deletes) + len(kept)))
@@ -167,8 +167,8 @@ def _without_the_set(
     needed = {
         uid: live.address
         for live in pairing.live
-        if going and live.owners <= going
-        for uid in live.owners
+        if going and live.owner_uids <= going
+        for uid in live.owner_uids
     }
     notes = [
         f"{candidate.live.address} is no longer in the manifests and is kept: {needed[candidate.live.uid]} belongs to "

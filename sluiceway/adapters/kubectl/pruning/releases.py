@@ -14,7 +14,13 @@ from sluiceway.adapters.kubectl.cluster.client import Kubectl
 from sluiceway.adapters.kubectl.pruning.rules import OtherUse
 from sluiceway.adapters.kubernetes import goyaml, helm_ownership
 from sluiceway.adapters.kubernetes.errors.table import NAME
-from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef, items, mapping, text
+from sluiceway.adapters.kubernetes.objects import (
+    LiveObject,
+    ObjectRef,
+    as_list,
+    as_mapping,
+    as_string,
+)
 from sluiceway.model.reasons import Reason
 
 _SEPARATOR = re.compile(r"^---[^\n]*\n?", re.MULTILINE)
@@ -26,11 +32,13 @@ def release_uses(kubectl: Kubectl, candidates: Iterable[LiveObject]) -> Iterator
     """Yield the candidates that a release owns, or may own. Runs one command for each release that they name."""
     stored: dict[tuple[str, str], list[LiveObject] | None] = {}
     for live in candidates:
-        release = name, namespace = helm_ownership.release_of(live)
+        release = name, namespace = helm_ownership.owning_release(live)
         if not all(re.fullmatch(NAME, part) for part in release):
             continue
         owner = f"the Helm release {namespace}/{name}"
-        unmark = helm_ownership.by_hand("annotate", [live], f"{helm_ownership.RELEASE[-1]}-")
+        unmark = helm_ownership.kubectl_commands(
+            "annotate", [live], f"{helm_ownership.RELEASE_NAME_PATH[-1]}-"
+        )
         advice = f"; if the release doesn't need it, {unmark} lets this stack prune it"
         if _is_handed_over(live, kubectl.target.manager):
             yield OtherUse(ObjectRef.of(live), owner, advice=advice)
@@ -48,9 +56,10 @@ def release_uses(kubectl: Kubectl, candidates: Iterable[LiveObject]) -> Iterator
 
 def _is_handed_over(live: LiveObject, manager: str) -> bool:
     """Tell whether someone other than helm and the stack wrote the annotation that names the release."""
-    writers = helm_ownership.release_writers(live)
+    writers = helm_ownership.release_annotation_owners(live)
     return any(
-        not entry.applied_by(manager) and not helm_ownership.is_helm(entry) for entry in writers
+        not entry.is_applied_by(manager) and not helm_ownership.is_helm_entry(entry)
+        for entry in writers
     )
 
 
@@ -69,9 +78,9 @@ def _stored_objects(kubectl: Kubectl, name: str, namespace: str) -> list[LiveObj
     except (ValueError, TypeError, KeyError, RecursionError, zlib.error, goyaml.UnreadableYAML):
         return None
     return [
-        LiveObject(mapping(tree))
+        LiveObject(as_mapping(tree))
         for top in trees
-        for tree in (top, *items(mapping(top).get("items")))
+        for tree in (top, *as_list(as_mapping(top).get("items")))
     ]
 
 
@@ -79,4 +88,4 @@ def _manifest_of(revision: LiveObject) -> str:
     """Unpack a stored revision: gzipped JSON in base64, which a Secret wraps in base64 again."""
     packed = base64.b64decode(base64.b64decode(revision.tree["data"]["release"]))
     release = json.loads(zlib.decompressobj(_GZIP).decompress(packed, _LARGEST_RELEASE))
-    return text(mapping(release).get("manifest"))
+    return as_string(as_mapping(release).get("manifest"))

@@ -11,9 +11,9 @@ from functools import cached_property
 from sluiceway.adapters.kubectl.manifests.documents import Manifest, Names
 from sluiceway.adapters.kubectl.pruning.inventory import Inventory, is_inventory
 from sluiceway.adapters.kubernetes import crd
-from sluiceway.adapters.kubernetes.helm_ownership import is_helm
-from sluiceway.adapters.kubernetes.managed_fields import MADE_UP, entries_of
-from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef, mapping
+from sluiceway.adapters.kubernetes.helm_ownership import is_helm_entry
+from sluiceway.adapters.kubernetes.managed_fields import BEFORE_FIRST_APPLY, managed_entries
+from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef, as_mapping
 from sluiceway.model.trees import leaves
 
 KEEP_ANNOTATION = "sluiceway.dev/prune"
@@ -107,14 +107,14 @@ class Rules:
                 return "it is a namespace of the cluster itself, which is never pruned"
             if live.name == self.inventory.home:
                 return "the stack's inventory lives in it"
-        marked = mapping(live.metadata.get("annotations")).get(KEEP_ANNOTATION) == KEEP_VALUE
+        marked = as_mapping(live.metadata.get("annotations")).get(KEEP_ANNOTATION) == KEEP_VALUE
         return f"it is annotated {KEEP_ANNOTATION}: {KEEP_VALUE}" if marked else None
 
     def _not_ours(self, live: LiveObject) -> str | None:
-        entries = entries_of(live)
-        if any(entry.applied_by(self.manager) for entry in entries):
+        entries = managed_entries(live)
+        if any(entry.is_applied_by(self.manager) for entry in entries):
             return None
-        if all(entry.manager == MADE_UP for entry in entries):
+        if all(entry.manager == BEFORE_FIRST_APPLY for entry in entries):
             return (
                 f"it has no managed fields, so nothing shows that the field manager {self.manager} applied it. "
                 "An object that sets a field of its own, a label for example, can be pruned; delete this one by hand"
@@ -133,8 +133,8 @@ class Rules:
         """
         appliers = [
             entry
-            for entry in entries_of(live)
-            if entry.applied_by(entry.manager) and not is_helm(entry)
+            for entry in managed_entries(live)
+            if entry.is_applied_by(entry.manager) and not is_helm_entry(entry)
         ]
         own = next((entry for entry in appliers if entry.manager == self.manager), None)
         if own is None or own.time is None:
@@ -150,7 +150,9 @@ class Rules:
             inside = self._first_in_namespace.get(live.name)
             return f"{inside.kind} {inside.name} of the manifests lives in it" if inside else None
         if (live.group, live.kind) == _DEFINITION:
-            user = next((m for m in self.manifests if (m.group, m.kind) == crd.defined(live)), None)
+            user = next(
+                (m for m in self.manifests if (m.group, m.kind) == crd.defined_kind(live)), None
+            )
             return f"{user.kind} {user.name} of the manifests is of its kind" if user else None
         return None
 
@@ -174,7 +176,7 @@ def changed_since(planned: LiveObject, now: LiveObject, manager: str) -> str | N
     if planned.uid != now.uid:
         return "it was made anew since the preview"
     before, after = (
-        [entry for entry in entries_of(live) if entry.applied_by(manager)]
+        [entry for entry in managed_entries(live) if entry.is_applied_by(manager)]
         for live in (planned, now)
     )
     return (

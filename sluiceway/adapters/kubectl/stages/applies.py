@@ -12,9 +12,9 @@ from sluiceway.adapters.kubectl.errors import is_webhook_down
 from sluiceway.adapters.kubectl.refusals import explain_diff
 from sluiceway.adapters.kubectl.stages.split import Split
 from sluiceway.adapters.kubernetes import crd
-from sluiceway.adapters.kubernetes.managed_fields import entries_of
-from sluiceway.adapters.kubernetes.object_changes import LAST_APPLIED_PATH, differing
-from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, items
+from sluiceway.adapters.kubernetes.managed_fields import managed_entries
+from sluiceway.adapters.kubernetes.object_changes import LAST_APPLIED_PATH, differing_paths
+from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, as_list
 from sluiceway.model.paths import write_path
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
@@ -79,12 +79,14 @@ def _renew_entries(kubectl: Kubectl, split: Split) -> Reason | None:
     needs, held_back = split.missing.needs, []
     for manifest in kubectl.manifests:
         diff, definition = split.unchecked[needs.address(manifest)], needs.definition(manifest)
-        if diff.live and definition and not crd.has_webhook(definition):
+        if diff.live and definition and not crd.has_conversion_webhook(definition):
             old, known = (
-                {entry.api_version for entry in entries_of(diff.live)},
+                {entry.api_version for entry in managed_entries(diff.live)},
                 crd.versions(definition),
             )
-            if any(it not in known or crd.undeclared(diff.either, definition, it) for it in old):
+            if any(
+                it not in known or crd.undeclared_fields(diff.either, definition, it) for it in old
+            ):
                 held_back.append(manifest)
     return patch_managed_fields(kubectl, held_back, _renewed)
 
@@ -92,7 +94,7 @@ def _renew_entries(kubectl: Kubectl, split: Split) -> Reason | None:
 def _renewed(live: LiveObject) -> list[Tree]:
     return [
         {**entry, "apiVersion": live.api_version}
-        for entry in items(live.metadata.get("managedFields"))
+        for entry in as_list(live.metadata.get("managedFields"))
     ]
 
 
@@ -102,7 +104,7 @@ def _beyond_the_row(diffs: list[DryRunDiff], split: Split) -> Reason | None:
         ours = split.unchecked.get(diff.either.address)
         if ours is None or ours.live is None:
             continue
-        shown = {LAST_APPLIED_PATH, *differing(ours.live, ours.either.tree)}
+        shown = {LAST_APPLIED_PATH, *differing_paths(ours.live, ours.either.tree)}
         if fields := listed(
             [write_path(path) for path in diff.changed_paths() if path not in shown]
         ):

@@ -12,10 +12,10 @@ from sluiceway.adapters.kubectl.manifests.documents import Manifest
 from sluiceway.adapters.kubernetes import crd
 from sluiceway.adapters.kubernetes.objects import (
     LiveObject,
-    address_of,
-    is_of_the_cluster,
-    mapping,
-    text,
+    as_mapping,
+    as_string,
+    format_address,
+    is_cluster_scoped,
 )
 from sluiceway.model.results import Failure
 
@@ -28,25 +28,29 @@ class Needs:
     def __init__(self, manifests: Sequence[Manifest], home: str | None) -> None:
         self.manifests = manifests
         self._home = home
-        self._definitions = crd.by_kind(LiveObject(manifest.tree) for manifest in self.manifests)
+        self._definitions = crd.index_by_kind(
+            LiveObject(manifest.tree) for manifest in self.manifests
+        )
         self._by_address = {self.address(manifest): manifest for manifest in self.manifests}
 
     def definition(self, manifest: Manifest) -> LiveObject | None:
         """Return the set's own CustomResourceDefinition of an object's kind, if it serves the object's version."""
         found = self._definitions.get((manifest.group, manifest.kind))
-        return found if found and manifest.api_version in crd.schemas(found) else None
+        return found if found and manifest.api_version in crd.served_schemas(found) else None
 
     def namespace(self, manifest: Manifest) -> str | None:
         """Return the namespace that an object goes to; None for one of the cluster, whatever it writes."""
         own = self.definition(manifest)
         has_none = (
-            crd.is_of_the_cluster(own) if own else is_of_the_cluster(manifest.group, manifest.kind)
+            crd.is_cluster_scoped(own) if own else is_cluster_scoped(manifest.group, manifest.kind)
         )
         return None if has_none else manifest.namespace or self._home
 
     def address(self, manifest: Manifest) -> str:
         """Return the address that an object will have."""
-        return address_of(manifest.group, manifest.kind, self.namespace(manifest), manifest.name)
+        return format_address(
+            manifest.group, manifest.kind, self.namespace(manifest), manifest.name
+        )
 
     def of(self, manifest: Manifest) -> dict[str, Manifest]:
         """Return what an object needs of the set, by address."""
@@ -74,33 +78,33 @@ class Needs:
         if definition := self.definition(manifest):
             yield self.definition_address(definition)
         if (manifest.group, manifest.kind) == ("", "Pod"):
-            spec = mapping(manifest.tree.get("spec"))
+            spec = as_mapping(manifest.tree.get("spec"))
             account = (
-                text(spec.get("serviceAccountName") or spec.get("serviceAccount")) or "default"
+                as_string(spec.get("serviceAccountName") or spec.get("serviceAccount")) or "default"
             )
-            yield address_of("", "ServiceAccount", namespace, account)
-            yield address_of(
-                "scheduling.k8s.io", "PriorityClass", None, text(spec.get("priorityClassName"))
+            yield format_address("", "ServiceAccount", namespace, account)
+            yield format_address(
+                "scheduling.k8s.io", "PriorityClass", None, as_string(spec.get("priorityClassName"))
             )
-            yield address_of(
-                "node.k8s.io", "RuntimeClass", None, text(spec.get("runtimeClassName"))
+            yield format_address(
+                "node.k8s.io", "RuntimeClass", None, as_string(spec.get("runtimeClassName"))
             )
         if manifest.group == _RBAC and manifest.kind in ("RoleBinding", "ClusterRoleBinding"):
-            role = mapping(manifest.tree.get("roleRef"))
+            role = as_mapping(manifest.tree.get("roleRef"))
             kind, where = (
                 ("Role", namespace) if role.get("kind") == "Role" else ("ClusterRole", None)
             )
-            yield address_of(_RBAC, kind, where, text(role.get("name")))
+            yield format_address(_RBAC, kind, where, as_string(role.get("name")))
 
     @staticmethod
     def definition_address(definition: LiveObject) -> str:
         """Return the address of a definition, also where its manifest writes a namespace."""
-        return address_of(definition.group, definition.kind, None, definition.name)
+        return format_address(definition.group, definition.kind, None, definition.name)
 
 
 def namespace_address(name: str) -> str:
     """Return the address of a Namespace."""
-    return address_of("", "Namespace", None, name)
+    return format_address("", "Namespace", None, name)
 
 
 def is_namespace(address: str) -> bool:
@@ -113,7 +117,7 @@ def expecting(kubectl: Kubectl) -> Kubectl:
     words = []
     for manifest in Needs(kubectl.manifests, kubectl.target.namespace).needed().values():
         if manifest.kind == crd.KIND:
-            _, kind = crd.defined(LiveObject(manifest.tree))
+            _, kind = crd.defined_kind(LiveObject(manifest.tree))
             words += [
                 f'no matches for kind "{kind}"',
                 "ensure CRDs are installed first",
@@ -163,7 +167,10 @@ class Missing:
     def kinds(self) -> set[str]:
         """The kinds whose definitions are missing."""
         return {
-            kind for _, kind in crd.by_kind(LiveObject(each.tree) for each in self.objects.values())
+            kind
+            for _, kind in crd.index_by_kind(
+                LiveObject(each.tree) for each in self.objects.values()
+            )
         }
 
     def of(self, manifest: Manifest) -> dict[str, Manifest]:
@@ -180,7 +187,7 @@ class Missing:
         if stated is None:
             return manifest.api_version
         live = self.live.get(Needs.definition_address(stated))
-        served = crd.schemas(live) if live else {}
+        served = crd.served_schemas(live) if live else {}
         return (
             manifest.api_version if manifest.api_version in served else next(reversed(served), None)
         )
@@ -205,4 +212,6 @@ def _home(kubectl: Kubectl) -> str | None:
 def _differs(manifest: Manifest, live: LiveObject | None) -> bool:
     if live is None:
         return True
-    return manifest.kind == crd.KIND and bool(crd.differences(LiveObject(manifest.tree), live))
+    return manifest.kind == crd.KIND and bool(
+        crd.schema_differences(LiveObject(manifest.tree), live)
+    )

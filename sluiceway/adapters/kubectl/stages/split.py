@@ -106,10 +106,10 @@ def split_set(kubectl: Kubectl, tried: ClusterReadings | Failure) -> Split | Fai
 
 def _is_outdated(kubectl: Kubectl, readings: ClusterReadings) -> bool:
     """Tell whether a diff that went well checked an object against a schema that the same deploy changes for it."""
-    if not crd.by_kind(diff.live for diff in readings.diffs):
+    if not crd.index_by_kind(diff.live for diff in readings.diffs):
         return False
     home, manager = kubectl.target.namespace, kubectl.target.manager
-    needs, live = Needs(kubectl.manifests, home), crd.by_kind(readings.live)
+    needs, live = Needs(kubectl.manifests, home), crd.index_by_kind(readings.live)
     for each in pair(kubectl.manifests, readings, home).pairs:
         old, new = (
             live.get((each.manifest.group, each.manifest.kind)),
@@ -167,9 +167,13 @@ def _refused(kubectl: Kubectl, missing: Missing) -> list[Manifest] | Failure:
             kubectl.run(replace(command, tried=False))  # once more, for its words in the job log
             return Failure(locate(reason, kubectl.manifests, doing))
     # kubectl prints no namespace: where it took only some of one kind and name, all of them wait.
-    words = {each.identity: each.word for each in missing.readable(kubectl.objects)}
+    words = {each.identity: each.kubectl_name for each in missing.readable(kubectl.objects)}
     missed = Counter(words.values()) - Counter(applied_words(outcome.stdout))
-    return [each for each in kubectl.objects if each.identity not in words or each.word in missed]
+    return [
+        each
+        for each in kubectl.objects
+        if each.identity not in words or each.kubectl_name in missed
+    ]
 
 
 def _is_for_lack(reason: Reason, missing: Missing) -> bool:

@@ -8,7 +8,7 @@ from sluiceway.adapters.kubectl.errors import ERRORS
 from sluiceway.adapters.kubectl.manifests.documents import Manifest
 from sluiceway.adapters.kubectl.stages.needs import Needs, is_namespace
 from sluiceway.adapters.kubernetes import ciphertext, crd
-from sluiceway.adapters.kubernetes.managed_fields import entries_of
+from sluiceway.adapters.kubernetes.managed_fields import managed_entries
 from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef
 from sluiceway.model.paths import Path, write_path
 from sluiceway.model.reasons import Detail, Reason
@@ -23,27 +23,27 @@ def schema_error(
     stated, version, stored = (
         LiveObject(manifest.tree),
         manifest.api_version,
-        crd.stored_version(definition),
+        crd.storage_version(definition),
     )
-    undeclared = crd.undeclared(stated, definition)
-    if encrypted := ciphertext.undeclared_metadata(manifest.tree, undeclared, manifest.place):
+    undeclared = crd.undeclared_fields(stated, definition)
+    if encrypted := ciphertext.undeclared_sops_reason(manifest.tree, undeclared, manifest.place):
         return encrypted
     if field := _fields(undeclared):
         what = f"has the field {field}, which its CustomResourceDefinition in this stack does not declare"
         return _wrong(manifest, what, "Take the field out, or correct its name.", field=field)
-    if field := _fields(crd.mistyped(stated, definition, version)):
+    if field := _fields(crd.mistyped_fields(stated, definition, version)):
         what = (
             f"has another type in {field} than its CustomResourceDefinition in this stack declares"
         )
         return _wrong(manifest, what, ERRORS["wrong-type-of-field"].format_next_step(), field=field)
-    if crd.has_webhook(definition):
+    if crd.has_conversion_webhook(definition):
         return _stranded(manifest, live, definition) if live else None
-    if field := _fields(crd.undeclared(stated, definition, stored)):
+    if field := _fields(crd.undeclared_fields(stated, definition, stored)):
         what = f"would lose {field}: it is stored as {stored}, which does not declare that"
         return _wrong(
             manifest, what, f"Declare it there too, or give {version} storage: true.", field=field
         )
-    if live and (field := _fields(crd.mistyped(live, definition, version))):
+    if live and (field := _fields(crd.mistyped_fields(live, definition, version))):
         what = f"has {field} in the cluster with the old type, and can't be applied once its definition has the new one"
         return _wrong(
             manifest,
@@ -61,7 +61,9 @@ def _fields(paths: list[Path]) -> str:
 def _stranded(manifest: Manifest, live: LiveObject, definition: LiveObject) -> Reason | None:
     """Refuse to drop a version that an object's managed fields name: the server would fail each apply from then on."""
     version = listed(
-        sorted({entry.api_version for entry in entries_of(live)} - crd.versions(definition).keys())
+        sorted(
+            {entry.api_version for entry in managed_entries(live)} - crd.versions(definition).keys()
+        )
     )
     what = f"was last written as {version}, and can't be applied once its CustomResourceDefinition drops that version"
     step = "Keep the version listed, with served: false, until the object's managed fields no longer name it."

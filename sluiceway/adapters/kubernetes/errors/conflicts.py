@@ -17,12 +17,12 @@ _LINE = (
 _FLAT_MAP = r"\.(?:labels|annotations|matchLabels|nodeSelector|limits|requests)"
 
 
-def conflict_line(line: str) -> re.Match[str] | None:
+def match_conflict_line(line: str) -> re.Match[str] | None:
     """Match a line of a conflict error."""
     return re.fullmatch(_LINE, line)
 
 
-def managers_and_fields(objects: Iterable[tuple[str, Iterable[str]]]) -> dict[str, str]:
+def parse_conflicts(objects: Iterable[tuple[str, Iterable[str]]]) -> dict[str, str]:
     """Return the names for a reason, from the kind and the lines of each object; the first other line ends those.
 
     The fields of a Secret stop at its data. The key of a list item (``[name="web"]``) can be a value, and is cut.
@@ -30,7 +30,7 @@ def managers_and_fields(objects: Iterable[tuple[str, Iterable[str]]]) -> dict[st
     managers: dict[str, None] = {}
     fields: dict[str, None] = {}
     for kind, lines in objects:
-        for found in filter(None, takewhile(bool, map(conflict_line, lines))):
+        for found in filter(None, takewhile(bool, map(match_conflict_line, lines))):
             if found["manager"]:
                 managers[found["manager"]] = None
             field = re.sub(KEYS, "[]", found["field"] or found["item"] or "")

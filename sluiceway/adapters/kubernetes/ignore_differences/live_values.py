@@ -14,9 +14,13 @@ from sluiceway.adapters.kubernetes.ignore_differences.paths import (
     NamedIndex,
 )
 from sluiceway.adapters.kubernetes.list_items import match_by_unique_fields
-from sluiceway.adapters.kubernetes.managed_fields import UnreadableFields, entries_of, nodes_of
+from sluiceway.adapters.kubernetes.managed_fields import (
+    UnreadableFields,
+    managed_entries,
+    resolve_fields,
+)
 from sluiceway.adapters.kubernetes.object_changes import LAST_APPLIED_PATH
-from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, items, mapping
+from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, as_list, as_mapping
 from sluiceway.model.paths import Path
 from sluiceway.model.trees import MISSING, at_path
 
@@ -42,14 +46,14 @@ def at_risk_in_apply(live: LiveObject, manager: str) -> AtRisk:
     ours: set[Path] = set()
     held: set[Path] = set()
     whole: set[Path] = set()
-    for entry in entries_of(live):
+    for entry in managed_entries(live):
         try:
-            nodes = list(nodes_of(entry.fields_in(live), live.tree))
+            nodes = list(resolve_fields(entry.effective_fields(live), live.tree))
         except UnreadableFields:
             return lambda _path: True
         paths = {node.path for node in nodes}
         held |= paths
-        whole |= {node.path for node in nodes if node.leaf}
+        whole |= {node.path for node in nodes if node.is_leaf}
         # kubectl takes over all that was applied client-side.
         if (entry.manager == manager and entry.subresource is None) or LAST_APPLIED_PATH in paths:
             ours |= paths
@@ -76,8 +80,8 @@ def at_risk_in_patch(before: Tree, code: Tree, fields: IgnoredPaths) -> AtRisk:
 
 def _as_data(secret: Tree, fields: IgnoredPaths) -> Tree:
     """Return a Secret with its ignored ``stringData`` keys moved to ``data``, where the cluster has them."""
-    texts = mapping(secret.get("stringData"))
-    left = (key for key in texts if fields.cover(("data", key)))
+    texts = as_mapping(secret.get("stringData"))
+    left = (key for key in texts if fields.covers(("data", key)))
     moved = {
         key: b64encode(str(texts[key] or "").encode(errors="replace")).decode() for key in left
     }
@@ -87,7 +91,7 @@ def _as_data(secret: Tree, fields: IgnoredPaths) -> Tree:
     bare = {key: node for key, node in secret.items() if key != "stringData"}
     return {
         **bare,
-        "data": {**mapping(secret.get("data")), **moved},
+        "data": {**as_mapping(secret.get("data")), **moved},
         **({"stringData": rest} if rest else {}),
     }
 
@@ -105,23 +109,23 @@ class _Keeper:
 
     def node(self, code: Any, live: Any, at: Path, there: Path) -> Any:
         """Return what is stated in the place of ``code``; ``MISSING`` for nothing."""
-        if not self.fields.touch(at):
+        if not self.fields.may_affect(at):
             return code
         given = [side for side in (code, live) if side is not MISSING and side is not None]
         if given and all(isinstance(side, dict) for side in given):
             return self._map(code, live, at, there)
-        if self.fields.cover_named(at):
+        if self.fields.covers_named(at):
             return live if self.at_risk(there) else MISSING
         if isinstance(code, list) and isinstance(live, list):
             return self._items(code, live, at, there)
         if self.fields.item_names and given and all(isinstance(side, list) for side in given):
-            return self._items(items(code), items(live), at, there, only_named=True) or (
+            return self._items(as_list(code), as_list(live), at, there, only_named=True) or (
                 MISSING if code else code
             )
         return code
 
     def _map(self, code: Any, live: Any, at: Path, there: Path) -> Any:
-        ours, theirs = mapping(code), mapping(live)
+        ours, theirs = as_mapping(code), as_mapping(live)
         below = {
             key: self.node(
                 ours.get(key, MISSING), theirs.get(key, MISSING), (*at, key), (*there, key)
@@ -130,7 +134,7 @@ class _Keeper:
         }
         if stated := {key: node for key, node in below.items() if node is not MISSING}:
             return stated
-        if not ours and not self.fields.cover_named(at):
+        if not ours and not self.fields.covers_named(at):
             return code
         return {} if isinstance(live, dict) and self.at_risk(there) else MISSING
 
@@ -138,28 +142,30 @@ class _Keeper:
         self, code: list[Any], live: list[Any], at: Path, there: Path, *, only_named: bool = False
     ) -> list[Any]:
         places, stated = self._places(code, live, at), []
-        for index, item, place in zip(self.fields.indexes(code, at), code, places, strict=True):
+        for index, item, place in zip(
+            self.fields.named_indexes(code, at), code, places, strict=True
+        ):
             if place is None:
                 stated += [] if self._is_named(at, index) else [item]
-            elif self.fields.cover_named((*at, index)):
+            elif self.fields.covers_named((*at, index)):
                 stated.append(live[place])
             else:
                 node = self.node(item, live[place], (*at, index), (*there, place))
                 stated.append(live[place] if node is MISSING else node)
         paired = set(places)
-        for place, index in enumerate(self.fields.indexes(live, at)):
+        for place, index in enumerate(self.fields.named_indexes(live, at)):
             if place not in paired and self.at_risk((*there, place)):
                 if self._is_named(at, index):
                     stated.insert(place, live[place])
                 elif (
-                    place >= len(code) and not only_named and self.fields.cover_named((*at, place))
+                    place >= len(code) and not only_named and self.fields.covers_named((*at, place))
                 ):
                     stated.append(live[place])
         return stated
 
     def _is_named(self, at: Path, index: int) -> bool:
         """Tell whether a path ends with the name of an item: like a key, it then stays present or absent."""
-        return self.fields.cover_named((*at, index)) and not self.fields.cover_named(
+        return self.fields.covers_named((*at, index)) and not self.fields.covers_named(
             (*at, int(index))
         )
 
@@ -168,30 +174,30 @@ class _Keeper:
         matches, keys = match_by_unique_fields(code, live)
         selected = {
             name: int(index)
-            for index in self.fields.indexes(live, at)
+            for index in self.fields.named_indexes(live, at)
             for name in _exact_names(index)
         }
         reserved = {
             selected.get(name)
-            for index in self.fields.indexes(code, at)
+            for index in self.fields.named_indexes(code, at)
             for name in _exact_names(index)
         }
         reserved |= {
-            int(index) for index in self.fields.indexes(live, at) if self._is_named(at, index)
+            int(index) for index in self.fields.named_indexes(live, at) if self._is_named(at, index)
         }
 
         def place(index: int, named: int | None) -> int | None:
             if names := _exact_names(index):
                 return next((selected[name] for name in names if name in selected), None)
             by_index = index < len(live) and all(
-                self.fields.cover_named((*at, int(index), key)) for key in keys
+                self.fields.covers_named((*at, int(index), key)) for key in keys
             )
             position = int(index) if named is None and by_index else named
             return None if position in reserved else position
 
         return [
             place(index, named)
-            for index, named in zip(self.fields.indexes(code, at), matches, strict=True)
+            for index, named in zip(self.fields.named_indexes(code, at), matches, strict=True)
         ]
 
 

@@ -9,7 +9,7 @@ from typing import Annotated, Any, ClassVar
 
 from pydantic import AfterValidator, Field
 
-from sluiceway.adapters.kubernetes.ignore_differences.paths import covers, patterns_of
+from sluiceway.adapters.kubernetes.ignore_differences.paths import expand_path, pattern_covers
 from sluiceway.adapters.kubernetes.object_changes import SERVER_FIELDS
 from sluiceway.adapters.options import Maybe, Misfits, Namespace, Options, Text, text_of
 from sluiceway.model.path_patterns import Key
@@ -41,7 +41,7 @@ def _path(value: str) -> str:
         )
     if problem := _dotted_key(_FLAT, value):
         raise ValueError(problem)
-    glob = patterns_of(value)[0]
+    glob = expand_path(value)[0]
     if any(
         isinstance(step, Key) and not step.is_quoted and step.glob.isdigit()
         for step in glob.steps[1:]
@@ -49,11 +49,11 @@ def _path(value: str) -> str:
         raise ValueError(
             'has a number behind a dot: write `[0]` for an item of a list, `["0"]` for a key'
         )
-    if found := next((path for path in _IDENTITY if covers(glob, path)), None):
+    if found := next((path for path in _IDENTITY if pattern_covers(glob, path)), None):
         raise ValueError(
             f"covers `{write_path(found)}`, which says what object this is: name a field of its content"
         )
-    if any(covers(glob, ("metadata", key)) for key in SERVER_FIELDS):
+    if any(pattern_covers(glob, ("metadata", key)) for key in SERVER_FIELDS):
         raise ValueError(
             "names a field that the API server keeps for itself, and that is never compared: take it out"
         )

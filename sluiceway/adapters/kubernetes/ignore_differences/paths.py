@@ -34,7 +34,7 @@ def name_matches(glob: str, name: str) -> bool:
     return fnmatchcase(name, glob.replace("[", "[[]").replace("?", "[?]"))
 
 
-def patterns_of(written: str) -> list[PathPattern]:
+def expand_path(written: str) -> list[PathPattern]:
     """Return what a written path can mean, from the top of an object. All items of a list are the list."""
     pattern = parse_pattern(written)
     steps, deep_steps = list(pattern.steps), list(pattern.deep_steps)
@@ -45,7 +45,7 @@ def patterns_of(written: str) -> list[PathPattern]:
     return [PathPattern((*map(Key, start), *steps), tuple(deep_steps)) for start in starts]
 
 
-def covers(pattern: PathPattern, path: Path) -> bool:
+def pattern_covers(pattern: PathPattern, path: Path) -> bool:
     """Tell whether ``path`` matches, or lies below what does."""
     depth, deep_steps = len(pattern.steps), pattern.deep_steps
     if len(path) < depth or not _agree(pattern.steps, path):
@@ -93,23 +93,23 @@ class IgnoredPaths:
         )
         return frozenset(step.glob for step in steps if isinstance(step, Item) and step.is_name)
 
-    def cover(self, path: Path, tree: Tree | None = None) -> bool:
+    def covers(self, path: Path, tree: Tree | None = None) -> bool:
         """Tell whether ``path`` is such a field, or lies below one. Its indexes count in ``tree``, else in ``live``."""
         if self.item_names:
             path = tuple(self._with_names(path, self.live.tree if tree is None else tree))
-        return self.cover_named(path)
+        return self.covers_named(path)
 
-    def cover_named(self, path: Path) -> bool:
+    def covers_named(self, path: Path) -> bool:
         """Do as :meth:`cover` for a path whose indexes come from :meth:`indexes`."""
         if path[:-1] == ("metadata", "annotations") and str(path[-1]).startswith(_OF_THE_TOOLS):
             return False
         return any(
-            covers(pattern, spelled)
+            pattern_covers(pattern, spelled)
             for spelled in self._spellings(path)
             for pattern in self.patterns
         )
 
-    def touch(self, path: Path) -> bool:
+    def may_affect(self, path: Path) -> bool:
         """Tell whether such a path is covered, or may lead to what is."""
         return any(
             _agree(pattern.steps, spelled)
@@ -117,7 +117,7 @@ class IgnoredPaths:
             for pattern in self.patterns
         )
 
-    def indexes(self, listed: list[Any], at: Path) -> Sequence[int]:
+    def named_indexes(self, listed: list[Any], at: Path) -> Sequence[int]:
         """Return the index of each item of the list at ``at``, with the names that select it."""
         if not self.item_names:
             return range(len(listed))
@@ -148,7 +148,7 @@ class IgnoredPaths:
     def _with_names(self, path: Path, node: Any) -> Iterator[Segment]:
         for depth, segment in enumerate(path):
             is_item = isinstance(segment, int) and isinstance(node, list) and segment < len(node)
-            yield self.indexes(node, path[:depth])[int(segment)] if is_item else segment
+            yield self.named_indexes(node, path[:depth])[int(segment)] if is_item else segment
             node = at_path(node, (segment,))
 
     def _spellings(self, path: Path) -> Sequence[Path]:

@@ -6,12 +6,12 @@ from typing import Any
 
 from sluiceway.adapters.kubernetes.ignore_differences.paths import (
     IgnoredPaths,
+    expand_path,
     name_matches,
-    patterns_of,
 )
 from sluiceway.adapters.kubernetes.objects import LiveObject
 
-OPTION = "ignoreDifferences"
+IGNORE_OPTION = "ignoreDifferences"
 
 
 @dataclass(frozen=True, slots=True)
@@ -23,19 +23,19 @@ class IgnoreRules:
     def __bool__(self) -> bool:
         return bool(self.entries)
 
-    def of(self, live: LiveObject) -> IgnoredPaths:
+    def paths_for(self, live: LiveObject) -> IgnoredPaths:
         """Return the ignored fields of an object, whose namespace must be filled in."""
         paths = (path for entry in self.entries if _matches(entry, live) for path in entry["paths"])
-        return IgnoredPaths(tuple(pattern for path in paths for pattern in patterns_of(path)), live)
+        return IgnoredPaths(tuple(pattern for path in paths for pattern in expand_path(path)), live)
 
-    def may_name(self, kind: str, name: str) -> bool:
+    def may_select(self, kind: str, name: str) -> bool:
         """Tell whether any entry may be about an object whose namespace is not known yet."""
         return any(
             entry["kind"] == kind and name_matches(entry.get("name", "*"), name)
             for entry in self.entries
         )
 
-    def unmatched(self, objects: Iterable[LiveObject]) -> Iterator[str]:
+    def unmatched_notes(self, objects: Iterable[LiveObject]) -> Iterator[str]:
         """Yield a note for each entry that is about none of a stack's ``objects``, and each path that fits none."""
         objects = list(objects) if self else []
         for number, entry in enumerate(self.entries):
@@ -45,7 +45,7 @@ class IgnoreRules:
                 keys = ", ".join(
                     f"{key} {entry[key] or '(core)'}" for key in entry if key != "paths"
                 )
-                yield f"{OPTION}[{number}] ({keys}) matches no object of the stack, and leaves nothing to others"
+                yield f"{IGNORE_OPTION}[{number}] ({keys}) matches no object of the stack, and leaves nothing to others"
 
 
 NO_IGNORE_RULES = IgnoreRules()
@@ -54,12 +54,12 @@ NO_IGNORE_RULES = IgnoreRules()
 def _futile_paths(
     number: int, paths: Sequence[str], objects: Sequence[LiveObject]
 ) -> Iterator[str]:
-    from sluiceway.adapters.kubernetes.ignore_differences.unmatched import why_futile  # noqa: PLC0415 - few stacks have the option
+    from sluiceway.adapters.kubernetes.ignore_differences.unmatched import explain_unmatched_path  # noqa: PLC0415 - few stacks have the option
 
     for index, path in enumerate(paths):
-        if all(why_futile(path, live) for live in objects):
-            why = why_futile(path, objects[0])
-            yield f"{OPTION}[{number}].paths[{index}] matches nothing in {objects[0].address}: {why}"
+        if all(explain_unmatched_path(path, live) for live in objects):
+            why = explain_unmatched_path(path, objects[0])
+            yield f"{IGNORE_OPTION}[{number}].paths[{index}] matches nothing in {objects[0].address}: {why}"
 
 
 def _matches(entry: Mapping[str, Any], live: LiveObject) -> bool:

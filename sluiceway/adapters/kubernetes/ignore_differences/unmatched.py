@@ -9,10 +9,10 @@ from typing import Any
 
 from sluiceway.adapters.kubernetes.ignore_differences.paths import (
     IgnoredPaths,
-    patterns_of,
+    expand_path,
     step_matches,
 )
-from sluiceway.adapters.kubernetes.objects import TEXT_MAPS, LiveObject, is_built_in
+from sluiceway.adapters.kubernetes.objects import STRING_MAPS, LiveObject, is_built_in
 from sluiceway.model.path_patterns import POD_SPECS, Item, Key, PathPattern, Step
 from sluiceway.model.paths import Path, write_path
 from sluiceway.model.trees import at_path, leaves
@@ -25,9 +25,9 @@ _SLIP = 0.85
 """How alike two keys must be for one to be taken for a slip of the other."""
 
 
-def why_futile(written: str, live: LiveObject) -> str:
+def explain_unmatched_path(written: str, live: LiveObject) -> str:
     """Return why a path matches nothing in ``live``; an empty string if it does, or may later."""
-    patterns = patterns_of(written)
+    patterns = expand_path(written)
     pod_spec = next((path for path in POD_SPECS if isinstance(at_path(live.tree, path), dict)), ())
     pattern = patterns[((), *POD_SPECS).index(pod_spec)] if len(patterns) > 1 else patterns[0]
     reasons = list(
@@ -47,7 +47,7 @@ class _Search:
             return
         step, rest = steps[0], steps[1:]
         segments = (
-            self._fields.indexes(node, at)
+            self._fields.named_indexes(node, at)
             if isinstance(node, list)
             else node
             if isinstance(node, dict)
@@ -72,7 +72,7 @@ class _Search:
             return f"{place} is a map: write a key behind a dot, or in brackets and quotes"
         return (
             ""
-            if "*" in step.glob or TEXT_MAPS.intersection(at[-1:])
+            if "*" in step.glob or STRING_MAPS.intersection(at[-1:])
             else self._why_no_key(node, at, step.glob)
         )
 

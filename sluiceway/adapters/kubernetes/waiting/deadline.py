@@ -14,7 +14,7 @@ _NAP = 0.05
 """Seconds between two looks at whether a signal came."""
 
 
-class Patience:
+class Deadline:
     """``minutes`` count from now. Without them the ``default`` counts from the first wait: an apply may take long."""
 
     def __init__(self, minutes: float | None, *, default: float | None = None) -> None:
@@ -30,7 +30,7 @@ class Patience:
             self._end = time.monotonic() + self.minutes * 60
         return max(0.0, self._end - time.monotonic())
 
-    def begin(self) -> None:
+    def reset_backoff(self) -> None:
         """Start with short pauses again: something else is waited for now."""
         self._pause, self._woke = _FIRST_PAUSE, time.monotonic()
 

@@ -6,13 +6,13 @@ from dataclasses import replace
 
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.kubernetes.objects import LiveObject
-from sluiceway.adapters.kubernetes.waiting.deadline import Patience
-from sluiceway.adapters.kubernetes.waiting.readiness import has_readiness, standing_of
+from sluiceway.adapters.kubernetes.waiting.deadline import Deadline
+from sluiceway.adapters.kubernetes.waiting.readiness import assess_readiness, has_readiness
 from sluiceway.adapters.kubernetes.waiting.watch import (
     Finding,
     Watch,
-    cause_of,
-    is_refusal,
+    format_cause,
+    is_permanent_failure,
 )
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Deployed, Failure
@@ -26,17 +26,17 @@ _DESCRIBE = "`kubectl describe` tells more."
 _RUN_AGAIN = "It does not run again by itself: mend the cause, delete it, and deploy anew."
 
 
-def until_running(
-    place: Workplace, watch: Watch, patience: Patience, rerun: str = _RUN_AGAIN
+def wait_until_running(
+    place: Workplace, watch: Watch, deadline: Deadline, rerun: str = _RUN_AGAIN
 ) -> Deployed | Failure:
     """Wait until all objects run at once. The notes of the result name what was not waited for.
 
     ``rerun`` says how a failed Job or Pod is run again with this tool.
     """
-    patience.begin()
+    deadline.reset_backoff()
     late: list[Finding] = []
     while True:
-        found = watch.look()
+        found = watch.poll()
         trouble = found if isinstance(found, Reason) else None
         if not isinstance(found, Reason):
             late = [each for each in found if each.state == "waiting"]
@@ -44,8 +44,10 @@ def until_running(
                 return Failure(_failed(failed, rerun))
             if not late:
                 return Deployed(notes=tuple(_exemptions(found)))
-            place.tell([f"waiting for {watch.name_of(each.live)}: {each.cause}" for each in late])
-        elif is_refusal(found):
+            place.tell(
+                [f"waiting for {watch.short_name(each.live)}: {each.cause}" for each in late]
+            )
+        elif is_permanent_failure(found):
             return Failure(
                 replace(found, what=f"Whether the workloads run can't be told: {found.what}")
             )
@@ -54,25 +56,25 @@ def until_running(
             trouble = None
         else:
             place.tell([f"waiting for the cluster: {found.what}"])
-        if not patience.pause():
-            return Failure(_gave_up(late, trouble, patience))
+        if not deadline.pause():
+            return Failure(_gave_up(late, trouble, deadline))
 
 
-def not_running(place: Workplace, objects: Iterable[LiveObject]) -> str:
+def describe_unready(place: Workplace, objects: Iterable[LiveObject]) -> str:
     """Say which of the objects that a preview has read don't run, as far as they tell it themselves; else nothing."""
-    judged = ((live, standing_of(live)) for live in objects if has_readiness(live))
+    judged = ((live, assess_readiness(live)) for live in objects if has_readiness(live))
     late = [
         (live, standing) for live, standing in judged if standing.state in ("waiting", "failed")
     ]
     return _causes(
         [
-            Finding(live, standing.state, cause_of(standing, place.holds_secret))
+            Finding(live, standing.state, format_cause(standing, place.holds_secret))
             for live, standing in late
         ]
     )
 
 
-def unblocking_step(findings: Iterable[Finding]) -> str:
+def unblocking_advice(findings: Iterable[Finding]) -> str:
     """Say how to get the first StatefulSet going again that waits for an old pod; empty if none does."""
     blocked = next((finding for finding in findings if finding.blocking_pods), None)
     if blocked is None:
@@ -86,7 +88,9 @@ def unblocking_step(findings: Iterable[Finding]) -> str:
     )
 
 
-def ended(patience: Patience, cause: str, step: str, names: Mapping[str, str]) -> Reason:
+def wait_ended_reason(
+    deadline: Deadline, cause: str, step: str, names: Mapping[str, str]
+) -> Reason:
     """Return the reason of a wait that a signal or the time limit has ended."""
     if interrupted_by():
         what = f"The wait was ended because Sluiceway was asked to end: {cause}"
@@ -97,35 +101,37 @@ def ended(patience: Patience, cause: str, step: str, names: Mapping[str, str]) -
             detail="not-ready",
             names=names,
         )
-    minutes = f"{patience.minutes:g}"
-    what = f"Not ready after {minutes} minute{'' if patience.minutes == 1 else 's'}: {cause}"
+    minutes = f"{deadline.minutes:g}"
+    what = f"Not ready after {minutes} minute{'' if deadline.minutes == 1 else 's'}: {cause}"
     step = f"{step} If it only needs longer, raise deployTimeout."
     return Reason("timed-out", what, step, detail="not-ready", names={**names, "minutes": minutes})
 
 
 def _failed(failed: Sequence[Finding], rerun: str) -> Reason:
     first, step = failed[0], _DESCRIBE
-    if first.standing.id == "end-unknown":
+    if first.readiness.id == "end-unknown":
         step = "Give it a ttlSecondsAfterFinished of 60 or more, or the account the right to list events."
-    elif first.standing.id == "run-failed":
+    elif first.readiness.id == "run-failed":
         step = (
             "Mend the cause, and deploy anew."
             if first.live.deletes_itself
             else f"Its logs say why. {rerun}"
         )
-    elif first.standing.reason == "ProgressDeadlineExceeded":
+    elif first.readiness.reason == "ProgressDeadlineExceeded":
         step += " If it only needs longer, raise its progressDeadlineSeconds."
     return Reason(
         "tool-error", _causes(failed), step, detail="workload-failed", names=_names(failed)
     )
 
 
-def _gave_up(late: Sequence[Finding], trouble: Reason | None, patience: Patience) -> Reason:
+def _gave_up(late: Sequence[Finding], trouble: Reason | None, deadline: Deadline) -> Reason:
     """``late`` is of the last look that was answered; ``trouble`` why the very last one was not."""
     unread = f"the cluster can't be read ({trouble.what})" if trouble else ""
     cause = "; ".join(filter(None, (_causes(late), unread))) or "the cluster has not answered yet"
-    reason = ended(patience, cause, trouble.next_step if trouble else _DESCRIBE, _names(late))
-    return replace(reason, next_step=unblocking_step(late) or reason.next_step)
+    reason = wait_ended_reason(
+        deadline, cause, trouble.next_step if trouble else _DESCRIBE, _names(late)
+    )
+    return replace(reason, next_step=unblocking_advice(late) or reason.next_step)
 
 
 def _names(findings: Sequence[Finding]) -> dict[str, str]:

@@ -11,7 +11,7 @@ from sluiceway.adapters.helm.manifests import ChartManifest
 from sluiceway.adapters.helm.preview.plan import HelmPlan
 from sluiceway.adapters.helm.preview.readings import ReleaseReadings
 from sluiceway.adapters.helm.target import HelmTarget
-from sluiceway.adapters.kubernetes.waiting.deadline import Patience
+from sluiceway.adapters.kubernetes.waiting.deadline import Deadline
 from sluiceway.adapters.kubernetes.waiting.watch import UNTOLD_END
 from sluiceway.model.results import Deployed
 from tests.adapters.kubectl.made import live, workplace
@@ -31,11 +31,11 @@ def waited(monkeypatch):
         client = SimpleNamespace(place=replace(workplace(), wait=flag), target=HelmTarget("web", "t", "./", **options))
         item = ChartManifest("a.yaml", False, rendered.tree)
         readings = ReleaseReadings([item], live=ClusterState({item.ref: rendered if before else None}))
-        monkeypatch.setattr(waiting, "_Reader", lambda *_: Reader([before], look=1))
+        monkeypatch.setattr(waiting, "_Reader", lambda *_: Reader([before], poll_number=1))
         seen = None if before is None else waiting.read_before(client, readings)
         answers = [look if look is DENIED else [look] if look else [] for look in looks]
         monkeypatch.setattr(waiting, "_Reader", lambda *_: Reader(answers))
-        return waiting.wait_for(client, HelmPlan(readings), Patience(1), seen)
+        return waiting.wait_for(client, HelmPlan(readings), Deadline(1), seen)
 
     return run
 

@@ -20,9 +20,9 @@ from sluiceway.adapters.helm.preview import refusals
 from sluiceway.adapters.helm.preview.plan import HelmPlan, rollback_objection
 from sluiceway.adapters.helm.preview.readings import ReleaseReadings
 from sluiceway.adapters.helm.release import ApplyMethod
-from sluiceway.adapters.kubernetes.manifest_fields import stated_fields
+from sluiceway.adapters.kubernetes.manifest_fields import manifest_fields
 from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef
-from sluiceway.adapters.kubernetes.wording import fields_and_holders
+from sluiceway.adapters.kubernetes.wording import describe_fields
 from sluiceway.model.changes import Change
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import DriftFound, Failure
@@ -163,7 +163,7 @@ def test_a_field_that_somebody_holds_is_a_conflict_or_written_over(
     found = seen(client, config(a="old"), config(a=code), there(config(a="hand"), hand="data.a"), server_side)
     assert ("has made this change there already" in str(found.on_fields)) == (code == "hand")
     said = "" if code == "hand" else f"data.a of ConfigMap/shop/a ({HAND})"
-    assert (fields_and_holders(found.conflicts), fields_and_holders(found.outside)) == (
+    assert (describe_fields(found.conflicts), describe_fields(found.outside)) == (
         (said, "") if server_side else ("", said)
     )
 
@@ -262,14 +262,14 @@ def test_any_tree_is_like_itself_and_can_be_held_against_any_other(one: Any, oth
     client = answered_by({})
     code = made("Service", spec=one)
     assert not isinstance(seen(client, code, code, there(made("Service", spec=other), hand=hand)), Reason)
-    assert all(it.equal for it in stated_fields(code, LiveObject(code)))
+    assert all(it.is_equal for it in manifest_fields(code, LiveObject(code)))
 
 
 @for_all(between(1, 10**6), one_of(("", 1000, "m"), ("Gi", 1024, "Mi"), ("e3", 1, "k")), between(0, 1))
 def test_a_quantity_is_alike_in_any_unit(number: int, units: tuple[str, int, str], off: int) -> None:
     large, factor, small = units
     code, live = ({"limits": {"cpu": it}} for it in (f"{number}{large}", f"{number * factor + off}{small}"))
-    assert [it.alike for it in stated_fields(code, LiveObject(live))] == [not off]
+    assert [it.is_equivalent for it in manifest_fields(code, LiveObject(live))] == [not off]
 
 
 @for_all(any_unicode, one_of(None, TREES))

@@ -16,7 +16,7 @@ from sluiceway.adapters.kubectl.client_side.migration import Migration
 from sluiceway.adapters.kubectl.manifests.documents import Manifest
 from sluiceway.adapters.kubernetes.goscalars import JSON
 from sluiceway.adapters.kubernetes.managed_fields import UnreadableFields
-from sluiceway.adapters.kubernetes.object_changes import LAST_APPLIED, LAST_APPLIED_PATH, comparable
+from sluiceway.adapters.kubernetes.object_changes import LAST_APPLIED, LAST_APPLIED_PATH, without_server_fields
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.trees import MISSING, changed_paths
 from tests.adapters.kubectl.made import OWN, applied, entry, held_by, live, manifest
@@ -54,12 +54,15 @@ def test_what_the_second_apply_leaves_is_what_the_server_left(case: dict[str, An
         left = migration.after_migration(found, case["before"], MISSING)
     else:
         left = migration.after_migration(found, case["merged"], case["probe"])
-    assert set(changed_paths(comparable(case["after"]), comparable(left))) <= WRITTEN_SINCE
+    assert set(changed_paths(without_server_fields(case["after"]), without_server_fields(left))) <= WRITTEN_SINCE
 
 
 @pytest.mark.parametrize("case", CASES)
 def test_the_dry_run_alone_does_not_show_it(case: dict[str, Any]) -> None:
-    assert not set(changed_paths(comparable(case["after"]), comparable(case["merged"]))) <= WRITTEN_SINCE
+    assert (
+        not set(changed_paths(without_server_fields(case["after"]), without_server_fields(case["merged"])))
+        <= WRITTEN_SINCE
+    )
 
 
 @pytest.mark.parametrize("case", CASES)

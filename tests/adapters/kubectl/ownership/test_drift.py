@@ -21,7 +21,7 @@ EARLY, LATE = "2026-01-01T00:00:00Z", "2026-02-01T00:00:00Z"
 def judged(entries: list[dict[str, Any]], **options: Any) -> Ownership:
     now = live(metadata=held_by(*entries), data={"k": "1", "other": "1"})
     diff = replace(sides(now, data={"k": "2", "other": "1"}), unchecked=True)
-    change = object_changes.update(now, diff.either.tree, [("data", "k")], lambda _path: False)
+    change = object_changes.update_change(now, diff.either.tree, [("data", "k")], lambda _path: False)
     pairing = pair((manifest(data={"k": "2"}),), ClusterReadings((diff,), (now,)), "t")
     return ownership_of(kubectl_for(workplace(options=options)), [change], pairing, Removals(), None)
 

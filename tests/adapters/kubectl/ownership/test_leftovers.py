@@ -2,8 +2,8 @@ from typing import Any
 
 from sluiceway.adapters.kubectl.cluster.readings import Pair
 from sluiceway.adapters.kubectl.ownership.leftovers import Leftovers, find_leftovers, grouped_notes
-from sluiceway.adapters.kubernetes.defaults import is_filled_in
-from sluiceway.adapters.kubernetes.field_sets import compare
+from sluiceway.adapters.kubernetes.defaults import is_server_default
+from sluiceway.adapters.kubernetes.field_sets import compare_ownership
 from tests.adapters.kubectl.made import OWN, applied, entry, held_by, live, manifest
 from tests.strategies import for_each
 
@@ -79,9 +79,9 @@ def test_items_are_found_by_their_keys_with_any_default() -> None:
     fields = {"f:l": {'k:{"n":1,"zone":"a"}': item, 'k:{"n":2,"zone":"a"}': item}, "f:s": {'v:"a"': {}}}
     now = {"l": [{"n": n, "zone": "a"} for n in (3, 2, 1)], "s": ["a", "b"]}
 
-    found = compare({"l": [{"n": 1}, {"n": 3}], "s": ["b", "a"]}, fields, now, built_in=False)
+    found = compare_ownership({"l": [{"n": 1}, {"n": 3}], "s": ["b", "a"]}, fields, now, built_in=False)
 
-    assert (found.unheld, found.unstated) == ([("l", 1), ("s", 0)], [("l", 1)])
+    assert (found.unowned, found.undeclared) == ([("l", 1), ("s", 0)], [("l", 1)])
 
 
 @for_each(
@@ -99,7 +99,7 @@ def test_items_are_found_by_their_keys_with_any_default() -> None:
     ]
 )
 def test_a_default_is_told_from_what_someone_stated(spec: dict[str, Any], default: bool) -> None:
-    assert is_filled_in({"spec": spec}, ("spec", next(iter(spec)))) is default
+    assert is_server_default({"spec": spec}, ("spec", next(iter(spec)))) is default
 
 
 def test_items_are_named_as_on_a_row() -> None:

@@ -76,7 +76,7 @@ def test_the_document_is_that_config_map_whatever_the_names(items: list[ObjectRe
     content = document(name, stack, objects).decode()
     first, rest = content.split("\n", 1)
     assert first == "---"
-    assert goyaml.load(rest, refuse_tags=True, alone=True) == {
+    assert goyaml.load(rest, refuse_tags=True, single_document=True) == {
         "apiVersion": "v1",
         "kind": "ConfigMap",
         "metadata": {
@@ -91,7 +91,7 @@ def test_the_document_is_that_config_map_whatever_the_names(items: list[ObjectRe
 
 
 def metadata_of(content: bytes) -> Any:
-    return goyaml.load(content.decode().removeprefix("---\n"), refuse_tags=True, alone=True)["metadata"]
+    return goyaml.load(content.decode().removeprefix("---\n"), refuse_tags=True, single_document=True)["metadata"]
 
 
 def test_the_version_that_was_read_is_the_one_that_may_be_written_over() -> None:
@@ -123,7 +123,7 @@ def test_the_document_names_no_namespace_and_holds_no_value() -> None:
 @for_all(one_of("", words, words, words), examples=60)
 def test_a_quoted_word_is_one_line_that_reads_back(word: str) -> None:
     written = quoted(word)
-    assert goyaml.load(f"k: {written}\n", alone=True) == {"k": word}
+    assert goyaml.load(f"k: {written}\n", single_document=True) == {"k": word}
     assert written.isprintable() or not word.isprintable()
     assert "\n" not in written
 

@@ -317,7 +317,7 @@ def test_names_of_any_kind_stay_one_word_each(listed: list[ObjectRef]) -> None:
     assert len(parts) == len(listed)
     for part, item in zip(parts, listed, strict=True):
         place = {} if item.namespace is None else {"namespace": item.namespace}
-        assert goyaml.load(part, refuse_tags=True, alone=True) == {
+        assert goyaml.load(part, refuse_tags=True, single_document=True) == {
             "apiVersion": item.api_version,
             "kind": item.kind,
             "metadata": {"name": item.name, **place},

@@ -5,10 +5,10 @@ from random import Random
 from typing import Any
 
 from sluiceway.adapters.kubectl.options import KubectlOptions
-from sluiceway.adapters.kubernetes.errors.conflicts import managers_and_fields
+from sluiceway.adapters.kubernetes.errors.conflicts import parse_conflicts
 from sluiceway.adapters.kubernetes.ignore_differences.live_values import keep_ignored
 from sluiceway.adapters.kubernetes.ignore_differences.rules import IgnoreRules
-from sluiceway.adapters.kubernetes.object_changes import differing, update
+from sluiceway.adapters.kubernetes.object_changes import differing_paths, update_change
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.changes import Change
 from sluiceway.model.path_patterns import parse_pattern
@@ -73,7 +73,7 @@ def workload(dice: Random) -> dict[str, Any]:
 
 
 def change_of(live: LiveObject, tree: Any, *shown: str) -> Change:
-    return update(live, tree, differing(live, tree), ShowValues(shown))
+    return update_change(live, tree, differing_paths(live, tree), ShowValues(shown))
 
 
 @for_all(dice_itself, examples=8)
@@ -87,7 +87,7 @@ def test_a_pasted_line_leaves_the_row_or_shows_its_value(dice: Random) -> None:
     for edit, path in zip(change.edits, lines, strict=True):
         if "[A" in path:  # which of two namesakes is which depends on their values
             continue
-        left = change_of(live, keep_ignored(code, live.tree, rules(live.kind, path).of(live)))
+        left = change_of(live, keep_ignored(code, live.tree, rules(live.kind, path).paths_for(live)))
         assert edit.path not in {other.path for other in left.edits}
         assert {
             other.path for other in change.edits if not other.path.startswith(edit.path) and "[A" not in other.path
@@ -95,7 +95,8 @@ def test_a_pasted_line_leaves_the_row_or_shows_its_value(dice: Random) -> None:
         if edit.op == "change":
             assert [other.path for other in change_of(live, code, path).edits if other.values] == [edit.path]
     assert (
-        not change.edits or not change_of(live, keep_ignored(code, live.tree, rules(live.kind, "spec").of(live))).edits
+        not change.edits
+        or not change_of(live, keep_ignored(code, live.tree, rules(live.kind, "spec").paths_for(live))).edits
     )
 
 
@@ -106,8 +107,8 @@ def test_any_text_is_parsed_or_refused_with_an_example(text: str) -> None:
         ignored = rules("Deployment", text)
     except ValueError:
         return
-    assert keep_ignored(WEB.tree, WEB.tree, ignored.of(WEB)) == WEB.tree
-    assert len(list(ignored.unmatched([WEB]))) <= 1
+    assert keep_ignored(WEB.tree, WEB.tree, ignored.paths_for(WEB)) == WEB.tree
+    assert len(list(ignored.unmatched_notes([WEB]))) <= 1
 
 
 CONTAINERS = [{"name": "proxy", "image": "web"}, {"name": "web", "image": "a"}]
@@ -134,13 +135,13 @@ IMAGES = [("spec", "template", "spec", "containers", index, "image") for index i
     ]
 )
 def test_every_spelling_of_an_image(path: str, covered: list[bool]) -> None:
-    assert list(map(rules("Deployment", path).of(WEB).cover, IMAGES)) == covered
+    assert list(map(rules("Deployment", path).paths_for(WEB).covers, IMAGES)) == covered
 
 
 def test_what_init_and_conflicts_print_is_taken() -> None:
-    assert not list(rules("Deployment", *(path for path in COMMON_PATHS if "rules" not in path)).unmatched([WEB]))
+    assert not list(rules("Deployment", *(path for path in COMMON_PATHS if "rules" not in path)).unmatched_notes([WEB]))
     conflict = ['conflicts with "m":', "- .metadata.labels.a.io/b", "- .data.ca.crt", '- .spec.a[name="b"].c']
-    fields = managers_and_fields([("ConfigMap", conflict)])["field"]
+    fields = parse_conflicts([("ConfigMap", conflict)])["field"]
     assert fields == 'metadata.labels["a.io/b"], data["ca.crt"], spec.a[].c'
     assert rules("ConfigMap", *fields.split(", "))
 
@@ -149,7 +150,7 @@ def test_an_item_of_a_custom_kind_is_selected_by_its_merge_keys() -> None:
     listed = [{"name": "a", "zone": "x", "id": 7}, {"name": "a", "zone": "y", "id": 8}]
     live = LiveObject({"apiVersion": "a.example/v1", "kind": "Pool", "metadata": {"name": "a"}, "spec": {"n": listed}})
     for path in ("spec.n[a/y]", "spec.n[id=8]"):
-        assert [rules("Pool", path).of(live).cover(("spec", "n", index)) for index in range(2)] == [False, True]
+        assert [rules("Pool", path).paths_for(live).covers(("spec", "n", index)) for index in range(2)] == [False, True]
 
 
 @for_each(
@@ -171,6 +172,6 @@ def test_an_item_of_a_custom_kind_is_selected_by_its_merge_keys() -> None:
     ]
 )
 def test_a_path_that_does_not_fit_the_object_gets_a_note(path: str, why: str) -> None:
-    notes = list(rules("Deployment", path).unmatched([WEB]))
+    notes = list(rules("Deployment", path).unmatched_notes([WEB]))
     assert len(notes) == bool(why)
     assert all(note.startswith("ignoreDifferences[0].paths[0] matches nothing in ") and why in note for note in notes)

@@ -10,7 +10,7 @@ from sluiceway.adapters.kubernetes.ignore_differences.live_values import (
     at_risk_in_patch,
     keep_ignored,
 )
-from sluiceway.adapters.kubernetes.ignore_differences.paths import IgnoredPaths, covers, patterns_of
+from sluiceway.adapters.kubernetes.ignore_differences.paths import IgnoredPaths, expand_path, pattern_covers
 from sluiceway.adapters.kubernetes.ignore_differences.rules import IgnoreRules
 from sluiceway.adapters.kubernetes.object_changes import LAST_APPLIED
 from sluiceway.adapters.kubernetes.objects import LiveObject
@@ -24,10 +24,10 @@ KEYS = text_of('ab0.-/[]"? é', 6)
 @for_all(KEYS, some(one_of(KEYS, between(0, 99)), 4), examples=60)
 def test_a_path_can_be_copied_from_a_row(first: str, rest: list[str | int]) -> None:
     path = (first, *rest)
-    (pattern,) = patterns_of(write_path(path))
+    (pattern,) = expand_path(write_path(path))
     assert [step.glob for step in pattern.steps] == list(map(str, path))
-    assert covers(pattern, (*path, "below"))
-    assert not covers(pattern, path[:-1])
+    assert pattern_covers(pattern, (*path, "below"))
+    assert not pattern_covers(pattern, path[:-1])
 
 
 @pytest.mark.parametrize(
@@ -43,14 +43,14 @@ def test_a_path_can_be_copied_from_a_row(first: str, rest: list[str | int]) -> N
     ],
 )
 def test_what_a_path_covers(written: str, path: Path, left: bool) -> None:
-    assert IgnoreRules([{"kind": "Deployment", "paths": [written]}]).of(WEB).cover(path) is left
+    assert IgnoreRules([{"kind": "Deployment", "paths": [written]}]).paths_for(WEB).covers(path) is left
 
 
 @pytest.mark.parametrize("other", [{"kind": "Job"}, {"group": ""}, {"name": "we"}, {"namespace": "lab"}])
 def test_an_entry_about_other_objects_leaves_nothing_and_is_noted(other: dict[str, str]) -> None:
     entry = {"kind": "Deployment", "group": "apps", "name": "w*", "namespace": "shop", "paths": ["spec"]}
-    assert not IgnoreRules([entry | other]).of(WEB)
-    (note,) = IgnoreRules([entry, entry | other]).unmatched([WEB])
+    assert not IgnoreRules([entry | other]).paths_for(WEB)
+    (note,) = IgnoreRules([entry, entry | other]).unmatched_notes([WEB])
     assert note.startswith("ignoreDifferences[1] (kind ")
 
 
@@ -86,7 +86,7 @@ HOLDS: dict[str, Any] = {"f:s": {"f:r": {}}}
 
 
 def fields(path: str, *, secret: bool = False) -> IgnoredPaths:
-    return IgnoredPaths(tuple(patterns_of(path)), LiveObject({"apiVersion": "v1", "kind": "Secret"}) if secret else WEB)
+    return IgnoredPaths(tuple(expand_path(path)), LiveObject({"apiVersion": "v1", "kind": "Secret"}) if secret else WEB)
 
 
 @pytest.mark.parametrize(

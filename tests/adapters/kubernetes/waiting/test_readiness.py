@@ -2,8 +2,13 @@ from pathlib import Path
 
 import yaml
 
-from sluiceway.adapters.kubernetes.waiting.readiness import has_readiness, owners_of, replaces_pods, standing_of
-from sluiceway.adapters.kubernetes.waiting.watch import cause_of
+from sluiceway.adapters.kubernetes.waiting.readiness import (
+    assess_readiness,
+    has_readiness,
+    replaces_pods,
+    workload_addresses,
+)
+from sluiceway.adapters.kubernetes.waiting.watch import format_cause
 from tests.adapters.kubectl.made import live
 
 
@@ -13,8 +18,8 @@ def test_each_status_of_the_table() -> None:
         version, kind = name.split()
         for expected, tree in cases.items():
             found = live(kind, version=version, metadata={"generation": 2, **tree.pop("metadata", {})}, **tree)
-            standing = standing_of(found)
-            said = f"{standing.state}: {cause_of(standing, lambda _word: False)}".removesuffix(": ")
+            standing = assess_readiness(found)
+            said = f"{standing.state}: {format_cause(standing, lambda _word: False)}".removesuffix(": ")
             assert (name, has_readiness(found), said) == (name, True, expected)
 
 
@@ -40,4 +45,4 @@ def test_which_workloads_leave_no_old_pod() -> None:
 def test_a_pod_belongs_to_the_deployment_of_its_replica_set() -> None:
     owner = {"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "web-2-5d4f"}
     pod = live("Pod", metadata={"labels": {"pod-template-hash": "5d4f"}, "ownerReferences": [owner]})
-    assert list(owners_of(pod)) == ["ReplicaSet.apps/t/web-2-5d4f", "Deployment.apps/t/web-2"]
+    assert list(workload_addresses(pod)) == ["ReplicaSet.apps/t/web-2-5d4f", "Deployment.apps/t/web-2"]

@@ -7,9 +7,9 @@ import pytest
 
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.adapters.kubernetes.waiting import deadline, watch
-from sluiceway.adapters.kubernetes.waiting.deadline import Patience
-from sluiceway.adapters.kubernetes.waiting.wait import until_running
-from sluiceway.adapters.kubernetes.waiting.watch import GRACE_SECONDS, UNTOLD_END, Awaited, Watch
+from sluiceway.adapters.kubernetes.waiting.deadline import Deadline
+from sluiceway.adapters.kubernetes.waiting.wait import wait_until_running
+from sluiceway.adapters.kubernetes.waiting.watch import GRACE_SECONDS, UNTOLD_END, AwaitedObject, Watch
 from sluiceway.model.reasons import Reason, timed_out
 from sluiceway.model.results import Deployed, Failure
 from tests.adapters.kubectl.made import live, workplace
@@ -46,19 +46,23 @@ class Cluster:
 
     looks: list[Any]
     lists: dict[str, Any] = field(default_factory=dict)
-    look: int = 0
+    poll_number: int = 0
     replayed: bool = False
 
     def read(self, _wanted: Any) -> Any:
-        return self.looks[min(self.look, len(self.looks)) - 1]
+        return self.looks[min(self.poll_number, len(self.looks)) - 1]
 
-    def listed(self, _version: str, kind: str, _namespaces: Any) -> Any:
+    def list_kind(self, _version: str, kind: str, _namespaces: Any) -> Any:
         return self.lists.get(kind, DENIED)
 
 
-def waited(awaited: Awaited, *looks: Any, minutes: float | None = None, acts: bool = True, **lists: Any) -> Any:
+def waited(
+    awaited: AwaitedObject, *looks: Any, minutes: float | None = None, has_changes: bool = True, **lists: Any
+) -> Any:
     cluster = Cluster([[it] if isinstance(it, LiveObject) else it for it in looks], lists)
-    return until_running(workplace(), Watch([awaited], cluster, lambda _word: False, acts=acts), Patience(minutes))
+    return wait_until_running(
+        workplace(), Watch([awaited], cluster, lambda _word: False, has_changes=has_changes), Deadline(minutes)
+    )
 
 
 def cause(result: Failure) -> str:
@@ -72,33 +76,35 @@ def web(status: Any = None, uid: str = "1", **spec: Any) -> LiveObject:
 
 @pytest.mark.parametrize(("minutes", "seconds"), [(None, 600), (25, 1500), (0.5, 30)])
 def test_it_ends_with_the_time_limit_or_after_ten_minutes(clock: Clock, minutes: float | None, seconds: int) -> None:
-    reason = waited(Awaited(web()), web(), minutes=minutes).reason
+    reason = waited(AwaitedObject(web()), web(), minutes=minutes).reason
     assert clock.now == pytest.approx(seconds)
     assert (reason.kind, reason.detail, reason.names["object"]) == ("timed-out", "not-ready", "Deployment.apps/t/web")
 
 
 def test_the_progress_names_a_namespace_only_where_there_are_several() -> None:
-    other = Awaited(live("Pod", namespace="u"))
-    watches = (Watch(it, Cluster([]), bool, acts=True) for it in ([Awaited(web())], [Awaited(web()), other]))
-    assert [it.name_of(web()) for it in watches] == ["Deployment web", "Deployment t/web"]
+    other = AwaitedObject(live("Pod", namespace="u"))
+    watches = (
+        Watch(it, Cluster([]), bool, has_changes=True) for it in ([AwaitedObject(web())], [AwaitedObject(web()), other])
+    )
+    assert [it.short_name(web()) for it in watches] == ["Deployment web", "Deployment t/web"]
 
 
 def test_a_server_that_is_away_is_asked_again_and_one_that_refuses_is_not() -> None:
-    assert waited(Awaited(web()), AWAY, web(), AWAY, web(UP)) == Deployed()
-    assert waited(Awaited(web()), DENIED, web(UP)).reason.detail == "denied"
+    assert waited(AwaitedObject(web()), AWAY, web(), AWAY, web(UP)) == Deployed()
+    assert waited(AwaitedObject(web()), DENIED, web(UP)).reason.detail == "denied"
 
 
 def test_the_reason_has_the_last_look_that_was_answered() -> None:
     said = "Not ready after 1 minute: Deployment.apps/t/web: 0 of 1 pod ready"
-    assert waited(Awaited(web()), web(), timed_out(1, "get"), minutes=1).reason.what == said
-    away = waited(Awaited(web()), web(), AWAY, minutes=1).reason.what
+    assert waited(AwaitedObject(web()), web(), timed_out(1, "get"), minutes=1).reason.what == said
+    away = waited(AwaitedObject(web()), web(), AWAY, minutes=1).reason.what
     assert away == f"{said}; the cluster can't be read (the server is away)"
 
 
 def test_what_someone_replaces_or_rolls_back_is_not_the_deploys() -> None:
-    assert cause(waited(Awaited(web()), web(UP, uid="2"))) == "someone deleted it and made it anew"
-    assert waited(Awaited(web(uid="dry run"), new=True), web(UP)) == Deployed()
-    ours = Awaited(web(), stated={"spec": {"template": {"image": "new"}}})
+    assert cause(waited(AwaitedObject(web()), web(UP, uid="2"))) == "someone deleted it and made it anew"
+    assert waited(AwaitedObject(web(uid="dry run"), is_new=True), web(UP)) == Deployed()
+    ours = AwaitedObject(web(), manifest={"spec": {"template": {"image": "new"}}})
     first = web(template={"image": "new"})
     assert (
         cause(waited(ours, first, web(UP, template={"image": "old"}))) == "someone changed its pod template meanwhile"
@@ -111,18 +117,18 @@ def test_a_deadline_that_passed_before_the_deploy_is_final_only_if_that_changes_
         condition = {"type": "Progressing", "reason": "ProgressDeadlineExceeded", "lastUpdateTime": at}
         return web({**DOWN, "conditions": [condition]})
 
-    assert waited(Awaited(late("1")), late("1"), web(UP)) == Deployed()
-    assert waited(Awaited(late("1")), late("1"), web(UP), acts=False).reason.detail == "workload-failed"
-    assert waited(Awaited(late("1")), late("2"), web(UP)).reason.detail == "workload-failed"
+    assert waited(AwaitedObject(late("1")), late("1"), web(UP)) == Deployed()
+    assert waited(AwaitedObject(late("1")), late("1"), web(UP), has_changes=False).reason.detail == "workload-failed"
+    assert waited(AwaitedObject(late("1")), late("2"), web(UP)).reason.detail == "workload-failed"
 
 
 def test_a_claim_is_waited_for_once_a_pod_uses_it() -> None:
     claim = live("PersistentVolumeClaim")
     pod = live("Pod", spec={"volumes": [{"persistentVolumeClaim": {"claimName": "a"}}]}, status={"phase": "Pending"})
     unused = Deployed(notes=("not waited for: PersistentVolumeClaim/t/a (no pod uses it yet)",))
-    assert waited(Awaited(claim), claim, Pod=[]) == unused
-    assert cause(waited(Awaited(claim), claim, Pod=[pod], minutes=0.1)) == "not bound to a volume"
-    assert isinstance(waited(Awaited(claim), claim, Pod=AWAY, minutes=0.1), Failure)
+    assert waited(AwaitedObject(claim), claim, Pod=[]) == unused
+    assert cause(waited(AwaitedObject(claim), claim, Pod=[pod], minutes=0.1)) == "not bound to a volume"
+    assert isinstance(waited(AwaitedObject(claim), claim, Pod=AWAY, minutes=0.1), Failure)
 
 
 def test_a_job_that_removed_itself_is_judged_by_the_events_of_this_run_alone() -> None:
@@ -134,13 +140,13 @@ def test_a_job_that_removed_itself_is_judged_by_the_events_of_this_run_alone() -
         about = {"kind": "Job", "name": "a", "uid": uid}
         return live("Event", metadata={"creationTimestamp": at}, reason=reason, involvedObject=about)
 
-    new, earlier = Awaited(job(), new=True), event("Completed", "old", "4")
+    new, earlier = AwaitedObject(job(), is_new=True), event("Completed", "old", "4")
     assert cause(waited(new, [], Event=[earlier])) == UNTOLD_END
     assert cause(waited(new, [])) == UNTOLD_END
     failed = [event("DeadlineExceeded", "new", "6"), earlier]
     assert cause(waited(new, job(), [], Event=failed)) == "it failed (DeadlineExceeded)"
     assert waited(new, [], Event=[event("Completed", "new", "6")]) == Deployed()
-    assert waited(Awaited(job(status={"conditions": [{"type": "Complete", "status": "True"}]})), []) == Deployed()
+    assert waited(AwaitedObject(job(status={"conditions": [{"type": "Complete", "status": "True"}]})), []) == Deployed()
 
 
 def gear(generation: int = 1, ready: str = "") -> LiveObject:
@@ -154,7 +160,7 @@ def definition(**version: Any) -> list[LiveObject]:
 
 
 def test_a_custom_resource_without_conditions_gets_the_time_that_its_definition_calls_for(clock: Clock) -> None:
-    new = Awaited(gear(), new=True, changed=True)
+    new = AwaitedObject(gear(), is_new=True, was_changed=True)
     assert (waited(new, gear(), CustomResourceDefinition=definition()), clock.now) == (Deployed(), 0)
     (note,) = waited(new, gear(), CustomResourceDefinition=definition(subresources={"status": {}})).notes
     assert note == "not waited for: Gear.example.com/t/a (no condition says that it is ready)"
@@ -164,14 +170,14 @@ def test_a_custom_resource_without_conditions_gets_the_time_that_its_definition_
 
 
 def test_a_ready_that_may_be_left_from_the_version_before_is_not_believed_at_once(clock: Clock) -> None:
-    assert (waited(Awaited(gear(1, "True")), gear(1, "True")), clock.now) == (Deployed(), 0)
-    changed = Awaited(gear(1, "True"), changed=True)
+    assert (waited(AwaitedObject(gear(1, "True")), gear(1, "True")), clock.now) == (Deployed(), 0)
+    changed = AwaitedObject(gear(1, "True"), was_changed=True)
     assert cause(waited(changed, gear(2, "True"), gear(2, "False"), minutes=1)) == "Ready is False"
     assert waited(changed, gear(2, "True")) == Deployed()
 
 
 def test_a_custom_resource_that_loses_its_ready_condition_is_waited_for() -> None:
-    result = waited(Awaited(gear(1, "True"), changed=True), gear(2), minutes=1)
+    result = waited(AwaitedObject(gear(1, "True"), was_changed=True), gear(2), minutes=1)
     assert cause(result) == "no condition says that it is ready"
 
 
@@ -179,7 +185,7 @@ def test_only_the_columns_of_the_objects_own_version_count(clock: Clock) -> None
     (both,) = definition()
     column = {"jsonPath": ".status.conditions[?(@.type=='Ready')].status"}
     both.tree["spec"]["versions"].append({"name": "v1beta1", "additionalPrinterColumns": [column]})
-    result = waited(Awaited(gear(), new=True, changed=True), gear(), CustomResourceDefinition=[both])
+    result = waited(AwaitedObject(gear(), is_new=True, was_changed=True), gear(), CustomResourceDefinition=[both])
     assert (result, clock.now) == (Deployed(), 0)
 
 
@@ -187,7 +193,7 @@ def test_an_outdated_condition_of_another_kind_does_not_cut_the_grace_short(cloc
     before, after = gear(1, "True"), gear(2, "True")
     for version in (before, after):
         version.tree["status"]["conditions"].append({"type": "Scanned", "status": "True", "observedGeneration": 1})
-    assert waited(Awaited(before, changed=True), after) == Deployed()
+    assert waited(AwaitedObject(before, was_changed=True), after) == Deployed()
     assert clock.now >= GRACE_SECONDS
 
 
@@ -206,7 +212,7 @@ def test_a_stateful_set_that_waits_for_an_old_pod_says_which_to_delete() -> None
         status = {"observedGeneration": 1, "replicas": 1, "updateRevision": "fixed"}
         workload = live("StatefulSet", "web", version="apps/v1", metadata={"generation": 1}, spec=spec, status=status)
         pod = pod_of("StatefulSet", "web-0", revision, "1", "Unschedulable")
-        return waited(Awaited(workload), workload, Pod=[pod], minutes=1).reason
+        return waited(AwaitedObject(workload), workload, Pod=[pod], minutes=1).reason
 
     stuck = reason("broken")
     assert stuck.names["cause"] == "0 of 1 pod ready, 1 old, its pod web-0 is of an older revision (Unschedulable)"
@@ -219,4 +225,4 @@ def test_a_stateful_set_that_waits_for_an_old_pod_says_which_to_delete() -> None
 
 def test_the_trouble_of_an_old_pod_is_not_called_the_newest() -> None:
     pods = [pod_of("Deployment", "a", "old", "1", "Evicted"), pod_of("Deployment", "b", "new", "2")]
-    assert cause(waited(Awaited(web()), web(), Pod=pods, minutes=1)) == "0 of 1 pod ready"
+    assert cause(waited(AwaitedObject(web()), web(), Pod=pods, minutes=1)) == "0 of 1 pod ready"
