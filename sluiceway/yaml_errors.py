@@ -31,7 +31,9 @@ _MESSAGES = {
     "did not find expected node content": (
         "a value is missing: write it, and close the `[` or `{` before it"
     ),
-    "did not find expected key": "a line that belongs to no key: check the indentation and the quotes",
+    "did not find expected key": (
+        "a line that belongs to no key: check the indentation and the quotes"
+    ),
     "did not find expected '-' indicator": "a line among list items that doesn't start with `- `",
     "found unexpected end of stream": "a quote that is never closed: close it",
     "found unknown escape character": (
