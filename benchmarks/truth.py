@@ -35,7 +35,7 @@ from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.paths import write_path
 from sluiceway.model.results import Deployed, Failure
 from sluiceway.model.stacks import Stack
-from sluiceway.model.trees import at_path, changed_paths, leaves
+from sluiceway.model.trees import changed_paths, get_at_path, leaf_paths
 from sluiceway.processes import Command, Outcome, ProcessRunner
 
 HISTORIES = ("applied", "applied", "client-side", "client-side then shared", "shared", "by hand", "new", "gone")
@@ -281,7 +281,7 @@ def plural(kind: str) -> str:
 
 def _empty(what: object, tree: Mapping[str, Any]) -> list[str]:
     """Return the written path of every empty map, or of every empty list."""
-    return [write_path(path) for path in leaves(tree) if at_path(tree, path) == what]
+    return [write_path(path) for path in leaf_paths(tree) if get_at_path(tree, path) == what]
 
 
 def _last(path: str) -> str:

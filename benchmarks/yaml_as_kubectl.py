@@ -28,7 +28,7 @@ from recorder import tools
 from sluiceway.adapters.kubectl.manifests import rendering
 from sluiceway.adapters.kubectl.manifests.documents import RefusedManifest
 from sluiceway.adapters.kubernetes.goscalars import JSON
-from sluiceway.model.trees import Float, same
+from sluiceway.model.trees import Float, is_same_tree
 from tests.adapters.kubectl.strategies import HOSTILE_TEXTS
 from tests.adapters.kubernetes.yaml_cases import CASES
 
@@ -262,9 +262,9 @@ def alike(mine: Any, theirs: Any) -> bool:
     if isinstance(mine, list) and isinstance(theirs, list):
         return len(mine) == len(theirs) and all(map(alike, mine, theirs))
     numbers = all(isinstance(side, int | Float) and not isinstance(side, bool) for side in (mine, theirs))
-    if numbers and abs(float(mine)) >= 2**63 and not same(mine, theirs):
+    if numbers and abs(float(mine)) >= 2**63 and not is_same_tree(mine, theirs):
         return float(mine) == float(theirs)
-    return same(mine, theirs)
+    return is_same_tree(mine, theirs)
 
 
 def main() -> None:

@@ -8,7 +8,7 @@ from recorder.replay import replay
 from recorder.scenarios.model import Scenario
 from sluiceway.model.paths import Path as KeyPath
 from sluiceway.model.paths import write_path
-from sluiceway.model.trees import MISSING, at_path, changed_paths
+from sluiceway.model.trees import MISSING, changed_paths, get_at_path
 
 
 def compare(scenario: Scenario, one: str, other: str) -> list[str]:
@@ -34,7 +34,7 @@ def changed_line(before: Any, after: Any, path: KeyPath) -> str:
 
 
 def _text(tree: Any, path: KeyPath) -> str:
-    node = at_path(tree, path)
+    node = get_at_path(tree, path)
     if node is MISSING:
         return "nothing"
     # What stands below has lines of its own.

@@ -8,7 +8,7 @@ from typing import Annotated
 import typer
 
 from recorder import store
-from sluiceway.model.text import number, visible
+from sluiceway.model.text import format_count, make_visible
 from sluiceway.recordings import RecordingError
 from sluiceway.recordings.format import MANIFEST, SUFFIX
 from sluiceway.recordings.reading import load_recording
@@ -41,9 +41,9 @@ def convert(places: Places = None) -> None:
             _convert(directory)
             converted += 1
         except (RecordingError, OSError) as error:
-            typer.echo(f"recorder: not converted: {visible(str(error))}", err=True)
+            typer.echo(f"recorder: not converted: {make_visible(str(error))}", err=True)
     typer.echo(
-        f"Converted {number(converted, 'recording')}."
+        f"Converted {format_count(converted, 'recording')}."
         if found
         else "No recording of format 1 is there."
     )

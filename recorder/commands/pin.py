@@ -14,7 +14,7 @@ from recorder.commands.selection import named_files
 from recorder.scenarios.model import Scenario, digest_of
 from recorder.versions import versions
 from recorder.yaml_lines import Located, ScenarioError
-from sluiceway.model.text import number
+from sluiceway.model.text import format_count
 from sluiceway.processes.temp_dirs import private_directory
 from sluiceway.recordings import Recording, RecordingError
 from sluiceway.recordings.format import MANIFEST
@@ -41,7 +41,10 @@ def pin(home: Home = Path()) -> None:
     pins.write(home / "recordings", pinned)
     typer.echo(
         "\n".join(
-            [*left_over, f"{number(len(pinned), 'recording')} pinned, {len(left_over)} left over."]
+            [
+                *left_over,
+                f"{format_count(len(pinned), 'recording')} pinned, {len(left_over)} left over.",
+            ]
         )
     )
     raise typer.Exit(1 if left_over else 0)

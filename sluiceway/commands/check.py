@@ -21,7 +21,7 @@ from sluiceway.job_log.log import JobLog
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.sops import encrypted_file_reason
 from sluiceway.model.stacks import Problem, Stack
-from sluiceway.model.text import number
+from sluiceway.model.text import format_count
 from sluiceway.processes.env_files import Variables, read_env_file
 from sluiceway.reports.lines import make_line
 from sluiceway.reports.text import problem_lines
@@ -52,7 +52,7 @@ def run(args: Arguments, output: Output) -> int:
     if project and not problems:
         lines.append(
             make_line(
-                f"No problems in {number(len(stacks), 'stack')}."
+                f"No problems in {format_count(len(stacks), 'stack')}."
                 if stacks
                 else project.why_no_stacks()
             )

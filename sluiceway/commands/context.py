@@ -23,7 +23,7 @@ from sluiceway.model.results import Failure
 from sluiceway.model.show_values import ShowValues
 from sluiceway.model.sops import encrypted_file_reason
 from sluiceway.model.stacks import Stack
-from sluiceway.model.text import visible
+from sluiceway.model.text import make_visible
 from sluiceway.processes import ProcessRunner, Runner, interrupted_by, tool_environment
 from sluiceway.processes.env_files import EnvFileProblem, read_env_file
 from sluiceway.processes.environment import SEAL_KEY, missing_kubeconfig
@@ -202,7 +202,7 @@ class CommandContext(Host):
         missing = missing_kubeconfig(environment)
         if missing:
             self.warn(
-                f"KUBECONFIG names no file that is there: {self.masker.mask(visible(missing))}. "
+                f"KUBECONFIG names no file that is there: {self.masker.mask(make_visible(missing))}. "
                 "The tools then ask the cluster whose pod they run in, or localhost."
             )
 

@@ -13,7 +13,7 @@ from sluiceway.commands.context import CommandContext, open_context
 from sluiceway.commands.output import Output
 from sluiceway.commands.reporting import report
 from sluiceway.model.rows import Row
-from sluiceway.model.text import visible
+from sluiceway.model.text import make_visible
 from sluiceway.processes import interrupted_by
 from sluiceway.reports.text import row_lines
 from sluiceway.reports.view import deploy_command
@@ -61,7 +61,7 @@ class Approval:
         self.seen.add(row.stack)
         with self.context.progress.paused():
             terminal.lines(row_lines(row))
-            yes = terminal.lost is None and _confirm(terminal, f"Deploy {visible(row.stack)}?")
+            yes = terminal.lost is None and _confirm(terminal, f"Deploy {make_visible(row.stack)}?")
         if interrupted_by() is not None:
             return Declined(INTERRUPTED)
         return Approved(row.hash or "") if yes else Declined(DECLINED)
@@ -145,11 +145,11 @@ def hashes(
         name = id_of(name) if equals else names[0]
         if name not in names:
             raise UsageProblem(
-                f"--hash {visible(text)}: {visible(name)} is not among the stacks to deploy: name it too"
+                f"--hash {make_visible(text)}: {make_visible(name)} is not among the stacks to deploy: name it too"
             )
         if found.get(name, digest) != digest:
             raise UsageProblem(
-                f"--hash: two hashes for {visible(name)}: give the one that was approved"
+                f"--hash: two hashes for {make_visible(name)}: give the one that was approved"
             )
         found[name] = digest
     return found

@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import Any, Self
 
 from sluiceway.commands.arguments import Arguments, UsageProblem
-from sluiceway.model.text import visible
+from sluiceway.model.text import make_visible
 
 PUBLIC = "https://github.com"
 _RUN, _NUMBER = r"[0-9]{1,18}", r"[0-9]{1,9}"
@@ -105,5 +105,5 @@ def _payload(path: str) -> Mapping[str, Any]:
     try:
         payload = json.loads(Path(path).read_text(encoding="utf-8"))
     except (OSError, ValueError, RecursionError):
-        raise UsageProblem(f"GITHUB_EVENT_PATH: {visible(path)} can't be read") from None
+        raise UsageProblem(f"GITHUB_EVENT_PATH: {make_visible(path)} can't be read") from None
     return payload if isinstance(payload, dict) else {}

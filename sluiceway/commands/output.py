@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, TextIO
 
 from sluiceway.commands.arguments import Arguments, Format, UsageProblem
 from sluiceway.job_log.escapes import make_encodable
-from sluiceway.model.text import visible
+from sluiceway.model.text import make_visible
 from sluiceway.reports.lines import Line, as_text
 
 if TYPE_CHECKING:
@@ -71,7 +71,9 @@ class Output:
             try:
                 write_whole(path, content)
             except OSError as error:
-                self.unwritten.append(f"{visible(str(path))} can't be written: {error.strerror}")
+                self.unwritten.append(
+                    f"{make_visible(str(path))} can't be written: {error.strerror}"
+                )
 
     def report(self, form: Format, lines: Sequence[Line], render: Callable[[Format], str]) -> None:
         """Write a whole report in ``form``, and into the files: ``lines`` as text, else what ``render`` gives."""
@@ -109,12 +111,14 @@ def report_files(given: Iterable[str]) -> dict[Path, Format]:
     for typed in given:
         form, _, file = typed.partition("=")
         if problem := _problem(form, file):
-            raise UsageProblem(f"--output {visible(typed)}: {problem}")
+            raise UsageProblem(f"--output {make_visible(typed)}: {problem}")
         found.append((Path(file), Format(form)))
     places = [os.path.realpath(path) for path, _form in found]
     for (path, _form), place in zip(found, places, strict=True):
         if places.count(place) > 1:
-            raise UsageProblem(f"--output: two reports for {visible(str(path))}: name another file")
+            raise UsageProblem(
+                f"--output: two reports for {make_visible(str(path))}: name another file"
+            )
     return dict(found)
 
 
@@ -129,7 +133,7 @@ def _problem(form: str, file: str) -> str | None:
         if stat.S_ISDIR(mode):
             return "this is a directory; name a file in it"
         if not mode and not directory.is_dir():
-            return f"there is no directory {visible(str(path.parent))}: make it first"
+            return f"there is no directory {make_visible(str(path.parent))}: make it first"
     except OSError as error:
         return f"this can't be written: {error.strerror}; name another file"
     in_place = mode and not stat.S_ISREG(mode)

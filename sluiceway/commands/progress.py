@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, TextIO
 from sluiceway.job_log.log import JobLog
 from sluiceway.model.rows import Row
 from sluiceway.model.stacks import Stack
-from sluiceway.model.text import format_duration, visible
+from sluiceway.model.text import format_duration, make_visible
 from sluiceway.runs.preview import Observer
 
 if TYPE_CHECKING:
@@ -52,7 +52,7 @@ class Progress(Observer):
 
 def _awaited(lines: Sequence[str]) -> list[str]:
     more = [f"waiting for {len(lines) - _MOST_AWAITED} more"] if lines[_MOST_AWAITED:] else []
-    return [*map(visible, lines[:_MOST_AWAITED]), *more]
+    return [*map(make_visible, lines[:_MOST_AWAITED]), *more]
 
 
 class LogProgress(Progress):
@@ -68,7 +68,7 @@ class LogProgress(Progress):
 
     def begin(self, stack: Stack) -> None:
         """Say that work on ``stack`` starts."""
-        self._log.write(f"{visible(stack.id)}: started")
+        self._log.write(f"{make_visible(stack.id)}: started")
         over = self._over[stack.id] = Event()
         Thread(target=self._remind, args=(stack, over), daemon=True).start()
 
@@ -77,7 +77,7 @@ class LogProgress(Progress):
         before, self._awaited[stack.id] = self._awaited.get(stack.id, []), _awaited(lines)
         for line in self._awaited[stack.id]:
             if line not in before:
-                self._log.write(f"{visible(stack.id)}: {line}")
+                self._log.write(f"{make_visible(stack.id)}: {line}")
 
     def end(self, stack: Stack, row: Row) -> None:
         """Say how work on ``stack`` ended, and how long it took."""
@@ -88,7 +88,7 @@ class LogProgress(Progress):
             self._done += 1
             count = self._count() and f" ({self._count()})"
             self._log.write(
-                f"{visible(stack.id)}: {_STATE_WORDS.get(ended, ended)} after {format_duration(row.seconds)}{count}"
+                f"{make_visible(stack.id)}: {_STATE_WORDS.get(ended, ended)} after {format_duration(row.seconds)}{count}"  # noqa: E501
             )
 
     def close(self) -> None:
@@ -103,7 +103,7 @@ class LogProgress(Progress):
             with self._lock:
                 if not over.is_set():
                     self._log.write(
-                        f"{visible(stack.id)}: still at work after {format_duration(time.monotonic() - began)}"
+                        f"{make_visible(stack.id)}: still at work after {format_duration(time.monotonic() - began)}"
                     )
 
 
@@ -182,7 +182,7 @@ class TerminalProgress(Progress):
             clock = (
                 f"{_SPINNER[int(now * 8) % len(_SPINNER)]} {timedelta(seconds=int(now - began))} "
             )
-            shown, room = visible(name), self._console.width - len(clock)
+            shown, room = make_visible(name), self._console.width - len(clock)
             # A name that is too long keeps its end, where paths differ.
             lines.append(
                 clock + (shown if len(shown) <= room else f"...{shown[-max(room - 3, 1) :]}")

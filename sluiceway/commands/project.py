@@ -13,7 +13,7 @@ from sluiceway.config.file import NAMES
 from sluiceway.git_checkout import find_checkout_top
 from sluiceway.job_log.log import JobLog, Level
 from sluiceway.model.stacks import Problem, Stack
-from sluiceway.model.text import number, visible
+from sluiceway.model.text import format_count, make_visible
 
 _LISTED = 20
 
@@ -22,7 +22,7 @@ class Problems(Exception):
     """The repo's ``sluiceway.yaml``, or what it names, has problems: nothing runs."""
 
     def __init__(self, problems: Sequence[Problem]) -> None:
-        super().__init__(number(len(problems), "problem"))
+        super().__init__(format_count(len(problems), "problem"))
         self.problems = tuple(problems)
         is_ours = any(problem.key or problem.file in NAMES for problem in problems)
         self.where = (
@@ -70,26 +70,26 @@ class Project:
     def _unknown(self, name: str) -> str:
         from difflib import get_close_matches  # noqa: PLC0415 - only for a slip
 
-        said = f"there is no stack {visible(name)}"
+        said = f"there is no stack {make_visible(name)}"
         ids = [stack.id for stack in self.stacks]
         if name in self.ignored:
-            return f"stack {visible(name)} is left out by `ignore` in {self.config.file}: take it out of there first"
+            return f"stack {make_visible(name)} is left out by `ignore` in {self.config.file}: take it out of there first"  # noqa: E501
         if not ids:
             return f"{said}. {self.why_no_stacks()}"
         if near := get_close_matches(name, ids, n=3, cutoff=0.5):
-            return f"{said}; did you mean {' or '.join(map(visible, near))}?"
+            return f"{said}; did you mean {' or '.join(map(make_visible, near))}?"
         more = (
             ""
             if len(ids) <= _LISTED
             else f" and {len(ids) - _LISTED} more (`sluiceway stacks` lists them)"
         )
-        return f"{said}; there are: {', '.join(map(visible, ids[:_LISTED]))}{more}"
+        return f"{said}; there are: {', '.join(map(make_visible, ids[:_LISTED]))}{more}"
 
     def why_no_stacks(self) -> str:
         """Return a sentence that says why there are no stacks."""
         if self.config.file is None and self.remarks:
             first = self.remarks[0]
-            return f"No stacks: there is no sluiceway.yaml, and {visible(first.file)} {visible(first.problem)}."
+            return f"No stacks: there is no sluiceway.yaml, and {make_visible(first.file)} {make_visible(first.problem)}."  # noqa: E501
         if self.config.file is None:
             root = self.root.absolute()
             above = _above(root)
@@ -158,7 +158,7 @@ def _open_replay(args: Arguments, recording: str, command: str) -> "Replay":
     try:
         return Replay.open(recording, action=command, timed=args.in_demo)
     except RecordingError as error:
-        raise UsageProblem(f"--replay: {visible(str(error))}") from None
+        raise UsageProblem(f"--replay: {make_visible(str(error))}") from None
 
 
 def annotate_problems(

@@ -11,7 +11,7 @@ from sluiceway.job_log.log import JobLog
 from sluiceway.model.phrases import JOB_LOG
 from sluiceway.model.rows import Row
 from sluiceway.model.shared_objects import build_sharing_notes, replace_sharing_note
-from sluiceway.model.text import number, visible
+from sluiceway.model.text import format_count, make_visible
 from sluiceway.reports.lines import Line, as_text
 from sluiceway.reports.text import block_lines, closing_lines, late_note_lines
 from sluiceway.reports.view import describe_losses
@@ -111,14 +111,18 @@ def _annotate(log: JobLog, rows: Sequence[Row], *, pending: bool) -> None:
     for row in rows:
         for reason in (row.reason, row.drift_reason):
             if reason is not None and row.failed:
-                log.annotate("error", visible(f"{row.stack}: {reason.text}"))
-    if excused := [visible(row.stack) for row in rows if row.excused]:
+                log.annotate("error", make_visible(f"{row.stack}: {reason.text}"))
+    if excused := [make_visible(row.stack) for row in rows if row.excused]:
         said = (
             "Found, and not looked at in full; their rows say how to set them up or to ignore them"
         )
         log.annotate("notice", f"{said}: {_listed(excused)}")
     lost = (
-        [f"{visible(row.stack)} ({describe_losses(row)})" for row in rows if describe_losses(row)]
+        [
+            f"{make_visible(row.stack)} ({describe_losses(row)})"
+            for row in rows
+            if describe_losses(row)
+        ]
         if pending
         else []
     )
@@ -127,7 +131,9 @@ def _annotate(log: JobLog, rows: Sequence[Row], *, pending: bool) -> None:
 
 
 def _listed(stacks: Sequence[str]) -> str:
-    more = [number(len(stacks) - _MOST_NAMED, "more stack")] if len(stacks) > _MOST_NAMED else []
+    more = (
+        [format_count(len(stacks) - _MOST_NAMED, "more stack")] if len(stacks) > _MOST_NAMED else []
+    )
     return ", ".join((*stacks[:_MOST_NAMED], *more))
 
 
@@ -163,5 +169,5 @@ def _point_to_the_log(context: CommandContext, rows: Sequence[Row]) -> None:
     stack = next((row.stack for row in rows if row.reason and JOB_LOG in row.reason.text), None)
     if stack is not None:
         context.log.write(
-            f'sluiceway: the job log is stderr: see the lines above that begin with "{visible(stack)} |".'
+            f'sluiceway: the job log is stderr: see the lines above that begin with "{make_visible(stack)} |".'
         )

@@ -16,7 +16,7 @@ from sluiceway.config.model import Config, Entry
 from sluiceway.config.reading import Find, PartialEntry, Reading, read
 from sluiceway.git_checkout import find_checkout_top
 from sluiceway.model.globs import glob_matches
-from sluiceway.model.order import by_code_unit
+from sluiceway.model.order import sort_by_code_unit
 from sluiceway.model.path_patterns import parse_pattern
 from sluiceway.model.paths import Path as KeyPath
 from sluiceway.model.stacks import Problem, Stack
@@ -63,7 +63,7 @@ def discover(
     if reading.findings or found.problems:
         return _once([*reading.problems, *found.problems])
     entries = [entry for entry in config.entries if not config.ignores(entry.stack.id)]
-    stacks = by_code_unit(
+    stacks = sort_by_code_unit(
         [*(entry.stack for entry in entries), *found.stacks], key=lambda stack: stack.id
     )
     ids += found.ids

@@ -10,7 +10,7 @@ from pathlib import Path
 from sluiceway.adapters.base import Adapter, FindsStacks, Sighting
 from sluiceway.config.git_ignore import Rules
 from sluiceway.config.keys import repo_path
-from sluiceway.model.order import by_code_unit
+from sluiceway.model.order import sort_by_code_unit
 
 MOST = 200_000
 """Directories that are searched, at most."""
@@ -81,7 +81,7 @@ class Search:
                 break
             if not marks.isdisjoint(names):
                 found += self.at(path)
-        return by_code_unit(found, key=lambda it: it.id)
+        return sort_by_code_unit(found, key=lambda it: it.id)
 
 
 def _is_written_plainly(path: str) -> bool:

@@ -9,7 +9,7 @@ from sluiceway.dashboard.github import Kind, Role
 from sluiceway.dashboard.records import Approval, Record
 from sluiceway.dashboard.rules import Rules
 from sluiceway.dashboard.step import Step
-from sluiceway.model.text import visible
+from sluiceway.model.text import make_visible
 from sluiceway.runs.dependencies import sort_by_dependencies
 
 
@@ -72,7 +72,7 @@ def _review(
         return Refusal(tick.stack, tick.hash, login, why, comment)
 
     if tick.stack not in step.stacks:
-        return refused(f"There is no stack {visible(tick.stack)} any more.")
+        return refused(f"There is no stack {make_visible(tick.stack)} any more.")
     if any(record.open and record.stack == tick.stack for record in records):
         return refused("A deployment of this stack is already under way.", comment=False)
     if past := [

@@ -30,7 +30,7 @@ from sluiceway.dashboard.settle import settle
 from sluiceway.dashboard.step import Step
 from sluiceway.dashboard.time_limit import TimeLimit
 from sluiceway.job_log.log import JobLog
-from sluiceway.model.text import visible
+from sluiceway.model.text import make_visible
 from sluiceway.reports.result_file import Command
 
 LARGEST_MATRIX = 256
@@ -71,13 +71,13 @@ class Invocation:
                 )
             except DashboardError as error:
                 result.problems.append(str(error))
-                log.annotate("error", visible(str(error)))
+                log.annotate("error", make_visible(str(error)))
             except UsageProblem as problem:
-                result.problems.append(visible(f"{problem}."))
+                result.problems.append(make_visible(f"{problem}."))
                 raise
             except Problems as found:
                 words = f"{found} in {found.where}: they are annotations of this run."
-                result.problems.append(visible(words))
+                result.problems.append(make_visible(words))
                 raise
             finally:
                 document = result.document(self.command, ok=code == Exit.DONE)
@@ -110,7 +110,7 @@ class Invocation:
             return self._pull_request(args, output, result, log)
         work = events.work_for(run) if self.command == "auto" else "all"
         if isinstance(work, events.Skip):
-            log.annotate("notice", visible(work.why))
+            log.annotate("notice", make_visible(work.why))
             return Exit.DONE
         if work == "check":
             return _check(args, output, result)

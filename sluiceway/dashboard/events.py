@@ -11,7 +11,7 @@ from typing import Any, Literal
 from sluiceway.commands.github_run import WorkflowRun
 from sluiceway.dashboard.body import is_dashboard
 from sluiceway.dashboard.errors import DashboardError
-from sluiceway.model.text import visible
+from sluiceway.model.text import make_visible
 
 Work = Literal["scan", "ticks", "all", "check"]
 
@@ -43,7 +43,7 @@ def work_for(run: WorkflowRun) -> Work | Skip:
     if run.event == "issues":
         return _work_for_edit(run.payload)
     if run.event not in ("push", "schedule", "workflow_dispatch"):
-        return Skip(f"The event {visible(run.event) or '(none)'} asks for nothing.")
+        return Skip(f"The event {make_visible(run.event) or '(none)'} asks for nothing.")
     if run.event == "push" and run.payload.get("deleted") is True:
         return Skip("A branch was deleted.")
     # somebody asked for this run, and is to see why it does nothing
@@ -77,8 +77,8 @@ def _refuse_strangers(run: WorkflowRun) -> None:
 def _other_branch(run: WorkflowRun) -> str | None:
     if not run.default_branch or run.ref in ("", f"refs/heads/{run.default_branch}"):
         return None
-    here = visible(run.ref.removeprefix("refs/heads/"))
-    return f"The dashboard shows the branch {visible(run.default_branch)}, not {here}."
+    here = make_visible(run.ref.removeprefix("refs/heads/"))
+    return f"The dashboard shows the branch {make_visible(run.default_branch)}, not {here}."
 
 
 def edited_dashboard(run: WorkflowRun) -> int | None:

@@ -10,7 +10,7 @@ from sluiceway.dashboard.errors import DashboardError
 from sluiceway.dashboard.github import Issue
 from sluiceway.dashboard.step import Step
 from sluiceway.model.order import sorted_unique
-from sluiceway.model.text import visible
+from sluiceway.model.text import make_visible
 
 _LATER_VERSION = re.compile(r"[2-9]|[1-9][0-9]{1,8}")
 _CLOSED_LOOKED_AT = 20
@@ -86,7 +86,7 @@ def _require_ours(step: Step, issue: Issue) -> None:
     for name in NAMES:
         if (place / name).is_file():
             raise DashboardError(
-                f"The dashboard {issue.url} shows {visible(Path(board.root.project, name).as_posix())}, "
+                f"The dashboard {issue.url} shows {make_visible(Path(board.root.project, name).as_posix())}, "
                 "not this project: a repo has one dashboard. Declare the stacks of both in one sluiceway.yaml."
             )
 
@@ -103,7 +103,7 @@ def _require_no_loss(step: Step, issue: Issue, board: Board) -> None:
     if lost:
         more = f" and {len(lost) - 1} more" if lost[1:] else ""
         raise DashboardError(
-            f"The dashboard {issue.url} shows {visible(lost[0])}{more}, which would vanish: there is no sluiceway.yaml "
+            f"The dashboard {issue.url} shows {make_visible(lost[0])}{more}, which would vanish: there is no sluiceway.yaml "  # noqa: E501
             f"in {step.context.project.root.absolute()}. Where it lies elsewhere, say so by the action's `root`. "
             "If the rows are to go, commit one that holds `{}`."
         )

@@ -24,7 +24,7 @@ from sluiceway.dashboard.records import ENVIRONMENT
 from sluiceway.dashboard.result import Result
 from sluiceway.dashboard.step import bot_of
 from sluiceway.job_log.log import JobLog
-from sluiceway.model.text import escape_markdown, number, visible
+from sluiceway.model.text import escape_markdown, format_count, make_visible
 from sluiceway.processes.signals import handle_signals
 
 TITLE = "Sluiceway's check of GitHub (no dashboard)"
@@ -78,22 +78,22 @@ def check_github(args: Arguments, output: Output, probe: "Probe", result: Result
     with handle_signals():  # a job that is cancelled tidies up too
         try:
             for answer in probe.answers():
-                probe.log.write(visible(f"{answer.verdict}: {answer.claim}"))
+                probe.log.write(make_visible(f"{answer.verdict}: {answer.claim}"))
                 probe.found.append(answer)
         finally:
             left = list(probe.tidy_up())
     answers = [*probe.found, *_OUT_OF_REACH]
     failed = [it for it in answers if it.verdict == _FAILS]
-    result.problems += [visible(f"Does not work: {it.claim}. {it.words}") for it in failed]
+    result.problems += [make_visible(f"Does not work: {it.claim}. {it.words}") for it in failed]
     if failed:
-        verdict = f"{number(len(failed), 'thing')} that Sluiceway needs {'does' if len(failed) == 1 else 'do'} not work"
+        verdict = f"{format_count(len(failed), 'thing')} that Sluiceway needs {'does' if len(failed) == 1 else 'do'} not work"  # noqa: E501
     elif probe.lost:
         verdict = "GitHub did not answer everything: run this again"
         result.problems.append(f"{verdict}.")
     else:
         verdict = "All that could be asked works"
     head = f"Sluiceway {__version__} on {run.server}: {verdict}."
-    output.text(_report(head, answers, left, visible))
+    output.text(_report(head, answers, left, make_visible))
     for problem in result.problems:
         probe.log.annotate("error", problem)
     if summary := args.environ.get("GITHUB_STEP_SUMMARY"):
@@ -294,11 +294,13 @@ class Probe:
         issue, until = self._own_issue(), self.now() + timedelta(minutes=self.minutes)
         self._edit(_BOX)
         self.log.annotate(
-            "notice", f"Click the box in {issue.url} within {number(self.minutes, 'minute')}."
+            "notice", f"Click the box in {issue.url} within {format_count(self.minutes, 'minute')}."
         )
         while (body := self.github.issue(issue.number).body) == self._bodies[-1]:
             if self.now() >= until:
-                raise _Unasked(f"Nobody clicked the box within {number(self.minutes, 'minute')}.")
+                raise _Unasked(
+                    f"Nobody clicked the box within {format_count(self.minutes, 'minute')}."
+                )
             self.github.pause(3)
         self._bodies.append(body)
         editor = self._caught_up(1).edits[0].editor

@@ -12,7 +12,7 @@ from sluiceway.config.keys import FileKeys
 from sluiceway.config.model import Entry, Tickers, config_from, entry_from
 from sluiceway.dashboard.errors import DashboardError
 from sluiceway.dashboard.step import Step
-from sluiceway.model.text import visible
+from sluiceway.model.text import make_visible
 from sluiceway.runs.dependencies import transitive_dependencies
 
 DEPLOYS_OFF = "Deploys are turned off (`deploys: false`)."
@@ -34,7 +34,7 @@ class Rules:
     def why_closed(self, stack: str) -> str | None:
         """Return why nobody may deploy ``stack``, or None."""
         if stack not in self.tickers:
-            return f"There is no stack {visible(stack)} any more."
+            return f"There is no stack {make_visible(stack)} any more."
         if not self.deploys:
             return DEPLOYS_OFF
         return READ_ONLY if self.read_only else None

@@ -17,7 +17,7 @@ from sluiceway.model.order import sorted_unique
 from sluiceway.model.results import Failure
 from sluiceway.model.rows import Row
 from sluiceway.model.stacks import Stack
-from sluiceway.model.text import number, visible
+from sluiceway.model.text import format_count, make_visible
 from sluiceway.runs.job import Job
 from sluiceway.runs.preview import diff_stack, preview_stack, preview_stacks
 
@@ -54,7 +54,7 @@ def scan(step: Step, drift: bool | None = None, *, only_due: bool = False) -> Sc
     for done in range(TRIES):
         if done:
             step.say(
-                f"Others deployed or drew {number(len(stacks), 'stack')} meanwhile: looked at again."
+                f"Others deployed or drew {format_count(len(stacks), 'stack')} meanwhile: looked at again."
             )
         rows = preview_and_report(
             step.context, step.job, [step.stacks[one] for one in stacks], drift, [*seen.values()]
@@ -106,7 +106,9 @@ def preview_and_report(
         for stack in stacks:
             if stack.id in pending and isinstance(failure := diff_stack(job, stack), Failure):
                 context.log.write(
-                    visible(f"{stack.id}: its tool's diff can't be shown: {failure.reason.text}")
+                    make_visible(
+                        f"{stack.id}: its tool's diff can't be shown: {failure.reason.text}"
+                    )
                 )
     if job.is_interrupted():
         raise DashboardError("The scan was interrupted: the dashboard stays as it was.")

@@ -14,7 +14,7 @@ from sluiceway.dashboard.stack_files import touched_stacks
 from sluiceway.dashboard.step import Step
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.rows import Row
-from sluiceway.model.text import visible
+from sluiceway.model.text import make_visible
 
 SUPERSEDED = "A later commit, which touches this stack, was scanned while this run was at work"
 OUTDATED = (
@@ -125,7 +125,7 @@ def _since_scan(step: Step, board: Board) -> tuple[set[str], str]:
             touched, shared = _touched_by(step, changed.files)
             step.touched[scanned] = (
                 touched,
-                "" if shared is None else f"{visible(shared)} belongs to none alone",
+                "" if shared is None else f"{make_visible(shared)} belongs to none alone",
             )
     return step.touched[scanned]
 

@@ -23,9 +23,9 @@ from sluiceway.dashboard.scan import Scanned, preview_and_report
 from sluiceway.dashboard.scope import unknown_row
 from sluiceway.dashboard.shard_file import Part, ShardFile, dump, load_as
 from sluiceway.dashboard.step import Step
-from sluiceway.model.order import by_code_unit
+from sluiceway.model.order import sort_by_code_unit
 from sluiceway.model.rows import Row
-from sluiceway.model.text import visible
+from sluiceway.model.text import make_visible
 from sluiceway.repo_files import FileTooLarge, read_file
 
 LARGEST_MIB = 256
@@ -48,7 +48,9 @@ class Shard:
         """Return the shard that ``text`` names: ``2/5``. Raises :class:`UsageProblem` for anything else."""
         found = re.fullmatch(r"(\d{1,4})/(\d{1,4})", text)
         if not found or not 1 <= int(found[1]) <= int(found[2]):
-            raise UsageProblem(f"--shard {visible(text)}: it takes I/N, the first of five is 1/5")
+            raise UsageProblem(
+                f"--shard {make_visible(text)}: it takes I/N, the first of five is 1/5"
+            )
         return cls(int(found[1]), int(found[2]))
 
     def scan(
@@ -77,12 +79,14 @@ def merge(step: Step, files: Sequence[str]) -> Scanned:
         read_part(ShardFile, Path(file), step.run.sha, option="--merge", writer="scan --shard")
         for file in files
     ]
-    found = by_code_unit((row for part in parts for row in part.rows), key=lambda row: row.stack)
+    found = sort_by_code_unit(
+        (row for part in parts for row in part.rows), key=lambda row: row.stack
+    )
     if twice := [
         stack for stack, count in Counter(row.stack for row in found).items() if count > 1
     ]:
         raise UsageProblem(
-            f"--merge: {', '.join(map(visible, twice))} stands in more than one of these files"
+            f"--merge: {', '.join(map(make_visible, twice))} stands in more than one of these files"
         )
     rows = {row.stack: row for row in found if row.stack in step.stacks}
     why, advice = "No shard of the scan gave a row for this stack", "See the runs of the shards."
@@ -121,13 +125,13 @@ def write_part(file: Path, part: ShardFile) -> None:
         write_whole(file, dump(part).encode())
     except OSError as error:
         raise UsageProblem(
-            f"--rows {visible(str(file))} can't be written: {error.strerror}"
+            f"--rows {make_visible(str(file))} can't be written: {error.strerror}"
         ) from None
 
 
 def read_part(form: type[Part], file: Path, sha: str, *, option: str, writer: str) -> Part:
     """Return what the command ``writer`` wrote of commit ``sha``. Raises :class:`UsageProblem` for anything else."""
-    name = f"{option}: {visible(str(file))}"
+    name = f"{option}: {make_visible(str(file))}"
     try:
         part = load_as(form, read_file(file, LARGEST_MIB * 1024 * 1024).decode("utf-8"))
     except FileTooLarge:
@@ -139,6 +143,6 @@ def read_part(form: type[Part], file: Path, sha: str, *, option: str, writer: st
         raise UsageProblem(f"{name} is no file that `{writer}` wrote")
     if part.sha != sha:  # what it says of its stacks would stand there as what this commit says
         raise UsageProblem(
-            f"{name} is of commit {visible(part.sha[:7]) or '(none)'}, and this run of {sha[:7]}"
+            f"{name} is of commit {make_visible(part.sha[:7]) or '(none)'}, and this run of {sha[:7]}"
         )
     return part

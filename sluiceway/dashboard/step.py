@@ -20,7 +20,7 @@ from sluiceway.dashboard.result import Result
 from sluiceway.dashboard.time_limit import TimeLimit
 from sluiceway.git_checkout import find_workspace_checkout
 from sluiceway.model.stacks import Stack
-from sluiceway.model.text import visible
+from sluiceway.model.text import make_visible
 from sluiceway.runs.job import Job
 
 
@@ -108,13 +108,13 @@ class Step:
 
     def say(self, text: str) -> None:
         """Write a line to the job log."""
-        self.context.log.write(visible(text))
+        self.context.log.write(make_visible(text))
 
     def notice(self, text: str) -> None:
         """Write a notice, once, which GitHub shows beside the run."""
         if text not in self.noticed:
             self.noticed.add(text)
-            self.context.log.annotate("notice", visible(text))
+            self.context.log.annotate("notice", make_visible(text))
 
     def lacks_history(self, error: NoHistory) -> None:
         """Report that the edit history is refused, unless the dashboard is read-only: only ticks need it."""
@@ -125,7 +125,7 @@ class Step:
         """Report an error, once, and go on: the command will end red."""
         if text not in self.result.problems:
             self.result.problems.append(text)
-            self.context.log.annotate("error", visible(text))
+            self.context.log.annotate("error", make_visible(text))
 
 
 def bot_of(github: GitHub) -> Actor:
@@ -133,7 +133,7 @@ def bot_of(github: GitHub) -> Actor:
     found = github.viewer()
     if found.kind is not Kind.BOT:
         raise DashboardError(
-            f"The token is that of the account {visible(found.login)}: its ticks and ours can't be told apart. "
+            f"The token is that of the account {make_visible(found.login)}: its ticks and ours can't be told apart. "
             "Use the job's own token, or an app's."
         )
     return found

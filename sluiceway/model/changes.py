@@ -7,7 +7,7 @@ in it are those that ``dashboard.showValues`` allows.
 from dataclasses import dataclass, field
 from typing import Literal
 
-from sluiceway.model.order import by_code_unit
+from sluiceway.model.order import sort_by_code_unit
 
 __all__ = [
     "Change",
@@ -117,7 +117,7 @@ class Diff:
 
 def sort_changes(changes: tuple[Change, ...] | list[Change]) -> tuple[Change, ...]:
     """Sort changes by address, which is the order in which they are shown and hashed."""
-    return tuple(by_code_unit(changes, key=lambda change: change.address))
+    return tuple(sort_by_code_unit(changes, key=lambda change: change.address))
 
 
 def repeated_address(changes: tuple[Change, ...] | list[Change]) -> str | None:

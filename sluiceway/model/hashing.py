@@ -11,7 +11,7 @@ from dataclasses import replace
 from typing import Any
 
 from sluiceway.model.changes import Change, Diff, ShownValue, sort_changes
-from sluiceway.model.order import by_code_unit, sorted_unique
+from sluiceway.model.order import sort_by_code_unit, sorted_unique
 
 _HASH_LENGTH = 16
 
@@ -68,7 +68,7 @@ def _encode_change(change: Change) -> dict[str, Any]:
     if change.unchecked:
         document["unchecked"] = True
     if change.values:
-        values = by_code_unit(change.values, key=lambda value: value.path)
+        values = sort_by_code_unit(change.values, key=lambda value: value.path)
         document["values"] = [_encode_value(value) for value in values]
     return document
 

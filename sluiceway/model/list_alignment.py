@@ -10,7 +10,7 @@ from difflib import SequenceMatcher
 from itertools import product
 from typing import Any
 
-from sluiceway.model.trees import at_path, leaves
+from sluiceway.model.trees import get_at_path, leaf_paths
 
 # Comparing each item with every other takes quadratic time, so longer lists are paired in order.
 _MAX_PAIRWISE_ITEMS = 100
@@ -145,5 +145,5 @@ def _extract_features(item: Any) -> _Leaves:
 
 def _freeze(item: Any) -> _Leaves:
     """Return the path, the type and the text of each leaf."""
-    values = ((path, at_path(item, path)) for path in leaves(item))
+    values = ((path, get_at_path(item, path)) for path in leaf_paths(item))
     return frozenset((path, type(value), str(value)) for path, value in values)

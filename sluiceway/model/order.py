@@ -26,7 +26,7 @@ def natural_key(text: str) -> bytes:
     return code_unit_key(padded)
 
 
-def by_code_unit(items: Iterable[T], key: Callable[[T], str] = str) -> list[T]:
+def sort_by_code_unit(items: Iterable[T], key: Callable[[T], str] = str) -> list[T]:
     """Sort ``items`` by the UTF-16 code units of ``key(item)``."""
     return sorted(items, key=lambda item: code_unit_key(key(item)))
 

@@ -4,9 +4,9 @@ from collections import defaultdict
 from collections.abc import Mapping, Sequence
 
 from sluiceway.model.notes import SHARED_OBJECTS, Note, get_note_id
-from sluiceway.model.order import by_code_unit, sorted_unique
+from sluiceway.model.order import sort_by_code_unit, sorted_unique
 from sluiceway.model.rows import Footprint
-from sluiceway.model.text import listed
+from sluiceway.model.text import join_names
 
 # How many stacks, and how many objects, a note names.
 _MAX_NAMES = 3
@@ -19,7 +19,7 @@ _MAX_OWNERS = 1 + _MAX_NAMES + 1
 def build_sharing_notes(footprints: Mapping[str, Footprint]) -> dict[str, str]:
     """Return a note for each stack that shares objects. Both mappings are keyed by stack id."""
     owners: dict[tuple[str, str], list[str]] = defaultdict(list)
-    for stack_id in by_code_unit(footprints):
+    for stack_id in sort_by_code_unit(footprints):
         footprint = footprints[stack_id]
         for address in set(footprint.addresses):
             owners[footprint.where, address].append(stack_id)
@@ -34,7 +34,7 @@ def build_sharing_notes(footprints: Mapping[str, Footprint]) -> dict[str, str]:
                 shared_addresses.add(address)
                 sharing_stacks.update(object_owners[:_MAX_OWNERS])
         if shared_addresses:
-            other_stacks = by_code_unit(sharing_stacks - {stack_id})
+            other_stacks = sort_by_code_unit(sharing_stacks - {stack_id})
             notes[stack_id] = _build_note(other_stacks, sorted_unique(shared_addresses))
     return notes
 
@@ -49,6 +49,6 @@ def _build_note(other_stacks: Sequence[str], addresses: Sequence[str]) -> Note:
     stacks = ", ".join(other_stacks[:_MAX_NAMES])
     if len(other_stacks) > _MAX_NAMES:
         stacks += " and other stacks"
-    objects = listed(addresses, _MAX_NAMES)
+    objects = join_names(addresses, _MAX_NAMES)
     text = f"shares objects with {stacks}, so one deploy can undo another: {objects}"
     return Note(text, SHARED_OBJECTS)

@@ -1,7 +1,7 @@
 """Formats text for users, and escapes untrusted text for terminals, logs and Markdown.
 
 The names of stacks, objects and fields come from repos and clusters, so an attacker may have chosen
-them. All such text passes through :func:`visible` before a user sees it.
+them. All such text passes through :func:`make_visible` before a user sees it.
 """
 
 import re
@@ -38,7 +38,7 @@ _QUOTATION_OR_WORD = re.compile(
 )
 
 
-def visible(text: str) -> str:
+def make_visible(text: str) -> str:
     """Return ``text`` on one line, with control characters and invisible characters escaped.
 
     This keeps a name from redrawing the terminal with an ANSI sequence or a bidi mark, and keeps
@@ -58,7 +58,7 @@ def visible(text: str) -> str:
 
 def to_code_span(text: str) -> str:
     """Wrap ``text`` in a Markdown code span, in which nothing is a mention, a link or markup."""
-    content = _TOO_MANY_BACKTICKS.sub(r"\1\\x60", visible(text))
+    content = _TOO_MANY_BACKTICKS.sub(r"\1\\x60", make_visible(text))
     longest_run = max(map(len, re.findall("`+", content)), default=0)
     fence = "`" * (longest_run + 1)
 
@@ -75,7 +75,7 @@ def escape_markdown(text: str) -> str:
     """Escape a sentence with untrusted names, so that GitHub displays it as plain text."""
     # GitHub also links anything that looks like a commit hash. A code span prevents that, and
     # unlike a zero-width space it keeps the hash copyable.
-    parts = _COMMIT_HASH.split(visible(text))
+    parts = _COMMIT_HASH.split(make_visible(text))
     parts[::2] = map(_escape_syntax_and_links, parts[::2])
     parts[1::2] = map(to_code_span, parts[1::2])
     return "".join(parts)
@@ -103,15 +103,15 @@ def message_to_markdown(message: str, code_span: Callable[[str], str] = to_code_
     return "".join(parts)
 
 
-def listed(names: Sequence[str], most: int = 5) -> str:
+def join_names(names: Sequence[str], limit: int = 5) -> str:
     """Join the first names with commas, and count the others: ``a, b and 3 more``."""
-    joined = ", ".join(names[:most])
-    if len(names) > most:
-        return f"{joined} and {len(names) - most} more"
+    joined = ", ".join(names[:limit])
+    if len(names) > limit:
+        return f"{joined} and {len(names) - limit} more"
     return joined
 
 
-def number(count: int, noun: str) -> str:
+def format_count(count: int, noun: str) -> str:
     """Format a count as ``1 stack`` or ``2 stacks``."""
     return f"{count} {noun}" if count == 1 else f"{count} {noun}s"
 

@@ -44,40 +44,40 @@ def changed_paths(before: Any, after: Any, prefix: Path = ()) -> Iterator[Path]:
         for index in range(max(len(before), len(after))):
             old, new = _get_item(before, index), _get_item(after, index)
             yield from changed_paths(old, new, (*prefix, index))
-    elif not same(before, after):
-        paths = (*leaves(before, prefix), *leaves(after, prefix))
+    elif not is_same_tree(before, after):
+        paths = (*leaf_paths(before, prefix), *leaf_paths(after, prefix))
         yield from dict.fromkeys(paths)
 
 
-def leaves(tree: Any, prefix: Path = ()) -> Iterator[Path]:
+def leaf_paths(tree: Any, prefix: Path = ()) -> Iterator[Path]:
     """Yield the path of each leaf of ``tree``. An empty map or list counts as a leaf."""
     if tree is MISSING:
         return
 
     if isinstance(tree, dict) and tree:
         for key, child in tree.items():
-            yield from leaves(child, (*prefix, key))
+            yield from leaf_paths(child, (*prefix, key))
     elif isinstance(tree, list) and tree:
         for index, child in enumerate(tree):
-            yield from leaves(child, (*prefix, index))
+            yield from leaf_paths(child, (*prefix, index))
     else:
         yield prefix
 
 
-def same(before: Any, after: Any) -> bool:
+def is_same_tree(before: Any, after: Any) -> bool:
     """Check whether two trees are equal, including the types of their scalars."""
     if type(before) is not type(after):
         return False
     if isinstance(before, dict):
         if before.keys() != after.keys():
             return False
-        return all(same(child, after[key]) for key, child in before.items())
+        return all(is_same_tree(child, after[key]) for key, child in before.items())
     if isinstance(before, list):
-        return len(before) == len(after) and all(map(same, before, after))
+        return len(before) == len(after) and all(map(is_same_tree, before, after))
     return bool(before == after)
 
 
-def at_path(tree: Any, path: Path) -> Any:
+def get_at_path(tree: Any, path: Path) -> Any:
     """Return the node at ``path``, or :data:`MISSING`."""
     node = tree
     for segment in path:

@@ -19,7 +19,7 @@ from sluiceway.model.paths import ancestors, write_path
 from sluiceway.model.row_masking import BRACKETED_SEGMENT
 from sluiceway.model.rows import field_paths, keys_without_edit
 from sluiceway.model.show_values import POD_SPEC_PREFIX
-from sluiceway.model.text import visible
+from sluiceway.model.text import make_visible
 
 _EDIT_SIGNS = {"add": "+", "change": "~", "remove": "-", "reorder": "~"}
 
@@ -141,7 +141,7 @@ def format_value(value: ShownValue) -> str:
         old_image, new_image = _IMAGE.fullmatch(old), _IMAGE.fullmatch(new)
         if old_image and new_image and old_image["name"] == new_image["name"]:
             new = new_image["version"]
-    return " → ".join(visible(side) or '""' for side in (old, new) if side is not None)
+    return " → ".join(make_visible(side) or '""' for side in (old, new) if side is not None)
 
 
 def format_remarks(remarks: Iterable[Remark], escape: Callable[[str], str]) -> str:
@@ -236,10 +236,10 @@ def _owner_line(holder: Holder) -> FieldLine:
         name = holder.manager
         details = f" ({_describe_write(holder)})"
     return FieldLine(
-        visible(name),
+        make_visible(name),
         word="by",
         below=tuple(_drifted_field_lines(holder.edits, holder.keys)),
-        owner_details=visible(details),
+        owner_details=make_visible(details),
         is_owner=True,
     )
 

@@ -12,7 +12,7 @@ from xml.etree.ElementTree import Element
 
 from sluiceway.model.rows import Row
 from sluiceway.model.stacks import Problem, Stack
-from sluiceway.model.text import format_duration, number
+from sluiceway.model.text import format_count, format_duration
 from sluiceway.reports.field_lines import FieldLine, Remark, count_fields
 from sluiceway.reports.page import element, page_header, render_page
 from sluiceway.reports.view import (
@@ -49,7 +49,7 @@ def rows_html(
     rows: Sequence[Row], options: Sequence[str] | None = (), command: str = "preview"
 ) -> str:
     """Render the rows of a command. ``options`` are those that a deploy must repeat."""
-    title = f"{command.capitalize()} of {number(len(rows), 'stack')}"
+    title = f"{command.capitalize()} of {format_count(len(rows), 'stack')}"
     views = {f"stack-{index}": RowView(row) for index, row in enumerate(rows, start=1)}
 
     totals = Counter(row.shown_state for row in rows)
@@ -69,9 +69,9 @@ def rows_html(
 def check_html(problems: Sequence[Problem], stacks: Sequence[Stack]) -> str:
     """Render the result of ``sluiceway check``."""
     if problems:
-        title = number(len(problems), "problem")
+        title = format_count(len(problems), "problem")
     else:
-        title = f"No problems in {number(len(stacks), 'stack')}"
+        title = f"No problems in {format_count(len(stacks), 'stack')}"
 
     items = []
     for problem in problems:
@@ -82,7 +82,7 @@ def check_html(problems: Sequence[Problem], stacks: Sequence[Stack]) -> str:
 
 def stacks_html(stacks: Sequence[Stack]) -> str:
     """Render the result of ``sluiceway stacks``."""
-    title = number(len(stacks), "stack") if stacks else "No stacks"
+    title = format_count(len(stacks), "stack") if stacks else "No stacks"
     articles = []
     for stack, options in stack_options(stacks):
         facts = (("tool", stack.tool), ("path", stack.path), *options)
@@ -100,7 +100,7 @@ def _callouts(views: Mapping[str, RowView]) -> Iterator[Element]:
 
     failed_views = {anchor: view for anchor, view in views.items() if view.reasons}
     if failed_views:
-        yield _callout(number(len(failed_views), "failure"), failed_views)
+        yield _callout(format_count(len(failed_views), "failure"), failed_views)
 
 
 def _callout(summary: str, views: Mapping[str, RowView]) -> Element:
@@ -206,7 +206,7 @@ def _done_lists(view: RowView) -> Iterator[Element]:
         if addresses:
             css_class = "delete" if verb == "deleted" else "create"
             items = [_object_item(verb, css_class, address) for address in addresses]
-            yield _collapsible_list(f"{number(len(items), 'object')} {verb}", items)
+            yield _collapsible_list(f"{format_count(len(items), 'object')} {verb}", items)
 
 
 def _summarize(objects: Iterable[ObjectView]) -> str:
@@ -251,7 +251,7 @@ def _field_list(lines: Sequence[FieldLine]) -> Element | None:
     field_list = _list(map(_field_item, lines), "paths")
     if len(lines) <= _MAX_EXPANDED_ITEMS:
         return field_list
-    summary = element("summary", number(count_fields(lines), "field"))
+    summary = element("summary", format_count(count_fields(lines), "field"))
     return element("details", summary, field_list, class_="paths")
 
 

@@ -11,7 +11,7 @@ from xml.etree.ElementTree import Element, SubElement, indent, tostring
 
 from sluiceway.model.rows import Row
 from sluiceway.model.stacks import Problem, Stack
-from sluiceway.model.text import visible
+from sluiceway.model.text import make_visible
 from sluiceway.reports.lines import as_text
 from sluiceway.reports.text import problem_lines, row_lines
 from sluiceway.reports.view import RowView, format_location
@@ -109,13 +109,13 @@ def _build_case(
     output: str = "",
 ) -> Element:
     case = Element(
-        "testcase", classname=f"sluiceway.{command}", name=visible(name), time=f"{seconds:.3f}"
+        "testcase", classname=f"sluiceway.{command}", name=make_visible(name), time=f"{seconds:.3f}"
     )
     if result is not None:
         child = SubElement(case, result.tag)
         if result.tag != "skipped":
             child.set("type", result.type)
-        child.text = visible(result.message)
+        child.text = make_visible(result.message)
         child.set("message", child.text)
     if output:
         SubElement(case, "system-out").text = output

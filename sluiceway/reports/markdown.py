@@ -10,7 +10,7 @@ from enum import IntEnum
 
 from sluiceway.model.rows import Row
 from sluiceway.model.stacks import Problem, Stack
-from sluiceway.model.text import escape_markdown, message_to_markdown, number, to_code_span
+from sluiceway.model.text import escape_markdown, format_count, message_to_markdown, to_code_span
 from sluiceway.reports.field_lines import FieldLine, format_remarks
 from sluiceway.reports.view import (
     Count,
@@ -66,7 +66,7 @@ def summary_markdown(
 def check_markdown(problems: Sequence[Problem], stacks: Sequence[Stack]) -> str:
     """Render the result of ``sluiceway check``."""
     if not problems:
-        return f"No problems in {number(len(stacks), 'stack')}.\n"
+        return f"No problems in {format_count(len(stacks), 'stack')}.\n"
     return "".join(
         f"- {to_code_span(format_location(problem))}: {escape_markdown(problem.problem)}\n"
         for problem in problems
@@ -181,7 +181,7 @@ def _list_done(view: RowView, detail: _Detail) -> Iterator[str]:
         if detail >= _Detail.ALL_OBJECTS:
             yield from (f"- {verb} {to_code_span(address)}" for address in addresses)
         elif addresses:
-            yield f"- {verb} {number(len(addresses), 'object')}"
+            yield f"- {verb} {format_count(len(addresses), 'object')}"
 
 
 def _header_paragraphs(views: Sequence[RowView], command: str) -> Iterator[str]:
@@ -192,7 +192,7 @@ def _header_paragraphs(views: Sequence[RowView], command: str) -> Iterator[str]:
 
     states = Counter(view.state_label for view in views)
     totals = ", ".join(f"{states[state]} {state}" for state in sorted(states))
-    yield f"{number(len(views), 'stack')}: {totals}"
+    yield f"{format_count(len(views), 'stack')}: {totals}"
 
     destructive_rows = [view.row for view in views if view.destructive]
     items = [
@@ -200,7 +200,9 @@ def _header_paragraphs(views: Sequence[RowView], command: str) -> Iterator[str]:
         for row in destructive_rows[:_MAX_STACKS_IN_HEADER]
     ]
     if len(destructive_rows) > _MAX_STACKS_IN_HEADER:
-        items.append(f"- {number(len(destructive_rows) - _MAX_STACKS_IN_HEADER, 'more stack')}")
+        items.append(
+            f"- {format_count(len(destructive_rows) - _MAX_STACKS_IN_HEADER, 'more stack')}"
+        )
     if items:
         yield "\n".join(items)
 
@@ -243,7 +245,7 @@ def _drop_overflow(header: str, sections: Sequence[str], max_bytes: int) -> list
 
 
 def _describe_omitted(count: int) -> str:
-    return f"{number(count, 'more stack')} did not fit here. The log shows all stacks."
+    return f"{format_count(count, 'more stack')} did not fit here. The log shows all stacks."
 
 
 def _size(*paragraphs: str) -> int:

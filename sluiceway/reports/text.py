@@ -17,7 +17,7 @@ from sluiceway.model.changes import Change
 from sluiceway.model.reasons import Reason
 from sluiceway.model.rows import Row
 from sluiceway.model.stacks import Problem, Stack
-from sluiceway.model.text import format_duration, number, visible
+from sluiceway.model.text import format_count, format_duration, make_visible
 from sluiceway.reports.field_lines import FieldLine, Remark, format_remarks
 from sluiceway.reports.lines import INDENT, Line, Span, Style, make_line
 from sluiceway.reports.view import (
@@ -99,7 +99,9 @@ def late_note_lines(notes: Mapping[str, str]) -> Iterator[Line]:
     if notes:
         yield make_line("")
     for stack_id, note in notes.items():
-        yield make_line(Span("Note: ", "head"), visible(f"{stack_id} {note}"), hang=len("Note: "))
+        yield make_line(
+            Span("Note: ", "head"), make_visible(f"{stack_id} {note}"), hang=len("Note: ")
+        )
 
 
 def closing_lines(rows: Sequence[Row], options: Sequence[str] | None = ()) -> Iterator[Line]:
@@ -114,7 +116,7 @@ def closing_lines(rows: Sequence[Row], options: Sequence[str] | None = ()) -> It
         # Repeat the deletes, which may have scrolled out of sight.
         for row in deployable_rows:
             if losses := describe_losses(row):
-                yield make_line(Span(losses, "delete"), f" in {visible(row.stack)}", depth=1)
+                yield make_line(Span(losses, "delete"), f" in {make_visible(row.stack)}", depth=1)
 
     if deployable_rows and options is not None:
         yield make_line("")
@@ -125,29 +127,31 @@ def problem_lines(problems: Sequence[Problem], level: str = "error") -> Iterator
     """Yield each problem as ``file:line: level: key: problem``. A level is error or warning."""
     style: Style = "failed" if level == "error" else "update"
     for problem in problems:
-        location = visible(problem.file)
+        location = make_visible(problem.file)
         if problem.line:
             location += f":{problem.line}"
-        key = f"{visible(problem.key)}: " if problem.key else ""
-        yield make_line(f"{location}: ", Span(f"{level}: ", style), key, visible(problem.problem))
+        key = f"{make_visible(problem.key)}: " if problem.key else ""
+        yield make_line(
+            f"{location}: ", Span(f"{level}: ", style), key, make_visible(problem.problem)
+        )
 
 
 def stack_lines(stacks: Sequence[Stack]) -> Iterator[Line]:
     """Yield each stack with its path, tool and options."""
     for stack, options in stack_options(stacks):
-        yield make_line(Span(visible(stack.id), "head"))
+        yield make_line(Span(make_visible(stack.id), "head"))
         for name, value in (("path", stack.path), ("tool", stack.tool), *options):
-            yield make_line(f"{visible(name)}: {visible(value)}", depth=1)
+            yield make_line(f"{make_visible(name)}: {make_visible(value)}", depth=1)
 
 
 def _heading_line(view: RowView) -> Line:
     heading, style = _STATE_HEADINGS[view.state]
-    spans = [Span(heading.ljust(_STACK_COLUMN), style), Span(visible(view.row.stack), "head")]
+    spans = [Span(heading.ljust(_STACK_COLUMN), style), Span(make_visible(view.row.stack), "head")]
     for index, count in enumerate(view.counts):
         spans.append(Span(", " if index else "  "))
         spans.append(Span(count.text, "delete" if count.destructive else "plain"))
     if destination := view.row.destination:
-        spans.append(Span(f"  in {destination.kind} {visible(destination.name)}"))
+        spans.append(Span(f"  in {destination.kind} {make_visible(destination.name)}"))
     spans.append(Span(f"  ({format_duration(view.row.seconds)})"))
     return make_line(*spans, hang=_STACK_COLUMN)
 
@@ -173,7 +177,7 @@ def _object_lines(objects: Iterable[ObjectView], all_changes: Iterable[Change]) 
     for obj in objects:
         name = _display_name(obj.change)
         if name_counts[name] > 1:
-            name += f"  ({visible(obj.change.address)})"
+            name += f"  ({make_visible(obj.change.address)})"
 
         sign, style = _OP_SIGNS[obj.change.op]
         verb = f"{obj.verb:<7} "
@@ -190,7 +194,7 @@ def _object_lines(objects: Iterable[ObjectView], all_changes: Iterable[Change]) 
 
 
 def _display_name(change: Change) -> str:
-    return visible(f"{change.type} {change.name}".strip() or change.address)
+    return make_visible(f"{change.type} {change.name}".strip() or change.address)
 
 
 def _field_lines(fields: Iterable[FieldLine], depth: int) -> Iterator[Line]:
@@ -198,7 +202,7 @@ def _field_lines(fields: Iterable[FieldLine], depth: int) -> Iterator[Line]:
         prefix = field.sign or field.word
         yield make_line(
             Span(f"{prefix} " if prefix else "", _SIGN_STYLES.get(field.sign, "plain")),
-            Span(visible(field.name), "head" if field.is_owner else "plain"),
+            Span(make_visible(field.name), "head" if field.is_owner else "plain"),
             field.owner_details,
             "" if field.value is None else f": {field.value}",
             *map(_remark_span, field.remarks),
@@ -208,7 +212,7 @@ def _field_lines(fields: Iterable[FieldLine], depth: int) -> Iterator[Line]:
 
 
 def _remark_span(remark: Remark) -> Span:
-    text = format_remarks([remark], visible)
+    text = format_remarks([remark], make_visible)
     return Span(f" {text}", "delete" if remark.destructive else "plain")
 
 
@@ -220,7 +224,7 @@ def _reason_lines(row: Row, reason: Reason, prefix: str = "") -> Iterator[Line]:
 
 
 def _message_line(label: Span, message: str, prefix: str = "") -> Line:
-    return make_line(label, prefix + visible(message), depth=1, hang=_MESSAGE_COLUMN)
+    return make_line(label, prefix + make_visible(message), depth=1, hang=_MESSAGE_COLUMN)
 
 
 def _done_lines(view: RowView) -> Iterator[Line]:
@@ -229,7 +233,7 @@ def _done_lines(view: RowView) -> Iterator[Line]:
     for verb, addresses in view.done.items():
         label = Span(f"{verb} ", "delete" if verb == "deleted" else "plain")
         for address in addresses:
-            yield make_line(label, visible(address), depth=1, hang=len(INDENT + label.text))
+            yield make_line(label, make_visible(address), depth=1, hang=len(INDENT + label.text))
 
 
 def _summary_line(rows: Sequence[Row]) -> Line:
@@ -238,7 +242,7 @@ def _summary_line(rows: Sequence[Row]) -> Line:
         "failed" if row.shown_state == "preview-failed" else row.shown_state for row in rows
     )
     totals = ", ".join(f"{count} {describe_state(state)}" for state, count in states.items())
-    return make_line(Span(f"{number(len(rows), 'stack')}: ", "head"), totals)
+    return make_line(Span(f"{format_count(len(rows), 'stack')}: ", "head"), totals)
 
 
 def _command_lines(rows: Sequence[Row], options: Sequence[str]) -> Iterator[Line]:

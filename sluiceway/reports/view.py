@@ -14,12 +14,12 @@ from functools import cached_property
 from typing import NamedTuple
 
 from sluiceway.model.changes import Change, Holder
-from sluiceway.model.order import by_code_unit, sorted_unique
+from sluiceway.model.order import sort_by_code_unit, sorted_unique
 from sluiceway.model.paths import write_path
 from sluiceway.model.reasons import Reason
 from sluiceway.model.rows import Row, count_changes
 from sluiceway.model.stacks import Problem, Stack
-from sluiceway.model.text import number, visible
+from sluiceway.model.text import format_count, make_visible
 from sluiceway.reports.field_lines import (
     FieldLine,
     Remark,
@@ -63,7 +63,9 @@ class RowView:
         self.counts = summarize_changes(row.changes)
         self.drift_summary = ""
         if row.drift:
-            self.drift_summary = f"{number(len(row.drift), 'object')} changed outside the code"
+            self.drift_summary = (
+                f"{format_count(len(row.drift), 'object')} changed outside the code"
+            )
             self.counts.append(Count(self.drift_summary))
 
         changes = _sort_for_display(_drop_owners_shown_in_drift(row))
@@ -183,14 +185,14 @@ def summarize_changes(changes: Sequence[Change]) -> list[Count]:
     """Count each kind of change that occurs, starting with deletes and replaces."""
     totals = count_changes(changes)
     counts = [
-        Count(number(totals[op], op), destructive=op in DESTRUCTIVE)
+        Count(format_count(totals[op], op), destructive=op in DESTRUCTIVE)
         for op in _OP_ORDER
         if totals.get(op)
     ]
     if totals["tracking"]:
         only_takeovers = all(change.tracking in (None, "import") for change in changes)
         noun = "takeover" if only_takeovers else "tracking change"
-        counts.append(Count(number(totals["tracking"], noun)))
+        counts.append(Count(format_count(totals["tracking"], noun)))
     return counts
 
 
@@ -225,7 +227,7 @@ def deploy_command(*rows: Row, options: Sequence[str] = ()) -> str:
     for row in rows:
         approved = (row.hash or "") if len(rows) == 1 else f"{row.stack}={row.hash}"
         arguments += ["--hash", approved]
-    return shlex.join(map(visible, arguments)) + deploy_options(rows, options)
+    return shlex.join(map(make_visible, arguments)) + deploy_options(rows, options)
 
 
 def deploy_options(rows: Sequence[Row], options: Sequence[str]) -> str:
@@ -233,7 +235,7 @@ def deploy_options(rows: Sequence[Row], options: Sequence[str]) -> str:
     arguments = list(options)
     if any(row.drift or row.refreshed for row in rows):
         arguments.append("--repair-drift")
-    return "".join(f" {shlex.quote(visible(argument))}" for argument in arguments)
+    return "".join(f" {shlex.quote(make_visible(argument))}" for argument in arguments)
 
 
 def format_location(problem: Problem) -> str:
@@ -243,7 +245,7 @@ def format_location(problem: Problem) -> str:
 
 def stack_options(stacks: Iterable[Stack]) -> Iterator[tuple[Stack, list[tuple[str, str]]]]:
     """Yield the stacks in order of id, each with the names and formatted values of its options."""
-    for stack in by_code_unit(stacks, key=lambda stack: stack.id):
+    for stack in sort_by_code_unit(stacks, key=lambda stack: stack.id):
         names = sorted_unique(stack.options)
         yield stack, [(name, _format_option(stack.options[name])) for name in names]
 
@@ -260,7 +262,7 @@ def _format_option(value: object) -> str:
 
 
 def _sort_for_display(changes: Iterable[Change]) -> list[Change]:
-    by_address = by_code_unit(changes, key=lambda change: change.address)
+    by_address = sort_by_code_unit(changes, key=lambda change: change.address)
     return sorted(by_address, key=lambda change: _OP_ORDER.index(change.op))
 
 

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from graphlib import TopologicalSorter
 
-from sluiceway.model.order import by_code_unit
+from sluiceway.model.order import sort_by_code_unit
 from sluiceway.model.stacks import Stack
 
 
@@ -15,7 +15,7 @@ def sort_by_dependencies(stacks: Sequence[Stack], known: Sequence[Stack]) -> lis
     ordered: list[Stack] = []
     while sorter.is_active():
         layer = sorter.get_ready()
-        ordered.extend(wanted[name] for name in by_code_unit(layer) if name in wanted)
+        ordered.extend(wanted[name] for name in sort_by_code_unit(layer) if name in wanted)
         sorter.done(*layer)
     return ordered
 

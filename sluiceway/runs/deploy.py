@@ -23,7 +23,7 @@ from sluiceway.model.row_masking import mask_row
 from sluiceway.model.rows import Outcome, Row
 from sluiceway.model.sealing import Seals
 from sluiceway.model.stacks import Stack
-from sluiceway.model.text import listed
+from sluiceway.model.text import join_names
 from sluiceway.runs.dependencies import sort_by_dependencies, transitive_dependencies
 from sluiceway.runs.job import Job
 from sluiceway.runs.preview import (
@@ -201,7 +201,7 @@ def _moved_note(previewed: Previewed, approved: str, *, repair_drift: bool) -> N
 def _varying_notes(previewed: Previewed) -> tuple[str, ...]:
     """Return a note on the covered values that another job may not have had."""
     seals = previewed.preview.seals if previewed.preview else None
-    return (VARYING.format(listed(seals.varying, 6)),) if seals and seals.varying else ()
+    return (VARYING.format(join_names(seals.varying, 6)),) if seals and seals.varying else ()
 
 
 def is_from_before_values(row: Row, approved: str | None) -> bool:

@@ -11,7 +11,7 @@ from sluiceway.model.changes import Change, Diff, repeated_address, sort_changes
 from sluiceway.model.globs import make_glob
 from sluiceway.model.hashing import diff_hash, drop_shown_values
 from sluiceway.model.notes import CLUSTER_NOT_TIED, VALUES_NOT_COVERED, Note
-from sluiceway.model.order import by_code_unit
+from sluiceway.model.order import sort_by_code_unit
 from sluiceway.model.reasons import Reason, unreadable
 from sluiceway.model.results import CannotCheck, DriftFound, Failure, ToolDiff
 from sluiceway.model.row_masking import mask_row
@@ -93,7 +93,7 @@ def preview_stacks(
     A stack named twice is previewed once. Closing the iterator early starts no further stack and waits for those that
     run.
     """
-    ordered = by_code_unit(
+    ordered = sort_by_code_unit(
         {stack.id: stack for stack in stacks}.values(), key=lambda stack: stack.id
     )
     workers = max(1, min(job.concurrency, len(ordered)))

@@ -1,4 +1,4 @@
-from sluiceway.model.order import by_code_unit, code_unit_key, sorted_unique
+from sluiceway.model.order import code_unit_key, sort_by_code_unit, sorted_unique
 from tests.strategies import any_text, for_all, some
 
 
@@ -16,17 +16,17 @@ def units(text: str) -> list[int]:
 def test_astral_characters_sort_before_the_end_of_the_basic_plane() -> None:
     strings = ["\uffee", "😀", "z", "\ue000", "a", "Z", "é", "-", "\U00010000", "\ud7ff"]
     in_order = ["-", "Z", "a", "z", "é", "\ud7ff", "\U00010000", "😀", "\ue000", "\uffee"]
-    assert by_code_unit(strings) == in_order
+    assert sort_by_code_unit(strings) == in_order
     assert sorted(strings) != in_order
 
 
 def test_prefix_sorts_first() -> None:
-    assert by_code_unit(["ab", "a", "", "a\0"]) == ["", "a", "a\0", "ab"]
+    assert sort_by_code_unit(["ab", "a", "", "a\0"]) == ["", "a", "a\0", "ab"]
 
 
 @for_all(some(any_text(6), 8), examples=100)
 def test_the_order_is_that_of_the_code_units(strings: list[str]) -> None:
-    assert by_code_unit(strings) == sorted(strings, key=units)
+    assert sort_by_code_unit(strings) == sorted(strings, key=units)
 
 
 @for_all(any_text(6), any_text(6), examples=100)
@@ -35,7 +35,7 @@ def test_different_strings_have_different_keys(first: str, second: str) -> None:
 
 
 def test_items_are_sorted_by_a_key_and_equal_ones_keep_their_order() -> None:
-    assert by_code_unit([("b", 1), ("a", 2), ("b", 0)], key=lambda item: item[0]) == [("a", 2), ("b", 1), ("b", 0)]
+    assert sort_by_code_unit([("b", 1), ("a", 2), ("b", 0)], key=lambda item: item[0]) == [("a", 2), ("b", 1), ("b", 0)]
 
 
 @for_all(some(any_text(6), 8), examples=100)

@@ -1,6 +1,6 @@
 import pytest
 
-from sluiceway.model.text import format_duration, message_to_markdown, number, visible
+from sluiceway.model.text import format_count, format_duration, make_visible, message_to_markdown
 from tests.strategies import for_all, for_each, names
 
 
@@ -23,17 +23,17 @@ from tests.strategies import for_all, for_each, names
     ]
 )
 def test_visible(text: str, seen: str) -> None:
-    assert visible(text) == seen
+    assert make_visible(text) == seen
 
 
 @for_all(names)
 def test_what_is_visible_can_be_printed_on_one_line(name: str) -> None:
-    assert visible(name).isprintable()
+    assert make_visible(name).isprintable()
 
 
 @pytest.mark.parametrize(("count", "words"), [(0, "0 stacks"), (1, "1 stack"), (2, "2 stacks")])
 def test_number(count: int, words: str) -> None:
-    assert number(count, "stack") == words
+    assert format_count(count, "stack") == words
 
 
 @pytest.mark.parametrize(

@@ -1,7 +1,7 @@
 from typing import Any
 
 from sluiceway.model.paths import Path
-from sluiceway.model.trees import MISSING, Float, at_path, changed_paths, leaves, same
+from sluiceway.model.trees import MISSING, Float, changed_paths, get_at_path, is_same_tree, leaf_paths
 from tests.strategies import between, flags, for_all, for_each, one_of
 
 scalars = one_of(None, flags, between(0, 2), one_of("", "1", "a"), Float("1.5"))
@@ -87,47 +87,47 @@ def test_the_comparison_is_symmetric(before: Any, after: Any) -> None:
 
 @for_all(trees, trees, examples=100)
 def test_no_path_differs_if_and_only_if_trees_are_equal(before: Any, after: Any) -> None:
-    assert (paths(before, after) == []) is same(before, after)
+    assert (paths(before, after) == []) is is_same_tree(before, after)
 
 
 @for_all(trees, examples=100)
 def test_all_leaves_differ_from_missing_and_none_from_itself(tree: Any) -> None:
-    assert paths(MISSING, tree) == list(leaves(tree)) != []
+    assert paths(MISSING, tree) == list(leaf_paths(tree)) != []
     assert paths(tree, tree) == []
 
 
 @for_all(trees, trees, examples=100)
 def test_every_path_that_differs_is_a_leaf_of_one_side(before: Any, after: Any) -> None:
-    assert set(paths(before, after)) <= {*leaves(before), *leaves(after)}
+    assert set(paths(before, after)) <= {*leaf_paths(before), *leaf_paths(after)}
 
 
 @for_all(trees, trees, examples=100)
 def test_changed_paths_are_exactly_the_leaves_that_differ(before: Any, after: Any) -> None:
     changed = set(paths(before, after))
-    assert all(not same(at_path(before, path), at_path(after, path)) for path in changed)
-    for path in {*leaves(before), *leaves(after)} - changed:
-        first, second = at_path(before, path), at_path(after, path)
-        assert same(first, second) or {type(first), type(second)} in ({dict}, {list})
+    assert all(not is_same_tree(get_at_path(before, path), get_at_path(after, path)) for path in changed)
+    for path in {*leaf_paths(before), *leaf_paths(after)} - changed:
+        first, second = get_at_path(before, path), get_at_path(after, path)
+        assert is_same_tree(first, second) or {type(first), type(second)} in ({dict}, {list})
 
 
 @for_all(trees, examples=100)
 def test_no_leaf_is_a_filled_map_or_list(tree: Any) -> None:
-    for path in leaves(tree):
-        assert at_path(tree, path) in ({}, []) or not isinstance(at_path(tree, path), dict | list)
+    for path in leaf_paths(tree):
+        assert get_at_path(tree, path) in ({}, []) or not isinstance(get_at_path(tree, path), dict | list)
 
 
 def test_a_node_is_found_by_its_path() -> None:
     tree = {"a": [{"b": None}], "0": "x"}
-    assert at_path(tree, ()) is tree
-    assert at_path(tree, ("a", 0, "b")) is None
-    assert at_path(tree, ("0",)) == "x"
+    assert get_at_path(tree, ()) is tree
+    assert get_at_path(tree, ("a", 0, "b")) is None
+    assert get_at_path(tree, ("0",)) == "x"
     for path in (("a", 1), ("a", "0"), (0,), ("a", 0, "b", "c"), ("a", 0, "c")):
-        assert at_path(tree, path) is MISSING
+        assert get_at_path(tree, path) is MISSING
 
 
 @for_all(trees, trees, examples=100)
 def test_equality_depends_on_types_but_not_on_key_order(first: Any, second: Any) -> None:
-    assert same(first, second) is (repr(ordered(first)) == repr(ordered(second)))
+    assert is_same_tree(first, second) is (repr(ordered(first)) == repr(ordered(second)))
 
 
 def ordered(tree: Any) -> Any:

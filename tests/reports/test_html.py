@@ -10,7 +10,7 @@ from sluiceway.model.changes import Change, ShownValue
 from sluiceway.model.reasons import Reason
 from sluiceway.model.rows import Row
 from sluiceway.model.stacks import Problem, Stack
-from sluiceway.model.text import visible
+from sluiceway.model.text import make_visible
 from sluiceway.reports.html import check_html, rows_html, stacks_html
 from tests.fakes import CREATE, DELETE, DRIFT, UPDATE
 from tests.strategies import HOSTILE, for_all, for_each, rows, some
@@ -228,7 +228,7 @@ def test_names_never_become_markup(random_rows: list[Row]) -> None:
     assert len(page.all("article")) == len(random_rows)
     assert len(page.all("script")) == 1
     assert [node.text for node in page.all("bdi") if node.parent and node.parent.tag == "h2"] == [
-        visible(row.stack) for row in random_rows
+        make_visible(row.stack) for row in random_rows
     ]
     assert all(char.isprintable() or char == "\n" for char in html)
     assert html == rows_html(random_rows)
@@ -242,5 +242,5 @@ def test_hostile_names_in_each_place(name: str) -> None:
         page = Page(html)
         assert {node.tag for node in page.nodes} <= ALLOWED_TAGS
         assert len(page.all("script")) == 1
-        assert visible(name) in page.all("body")[0].text
+        assert make_visible(name) in page.all("body")[0].text
         assert "##[" not in html

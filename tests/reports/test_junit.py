@@ -9,7 +9,7 @@ from junitparser import Error, Failure, JUnitXml, TestCase
 from sluiceway.model.reasons import Reason
 from sluiceway.model.rows import Row
 from sluiceway.model.stacks import Problem, Stack
-from sluiceway.model.text import visible
+from sluiceway.model.text import make_visible
 from sluiceway.reports.junit import check_junit, rows_junit
 from tests.fakes import DELETE, DRIFT, UPDATE
 from tests.strategies import HOSTILE, flags, for_all, for_each, rows, some
@@ -125,7 +125,7 @@ def test_no_rows() -> None:
 def test_any_row_is_parseable_and_matches_the_schema(random_rows: list[Row], strict: bool) -> None:
     text = rows_junit(random_rows, strict=strict)
     report = JUnitXml.fromstring(text.encode())
-    assert [case.name for suite in report for case in suite] == [visible(row.stack) for row in random_rows]
+    assert [case.name for suite in report for case in suite] == [make_visible(row.stack) for row in random_rows]
     assert matches_schema(text)
     assert text == rows_junit(random_rows, strict=strict)
 

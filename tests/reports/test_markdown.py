@@ -8,7 +8,7 @@ from sluiceway.model.changes import Change
 from sluiceway.model.reasons import Reason
 from sluiceway.model.rows import Row
 from sluiceway.model.stacks import Problem, Stack
-from sluiceway.model.text import escape_markdown, to_code_span, visible
+from sluiceway.model.text import escape_markdown, make_visible, to_code_span
 from sluiceway.reports.markdown import check_markdown, rows_markdown, stacks_markdown, summary_markdown
 from tests.fakes import CREATE, DELETE, DRIFT, UPDATE
 from tests.strategies import HOSTILE, between, for_all, for_each, names, one_of, rows, some
@@ -85,7 +85,7 @@ def test_check_and_stacks() -> None:
 def test_code_span_contains_exactly_the_name(name: str) -> None:
     inline = [token for token in tokens(f"- {to_code_span(name)} x") if token.type in {"code_inline", "text"}]
     assert [token.type for token in inline] == ["code_inline", "text"]
-    assert inline[0].content.strip(" ") == visible(name).strip(" ")
+    assert inline[0].content.strip(" ") == make_visible(name).strip(" ")
 
 
 @for_all(one_of("deadbeef", names, names), examples=40)
@@ -95,7 +95,7 @@ def test_escaped_sentence_contains_no_markup(name: str) -> None:
     assert {token.type for token in parsed if token not in shown} <= {"paragraph_open", "paragraph_close", "inline"}
     # What GitHub would link as a commit is a span.
     assert all(re.fullmatch("[0-9A-Fa-f]{7,40}", token.content) for token in shown if token.type == "code_inline")
-    assert "".join(token.content for token in shown).replace("\u200b", "") == f"Note: {visible(name)}."
+    assert "".join(token.content for token in shown).replace("\u200b", "") == f"Note: {make_visible(name)}."
 
 
 @for_each(["@octocat", "a@octocat", "#12", "o/r#12", "GH-12", "https://x.example", "www.x.example"])

@@ -10,7 +10,7 @@ from recorder.commands.review.pairs import Pair
 from recorder.replay import replay_step
 from recorder.shown import Shown
 from sluiceway.model.paths import Path
-from sluiceway.model.trees import MISSING, at_path, changed_paths
+from sluiceway.model.trees import MISSING, changed_paths, get_at_path
 
 _MOST_REPLAYS = 40
 """For one step. What they leave open is said to be open."""
@@ -82,7 +82,7 @@ class _Trials:
     def _shortened(self, path: Path) -> Path:
         """Return the item of the row that ``path`` lies in, if that is gone as a whole: one line says so."""
         above = (path[:length] for length in range(2, len(path)))
-        return next((each for each in above if at_path(self._after, each) is MISSING), path)
+        return next((each for each in above if get_at_path(self._after, each) is MISSING), path)
 
     def _moved_without(self, hunks: Sequence[Hunk]) -> set[Path] | None:
         """Return the paths that are otherwise without ``hunks``; None where a replay can't tell."""

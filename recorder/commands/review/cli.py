@@ -7,7 +7,7 @@ import typer
 
 from recorder.commands.review.git import ReviewError
 from recorder.commands.scenarios import Home
-from sluiceway.model.text import visible
+from sluiceway.model.text import make_visible
 from sluiceway.processes.signals import Interrupted
 
 Accept = Annotated[
@@ -39,7 +39,7 @@ def review(
     if listing and (accept or reject):
         raise typer.BadParameter("--list decides nothing: give it without --accept and --reject")
     if both := set(accept) & set(reject):
-        raise typer.BadParameter(f"{visible(min(both))} is both accepted and rejected")
+        raise typer.BadParameter(f"{make_visible(min(both))} is both accepted and rejected")
     try:
         # the other commands need none of it
         from recorder.commands.review import dialogue  # noqa: PLC0415
@@ -53,6 +53,6 @@ def review(
         advice = (
             ": pip install 'sluiceway[recorder]'" if isinstance(error, ModuleNotFoundError) else ""
         )
-        typer.echo(f"recorder: {visible(str(error))}{advice}", err=True)
+        typer.echo(f"recorder: {make_visible(str(error))}{advice}", err=True)
         raise typer.Exit(2) from None
     raise typer.Exit(code)

@@ -15,7 +15,7 @@ from recorder.commands.review.pairs import by_name
 from recorder.commands.review.showing import change_lines, rejection_lines
 from sluiceway.commands.output import wants_colours
 from sluiceway.job_log.escapes import make_encodable
-from sluiceway.model.text import number, visible
+from sluiceway.model.text import format_count, make_visible
 
 _ALL = "all"
 _HELP = """\
@@ -36,7 +36,7 @@ def run(
         raise ReviewError(f"there is no change {min(unknown)}; --list shows those there are")
     _say(_opening(review))
     if staged := by_name(review.index.staged()):
-        _say(f"Staged, and so taken as accepted: {number(len(staged), 'recording')}.")
+        _say(f"Staged, and so taken as accepted: {format_count(len(staged), 'recording')}.")
         _say("To review what is staged, unstage it: git reset -- recordings scenarios")
     if listing:
         for at, change in enumerate(changes := review.open, 1):
@@ -58,8 +58,8 @@ def _opening(review: Review) -> str:
     broken = sum(bool(pair.problem) for pair in review.waiting)
     altered = sum(pair.before != pair.after and not pair.problem for pair in review.waiting)
     return (
-        f"{number(len(review.open), 'change')} to review in {number(len(review.waiting), 'recording')}; "
-        f"{number(altered, 'snapshot')} would change{f', and {broken} could not be replayed' if broken else ''}."
+        f"{format_count(len(review.open), 'change')} to review in {format_count(len(review.waiting), 'recording')}; "
+        f"{format_count(altered, 'snapshot')} would change{f', and {broken} could not be replayed' if broken else ''}."
     )
 
 
@@ -116,25 +116,25 @@ def _reject(review: Review, changes: Collection[Change], *, ask: bool) -> None:
 
 
 def _sum_up(review: Review) -> None:
-    _say("", f"{number(len(review.staged), 'recording')} staged, {review.put_back} put back.")
+    _say("", f"{format_count(len(review.staged), 'recording')} staged, {review.put_back} put back.")
     if sources := review.unstaged_sources():
         _say(
             "These files belong in the same commit, and are not staged:",
-            *(f"  {visible(it)}" for it in sources),
+            *(f"  {make_visible(it)}" for it in sources),
         )
     if review.put_back:
-        _say(f"A copy of what was rejected is in {visible(str(review.rejected_copies))}")
+        _say(f"A copy of what was rejected is in {make_visible(str(review.rejected_copies))}")
     for pair in review.waiting:
         if pair.problem:
             _say(
-                visible(
+                make_visible(
                     f"{pair.name} does not replay: mend the adapter, record it anew, or reject it."
                 )
             )
     if review.waiting:
         _say(
-            f"Left for the next review: {number(len(review.open), 'change')} "
-            f"in {number(len(review.waiting), 'recording')}. Without questions: --list, --accept ID, --reject ID."
+            f"Left for the next review: {format_count(len(review.open), 'change')} "
+            f"in {format_count(len(review.waiting), 'recording')}. Without questions: --list, --accept ID, --reject ID."
         )
 
 
@@ -142,7 +142,7 @@ def _answer(question: str) -> str:
     _say(typer.style(f"{question} ", bold=True), newline=False)
     answer = input().strip().lower()
     if not sys.stdin.isatty():
-        _say(visible(answer))
+        _say(make_visible(answer))
     return answer
 
 

@@ -11,7 +11,7 @@ from recorder.commands.review.hunks import SNAPSHOT_ALONE, Hunk
 from recorder.commands.review.pairs import Pair
 from recorder.commands.review.texts import Edit
 from sluiceway.model.list_alignment import common_prefix_length
-from sluiceway.model.text import number, visible
+from sluiceway.model.text import format_count, make_visible
 
 _LINES = 12
 _NAMES = 4
@@ -45,9 +45,9 @@ def rejection_lines(
     review: Review, changes: Collection[Change], held: Collection[Pair]
 ) -> Iterator[str]:
     """Yield every recording that rejecting ``changes`` puts back, and the other changes that go with them."""
-    yield f"Rejecting puts back {number(len(held), 'recording')}, each whole and with its snapshot:"
+    yield f"Rejecting puts back {format_count(len(held), 'recording')}, each whole and with its snapshot:"
     for pair in held:
-        yield f"  {visible(str(pair.name))}{' (not in git: it is removed)' if pair.is_new else ''}"
+        yield f"  {make_visible(str(pair.name))}{' (not in git: it is removed)' if pair.is_new else ''}"
         if pair.old_is_outdated():
             yield style(
                 "    Its test will fail: its scenario, example or adapter has changed since.",
@@ -61,26 +61,26 @@ def rejection_lines(
     for other in others:
         remarks = "" if review.is_open(other) else " (already accepted)"
         if elsewhere := len(other.places.keys() - held):
-            remarks += f" (stays in {number(elsewhere, 'other recording')})"
+            remarks += f" (stays in {format_count(elsewhere, 'other recording')})"
         edit = other.hunks[0].edit
-        gist = visible(" ".join((edit.added or edit.removed).split())[:50])
+        gist = make_visible(" ".join((edit.added or edit.removed).split())[:50])
         yield f"  {other.id}  {_title(other)}{gist and f': {gist}'}{style(remarks, fg='yellow')}"
 
 
 def _title(change: Change) -> str:
     where = _some((hunk.where for hunk in change.hunks if hunk.where), full=False)
-    return visible(change.hunks[0].what) + (where and f" ({where})")
+    return make_visible(change.hunks[0].what) + (where and f" ({where})")
 
 
 def _places(change: Change, full: bool) -> Iterator[str]:
-    yield f"  {number(len(change.hunks), 'place')} in {number(len(change.places), 'recording')}:"
+    yield f"  {format_count(len(change.hunks), 'place')} in {format_count(len(change.places), 'recording')}:"
     lines = []
     for pair, hunks in change.places.items():
         steps = ", ".join(dict.fromkeys(hunk.step for hunk in hunks if hunk.step))
         against = (
             f" (new, against {pair.base.version})" if pair.base and pair.new and pair.is_new else ""
         )
-        lines.append(visible(f"    {pair.name}{against}{steps and f': {steps}'}"))
+        lines.append(make_visible(f"    {pair.name}{against}{steps and f': {steps}'}"))
     yield from _cut(lines, full, _NAMES, "recording")
 
 
@@ -115,13 +115,15 @@ def _snapshot(
     shown = []
     for lines, names in places.items():
         shown.append(f"    in {_some(names, full)}")
-        shown += [style(f"      {_clipped(visible(line), full)}", fg="yellow") for line in lines]
+        shown += [
+            style(f"      {_clipped(make_visible(line), full)}", fg="yellow") for line in lines
+        ]
     if shown:
         yield from (f"  {heading}", *_cut(shown, full))
 
 
 def _lines(text: str) -> list[str]:
-    return [visible(line) for line in text.removesuffix("\n").split("\n")] if text else []
+    return [make_visible(line) for line in text.removesuffix("\n").split("\n")] if text else []
 
 
 def _context(text: str, full: bool) -> list[str]:
@@ -148,12 +150,12 @@ def _cut(lines: list[str], full: bool, most: int = _LINES, noun: str = "line") -
         return lines
     return [
         *lines[:most],
-        style(f"    … and {number(len(lines) - most, f'more {noun}')}", dim=True),
+        style(f"    … and {format_count(len(lines) - most, f'more {noun}')}", dim=True),
     ]
 
 
 def _some(names: Iterable[str], full: bool) -> str:
     each = list(dict.fromkeys(names))
     if full or len(each) < _NAMES:
-        return visible(", ".join(each))
-    return f"{visible(', '.join(each[:2]))} and {len(each) - 2} more"
+        return make_visible(", ".join(each))
+    return f"{make_visible(', '.join(each[:2]))} and {len(each) - 2} more"

@@ -4,7 +4,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
 from sluiceway.model.changes import Change, Edit, Holder
-from sluiceway.model.order import by_code_unit, natural_key, sorted_unique
+from sluiceway.model.order import natural_key, sort_by_code_unit, sorted_unique
 from sluiceway.model.paths import ancestors, is_within
 
 
@@ -120,7 +120,7 @@ def _both(first: Change, second: Change) -> Change:
     return replace(
         second,
         changed_keys=sorted_unique((*first.changed_keys, *second.changed_keys)),
-        values=tuple(values[path] for path in by_code_unit(values)),
+        values=tuple(values[path] for path in sort_by_code_unit(values)),
         edits=_lines(first.edits, second.edits),
         holders=tuple(dict.fromkeys((*first.holders, *second.holders))),
     )

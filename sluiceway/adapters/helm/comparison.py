@@ -22,7 +22,7 @@ from sluiceway.adapters.kubernetes.managed_fields import with_managed_fields
 from sluiceway.adapters.kubernetes.objects import STRING_MAPS, LiveObject, ObjectRef
 from sluiceway.model.changes import Change
 from sluiceway.model.paths import Path
-from sluiceway.model.trees import MISSING, at_path, changed_paths
+from sluiceway.model.trees import MISSING, changed_paths, get_at_path
 
 Op = Literal["create", "update", "delete", "forget", "same"]
 
@@ -180,7 +180,7 @@ def _with_short_paths(item: ManifestDiff) -> ManifestDiff:
 
 def _short(path: Path, before: Any, after: Any) -> Path:
     for length, step in enumerate(path, 1):
-        before, after = at_path(before, (step,)), at_path(after, (step,))
+        before, after = get_at_path(before, (step,)), get_at_path(after, (step,))
         if not isinstance(after, dict | list) or (
             isinstance(step, int) and before in (MISSING, None)
         ):

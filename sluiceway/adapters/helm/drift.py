@@ -23,7 +23,7 @@ from sluiceway.adapters.kubernetes.wording import describe_fields
 from sluiceway.model.changes import Change, sort_changes
 from sluiceway.model.reasons import Reason, unreadable
 from sluiceway.model.results import DriftFound, Failure
-from sluiceway.model.text import listed
+from sluiceway.model.text import join_names
 from sluiceway.processes import Outcome, Running
 
 _DUPLICATE = "Found duplicate key"
@@ -152,7 +152,7 @@ def _with_ours(
     # Nothing but drift calls for a deploy, and a repair is an upgrade like any other.
     hooked = readings.hooks.foresee(client, readings.live, ())
     if isinstance(hooked, Reason):
-        objects = listed([change.address for change in found.drift])
+        objects = join_names([change.address for change in found.drift])
         return Failure(
             hooked,
             notes=(f"changed outside the code, and a repair would run the hooks: {objects}",),

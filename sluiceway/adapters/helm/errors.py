@@ -20,7 +20,7 @@ from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.adapters.versions import format_version
 from sluiceway.model.phrases import DRIFT_OFFERS_REPAIR
 from sluiceway.model.reasons import Reason
-from sluiceway.model.text import listed
+from sluiceway.model.text import join_names
 from sluiceway.processes import Outcome
 
 FILE = r"[A-Za-z0-9_.][A-Za-z0-9_./+-]{0,300}"
@@ -283,7 +283,7 @@ def _conflict_names(text: str) -> dict[str, str]:
         if conflict["object"]:
             objects.append(f"{conflict['kind']} {conflict['object']}")
     names = conflicts.parse_conflicts(found)
-    return {**names, "object": listed(list(dict.fromkeys(objects)))} if objects else names
+    return {**names, "object": join_names(list(dict.fromkeys(objects)))} if objects else names
 
 
 def _conflict_lines(text: str, at: int) -> tuple[list[str], int]:

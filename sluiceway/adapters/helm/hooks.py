@@ -40,8 +40,8 @@ from sluiceway.adapters.kubernetes.objects import (
 )
 from sluiceway.model.changes import Change, sort_changes
 from sluiceway.model.reasons import Reason
-from sluiceway.model.text import listed
-from sluiceway.model.trees import MISSING, at_path
+from sluiceway.model.text import join_names
+from sluiceway.model.trees import MISSING, get_at_path
 
 _HOLD_DATA = frozenset({("", "PersistentVolumeClaim"), ("", "PersistentVolume"), ("", "Namespace")})
 _SKIPPED = "skipping unknown hook"
@@ -269,7 +269,7 @@ def _in_the_way(runs: Sequence[HookRun]) -> Reason | None:
         return None
     return Reason(
         "preparation-failed",
-        f"helm would make a hook twice in one deploy, and fail on it as existing already: {listed(twice)}",
+        f"helm would make a hook twice in one deploy, and fail on it as existing already: {join_names(twice)}",
         f"Add {BEFORE} to its annotation {HOOK_DELETE}, or let it run only before or only after.",
         names={"objects": ", ".join(twice)},
     )
@@ -287,7 +287,7 @@ def _left_over(objects: Sequence[LiveObject], why: str) -> Reason:
         )
     return Reason(
         "preparation-failed",
-        f"the object of a hook is left from an earlier deploy, and {why}: {listed(addresses)}",
+        f"the object of a hook is left from an earlier deploy, and {why}: {join_names(addresses)}",
         step,
         names={"objects": ", ".join(addresses)},
     )
@@ -392,7 +392,7 @@ def _not_ours(target: HelmTarget, objects: Sequence[LiveObject]) -> Reason:
     )
     return Reason(
         "preparation-failed",
-        f"a hook has the name of an object that is there already, and is not this release's: {listed(addresses)}",
+        f"a hook has the name of an object that is there already, and is not this release's: {join_names(addresses)}",
         "Helm would delete or overwrite it: give the hook another name."
         + (hand_over if free else ""),
         names={"objects": ", ".join(addresses)},
@@ -403,7 +403,7 @@ def _is_ours(target: HelmTarget, hook: ChartManifest, found: LiveObject, until: 
     """Tell it from the object; None for the hook of some release, made before this one's last deploy ended."""
     if any(owning_release(found)):
         return owning_release(found) == (target.release, target.namespace)
-    by_a_hook = any(at_path(entry, _HOOK_FIELD) is not MISSING for entry in _of_helm(found))
+    by_a_hook = any(get_at_path(entry, _HOOK_FIELD) is not MISSING for entry in _of_helm(found))
     if not by_a_hook or "" < until < as_string(found.metadata.get("creationTimestamp")):
         return False
     stated, held = (as_mapping(side.metadata.get("labels")) for side in (hook.object, found))

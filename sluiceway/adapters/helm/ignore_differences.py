@@ -20,8 +20,8 @@ from sluiceway.adapters.helm.post_renderer import IgnoredFields
 from sluiceway.adapters.kubernetes.helm_ownership import is_applied_by_helm
 from sluiceway.adapters.kubernetes.ignore_differences.rules import IgnoreRules
 from sluiceway.model.reasons import Reason
-from sluiceway.model.text import listed
-from sluiceway.model.trees import leaves
+from sluiceway.model.text import join_names
+from sluiceway.model.trees import leaf_paths
 from sluiceway.processes import Command
 
 _NAME = "sluiceway-leave"
@@ -129,10 +129,11 @@ def reset_by_rollback(
     reset = [
         item.address
         for item in concerned(ignored, stored)
-        if any(map(ignored.paths_for(item.object).covers, leaves(item.tree))) or back.changes(item)
+        if any(map(ignored.paths_for(item.object).covers, leaf_paths(item.tree)))
+        or back.changes(item)
     ]
     return (
-        f"helm's rollback would reset fields that are left to others: {listed(reset)}"
+        f"helm's rollback would reset fields that are left to others: {join_names(reset)}"
         if reset
         else None
     )

@@ -19,7 +19,7 @@ from sluiceway.adapters.kubernetes.ignore_differences.live_values import (
 )
 from sluiceway.adapters.kubernetes.ignore_differences.rules import IgnoreRules
 from sluiceway.adapters.kubernetes.objects import as_mapping, as_string
-from sluiceway.model.trees import at_path, same
+from sluiceway.model.trees import get_at_path, is_same_tree
 
 _FILE = "postrenderer.helm.sh/postrender-filename"
 """The annotation in which Helm 4 tells a post-renderer the template of an object, and wants to be told it back."""
@@ -54,7 +54,7 @@ class IgnoredFields:
 
     def changes(self, item: ChartManifest) -> bool:
         """Tell whether that is not as the chart renders it."""
-        return not same(self.stated(item), item.tree)
+        return not is_same_tree(self.stated(item), item.tree)
 
 
 @dataclass(frozen=True, slots=True)
@@ -102,7 +102,7 @@ def main(task: str) -> None:
 
 
 def _file(item: ChartManifest) -> str:
-    return as_string(at_path(item.tree, ("metadata", "annotations", _FILE)))
+    return as_string(get_at_path(item.tree, ("metadata", "annotations", _FILE)))
 
 
 def _filled_in(item: ChartManifest, key: str) -> bool:
@@ -118,12 +118,12 @@ def _mended(node: Any, approved: Any) -> Any:
     """
     if isinstance(node, dict):
         return {
-            key: _mended(child, at_path(approved, (key,)))
+            key: _mended(child, get_at_path(approved, (key,)))
             for key, child in node.items()
             if key != _FILE
         }
     if isinstance(node, list):
-        return [_mended(child, at_path(approved, (index,))) for index, child in enumerate(node)]
+        return [_mended(child, get_at_path(approved, (index,))) for index, child in enumerate(node)]
     alike = (
         isinstance(node, str)
         and isinstance(approved, str | None)

@@ -14,7 +14,7 @@ from sluiceway.adapters.helm.release import DEPLOYED, SUPERSEDED, UNINSTALLED, H
 from sluiceway.adapters.helm.target import HelmTarget
 from sluiceway.adapters.kubernetes.objects import ObjectRef
 from sluiceway.model.reasons import Reason
-from sluiceway.model.text import listed
+from sluiceway.model.text import join_names
 
 
 def objection(
@@ -46,7 +46,9 @@ def objection(
         [*(it.ref for it in deleted if it.key not in approved), *deleted_claims(items, stored)],
         live,
     )
-    return f"helm's {undoing} could delete what was there before: {listed(lost)}" if lost else None
+    return (
+        f"helm's {undoing} could delete what was there before: {join_names(lost)}" if lost else None
+    )
 
 
 def deleted_by_rollback(
@@ -121,7 +123,7 @@ def _way_out(client: HelmClient, history: History, last: Release) -> str:
     if lost := _lost(client, last, back):
         # Once the cut-off revision is deployed, no deploy deletes what it had still to delete.
         way = _forget(target, last.revision) if _lost(client, back, last) else _way_on(client, last)
-        return f"{way} Going back to revision {back.revision} could delete {listed(lost)}."
+        return f"{way} Going back to revision {back.revision} could delete {join_names(lost)}."
     return _rollback(target, back.revision)
 
 

@@ -32,7 +32,7 @@ from sluiceway.adapters.kubernetes.objects import ObjectRef
 from sluiceway.adapters.kubernetes.waiting.deadline import Deadline
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Deployed, Failure
-from sluiceway.model.text import listed
+from sluiceway.model.text import join_names
 from sluiceway.processes import Outcome
 
 _NOTHING_DEPLOYED = ("nothing was deployed",)
@@ -150,7 +150,7 @@ def _with_unpruned(reason: Reason, plan: KubectlPlan) -> Reason:
         return reason
     return replace(
         reason,
-        next_step=f"{reason.next_step} Not pruned: {listed(addresses, _MOST_NAMED)}. {WAY_OUT}.",
+        next_step=f"{reason.next_step} Not pruned: {join_names(addresses, _MOST_NAMED)}. {WAY_OUT}.",
         names={**reason.names, "notPruned": ", ".join(addresses)},
     )
 
@@ -224,7 +224,7 @@ def _left_over(stderr: str) -> Reason | None:
     ]
     if not objects:
         return None
-    names = listed(objects)
+    names = join_names(objects)
     return Reason(
         "tool-error",
         f"The cluster refuses to take out what the manifests no longer state of {names}, applied client-side before",

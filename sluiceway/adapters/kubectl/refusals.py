@@ -18,8 +18,8 @@ from sluiceway.adapters.kubernetes.managed_fields import (
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.paths import Path
 from sluiceway.model.reasons import Reason
-from sluiceway.model.text import listed
-from sluiceway.model.trees import MISSING, at_path, leaves
+from sluiceway.model.text import join_names
+from sluiceway.model.trees import MISSING, get_at_path, leaf_paths
 from sluiceway.processes import Outcome
 
 _TAKE_OVER_FIRST = (
@@ -90,7 +90,7 @@ def _way_out(
         ]
         others = sorted({entry.manager for entry in entries if not entry.is_applied_by(manager)})
         if others:
-            step = f"The manifest does not state {field}, and {listed(others)} keeps it in the cluster."
+            step = f"The manifest does not state {field}, and {join_names(others)} keeps it in the cluster."
             return replace(
                 reason,
                 next_step=f"{step} Make this change once by hand (`kubectl edit`), and take it out.",
@@ -101,7 +101,7 @@ def _way_out(
         held.entry.is_applied_by(manager) for held in holders
     )
     moving += [held for held in holders if unfinished and is_former(held.entry, manager)]
-    if names := listed(sorted({held.entry.manager for held in moving})):
+    if names := join_names(sorted({held.entry.manager for held in moving})):
         return replace(
             reason, next_step=f"{invalid} The object is still held by {names}, {_TAKE_OVER_FIRST}"
         )
@@ -114,6 +114,6 @@ def _unstated(field: str, manifest: Manifest, live: LiveObject) -> list[Path]:
     None within a list: the server counts the items of the merged one, which are neither side's.
     """
     path = tuple(field.split("."))
-    if live.is_secret or at_path(manifest.tree, path) not in (MISSING, None):
+    if live.is_secret or get_at_path(manifest.tree, path) not in (MISSING, None):
         return []
-    return list(leaves(at_path(live.tree, path), path))
+    return list(leaf_paths(get_at_path(live.tree, path), path))

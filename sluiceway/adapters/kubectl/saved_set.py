@@ -19,7 +19,7 @@ from sluiceway.adapters.kubernetes.ignore_differences.live_values import (
 )
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.results import Failure
-from sluiceway.model.trees import same
+from sluiceway.model.trees import is_same_tree
 
 
 @dataclass(frozen=True, slots=True)
@@ -109,6 +109,6 @@ def _restated(target: KubectlTarget, both: Pair) -> Manifest | None:
     )
     return (
         None
-        if same(tree, manifest.tree)
+        if is_same_tree(tree, manifest.tree)
         else replace(manifest, tree=tree, text=gojson.dump(tree, SIZE_LIMIT))
     )

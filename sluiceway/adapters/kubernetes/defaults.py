@@ -8,7 +8,7 @@ from typing import Any
 
 from sluiceway.adapters.kubernetes.objects import as_mapping, as_string
 from sluiceway.model.paths import Path
-from sluiceway.model.trees import at_path, leaves, same
+from sluiceway.model.trees import get_at_path, is_same_tree, leaf_paths
 
 _VALUES: dict[str, tuple[Any, ...]] = {
     # pods
@@ -104,11 +104,11 @@ _FOLLOWS = {"serviceAccount": "serviceAccountName", "targetPort": "port"}
 
 def is_server_default(tree: Any, path: Path) -> bool:
     """Tell whether all that an object has at ``path`` is what the API server would put there by itself."""
-    return all(_is_default(tree, leaf) for leaf in leaves(at_path(tree, path), path))
+    return all(_is_default(tree, leaf) for leaf in leaf_paths(get_at_path(tree, path), path))
 
 
 def _is_default(tree: Any, path: Path) -> bool:
-    value, beside = at_path(tree, path), as_mapping(at_path(tree, path[:-1]))
+    value, beside = get_at_path(tree, path), as_mapping(get_at_path(tree, path[:-1]))
     name = next(step for step in reversed(path) if isinstance(step, str))
     if value in (None, {}, []):
         return name not in _SAY_SOMETHING_EMPTY
@@ -117,13 +117,15 @@ def _is_default(tree: Any, path: Path) -> bool:
     if name == "imagePullPolicy":
         return bool(value == _pull_policy(as_string(beside.get("image"))))
     if name in _FOLLOWS:
-        return same(value, beside.get(_FOLLOWS[name]))
+        return is_same_tree(value, beside.get(_FOLLOWS[name]))
     if name == "policyTypes":
         spec = as_mapping(tree.get("spec"))
         return spec.get(name) == (["Ingress", "Egress"] if spec.get("egress") else ["Ingress"])
     # an APIService, a webhook
     defaults = (443,) if path[-2:] == ("service", "port") else _VALUES.get(name, ())
-    return (name in _GIVEN and value != "None") or any(same(value, default) for default in defaults)
+    return (name in _GIVEN and value != "None") or any(
+        is_same_tree(value, default) for default in defaults
+    )
 
 
 def _pull_policy(image: str) -> str:

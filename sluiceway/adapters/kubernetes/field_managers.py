@@ -10,7 +10,7 @@ from sluiceway.adapters.kubernetes.managed_fields import (
 )
 from sluiceway.adapters.kubernetes.object_changes import LAST_APPLIED_PATH, was_applied_client_side
 from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, as_mapping, is_built_in
-from sluiceway.model.trees import MISSING, at_path
+from sluiceway.model.trees import MISSING, get_at_path
 
 CONTROLLER_NAME = re.compile(r"controller|operator|injector|scaler")
 
@@ -22,7 +22,7 @@ _ANNOTATION = tuple(f"f:{step}" for step in LAST_APPLIED_PATH)
 
 def is_client_side(entry: ManagedFieldsEntry) -> bool:
     """Tell whether an entry is that of a client-side apply, which kubectl overrides without a conflict."""
-    return entry.operation == "Update" and at_path(entry.fields, _ANNOTATION) is not MISSING
+    return entry.operation == "Update" and get_at_path(entry.fields, _ANNOTATION) is not MISSING
 
 
 def is_deploy_command(entry: ManagedFieldsEntry) -> bool:
@@ -71,7 +71,7 @@ def is_takeover(stated: Tree, live: LiveObject, manager: str) -> bool:
         return (
             was_applied_client_side(live)
             or live.is_secret
-            or any(at_path(live.tree, path) is not MISSING for path in fields)
+            or any(get_at_path(live.tree, path) is not MISSING for path in fields)
         )
     if any(entry.is_applied_by(manager) for entry in entries):
         return False

@@ -9,7 +9,7 @@ from sluiceway.adapters.kubernetes.managed_fields import element_key
 from sluiceway.adapters.kubernetes.object_changes import LAST_APPLIED_PATH, SERVER_FIELDS
 from sluiceway.adapters.kubernetes.objects import Tree, as_list, as_mapping
 from sluiceway.model.paths import Path
-from sluiceway.model.trees import MISSING, at_path
+from sluiceway.model.trees import MISSING, get_at_path
 
 NEVER_OWNED: frozenset[Path] = frozenset(
     {("apiVersion",), ("kind",), ("status",), LAST_APPLIED_PATH}
@@ -117,7 +117,7 @@ class _Walk:
 
     def _has_parts(self, place: _Place) -> bool:
         return place[0][-1] in self.not_atomic or any(
-            as_mapping(at_path(other, place[2])) for other in self.others
+            as_mapping(get_at_path(other, place[2])) for other in self.others
         )
 
 

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Sequence
 from sluiceway.adapters.kubernetes.managed_fields import ManagedFieldsEntry, managed_entries
 from sluiceway.adapters.kubernetes.objects import LiveObject, as_string
 from sluiceway.model.paths import Path
-from sluiceway.model.trees import MISSING, at_path
+from sluiceway.model.trees import MISSING, get_at_path
 
 HELM_MANAGER = "helm"
 """Helm's name in managed fields."""
@@ -21,15 +21,17 @@ RESOURCE_POLICY = "helm.sh/resource-policy"
 
 def owning_release(found: LiveObject) -> tuple[str, str]:
     """Return the name and the namespace of the release that an object is marked for; empty for none."""
-    return as_string(at_path(found.tree, RELEASE_NAME_PATH)), as_string(
-        at_path(found.tree, RELEASE_NAMESPACE_PATH)
+    return as_string(get_at_path(found.tree, RELEASE_NAME_PATH)), as_string(
+        get_at_path(found.tree, RELEASE_NAMESPACE_PATH)
     )
 
 
 def release_annotation_owners(live: LiveObject) -> list[ManagedFieldsEntry]:
     """Return the entries of the managed fields that own the annotation which names the release."""
     field = tuple(f"f:{step}" for step in RELEASE_NAME_PATH)
-    return [entry for entry in managed_entries(live) if at_path(entry.fields, field) is not MISSING]
+    return [
+        entry for entry in managed_entries(live) if get_at_path(entry.fields, field) is not MISSING
+    ]
 
 
 def is_applied_by_helm(found: LiveObject) -> bool:
@@ -44,7 +46,7 @@ def is_helm_entry(entry: ManagedFieldsEntry) -> bool:
 
 def has_keep_policy(live: LiveObject) -> bool:
     """Tell whether an object has the annotation that keeps helm from deleting it."""
-    return as_string(at_path(live.tree, ("metadata", "annotations", RESOURCE_POLICY))) == "keep"
+    return as_string(get_at_path(live.tree, ("metadata", "annotations", RESOURCE_POLICY))) == "keep"
 
 
 def keep_commands(objects: Iterable[LiveObject]) -> str:

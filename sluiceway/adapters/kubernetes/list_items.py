@@ -18,7 +18,7 @@ from typing import Any, NamedTuple
 from sluiceway.adapters.kubernetes.objects import Tree, as_mapping
 from sluiceway.model.list_alignment import align_items
 from sluiceway.model.paths import Path
-from sluiceway.model.trees import MISSING, Float, same
+from sluiceway.model.trees import MISSING, Float, is_same_tree
 
 KEY_DEFAULTS = {"protocol": "TCP"}
 """The only built-in merge key with a default: the protocol of a container's or a Service's port."""
@@ -108,7 +108,9 @@ class ItemIndex:
 
     def find_by_value(self, value: Any) -> int | None:
         candidates = self._candidates(value)
-        return next((index for index in candidates if same(self._items[index], value)), None)
+        return next(
+            (index for index in candidates if is_same_tree(self._items[index], value)), None
+        )
 
     def _candidates(self, wanted: Any) -> list[int]:
         """Return the indexes of the items that have the same scalars as ``wanted``."""
@@ -128,7 +130,7 @@ def _scalars(item: Any, key_names: tuple[str, ...]) -> tuple[Any, ...]:
 def has_keys(item: Any, keys: Mapping[str, Any]) -> bool:
     if not isinstance(item, dict):
         return False
-    return all(same(item.get(name, MISSING), value) for name, value in keys.items())
+    return all(is_same_tree(item.get(name, MISSING), value) for name, value in keys.items())
 
 
 def find_with_omitted_keys(items: Sequence[Any], keys: Mapping[str, Any]) -> int | None:

@@ -16,7 +16,7 @@ from sluiceway.adapters.kubernetes.list_items import (
 from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, as_list, as_mapping, as_string
 from sluiceway.model.changes import Holder
 from sluiceway.model.paths import Path, Segment
-from sluiceway.model.trees import MISSING, at_path
+from sluiceway.model.trees import MISSING, get_at_path
 
 BEFORE_FIRST_APPLY = "before-first-apply"
 """The manager that the API server gives all of an object without managed fields, when that is applied."""
@@ -233,7 +233,7 @@ class PathTranslator:
     def find_node(self, path: Path) -> Any:
         """Return the node that stands for ``path`` of the live tree, null too; ``MISSING`` for none."""
         place = self.translate(path)
-        return MISSING if place is None else at_path(self._other, place)
+        return MISSING if place is None else get_at_path(self._other, place)
 
     def find_value(self, path: Path) -> Any:
         """Return the same, but ``MISSING`` for null."""
@@ -242,7 +242,7 @@ class PathTranslator:
 
     def _step(self, step: Segment) -> "tuple[Segment, PathTranslator] | None":
         keyed = self._item_names.get(step, [])
-        key, other = step, at_path(self._other, (step,))
+        key, other = step, get_at_path(self._other, (step,))
         if keyed:
             element = parse_element(keyed[0])
             key, other = (
@@ -254,7 +254,7 @@ class PathTranslator:
         fields = [
             as_mapping(known[name]) for known in self._fields for name in names if name in known
         ]
-        return key, PathTranslator(fields, at_path(self._live, (step,)), other)
+        return key, PathTranslator(fields, get_at_path(self._live, (step,)), other)
 
     @cached_property
     def _item_names(self) -> dict[Segment, list[str]]:

@@ -29,7 +29,7 @@ from sluiceway.adapters.kubernetes.objects import (
     is_built_in,
 )
 from sluiceway.model.paths import Path
-from sluiceway.model.trees import MISSING, Float, at_path, same
+from sluiceway.model.trees import MISSING, Float, get_at_path, is_same_tree
 
 _QUANTITIES = frozenset(
     {"capacity", "divisor", "hard", "limits", "overhead", "requests", "sizeLimit", "target"}
@@ -171,9 +171,9 @@ class _Walk:
         whole = place.as_one
         numbers = pair_by_keys(stated, live, keys) if keys else range(max(len(stated), len(live)))
         for number, there in enumerate(numbers):
-            item = at_path(live, (there,))
+            item = get_at_path(live, (there,))
             below = place.below(number, there, names.get(defaulted_item_key(item, keys), ""), whole)
-            yield from self.node(at_path(stated, (number,)), item, below)
+            yield from self.node(get_at_path(stated, (number,)), item, below)
 
     def _alike(self, stated: Any, live: Any, place: _Place) -> bool:
         of_texts = not STRING_MAPS.isdisjoint(place.path[-2:-1])
@@ -199,7 +199,7 @@ def _lacks_key(live: Any, place: _Place) -> bool:
 
 def _equal(one: Any, other: Any) -> bool:
     numbers = all(type(side) in (int, float, Float) for side in (one, other))
-    return bool(hashable(one) == hashable(other)) if numbers else same(one, other)
+    return bool(hashable(one) == hashable(other)) if numbers else is_same_tree(one, other)
 
 
 def _quantity(value: Any) -> Decimal | None:

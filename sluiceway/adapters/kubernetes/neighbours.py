@@ -14,7 +14,7 @@ from sluiceway.adapters.base import Workplace, working_directory
 from sluiceway.adapters.kubernetes import kubeconfig
 from sluiceway.adapters.kubernetes.objects import LiveObject, format_address
 from sluiceway.model.stacks import Stack
-from sluiceway.model.text import listed
+from sluiceway.model.text import join_names
 
 KUBECTL, HELM = "kubectl", "helm"
 
@@ -71,7 +71,7 @@ def namespace_loss_notes(
         if stacks := [
             other.stack.id for other in neighbours if other.uses_namespace(namespace.name)
         ]:
-            yield f"DATA IS LOST: {namespace.address} takes the objects of other stacks with it: {listed(stacks)}"
+            yield f"DATA IS LOST: {namespace.address} takes the objects of other stacks with it: {join_names(stacks)}"
 
 
 def stack_release(stack: Stack) -> tuple[str, str] | None:

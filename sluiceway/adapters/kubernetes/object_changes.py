@@ -14,10 +14,10 @@ from sluiceway.adapters.kubernetes.objects import (
 )
 from sluiceway.adapters.kubernetes.tree_diff import Difference, Side, TreeDiff
 from sluiceway.model.changes import Change, Edit, EditOp, ShownValue
-from sluiceway.model.order import by_code_unit, natural_key, sorted_unique
+from sluiceway.model.order import natural_key, sort_by_code_unit, sorted_unique
 from sluiceway.model.paths import Path, ancestors, is_within, write_path
 from sluiceway.model.show_values import to_readable_value, to_shown_value
-from sluiceway.model.trees import MISSING, at_path, changed_paths
+from sluiceway.model.trees import MISSING, changed_paths, get_at_path
 
 SERVER_FIELDS = frozenset(
     {"generation", "resourceVersion", "uid", "creationTimestamp", "managedFields", "selfLink"}
@@ -157,10 +157,10 @@ def _values(
     for path in paths:
         written = write_path(path)
         if path != LAST_APPLIED_PATH and shows(written):
-            value = to_shown_value(written, at_path(before, path), at_path(after, path))
+            value = to_shown_value(written, get_at_path(before, path), get_at_path(after, path))
             if value is not None:
                 values[written] = value
-    return tuple(by_code_unit(values.values(), key=lambda value: value.path))
+    return tuple(sort_by_code_unit(values.values(), key=lambda value: value.path))
 
 
 class Edits:

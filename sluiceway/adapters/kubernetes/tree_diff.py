@@ -19,7 +19,7 @@ from sluiceway.adapters.kubernetes.objects import (
 )
 from sluiceway.model.changes import EditOp
 from sluiceway.model.paths import ItemName, Path, Segment
-from sluiceway.model.trees import MISSING, at_path, same
+from sluiceway.model.trees import MISSING, get_at_path, is_same_tree
 
 
 @dataclass(frozen=True, slots=True)
@@ -33,7 +33,7 @@ class Side:
     def child(self, step: Segment, name: str = "") -> "Side":
         """Return the side one step further in."""
         return Side(
-            at_path(self.node, (step,)),
+            get_at_path(self.node, (step,)),
             (*self.path, step),
             (*self.named_path, ItemName(name) or step),
         )
@@ -64,7 +64,7 @@ class TreeDiff:
 
     def differences(self, old: Side, new: Side) -> Iterator[Difference]:
         """Yield what differs. Of a Secret neither the keys of its data nor the names of list items are given."""
-        if same(old.node, new.node):
+        if is_same_tree(old.node, new.node):
             return
         whole = Difference(
             "add" if old.node is MISSING else "remove" if new.node is MISSING else "change",

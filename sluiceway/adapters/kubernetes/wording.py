@@ -6,14 +6,14 @@ from sluiceway.model.changes import Change
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.reasons import Reason
 from sluiceway.model.rows import field_paths
-from sluiceway.model.text import listed
+from sluiceway.model.text import join_names
 
 
 def describe_fields(changes: Iterable[Change]) -> str:
     """List the changed fields of some objects, and who holds them."""
-    return listed(
+    return join_names(
         [
-            f"{listed(field_paths(it.changed_keys, it.edits))} of {it.address}{_by_whom(it)}"
+            f"{join_names(field_paths(it.changed_keys, it.edits))} of {it.address}{_by_whom(it)}"
             for it in changes
         ]
     )
@@ -22,7 +22,9 @@ def describe_fields(changes: Iterable[Change]) -> str:
 def _by_whom(change: Change) -> str:
     """Name the holders of a change in brackets; nothing where it has none."""
     return (
-        f" ({listed(sorted_unique(it.manager for it in change.holders))})" if change.holders else ""
+        f" ({join_names(sorted_unique(it.manager for it in change.holders))})"
+        if change.holders
+        else ""
     )
 
 
@@ -32,8 +34,8 @@ def conflict_names(changes: Sequence[Change]) -> Mapping[str, str]:
         "manager": ", ".join(
             sorted_unique(holder.manager for it in changes for holder in it.holders)
         ),
-        "field": listed([key for it in changes for key in it.changed_keys]),
-        "object": listed([f"{it.type} {it.name.rpartition('/')[2]}" for it in changes]),
+        "field": join_names([key for it in changes for key in it.changed_keys]),
+        "object": join_names([f"{it.type} {it.name.rpartition('/')[2]}" for it in changes]),
     }
 
 
@@ -41,7 +43,7 @@ def missing_after_deploy(addresses: Sequence[str], next_step: str = "Then deploy
     """Return the reason for objects that are gone, or being deleted, right after they were applied."""
     return Reason(
         "tool-error",
-        f"Applied, but gone from the cluster or being deleted right afterwards: {listed(addresses)}",
+        f"Applied, but gone from the cluster or being deleted right afterwards: {join_names(addresses)}",
         f"Find what deletes it: a controller, a hook, or an ownerReference to an object that is gone. {next_step}",
         exit_code=0,
         names={"objects": ", ".join(addresses)},

@@ -17,10 +17,10 @@ from sluiceway.adapters.opentofu.row import preview_of
 from sluiceway.adapters.opentofu.saved_plan import SavedPlan
 from sluiceway.adapters.private_files import PLAN_CHANGED, file_sha256
 from sluiceway.model.changes import Change
-from sluiceway.model.order import by_code_unit
+from sluiceway.model.order import sort_by_code_unit
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Deployed, Failure
-from sluiceway.model.text import listed
+from sluiceway.model.text import join_names
 
 _STATE_WOULD_BE_LOST = Reason(
     "preparation-failed",
@@ -87,14 +87,14 @@ def _done(finished: Sequence[tuple[str, str]], changes: Sequence[Change]) -> Ite
                 else change.address.rsplit(" deposed ", 1)[0]
             )
             rows.setdefault(("delete", address), []).append(change.address)
-    for action, address in by_code_unit(finished, key=lambda step: step[1]):
+    for action, address in sort_by_code_unit(finished, key=lambda step: step[1]):
         named = rows[action, address].pop() if rows.get((action, address)) else address
         yield f"{'deleted' if action == 'delete' else 'applied'} {named}"
 
 
 def _unfinished(addresses: list[str]) -> Iterator[str]:
     if addresses:
-        yield f"begun and not finished: {listed(sorted(addresses))}. A new preview shows what is left"
+        yield f"begun and not finished: {join_names(sorted(addresses))}. A new preview shows what is left"
 
 
 def chance(place: Workplace, plan: Plan) -> Failure | None:

@@ -8,7 +8,7 @@ from typing import Any
 from sluiceway.adapters.base import JobSteps
 from sluiceway.adapters.opentofu.code.versions import Choice, Version, choose
 from sluiceway.adapters.opentofu.tools import TOOLS, Tool
-from sluiceway.model.text import visible
+from sluiceway.model.text import make_visible
 
 _INSTALL = {
     "opentofu": """\
@@ -54,7 +54,7 @@ def _to_do(tool: Tool, choice: Choice) -> Iterator[str]:
         more = (
             f" and {len(choice.misfits) - _MAX_NAMED} more" if choice.misfits[_MAX_NAMED:] else ""
         )
-        names = visible(", ".join(choice.misfits[:_MAX_NAMED]))
+        names = make_visible(", ".join(choice.misfits[:_MAX_NAMED]))
         yield f"Version {version} does not fit {names}{more}: agree on one, or install a version manager such as tenv."
 
 

@@ -6,7 +6,7 @@ from functools import cached_property
 
 from sluiceway.adapters.opentofu.diagnostics import Diagnostic
 from sluiceway.job_log.masking import LINE_CUT_NOTE, Gap, Masker, MaybeSecret
-from sluiceway.model.text import visible
+from sluiceway.model.text import make_visible
 
 _QUOTES_VALUES = re.compile(
     r"Check block assertion failed|Mismatch between input and plan variable|Can't change variable when applying"
@@ -59,8 +59,8 @@ class Log:
 
     def progress(self, address: str, words: str) -> None:
         """Log what is happening to an object."""
-        self._exempt([visible(address)])
-        self.say(f"{visible(address)}: {words}")
+        self._exempt([make_visible(address)])
+        self.say(f"{make_visible(address)}: {words}")
 
     def tell(self, diagnostics: Iterable[Diagnostic]) -> None:
         """Write diagnostics to the job log, equal ones once."""

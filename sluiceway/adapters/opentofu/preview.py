@@ -22,7 +22,7 @@ from sluiceway.model.phrases import CHECK_DRIFT_AND_REPAIR
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import DriftFound, Failure, ToolDiff
 from sluiceway.model.rows import field_paths
-from sluiceway.model.text import listed
+from sluiceway.model.text import join_names
 
 _MOST = 3
 _ONLY_THE_STATE = (
@@ -152,7 +152,7 @@ def _destroys_for_drift(planner: Planner) -> Reason | None:
     unasked = sorted(destructive - planner.plain().heard.outline.destructive)
     if not unasked:
         return None
-    actions = listed([f"{action} {address}" for action, address in unasked], _MOST)
+    actions = join_names([f"{action} {address}" for action, address in unasked], _MOST)
     return Reason(
         "tool-error",
         f"Because of changes outside the code, a deploy would {actions}",
@@ -165,10 +165,10 @@ def _destroys_for_drift(planner: Planner) -> Reason | None:
 
 def _described(changes: tuple[Change, ...]) -> str:
     paths = (
-        listed(field_paths(change.changed_keys, change.edits), _MOST) or "deleted"
+        join_names(field_paths(change.changed_keys, change.edits), _MOST) or "deleted"
         for change in changes
     )
-    return listed(
+    return join_names(
         [f"{change.address} ({what})" for change, what in zip(changes, paths, strict=True)], _MOST
     )
 

@@ -28,7 +28,7 @@ from sluiceway.adapters.pulumi.random_names import RandomNames
 from sluiceway.adapters.pulumi.resource_options import ResourceOptions
 from sluiceway.adapters.pulumi.unstated import Unstated, find_unstated
 from sluiceway.model.order import sorted_unique
-from sluiceway.model.text import listed
+from sluiceway.model.text import join_names
 
 _STACK_REFERENCE = "pulumi:pulumi:StackReference"
 _MOST_NAMED = 3
@@ -203,7 +203,7 @@ class Sealer:
             unread = sorted_unique(
                 type_and_name(urn)[1] for urn, values in reads.items() if is_hidden(values)
             )
-            sources += [f"the secrets of {listed(unread, _MOST_NAMED)}"] if unread else []
+            sources += [f"the secrets of {join_names(unread, _MOST_NAMED)}"] if unread else []
         sources += ["remote assets"] if unstated.has_remote_asset else []
         if sources:
             yield (
@@ -214,7 +214,7 @@ class Sealer:
     def _untracked(self, files: ProjectFiles) -> Iterator[str]:
         root = self._place.root.resolve()
         paths = sorted_unique(os.path.relpath(file, root) for file in files.untracked)
-        if names := listed(
+        if names := join_names(
             [path for path in paths if not self._place.holds_secret(path)], _MOST_NAMED
         ):
             yield f"the approval covers files that git does not track, and the deploy needs the same ones: {names}"

@@ -14,8 +14,8 @@ from sluiceway.model.changes import Change, Edit, EditOp, Op, ShownValue, Tracki
 from sluiceway.model.order import natural_key, sorted_unique
 from sluiceway.model.paths import Path, write_path
 from sluiceway.model.show_values import to_shown_value
-from sluiceway.model.text import listed
-from sluiceway.model.trees import MISSING, at_path, changed_paths
+from sluiceway.model.text import join_names
+from sluiceway.model.trees import MISSING, changed_paths, get_at_path
 
 NOTHING_WRITTEN = ("same", "read", "discard", "refresh")
 """The steps that touch no object."""
@@ -309,7 +309,7 @@ def _now_secret(step: Step, secrets: Secrets, was_marked: set[Path]) -> Iterator
     was_marked = was_marked | _marks_in(step.old)
     for path in _marks_in(step.new) - was_marked:
         is_new = not any(path[:end] in was_marked for end in range(len(path)))
-        if is_new and at_path(step.old, path) is not MISSING:
+        if is_new and get_at_path(step.old, path) is not MISSING:
             yield Line(secrets.key(step.urn, write_path(path[1:])).written)
 
 
@@ -351,7 +351,7 @@ def with_values(
     for line in lines_of(it.step, secrets):
         if line.path is not None and shows(line.key):
             sides = [
-                at_path(state.get("inputs"), line.path) for state in (it.step.old, it.step.new)
+                get_at_path(state.get("inputs"), line.path) for state in (it.step.old, it.step.new)
             ]
             is_open = not any(secrets.in_value(side) or hides(side) for side in sides)
             if is_open and sides[0] != sides[1] and (value := to_shown_value(line.key, *sides)):
@@ -392,4 +392,6 @@ def notes(changes: Iterable[Planned]) -> Iterator[str]:
     for it in changes:
         for remark in it.remarks:
             names[remark].append(f"{it.change.type} {it.change.name}")
-    return (f"{listed(sorted_unique(names[remark]), _MOST)}: {remark}" for remark in sorted(names))
+    return (
+        f"{join_names(sorted_unique(names[remark]), _MOST)}: {remark}" for remark in sorted(names)
+    )

@@ -18,10 +18,10 @@ from sluiceway.adapters.pulumi.preview import PreviewPlan, read_preview
 from sluiceway.adapters.pulumi.properties import Secrets
 from sluiceway.adapters.pulumi.saved_plan import cannot_hold, outputs_differ, spared
 from sluiceway.adapters.pulumi.state import State, how_to_settle
-from sluiceway.model.order import by_code_unit, sorted_unique
+from sluiceway.model.order import sort_by_code_unit, sorted_unique
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Deployed, Failure
-from sluiceway.model.text import listed, visible
+from sluiceway.model.text import join_names, make_visible
 from sluiceway.processes import Command, Outcome
 
 _OTHER_OBJECTS = Reason(
@@ -81,7 +81,7 @@ def _result(
         return Deployed(done, unread if stream.fault else ())
     is_by_plan = reading.file is not None and (outcome.ended, outcome.exit_code) == ("exited", 1)
     if is_by_plan and (stayed := spared(stream, reading.planned)):
-        return Deployed(done, (f"{listed(sorted_unique(stayed))}: {_NOT_REPLACED}",))
+        return Deployed(done, (f"{join_names(sorted_unique(stayed))}: {_NOT_REPLACED}",))
     if is_by_plan and (reason := outputs_differ(stream, outcome.stderr)):
         failed = Failure(reason, moved=True)
     else:
@@ -113,11 +113,11 @@ def _refusal(place: Workplace, reading: PreviewPlan) -> Failure | None:
     if state.creating:
         reason = Reason(
             "preparation-failed",
-            f"Nothing was deployed: the create of {listed(state.creating)} was interrupted, or is under way in a run "
+            f"Nothing was deployed: the create of {join_names(state.creating)} was interrupted, or is under way in a run "  # noqa: E501
             "that has locked the stack. A deploy could make the object twice",
             f"{how_to_settle(place.stack.name or '')}.",
             detail="create-interrupted",
-            names={"object": listed(state.creating)},
+            names={"object": join_names(state.creating)},
         )
         return Failure(reason, refused=True)
     # The plan knows a resource by its URN alone, and would delete another object of that name.
@@ -141,7 +141,7 @@ def _follow(place: Workplace, stream: Stream, line: str) -> None:
         for step in steps[before[has_ended] :]:
             is_kept = step.op.startswith("delete") and step.old.get("retainOnDelete")
             if step.op in _WORDS and not step.is_component and not is_kept:
-                place.relay(f"{visible(step.urn)}: {_WORDS[step.op][has_ended]}")
+                place.relay(f"{make_visible(step.urn)}: {_WORDS[step.op][has_ended]}")
 
 
 def _done(ended: Sequence[Step], reading: PreviewPlan) -> tuple[str, ...]:
@@ -159,7 +159,7 @@ def _done(ended: Sequence[Step], reading: PreviewPlan) -> tuple[str, ...]:
                 done[urn] = "applied"
         elif step := own.get("delete") or own.get("delete-replaced"):
             done[urn] = _gone(step)
-    return tuple(f"{done[address]} {address}" for address in by_code_unit(done))
+    return tuple(f"{done[address]} {address}" for address in sort_by_code_unit(done))
 
 
 def _gone(step: Step) -> str:
@@ -174,14 +174,14 @@ def _left(stream: Stream, ended: Sequence[Step], reading: PreviewPlan) -> Iterat
         for it in stream.begun
         if it.op not in (*NOTHING_WRITTEN, "replace") and it.identity not in finished
     ]:
-        yield f"begun and not finished: {listed(sorted_unique(begun))}. A new preview shows what is left"
+        yield f"begun and not finished: {join_names(sorted_unique(begun))}. A new preview shows what is left"
     passed = {step.urn for step in ended if step.op == "same" and not step.is_root}
     if settings := [
         it.change.address
         for it in reading.planned
         if it.step.op == "same" and it.step.urn in passed
     ]:
-        yield f"{listed(sorted_unique(settings))}: the change of the state went out"
+        yield f"{join_names(sorted_unique(settings))}: the change of the state went out"
 
 
 def _cut_short(place: Workplace, outcome: Outcome) -> tuple[str, ...]:

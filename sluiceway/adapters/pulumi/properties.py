@@ -14,7 +14,7 @@ from sluiceway.adapters.json_trees import MAX_DEPTH, child_keys, get_child, load
 from sluiceway.adapters.pulumi.events import SECRET, Step
 from sluiceway.job_log.masking import Masker
 from sluiceway.model.paths import Path, Segment
-from sluiceway.model.trees import MISSING, at_path
+from sluiceway.model.trees import MISSING, get_at_path
 
 SIGNATURE = "4dabf18193072939515e22adb298388d"
 """The key of a map that stands for something else: a secret, an asset, a resource."""
@@ -140,7 +140,7 @@ class Secrets:
             for urn, marked in self._marks.items()
             for path in marked
             for tree in self._trees[urn]
-            for found in texts(at_path(tree, path))
+            for found in texts(get_at_path(tree, path))
         }
         """The secrets that stand there in the clear."""
         self._known = Masker()
@@ -177,7 +177,9 @@ class Secrets:
         marked, here = self._marks.get(urn, set()), self._trees.get(urn, [])
         kept, path, lost = "", tuple[Segment, ...](), False
         for part, segment in _segments(written):
-            below = [it for it in (at_path(node, (segment,)) for node in here) if it is not MISSING]
+            below = [
+                it for it in (get_at_path(node, (segment,)) for node in here) if it is not MISSING
+            ]
             is_blind = not below and (urn, path) in self._above
             if path and (path in marked or is_blind or self._known.contains_secret(str(segment))):
                 return Key(kept, None)

@@ -18,7 +18,7 @@ from sluiceway.adapters.pulumi.properties import is_marked, marks, nodes, texts
 from sluiceway.adapters.pulumi.resource_options import TRIGGER, options_of
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.rows import Footprint
-from sluiceway.model.text import listed
+from sluiceway.model.text import join_names
 
 _EXPORT = "stdout of pulumi stack export"
 _CONFIG = "stdout of pulumi config"
@@ -92,12 +92,12 @@ class State:
         """Yield what a row says of steps that did not end. A preview is silent about them."""
         if self.creating:
             yield (
-                f"{listed(self.creating)}: its create was interrupted, or is under way. The object may be there "
+                f"{join_names(self.creating)}: its create was interrupted, or is under way. The object may be there "
                 f"although the state lacks it, so a deploy waits until that is settled. {how_to_settle(stack)}"
             )
         if self.unfinished:
             yield (
-                f"{listed(self.unfinished)}: a step was interrupted, or is under way, so the object may not be as the "
+                f"{join_names(self.unfinished)}: a step was interrupted, or is under way, so the object may not be as the "  # noqa: E501
                 "state has it. A drift check tells"
             )
 

@@ -17,7 +17,7 @@ from sluiceway.commands.output import Output, write_whole
 from sluiceway.config.file import NAMES
 from sluiceway.config.keys import REPOSITORY
 from sluiceway.git_checkout import default_branch, find_checkout_top, origin_name
-from sluiceway.model.text import number, visible
+from sluiceway.model.text import format_count, make_visible
 from sluiceway.repo_files import is_inside
 
 WORKFLOW = ".github/workflows/sluiceway.yml"
@@ -35,9 +35,9 @@ def run(args: Arguments, output: Output, *, force: bool, action: str | None) -> 
     """Write both files, or none: one that is there and no ``force`` raise :class:`UsageProblem`."""
     root = args.root or Path()
     if action is not None and not _ACTION.fullmatch(action):
-        raise UsageProblem(f"--action {visible(action)}: it takes OWNER/NAME@REF")
+        raise UsageProblem(f"--action {make_visible(action)}: it takes OWNER/NAME@REF")
     if not root.is_dir():
-        raise UsageProblem(f"--root {visible(str(root))}: there is no such directory")
+        raise UsageProblem(f"--root {make_visible(str(root))}: there is no such directory")
     top = find_checkout_top(root)
     workflow = Target(top or root, WORKFLOW)
     found = [
@@ -85,7 +85,7 @@ class Target:
     @property
     def shown(self) -> str:
         """Where it is, from here."""
-        return visible(os.path.relpath(self.path))
+        return make_visible(os.path.relpath(self.path))
 
     @property
     def exists(self) -> bool:
@@ -125,10 +125,10 @@ def _check_place(target: Target) -> None:
         raise _unwritten(path, error) from None
     if (path.is_symlink() and not path.exists()) or not is_inside(path, target.base):
         raise UsageProblem(
-            f"{visible(str(path))} is a link that leads nowhere, or out of the repo: remove it"
+            f"{make_visible(str(path))} is a link that leads nowhere, or out of the repo: remove it"
         )
     if path.exists() and not path.is_file():
-        raise UsageProblem(f"{visible(str(path))} is no file: move it away")
+        raise UsageProblem(f"{make_visible(str(path))} is no file: move it away")
 
 
 def _undo(before: Mapping[Path, bytes | None]) -> None:
@@ -142,13 +142,13 @@ def _undo(before: Mapping[Path, bytes | None]) -> None:
 
 def _unwritten(path: Path, error: OSError) -> UsageProblem:
     return UsageProblem(
-        f"{visible(str(path))} can't be written: {error.strerror}; nothing was written"
+        f"{make_visible(str(path))} can't be written: {error.strerror}; nothing was written"
     )
 
 
 def _root_option(root: Path) -> str:
     way = os.path.relpath(root)
-    return "" if way == "." else f" --root {shlex.quote(visible(way))}"
+    return "" if way == "." else f" --root {shlex.quote(make_visible(way))}"
 
 
 def _say_what_was_written(
@@ -159,11 +159,11 @@ def _say_what_was_written(
     shown, at = targets[0].shown, _root_option(targets[0].base)
     count = sum(not one.left_out for _tool, one in proposals)
     left_out = f"; {shown} says what was left out, and why" if count < len(proposals) else ""
-    output.text(f"\n{number(count, 'stack')} found{left_out}.\n")
+    output.text(f"\n{format_count(count, 'stack')} found{left_out}.\n")
     for notice in dict.fromkeys(
         notice for _tool, proposal in proposals for notice in proposal.notices
     ):
-        output.text(f"{visible(notice)}\n")
+        output.text(f"{make_visible(notice)}\n")
     first = "look through" if count else "declare your stacks in"
     output.text(f"Next: {first} {shown}, then run `sluiceway preview{at}`. It changes nothing.\n")
     if not repository and any(

@@ -20,7 +20,7 @@ from sluiceway.commands.init.proposals import (
     tools_in_use,
     usual_values,
 )
-from sluiceway.model.text import visible
+from sluiceway.model.text import make_visible
 
 _WIDTH = 118
 _MOST_NAMED = 6
@@ -99,7 +99,7 @@ def _no_stacks(tool: str) -> str:
     if tool == USUAL_TOOL:
         return _NO_STACKS
     name = "#     name: prod\n" if isinstance(find_adapter(tool), FindsStacks) else ""
-    return _NO_STACKS_OF_TOOL.format(name=name, tool=visible(tool))
+    return _NO_STACKS_OF_TOOL.format(name=name, tool=make_visible(tool))
 
 
 def _dumped(items: list[dict[str, Any]]) -> str:
@@ -143,4 +143,4 @@ def _comment(lines: Iterable[str]) -> str:
     wrapper = textwrap.TextWrapper(
         _WIDTH, "# ", "#   ", break_long_words=False, break_on_hyphens=False
     )
-    return "".join(f"{wrapper.fill(visible(line))}\n" for line in lines)
+    return "".join(f"{wrapper.fill(make_visible(line))}\n" for line in lines)

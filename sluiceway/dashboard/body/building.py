@@ -18,8 +18,8 @@ from sluiceway.dashboard.body.rows import (
     DashboardRow,
     units,
 )
-from sluiceway.model.order import by_code_unit
-from sluiceway.model.text import number
+from sluiceway.model.order import sort_by_code_unit
+from sluiceway.model.text import format_count
 from sluiceway.reports.view import describe_state
 
 ROOM = 61_000
@@ -73,7 +73,7 @@ class _Draft:
 
     def __init__(self, board: Board, settings: BodySettings) -> None:
         self._board, self._settings = board, settings
-        self._rows = by_code_unit(board.rows.values(), key=lambda row: row.stack)
+        self._rows = sort_by_code_unit(board.rows.values(), key=lambda row: row.stack)
         self._texts = {row.stack: row.texts[0] for row in self._rows}
         self._recent = [
             _recent(found, settings) for found in board.recent[: settings.recently_deployed]
@@ -96,7 +96,7 @@ class _Draft:
             )
             verb = "is" if short == 1 else "are"
             parts.append(
-                f"{number(short, 'row')} {verb} shortened to fit here; the {run} shows all."
+                f"{format_count(short, 'row')} {verb} shortened to fit here; the {run} shows all."
             )
         if any(row.deployable for row in rows):
             parts.append(
@@ -156,15 +156,17 @@ def _counts(rows: Sequence[DashboardRow]) -> str:
         f"{found.pop(state)} {describe_state(state)}" for state in KNOWN_STATES if state in found
     ]
     facts += [f"{found.total()} in another state"] if found else []
-    return f"**{number(len(rows), 'stack')}**: {', '.join(facts)}." if rows else "**No stacks.**"
+    return (
+        f"**{format_count(len(rows), 'stack')}**: {', '.join(facts)}." if rows else "**No stacks.**"
+    )
 
 
 def _destroyed(rows: Sequence[DashboardRow]) -> Iterator[str]:
     losing = [row for row in rows if row.destroys]
     if losing:
         objects, stacks = (
-            number(sum(row.destroys for row in losing), "object"),
-            number(len(losing), "stack"),
+            format_count(sum(row.destroys for row in losing), "object"),
+            format_count(len(losing), "stack"),
         )
         yield f"**{objects} would be deleted or replaced**, in {stacks}."
 
@@ -236,7 +238,9 @@ def _sections(
 
 def _in_sync(texts: Sequence[str]) -> list[str]:
     noted = sum("\n" in text for text in texts)
-    title = f"{number(len(texts), 'stack')} in sync" + (f", {noted} with notes" if noted else "")
+    title = f"{format_count(len(texts), 'stack')} in sync" + (
+        f", {noted} with notes" if noted else ""
+    )
     return ["## In sync", f"<details><summary>{title}</summary>", "\n".join(texts), "</details>"]
 
 

@@ -33,7 +33,7 @@ from sluiceway.model.notes import CLUSTER_NOT_TIED, VALUES_NOT_COVERED, get_note
 from sluiceway.model.order import code_unit_key
 from sluiceway.model.reasons import Kind, Reason
 from sluiceway.model.rows import Row
-from sluiceway.model.text import number
+from sluiceway.model.text import format_count
 from sluiceway.reports.markdown import (
     format_counts,
     format_destination,
@@ -113,7 +113,7 @@ def queued(
     awaited = (
         ", ".join(map(code_span, behind))
         if len(behind) <= _MOST_AWAITED
-        else number(len(behind), "stack")
+        else format_count(len(behind), "stack")
     )
     return _open_record(
         "queued", stack, deployment, f", waits for {awaited or 'its turn'}", settings, failed
@@ -297,7 +297,7 @@ class _Drawing:
             yield f"- No box: {why}. The next scan draws this row anew."
         yield from self._notes(listed=notes and not self._settings.redact)
         if others := len(row.changes) - len(view.destructive):
-            title = number(others, "other change" if view.destructive else "change")
+            title = format_count(others, "other change" if view.destructive else "change")
             yield from _fold(title, self._others() if whole else None)
         if view.drift:
             yield from _fold(view.drift_summary, self._objects(view.drift) if whole else None)
@@ -308,7 +308,7 @@ class _Drawing:
         if whole or units("\n  ".join(lines)) <= AIM:
             return lines
         return [
-            f"- **{number(len(self._view.destructive), 'object')} will be deleted or replaced**, not listed here."
+            f"- **{format_count(len(self._view.destructive), 'object')} will be deleted or replaced**, not listed here."
         ]
 
     def _failure(self, failed: FailedDeploy, *, whole: bool) -> str:
@@ -330,7 +330,7 @@ class _Drawing:
             note_ids = set(map(get_note_id, notes))
             unsealed = " A tick does not cover values." if VALUES_NOT_COVERED in note_ids else ""
             untied = " A tick is tied to no cluster." if CLUSTER_NOT_TIED in note_ids else ""
-            yield f"- {number(len(notes), 'note')}, not listed here.{unsealed}{untied}"
+            yield f"- {format_count(len(notes), 'note')}, not listed here.{unsealed}{untied}"
 
     def _others(self) -> Iterator[str]:
         view, redact = self._view, self._settings.redact

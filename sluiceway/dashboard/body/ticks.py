@@ -9,7 +9,7 @@ from typing import Literal
 from sluiceway.dashboard.body.board import Board
 from sluiceway.dashboard.body.parsing import parse, plain_lines, same
 from sluiceway.dashboard.body.rows import TICKED, DashboardRow, as_drawn, at_least
-from sluiceway.model.order import by_code_unit
+from sluiceway.model.order import sort_by_code_unit
 
 _BEHIND = "The issue's edit history does not hold the newest edit yet"
 _CUT_OFF = "The issue's edit history does not reach back to who ticked this"
@@ -90,7 +90,9 @@ def ticks(body: str, edits: Sequence[IssueEdit], *, complete: bool) -> Ticks:
     if board.root is None:
         return Ticks()
     ticked = [
-        row for row in by_code_unit(board.rows.values(), key=lambda row: row.stack) if row.ticked
+        row
+        for row in sort_by_code_unit(board.rows.values(), key=lambda row: row.stack)
+        if row.ticked
     ]
     behind = not edits or edits[0].body is None or not same(edits[0].body, body)
     history = _History(edits, complete=complete)

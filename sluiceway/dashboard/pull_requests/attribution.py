@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 from sluiceway.model.changes import Change
 from sluiceway.model.rows import Footprint, Row
 from sluiceway.model.sealing import Seals
-from sluiceway.model.text import number
+from sluiceway.model.text import format_count
 
 _MOST_NAMED = 3
 NO_SEALS = Seals(None)
@@ -82,7 +82,7 @@ def _overlap(changes: Sequence[Change]) -> list[str]:
 
 
 def _taken_back(changes: Sequence[Change]) -> list[str]:
-    what = number(len(changes), "change")
+    what = format_count(len(changes), "change")
     names = _named(
         [
             f"{change.tracking if change.op == 'none' else change.op} {change.address}"

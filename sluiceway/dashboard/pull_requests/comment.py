@@ -30,7 +30,7 @@ from sluiceway.job_log.log import JobLog
 from sluiceway.model.changes import Change, Edit, ShownValue
 from sluiceway.model.rows import Row
 from sluiceway.model.show_values import ShowValues
-from sluiceway.model.text import visible
+from sluiceway.model.text import make_visible
 from sluiceway.processes.temp_dirs import private_directory
 
 _KIND = "pull-request"
@@ -64,7 +64,7 @@ def comment(args: Arguments, github: GitHub, pull: Pull, file: Path, log: JobLog
     if github.pull_request(pull.number).base != run.default_branch:
         text = ""
     said, url = thread.keep(text)
-    log.write(visible(f"{said} {url}".strip()))
+    log.write(make_visible(f"{said} {url}".strip()))
     return url
 
 

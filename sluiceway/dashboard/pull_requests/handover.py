@@ -9,7 +9,7 @@ from sluiceway.dashboard.errors import DashboardError
 from sluiceway.dashboard.events import Skip, why_unsafe
 from sluiceway.dashboard.shard_file import ShardFile
 from sluiceway.model.rows import Row
-from sluiceway.model.text import visible
+from sluiceway.model.text import make_visible
 
 _DEPENDABOT = "dependabot[bot]"
 _SHA = re.compile("[0-9a-f]{40,64}")
@@ -59,7 +59,7 @@ def pull_of(run: WorkflowRun, actor: str) -> Pull | Skip:
     Raises :class:`DashboardError` on any other event.
     """
     if run.event != "pull_request":
-        event = visible(run.event) or "(none)"
+        event = make_visible(run.event) or "(none)"
         raise DashboardError(
             why_unsafe(run) or f"This command works on the event pull_request only, not on {event}."
         )

@@ -29,7 +29,7 @@ from sluiceway.model.rows import Row
 from sluiceway.model.sealing import Seals
 from sluiceway.model.show_values import ShowValues
 from sluiceway.model.stacks import Stack
-from sluiceway.model.text import number, visible
+from sluiceway.model.text import format_count, make_visible
 from sluiceway.processes.temp_dirs import private_directory
 from sluiceway.runs.preview import preview_stacks
 
@@ -60,7 +60,7 @@ def preview(
     for tool in request.tools:
         if find_adapter(tool) is None:
             raise UsageProblem(
-                f"--tool {visible(tool)}: there is no such tool; write it as sluiceway.yaml does"
+                f"--tool {make_visible(tool)}: there is no such tool; write it as sluiceway.yaml does"
             )
     run, began = WorkflowRun.of(args), now()
     forecast = Forecast((), began, began, run.sha)
@@ -70,7 +70,7 @@ def preview(
                 forecast = _forecast(context, base, request, forecast)
         else:
             context.log.write(
-                visible(
+                make_visible(
                     f"Only {run.default_branch} is deployed: merging into {pull.base} deploys nothing."
                 )
             )
@@ -92,7 +92,7 @@ def _forecast(context: CommandContext, base: Base, request: Request, empty: Fore
         if (all_may_differ or it.id in touched) and not request.unseen(it)
     ]
     context.log.write(
-        f"{number(len(stacks), 'stack')} to preview, with this pull request and without it."
+        f"{format_count(len(stacks), 'stack')} to preview, with this pull request and without it."
     )
 
     sides = _Sides(context, ShowValues(before.config.dashboard.show_values if before else ()))
@@ -120,7 +120,7 @@ def _forecast(context: CommandContext, base: Base, request: Request, empty: Fore
         own = report(context, own, "pr-preview")
     if anyway:
         context.log.write(
-            f"Not from this pull request: changes that wait in {number(len(anyway), 'stack')}."
+            f"Not from this pull request: changes that wait in {format_count(len(anyway), 'stack')}."
         )
     ids = {stack.id for stack in merged.stacks}
     removed = [stack for stack in old if stack not in ids]

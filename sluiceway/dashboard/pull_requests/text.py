@@ -10,9 +10,9 @@ from sluiceway.dashboard.body.formatting import code_span, cut, link
 from sluiceway.dashboard.body.markers import OPENS
 from sluiceway.dashboard.body.rows import units
 from sluiceway.dashboard.pull_requests.handover import Forecast, Unseen
-from sluiceway.model.order import by_code_unit
+from sluiceway.model.order import sort_by_code_unit
 from sluiceway.model.rows import Row
-from sluiceway.model.text import number
+from sluiceway.model.text import format_count
 from sluiceway.reports.view import DESTRUCTIVE
 
 TITLE = "## What merging would deploy"
@@ -53,7 +53,7 @@ def comment_text(forecast: Forecast, settings: BodySettings, head: str, run_url:
         if it.section != _ANYWAY
     ):
         parts.append(
-            f"{number(short, 'row')} {'is' if short == 1 else 'are'} shortened to fit here; the run shows all."
+            f"{format_count(short, 'row')} {'is' if short == 1 else 'are'} shortened to fit here; the run shows all."
         )
     for section in _SECTIONS:
         if lines := _listed(items, section):
@@ -97,16 +97,16 @@ def _items(forecast: Forecast, settings: BodySettings, run_url: str) -> Iterator
     def new(stack: str) -> list[str]:
         return ["(new stack)"] if stack in added else []
 
-    for row in by_code_unit(forecast.rows, key=lambda row: row.stack):
+    for row in sort_by_code_unit(forecast.rows, key=lambda row: row.stack):
         yield item(_section(row), row, *new(row.stack))
-    for stack in by_code_unit(forecast.removed):
+    for stack in sort_by_code_unit(forecast.removed):
         yield _Item(_REMOVED, f"- **{code_span(stack)}**")
-    for it in by_code_unit(forecast.unseen, key=lambda it: it.stack):
+    for it in sort_by_code_unit(forecast.unseen, key=lambda it: it.stack):
         yield _Item(
             _UNSEEN,
             f"- {' '.join((f'**{code_span(it.stack)}**', *new(it.stack)))}: {_why_unseen(it)}",
         )
-    for row in by_code_unit(forecast.anyway, key=lambda row: row.stack):
+    for row in sort_by_code_unit(forecast.anyway, key=lambda row: row.stack):
         yield item(_ANYWAY, row)
 
 
@@ -150,7 +150,7 @@ def _holds_own_deletes(item: _Item) -> bool:
 def _listed(items: Iterable[_Item], section: str) -> str:
     texts = [it.text for it in items if it.section == section]
     rest = (
-        [f"- {number(texts.count(''), 'more stack')}, for which there is no room here"]
+        [f"- {format_count(texts.count(''), 'more stack')}, for which there is no room here"]
         if "" in texts
         else []
     )
@@ -177,7 +177,7 @@ def _counts(forecast: Forecast) -> str:
         "not previewed": len(forecast.unseen),
     }
     said = ", ".join(f"{count} {words}" for words, count in facts.items() if count)
-    return f"**{number(sum(facts.values()), 'stack')}**: {said}."
+    return f"**{format_count(sum(facts.values()), 'stack')}**: {said}."
 
 
 def _losses(rows: Iterable[Row]) -> list[int]:
@@ -189,10 +189,13 @@ def _losses(rows: Iterable[Row]) -> list[int]:
 
 def _destroyed(rows: Iterable[Row]) -> Iterator[str]:
     if losses := _losses(rows):
-        yield f"**{number(sum(losses), 'object')} would be deleted or replaced**, in {number(len(losses), 'stack')}."
+        yield f"**{format_count(sum(losses), 'object')} would be deleted or replaced**, in {format_count(len(losses), 'stack')}."  # noqa: E501
 
 
 def _anyway(rows: Sequence[Row]) -> str:
-    changes, losses = number(sum(len(row.changes) for row in rows), "change"), sum(_losses(rows))
-    lost = f", with {number(losses, 'object')} deleted or replaced" if losses else ""
+    changes, losses = (
+        format_count(sum(len(row.changes) for row in rows), "change"),
+        sum(_losses(rows)),
+    )
+    lost = f", with {format_count(losses, 'object')} deleted or replaced" if losses else ""
     return f"The default branch would deploy {changes} anyway{lost}"

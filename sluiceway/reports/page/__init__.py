@@ -9,7 +9,7 @@ from base64 import b64encode
 from hashlib import sha256
 from xml.etree.ElementTree import Element, tostring
 
-from sluiceway.model.text import visible
+from sluiceway.model.text import make_visible
 
 # All other elements are followed by a line break, so that the HTML can be read and diffed.
 _INLINE_TAGS = frozenset({"bdi", "button", "code", "span", "strong"})
@@ -47,7 +47,7 @@ def page_header(title: str, *content: Element | None) -> Element:
 
 
 def element(tag: str, *content: str | Element | None, **attributes: str | None) -> Element:
-    """Build an element. All text passes through :func:`~sluiceway.model.text.visible`.
+    """Build an element. All text passes through :func:`~sluiceway.model.text.make_visible`.
 
     The attribute ``class_`` becomes ``class``, and ``aria_label`` becomes ``aria-label``. Content
     and attributes that are None are omitted.
@@ -55,13 +55,13 @@ def element(tag: str, *content: str | Element | None, **attributes: str | None) 
     node = Element(tag)
     for name, value in attributes.items():
         if value is not None:
-            node.set(name.rstrip("_").replace("_", "-"), visible(value))
+            node.set(name.rstrip("_").replace("_", "-"), make_visible(value))
 
     for part in content:
         if isinstance(part, Element):
             _append_child(node, part)
         elif part:
-            _append_text(node, visible(part))
+            _append_text(node, make_visible(part))
 
     node.tail = None if tag in _INLINE_TAGS else "\n"
     return node

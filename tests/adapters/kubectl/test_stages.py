@@ -10,7 +10,7 @@ from sluiceway.adapters.kubectl.stages.forecast import applied
 from sluiceway.adapters.kubectl.stages.needs import Needs
 from sluiceway.adapters.kubectl.stages.validation import schema_error
 from sluiceway.adapters.kubernetes.objects import LiveObject
-from sluiceway.model.trees import same
+from sluiceway.model.trees import is_same_tree
 from tests.strategies import for_each
 
 RBAC = "rbac.authorization.k8s.io"
@@ -100,7 +100,7 @@ def test_the_forecast_of_an_apply(schema, live, held, stated, after):
     gear = manifest("Gear", "g", "example.com/v1", spec=stated)
     before = LiveObject({**gear.tree, "metadata": {"name": "g", "managedFields": entries}, "spec": live})
 
-    assert same(
+    assert is_same_tree(
         applied(
             gear, before, LiveObject(definition(spec={"additionalProperties": True, **schema}).tree), "kubectl"
         ).tree["spec"],

@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 
 from sluiceway.adapters.kubernetes.goyaml import DEPTH_LIMIT, RepeatedKey, UnreadableYAML, load
-from sluiceway.model.trees import Float, same
+from sluiceway.model.trees import Float, is_same_tree
 from tests.adapters.kubectl.strategies import dump, trees
 from tests.adapters.kubernetes.random_trees import dice_of
 from tests.adapters.kubernetes.yaml_cases import CASES
@@ -33,7 +33,7 @@ def read(written: str) -> Any:
 def test_every_value_is_what_it_is_to_kubectl() -> None:
     expected = {**CASES["values"], **CASES["past_int64"]}
     found = {written: read(f"- value: {written}\n") for written in expected}
-    assert [written for written, value in expected.items() if not same(found[written], {"value": value})] == []
+    assert [written for written, value in expected.items() if not is_same_tree(found[written], {"value": value})] == []
 
 
 def test_every_key_is_what_it_is_to_kubectl() -> None:
@@ -174,7 +174,7 @@ def test_anchors_aliases_and_tags_are_refused_from_a_cluster() -> None:
 
 def test_what_looks_like_an_anchor_an_alias_or_a_tag_is_read() -> None:
     for text in CASES["like_anchors_and_tags"]:
-        assert same(load(text, refuse_tags=True), load(text)), text
+        assert is_same_tree(load(text, refuse_tags=True), load(text)), text
 
 
 def test_floats_and_dates_are_never_objects_of_python() -> None:
@@ -184,7 +184,7 @@ def test_floats_and_dates_are_never_objects_of_python() -> None:
 
 @for_all(trees)
 def test_what_kubectl_would_print_reads_back(tree: Any) -> None:
-    assert same(load(dump(tree), refuse_tags=True, single_document=True), tree)
+    assert is_same_tree(load(dump(tree), refuse_tags=True, single_document=True), tree)
 
 
 def test_any_text_is_read_or_refused_at_one_of_its_lines() -> None:

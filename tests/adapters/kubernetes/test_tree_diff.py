@@ -12,7 +12,7 @@ from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.adapters.kubernetes.tree_diff import Side, TreeDiff
 from sluiceway.model.changes import Change, Holder, ShownValue
 from sluiceway.model.show_values import COMMON_PATHS, ShowValues
-from sluiceway.model.trees import at_path, same
+from sluiceway.model.trees import get_at_path, is_same_tree
 from sluiceway.reports.field_lines import FieldLine, change_lines, drift_lines
 from sluiceway.reports.markdown import list_fields
 from tests.adapters.kubernetes import random_trees
@@ -240,7 +240,7 @@ def test_each_changed_key_has_a_line(seed: int) -> None:
 @random_trees.seeds
 def test_the_lines_make_the_new_side_of_the_old_one(seed: int) -> None:
     for before, after in sides(seed):
-        assert same(_patched(before, after), after), (before, after)
+        assert is_same_tree(_patched(before, after), after), (before, after)
 
 
 def _patched(before: Any, after: Any) -> Any:
@@ -255,9 +255,9 @@ def _patched(before: Any, after: Any) -> Any:
 
     for one in sorted(found, key=turn):
         if one.op == "reorder":
-            items = at_path(tree, one.old.path)
+            items = get_at_path(tree, one.old.path)
             for wanted in one.new.node:
-                items.append(items.pop(next(at for at, item in enumerate(items) if same(item, wanted))))
+                items.append(items.pop(next(at for at, item in enumerate(items) if is_same_tree(item, wanted))))
         elif one.op == "remove":
             _remove(tree, one, after)
         else:
@@ -278,8 +278,8 @@ def _put(tree: Any, one: Any) -> None:
 def _remove(tree: Any, one: Any, after: Any) -> None:
     """The only leaf of a subtree stands for the subtree: what it leaves empty goes too, unless the new side has it."""
     path = one.old.path
-    del at_path(tree, path[:-1])[path[-1]]
-    while not at_path(tree, path := path[:-1]) and not isinstance(
-        at_path(after, one.new.path[: len(path)]), dict | list
+    del get_at_path(tree, path[:-1])[path[-1]]
+    while not get_at_path(tree, path := path[:-1]) and not isinstance(
+        get_at_path(after, one.new.path[: len(path)]), dict | list
     ):
-        del at_path(tree, path[:-1])[path[-1]]
+        del get_at_path(tree, path[:-1])[path[-1]]

@@ -16,7 +16,7 @@ from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef, api_gro
 from sluiceway.model.changes import Change
 from sluiceway.model.paths import Path, write_path
 from sluiceway.model.reasons import Reason
-from sluiceway.model.text import listed
+from sluiceway.model.text import join_names
 
 _MOST = 12
 """How many files the command in a note names."""
@@ -74,7 +74,7 @@ class _Misfit:
     unknown: Sequence[Path]
 
     def at(self, paths: Sequence[Path]) -> str:
-        return f"{listed([write_path(path) for path in paths])} of {self.item.address}"
+        return f"{join_names([write_path(path) for path in paths])} of {self.item.address}"
 
 
 @dataclass(frozen=True, slots=True)
@@ -226,17 +226,17 @@ class CustomKinds:
         for item in self.brought.items:
             there = self.live.get(item.ref)
             if there and (differences := crd.schema_differences(item.object, there)):
-                other.append((item, listed(differences, 3)))
+                other.append((item, join_names(differences, 3)))
         if other:
             command = apply_command(self.client, (item for item, _ in other[:_MOST]), self.mode)
             yield (
                 "the cluster differs from the chart's crds, and the deploy leaves it so: "
-                f"{listed([f'{item.object.name} ({how})' for item, how in other], 3)}. If the chart's are the newer "
+                f"{join_names([f'{item.object.name} ({how})' for item, how in other], 3)}. If the chart's are the newer "  # noqa: E501
                 f"ones: {command}" + ("; a preview then names the rest" if other[_MOST:] else "")
             )
         denied = [item.object.name for item in self.brought.items if item.ref in self.live.denied]
         if denied:
-            yield f"the chart's crds are not compared with the cluster: this account may not get {listed(denied)}"
+            yield f"the chart's crds are not compared with the cluster: this account may not get {join_names(denied)}"
 
 
 def _no_such_kind(named: ObjectRef) -> Reason:

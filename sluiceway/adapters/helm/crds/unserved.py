@@ -17,7 +17,7 @@ from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.commands import Capabilities, RenderMode
 from sluiceway.adapters.helm.manifests import Document, Key
 from sluiceway.model.reasons import Reason, unreadable
-from sluiceway.model.trees import same
+from sluiceway.model.trees import is_same_tree
 from sluiceway.processes import Outcome
 
 _MARK = "# File of the render: "
@@ -143,7 +143,7 @@ def merge_renders(asking: str, before: str, after: str) -> str:
             drawn[new.origin] -= 1
             continue
         trees = _merged(ours.trees, old.trees, new.trees)
-        whole = next((part for part in (ours, new) if same(part.trees, trees)), None)
+        whole = next((part for part in (ours, new) if is_same_tree(part.trees, trees)), None)
         if whole is not None:
             texts += (document.text for document in whole.documents)
         else:
@@ -171,4 +171,4 @@ def _merged(ours: Any, old: Any, new: Any) -> Any:
         return {key: node for key, node in fields.items() if node is not _ABSENT}
     if all(isinstance(side, list) and len(side) == len(ours) for side in sides):
         return list(map(_merged, *sides))
-    return new if ours is old or same(ours, old) else ours
+    return new if ours is old or is_same_tree(ours, old) else ours

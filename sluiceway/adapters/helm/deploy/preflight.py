@@ -15,8 +15,8 @@ from sluiceway.model.changes import Change
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
-from sluiceway.model.text import listed
-from sluiceway.model.trees import same
+from sluiceway.model.text import join_names
+from sluiceway.model.trees import is_same_tree
 
 
 def other_render(client: HelmClient, planned: ReleaseReadings) -> Failure | None:
@@ -48,7 +48,7 @@ def _differing(
     other = [
         item.key
         for item in rendered
-        if not item.only_a_test and not same(left.pop(item.key, None), item.tree)
+        if not item.only_a_test and not is_same_tree(left.pop(item.key, None), item.tree)
     ]
     return sorted_unique(address for address, _ in (*other, *left))
 
@@ -56,7 +56,7 @@ def _differing(
 def _other_objects(objects: tuple[str, ...]) -> Reason:
     return Reason(
         "preparation-failed",
-        f"the chart renders something else than it did for the preview: {listed(objects)}",
+        f"the chart renders something else than it did for the preview: {join_names(objects)}",
         "Preview again: the stack, or what its chart looks up, was changed since. If this happens each time, the chart "
         "leaves something to chance that two renders may not show, as the order of `keys` without `sortAlpha`.",
         detail="random-render",
@@ -119,7 +119,7 @@ def _moved(what: str, addresses: tuple[str, ...]) -> Failure:
     names = {"objects": ", ".join(addresses)}
     reason = Reason(
         "preparation-failed",
-        f"{what}: {listed(addresses)}",
+        f"{what}: {join_names(addresses)}",
         "See what it is now, and preview again.",
         names=names,
     )

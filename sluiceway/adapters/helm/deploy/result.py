@@ -27,10 +27,10 @@ from sluiceway.adapters.helm.release import History, read_history
 from sluiceway.adapters.helm.target import HelmTarget
 from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef, as_mapping
 from sluiceway.adapters.kubernetes.wording import describe_fields, missing_after_deploy
-from sluiceway.model.order import by_code_unit, sorted_unique
+from sluiceway.model.order import sort_by_code_unit, sorted_unique
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Deployed, Failure
-from sluiceway.model.text import listed
+from sluiceway.model.text import join_names
 from sluiceway.processes import Outcome
 
 NOTHING = "nothing was deployed"
@@ -213,7 +213,10 @@ class Leftovers:
 
     def done(self) -> tuple[str, ...]:
         """Return what was done all the same."""
-        applied, deleted = by_code_unit(self.made | self.changed), by_code_unit(self.deleted)
+        applied, deleted = (
+            sort_by_code_unit(self.made | self.changed),
+            sort_by_code_unit(self.deleted),
+        )
         return (*(f"applied {it}" for it in applied), *(f"deleted {it}" for it in deleted))
 
     def notes(self) -> list[str]:
@@ -227,7 +230,9 @@ class Leftovers:
             "may not be read, so what became of it can't be told": self.unread,
         }
         fields_and_holders = [
-            f"{what}: {', '.join(by_code_unit(found))}" for what, found in lists.items() if found
+            f"{what}: {', '.join(sort_by_code_unit(found))}"
+            for what, found in lists.items()
+            if found
         ]
         return fields_and_holders or ["no object of the chart differs from before this deploy"]
 
@@ -257,4 +262,4 @@ def dropped_fields(stderr: str) -> Iterator[str]:
     """Name the fields that the cluster dropped. Client-side, helm only warns of them, and names no object."""
     fields = sorted_unique(_UNKNOWN.findall(stderr))
     if fields:
-        yield f"the cluster dropped fields that it does not know, although the release has them: {listed(fields)}"
+        yield f"the cluster dropped fields that it does not know, although the release has them: {join_names(fields)}"

@@ -17,7 +17,7 @@ from sluiceway.adapters.kubernetes.objects import (
     is_cluster_scoped,
 )
 from sluiceway.model.paths import Path, Segment
-from sluiceway.model.trees import MISSING, at_path, same
+from sluiceway.model.trees import MISSING, get_at_path, is_same_tree
 
 _TEXT_NAME = re.compile(r"([^,]*), (.+), ([^\s,()]+) \(([^()]+)\)")
 _CORE_VERSION = re.compile(r"v[0-9]+(?:(?:alpha|beta)[0-9]+)?")
@@ -112,14 +112,16 @@ def _children(key: str, before: Any, after: Any) -> Iterator[tuple[Segment, Any,
         (key, int(key)) if _is_short(key) and str(int(key)) == key else (key,)
     )
     for step in steps:
-        old, new = at_path(before, (step,)), at_path(after, (step,))
+        old, new = get_at_path(before, (step,)), get_at_path(after, (step,))
         if old is not MISSING or new is not MISSING:
             yield step, old, new
 
 
 def _rank(found: tuple[Path, Any, Any]) -> tuple[bool, bool]:
     _, before, after = found
-    return same(before, after), type(before) is type(after) and isinstance(before, dict | list)
+    return is_same_tree(before, after), type(before) is type(after) and isinstance(
+        before, dict | list
+    )
 
 
 def _split(path_text: str, field: str) -> Path:

@@ -16,11 +16,11 @@ from sluiceway.adapters.kubernetes.ignore_differences.rules import NO_IGNORE_RUL
 from sluiceway.adapters.kubernetes.object_changes import Edits
 from sluiceway.adapters.kubernetes.objects import LiveObject, as_mapping, is_built_in
 from sluiceway.model.changes import Change, sort_changes
-from sluiceway.model.order import by_code_unit
+from sluiceway.model.order import sort_by_code_unit
 from sluiceway.model.paths import Path, is_within, write_path
 from sluiceway.model.reasons import unreadable
 from sluiceway.model.results import DriftFound, Failure
-from sluiceway.model.trees import MISSING, at_path, changed_paths
+from sluiceway.model.trees import MISSING, changed_paths, get_at_path
 
 _OF_A_HOOK = {"metadata.annotations", f'metadata.annotations["{HOOK}"]'}
 
@@ -77,7 +77,7 @@ def drift_in(diffs: Diffs, changes: Sequence[Change]) -> DriftFound | Failure:
     found = (_drifted(diffs, address, it) for address, it in shown.items() if address not in moving)
     note = (
         "what changed outside the code can't be told where the code changes the apiVersion: helm's diff plugin "
-        f"does not look at the object as it is in the cluster ({', '.join(by_code_unit(moving))})"
+        f"does not look at the object as it is in the cluster ({', '.join(sort_by_code_unit(moving))})"
     )
     return DriftFound(
         sort_changes([change for change in found if change]), (note,) if moving else ()
@@ -161,12 +161,18 @@ def _paths(live: Entry | None, sides: ObjectSides | None, stored: Mapping[str, A
 
 def _follows(path: Path, sides: ObjectSides | None, stored: Mapping[str, Any]) -> bool:
     """Tell whether the API server changes a field along with another one: a counter, the defaults of a new type."""
-    if sides is None or not is_built_in(sides.object.group) or at_path(stored, path) is not MISSING:
+    if (
+        sides is None
+        or not is_built_in(sides.object.group)
+        or get_at_path(stored, path) is not MISSING
+    ):
         return False
     if path[-1] != "nodePort" and any(isinstance(step, int) for step in path):
         return False  # a deploy may write the list as a whole, over what somebody added
     having = [
-        side for side in (sides.before, sides.after) if at_path(side, path) not in (MISSING, {}, [])
+        side
+        for side in (sides.before, sides.after)
+        if get_at_path(side, path) not in (MISSING, {}, [])
     ]
     return bool(having) and all(is_server_default(side, path) for side in having)
 

@@ -32,7 +32,7 @@ from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, as_list, as_
 from sluiceway.model.changes import Change, Holder
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.paths import Path, Segment
-from sluiceway.model.trees import MISSING, at_path, leaves, same
+from sluiceway.model.trees import MISSING, get_at_path, is_same_tree, leaf_paths
 
 REPLICAS: Path = ("spec", "replicas")
 
@@ -294,10 +294,10 @@ class ObjectApply:
         if (
             not self.built_in
             or self.live.kind not in _SCALED
-            or at_path(self.live.tree, REPLICAS) == 1
+            or get_at_path(self.live.tree, REPLICAS) == 1
         ):
             return False
-        stated = at_path(self.after.tree, REPLICAS)
+        stated = get_at_path(self.after.tree, REPLICAS)
         if stated is not MISSING:
             return stated is None and not self.ignored.covers(REPLICAS)
         dropped = {it.path for it in self._stored} - {it.path for it in self.staying}
@@ -318,7 +318,7 @@ class ObjectApply:
         found = [
             path
             for path in self.twins
-            if not same(at_path(was, path), at_path(self.after.tree, path))
+            if not is_same_tree(get_at_path(was, path), get_at_path(self.after.tree, path))
         ]
         return [] if found and self.server_side() else found
 
@@ -391,7 +391,9 @@ class ObjectApply:
                 self.after.tree, entry.fields, self.live.tree, built_in=self.built_in
             ).undeclared
             for path in (
-                leaf for top in unstated for leaf in leaves(at_path(self.live.tree, top), top)
+                leaf
+                for top in unstated
+                for leaf in leaf_paths(get_at_path(self.live.tree, top), top)
             ):
                 stays = (
                     path in OWNERSHIP_PATHS
@@ -505,7 +507,7 @@ def _places(
     for it in fields:
         above, step = it.live_path[:-1], it.live_path[-1]
         if it.live_value is MISSING and isinstance(step, int):
-            step = ends.get(above, len(as_list(at_path(one.live.tree, above))))
+            step = ends.get(above, len(as_list(get_at_path(one.live.tree, above))))
             ends[above] = step + 1
         yield (*above, step), it
 
@@ -541,8 +543,8 @@ def stand_ins(one: ObjectApply) -> list[ManifestField]:
     )
     found = []
     for path in places:
-        node = at_path(tree, path)
-        holders = tuple(entry for entry, its in held if any(map(its.owns, leaves(node, path))))
+        node = get_at_path(tree, path)
+        holders = tuple(entry for entry, its in held if any(map(its.owns, leaf_paths(node, path))))
         if holders and not one.ignored.covers(path):
             found.append(
                 ManifestField(
@@ -562,7 +564,7 @@ def stand_ins(one: ObjectApply) -> list[ManifestField]:
 def _next_to(lost: ManifestField, tree: Tree) -> Iterator[Path]:
     """Yield the items that have the name of a lost item, or the fields beside one that an item has lost."""
     above = lost.live_path
-    while (node := at_path(tree, above)) is MISSING:
+    while (node := get_at_path(tree, above)) is MISSING:
         above = above[:-1]
     yield from ((*above, index) for index in find_namesakes(lost.manifest_value, as_list(node)))
     if any(isinstance(step, int) for step in above):

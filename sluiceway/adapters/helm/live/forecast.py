@@ -38,8 +38,8 @@ from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.adapters.kubernetes.wording import conflict_names, describe_fields
 from sluiceway.model.changes import Change
 from sluiceway.model.reasons import Reason, unreadable
-from sluiceway.model.text import listed, number
-from sluiceway.model.trees import MISSING, at_path
+from sluiceway.model.text import format_count, join_names
+from sluiceway.model.trees import MISSING, get_at_path
 
 
 @dataclass(frozen=True, slots=True)
@@ -71,7 +71,7 @@ class Forecast:
         """Yield the notes of a row with changes of the code."""
         yield from (*self.on_objects, *self.on_fields)
         if self.gone:
-            yield f"not in the cluster, and made by this deploy: {listed([it.address for it in self.gone])}"
+            yield f"not in the cluster, and made by this deploy: {join_names([it.address for it in self.gone])}"
         if self.outside:
             yield f"this deploy also writes over what was changed outside the code: {describe_fields(self.outside)}"
 
@@ -190,7 +190,7 @@ def _of_objects(settled: Sequence[ManifestDiff], live: ClusterState) -> Iterator
     if lost := [named.address for named in going if not live.lacks(named)]:
         yield f"DATA IS LOST: the persistentVolumeClaimRetentionPolicy of a StatefulSet deletes {', '.join(lost)}"
     if unread := [it.address for it in settled if it.either.ref in live.denied]:
-        yield f"compared with what helm stored alone, since this account may not get it: {listed(unread)}"
+        yield f"compared with what helm stored alone, since this account may not get it: {join_names(unread)}"
 
 
 def _of_fields(one: ObjectApply) -> Iterator[str]:
@@ -212,7 +212,7 @@ def _of_fields(one: ObjectApply) -> Iterator[str]:
         yield f"{address} is in the cluster as the chart has it now: somebody has made this change there already"
     if one.wiped:
         yield (
-            f"{listed(object_changes.format_paths(one.live, one.wiped))} of {address} "
+            f"{join_names(object_changes.format_paths(one.live, one.wiped))} of {address} "
             "was put there by others, and GOES: "
             "the chart drops the map or list around it, or has a null there. An empty one in the chart keeps it"
         )
@@ -221,7 +221,7 @@ def _of_fields(one: ObjectApply) -> Iterator[str]:
         yield f"others go on holding {shared}: its first change takes --repair-drift"
     if one.mixed_up:
         yield (
-            f"two items of {listed(object_changes.format_paths(one.live, one.mixed_up))} of {address} have, or had, "
+            f"two items of {join_names(object_changes.format_paths(one.live, one.mixed_up))} of {address} have, or had, "  # noqa: E501
             "one name or port: helm patches this release client-side, takes them for one, and may lose either"
         )
     if one.before is None and one.differing and one.is_patched_blindly:
@@ -266,7 +266,7 @@ def ownership_refusal(
             return _applied_by_another(there, manager)
         marked = (
             owning_release(there) == (target.release, target.namespace)
-            and at_path(there.tree, MANAGED_BY_PATH) == "Helm"
+            and get_at_path(there.tree, MANAGED_BY_PATH) == "Helm"
         )
         if one.op == "create" and not marked:
             unmarked.append(there)
@@ -372,7 +372,11 @@ def _of_another(there: LiveObject, owner: str, *, installed: bool) -> Reason:
 
 def _unmarked(objects: Sequence[LiveObject], target: HelmTarget) -> Reason:
     first, *rest = objects
-    more = f". The same goes for {number(len(rest), 'other object')} of the chart" if rest else ""
+    more = (
+        f". The same goes for {format_count(len(rest), 'other object')} of the chart"
+        if rest
+        else ""
+    )
     return Reason(
         "tool-error",
         f"{first.kind} {first.name} is there already, and is not this release's: it is not marked as helm's{more}",

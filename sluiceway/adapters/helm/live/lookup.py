@@ -22,7 +22,7 @@ from sluiceway.adapters.kubernetes.objects import (
 )
 from sluiceway.adapters.kubernetes.secrets import secret_spellings
 from sluiceway.model.reasons import Reason, unreadable
-from sluiceway.model.trees import at_path
+from sluiceway.model.trees import get_at_path
 from sluiceway.processes import Outcome
 
 # A hook, which helm holds against no schema and no owner. `lookup` fails for a kind that is not served. Helm reads what
@@ -219,7 +219,7 @@ def deleted_claims(
             "persistentVolumeClaimRetentionPolicy",
             "whenScaled" if new else "whenDeleted",
         )
-        if at_path((new or old).tree, policy) == "Delete":
+        if get_at_path((new or old).tree, policy) == "Delete":
             staying = set(claims_of([new] if new else []))
             yield from (claim for claim in claims_of([old]) if claim not in staying)
 

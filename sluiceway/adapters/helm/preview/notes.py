@@ -18,8 +18,8 @@ from sluiceway.adapters.helm.release import DEPLOYED, SUPERSEDED, Release
 from sluiceway.adapters.kubernetes.helm_ownership import is_applied_by_helm
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.paths import write_path
-from sluiceway.model.text import listed
-from sluiceway.model.trees import MISSING, at_path, leaves
+from sluiceway.model.text import join_names
+from sluiceway.model.trees import MISSING, get_at_path, leaf_paths
 
 
 def deploy_notes(
@@ -60,7 +60,7 @@ def _loose_ends(readings: ReleaseReadings, last: Release) -> Iterator[str]:
     if fields := list(_added_fields(readings, last)):
         yield (
             f"set by revision {last.revision} and not in the chart, and helm may leave it (take it out by hand): "
-            f"{listed(fields)}"
+            f"{join_names(fields)}"
         )
     skipped = [
         item.address
@@ -81,16 +81,20 @@ def _added_fields(readings: ReleaseReadings, last: Release) -> Iterator[str]:
             continue
         known = [comparable(side) for side in (it.before, it.after) if side]
         there = (
-            path for path in leaves(comparable(item)) if at_path(live.tree, path) is not MISSING
+            path
+            for path in leaf_paths(comparable(item))
+            if get_at_path(live.tree, path) is not MISSING
         )
-        added = (path for path in there if all(at_path(tree, path) is MISSING for tree in known))
+        added = (
+            path for path in there if all(get_at_path(tree, path) is MISSING for tree in known)
+        )
         written = dict.fromkeys(write_path(path[:1] if live.is_secret else path) for path in added)
         yield from (f"{path} of {it.address}" for path in written)
 
 
 def dropped_values(client: HelmClient, start: Release, *, helm_3: bool) -> Iterator[str]:
     """Name the values of revision ``start`` that no values file sets: every deploy resets the values."""
-    given = [path for path in leaves(start.given) if at_path(start.given, path) != {}]
+    given = [path for path in leaf_paths(start.given) if get_at_path(start.given, path) != {}]
     read = (
         documents_of(client.place.directory / file, client.place.root)
         for file in client.target.values_files
@@ -100,7 +104,7 @@ def dropped_values(client: HelmClient, start: Release, *, helm_3: bool) -> Itera
         for found in (read if given else ())
         for it in islice(filter(None, found), 1 if helm_3 else None)
     ]
-    lost = [path for path in given if all(at_path(file, path) is MISSING for file in files)]
+    lost = [path for path in given if all(get_at_path(file, path) is MISSING for file in files)]
     if not lost:
         return
     # A chart may make the keys of a Secret of a map of values, and no row shows those.
@@ -114,7 +118,7 @@ def dropped_values(client: HelmClient, start: Release, *, helm_3: bool) -> Itera
         write_path((top, *takewhile(lambda key: key not in secret, rest))) for top, *rest in lost
     )
     yield (
-        f"this deploy drops values that the release was given and the stack lacks: {listed(names)}. To keep them, copy "
+        f"this deploy drops values that the release was given and the stack lacks: {join_names(names)}. To keep them, copy "  # noqa: E501
         f"them from `helm get values {client.target.release} {client.target.namespace_flag()} "
         f"--revision={start.revision}` into a file of options.valuesFiles"
     )
@@ -143,7 +147,7 @@ def row_notes(client: HelmClient, readings: ReleaseReadings) -> Iterator[str]:
     changed = {diff.address for diff in readings.compared if diff.op != "same"}
     if by_revision := [address for address in readings.drawn.by_revision if address in changed]:
         yield (
-            f"the chart uses .Release.Revision for {listed(by_revision)}: the stack stays pending as long as each new "
+            f"the chart uses .Release.Revision for {join_names(by_revision)}: the stack stays pending as long as each new "  # noqa: E501
             "revision changes an object"
         )
     if not readings.crds.items and all(item.only_a_test for item in readings.items):

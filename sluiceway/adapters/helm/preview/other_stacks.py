@@ -18,7 +18,7 @@ from sluiceway.adapters.kubernetes.neighbours import (
 )
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
-from sluiceway.model.text import listed
+from sluiceway.model.text import join_names
 
 
 def check_deletes(client: HelmClient, readings: ReleaseReadings) -> list[str] | Reason:
@@ -38,7 +38,7 @@ def check_deletes(client: HelmClient, readings: ReleaseReadings) -> list[str] | 
             addresses = [live.address for live in moved]
             return Reason(
                 "preparation-failed",
-                f"the chart drops {listed(addresses)}, which the stack {other.stack.id} has now: helm would delete "
+                f"the chart drops {join_names(addresses)}, which the stack {other.stack.id} has now: helm would delete "
                 "it all the same",
                 keep_or_delete(moved),
                 names={"objects": ", ".join(addresses), "stack": other.stack.id},
@@ -46,7 +46,7 @@ def check_deletes(client: HelmClient, readings: ReleaseReadings) -> list[str] | 
     notes = list(namespace_loss_notes(deleted, neighbours))
     if unknown := [other.stack.id for other in neighbours if any(map(other.may_declare, deleted))]:
         notes.append(
-            f"what this row deletes may have moved to a stack that can't be rendered: {listed(unknown)}. Check that "
+            f"what this row deletes may have moved to a stack that can't be rendered: {join_names(unknown)}. Check that "  # noqa: E501
             "before you deploy"
         )
     return notes

@@ -24,7 +24,7 @@ from sluiceway.adapters.kubernetes.digests import (
 from sluiceway.adapters.kubernetes.objects import ObjectRef
 from sluiceway.model.changes import Change
 from sluiceway.model.sealing import Seals
-from sluiceway.model.text import listed
+from sluiceway.model.text import join_names
 
 _UNREADABLE_UID = (
     "this account may not get an object that the row deletes, or a Secret that it changes"
@@ -75,7 +75,9 @@ def rollback_objection(
         rollback.objection(readings.history, stored, items, live)
         or reset_by_rollback(client.target.ignored, stored, items, live, helm_3=readings.helm_3)
         or (
-            f"helm's rollback would take away what others put into {listed(lost)}" if lost else None
+            f"helm's rollback would take away what others put into {join_names(lost)}"
+            if lost
+            else None
         )
     )
 

@@ -29,7 +29,7 @@ from sluiceway.adapters.kubernetes.helm_ownership import (
 )
 from sluiceway.adapters.kubernetes.objects import LiveObject, as_mapping, as_string, is_built_in
 from sluiceway.model.reasons import Reason
-from sluiceway.model.text import listed
+from sluiceway.model.text import join_names
 from sluiceway.processes import Outcome, Running
 
 _LONGEST_VERSION = 128
@@ -88,7 +88,7 @@ def lost_by_this_helm(version: Outcome, compared: Iterable[ManifestDiff]) -> Rea
         return None
     return Reason(
         "tool-too-old",
-        f"helm {faulty} deletes an object whose apiVersion changes, and the chart changes that of {listed(addresses)}",
+        f"helm {faulty} deletes an object whose apiVersion changes, and the chart changes that of {join_names(addresses)}",  # noqa: E501
         f"Install helm {versions.KEEPS_ON_NEW_API_VERSION} or newer.",
         names={
             "tool": "helm",

@@ -17,8 +17,8 @@ from sluiceway.adapters.kubernetes.objects import SECRET_DATA_FIELDS
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.paths import Path, write_path
 from sluiceway.model.reasons import Reason
-from sluiceway.model.text import listed
-from sluiceway.model.trees import MISSING, at_path, changed_paths
+from sluiceway.model.text import join_names
+from sluiceway.model.trees import MISSING, changed_paths, get_at_path
 
 NAME: Path = ("metadata", "name")
 _OF_A_TIME = re.compile(r"\A[0-9]|[0-9]{4}")
@@ -171,13 +171,13 @@ def _may_be(marked: str, name: str) -> bool:
 
 
 def _is_value(tree: Any, path: Path) -> bool:
-    node = at_path(tree, path)
+    node = get_at_path(tree, path)
     return node is not MISSING and not isinstance(node, dict | list)
 
 
 def _like(own: ChartManifest, item: ChartManifest, paths: Iterable[Path]) -> ChartManifest:
     return _with(
-        item, {path: at_path(own.tree, path) for path in paths if _is_value(item.tree, path)}
+        item, {path: get_at_path(own.tree, path) for path in paths if _is_value(item.tree, path)}
     )
 
 
@@ -214,7 +214,7 @@ def _no_shape(odd: Iterable[ChartManifest]) -> Reason:
     places = sorted_unique(item.source or item.object.kind for item in odd)
     return Reason(
         "preparation-failed",
-        f"the chart renders other objects or fields each time: {listed(places)}",
+        f"the chart renders other objects or fields each time: {join_names(places)}",
         "It may draw values and names, but not which objects and fields there are: no row could tell them. If the "
         "stack was changed while it was previewed, preview again.",
         detail="random-render",

@@ -9,7 +9,7 @@ from sluiceway.adapters.helm.comparison import ManifestDiff
 from sluiceway.adapters.helm.manifests import ChartManifest, decoded_secret
 from sluiceway.adapters.helm.render.random_values import is_renumbered
 from sluiceway.model.order import sorted_unique
-from sluiceway.model.trees import MISSING, at_path, changed_paths, same
+from sluiceway.model.trees import MISSING, changed_paths, get_at_path, is_same_tree
 
 _FIRST_REVISION = re.compile(r"[-.](?:r|v|rev)?1(?:-|\Z)")
 
@@ -69,7 +69,7 @@ def changes_objects(first: Iterable[ChartManifest], upgrade: Render, *, may_draw
             for side in (manifest, after[address])
         )
         for path in changed_paths(old, new):
-            values = at_path(old, path), at_path(new, path)
+            values = get_at_path(old, path), get_at_path(new, path)
             is_shape = any(value is MISSING or isinstance(value, dict | list) for value in values)
             if (
                 not may_draw
@@ -100,7 +100,9 @@ def differing_objects(
         {item.key: item.tree for item in side if not item.only_a_test} for side in (first, upgrade)
     )
     return sorted_unique(
-        key[0] for key in before.keys() | after.keys() if not same(before.get(key), after.get(key))
+        key[0]
+        for key in before.keys() | after.keys()
+        if not is_same_tree(before.get(key), after.get(key))
     )
 
 

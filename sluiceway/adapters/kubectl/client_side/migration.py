@@ -30,8 +30,8 @@ from sluiceway.adapters.kubernetes.object_changes import (
 )
 from sluiceway.adapters.kubernetes.objects import LiveObject, as_list, as_mapping
 from sluiceway.model.paths import Path
-from sluiceway.model.trees import MISSING, at_path, same
-from sluiceway.model.trees import leaves as tree_leaves
+from sluiceway.model.trees import MISSING, get_at_path, is_same_tree
+from sluiceway.model.trees import leaf_paths as tree_leaves
 
 _Fields = list[dict[str, Any]]
 
@@ -172,7 +172,7 @@ def after_migration(migration: Migration, merged: Any, probe: Any) -> Any:
         if (
             default is not MISSING
             and default is not None
-            and not same(default, at_path(merged, place))
+            and not is_same_tree(default, get_at_path(merged, place))
         ):
             retyped.add(place[:-1])
     if retyped:
@@ -180,7 +180,7 @@ def after_migration(migration: Migration, merged: Any, probe: Any) -> Any:
     after = _rebuilt(merged, (), actions)
     # the server sets more along with such a default: a rolling update, node ports
     for path in retyped:
-        _fill(at_path(after, path), at_path(probe, path), reduce(_below, path, fields))
+        _fill(get_at_path(after, path), get_at_path(probe, path), reduce(_below, path, fields))
     return (
         _counted(after, merged)
         if (migration.live.group, migration.live.kind) == _DAEMON_SET
@@ -191,8 +191,8 @@ def after_migration(migration: Migration, merged: Any, probe: Any) -> Any:
 def _is_allocated(live: LiveObject, path: Path) -> bool:
     # one without labels has those of its template, its uid among them
     if (live.group, live.kind) == ("batch", "Job"):
-        return path[:2] == ("metadata", "labels") and same(
-            at_path(live.tree, path), at_path(live.tree, _TEMPLATE + path)
+        return path[:2] == ("metadata", "labels") and is_same_tree(
+            get_at_path(live.tree, path), get_at_path(live.tree, _TEMPLATE + path)
         )
     return live.kind == "Service" and not live.group and path[-1] in _ALLOCATED
 
@@ -204,10 +204,10 @@ def _only_when_made(live: LiveObject, path: Path) -> bool:
 
 def _counted(after: Any, merged: Any) -> Any:
     """Count a DaemonSet's templates as the API server does: one more with each apply that changes it, never less."""
-    count = at_path(merged, TEMPLATE_GENERATION_PATH)
+    count = get_at_path(merged, TEMPLATE_GENERATION_PATH)
     if not isinstance(count, str) or not count.isdigit():
         return after
-    if not same(at_path(after, _TEMPLATE), at_path(merged, _TEMPLATE)):
+    if not is_same_tree(get_at_path(after, _TEMPLATE), get_at_path(merged, _TEMPLATE)):
         count = str(int(count) + 1)
     metadata = as_mapping(after.get("metadata"))
     annotations = {

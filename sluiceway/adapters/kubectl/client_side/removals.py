@@ -29,8 +29,8 @@ from sluiceway.adapters.kubernetes.objects import LiveObject, as_list, as_mappin
 from sluiceway.model.paths import Path
 from sluiceway.model.reasons import Reason, unreadable
 from sluiceway.model.results import Failure
-from sluiceway.model.text import listed
-from sluiceway.model.trees import MISSING, at_path, same
+from sluiceway.model.text import join_names
+from sluiceway.model.trees import MISSING, get_at_path, is_same_tree
 
 _CLIENT_SIDE = "kubectl-client-side-apply"
 _INTERTWINED = frozenset({"Job", "ReplicationController", "StatefulSet"})
@@ -71,7 +71,7 @@ def find_removals(kubectl: Kubectl, pairing: Pairing) -> Removals | Failure:
     if isinstance(pairs, Failure):
         return pairs
     found = list(_migrations(pairs, kubectl.target.manager, result.notes))
-    if stuck := listed([item.live.address for item, _ in found if _would_jam(item)]):
+    if stuck := join_names([item.live.address for item, _ in found if _would_jam(item)]):
         return Failure(_jammed(stuck))
     found = [(_without_what_comes_back(item, shown), shown) for item, shown in found]
     probes = ask_defaults(kubectl, [item for item, _ in found if item.open_to_defaults])
@@ -197,7 +197,10 @@ def _settle(
     result.sides[live.address] = before, after
     if live.is_secret:
         result.secret_paths[live.address] = differing_paths(live, after)
-    if any(not same(at_path(live.tree, path), at_path(after, path)) for path in by_others):
+    if any(
+        not is_same_tree(get_at_path(live.tree, path), get_at_path(after, path))
+        for path in by_others
+    ):
         result.notes.append(
             f"{live.address} has no managed fields, so the deploy takes out what others added to it too. To keep that, "
             f"state it, or take the annotation {LAST_APPLIED} off the object first"

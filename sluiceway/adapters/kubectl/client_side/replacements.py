@@ -22,7 +22,7 @@ from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, as_list
 from sluiceway.model.paths import write_path
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
-from sluiceway.model.text import listed
+from sluiceway.model.text import join_names
 
 _KEEPS_THE_ANNOTATION: Tree = {
     "manager": "kubectl-last-applied",
@@ -65,7 +65,7 @@ def move_entries(
         return diffs.reason
     for diff in diffs:
         address, real = diff.either.address, set(map(write_path, diff.changed_paths()))
-        if fields := listed(
+        if fields := join_names(
             sorted(
                 real.symmetric_difference(shown.get(address, ()))
                 - set(map(write_path, DERIVED_ANNOTATIONS))

@@ -7,7 +7,7 @@ from pathlib import Path
 
 from sluiceway.adapters.base import FileProblem
 from sluiceway.adapters.kubectl.commands import KubectlTarget
-from sluiceway.model.order import by_code_unit
+from sluiceway.model.order import sort_by_code_unit
 from sluiceway.model.stacks import Stack
 from sluiceway.repo_files import is_inside
 
@@ -47,7 +47,7 @@ def manifest_names(directory: Path, root: Path, *, recursive: bool) -> list[str]
             for e in entries
             if e.name.endswith(_EXTENSIONS) and not e.is_dir(follow_symlinks=False)
         ]
-    return by_code_unit(name for name in names if name not in own)
+    return sort_by_code_unit(name for name in names if name not in own)
 
 
 def _walk(directory: Path, below: str) -> Iterator[str]:
@@ -126,7 +126,7 @@ def _nested_kustomizations(stack: Stack, directory: Path) -> list[FileProblem]:
             "options.recursive",
             f"{stack.path}/{name} is a kustomization, which kubectl -R reads as a manifest: make it a stack",
         )
-        for name in by_code_unit(found)
+        for name in sort_by_code_unit(found)
     ]
 
 

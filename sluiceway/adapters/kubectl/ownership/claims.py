@@ -21,9 +21,9 @@ from sluiceway.adapters.kubernetes.object_changes import (
 )
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.changes import Holder
-from sluiceway.model.order import by_code_unit, sorted_unique
+from sluiceway.model.order import sort_by_code_unit, sorted_unique
 from sluiceway.model.paths import Path
-from sluiceway.model.trees import MISSING, at_path, same
+from sluiceway.model.trees import MISSING, get_at_path, is_same_tree
 
 _UNTOLD = "so who changed it can't be told"
 
@@ -58,7 +58,7 @@ class Claims:
         """Return some entries, each with some paths, as a row names them."""
         found = (it.to_holder(format_paths(self.before, paths)) for it, paths in held)
         return tuple(
-            by_code_unit(found, key=lambda it: f"{it.manager}\0{it.subresource}\0{it.keys}")
+            sort_by_code_unit(found, key=lambda it: f"{it.manager}\0{it.subresource}\0{it.keys}")
         )
 
 
@@ -194,7 +194,7 @@ class _ChangingObject:
 
     def _differs(self, path: Path, after: PathTranslator) -> bool:
         """Tell whether the same item, found by its keys, differs afterwards: a shifted index is no change."""
-        before = at_path(self.sides.before.tree, path)
+        before = get_at_path(self.sides.before.tree, path)
         if not any(isinstance(step, int) for step in path) or before is MISSING:
             return True
-        return not same(before, after.find_node(path))
+        return not is_same_tree(before, after.find_node(path))

@@ -19,7 +19,7 @@ from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.paths import write_path
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
-from sluiceway.model.text import listed
+from sluiceway.model.text import join_names
 
 
 def written_since(
@@ -36,7 +36,7 @@ def written_since(
     if isinstance(objects, Failure):
         return objects
     seen = {each.address: each for each in pairs}
-    names = listed(
+    names = join_names(
         [
             now.address
             for now in objects

@@ -28,7 +28,7 @@ from sluiceway.adapters.kubernetes.managed_fields import (
 from sluiceway.adapters.kubernetes.object_changes import was_applied_client_side
 from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, as_list, as_mapping, is_built_in
 from sluiceway.model.paths import Path
-from sluiceway.model.trees import MISSING, at_path
+from sluiceway.model.trees import MISSING, get_at_path
 
 
 def hand_over(kubectl: Kubectl, pairs: Iterable[Pair]) -> tuple[str, ...]:
@@ -106,7 +106,7 @@ def _rest(fields: Tree, own: Tree, tree: Any, at: Path) -> dict[str, Any]:
 
     A default that somebody holds would keep the map around it, such as a probe that the code drops.
     """
-    rest, children = {}, ChildFinder(at_path(tree, at))
+    rest, children = {}, ChildFinder(get_at_path(tree, at))
     for name, below in fields.items():
         if name == ".":
             continue

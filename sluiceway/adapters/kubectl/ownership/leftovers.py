@@ -35,8 +35,8 @@ from sluiceway.adapters.kubernetes.objects import LiveObject, as_mapping, is_bui
 from sluiceway.adapters.kubernetes.tree_diff import TreeDiff
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.paths import Path
-from sluiceway.model.text import listed
-from sluiceway.model.trees import at_path
+from sluiceway.model.text import join_names
+from sluiceway.model.trees import get_at_path
 
 _OTHER_DEPLOYERS = re.compile(
     r"kubectl-client-side-apply|(?:helm|kustomize)-controller|argocd.*|kapp|HashiCorp|Terraform|pulumi.*"
@@ -75,7 +75,7 @@ class Leftovers:
 def grouped_notes(objects: dict[str, list[str]]) -> Iterator[str]:
     """Yield one sentence for all objects of which the same is said."""
     for said, addresses in objects.items():
-        yield f"{'each of ' if len(addresses) > 1 else ''}{listed(sorted_unique(addresses), most=10)}: {said}"
+        yield f"{'each of ' if len(addresses) > 1 else ''}{join_names(sorted_unique(addresses), limit=10)}: {said}"
 
 
 def find_leftovers(
@@ -126,12 +126,12 @@ def _unheld(
         for paths in (found.unowned, found.undeclared)
     )
     if unheld and own is None:
-        holders = listed(
+        holders = join_names(
             sorted_unique(_holder(entry) for entry in others if entry.manager not in _CONTROLLERS)
         )
         yield f"the stack does not hold it yet{holders and f'; it is held by {holders}'}"
     # Whoever fills a map that the manifest leaves empty takes it over.
-    elif filled := [path for path in unheld if at_path(manifest.tree, path) != {}]:
+    elif filled := [path for path in unheld if get_at_path(manifest.tree, path) != {}]:
         stated = with_managed_fields(LiveObject(manifest.tree), live.metadata.get("managedFields"))
         yield f"the stack does not hold {_paths(stated, filled)} yet"
     if unstated:
@@ -216,7 +216,7 @@ def _holder(entry: ManagedFieldsEntry) -> str:
 def _paths(live: LiveObject, paths: list[Path]) -> str:
     """Write paths, those of the metadata last: every tool leaves its labels there."""
     written = format_paths(live, TreeDiff(live).name_paths(paths))
-    return listed(sorted(written, key=lambda path: path.startswith("metadata")), most=10)
+    return join_names(sorted(written, key=lambda path: path.startswith("metadata")), limit=10)
 
 
 def _stranded_keys(

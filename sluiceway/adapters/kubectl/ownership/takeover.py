@@ -24,7 +24,7 @@ from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.changes import Change
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.paths import write_path
-from sluiceway.model.text import listed, number
+from sluiceway.model.text import format_count, join_names
 
 
 def with_holders(change: Change, found: Claims) -> Change:
@@ -68,13 +68,13 @@ def _of_unchanged(objects: Iterable[LiveObject], deploy: str) -> Iterator[str]:
     """Say from whom ``deploy`` takes over the objects of which no value changes."""
     groups: dict[str, list[str]] = {}
     for live in objects:
-        names = listed(sorted_unique(entry.manager for entry in _deployers(live)))
+        names = join_names(sorted_unique(entry.manager for entry in _deployers(live)))
         groups.setdefault(f"from {names}" if names else "without managed fields", []).append(
             live.address
         )
     for whose, addresses in groups.items():
-        which = listed(sorted_unique(addresses))
-        yield f"{deploy} takes over {number(len(addresses), 'unchanged object')} {whose}: {which}"
+        which = join_names(sorted_unique(addresses))
+        yield f"{deploy} takes over {format_count(len(addresses), 'unchanged object')} {whose}: {which}"
 
 
 def _of_releases(place: Workplace, objects: Sequence[LiveObject]) -> Iterator[str]:

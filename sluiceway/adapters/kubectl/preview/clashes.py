@@ -32,7 +32,7 @@ from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.paths import Path, is_within, write_path
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
-from sluiceway.model.text import listed
+from sluiceway.model.text import join_names
 from sluiceway.model.trees import MISSING, remove_paths
 
 
@@ -76,7 +76,7 @@ def find_clashes(kubectl: Kubectl, refusal: Reason) -> Clashes | None:
     if not diffs or (found and not are_valid_alone(kubectl, [manifest for manifest, _ in found])):
         return None
     step = (
-        f"No apply can undo what was changed by hand in {listed([diff.either.address for _, diff in found])}: "
+        f"No apply can undo what was changed by hand in {join_names([diff.either.address for _, diff in found])}: "
         "put it back with `kubectl edit`, or state it in the manifests."
     )
     return Clashes(

@@ -38,7 +38,7 @@ from sluiceway.model.reasons import Reason, unreadable
 from sluiceway.model.results import Failure
 from sluiceway.model.rows import Footprint
 from sluiceway.model.sealing import Seals
-from sluiceway.model.text import listed
+from sluiceway.model.text import join_names
 
 
 def preview(place: Workplace, *, keep: bool) -> Preview | Failure:
@@ -179,7 +179,7 @@ def _upkeep(
 def _notes(saved: SavedSet, pairing: Pairing) -> Iterator[str]:
     kubectl = saved.kubectl
     yield from (*saved.rendered.notes, *(saved.pruning.notes if saved.pruning else ()))
-    if saved.deletes and (empty := listed(saved.rendered.empty_files)):
+    if saved.deletes and (empty := join_names(saved.rendered.empty_files)):
         yield f"{empty}: empty, no object in it. If that is a mistake, this row deletes what it held"
     yield from pairing.readings.notes
     yield from kubectl.target.ignored.unmatched_notes(

@@ -26,7 +26,7 @@ from sluiceway.adapters.kubectl.stages.needs import expecting
 from sluiceway.adapters.kubectl.stages.split import Split, split_set
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
-from sluiceway.model.text import listed
+from sluiceway.model.text import join_names
 from sluiceway.processes import Command
 
 RETAKES = 3
@@ -232,7 +232,7 @@ def disagreement_on_names(kubectl: Kubectl, readings: ClusterReadings) -> Reason
 
 
 def _disagreed(unknown: Iterable[str], unnamed: Iterable[str]) -> Reason | None:
-    theirs, ours = listed(list(unknown)), listed(list(unnamed))
+    theirs, ours = join_names(list(unknown)), join_names(list(unnamed))
     if not theirs and not ours:
         return None
     objects, reader = (theirs, "kubectl") if theirs else (ours, "Sluiceway")

@@ -15,7 +15,7 @@ from sluiceway.adapters.kubectl.saved_set import save_set
 from sluiceway.adapters.kubectl.stages.needs import expecting
 from sluiceway.adapters.kubectl.stages.split import Split, split_set
 from sluiceway.model.results import Failure, ToolDiff
-from sluiceway.model.text import listed
+from sluiceway.model.text import join_names
 
 
 def tool_diff(place: Workplace) -> ToolDiff | Failure:
@@ -35,7 +35,7 @@ def _shown(kubectl: Kubectl) -> ToolDiff | Failure:
     split = split_set(kubectl, result) if isinstance(result, Failure) else None
     if not isinstance(split, Split):
         return split or result
-    if names := listed(
+    if names := join_names(
         [at for at, diff in split.unchecked.items() if not kubectl.is_inventory(diff.either)]
     ):
         kubectl.place.warn(

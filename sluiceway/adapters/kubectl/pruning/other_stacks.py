@@ -29,7 +29,7 @@ from sluiceway.adapters.kubernetes.neighbours import (
 from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef, as_string, format_address
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
-from sluiceway.model.text import listed
+from sluiceway.model.text import join_names
 
 _NOT_LISTED = (
     "the other inventories of the namespace can't be listed, so whether another stack holds an object that goes can't "
@@ -139,7 +139,7 @@ def earlier_inventories(
             if use.inventory == other.inventory
             and there.isdisjoint((use.ref.identity, replace(use.ref, namespace=None).identity))
         ]
-        more = f", and {listed(left)}, which the manifests do not have" if left else ""
+        more = f", and {join_names(left)}, which the manifests do not have" if left else ""
         yield f"{other.by} lists objects of this stack{more}: nothing that it lists is pruned{other.advice}"
 
 

@@ -14,7 +14,7 @@ from sluiceway.adapters.kubernetes import crd
 from sluiceway.adapters.kubernetes.helm_ownership import is_helm_entry
 from sluiceway.adapters.kubernetes.managed_fields import BEFORE_FIRST_APPLY, managed_entries
 from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef, as_mapping
-from sluiceway.model.trees import leaves
+from sluiceway.model.trees import leaf_paths
 
 KEEP_ANNOTATION = "sluiceway.dev/prune"
 KEEP_VALUE = "disabled"
@@ -141,7 +141,7 @@ class Rules:
             return None
         for entry in appliers:
             is_later = entry.time is None or entry.time > own.time
-            if is_later and set(leaves(own.fields)) <= set(leaves(entry.fields)):
+            if is_later and set(leaf_paths(own.fields)) <= set(leaf_paths(entry.fields)):
                 return f"the field manager {entry.manager} applies it too; if nothing needs it, delete it by hand"
         return None
 

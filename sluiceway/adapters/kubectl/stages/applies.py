@@ -18,7 +18,7 @@ from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, as_list
 from sluiceway.model.paths import write_path
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
-from sluiceway.model.text import listed
+from sluiceway.model.text import join_names
 from sluiceway.processes import Command
 
 SERVED_WITHIN = 60
@@ -105,7 +105,7 @@ def _beyond_the_row(diffs: list[DryRunDiff], split: Split) -> Reason | None:
         if ours is None or ours.live is None:
             continue
         shown = {LAST_APPLIED_PATH, *differing_paths(ours.live, ours.either.tree)}
-        if fields := listed(
+        if fields := join_names(
             [write_path(path) for path in diff.changed_paths() if path not in shown]
         ):
             return Reason(

@@ -27,7 +27,7 @@ from sluiceway.adapters.kubernetes.object_changes import (
 )
 from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, as_list, as_mapping
 from sluiceway.model.paths import Path
-from sluiceway.model.trees import MISSING, Float, remove_paths, same
+from sluiceway.model.trees import MISSING, Float, is_same_tree, remove_paths
 
 _LIST_TYPE, _KEYS = "x-kubernetes-list-type", "x-kubernetes-list-map-keys"
 _METADATA = {
@@ -83,7 +83,7 @@ def depends_on_schema(pair: Pair, old: LiveObject, new: LiveObject, manager: str
     if pair.live is None or pair.manifest.api_version not in crd.served_schemas(old):
         return False
     try:
-        return not same(
+        return not is_same_tree(
             *(applied(pair.manifest, pair.live, each, manager).tree for each in (old, new))
         )
     except UnreadableFields:

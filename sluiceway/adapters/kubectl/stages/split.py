@@ -26,7 +26,7 @@ from sluiceway.adapters.kubernetes.managed_fields import UnreadableFields
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.reasons import Reason, unreadable
 from sluiceway.model.results import Failure
-from sluiceway.model.text import listed
+from sluiceway.model.text import join_names
 
 
 @dataclass(frozen=True, slots=True)
@@ -67,7 +67,7 @@ class Split:
         for each in (each for stage in self.stages[:-1] for each in stage):
             kinds.setdefault(each.kind, []).append(each.name)
         first = "; ".join(
-            f"{kind} {listed(sorted_unique(names), most=2)}" for kind, names in kinds.items()
+            f"{kind} {join_names(sorted_unique(names), limit=2)}" for kind, names in kinds.items()
         )
         note = (
             f"the deploy first applies what the cluster needs before it can check the rest: {first}"

@@ -13,7 +13,7 @@ from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef
 from sluiceway.model.paths import Path, write_path
 from sluiceway.model.reasons import Detail, Reason
 from sluiceway.model.results import Failure
-from sluiceway.model.text import listed
+from sluiceway.model.text import join_names
 
 
 def schema_error(
@@ -55,12 +55,12 @@ def schema_error(
 
 
 def _fields(paths: list[Path]) -> str:
-    return listed([write_path(path) for path in paths])
+    return join_names([write_path(path) for path in paths])
 
 
 def _stranded(manifest: Manifest, live: LiveObject, definition: LiveObject) -> Reason | None:
     """Refuse to drop a version that an object's managed fields name: the server would fail each apply from then on."""
-    version = listed(
+    version = join_names(
         sorted(
             {entry.api_version for entry in managed_entries(live)} - crd.versions(definition).keys()
         )

@@ -6,7 +6,7 @@ from itertools import takewhile
 
 from sluiceway.adapters.kubernetes.errors.table import KEYS, NAME
 from sluiceway.model.paths import write_path
-from sluiceway.model.text import listed
+from sluiceway.model.text import join_names
 
 _LINE = (
     rf'conflicts? with "(?:(?P<manager>{NAME})|[^"\n]{{0,300}})"(?: with subresource "[^"\n]{{1,300}}")?'
@@ -38,7 +38,7 @@ def parse_conflicts(objects: Iterable[tuple[str, Iterable[str]]]) -> dict[str, s
                 field = "." + field.split(".")[1]
             if re.fullmatch(r"\.[A-Za-z0-9_.\[\]/=-]{1,200}", field):
                 fields[_as_on_a_row(field, kind)] = None
-    names = {"manager": ", ".join(managers), "field": listed(list(fields))}
+    names = {"manager": ", ".join(managers), "field": join_names(list(fields))}
     return {key: name for key, name in names.items() if name}
 
 

@@ -13,7 +13,7 @@ from pathlib import Path
 from sluiceway.adapters.known_errors import ErrorTables, Match
 from sluiceway.adapters.kubernetes.errors.quoted_values import QuotedValues
 from sluiceway.job_log.masking import apply_gaps
-from sluiceway.model.text import listed
+from sluiceway.model.text import join_names
 
 NAME = r"[A-Za-z0-9][A-Za-z0-9.:_-]{0,252}"
 """The name of an object, a kind or a manager that is safe to show."""
@@ -61,7 +61,7 @@ class ClusterErrorTables(ErrorTables):
             fields = _parse_invalid_fields(match.rest)
             safe_fields = {_remove_keys(field, names["kind"]) for field in fields}
             if safe_fields:
-                names["field"] = listed(sorted(safe_fields))
+                names["field"] = join_names(sorted(safe_fields))
         return replace(match, names=names)
 
 

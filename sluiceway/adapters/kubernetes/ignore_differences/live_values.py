@@ -22,7 +22,7 @@ from sluiceway.adapters.kubernetes.managed_fields import (
 from sluiceway.adapters.kubernetes.object_changes import LAST_APPLIED_PATH
 from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, as_list, as_mapping
 from sluiceway.model.paths import Path
-from sluiceway.model.trees import MISSING, at_path
+from sluiceway.model.trees import MISSING, get_at_path
 
 AtRisk = Callable[[Path], bool]
 """Tells whether the live node at a path would be lost if the deploy did not state it."""
@@ -68,12 +68,12 @@ def at_risk_in_patch(before: Tree, code: Tree, fields: IgnoredPaths) -> AtRisk:
         before, code = _as_data(before, fields), _as_data(code, fields)
 
     def goes(path: Path) -> bool:
-        now = at_path(code, path)
-        return now is None or (now is MISSING and at_path(before, path) is not MISSING)
+        now = get_at_path(code, path)
+        return now is None or (now is MISSING and get_at_path(before, path) is not MISSING)
 
     def at_risk(path: Path) -> bool:
         in_a_list = any(isinstance(step, int) for step in path)
-        return in_a_list or at_path(before, path) is not MISSING or any(map(goes, _above(path)))
+        return in_a_list or get_at_path(before, path) is not MISSING or any(map(goes, _above(path)))
 
     return at_risk
 

@@ -11,7 +11,7 @@ from sluiceway.adapters.kubernetes.object_changes import LAST_APPLIED
 from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, is_built_in
 from sluiceway.model.path_patterns import POD_SPECS, Item, Key, PathPattern, Step, parse_pattern
 from sluiceway.model.paths import Path, Segment
-from sluiceway.model.trees import at_path
+from sluiceway.model.trees import get_at_path
 
 _OF_THE_TOOLS = (
     LAST_APPLIED,
@@ -149,7 +149,7 @@ class IgnoredPaths:
         for depth, segment in enumerate(path):
             is_item = isinstance(segment, int) and isinstance(node, list) and segment < len(node)
             yield self.named_indexes(node, path[:depth])[int(segment)] if is_item else segment
-            node = at_path(node, (segment,))
+            node = get_at_path(node, (segment,))
 
     def _spellings(self, path: Path) -> Sequence[Path]:
         if self.live.is_secret and path[:1] in (("data",), ("stringData",)):

@@ -15,7 +15,7 @@ from sluiceway.adapters.kubernetes.ignore_differences.paths import (
 from sluiceway.adapters.kubernetes.objects import STRING_MAPS, LiveObject, is_built_in
 from sluiceway.model.path_patterns import POD_SPECS, Item, Key, PathPattern, Step
 from sluiceway.model.paths import Path, write_path
-from sluiceway.model.trees import at_path, leaves
+from sluiceway.model.trees import get_at_path, leaf_paths
 
 _TOP_LEVEL = {
     "ConfigMap": {"metadata", "data", "binaryData", "immutable"},
@@ -28,7 +28,9 @@ _SLIP = 0.85
 def explain_unmatched_path(written: str, live: LiveObject) -> str:
     """Return why a path matches nothing in ``live``; an empty string if it does, or may later."""
     patterns = expand_path(written)
-    pod_spec = next((path for path in POD_SPECS if isinstance(at_path(live.tree, path), dict)), ())
+    pod_spec = next(
+        (path for path in POD_SPECS if isinstance(get_at_path(live.tree, path), dict)), ()
+    )
     pattern = patterns[((), *POD_SPECS).index(pod_spec)] if len(patterns) > 1 else patterns[0]
     reasons = list(
         _Search(IgnoredPaths((pattern,), live), pattern).reasons(live.tree, (), pattern.steps)
@@ -86,7 +88,9 @@ class _Search:
         if (
             is_wrong_start or (at == ("spec",) and is_built_in(self._live.group))
         ) and not self._live.is_secret:
-            own = (path for path in leaves(node, at) if key in path and "managedFields" not in path)
+            own = (
+                path for path in leaf_paths(node, at) if key in path and "managedFields" not in path
+            )
             if deeper := next(own, None):
                 return f"{key} is at {write_path(deeper[: deeper.index(key) + 1])}"
         return f"paths start at the top of the object, which has no {key}" if is_wrong_start else ""

@@ -17,7 +17,7 @@ from sluiceway.adapters.kubernetes.objects import (
     format_address,
     is_built_in,
 )
-from sluiceway.model.text import number
+from sluiceway.model.text import format_count
 
 READY_CONDITIONS = (
     "Ready",
@@ -256,7 +256,7 @@ def _pods(wanted: int, *, up: int, new: int, old: int) -> str:
     """Word a rollout. A status counts old pods among the ready ones, so they are taken off."""
     ready = max(0, min(up - old, new, wanted))
     rest = f", {old} old" if old > 0 else f", {new - wanted} too many" if new > wanted else ""
-    return f"{ready} of {number(wanted, 'pod')} ready{rest}"
+    return f"{ready} of {format_count(wanted, 'pod')} ready{rest}"
 
 
 def _with_old_pods(old: int) -> Readiness:
@@ -275,7 +275,7 @@ def _job(live: LiveObject) -> Readiness:
     if spec.get("suspend") or spec.get("parallelism") == 0:
         return _SUSPENDED
     done, failed = _counts(live, "succeeded", "failed")
-    words = f"{done} of {number(_whole(spec.get('completions'), 1), 'pod')} completed"
+    words = f"{done} of {format_count(_whole(spec.get('completions'), 1), 'pod')} completed"
     return Readiness("waiting", f"{words}, {failed} failed" if failed else words)
 
 

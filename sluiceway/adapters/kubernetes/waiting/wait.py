@@ -16,7 +16,7 @@ from sluiceway.adapters.kubernetes.waiting.watch import (
 )
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Deployed, Failure
-from sluiceway.model.text import listed, number
+from sluiceway.model.text import format_count, join_names
 from sluiceway.processes import interrupted_by
 
 _MOST = 3
@@ -135,7 +135,7 @@ def _gave_up(late: Sequence[Finding], trouble: Reason | None, deadline: Deadline
 
 
 def _names(findings: Sequence[Finding]) -> dict[str, str]:
-    objects = listed([each.live.address for each in findings], _MOST_NAMED)
+    objects = join_names([each.live.address for each in findings], _MOST_NAMED)
     return (
         {"object": findings[0].live.address, "cause": findings[0].cause, "objects": objects}
         if findings
@@ -144,7 +144,7 @@ def _names(findings: Sequence[Finding]) -> dict[str, str]:
 
 
 def _causes(findings: Sequence[Finding]) -> str:
-    more = [f"and {number(len(findings) - _MOST, 'more object')}"] if findings[_MOST:] else []
+    more = [f"and {format_count(len(findings) - _MOST, 'more object')}"] if findings[_MOST:] else []
     return "; ".join([*(f"{each.live.address}: {each.cause}" for each in findings[:_MOST]), *more])
 
 
@@ -153,5 +153,6 @@ def _exemptions(findings: Iterable[Finding]) -> Iterable[str]:
     for each in findings:
         by_cause.setdefault(each.cause, []).append(each.live.address)
     return (
-        f"not waited for: {listed(addresses)} ({cause})" for cause, addresses in by_cause.items()
+        f"not waited for: {join_names(addresses)} ({cause})"
+        for cause, addresses in by_cause.items()
     )

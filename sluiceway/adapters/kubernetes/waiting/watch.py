@@ -33,7 +33,7 @@ from sluiceway.adapters.kubernetes.waiting.readiness import (
     workload_addresses,
 )
 from sluiceway.model.reasons import Reason
-from sluiceway.model.trees import at_path, leaves
+from sluiceway.model.trees import get_at_path, leaf_paths
 
 GRACE_SECONDS = 15
 """How long a controller gets to react, where nothing says that it will; and how long an event may be late."""
@@ -394,8 +394,8 @@ def _excused(each: AwaitedObject, live: LiveObject | None, standing: Readiness) 
 
 
 def _claims(pod: LiveObject) -> Iterator[str]:
-    for volume in as_list(at_path(pod.tree, ("spec", "volumes"))):
-        name = as_string(at_path(volume, ("persistentVolumeClaim", "claimName")))
+    for volume in as_list(get_at_path(pod.tree, ("spec", "volumes"))):
+        name = as_string(get_at_path(volume, ("persistentVolumeClaim", "claimName")))
         yield format_address("", "PersistentVolumeClaim", pod.namespace, name)
 
 
@@ -410,11 +410,13 @@ def _failed_before(seen: LiveObject, live: LiveObject, standing: Readiness) -> b
 
 def _is_overwritten(stated: Tree, first: LiveObject, live: LiveObject) -> bool:
     """Tell whether other pods are rolled out by now than those of the deploy, as after ``kubectl rollout undo``."""
-    if live.group != "apps" or at_path(first.tree, _TEMPLATE) == at_path(live.tree, _TEMPLATE):
+    if live.group != "apps" or get_at_path(first.tree, _TEMPLATE) == get_at_path(
+        live.tree, _TEMPLATE
+    ):
         return False
-    paths = leaves(at_path(stated, _TEMPLATE), _TEMPLATE)
+    paths = leaf_paths(get_at_path(stated, _TEMPLATE), _TEMPLATE)
     return any(
-        at_path(stated, path) == at_path(first.tree, path) != at_path(live.tree, path)
+        get_at_path(stated, path) == get_at_path(first.tree, path) != get_at_path(live.tree, path)
         for path in paths
     )
 
@@ -424,7 +426,7 @@ def _end_of(seen: LiveObject, known: LiveObject | None, events: Iterable[LiveObj
     # the dry run of the preview dated it, by the server's clock
     began = "" if known else _age(seen)[0]
     runs = [
-        (as_string(at_path(it.tree, ("involvedObject", "uid"))), it)
+        (as_string(get_at_path(it.tree, ("involvedObject", "uid"))), it)
         for it in events
         if _age(it)[0] >= began
     ]

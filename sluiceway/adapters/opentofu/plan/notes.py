@@ -13,7 +13,7 @@ from sluiceway.adapters.json_trees import (
 from sluiceway.adapters.opentofu.plan.changes import Planned
 from sluiceway.adapters.opentofu.plan.secrets import prior_resources
 from sluiceway.adapters.opentofu.plan.unstated import Provisioners
-from sluiceway.model.text import listed
+from sluiceway.model.text import join_names
 
 _MOST = 3
 _REPLACE_ORDERS = {
@@ -55,7 +55,7 @@ def failing_checks(plan: Tree) -> Iterator[str]:
 def about(changes: Iterable[Planned], what: str) -> Iterator[str]:
     """Yield one note for all of ``changes``, if there are any."""
     if addresses := [it.change.address for it in changes]:
-        yield f"{listed(addresses, _MOST)}: {what}"
+        yield f"{join_names(addresses, _MOST)}: {what}"
 
 
 def is_first(plan: Tree) -> bool:

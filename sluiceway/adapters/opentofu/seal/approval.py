@@ -29,7 +29,7 @@ from sluiceway.adapters.opentofu.seal.files import InputFiles
 from sluiceway.adapters.opentofu.seal.outputs import Outputs
 from sluiceway.adapters.opentofu.seal.values import PlanValues, strings_in
 from sluiceway.model.stacks import Stack
-from sluiceway.model.text import listed
+from sluiceway.model.text import join_names
 
 _NO_ROOTS = ("provider", "terraform", "check", "variable", "local", "data", "ephemeral", "output")
 """The blocks whose values go into no object, or only if something refers to them."""
@@ -303,21 +303,21 @@ class Sealer:
         """Yield what a deploy of this row depends on and no approval can cover."""
         behind, configuration = self._behind_unstated, self._configuration
         if callers := self._values.callers(behind.reads):
-            yield f"who is calling ({listed(callers, _MOST)})"
+            yield f"who is calling ({join_names(callers, _MOST)})"
         ephemeral = [node.address for node in behind.nodes if node.kind == "ephemeral"]
         ephemeral += [f"var.{name}" for name in behind.root_variables() if self._is_ephemeral(name)]
         if ephemeral:
-            yield f"ephemeral values ({listed(sorted(set(ephemeral)), _MOST)})"
+            yield f"ephemeral values ({join_names(sorted(set(ephemeral)), _MOST)})"
         late = {node_of(entry) for entry in unstated.data_read_during_apply(self._plan)}
         # A policy document is made of its arguments alone.
         if names := sorted(
             node.address for node in late if not node.head[1].endswith("_policy_document")
         ):
-            yield f"what is read during the deploy ({listed(names, _MOST)})"
+            yield f"what is read during the deploy ({join_names(names, _MOST)})"
         if names := sorted({node.address for node in behind.nodes if files.may_miss_reads(node)}):
-            yield f"files that are read by a computed path ({listed(names, _MOST)})"
+            yield f"files that are read by a computed path ({join_names(names, _MOST)})"
         if self.outputs.unsteady:
-            yield f"outputs that follow a value which the provider updates ({listed(self.outputs.unsteady, _MOST)})"
+            yield f"outputs that follow a value which the provider updates ({join_names(self.outputs.unsteady, _MOST)})"
         if any(map(self.provisioners.run_for, self._objects)):
             yield "what commands read from the environment, or from files that the code does not name"
         of_providers = self._behind_providers.root_variables()
@@ -331,7 +331,7 @@ class Sealer:
         settings += {read.target.address for read in reads if not self._values.callers([read])}
         settings += self._provider_files[1]
         if settings:
-            yield f"what only providers take from the environment or read ({listed(sorted(set(settings)), _MOST)})"
+            yield f"what only providers take from the environment or read ({join_names(sorted(set(settings)), _MOST)})"
 
     def _varying(self) -> Iterator[str]:
         """Yield the covered values that are known to differ between jobs."""

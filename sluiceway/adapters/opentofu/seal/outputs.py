@@ -8,7 +8,7 @@ from sluiceway.adapters.opentofu.code.configuration import Configuration, Node, 
 from sluiceway.adapters.opentofu.plan.changes import Planned
 from sluiceway.adapters.opentofu.plan.unstated import argument_names
 from sluiceway.adapters.opentofu.seal.values import PlanValues
-from sluiceway.model.text import listed
+from sluiceway.model.text import join_names
 
 _MOST = 3
 
@@ -73,6 +73,6 @@ class Outputs:
     def notes(self) -> Iterator[str]:
         """Yield what the row says of outputs that it does not list, or that no other job can deploy."""
         if self.beside_row:
-            yield f"also adds {listed(sorted(self.beside_row), _MOST)}"
+            yield f"also adds {join_names(sorted(self.beside_row), _MOST)}"
         for address, names in self._with_caller.items():
-            yield f"{address} changes with who is calling, because it holds {listed(names, _MOST)}"
+            yield f"{address} changes with who is calling, because it holds {join_names(names, _MOST)}"

@@ -16,7 +16,7 @@ from sluiceway.adapters.helm.release import UNINSTALLED, Release
 from sluiceway.model.changes import Change
 from sluiceway.model.paths import Path, is_within, write_path
 from sluiceway.model.results import DriftFound
-from sluiceway.model.trees import at_path, same
+from sluiceway.model.trees import get_at_path, is_same_tree
 from sluiceway.processes import Outcome
 from tests.adapters.helm.loss_table import LOSSES, VERSIONS
 from tests.strategies import for_each
@@ -86,7 +86,7 @@ class Case:
         """Return the paths that the plugin printed of an object, as far as the two sides differ there."""
         sides = comparable(item.before), comparable(item.after)
         paths = (resolve(field.path, field.field, *sides) for field in self.printed[item.address].fields)
-        return [path for path in paths if not same(*(at_path(side, path) for side in sides))]
+        return [path for path in paths if not is_same_tree(*(get_at_path(side, path) for side in sides))]
 
     def unseen(self) -> Iterator[str]:
         for item in (item for item in self.compared if item.op != "same"):

@@ -10,7 +10,7 @@ from sluiceway.adapters.helm.diff_plugin.names import resolve
 from sluiceway.adapters.helm.diff_plugin.structured import Entry, read_structured
 from sluiceway.model.paths import Path, Segment, write_path
 from sluiceway.model.reasons import Reason
-from sluiceway.model.trees import at_path, changed_paths, leaves, same
+from sluiceway.model.trees import changed_paths, get_at_path, is_same_tree, leaf_paths
 from tests.adapters.helm.loss_table import VERSIONS, Loss, losses, objects
 from tests.adapters.helm.made import maps, trees
 from tests.strategies import between, for_all, for_each, text_of
@@ -102,7 +102,7 @@ def test_every_path_that_was_printed_is_one_that_differs(loss: Loss) -> None:
             before, after = (tree_of(entry, loss.printed(name)) for name in ("release.yaml", "render.yaml"))
             for field in entry.fields:
                 path = resolve(field.path, field.field, before, after)
-                assert not same(at_path(before, path), at_path(after, path)), write_path(path)
+                assert not is_same_tree(get_at_path(before, path), get_at_path(after, path)), write_path(path)
 
 
 # with the object
@@ -170,12 +170,12 @@ def test_what_differs_is_found_again_or_another_that_is_written_alike(before: An
         if path:
             found = resolve(*printed(path), before, after)
             assert printed(found) == printed(path)
-            assert not same(at_path(before, found), at_path(after, found))
+            assert not is_same_tree(get_at_path(before, found), get_at_path(after, found))
 
 
 @for_all(maps(TREES, KEYS, 1))
 def test_a_path_that_is_written_like_no_other_is_found_again(tree: Any) -> None:
-    paths = [path for path in leaves(tree) if path]
+    paths = [path for path in leaf_paths(tree) if path]
     written = [printed(path) for path in paths]
     for path in paths:
         inner = {other[:length] for other in paths for length in range(1, len(other))}

@@ -9,7 +9,7 @@ from sluiceway.adapters.kubernetes import goyaml
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.paths import write_path
 from sluiceway.model.reasons import Reason
-from sluiceway.model.trees import changed_paths, same
+from sluiceway.model.trees import changed_paths, is_same_tree
 from tests.adapters.helm.loss_table import VERSIONS, Loss, losses
 from tests.adapters.helm.made import any_bytes, crossed, maps, trees
 from tests.adapters.kubectl.strategies import HOSTILE_TEXTS, dump
@@ -181,7 +181,7 @@ def test_objects_read_back_whole(pairs: list[tuple[Tree | None, Tree | None]]) -
     assert [sides.address for sides in found] == addresses
     for sides, pair in zip(found, wanted, strict=True):
         for tree, expected in zip((sides.before, sides.after), pair, strict=True):
-            assert same(
+            assert is_same_tree(
                 tree, None if expected is None else goyaml.load(dump(expected).strip() + "\n", refuse_tags=True)
             )
 
@@ -196,10 +196,10 @@ def _address(pair: tuple[Tree | None, Tree | None]) -> str:
 def test_a_text_that_looks_like_the_output_is_a_text(text: str) -> None:
     before, after = ({**config_map(), "data": {"a": value, "k": text, "l": value}} for value in "xy")
     found = one(of_trees(before, after))
-    assert same(found.before, before)
-    assert same(found.after, after)
+    assert is_same_tree(found.before, before)
+    assert is_same_tree(found.after, after)
     other = one(of_trees(before, {**before, "data": {"a": "x", "l": "x"}}))
-    assert same(other.before, before)
+    assert is_same_tree(other.before, before)
 
 
 def test_a_text_at_the_end_keeps_its_newline() -> None:

@@ -8,7 +8,7 @@ import pytest
 from sluiceway.adapters.kubectl.cluster import diff_output
 from sluiceway.adapters.kubectl.cluster.diff_output import DryRunDiff, Hunk, UnreadableDiff, read_diff
 from sluiceway.adapters.kubectl.commands import DIFF_PROGRAM
-from sluiceway.model.trees import same
+from sluiceway.model.trees import is_same_tree
 from tests.adapters.kubectl.cases import load_cases
 from tests.adapters.kubectl.strategies import HOSTILE_TEXTS, dump, object_pairs
 from tests.strategies import for_all, for_each, some
@@ -62,7 +62,7 @@ def test_objects_read_back_whole(pairs: list[tuple[dict[str, Any] | None, dict[s
     for found, ((live, merged), text) in zip(read, differing, strict=True):
         assert found.hunk is not None
         assert (found.hunk.live, found.hunk.merged) == text
-        assert all(same(whole, tree) for whole, tree in zip(found.whole(), (live, merged), strict=True))
+        assert all(is_same_tree(whole, tree) for whole, tree in zip(found.whole(), (live, merged), strict=True))
         assert (found.live is None, found.merged is None) == (live is None, merged is None)
 
 
@@ -76,7 +76,7 @@ def test_lines_of_an_object_that_look_like_lines_of_a_diff_are_lines_of_the_obje
     ]
     read = read_diff(diffed([(dump(before), dump(after)) for before, after in pairs]))
     for found, trees in zip(read, pairs, strict=True):
-        assert all(same(whole, tree) for whole, tree in zip(found.whole(), trees, strict=True)), trees
+        assert all(is_same_tree(whole, tree) for whole, tree in zip(found.whole(), trees, strict=True)), trees
 
 
 @for_each(["--- a", "+++ b", "diff a b", "@@ -1 +1 @@", "-- a", "++ b", "\\ No newline at end of file", ""])

@@ -5,7 +5,7 @@ import pytest
 from sluiceway.adapters.kubectl.cluster.diff_sides import load_sides, load_whole
 from sluiceway.adapters.kubernetes.goyaml import UnreadableYAML
 from sluiceway.model.paths import Path
-from sluiceway.model.trees import at_path, changed_paths, same
+from sluiceway.model.trees import changed_paths, get_at_path, is_same_tree
 from tests.adapters.kubectl.cases import load_cases
 from tests.adapters.kubectl.strategies import HOSTILE_TEXTS, bare_objects, dump, pairs
 from tests.strategies import for_all, for_each, one_of, some
@@ -19,14 +19,14 @@ def difference(before: Any, after: Any) -> Difference:
     """Return what differs, with the values of both sides."""
     found = list(changed_paths(before, after))
     assert len(found) == len(set(found))
-    return {path: (at_path(before, path), at_path(after, path)) for path in found}
+    return {path: (get_at_path(before, path), get_at_path(after, path)) for path in found}
 
 
 def told_apart(live: str, merged: str) -> None:
     """Check that reading both sides together tells exactly what reading each alone tells."""
     together, alone = difference(*load_sides(live, merged)), difference(load_whole(live), load_whole(merged))
     assert together.keys() == alone.keys()
-    assert all(same(together[path][side], alone[path][side]) for path in alone for side in (0, 1))
+    assert all(is_same_tree(together[path][side], alone[path][side]) for path in alone for side in (0, 1))
 
 
 @for_all(pairs, examples=60)
@@ -42,7 +42,7 @@ def test_an_object_is_the_same_object_and_keeps_its_managed_fields(tree: dict[st
     for side in (live, merged):
         assert (side["apiVersion"], side["kind"]) == (tree["apiVersion"], tree["kind"])
         for key in ("name", "namespace", "managedFields"):
-            assert same(side["metadata"].get(key), tree["metadata"].get(key))
+            assert is_same_tree(side["metadata"].get(key), tree["metadata"].get(key))
 
 
 @for_each(HOSTILE_TEXTS)
