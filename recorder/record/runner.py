@@ -40,6 +40,12 @@ class Tape:
             self._running.append(recorded)
         return recorded
 
+    def keep_looks(self) -> None:
+        """Keep the looks that a wait has taken so far, although later ones follow."""
+        with self._lock:
+            for taken in self.commands:
+                taken.look = 0
+
     def finish(self) -> None:
         """Wait for the commands that the adapter gave up: how they end must not depend on when it did so."""
         for recorded in self._running:

@@ -301,7 +301,9 @@ class _Taking:
 
     def _between_commands(self, step: Outside, number: int, tape: Tape | None) -> None:
         """Run ``step``. One that names its place must not race a command or the controllers."""
-        if step.after or step.before:
+        if step.between_looks and tape is not None:
+            tape.keep_looks()
+        if step.after or step.before or step.between_looks:
             if tape is not None:
                 tape.finish()
             self.pace.before_command(Command(step.argv, self.root, writes=True))

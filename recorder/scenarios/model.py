@@ -63,7 +63,8 @@ class Outside:
     or if ``killed`` at once. ``environment`` is as for :class:`Ask`.
     ``not_before`` names an object, as ``Job/migrate``, that has to be there first: a slow machine takes longer.
     In ``meanwhile``, it waits until the adapter has run a command that contains ``after``, and then
-    for one that contains ``before``. Without either, it waits for the first write.
+    for one that contains ``before``. Without either, it waits for the first write. With
+    ``between_looks`` it runs after the first look of a wait, which is then recorded too.
     """
 
     argv: tuple[str, ...]
@@ -75,6 +76,7 @@ class Outside:
     environment: Variables = ()
     after: str = ""
     before: str = ""
+    between_looks: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -304,12 +306,15 @@ def _meanwhile(node: Located) -> Outside:
     if next(iter(node.keys()), "") != "outside":
         node.fail("an outside step is expected")
     keys = ("after", "before")
-    outside, parts = _outside(node, keys), node.mapping(node.keys())
+    outside, parts = _outside(node, (*keys, "between_looks")), node.mapping(node.keys())
     after, before = (
         parts[key].matching(r".+", "a part of a command is expected") if key in parts else ""
         for key in keys
     )
-    return replace(outside, after=after, before=before)
+    between_looks = _flag(parts, "between_looks")
+    if between_looks and (after or before):
+        parts["between_looks"].fail("between_looks can't be combined with after or before")
+    return replace(outside, after=after, before=before, between_looks=between_looks)
 
 
 def _publish(node: Located) -> Publish:

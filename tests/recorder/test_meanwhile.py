@@ -31,3 +31,10 @@ def test_each_step_waits_for_its_command_and_for_the_steps_before_it(conditions,
 
     assert ran_before == positions
     assert len(meanwhile.pending) == len(conditions) - len(positions)
+
+
+def test_a_step_between_looks_runs_before_the_second_look():
+    meanwhile = Meanwhile([Outside(("kubectl",), between_looks=True)])
+    commands = [Command(("kubectl",), Path(), writes=not look, look=look) for look in (0, 1, 1, 2, 3)]
+
+    assert [position for position, command in enumerate(commands) for _ in meanwhile.due_before(command)] == [3]

@@ -98,3 +98,12 @@ def test_of_each_wait_only_the_last_look_is_kept(tool: Tool) -> None:
     for word, look in (("kinds", 1), ("apply", 0), ("first", 1), ("pods", 1), ("second", 2), ("events", 2)):
         recording(tool, tape).run(replace(command(word), look=look))
     assert [taken.invocation.argv[1] for taken in tape.commands] == ["kinds", "apply", "second", "events"]
+
+
+def test_a_look_that_was_kept_stays_beside_the_last(tool: Tool) -> None:
+    tape = Tape()
+    recording(tool, tape).run(replace(command("first"), look=1))
+    tape.keep_looks()
+    for word, look in (("second", 2), ("third", 3)):
+        recording(tool, tape).run(replace(command(word), look=look))
+    assert [taken.invocation.argv[1] for taken in tape.commands] == ["first", "third"]
