@@ -8,7 +8,7 @@ from typing import Any, Final
 
 from recorder.inputs import input_lines
 from recorder.scenarios.player import Seen
-from sluiceway.job_log import masking
+from sluiceway.job_log import gaps
 from sluiceway.model.changes import ShownValue
 from sluiceway.model.rows import Row
 from sluiceway.reports.text import row_lines
@@ -18,7 +18,7 @@ MARKER: Final = "<marker>"
 
 _CANARY: Final = "CANARY"
 _NAMES_WITH_WORDING: Final = ("cause", "expected", "place")
-_CUTS: Final = {masking.LINE_CUT_NOTE: " <line cut>", masking.OUTPUT_CUT_NOTE: " <output cut>"}
+_CUTS: Final = {gaps.LINE_CUT_NOTE: " <line cut>", gaps.OUTPUT_CUT_NOTE: " <output cut>"}
 _TOKEN: Final = re.compile(r"[^\s,;()`]+")
 
 

@@ -22,9 +22,10 @@ from sluiceway.processes import Runner
 from sluiceway.processes.environment import SEAL_KEY
 from sluiceway.reports.json import row_document
 from sluiceway.runs.deploy import Approved, Decision, deploy_stack
+from sluiceway.runs.diff import diff_stack
 from sluiceway.runs.host import Channel, Host
 from sluiceway.runs.job import Job
-from sluiceway.runs.preview import diff_stack, preview_stack
+from sluiceway.runs.preview import preview_stack
 
 OpenRunner = Callable[[Stack, float | None, Path], AbstractContextManager[Runner]]
 Seen = dict[str, Any]

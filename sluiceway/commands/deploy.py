@@ -17,9 +17,9 @@ from sluiceway.model.text import make_visible
 from sluiceway.processes import interrupted_by
 from sluiceway.reports.text import row_lines
 from sluiceway.reports.view import deploy_command
+from sluiceway.runs.approval import REPAIR_HINT
 from sluiceway.runs.deploy import (
     INTERRUPTED,
-    REPAIR_HINT,
     Approved,
     Decision,
     Declined,

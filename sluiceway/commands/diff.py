@@ -4,7 +4,7 @@ from sluiceway.commands.arguments import Arguments, Exit
 from sluiceway.commands.context import open_context
 from sluiceway.commands.output import Output
 from sluiceway.model.results import Failure
-from sluiceway.runs.preview import diff_stack
+from sluiceway.runs.diff import diff_stack
 
 
 def run(args: Arguments, output: Output, name: str) -> int:

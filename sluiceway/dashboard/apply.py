@@ -45,12 +45,9 @@ from sluiceway.model.notes import (
 )
 from sluiceway.model.rows import Outcome, Row
 from sluiceway.model.text import message_to_markdown, to_code_span
+from sluiceway.runs.approval import VALUES_HINT
 from sluiceway.runs.dependencies import transitive_dependencies
-from sluiceway.runs.deploy import (
-    VALUES_HINT,
-    Approved,
-    deploy_stack,
-)
+from sluiceway.runs.deploy import Approved, deploy_stack
 from sluiceway.runs.preview import preview_stack
 
 _RESULTS: dict[Outcome, tuple[State, str]] = {

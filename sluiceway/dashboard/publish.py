@@ -41,7 +41,7 @@ from sluiceway.dashboard.writing import (
     write,
 )
 from sluiceway.model.rows import Row
-from sluiceway.runs.deploy import is_from_before_values
+from sluiceway.runs.approval import is_from_before_values
 
 COLOR, ABOUT = "0e6ba8", "The dashboard of Sluiceway"
 _MINUTE = timedelta(minutes=1)

@@ -18,8 +18,9 @@ from sluiceway.model.results import Failure
 from sluiceway.model.rows import Row
 from sluiceway.model.stacks import Stack
 from sluiceway.model.text import format_count, make_visible
+from sluiceway.runs.diff import diff_stack
 from sluiceway.runs.job import Job
-from sluiceway.runs.preview import diff_stack, preview_stack, preview_stacks
+from sluiceway.runs.preview import preview_stack, preview_stacks
 
 TRIES = 3
 """How often a stack is previewed that other runs deploy at the same time; then their row stands."""

@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Literal, Protocol
 
-from sluiceway.job_log.masking import Gap
+from sluiceway.job_log.gaps import Gap
 
 End = Literal["exited", "not-started", "timed-out", "too-large", "interrupted"]
 

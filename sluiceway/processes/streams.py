@@ -6,7 +6,7 @@ import threading
 from collections.abc import Callable
 
 from sluiceway.job_log.escapes import strip_escapes
-from sluiceway.job_log.masking import LINE_CUT_NOTE, OUTPUT_CUT_NOTE, Gap, GappedLine
+from sluiceway.job_log.gaps import LINE_CUT_NOTE, OUTPUT_CUT_NOTE, Gap, GappedLine
 from sluiceway.processes import protocol
 from sluiceway.processes.protocol import Command, replace_private_copies
 

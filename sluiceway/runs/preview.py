@@ -13,7 +13,7 @@ from sluiceway.model.hashing import diff_hash, drop_shown_values
 from sluiceway.model.notes import CLUSTER_NOT_TIED, VALUES_NOT_COVERED, Note
 from sluiceway.model.order import sort_by_code_unit
 from sluiceway.model.reasons import Reason, unreadable
-from sluiceway.model.results import CannotCheck, DriftFound, Failure, ToolDiff
+from sluiceway.model.results import CannotCheck, DriftFound, Failure
 from sluiceway.model.row_masking import mask_row
 from sluiceway.model.rows import Row
 from sluiceway.model.sealing import NOT_COVERED, NOT_TIED
@@ -174,23 +174,6 @@ def preview_row(  # noqa: PLR0913 - all but three are options
             row, hash=diff_hash(replace(drop_shown_values(hashed), seal=preview.seals.over(())))
         )
     return Previewed(_with_notes_on_approval(row, preview), preview, hashed)
-
-
-def diff_stack(job: Job, stack: Stack) -> ToolDiff | Failure:
-    """Let the adapter of ``stack`` show its tool's diff, within ``previewTimeout``; the runner passes it on, live.
-
-    Never raises for what an adapter does: an exception becomes a failure.
-    """
-    if (failure := job.find_blocker(stack)) is not None:
-        return failure
-    try:
-        with (
-            job.host.open_private_directory() as private,
-            job.open_workplace(stack, stack.preview_timeout, private) as place,
-        ):
-            return job.adapter(stack).tool_diff(place)
-    except Exception as error:  # noqa: BLE001 - a bug in an adapter is this stack's failure
-        return job.report_exception(stack, error)
 
 
 def failed_row(stack: Stack, failure: Failure, *, drift: bool = False) -> Row:

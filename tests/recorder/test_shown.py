@@ -10,7 +10,7 @@ from recorder.replay import replay
 from recorder.scenarios.model import Scenario
 from recorder.shown import Printed, Shown, shown
 from sluiceway.adapters.kubectl.adapter import KubectlAdapter
-from sluiceway.job_log import masking
+from sluiceway.job_log import gaps
 from sluiceway.model.changes import Change
 from sluiceway.model.reasons import Reason, unreadable
 from sluiceway.model.rows import Row
@@ -53,7 +53,7 @@ def split(reason, *notes, log=""):
 
 
 def test_rewording_changes_no_data(monkeypatch):
-    before = split(unreadable("line 1", "a list"), "Service/shop/web goes.", log=f"a{masking.LINE_CUT_NOTE}")
+    before = split(unreadable("line 1", "a list"), "Service/shop/web goes.", log=f"a{gaps.LINE_CUT_NOTE}")
     monkeypatch.setattr("recorder.shown._CUTS", {" (cut)": " <line cut>"})
     reworded = replace(unreadable("the first line", "items"), what="Unreadable", next_step="")
     after = split(reworded, "It deletes `Service/shop/web`, see --help.", log="a (cut)")

@@ -11,13 +11,11 @@ from sluiceway.model.hashing import diff_hash
 from sluiceway.model.results import CannotCheck, Deployed, DriftFound, Failure
 from sluiceway.model.rows import Row
 from sluiceway.model.sealing import UNSEALED, Seals
+from sluiceway.runs.approval import NO_KEY_HERE, VALUES_COUNT_NOW, VALUES_HINT
 from sluiceway.runs.deploy import (
-    NO_KEY_HERE,
     SHARED_HINT,
     UNKNOWN_END,
     UNSEEN,
-    VALUES_COUNT_NOW,
-    VALUES_HINT,
     Approved,
     Decision,
     Declined,

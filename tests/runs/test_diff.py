@@ -2,7 +2,7 @@ import pytest
 
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure, ToolDiff
-from sluiceway.runs.preview import diff_stack
+from sluiceway.runs.diff import diff_stack
 from tests.fakes import CANARY, CONFLICT, FakeAdapter, World, stack
 
 WEB = stack("web", preview_timeout=4)

@@ -5,7 +5,8 @@ from collections.abc import Callable, Collection, Iterable, Sequence
 from functools import cached_property
 
 from sluiceway.adapters.opentofu.diagnostics import Diagnostic
-from sluiceway.job_log.masking import LINE_CUT_NOTE, Gap, Masker, MaybeSecret
+from sluiceway.job_log.gaps import LINE_CUT_NOTE, Gap
+from sluiceway.job_log.masking import Masker, MaybeSecret
 from sluiceway.model.text import make_visible
 
 _QUOTES_VALUES = re.compile(

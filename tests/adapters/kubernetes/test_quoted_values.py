@@ -11,7 +11,8 @@ from typing import Any
 import pytest
 
 from sluiceway.adapters.kubernetes.errors.quoted_values import QuotedValues
-from sluiceway.job_log.masking import LINE_CUT_NOTE, OUTPUT_CUT_NOTE, Masker
+from sluiceway.job_log.gaps import LINE_CUT_NOTE, OUTPUT_CUT_NOTE
+from sluiceway.job_log.masking import Masker
 from sluiceway.processes import Command
 from sluiceway.processes.streams import StderrFilter
 from tests.adapters.kubernetes.random_trees import dice_of, seeds, tree

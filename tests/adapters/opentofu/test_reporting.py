@@ -14,7 +14,8 @@ from sluiceway.adapters.opentofu.initialising import ReadyStack
 from sluiceway.adapters.opentofu.log import Log
 from sluiceway.adapters.opentofu.plan.secrets import Secrets, state_secrets
 from sluiceway.adapters.opentofu.reporting import report_diagnostics
-from sluiceway.job_log.masking import Masker, MaybeSecret, apply_gaps
+from sluiceway.job_log.gaps import apply_gaps
+from sluiceway.job_log.masking import Masker, MaybeSecret
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import Outcome
 

@@ -15,7 +15,8 @@ from sluiceway.model.stacks import Stack
 from sluiceway.processes import Command, Outcome
 from sluiceway.processes.protocol import APPENDED_FILE_MARKER
 from sluiceway.runs.deploy import Approved, deploy_stack
-from sluiceway.runs.preview import diff_stack, preview_stack
+from sluiceway.runs.diff import diff_stack
+from sluiceway.runs.preview import preview_stack
 from tests.fakes import World, override
 
 MARKED = {SIGNATURE: SECRET, "ciphertext": "[secret]"}

@@ -8,7 +8,7 @@ import re
 from collections.abc import Iterator, Sequence
 from typing import Literal
 
-from sluiceway.job_log.masking import LINE_CUT_NOTE, OUTPUT_CUT_NOTE, Gap
+from sluiceway.job_log.gaps import LINE_CUT_NOTE, OUTPUT_CUT_NOTE, Gap
 
 # Expressions are made when they are first needed: most commands write nothing to stderr.
 _TEXT = r'"(?:[^"\\]|\\.)*+"'

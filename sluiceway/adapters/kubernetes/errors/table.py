@@ -12,7 +12,7 @@ from pathlib import Path
 
 from sluiceway.adapters.known_errors import ErrorTables, Match
 from sluiceway.adapters.kubernetes.errors.quoted_values import QuotedValues
-from sluiceway.job_log.masking import apply_gaps
+from sluiceway.job_log.gaps import apply_gaps
 from sluiceway.model.text import join_names
 
 NAME = r"[A-Za-z0-9][A-Za-z0-9.:_-]{0,252}"

@@ -14,7 +14,8 @@ from sluiceway.adapters.json_trees import (
     contains_true,
     get_child,
 )
-from sluiceway.job_log.masking import MIN_MASKED_LENGTH, Masker, MaybeSecret
+from sluiceway.job_log.masking import Masker, MaybeSecret
+from sluiceway.job_log.spellings import MIN_MASKED_LENGTH
 from sluiceway.model.paths import Path
 
 _DISTINCT = 8
