@@ -51,7 +51,7 @@ def relative_to_root(path: Path, root: Path) -> str | None:
 
 
 def read_regular_file(path: Path, max_bytes: int) -> bytes | None:
-    """Return a file's content, or None if it is not a regular file, is too large or is unreadable."""
+    """Return a file's content, or None if it is too large, unreadable or not a regular file."""
     try:
         return read_file(path, max_bytes) if path.is_file() else None
     except (OSError, ValueError):

@@ -5,8 +5,8 @@ import pytest
 from sluiceway.git_checkout import default_branch, find_checkout_top
 
 
-def checkout(top: Path, **files: str) -> Path:
-    """Make a checkout with these files in ``.git``; two underscores stand for a slash."""
+def make_checkout(top: Path, **files: str) -> Path:
+    """Make a checkout with these files in ``.git``; two underscores mean a slash."""
     (top / ".git").mkdir(parents=True)
     for name, text in files.items():
         path = top / ".git" / name.replace("__", "/")
@@ -15,8 +15,8 @@ def checkout(top: Path, **files: str) -> Path:
     return top
 
 
-def test_the_top_is_where_git_is(tmp_path: Path) -> None:
-    top = checkout(tmp_path / "repo")
+def test_top_is_the_directory_with_dot_git(tmp_path: Path) -> None:
+    top = make_checkout(tmp_path / "repo")
     (top / "a" / "b").mkdir(parents=True)
     assert (find_checkout_top(top), find_checkout_top(top / "a" / "b")) == (top, top)
 
@@ -40,17 +40,17 @@ def test_the_top_is_where_git_is(tmp_path: Path) -> None:
     ],
 )
 def test_the_default_branch(tmp_path: Path, files: dict[str, str], branch: str | None) -> None:
-    assert default_branch(checkout(tmp_path, **files)) == branch
+    assert default_branch(make_checkout(tmp_path, **files)) == branch
 
 
-def test_a_work_tree_beside_its_repo(tmp_path: Path) -> None:
-    repo = checkout(tmp_path / "repo", HEAD="ref: refs/heads/trunk\n", refs__heads__trunk="0" * 40)
-    private = repo / ".git" / "worktrees" / "beside"
-    private.mkdir(parents=True)
-    (private / "HEAD").write_text("ref: refs/heads/mine\n")
-    (private / "commondir").write_text("../..\n")
+def test_linked_worktree_uses_the_refs_of_its_repository(tmp_path: Path) -> None:
+    repo = make_checkout(tmp_path / "repo", HEAD="ref: refs/heads/trunk\n", refs__heads__trunk="0" * 40)
+    git_directory = repo / ".git" / "worktrees" / "beside"
+    git_directory.mkdir(parents=True)
+    (git_directory / "HEAD").write_text("ref: refs/heads/mine\n")
+    (git_directory / "commondir").write_text("../..\n")
     (tmp_path / "beside").mkdir()
-    (tmp_path / "beside" / ".git").write_text(f"gitdir: {private}\n")
+    (tmp_path / "beside" / ".git").write_text(f"gitdir: {git_directory}\n")
     assert find_checkout_top(tmp_path / "beside") == tmp_path / "beside"
     assert default_branch(tmp_path / "beside") is None
     (repo / ".git" / "refs" / "remotes" / "origin").mkdir(parents=True)
@@ -58,7 +58,7 @@ def test_a_work_tree_beside_its_repo(tmp_path: Path) -> None:
     assert default_branch(tmp_path / "beside") == "trunk"
 
 
-def test_what_is_no_checkout_tells_nothing(tmp_path: Path) -> None:
+def test_no_default_branch_outside_a_checkout(tmp_path: Path) -> None:
     assert default_branch(tmp_path) is None
     (tmp_path / ".git").write_bytes(b"\xff")
     assert default_branch(tmp_path) is None

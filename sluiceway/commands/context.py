@@ -1,4 +1,4 @@
-"""Sets up what a command needs to run tools: the job log, signals, private files and environments."""
+"""Sets up what a command needs to run tools: the log, signals, private files and environments."""
 
 import os
 import sys
@@ -48,7 +48,7 @@ _DESTINATION_VARIABLES = ("HELM_KUBECONTEXT", "TF_WORKSPACE")
 def open_context(
     args: Arguments, output: Output, command: str, names: Sequence[str] = ()
 ) -> Iterator["CommandContext"]:
-    """Open the project for a command. On exit, no tool is still running and no private file is left.
+    """Open the project for a command. On exit, no tool or private file is left behind.
 
     ``command`` and ``names`` are passed to :func:`open_project`. Call this from the main thread,
     because it installs signal handlers. Raises what :func:`open_project` raises, and
@@ -178,7 +178,7 @@ class CommandContext(Host):
         return self._environments[stack.id]
 
     def shared_cache(self, stack: Stack) -> dict[object, Any]:
-        """Share a cache only among stacks that certainly reach the same cluster as the same user."""
+        """Share a cache only among stacks that surely reach the same cluster as the same user."""
         environment = self.environment(stack)
         kubeconfigs = environment.get("KUBECONFIG", "").split(":")
         has_relative_kubeconfig = any(path and not path.startswith("/") for path in kubeconfigs)

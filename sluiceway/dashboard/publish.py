@@ -41,7 +41,7 @@ from sluiceway.dashboard.writing import (
     write,
 )
 from sluiceway.model.rows import Row
-from sluiceway.runs.approval import is_from_before_values
+from sluiceway.runs.approval import predates_seals
 
 COLOR, ABOUT = "0e6ba8", "The dashboard of Sluiceway"
 _MINUTE = timedelta(minutes=1)
@@ -181,7 +181,7 @@ class _Change:
         if later and previews.full:
             after = replace(after, root=replace(later, full_scan_at=previews.at))
         for row in previews.rows:
-            if row.stack in found.stale and is_from_before_values(row, board.rows[row.stack].hash):
+            if row.stack in found.stale and predates_seals(row, board.rows[row.stack].hash):
                 self._notes[row.stack] = BEFORE_VALUES
         self._notes = dict.fromkeys(found.stale, STALE) | self._notes
         return with_notes(

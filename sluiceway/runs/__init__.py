@@ -1,1 +1,1 @@
-"""Previews, drift checks and deploys of stacks, the same for every tool."""
+"""Previews, drift checks and deploys. This code is the same for every tool."""

@@ -1,4 +1,9 @@
-"""Compares an approved hash with a fresh preview."""
+"""Checks an approved hash against a fresh preview, and explains a mismatch.
+
+A row's hash covers its changes and a seal, which is a keyed digest of the values that the code
+sets. The key often comes from the cluster or the state, so it may not have existed yet when the row
+was approved. A stack whose fresh hash differs from the approved one has *moved*.
+"""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -18,80 +23,97 @@ from sluiceway.model.sealing import Seals
 from sluiceway.model.stacks import Stack
 from sluiceway.model.text import join_names
 from sluiceway.runs.job import Job
-from sluiceway.runs.preview import Previewed
+from sluiceway.runs.preview import PreviewResult
 
 REPAIR_HINT = (
     "If the approved hash is one that `sluiceway drift` gave, deploy it with --repair-drift."
 )
-
 VALUES_HINT = "A value that the row does not show may have changed."
-
-CLUSTER_HINT = "Or it was approved for another cluster."
-
-NO_CLUSTER_HERE = "Or it was approved for a cluster that this job can't identify."
-
-VARYING = "The hash covers values that can differ from job to job: {}."
-
-NO_KEY_HERE = "It may have been approved with a key for its values, which this job can't read: give it the right to."
-
-VALUES_COUNT_NOW = (
+UNREADABLE_KEY_HINT = (
+    "It may have been approved with a key for its values, which this job can't read: give it the "
+    "right to."
+)
+OLD_APPROVAL_HINT = (
     "It was approved before approvals covered the values too: preview and approve it anew."
 )
+_OTHER_CLUSTER_HINT = "Or it was approved for another cluster."
+_UNKNOWN_CLUSTER_HINT = "Or it was approved for a cluster that this job can't identify."
+
+_MAX_LISTED_VALUES = 6
 
 
-def _moved_note(previewed: Previewed, approved: str, *, repair_drift: bool) -> Note:
-    """Return the note of a stack that no longer is what was approved, with what may be behind it."""
-    row, seals = previewed.row, previewed.preview.seals if previewed.preview else None
-    note = f"Nothing was deployed: {approved} was approved, and the stack now gives {row.hash}."
-    if seals is not None and is_from_before_values(row, approved):
-        return Note(f"{note} {VALUES_COUNT_NOW}", MOVED_BEFORE_SEALS)
-    # what is in sync has no seal
-    if row.state == "in-sync" or approved == diff_hash(Diff(row.stack)):
-        seals = None
-    note_id = MOVED
-    if seals is not None and seals.digests is not None:
-        note, note_id = f"{note} {VALUES_HINT}", MOVED_BY_VALUES
-    elif seals is not None:
-        note, note_id = f"{note} {NO_KEY_HERE}", MOVED_WITHOUT_KEY
-    if seals is not None and seals.tied is not None:
-        note += f" {CLUSTER_HINT if seals.tied else NO_CLUSTER_HERE}"
-    is_flag_useless = repair_drift or (
-        previewed.preview is not None and previewed.preview.is_free_of_drift
-    )
-    return Note(note if is_flag_useless else f"{note} {REPAIR_HINT}", note_id)
+def matches_approval(
+    job: Job, stack: Stack, private: Path, result: PreviewResult, approved: str
+) -> bool:
+    """Check whether ``approved`` is the hash of this row under the current key or an earlier one.
 
-
-def _varying_notes(previewed: Previewed) -> tuple[str, ...]:
-    """Return a note on the covered values that another job may not have had."""
-    seals = previewed.preview.seals if previewed.preview else None
-    return (VARYING.format(join_names(seals.varying, 6)),) if seals and seals.varying else ()
-
-
-def is_from_before_values(row: Row, approved: str | None) -> bool:
-    """Tell whether ``approved`` is the hash that this row had when approvals did not cover values yet."""
-    return row.hash not in (None, approved) and approved == diff_hash(
-        Diff(row.stack, row.changes, row.drift or ())
-    )
-
-
-def _other_hashes(job: Job, stack: Stack, private: Path, previewed: Previewed) -> Iterator[str]:
-    """Yield the hashes that the same row had if it was approved with another key for its values, or with none.
-
-    A stack that was deployed since may have brought the key, as one that makes the namespace does.
+    A deploy since the approval may have created the key, for example with the stack's namespace.
     """
-    hashed, preview = previewed.hashed, previewed.preview
-    if hashed is None or preview is None or preview.seals is None:
-        return
-    changes = (*hashed.changes, *hashed.drift)
+    if approved == result.row.hash:
+        return True
+    preview, diff = result.preview, result.unmasked_diff
+    if diff is None or preview is None or preview.seals is None:
+        return False
 
-    def under(seals: Seals) -> Iterator[str]:
-        for diff in (hashed, drop_shown_values(hashed)) if seals.digests is None else (hashed,):
-            yield diff_hash(replace(diff, seal=seals.over(changes)))
+    keyless_seals = replace(preview.seals, digests=None)
+    if approved in _possible_hashes(diff, keyless_seals):
+        return True
 
-    yield from under(replace(preview.seals, digests=None))
+    # Other keys come last, because the adapter may have to run commands to get them.
+    changes = (*diff.changes, *diff.drift)
     if preview.other_seals is None or not changes:
-        return
-    with job.open_workplace(stack, stack.preview_timeout, private) as place:
-        other_seals = list(preview.other_seals(place, changes))
-    for seals in other_seals:
-        yield from under(seals)
+        return False
+    with job.open_workplace(stack, stack.preview_timeout, private) as workplace:
+        other_seals = list(preview.other_seals(workplace, changes))
+    return any(approved in _possible_hashes(diff, seals) for seals in other_seals)
+
+
+def explain_mismatch(result: PreviewResult, approved: str, *, repair_drift: bool) -> list[str]:
+    """Return the notes for a stack that has moved, with the likely causes."""
+    seals = result.preview.seals if result.preview else None
+    notes: list[str] = []
+    if seals is not None and seals.varying:
+        names = join_names(seals.varying, _MAX_LISTED_VALUES)
+        notes.append(f"The hash covers values that can differ from job to job: {names}.")
+    notes.append(_build_moved_note(result, seals, approved, repair_drift=repair_drift))
+    return notes
+
+
+def predates_seals(row: Row, approved: str | None) -> bool:
+    """Check whether ``approved`` is this row's hash from a release whose hashes had no seal."""
+    if row.hash in (None, approved):
+        return False
+    return approved == diff_hash(Diff(row.stack, row.changes, row.drift or ()))
+
+
+def _possible_hashes(diff: Diff, seals: Seals) -> Iterator[str]:
+    seal = seals.over((*diff.changes, *diff.drift))
+    yield diff_hash(replace(diff, seal=seal))
+    # Without a key, a row that has a masked value is hashed without its shown values.
+    if seals.digests is None:
+        yield diff_hash(replace(drop_shown_values(diff), seal=seal))
+
+
+def _build_moved_note(
+    result: PreviewResult, seals: Seals | None, approved: str, *, repair_drift: bool
+) -> Note:
+    row = result.row
+    summary = f"Nothing was deployed: {approved} was approved, and the stack now gives {row.hash}."
+    if seals is not None and predates_seals(row, approved):
+        return Note(f"{summary} {OLD_APPROVAL_HINT}", MOVED_BEFORE_SEALS)
+
+    sentences = [summary]
+    note_id = MOVED
+    # An in-sync row has no seal, so if either side is in sync, the seal is not the cause.
+    is_or_was_in_sync = row.state == "in-sync" or approved == diff_hash(Diff(row.stack))
+    if seals is not None and not is_or_was_in_sync:
+        has_key = seals.digests is not None
+        note_id = MOVED_BY_VALUES if has_key else MOVED_WITHOUT_KEY
+        sentences.append(VALUES_HINT if has_key else UNREADABLE_KEY_HINT)
+        if seals.tied is not None:
+            sentences.append(_OTHER_CLUSTER_HINT if seals.tied else _UNKNOWN_CLUSTER_HINT)
+
+    is_free_of_drift = result.preview is not None and result.preview.is_free_of_drift
+    if not repair_drift and not is_free_of_drift:
+        sentences.append(REPAIR_HINT)
+    return Note(" ".join(sentences), note_id)

@@ -7,31 +7,35 @@ from sluiceway.model.order import sort_by_code_unit
 from sluiceway.model.stacks import Stack
 
 
-def sort_by_dependencies(stacks: Sequence[Stack], known: Sequence[Stack]) -> list[Stack]:
-    """Return ``stacks``, each once, behind all it depends on, through any of ``known``; else in id order."""
-    wanted = {stack.id: stack for stack in stacks}
-    sorter = TopologicalSorter(_graph(known, stacks))
+def sort_by_dependencies(stacks: Sequence[Stack], all_stacks: Sequence[Stack]) -> list[Stack]:
+    """Sort ``stacks`` so that each follows its dependencies, then by id. Duplicates are dropped.
+
+    A dependency counts even if it goes through a stack that is only in ``all_stacks``.
+    """
+    selected = {stack.id: stack for stack in stacks}
+    sorter = TopologicalSorter(_build_graph([*all_stacks, *stacks]))
     sorter.prepare()
+
     ordered: list[Stack] = []
     while sorter.is_active():
-        layer = sorter.get_ready()
-        ordered.extend(wanted[name] for name in sort_by_code_unit(layer) if name in wanted)
-        sorter.done(*layer)
+        ready_ids = sort_by_code_unit(sorter.get_ready())
+        ordered.extend(selected[stack_id] for stack_id in ready_ids if stack_id in selected)
+        sorter.done(*ready_ids)
     return ordered
 
 
-def transitive_dependencies(stack: Stack, known: Sequence[Stack]) -> frozenset[str]:
-    """Return the ids of all stacks that ``stack`` depends on, directly or through others."""
-    graph = _graph(known, (stack,))
-    found: set[str] = set()
-    waiting = list(graph[stack.id])
-    while waiting:
-        name = waiting.pop()
-        if name not in found:
-            found.add(name)
-            waiting.extend(graph.get(name, ()))
-    return frozenset(found)
+def transitive_dependencies(stack: Stack, all_stacks: Sequence[Stack]) -> frozenset[str]:
+    """Return the ids of all stacks that ``stack`` depends on, directly or indirectly."""
+    graph = _build_graph([*all_stacks, stack])
+    dependencies: set[str] = set()
+    pending = list(stack.depends_on)
+    while pending:
+        stack_id = pending.pop()
+        if stack_id not in dependencies:
+            dependencies.add(stack_id)
+            pending.extend(graph.get(stack_id, ()))
+    return frozenset(dependencies)
 
 
-def _graph(known: Sequence[Stack], more: Sequence[Stack]) -> dict[str, tuple[str, ...]]:
-    return {stack.id: stack.depends_on for stack in (*known, *more)}
+def _build_graph(stacks: Sequence[Stack]) -> dict[str, tuple[str, ...]]:
+    return {stack.id: stack.depends_on for stack in stacks}

@@ -1,4 +1,4 @@
-"""Shows a tool's own diff."""
+"""Shows a tool's own diff of a stack, for ``sluiceway diff``."""
 
 from sluiceway.model.results import Failure, ToolDiff
 from sluiceway.model.stacks import Stack
@@ -6,17 +6,16 @@ from sluiceway.runs.job import Job
 
 
 def diff_stack(job: Job, stack: Stack) -> ToolDiff | Failure:
-    """Let the adapter of ``stack`` show its tool's diff, within ``previewTimeout``; the runner passes it on, live.
+    """Run the tool's diff within ``previewTimeout``. The runner prints its lines as they arrive.
 
-    Never raises for what an adapter does: an exception becomes a failure.
+    An exception from the adapter is returned as a failure.
     """
-    if (failure := job.find_blocker(stack)) is not None:
-        return failure
+    blocker = job.find_blocker(stack)
+    if blocker is not None:
+        return blocker
+
     try:
-        with (
-            job.host.open_private_directory() as private,
-            job.open_workplace(stack, stack.preview_timeout, private) as place,
-        ):
-            return job.adapter(stack).tool_diff(place)
-    except Exception as error:  # noqa: BLE001 - a bug in an adapter is this stack's failure
+        with job.open_scratch_workplace(stack) as workplace:
+            return job.adapter(stack).tool_diff(workplace)
+    except Exception as error:  # noqa: BLE001 - an adapter's bug fails only this stack
         return job.report_exception(stack, error)

@@ -31,7 +31,7 @@ Channel = Literal["stderr", "message", "diff"]
 
 @dataclass(kw_only=True, eq=False)
 class Host(ABC):
-    """Starts tools and shows their output for a job. Its methods are called from several threads."""
+    """Starts a job's tools and shows their output. It is called from several threads."""
 
     masker: Masker = field(default_factory=Masker, repr=False)
     _shown_warnings: set[str] = field(default_factory=set, repr=False)

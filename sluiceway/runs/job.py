@@ -23,6 +23,8 @@ from sluiceway.adapters.base import (
 )
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
+from sluiceway.model.row_masking import mask_row
+from sluiceway.model.rows import Row
 from sluiceway.model.stacks import Destination, Stack
 from sluiceway.processes import Runner
 from sluiceway.runs.host import Host
@@ -95,6 +97,11 @@ class Job:
     def report_exception(self, stack: Stack, error: Exception) -> Failure:
         """Report an exception that escaped from the stack's adapter, and return it as a failure."""
         return Failure(self.host.report_exception(stack, error))
+
+    def mask_row(self, row: Row) -> Row:
+        """Mask the secrets that are known so far in the row's values, paths and notes."""
+        masker = self.host.masker
+        return mask_row(row, masker.contains_secret, masker.mask_secrets)
 
     @contextmanager
     def open_workplace(

@@ -1,6 +1,11 @@
-"""Previews stacks, one or many side by side, with or without a drift check, and shows a tool's own diff."""
+"""Previews stacks and turns the results into rows.
 
-from collections.abc import Iterator, Sequence
+A preview asks a stack's adapter what a deploy would change. An optional drift check then asks what
+was changed outside the code. The row holds both answers and a hash over them, which a reviewer
+approves. A row without a hash can't be approved.
+"""
+
+from collections.abc import Iterable, Iterator, Sequence
 from contextlib import nullcontext
 from dataclasses import dataclass, field, replace
 from pathlib import Path
@@ -14,170 +19,135 @@ from sluiceway.model.notes import CLUSTER_NOT_TIED, VALUES_NOT_COVERED, Note
 from sluiceway.model.order import sort_by_code_unit
 from sluiceway.model.reasons import Reason, unreadable
 from sluiceway.model.results import CannotCheck, DriftFound, Failure
-from sluiceway.model.row_masking import mask_row
-from sluiceway.model.rows import Row
+from sluiceway.model.rows import Row, State
 from sluiceway.model.sealing import NOT_COVERED, NOT_TIED
 from sluiceway.model.stacks import Stack
 from sluiceway.runs.job import Job
 
-_MAY_COME_FIRST = ("namespace-missing", "kind-unknown", "needs-earlier-object")
+_MISSING_DEPENDENCY_DETAILS = ("namespace-missing", "kind-unknown", "needs-earlier-object")
+"""Failures in which the cluster lacks something that another stack may create."""
 
 
 class Observer:
-    """Told when work on a stack starts and ends, from several threads. This one does nothing about it."""
+    """Is notified, from several threads, when work on a stack begins and ends."""
 
     def begin(self, stack: Stack) -> None:
-        """Work on ``stack`` starts now."""
+        """Do nothing by default."""
 
     def end(self, stack: Stack, row: Row) -> None:
-        """Work on ``stack`` ended with ``row``."""
+        """Do nothing by default."""
 
 
-UNOBSERVED = Observer()
+NO_OBSERVER = Observer()
 
 
 @dataclass(frozen=True, slots=True)
-class Previewed:
-    """A fresh row, and the preview it is drawn from: None where that failed.
-
-    ``hashed`` has the row's changes and drift as its hash covers them, before secrets in shown values were masked.
-    """
+class PreviewResult:
+    """A row and what it was built from. If the preview failed, there is only the row."""
 
     row: Row
     preview: Preview | None = None
-    hashed: Diff | None = field(default=None, repr=False)
-
-
-def preview_stack(job: Job, stack: Stack, *, drift: bool = False) -> Row:
-    """Return the row of ``stack`` as it is now; with ``drift``, what changed outside the code stands beside it.
-
-    Never raises for what an adapter does: an exception becomes the reason ``internal-error``, its type only.
-    """
-    started = job.host.now()
-    try:
-        with job.host.open_private_directory() as private:
-            row = preview_row(job, stack, private, drift=drift).row
-    except Exception as error:  # noqa: BLE001 - one stack's bug is one failed row, whatever it is
-        row = failed_row(stack, job.report_exception(stack, error), drift=drift)
-    return replace(add_context_to_commands(_excused(stack, row)), seconds=job.host.now() - started)
-
-
-def _excused(stack: Stack, row: Row) -> Row:
-    """Keep a stack that nobody asked for from failing the run, and say how to have it count, or be rid of it.
-
-    Where the repo asks for none of its tool, that holds for any reason: missing credentials look like any other error.
-    """
-    reason = row.reason or row.drift_reason
-    if reason is None or not (
-        stack.origin == "unasked" or (stack.origin == "found" and _is_not_set_up(reason))
-    ):
-        return row
-    note = (
-        "This fails no run, since no entry of sluiceway.yaml names the stack. Give it one to make it count, "
-        f'or leave it out with `ignore: ["{make_glob(stack.id)}"]`.'
-    )
-    return replace(row, excused=True, notes=(*row.notes, note))
-
-
-def _is_not_set_up(reason: Reason) -> bool:
-    return reason.kind in ("tool-missing", "tool-too-old") or (
-        reason.detail == "denied" and "login" in reason.names
-    )
+    unmasked_diff: Diff | None = field(default=None, repr=False)
+    """The row's changes and drift before the secrets in shown values were masked."""
 
 
 def preview_stacks(
-    job: Job, stacks: Sequence[Stack], *, drift: bool = False, progress: Observer = UNOBSERVED
+    job: Job, stacks: Sequence[Stack], *, drift: bool = False, progress: Observer = NO_OBSERVER
 ) -> Iterator[Row]:
-    """Yield the row of each of ``stacks`` in id order, at most ``job.concurrency`` at a time, started in id order.
+    """Preview up to ``job.concurrency`` stacks at a time. They start and are yielded in id order.
 
-    A stack named twice is previewed once. Closing the iterator early starts no further stack and waits for those that
-    run.
+    A stack that is listed twice is previewed once. Closing the iterator early starts no more
+    stacks, and waits for those that are running.
     """
-    ordered = sort_by_code_unit(
-        {stack.id: stack for stack in stacks}.values(), key=lambda stack: stack.id
-    )
+    unique_stacks = {stack.id: stack for stack in stacks}.values()
+    ordered = sort_by_code_unit(unique_stacks, key=lambda stack: stack.id)
     workers = max(1, min(job.concurrency, len(ordered)))
     job = job.for_scan(workers)
-
-    def row(stack: Stack) -> Row:
-        progress.begin(stack)
-        result = preview_stack(job, stack, drift=drift)
-        progress.end(stack, result)
-        return result
-
     job.ensure_prepared(ordered)
+
+    def preview_with_progress(stack: Stack) -> Row:
+        progress.begin(stack)
+        row = preview_stack(job, stack, drift=drift)
+        progress.end(stack, row)
+        return row
+
     if workers == 1:
-        yield from map(row, ordered)
+        yield from map(preview_with_progress, ordered)
         return
-    # Most starts are for one stack, and the import is not free.
-    from concurrent.futures import ThreadPoolExecutor  # noqa: PLC0415
+
+    from concurrent.futures import ThreadPoolExecutor  # noqa: PLC0415 - most runs have one stack
 
     pool = ThreadPoolExecutor(workers, thread_name_prefix="preview")
     try:
-        for future in [pool.submit(row, stack) for stack in ordered]:
+        futures = [pool.submit(preview_with_progress, stack) for stack in ordered]
+        for future in futures:
             yield future.result()
     finally:
         pool.shutdown(wait=True, cancel_futures=True)
 
 
-def preview_row(  # noqa: PLR0913 - all but three are options
+def preview_stack(job: Job, stack: Stack, *, drift: bool = False) -> Row:
+    """Preview one stack, and check it for drift if ``drift`` is set.
+
+    An exception from the adapter becomes a failed row, which names only the exception's type.
+    """
+    start_time = job.host.now()
+    try:
+        with job.host.open_private_directory() as private:
+            row = run_preview(job, stack, private, drift=drift).row
+    except Exception as error:  # noqa: BLE001 - an adapter's bug fails only this stack
+        row = build_failed_row(stack, job.report_exception(stack, error), drift=drift)
+
+    row = _excuse_discovered_stack(row, stack)
+    row = add_context_to_commands(row)
+    return replace(row, seconds=job.host.now() - start_time)
+
+
+def run_preview(  # noqa: PLR0913 - all but three are options
     job: Job,
     stack: Stack,
     private: Path,
     *,
-    keep: bool = False,
+    keep_plan: bool = False,
     drift: bool = False,
     approved: str = "",
-) -> Previewed:
-    """Preview ``stack`` and return its row; with ``keep`` the preview holds its plan, which the caller leaves.
+) -> PreviewResult:
+    """Run the adapter's preview and build the row. With ``keep_plan``, the caller closes the plan.
 
-    All commands of the preview share ``previewTimeout``; the drift check has its own, as long.
+    All commands of the preview share ``previewTimeout``. The drift check gets the same time again.
     """
-    if (failure := job.find_blocker(stack)) is not None:
-        return Previewed(failed_row(stack, failure, drift=drift))
+    blocker = job.find_blocker(stack)
+    if blocker is not None:
+        return PreviewResult(build_failed_row(stack, blocker, drift=drift))
+
     destination = job.destination(stack)
-    with job.open_workplace(stack, stack.preview_timeout, private) as place:
+    with job.open_workplace(stack, stack.preview_timeout, private) as workplace:
         preview = job.adapter(stack).preview(
-            replace(place, checks_drift=drift, approved=approved), keep=keep
+            replace(workplace, checks_drift=drift, approved=approved), keep=keep_plan
         )
     if isinstance(preview, Preview):
-        preview = _checked(preview)
+        preview = _reject_duplicate_addresses(preview)
     job.observe(stack, preview)
+
     if isinstance(preview, Failure):
-        row = failed_row(stack, _with_dependencies(stack, preview), drift=drift)
-        return Previewed(replace(row, destination=destination))
-    row = _fresh_row(stack, preview)
+        row = build_failed_row(stack, _suggest_dependencies(preview, stack), drift=drift)
+        return PreviewResult(replace(row, destination=destination))
+
+    row = _build_row(stack, preview)
     if drift:
-        found = _drift(job, stack, preview)
-        if isinstance(found, DriftFound) and found.preview is not None:
-            # left here: the caller gets the one that takes its place
-            with preview.plan or nullcontext():
-                row, preview = _in_its_place(stack, row, preview, found), found.preview
-        if isinstance(found, DriftFound) and found.seals is not None:
-            preview = replace(preview, seals=found.seals)
-        row = _with_drift(row, stack, preview, found)
+        row, preview = _add_drift(job, stack, row, preview)
     elif preview.hindrance is not None:
         row = replace(row, hash=None, reason=preview.hindrance)
-    hashed = Diff(stack.id, row.changes, row.drift or ())
-    row = mask_row(
-        replace(row, destination=destination),
-        job.host.masker.contains_secret,
-        job.host.masker.mask_secrets,
-    )
-    if (
-        row.hash
-        and preview.seals
-        and preview.seals.digests is None
-        and _has_masked_value(row, hashed)
-    ):
-        row = replace(
-            row, hash=diff_hash(replace(drop_shown_values(hashed), seal=preview.seals.over(())))
-        )
-    return Previewed(_with_notes_on_approval(row, preview), preview, hashed)
+
+    unmasked_diff = Diff(stack.id, row.changes, row.drift or ())
+    row = job.mask_row(replace(row, destination=destination))
+    row = _keep_secrets_out_of_hash(row, preview, unmasked_diff)
+    row = _note_limits_of_approval(row, preview)
+    return PreviewResult(row, preview, unmasked_diff)
 
 
-def failed_row(stack: Stack, failure: Failure, *, drift: bool = False) -> Row:
-    """Return the row of a stack whose preview failed; it is not checked for drift either."""
+def build_failed_row(stack: Stack, failure: Failure, *, drift: bool = False) -> Row:
+    """Build the row of a stack whose preview failed. Such a stack is not checked for drift."""
     return Row(
         stack.id,
         stack.tool,
@@ -189,31 +159,18 @@ def failed_row(stack: Stack, failure: Failure, *, drift: bool = False) -> Row:
     )
 
 
-def _with_dependencies(stack: Stack, failure: Failure) -> Failure:
-    """Point to the stacks that go first, where the cluster lacks something that they may bring."""
-    if not stack.depends_on or failure.reason.detail not in _MAY_COME_FIRST:
-        return failure
-    first = f"Deploy {', '.join(stack.depends_on)} first (dependsOn). If that does not bring it:"
-    return replace(
-        failure, reason=replace(failure.reason, next_step=f"{first} {failure.reason.next_step}")
-    )
+def add_new_notes(row: Row, notes: Iterable[str]) -> Row:
+    """Append notes to the row, and drop duplicates."""
+    return replace(row, notes=tuple(dict.fromkeys((*row.notes, *notes))))
 
 
-def _checked(preview: Preview) -> Preview | Failure:
-    address = repeated_address(preview.diff.changes)
-    if address is None:
-        return preview
-    with preview.plan or nullcontext():
-        return Failure(unreadable(address, "one change at each address"))
-
-
-def _fresh_row(stack: Stack, preview: Preview) -> Row:
+def _build_row(stack: Stack, preview: Preview) -> Row:
     changes = sort_changes(preview.diff.changes)
     return Row(
         stack.id,
         stack.tool,
         "pending" if changes else "in-sync",
-        hash=_hash(stack, preview, changes),
+        hash=_compute_hash(stack, preview, changes),
         changes=changes,
         notes=preview.notes,
         upkeep=preview.upkeep,
@@ -222,85 +179,158 @@ def _fresh_row(stack: Stack, preview: Preview) -> Row:
     )
 
 
-def _in_its_place(stack: Stack, first: Row, replaced: Preview, found: DriftFound) -> Row:
-    """Return the row of the preview that a drift check brought. Changes that only drift calls for are not pending."""
-    row = _fresh_row(stack, found.preview)
-    state = "in-sync" if found.drift and not first.changes else row.state
-    return replace(
-        row, state=state, refreshed=row.hash != first.hash or replaced.hindrance is not None
-    )
-
-
-def _hash(
+def _compute_hash(
     stack: Stack, preview: Preview, changes: tuple[Change, ...], drift: tuple[Change, ...] = ()
 ) -> str:
     return replace(preview, diff=Diff(stack.id, changes)).hash_with(drift)
 
 
-def _has_masked_value(row: Row, hashed: Diff) -> bool:
-    pairs = zip((*row.changes, *(row.drift or ())), (*hashed.changes, *hashed.drift), strict=True)
-    return any(shown.values != change.values for shown, change in pairs)
+def _reject_duplicate_addresses(preview: Preview) -> Preview | Failure:
+    address = repeated_address(preview.diff.changes)
+    if address is None:
+        return preview
+    _close_plan(preview)
+    return Failure(unreadable(address, "one change at each address"))
 
 
-def _with_notes_on_approval(row: Row, preview: Preview) -> Row:
-    """Say on a row that can be approved if its approval covers no values, or is tied to no cluster."""
+def _close_plan(preview: Preview) -> None:
+    with preview.plan or nullcontext():
+        pass
+
+
+def _suggest_dependencies(failure: Failure, stack: Stack) -> Failure:
+    """Advise deploying the stack's dependencies first, if they may create what is missing."""
+    reason = failure.reason
+    if not stack.depends_on or reason.detail not in _MISSING_DEPENDENCY_DETAILS:
+        return failure
+    advice = f"Deploy {', '.join(stack.depends_on)} first (dependsOn). If that does not bring it:"
+    return replace(failure, reason=replace(reason, next_step=f"{advice} {reason.next_step}"))
+
+
+def _add_drift(job: Job, stack: Stack, row: Row, preview: Preview) -> tuple[Row, Preview]:
+    """Check for drift. Return the updated row, and the preview that a repair would deploy."""
+    result = _check_drift(job, stack, preview)
+    if isinstance(result, Failure):
+        row = replace(row, hash=None, drift=(), drift_checked=False, drift_reason=result.reason)
+        return add_new_notes(row, result.notes), preview
+    if isinstance(result, CannotCheck):
+        row = replace(row, drift=(), drift_checked=False)
+        return add_new_notes(row, [result.note]), preview
+
+    if result.preview is not None:
+        # The caller receives only the new preview, so the first one's plan is closed here.
+        _close_plan(preview)
+        row = _build_refreshed_row(stack, row, preview, result)
+        preview = result.preview
+    if result.seals is not None:
+        preview = replace(preview, seals=result.seals)
+
+    drift = sort_changes(result.drift)
+    changes = sort_changes((*row.changes, *result.changes))
+    row = replace(
+        row,
+        state=_state_with_drift(row.state, drift),
+        hash=_compute_hash(stack, preview, changes, drift) if result.repairable else None,
+        changes=changes,
+        drift=drift,
+        drift_checked=True,
+    )
+    return add_new_notes(row, result.notes), preview
+
+
+def _check_drift(job: Job, stack: Stack, preview: Preview) -> DriftFound | CannotCheck | Failure:
+    try:
+        # The check gets its own private directory, so that it can't alter the preview's plan.
+        with job.open_scratch_workplace(stack) as workplace:
+            result = job.adapter(stack).drift(workplace, preview)
+    except Exception as error:  # noqa: BLE001 - the preview succeeded, so its row is still shown
+        return job.report_exception(stack, error)
+    if not isinstance(result, DriftFound):
+        return result
+
+    address = repeated_address(result.drift)
+    if address is not None:
+        return Failure(unreadable(address, "one drifted object at each address"))
+    if result.preview is not None:
+        new_preview = _reject_duplicate_addresses(result.preview)
+        if isinstance(new_preview, Failure):
+            return new_preview
+    return result
+
+
+def _build_refreshed_row(
+    stack: Stack, first_row: Row, first_preview: Preview, result: DriftFound
+) -> Row:
+    """Build the row for the new preview that a drift check returned."""
+    row = _build_row(stack, result.preview)
+    # Changes that only repair drift don't make the stack pending.
+    if result.drift and not first_row.changes:
+        row = replace(row, state="in-sync")
+    needs_repair = row.hash != first_row.hash or first_preview.hindrance is not None
+    return replace(row, refreshed=needs_repair)
+
+
+def _state_with_drift(state: State, drift: tuple[Change, ...]) -> State:
+    if state == "pending":
+        return "pending"
+    return "drift" if drift else "in-sync"
+
+
+def _keep_secrets_out_of_hash(row: Row, preview: Preview, unmasked_diff: Diff) -> Row:
+    """Hash the row without its shown values if one was masked and the seals have no key.
+
+    Otherwise anyone could test guesses of the masked secret against the public hash.
+    """
+    seals = preview.seals
+    if not row.hash or seals is None or seals.digests is not None:
+        return row
+
+    masked_changes = (*row.changes, *(row.drift or ()))
+    unmasked_changes = (*unmasked_diff.changes, *unmasked_diff.drift)
+    pairs = zip(masked_changes, unmasked_changes, strict=True)
+    if all(masked.values == unmasked.values for masked, unmasked in pairs):
+        return row
+
+    diff = replace(drop_shown_values(unmasked_diff), seal=seals.over(()))
+    return replace(row, hash=diff_hash(diff))
+
+
+def _note_limits_of_approval(row: Row, preview: Preview) -> Row:
+    """Add a note if an approval of the row would cover no values, or be tied to no cluster."""
     seals = preview.seals
     if row.hash is None or row.state == "in-sync" or seals is None:
         return row
+
     notes = []
     if seals.digests is None:
         notes.append(Note(f"{NOT_COVERED}: {seals.why}", VALUES_NOT_COVERED))
     if seals.tied is False:
         notes.append(Note(NOT_TIED, CLUSTER_NOT_TIED))
-    return replace(row, notes=_joined(row, tuple(notes)))
+    return add_new_notes(row, notes)
 
 
-def _with_drift(
-    row: Row, stack: Stack, preview: Preview, found: DriftFound | CannotCheck | Failure
-) -> Row:
-    if isinstance(found, Failure):
-        return replace(
-            row,
-            hash=None,
-            drift=(),
-            drift_checked=False,
-            drift_reason=found.reason,
-            notes=_joined(row, found.notes),
-        )
-    if isinstance(found, CannotCheck):
-        return replace(row, drift=(), drift_checked=False, notes=_joined(row, (found.note,)))
-    drift, changes = sort_changes(found.drift), sort_changes((*row.changes, *found.changes))
-    return replace(
-        row,
-        state="pending" if row.state == "pending" else "drift" if drift else "in-sync",
-        hash=_hash(stack, preview, changes, drift) if found.repairable else None,
-        changes=changes,
-        drift=drift,
-        drift_checked=True,
-        notes=_joined(row, found.notes),
+def _excuse_discovered_stack(row: Row, stack: Stack) -> Row:
+    """Keep a stack that has no entry in ``sluiceway.yaml`` from failing the run.
+
+    If no entry uses the stack's tool (origin ``unasked``), every failure is excused, because
+    missing credentials can look like any other error. Otherwise only a missing tool or login is.
+    """
+    reason = row.reason or row.drift_reason
+    if reason is None:
+        return row
+    is_excused = stack.origin == "unasked" or (
+        stack.origin == "found" and _is_setup_problem(reason)
     )
+    if not is_excused:
+        return row
+
+    note = (
+        "This fails no run, since no entry of sluiceway.yaml names the stack. Give it one to make "
+        f'it count, or leave it out with `ignore: ["{make_glob(stack.id)}"]`.'
+    )
+    return replace(row, excused=True, notes=(*row.notes, note))
 
 
-def _drift(job: Job, stack: Stack, preview: Preview) -> DriftFound | CannotCheck | Failure:
-    # A directory of its own: the plan that the preview keeps must stay as it is.
-    try:
-        with (
-            job.host.open_private_directory() as private,
-            job.open_workplace(stack, stack.preview_timeout, private) as place,
-        ):
-            found = job.adapter(stack).drift(place, preview)
-    except Exception as error:  # noqa: BLE001 - the preview is whole, so its row is shown
-        return job.report_exception(stack, error)
-    if isinstance(found, DriftFound) and (address := repeated_address(found.drift)) is not None:
-        return Failure(unreadable(address, "one drifted object at each address"))
-    if (
-        isinstance(found, DriftFound)
-        and found.preview
-        and isinstance(checked := _checked(found.preview), Failure)
-    ):
-        return checked
-    return found
-
-
-def _joined(row: Row, notes: tuple[str, ...]) -> tuple[str, ...]:
-    return tuple(dict.fromkeys((*row.notes, *notes)))
+def _is_setup_problem(reason: Reason) -> bool:
+    is_logged_out = reason.detail == "denied" and "login" in reason.names
+    return is_logged_out or reason.kind in ("tool-missing", "tool-too-old")

@@ -4,36 +4,36 @@ from tests.fakes import stack, stacks
 from tests.strategies import for_all
 
 
-def test_without_dependencies_in_id_order() -> None:
-    given = stacks("c", "a", "b")
-    assert [one.id for one in sort_by_dependencies(given, given)] == ["a", "b", "c"]
+def test_independent_stacks_are_sorted_by_id() -> None:
+    selected = stacks("c", "a", "b")
+    assert [item.id for item in sort_by_dependencies(selected, selected)] == ["a", "b", "c"]
 
 
-def test_behind_what_it_depends_on() -> None:
-    given = [stack("a", "z"), stack("b"), stack("z")]
-    assert [one.id for one in sort_by_dependencies(given, given)] == ["b", "z", "a"]
+def test_stack_follows_its_dependencies() -> None:
+    selected = [stack("a", "z"), stack("b"), stack("z")]
+    assert [item.id for item in sort_by_dependencies(selected, selected)] == ["b", "z", "a"]
 
 
-def test_through_a_stack_that_is_not_at_hand() -> None:
-    a, m, z = stack("a", "m"), stack("m", "z"), stack("z")
-    assert [one.id for one in sort_by_dependencies([a, z], [a, m, z])] == ["z", "a"]
-    assert transitive_dependencies(a, [a, m, z]) == {"m", "z"}
+def test_dependency_through_an_unselected_stack_counts() -> None:
+    first, middle, last = stack("a", "m"), stack("m", "z"), stack("z")
+    assert [item.id for item in sort_by_dependencies([first, last], [first, middle, last])] == ["z", "a"]
+    assert transitive_dependencies(first, [first, middle, last]) == {"m", "z"}
 
 
-def test_each_once() -> None:
-    given = stacks("a", "b")
-    assert [one.id for one in sort_by_dependencies([*given, *given], given)] == ["a", "b"]
+def test_duplicates_are_dropped() -> None:
+    selected = stacks("a", "b")
+    assert [item.id for item in sort_by_dependencies([*selected, *selected], selected)] == ["a", "b"]
 
 
-def circle_free(dice):
+def acyclic_stacks(dice):
     names = dice.sample("abcdefgh", dice.randint(0, 8))
     chosen = [stack(name, *dice.sample(names[:index], dice.randint(0, index))) for index, name in enumerate(names)]
     return dice.sample(chosen, len(chosen))
 
 
-@for_all(circle_free)
-def test_nothing_stands_before_what_it_depends_on(known: list[Stack]) -> None:
-    ordered = [one.id for one in sort_by_dependencies(known, known)]
-    assert sorted(ordered) == sorted(one.id for one in known)
-    for one in known:
-        assert all(ordered.index(name) < ordered.index(one.id) for name in transitive_dependencies(one, known))
+@for_all(acyclic_stacks)
+def test_no_stack_precedes_a_dependency(all_stacks: list[Stack]) -> None:
+    ordered = [item.id for item in sort_by_dependencies(all_stacks, all_stacks)]
+    assert sorted(ordered) == sorted(item.id for item in all_stacks)
+    for item in all_stacks:
+        assert all(ordered.index(name) < ordered.index(item.id) for name in transitive_dependencies(item, all_stacks))

@@ -11,11 +11,11 @@ from sluiceway.model.hashing import diff_hash
 from sluiceway.model.results import CannotCheck, Deployed, DriftFound, Failure
 from sluiceway.model.rows import Row
 from sluiceway.model.sealing import UNSEALED, Seals
-from sluiceway.runs.approval import NO_KEY_HERE, VALUES_COUNT_NOW, VALUES_HINT
+from sluiceway.runs.approval import OLD_APPROVAL_HINT, UNREADABLE_KEY_HINT, VALUES_HINT
 from sluiceway.runs.deploy import (
-    SHARED_HINT,
-    UNKNOWN_END,
-    UNSEEN,
+    PREVIEW_FAILED,
+    SHARED_OBJECT_HINT,
+    UNKNOWN_PROGRESS,
     Approved,
     Decision,
     Declined,
@@ -30,109 +30,109 @@ HASH = diff_hash(Diff("web", (UPDATE,)))
 DRIFT_HASH = diff_hash(Diff("web", (UPDATE,), (DRIFT,)))
 
 
-def approved(given: str) -> Callable[[Row], Decision]:
-    return lambda _row: Approved(given)
+def approve_hash(row_hash: str) -> Callable[[Row], Decision]:
+    return lambda _row: Approved(row_hash)
 
 
-def as_shown(row: Row) -> Decision:
+def approve_as_shown(row: Row) -> Decision:
     assert row.hash is not None
     return Approved(row.hash)
 
 
-def never(_row: Row) -> Decision:
+def fail_if_asked(_row: Row) -> Decision:
     raise AssertionError
 
 
-def deploy(world: World, adapter: FakeAdapter, approve: Callable[[Row], Decision], **more: Any) -> Row:
-    row = deploy_stack(world.job(adapter, [WEB]), WEB, approve=approve, **more)
+def deploy(world: World, adapter: FakeAdapter, approve: Callable[[Row], Decision], **options: Any) -> Row:
+    row = deploy_stack(world.job(adapter, [WEB]), WEB, approve=approve, **options)
     assert all(plan.left for plan in adapter.plans)
     assert world.opened == world.closed
     return row
 
 
-def test_what_was_approved_is_deployed(world: World) -> None:
+def test_approved_row_is_deployed(world: World) -> None:
     done = ("applied ConfigMap/shop/settings",)
     adapter = FakeAdapter(previews={"web": (UPDATE,)}, deploys={"web": Deployed(done, notes=("so be it",))})
-    row = deploy(world, adapter, approved(HASH))
+    row = deploy(world, adapter, approve_hash(HASH))
     assert (row.outcome, row.done, row.notes, row.hash) == ("deployed", done, ("so be it",), HASH)
     assert adapter.asked[-1] == "deploy web"
 
 
-def test_what_was_not_approved_has_moved_and_nothing_is_deployed(world: World) -> None:
+def test_other_hash_ends_as_moved_and_deploys_nothing(world: World) -> None:
     adapter = FakeAdapter(previews={"web": (UPDATE, CREATE)})
-    row = deploy(world, adapter, approved(HASH))
+    row = deploy(world, adapter, approve_hash(HASH))
     assert row.outcome == "moved"
     assert HASH in row.notes[-1]
     assert str(row.hash) in row.notes[-1]
     assert "deploy web" not in adapter.asked
 
 
-def test_a_hash_that_drift_gave_moves_without_repair_drift_and_the_flag_is_named(world: World) -> None:
+def test_drift_hash_without_repair_drift_moves_and_suggests_the_flag(world: World) -> None:
     adapter = FakeAdapter(previews={"web": (UPDATE,)}, drifts={"web": DriftFound((DRIFT,))})
-    row = deploy(world, adapter, approved(DRIFT_HASH))
+    row = deploy(world, adapter, approve_hash(DRIFT_HASH))
     assert row.outcome == "moved"
     assert "--repair-drift" in row.notes[-1]
 
 
-def test_with_repair_drift_the_hash_is_the_one_that_drift_gave(world: World) -> None:
+def test_repair_drift_needs_the_drift_hash(world: World) -> None:
     adapter = FakeAdapter(previews={"web": (UPDATE,)}, drifts={"web": DriftFound((DRIFT,))})
-    row = deploy(world, adapter, approved(DRIFT_HASH), repair_drift=True)
+    row = deploy(world, adapter, approve_hash(DRIFT_HASH), repair_drift=True)
     assert (row.outcome, row.hash, row.drift) == ("deployed", DRIFT_HASH, (DRIFT,))
-    row = deploy(world, adapter, approved(HASH), repair_drift=True)
+    row = deploy(world, adapter, approve_hash(HASH), repair_drift=True)
     assert row.outcome == "moved"
     assert "--repair-drift" not in row.notes[-1]
 
 
 def test_an_adapter_repairs_only_drift_that_the_fresh_check_found(world: World) -> None:
     adapter = FakeAdapter(previews={"web": (UPDATE,)}, drifts={"web": DriftFound((DRIFT,))})
-    deploy(world, adapter, as_shown, repair_drift=True)
-    deploy(world, adapter, as_shown)
+    deploy(world, adapter, approve_as_shown, repair_drift=True)
+    deploy(world, adapter, approve_as_shown)
     assert adapter.repairs == [True, False]
     adapter = FakeAdapter(previews={"web": (UPDATE,)})
-    deploy(world, adapter, as_shown, repair_drift=True)
+    deploy(world, adapter, approve_as_shown, repair_drift=True)
     assert adapter.repairs == [False]
 
 
-def test_what_an_adapter_finds_moved_right_before_it_deploys_is_no_failed_deploy(world: World) -> None:
+def test_adapter_can_report_a_move_just_before_it_applies(world: World) -> None:
     failure = replace(CONFLICT, moved=True)
-    row = deploy(world, FakeAdapter(previews={"web": (UPDATE,)}, deploys={"web": failure}), as_shown)
+    row = deploy(world, FakeAdapter(previews={"web": (UPDATE,)}, deploys={"web": failure}), approve_as_shown)
     assert (row.outcome, row.reason, row.changes) == ("moved", CONFLICT.reason, (UPDATE,))
 
 
 def test_drift_alone_is_deployed_with_repair_drift(world: World) -> None:
     adapter = FakeAdapter(drifts={"web": DriftFound((DRIFT,))})
-    row = deploy(world, adapter, as_shown, repair_drift=True)
+    row = deploy(world, adapter, approve_as_shown, repair_drift=True)
     assert (row.state, row.outcome) == ("drift", "deployed")
 
 
-def test_drift_that_can_not_be_checked_does_not_stand_in_the_way(world: World) -> None:
+def test_uncheckable_drift_does_not_block_the_deploy(world: World) -> None:
     adapter = FakeAdapter(previews={"web": (UPDATE,)}, drifts={"web": CannotCheck("no way to tell")})
-    assert deploy(world, adapter, approved(HASH), repair_drift=True).outcome == "deployed"
+    assert deploy(world, adapter, approve_hash(HASH), repair_drift=True).outcome == "deployed"
 
 
 def test_a_failed_drift_check_fails_the_deploy(world: World) -> None:
     adapter = FakeAdapter(previews={"web": (UPDATE,)}, drifts={"web": CONFLICT})
-    row = deploy(world, adapter, never, repair_drift=True)
+    row = deploy(world, adapter, fail_if_asked, repair_drift=True)
     assert (row.outcome, row.drift_reason) == ("failed", CONFLICT.reason)
     assert "deploy web" not in adapter.asked
 
 
-def test_in_sync_asks_nobody_and_runs_nothing(world: World) -> None:
+def test_in_sync_stack_needs_no_approval_and_is_not_deployed(world: World) -> None:
     adapter = FakeAdapter()
-    row = deploy(world, adapter, never)
+    row = deploy(world, adapter, fail_if_asked)
     assert row.outcome == "in-sync"
     assert "deploy web" not in adapter.asked
 
 
 def test_in_sync_with_upkeep_is_deployed(world: World) -> None:
     adapter = FakeAdapter(upkeep=frozenset({"web"}))
-    row = deploy(world, adapter, as_shown)
+    row = deploy(world, adapter, approve_as_shown)
     assert (row.state, row.outcome) == ("in-sync", "deployed")
 
 
 def test_in_sync_with_upkeep_and_another_hash_has_moved(world: World) -> None:
     adapter = FakeAdapter(upkeep=frozenset({"web"}))
-    assert deploy(world, adapter, approved(HASH)).outcome == "moved"
+    assert deploy(world, adapter, approve_hash(HASH)).outcome == "moved"
     assert "deploy web" not in adapter.asked
 
 
@@ -144,23 +144,23 @@ def test_declined_deploys_nothing(world: World) -> None:
 
 
 def test_a_failed_preview_is_a_failed_deploy(world: World) -> None:
-    row = deploy(world, FakeAdapter(previews={"web": CONFLICT}), never)
+    row = deploy(world, FakeAdapter(previews={"web": CONFLICT}), fail_if_asked)
     assert (row.outcome, row.reason) == ("failed", CONFLICT.reason)
-    assert row.notes == (UNSEEN,)
+    assert row.notes == (PREVIEW_FAILED,)
 
 
-def test_a_failed_deploy_says_what_was_done(world: World) -> None:
+def test_failed_deploy_reports_what_was_done(world: World) -> None:
     done = ("applied ConfigMap/shop/settings",)
     failure = Failure(CONFLICT.reason, notes=("half a deploy",), done=done)
-    row = deploy(world, FakeAdapter(previews={"web": (UPDATE,)}, deploys={"web": failure}), approved(HASH))
+    row = deploy(world, FakeAdapter(previews={"web": (UPDATE,)}, deploys={"web": failure}), approve_hash(HASH))
     assert (row.outcome, row.reason, row.done) == ("failed", CONFLICT.reason, done)
     assert row.notes == ("half a deploy",)
     assert row.changes == (UPDATE,)
 
 
-def test_an_exception_in_a_deploy_is_an_internal_error_by_type_only(world: World) -> None:
+def test_exception_in_deploy_is_an_internal_error_without_its_message(world: World) -> None:
     adapter = FakeAdapter(previews={"web": (UPDATE,)}, deploys={"web": RuntimeError(CANARY)})
-    row = deploy(world, adapter, approved(HASH))
+    row = deploy(world, adapter, approve_hash(HASH))
     assert row.outcome == "failed"
     assert row.reason is not None
     assert row.reason.kind == "internal-error"
@@ -168,7 +168,7 @@ def test_an_exception_in_a_deploy_is_an_internal_error_by_type_only(world: World
     assert CANARY not in repr(row)
 
 
-@pytest.mark.parametrize(("step", "note"), [("previews", UNSEEN), ("approve", UNKNOWN_END)])
+@pytest.mark.parametrize(("step", "note"), [("previews", PREVIEW_FAILED), ("approve", UNKNOWN_PROGRESS)])
 def test_an_exception_before_the_deploy_is_an_internal_error_too(world: World, step: str, note: str) -> None:
     def broken(_row: Row) -> Decision:
         raise RuntimeError(CANARY)
@@ -180,34 +180,38 @@ def test_an_exception_before_the_deploy_is_an_internal_error_too(world: World, s
     assert CANARY not in repr(row)
 
 
-def test_the_plan_is_left_when_a_person_breaks_off(world: World) -> None:
-    def broken_off(_row: Row) -> Decision:
+def test_plan_is_closed_when_the_user_aborts(world: World) -> None:
+    def abort(_row: Row) -> Decision:
         raise KeyboardInterrupt
 
     adapter = FakeAdapter(previews={"web": (UPDATE,)})
     with pytest.raises(KeyboardInterrupt):
-        deploy_stack(world.job(adapter, [WEB]), WEB, approve=broken_off)
+        deploy_stack(world.job(adapter, [WEB]), WEB, approve=abort)
     assert [plan.left for plan in adapter.plans] == [True]
     assert world.opened == world.closed
 
 
-def test_the_plan_of_an_unreadable_preview_is_left(world: World) -> None:
+def test_plan_of_an_unreadable_preview_is_closed(world: World) -> None:
     adapter = FakeAdapter(previews={"web": (UPDATE, UPDATE)})
-    assert deploy(world, adapter, never).outcome == "failed"
+    assert deploy(world, adapter, fail_if_asked).outcome == "failed"
     assert [plan.left for plan in adapter.plans] == [True]
 
 
-@pytest.mark.parametrize(("own", "given", "expected"), [(None, None, None), (5, None, 5), (5, 2.5, 2.5), (None, 2, 2)])
-def test_time_limit_of_the_deploy(world: World, own: int | None, given: float | None, expected: float | None) -> None:
-    web = stack("web", deploy_timeout=own, preview_timeout=3)
+@pytest.mark.parametrize(
+    ("configured", "requested", "expected"), [(None, None, None), (5, None, 5), (5, 2.5, 2.5), (None, 2, 2)]
+)
+def test_time_limit_of_the_deploy(
+    world: World, configured: int | None, requested: float | None, expected: float | None
+) -> None:
+    web = stack("web", deploy_timeout=configured, preview_timeout=3)
     adapter = FakeAdapter(previews={"web": (UPDATE,)})
-    deploy_stack(world.job(adapter, [web]), web, approve=approved(HASH), minutes=given)
+    deploy_stack(world.job(adapter, [web]), web, approve=approve_hash(HASH), minutes=requested)
     assert world.runners[-2:] == [("web", 3), ("web", expected)]
 
 
 def test_the_deploy_has_the_private_directory_of_its_preview(world: World) -> None:
     adapter = FakeAdapter(previews={"web": (UPDATE,)})
-    deploy(world, adapter, approved(HASH))
+    deploy(world, adapter, approve_hash(HASH))
     preview, deployed = adapter.places
     assert preview.private == deployed.private
 
@@ -224,37 +228,41 @@ def test_an_interrupt_before_the_deploy_begins_refuses_it(world: World) -> None:
     assert "deploy web" not in adapter.asked
 
 
-def outcomes(
-    world: World, adapter: FakeAdapter, *given: Any, approve: Callable[[Row], Decision] = as_shown
+def deploy_all(
+    world: World, adapter: FakeAdapter, *selected: Any, approve: Callable[[Row], Decision] = approve_as_shown
 ) -> list[str]:
-    rows = list(deploy_stacks(world.job(adapter, given), given, DeployOptions(approve)))
+    rows = list(deploy_stacks(world.job(adapter, selected), selected, DeployOptions(approve)))
     assert all(plan.left for plan in adapter.plans)
     return [f"{row.stack} {row.outcome}" for row in rows]
 
 
-def test_several_go_out_in_the_order_of_depends_on(world: World) -> None:
+def test_stacks_are_deployed_in_dependency_order(world: World) -> None:
     changed = dict.fromkeys(("app", "db", "net"), (UPDATE,))
     adapter = FakeAdapter(previews=changed)
-    given = (stack("app", "db"), stack("db", "net"), stack("net"))
-    assert outcomes(world, adapter, *given) == ["net deployed", "db deployed", "app deployed"]
+    selected = (stack("app", "db"), stack("db", "net"), stack("net"))
+    assert deploy_all(world, adapter, *selected) == ["net deployed", "db deployed", "app deployed"]
     assert adapter.asked[:2] == ["version fake", "prepare net db app"]
 
 
-def test_each_is_previewed_after_the_one_before_it_was_deployed(world: World) -> None:
+def test_each_stack_is_previewed_after_the_previous_deploy(world: World) -> None:
     adapter = FakeAdapter(previews={"a": (UPDATE,), "b": (UPDATE,)})
-    outcomes(world, adapter, *stacks("a", "b"))
+    deploy_all(world, adapter, *stacks("a", "b"))
     assert adapter.asked[2:] == ["preview a", "deploy a", "preview b", "deploy b"]
 
 
-def test_one_that_moved_behind_another_says_that_a_shared_object_would_explain_it(world: World) -> None:
-    adapter, given = FakeAdapter(previews={"a": (UPDATE,), "b": (UPDATE,)}), stacks("a", "b")
+def test_move_after_another_deploy_suggests_a_shared_object(world: World) -> None:
+    adapter, selected = FakeAdapter(previews={"a": (UPDATE,), "b": (UPDATE,)}), stacks("a", "b")
 
-    def said(*right: str) -> list[bool]:
-        options = DeployOptions(lambda row: as_shown(row) if row.stack in right else Approved("0" * 16))
-        return [SHARED_HINT in row.notes for row in deploy_stacks(world.job(adapter, given), given, options)]
+    def has_hint(*approved_stacks: str) -> list[bool]:
+        options = DeployOptions(
+            lambda row: approve_as_shown(row) if row.stack in approved_stacks else Approved("0" * 16)
+        )
+        return [
+            SHARED_OBJECT_HINT in row.notes for row in deploy_stacks(world.job(adapter, selected), selected, options)
+        ]
 
-    assert said("a") == [False, True]
-    assert said() == [False, False]
+    assert has_hint("a") == [False, True]
+    assert has_hint() == [False, False]
 
 
 @pytest.mark.parametrize(
@@ -266,16 +274,16 @@ def test_one_that_moved_behind_another_says_that_a_shared_object_would_explain_i
         (Declined("No."), Deployed(), "refused"),
     ],
 )
-def test_one_that_was_not_deployed_holds_back_those_behind_it(
+def test_undeployed_stack_blocks_its_dependents(
     world: World, decision: Decision | None, result: Any, ended: str
 ) -> None:
     def approve(row: Row) -> Decision:
-        return decision if decision is not None and row.stack == "db" else as_shown(row)
+        return decision if decision is not None and row.stack == "db" else approve_as_shown(row)
 
     names = ("app", "api", "db", "other")
     adapter = FakeAdapter(previews=dict.fromkeys(names, (UPDATE,)), deploys={"db": result})
-    given = (stack("app", "api"), stack("api", "db"), stack("db"), stack("other"))
-    rows = list(deploy_stacks(world.job(adapter, given), given, DeployOptions(approve)))
+    selected = (stack("app", "api"), stack("api", "db"), stack("db"), stack("other"))
+    rows = list(deploy_stacks(world.job(adapter, selected), selected, DeployOptions(approve)))
     assert [(row.stack, row.outcome) for row in rows] == [
         ("db", ended),
         ("other", "deployed"),
@@ -287,44 +295,44 @@ def test_one_that_was_not_deployed_holds_back_those_behind_it(
     assert "deploy api" not in adapter.asked
 
 
-def test_in_sync_holds_nothing_back(world: World) -> None:
+def test_in_sync_stack_blocks_nothing(world: World) -> None:
     adapter = FakeAdapter(previews={"app": (UPDATE,)})
-    assert outcomes(world, adapter, stack("app", "db"), stack("db")) == ["db in-sync", "app deployed"]
+    assert deploy_all(world, adapter, stack("app", "db"), stack("db")) == ["db in-sync", "app deployed"]
 
 
-def test_after_an_interrupt_the_rest_is_reported_and_not_deployed(world: World) -> None:
-    def interrupted(_place: Workplace) -> Failure:
+def test_remaining_stacks_are_refused_after_an_interrupt(world: World) -> None:
+    def interrupted(_workplace: Workplace) -> Failure:
         world.interrupted = True
         return CONFLICT
 
     adapter = FakeAdapter(previews={"a": (UPDATE,), "b": (UPDATE,)}, deploys={"a": interrupted})
-    assert outcomes(world, adapter, *stacks("a", "b")) == ["a failed", "b refused"]
+    assert deploy_all(world, adapter, *stacks("a", "b")) == ["a failed", "b refused"]
     assert adapter.asked[-1] == "deploy a"
 
 
-# an approval covers values
+# An approval covers values too.
 
 
-def sealed(digest: str | None) -> FakeAdapter:
+def sealing_adapter(digest: str | None) -> FakeAdapter:
     seals = Seals(None, "no key") if digest is None else Seals({UPDATE.address: digest})
     return FakeAdapter(previews={"web": Preview(Diff("web", (UPDATE,)), seals=seals)})
 
 
-def shown(world: World, digest: str | None) -> str:
-    return deploy(world, sealed(digest), as_shown).hash or ""
+def hash_for_digest(world: World, digest: str | None) -> str:
+    return deploy(world, sealing_adapter(digest), approve_as_shown).hash or ""
 
 
 def test_a_value_that_changed_since_the_approval_deploys_nothing(world: World) -> None:
-    given = shown(world, "two")
-    adapter = sealed("three")
-    row = deploy(world, adapter, approved(given))
+    approved_hash = hash_for_digest(world, "two")
+    adapter = sealing_adapter("three")
+    row = deploy(world, adapter, approve_hash(approved_hash))
     assert row.outcome == "moved"
     assert VALUES_HINT in row.notes[-1]
     assert "deploy web" not in adapter.asked
-    assert deploy(world, sealed("two"), approved(given)).outcome == "deployed"
+    assert deploy(world, sealing_adapter("two"), approve_hash(approved_hash)).outcome == "deployed"
 
 
-def with_password(
+def deploy_with_password(
     world: World, password: str, seals: Seals, approve: Callable[[Row], Decision], *, is_known: bool = True
 ) -> Row:
     """Deploy a row that shows a value with a password, which the job masks if it ``is_known``."""
@@ -337,65 +345,68 @@ def with_password(
 
 
 @pytest.mark.parametrize("earlier", [Seals(None, "no key"), Seals({UPDATE.address: "older"})])
-def test_an_approval_under_another_key_holds_if_a_shown_value_is_masked(world: World, earlier: Seals) -> None:
-    row, now = with_password(world, "hunter2", earlier, as_shown), Seals({UPDATE.address: "two"})
+def test_approval_under_another_key_matches_when_a_shown_value_is_masked(world: World, earlier: Seals) -> None:
+    row, now = deploy_with_password(world, "hunter2", earlier, approve_as_shown), Seals({UPDATE.address: "two"})
     assert row.changes[0].values[0].new == "db://***"
-    assert with_password(world, "hunter2", now, approved(row.hash or "")).outcome == "deployed"
-    assert with_password(world, "hunter2", now, approved(row.hash or ""), is_known=False).outcome == "deployed"
+    assert deploy_with_password(world, "hunter2", now, approve_hash(row.hash or "")).outcome == "deployed"
+    assert (
+        deploy_with_password(world, "hunter2", now, approve_hash(row.hash or ""), is_known=False).outcome == "deployed"
+    )
 
 
-def test_a_hash_without_a_key_confirms_no_guess_of_a_masked_value(world: World) -> None:
+def test_keyless_hash_does_not_depend_on_a_masked_value(world: World) -> None:
     first, second = (
-        with_password(world, password, Seals(None, "no key"), as_shown) for password in ("first", "second")
+        deploy_with_password(world, password, Seals(None, "no key"), approve_as_shown)
+        for password in ("first", "second")
     )
     assert first.hash == second.hash
 
 
-def test_an_approval_from_before_values_counted_moves_once_and_says_why(world: World) -> None:
-    row = deploy(world, sealed("two"), approved(HASH))
+def test_approval_from_before_seals_moves_and_explains_why(world: World) -> None:
+    row = deploy(world, sealing_adapter("two"), approve_hash(HASH))
     assert row.outcome == "moved"
-    assert VALUES_COUNT_NOW in row.notes[-1]
+    assert OLD_APPROVAL_HINT in row.notes[-1]
 
 
-def test_a_row_approved_before_there_was_a_key_holds_when_there_is_one(world: World) -> None:
-    given = shown(world, None)
-    assert given == diff_hash(Diff("web", (UPDATE,), seal=UNSEALED))
-    assert deploy(world, sealed("two"), approved(given)).outcome == "deployed"
+def test_keyless_approval_still_matches_once_a_key_exists(world: World) -> None:
+    approved_hash = hash_for_digest(world, None)
+    assert approved_hash == diff_hash(Diff("web", (UPDATE,), seal=UNSEALED))
+    assert deploy(world, sealing_adapter("two"), approve_hash(approved_hash)).outcome == "deployed"
 
 
-def test_what_was_approved_with_a_key_does_not_go_out_without_one(world: World) -> None:
-    row = deploy(world, sealed(None), approved(shown(world, "two")))
+def test_keyed_approval_does_not_match_without_the_key(world: World) -> None:
+    row = deploy(world, sealing_adapter(None), approve_hash(hash_for_digest(world, "two")))
     assert row.outcome == "moved"
     assert "does not cover values: no key" in " ".join(row.notes)
-    assert NO_KEY_HERE in row.notes[-1]
+    assert UNREADABLE_KEY_HINT in row.notes[-1]
 
 
-def test_an_adapter_that_seals_nothing_takes_no_approval_without_values_for_its_own(world: World) -> None:
+def test_keyless_approval_does_not_match_an_adapter_without_seals(world: World) -> None:
     unsealed = diff_hash(Diff("web", (UPDATE,), seal=UNSEALED))
-    assert deploy(world, FakeAdapter(previews={"web": (UPDATE,)}), approved(unsealed)).outcome == "moved"
+    assert deploy(world, FakeAdapter(previews={"web": (UPDATE,)}), approve_hash(unsealed)).outcome == "moved"
 
 
-def test_code_that_states_something_else_each_time_says_so_and_not_only_that_it_moved(world: World) -> None:
-    class Dice(FakeAdapter):
-        def chance(self, place: Workplace, _plan: object) -> Failure:
-            self.asked.append(f"chance {place.stack.id}")
+def test_random_render_is_reported_as_the_reason_of_a_move(world: World) -> None:
+    class RandomAdapter(FakeAdapter):
+        def chance(self, workplace: Workplace, _plan: object) -> Failure:
+            self.asked.append(f"chance {workplace.stack.id}")
             return CONFLICT
 
-    adapter = Dice(previews={"web": (UPDATE,)})
-    row = deploy(world, adapter, approved("0" * 16))
+    adapter = RandomAdapter(previews={"web": (UPDATE,)})
+    row = deploy(world, adapter, approve_hash("0" * 16))
     assert (row.outcome, row.reason) == ("moved", CONFLICT.reason)
-    assert deploy(world, adapter, as_shown).outcome == "deployed"
+    assert deploy(world, adapter, approve_as_shown).outcome == "deployed"
     assert adapter.asked.count("chance web") == 1
 
 
 @pytest.mark.parametrize(
     ("first", "drift", "state"), [((), (DRIFT,), "drift"), ((UPDATE,), (DRIFT,), "pending"), ((), (), "pending")]
 )
-def test_the_preview_that_a_drift_check_brings_is_shown_and_deployed(world: World, first, drift, state: str) -> None:
+def test_preview_from_the_drift_check_is_shown_and_deployed(world: World, first, drift, state: str) -> None:
     repair = FakePlan("web")
-    found = DriftFound(drift, preview=Preview(Diff("web", (CREATE,)), plan=repair))
-    adapter = FakeAdapter(previews={"web": first}, drifts={"web": found})
-    row = deploy(world, adapter, approved(diff_hash(Diff("web", (CREATE,), drift))), repair_drift=True)
+    drift_result = DriftFound(drift, preview=Preview(Diff("web", (CREATE,)), plan=repair))
+    adapter = FakeAdapter(previews={"web": first}, drifts={"web": drift_result})
+    row = deploy(world, adapter, approve_hash(diff_hash(Diff("web", (CREATE,), drift))), repair_drift=True)
     assert (row.outcome, row.state, row.changes, row.refreshed, repair.left) == (
         "deployed",
         state,
@@ -407,4 +418,4 @@ def test_the_preview_that_a_drift_check_brings_is_shown_and_deployed(world: Worl
 
 def test_an_adapter_may_refuse_a_deploy(world: World) -> None:
     adapter = FakeAdapter(previews={"web": (UPDATE,)}, deploys={"web": Failure(CONFLICT.reason, refused=True)})
-    assert deploy(world, adapter, as_shown).outcome == "refused"
+    assert deploy(world, adapter, approve_as_shown).outcome == "refused"

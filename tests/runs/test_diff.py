@@ -9,14 +9,14 @@ WEB = stack("web", preview_timeout=4)
 
 
 @pytest.mark.parametrize("result", [ToolDiff(differs=True), ToolDiff(differs=False), CONFLICT])
-def test_what_the_adapter_gives_is_returned(world: World, result: ToolDiff | Failure) -> None:
+def test_result_of_the_adapter_is_returned(world: World, result: ToolDiff | Failure) -> None:
     adapter = FakeAdapter(diffs={"web": result})
     assert diff_stack(world.job(adapter, [WEB]), WEB) == result
     assert world.runners[-1] == ("web", 4)
     assert world.opened == world.closed
 
 
-def test_a_tool_that_can_not_serve_is_not_asked(world: World) -> None:
+def test_outdated_tool_is_not_run(world: World) -> None:
     adapter = FakeAdapter(version=Reason("tool-too-old", "fake 1.0 is too old"))
     result = diff_stack(world.job(adapter, [WEB]), WEB)
     assert isinstance(result, Failure)
@@ -24,14 +24,14 @@ def test_a_tool_that_can_not_serve_is_not_asked(world: World) -> None:
     assert "diff web" not in adapter.asked
 
 
-def test_an_exception_is_an_internal_error_by_type_only(world: World) -> None:
+def test_exception_becomes_an_internal_error_without_its_message(world: World) -> None:
     result = diff_stack(world.job(FakeAdapter(diffs={"web": RuntimeError(CANARY)}), [WEB]), WEB)
     assert isinstance(result, Failure)
     assert result.reason.kind == "internal-error"
     assert CANARY not in repr(result)
 
 
-def test_an_interrupt_before_it_began(world: World) -> None:
+def test_interrupt_prevents_the_diff(world: World) -> None:
     world.interrupted = True
     adapter = FakeAdapter()
     result = diff_stack(world.job(adapter, [WEB]), WEB)

@@ -12,39 +12,39 @@ TOO_OLD = Reason("tool-too-old", "fake 1.0 is too old")
 
 
 def test_each_tool_is_checked_once_and_its_stacks_prepared_together(world: World) -> None:
-    one, two = FakeAdapter("one"), FakeAdapter("two")
-    given = [stack("a", tool="one"), stack("b", tool="two"), stack("c", tool="one")]
-    list(preview_stacks(world.job([one, two], given, concurrency=3), given))
-    assert one.asked[:2] == ["version one", "prepare a c"]
-    assert two.asked[:2] == ["version two", "prepare b"]
-    assert sum("version" in step for step in one.asked + two.asked) == 2
+    first_adapter, second_adapter = FakeAdapter("one"), FakeAdapter("two")
+    selected = [stack("a", tool="one"), stack("b", tool="two"), stack("c", tool="one")]
+    list(preview_stacks(world.job([first_adapter, second_adapter], selected, concurrency=3), selected))
+    assert first_adapter.asked[:2] == ["version one", "prepare a c"]
+    assert second_adapter.asked[:2] == ["version two", "prepare b"]
+    assert sum("version" in step for step in first_adapter.asked + second_adapter.asked) == 2
 
 
 @pytest.mark.parametrize("in_preview", [False, True])
 def test_the_job_checks_the_version_unless_the_preview_does(world: World, in_preview: bool) -> None:
     adapter = FakeAdapter("one")
     adapter.checks_version_in_preview = in_preview
-    given = [stack("a", tool="one")]
-    preview_stack(world.job([adapter], given), given[0])
+    selected = [stack("a", tool="one")]
+    preview_stack(world.job([adapter], selected), selected[0])
     assert ("version one" in adapter.asked) is not in_preview
 
 
-def test_a_tool_no_stack_at_hand_needs_is_not_asked(world: World) -> None:
-    one, two = FakeAdapter("one"), FakeAdapter("two")
-    given = [stack("a", tool="one"), stack("b", tool="two")]
-    preview_stack(world.job([one, two], given), given[0])
-    assert two.asked == []
+def test_tool_of_unselected_stacks_is_not_checked(world: World) -> None:
+    first_adapter, second_adapter = FakeAdapter("one"), FakeAdapter("two")
+    selected = [stack("a", tool="one"), stack("b", tool="two")]
+    preview_stack(world.job([first_adapter, second_adapter], selected), selected[0])
+    assert second_adapter.asked == []
 
 
-def test_a_tool_that_can_not_serve_fails_exactly_its_own_stacks(world: World) -> None:
-    one, two = FakeAdapter("one", version=TOO_OLD), FakeAdapter("two")
-    given = [stack("a", tool="one"), stack("b", tool="two"), stack("c", tool="one")]
-    rows = list(preview_stacks(world.job([one, two], given), given))
+def test_outdated_tool_fails_only_its_own_stacks(world: World) -> None:
+    first_adapter, second_adapter = FakeAdapter("one", version=TOO_OLD), FakeAdapter("two")
+    selected = [stack("a", tool="one"), stack("b", tool="two"), stack("c", tool="one")]
+    rows = list(preview_stacks(world.job([first_adapter, second_adapter], selected), selected))
     assert [row.reason for row in rows] == [TOO_OLD, None, TOO_OLD]
-    assert one.asked == ["version one"]
+    assert first_adapter.asked == ["version one"]
 
 
-def test_a_stack_that_could_not_be_prepared_fails_alone(world: World) -> None:
+def test_failed_preparation_fails_only_that_stack(world: World) -> None:
     failure = Failure(Reason("preparation-failed", "The chart can't be built"))
     adapter = FakeAdapter(unprepared={"b": failure})
     job = world.job(adapter, stacks("a", "b"))
@@ -52,10 +52,10 @@ def test_a_stack_that_could_not_be_prepared_fails_alone(world: World) -> None:
     assert "preview b" not in adapter.asked
 
 
-def test_a_bug_in_a_version_check_fails_its_stacks_by_type_only(world: World) -> None:
-    one, two = FakeAdapter("one", version=OSError(CANARY)), FakeAdapter("two")
-    given = [stack("a", tool="one"), stack("b", tool="two")]
-    rows = list(preview_stacks(world.job([one, two], given), given))
+def test_exception_in_version_check_fails_the_tools_stacks_without_its_message(world: World) -> None:
+    first_adapter, second_adapter = FakeAdapter("one", version=OSError(CANARY)), FakeAdapter("two")
+    selected = [stack("a", tool="one"), stack("b", tool="two")]
+    rows = list(preview_stacks(world.job([first_adapter, second_adapter], selected), selected))
     assert [row.state for row in rows] == ["preview-failed", "in-sync"]
     assert CANARY not in repr(rows)
     assert [name for name, _ in world.bugs] == ["a"]
@@ -71,33 +71,33 @@ def test_later_stacks_of_a_job_are_prepared_without_a_second_version_check(world
 
 
 def test_a_tool_without_an_adapter_is_missing(world: World) -> None:
-    given = stack("a", tool="tofu")
-    row = preview_stack(world.job(FakeAdapter(), [given]), given)
+    selected = stack("a", tool="tofu")
+    row = preview_stack(world.job(FakeAdapter(), [selected]), selected)
     assert row.reason is not None
     assert (row.reason.kind, row.reason.names) == ("tool-missing", {"tool": "tofu"})
 
 
-def test_a_hindered_stack_never_reaches_its_tool(world: World) -> None:
-    hindrance = Failure(Reason("preparation-failed", "envFile can't be read"))
+def test_stack_whose_set_up_fails_never_reaches_its_tool(world: World) -> None:
+    set_up_failure = Failure(Reason("preparation-failed", "envFile can't be read"))
     adapter = FakeAdapter()
-    job = world.job(adapter, stacks("a", "b"), set_up=lambda stack: hindrance if stack.id == "a" else None)
-    assert [row.reason for row in preview_stacks(job, job.stacks)] == [hindrance.reason, None]
+    job = world.job(adapter, stacks("a", "b"), set_up=lambda stack: set_up_failure if stack.id == "a" else None)
+    assert [row.reason for row in preview_stacks(job, job.stacks)] == [set_up_failure.reason, None]
     assert adapter.asked == ["version fake", "prepare b", "preview b"]
 
 
-def test_an_exception_is_explained_by_the_job(world: World) -> None:
+def test_host_provides_the_reason_for_an_exception(world: World) -> None:
     reason = Reason("preparation-failed", "The disk is full")
     adapter = FakeAdapter(previews={"a": OSError(CANARY)})
     job = world.job(adapter, stacks("a"), report_exception=lambda _stack, _error: reason)
     assert preview_stack(job, job.stacks[0]).reason == reason
 
 
-def test_stacks_side_by_side_share_the_requests_of_the_job(world: World) -> None:
+def test_concurrent_stacks_share_the_requests(world: World) -> None:
     def shares(count: int, concurrency: int, requests: int) -> set[int]:
-        adapter, given, seen = FakeAdapter("fake"), stacks(*map(str, range(count))), set()
+        adapter, selected, seen = FakeAdapter("fake"), stacks(*map(str, range(count))), set()
         preview = adapter.preview
         adapter.preview = lambda place, keep: seen.add(place.requests) or preview(place, keep=keep)
-        list(preview_stacks(world.job(adapter, given, concurrency=concurrency, requests=requests), given))
+        list(preview_stacks(world.job(adapter, selected, concurrency=concurrency, requests=requests), selected))
         return seen
 
     assert [shares(1, 8, 32), shares(2, 8, 32), shares(9, 8, 32)] == [{32}, {16}, {4}]
@@ -110,7 +110,7 @@ def test_advice_names_the_context_of_a_stack_with_an_env_file(world: World) -> N
             return Destination("context", "staging")
 
     failure = Failure(Reason("preparation-failed", "it is stuck", "`kubectl delete pod a`"))
-    given = [stack("a"), replace(stack("b"), env_file="b.env")]
-    job = world.job(WithContext(previews={"a": failure, "b": failure}), given)
-    steps = [row.reason.next_step for row in preview_stacks(job, given)]
+    selected = [stack("a"), replace(stack("b"), env_file="b.env")]
+    job = world.job(WithContext(previews={"a": failure, "b": failure}), selected)
+    steps = [row.reason.next_step for row in preview_stacks(job, selected)]
     assert steps == ["`kubectl delete pod a`", "`kubectl delete pod a --context=staging`"]

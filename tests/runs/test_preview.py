@@ -29,7 +29,7 @@ def test_pending_row(world: World) -> None:
     )
 
 
-def test_in_sync_row_has_the_hash_of_nothing(world: World) -> None:
+def test_in_sync_row_has_the_hash_of_an_empty_diff(world: World) -> None:
     row = preview_stack(world.job(FakeAdapter(), [WEB]), WEB)
     assert (row.state, row.changes, row.drift, row.drift_checked) == ("in-sync", (), None, None)
     assert row.hash == diff_hash(Diff("web"))
@@ -62,7 +62,7 @@ def test_precedence_of_states_with_drift(
     assert row.notes == ("of drift",)
 
 
-def test_drift_that_can_not_be_checked_keeps_the_hash(world: World) -> None:
+def test_uncheckable_drift_keeps_the_hash(world: World) -> None:
     adapter = FakeAdapter(previews={"web": (UPDATE,)}, drifts={"web": CannotCheck("no way to tell")})
     row = preview_stack(world.job(adapter, [WEB]), WEB, drift=True)
     assert (row.drift, row.drift_checked, row.drift_reason) == ((), False, None)
@@ -92,15 +92,15 @@ def test_an_exception_is_an_internal_error_that_names_only_its_type(world: World
     assert world.opened == world.closed
 
 
-@pytest.mark.parametrize("where", ["changes", "drift"])
-def test_two_changes_at_one_address_can_not_be_read(world: World, where: str) -> None:
+@pytest.mark.parametrize("part", ["changes", "drift"])
+def test_duplicate_address_is_unreadable_output(world: World, part: str) -> None:
     twice = (UPDATE, UPDATE)
     adapter = FakeAdapter(
-        previews={"web": twice if where == "changes" else ()},
-        drifts={"web": DriftFound(twice if where == "drift" else ())},
+        previews={"web": twice if part == "changes" else ()},
+        drifts={"web": DriftFound(twice if part == "drift" else ())},
     )
     row = preview_stack(world.job(adapter, [WEB]), WEB, drift=True)
-    reason = row.reason if where == "changes" else row.drift_reason
+    reason = row.reason if part == "changes" else row.drift_reason
     assert reason is not None
     assert (reason.kind, reason.names["place"]) == ("unreadable-output", UPDATE.address)
     assert row.hash is None
@@ -115,13 +115,13 @@ def test_preview_and_drift_check_each_have_the_whole_preview_timeout(world: Worl
     assert preview.private != drift.private
 
 
-def test_the_adapter_is_handed_the_world(world: World) -> None:
+def test_workplace_has_the_jobs_settings(world: World) -> None:
     web, other = stacks("web", "other")
     adapter = FakeAdapter()
     preview_stack(world.job(adapter, [web, other]), web)
-    (place,) = adapter.places
-    assert (place.root, place.repository, place.neighbours) == (world.root, "acme/shop", (other,))
-    place.conceal(["x"])
+    (workplace,) = adapter.places
+    assert (workplace.root, workplace.repository, workplace.neighbours) == (world.root, "acme/shop", (other,))
+    workplace.conceal(["x"])
     assert world.concealed == ["x"]
 
 
@@ -144,8 +144,8 @@ def test_one_failing_stack_never_stops_another(world: World) -> None:
     ]
 
 
-def test_started_and_reported_in_id_order_and_each_once(world: World) -> None:
-    names = ["\U0001f600", "\uff5e", "b", "a"]  # by code unit, the emoji's surrogates stand before U+FF5E
+def test_stacks_run_once_each_in_id_order(world: World) -> None:
+    names = ["\U0001f600", "\uff5e", "b", "a"]  # by code unit, the emoji's surrogates sort before U+FF5E
     adapter = FakeAdapter()
     job = world.job(adapter, stacks(*names))
     rows = list(preview_stacks(job, [*job.stacks, *job.stacks]))
@@ -157,11 +157,11 @@ def test_started_and_reported_in_id_order_and_each_once(world: World) -> None:
 def test_a_slow_stack_does_not_reorder_the_report(world: World) -> None:
     second_done = threading.Event()
 
-    def slow(_place: Workplace) -> tuple[()]:
+    def slow(_workplace: Workplace) -> tuple[()]:
         assert second_done.wait(5)
         return ()
 
-    def quick(_place: Workplace) -> tuple[()]:
+    def quick(_workplace: Workplace) -> tuple[()]:
         second_done.set()
         return ()
 
@@ -169,15 +169,15 @@ def test_a_slow_stack_does_not_reorder_the_report(world: World) -> None:
     assert [row.stack for row in preview_stacks(job, job.stacks)] == ["a", "b"]
 
 
-def test_at_most_concurrency_stacks_side_by_side(world: World) -> None:
-    running, most, lock, both = 0, 0, threading.Lock(), threading.Barrier(2)
+def test_concurrency_limits_the_running_stacks(world: World) -> None:
+    running, peak, lock, barrier = 0, 0, threading.Lock(), threading.Barrier(2)
 
-    def busy(_place: Workplace) -> tuple[()]:
-        nonlocal running, most
+    def busy(_workplace: Workplace) -> tuple[()]:
+        nonlocal running, peak
         with lock:
             running += 1
-            most = max(most, running)
-        both.wait(5)
+            peak = max(peak, running)
+        barrier.wait(5)
         with lock:
             running -= 1
         return ()
@@ -185,10 +185,10 @@ def test_at_most_concurrency_stacks_side_by_side(world: World) -> None:
     names = ["a", "b", "c", "d", "e", "f"]
     job = world.job(FakeAdapter(previews=dict.fromkeys(names, busy)), stacks(*names), concurrency=2)
     assert len(list(preview_stacks(job, job.stacks))) == 6
-    assert most == 2
+    assert peak == 2
 
 
-class Watched:
+class RecordingObserver:
     def __init__(self) -> None:
         self.seen: list[str] = []
 
@@ -199,16 +199,16 @@ class Watched:
         self.seen.append(f"end {stack.id} {row.state}")
 
 
-def test_progress_is_told_of_each_stack(world: World) -> None:
-    watched = Watched()
+def test_observer_is_notified_of_each_stack(world: World) -> None:
+    observer = RecordingObserver()
     job = world.job(FakeAdapter(previews={"b": CONFLICT}), stacks("a", "b"))
-    list(preview_stacks(job, job.stacks, progress=watched))
-    assert watched.seen == ["begin a", "end a in-sync", "begin b", "end b preview-failed"]
+    list(preview_stacks(job, job.stacks, progress=observer))
+    assert observer.seen == ["begin a", "end a in-sync", "begin b", "end b preview-failed"]
 
 
 @pytest.mark.parametrize("concurrency", [1, 2])
-def test_after_an_interrupt_no_further_stack_is_looked_at(world: World, concurrency: int) -> None:
-    def interrupted(_place: Workplace) -> Failure:
+def test_no_stack_starts_after_an_interrupt(world: World, concurrency: int) -> None:
+    def interrupted(_workplace: Workplace) -> Failure:
         world.interrupted = True
         return CONFLICT
 
@@ -235,21 +235,21 @@ def test_no_stacks_no_rows(world: World) -> None:
     assert list(preview_stacks(world.job(FakeAdapter(), []), [])) == []
 
 
-def test_private_directories_are_left(world: World) -> None:
+def test_private_directories_are_removed(world: World) -> None:
     adapter = FakeAdapter(previews={"web": CONFLICT})
     preview_stack(world.job(adapter, [WEB]), WEB)
     assert (world.opened, world.closed) == (2, 2)
 
 
-def test_a_reason_of_the_version_check_is_the_rows(world: World) -> None:
+def test_failed_version_check_is_the_rows_reason(world: World) -> None:
     reason = Reason("tool-too-old", "fake 1.0 is too old")
     job = world.job(FakeAdapter(version=reason), [WEB])
     assert preview_stack(job, WEB).reason == reason
 
 
-@pytest.mark.parametrize(("before", "step"), [((), "Add it."), (("base",), "Deploy base first (dependsOn).")])
-def test_a_stack_that_lacks_something_points_to_its_dependencies(world, before, step):
+@pytest.mark.parametrize(("depends_on", "step"), [((), "Add it."), (("base",), "Deploy base first (dependsOn).")])
+def test_missing_namespace_suggests_deploying_dependencies_first(world, depends_on, step):
     failure = Failure(Reason("tool-error", "no namespace", "Add it.", detail="namespace-missing"))
-    web = stack("web", *before)
+    web = stack("web", *depends_on)
     row = preview_stack(world.job(FakeAdapter(previews={"web": failure}), [web, stack("base")]), web)
     assert row.reason.next_step.startswith(step)
