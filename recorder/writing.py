@@ -132,7 +132,7 @@ class _Outputs:
     """Writes what was printed several times once, under an anchor that is named after its command."""
 
     def __init__(self, recording: Recording) -> None:
-        self._times = Counter(data for _, data in recording.printed())
+        self._times = Counter(data for _, data in recording.outputs())
         self._anchors: dict[bytes, str] = {}
         self._verbs: Counter[str] = Counter()
 

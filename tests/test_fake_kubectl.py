@@ -228,7 +228,7 @@ def test_one_that_never_ends_is_ended(machine: Machine, deaf: bool) -> None:
 
 
 def test_one_that_leaves_something_running_is_not_waited_for(machine: Machine, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(supervision, "DRAIN", 0.1)
+    monkeypatch.setattr(supervision, "DRAIN_SECONDS", 0.1)
     machine.is_said(diff=f"sleep 30 & echo $! > {machine.root}/id; exit 0")
     began = time.monotonic()
     try:

@@ -21,7 +21,7 @@ STACK = Stack(id="web", path="app", tool="kubectl")
 
 
 @dataclass
-class Shelf:
+class RecordingBuilder:
     """A recording that a test writes, and the runner that answers from it."""
 
     directory: Path
@@ -29,10 +29,10 @@ class Shelf:
     relayed: list[str] = field(default_factory=list)
     shown: list[str] = field(default_factory=list)
 
-    def write(self, *commands: dict[str, Any], step: str = "preview", does: str = "preview") -> None:
+    def write(self, *commands: dict[str, Any], step: str = "preview", action: str = "preview") -> None:
         manifest = self.directory / "recording.yaml"
         document = yaml.safe_load(manifest.read_text()) if manifest.exists() else self._empty()
-        document["steps"].append({"name": step, "does": does, "commands": list(commands)})
+        document["steps"].append({"name": step, "does": action, "commands": list(commands)})
         (self.directory / "files" / step).mkdir(parents=True, exist_ok=True)
         manifest.write_text(yaml.safe_dump(document))
 
@@ -48,8 +48,8 @@ class Shelf:
         with replay.runner(STACK, private=self.private, relay=self.relayed.append, shown=self.shown.append) as runner:
             return runner.run(command)
 
-    def command(self, replay: Replay, *argv: str, **rest: Any) -> Command:
-        return Command(argv, replay.root / "app", **rest)
+    def command(self, replay: Replay, *argv: str, **fields: Any) -> Command:
+        return Command(argv, replay.root / "app", **fields)
 
     @staticmethod
     def _empty() -> dict[str, Any]:
@@ -65,146 +65,152 @@ class Shelf:
 
 
 @pytest.fixture
-def shelf(tmp_path: Path) -> Shelf:
-    return Shelf(tmp_path / "update", tmp_path / "private")
+def builder(tmp_path: Path) -> RecordingBuilder:
+    return RecordingBuilder(tmp_path / "update", tmp_path / "private")
 
 
-def recorded(*argv: str, code: int | None = 0, **rest: Any) -> dict[str, Any]:
-    return {"argv": list(argv), "cwd": "<root>/app", "exit": code, **rest}
+def recorded(*argv: str, code: int | None = 0, **fields: Any) -> dict[str, Any]:
+    return {"argv": list(argv), "cwd": "<root>/app", "exit": code, **fields}
 
 
-def test_a_recorded_command_is_answered_with_what_was_printed(shelf: Shelf) -> None:
-    shelf.write(recorded("tool", "diff", code=1, stdout="preview/1-diff.stdout", stderr="preview/1-diff.stderr"))
-    shelf.print("preview/1-diff.stdout", b"one\ntwo\n")
-    shelf.print("preview/1-diff.stderr", b"a warning\nand another")
-    replay = shelf.open()
-    outcome = shelf.run(replay, shelf.command(replay, "tool", "diff"))
+def test_recorded_command_returns_its_output(builder: RecordingBuilder) -> None:
+    builder.write(recorded("tool", "diff", code=1, stdout="preview/1-diff.stdout", stderr="preview/1-diff.stderr"))
+    builder.print("preview/1-diff.stdout", b"one\ntwo\n")
+    builder.print("preview/1-diff.stderr", b"a warning\nand another")
+    replay = builder.open()
+    outcome = builder.run(replay, builder.command(replay, "tool", "diff"))
     assert (outcome.ended, outcome.exit_code, outcome.stdout) == ("exited", 1, b"one\ntwo\n")
     assert outcome.stderr == "a warning\nand another"
-    assert shelf.relayed == ["a warning", "and another"]
-    assert shelf.shown == []
+    assert builder.relayed == ["a warning", "and another"]
+    assert builder.shown == []
     assert replay.leftovers() == ()
 
 
-def test_a_recording_from_before_a_command_grew_still_answers(shelf: Shelf) -> None:
-    shelf.write(recorded("tool", "get", stdout="out"))
-    shelf.print("out", b"as then")
-    replay = shelf.open()
-    assert shelf.run(replay, shelf.command(replay, "tool", "get", "key", newer=("key",))).stdout == b"as then"
-    lacking = shelf.run(replay, shelf.command(replay, "tool", "key", newer=("tool", "key")))
+def test_newer_arguments_may_be_missing_from_a_recording(builder: RecordingBuilder) -> None:
+    builder.write(recorded("tool", "get", stdout="out"))
+    builder.print("out", b"as then")
+    replay = builder.open()
+    assert builder.run(replay, builder.command(replay, "tool", "get", "key", newer=("key",))).stdout == b"as then"
+    lacking = builder.run(replay, builder.command(replay, "tool", "key", newer=("tool", "key")))
     assert (lacking.exit_code, lacking.stdout) == (0, b"")
 
 
-def test_stdout_is_shown_line_by_line_only_where_the_command_shows_it(shelf: Shelf) -> None:
-    shelf.write(recorded("tool", stdout="out"))
-    shelf.print("out", b"\x1b[31mred\x1b[0m\nplain\n")
-    replay = shelf.open()
-    shelf.run(replay, shelf.command(replay, "tool", shown=True))
-    assert shelf.shown == ["\x1b[31mred\x1b[0m", "plain"]
+def test_stdout_of_a_shown_command_is_shown_line_by_line(builder: RecordingBuilder) -> None:
+    builder.write(recorded("tool", stdout="out"))
+    builder.print("out", b"\x1b[31mred\x1b[0m\nplain\n")
+    replay = builder.open()
+    builder.run(replay, builder.command(replay, "tool", shown=True))
+    assert builder.shown == ["\x1b[31mred\x1b[0m", "plain"]
 
 
-def test_relayed_lines_hold_no_escapes_as_with_a_real_tool(shelf: Shelf) -> None:
-    shelf.write(recorded("tool", stderr="err"))
-    shelf.print("err", b"\x1b[31mred\x1b[0m\n")
-    replay = shelf.open()
-    shelf.run(replay, shelf.command(replay, "tool"))
-    assert shelf.relayed == ["red"]
+def test_escapes_are_stripped_from_relayed_lines(builder: RecordingBuilder) -> None:
+    builder.write(recorded("tool", stderr="err"))
+    builder.print("err", b"\x1b[31mred\x1b[0m\n")
+    replay = builder.open()
+    builder.run(replay, builder.command(replay, "tool"))
+    assert builder.relayed == ["red"]
 
 
-def test_a_tool_that_could_not_be_started_is_not_started_again(shelf: Shelf) -> None:
-    shelf.write(recorded("tool", code=None, stderr="err"))
-    shelf.print("err", b"tool: not found on PATH")
-    replay = shelf.open()
-    outcome = shelf.run(replay, shelf.command(replay, "tool"))
+def test_failed_start_is_replayed_as_not_started(builder: RecordingBuilder) -> None:
+    builder.write(recorded("tool", code=None, stderr="err"))
+    builder.print("err", b"tool: not found on PATH")
+    replay = builder.open()
+    outcome = builder.run(replay, builder.command(replay, "tool"))
     assert (outcome.ended, outcome.exit_code, outcome.stderr) == ("not-started", None, "tool: not found on PATH")
 
 
-def test_private_paths_are_filled_in_and_bytes_that_are_no_text_are_kept(shelf: Shelf) -> None:
-    shelf.write(recorded("tool", "-f", "<set>", env={"TMPDIR": "<tmp>"}, stdout="out", stderr="err"))
-    shelf.print("out", b"\xff <set> <tmp>/LIVE-1 <root>/app <prune>\n")
-    shelf.print("err", b"no <set>\n")
-    replay = shelf.open()
-    manifests = str(shelf.private / "manifests.yaml")
-    outcome = shelf.run(
+def test_placeholders_are_filled_and_invalid_utf8_is_kept(builder: RecordingBuilder) -> None:
+    builder.write(recorded("tool", "-f", "<set>", env={"TMPDIR": "<tmp>"}, stdout="out", stderr="err"))
+    builder.print("out", b"\xff <set> <tmp>/LIVE-1 <root>/app <prune>\n")
+    builder.print("err", b"no <set>\n")
+    replay = builder.open()
+    manifests = str(builder.private / "manifests.yaml")
+    outcome = builder.run(
         replay,
-        shelf.command(
-            replay, "tool", "-f", manifests, env={"TMPDIR": str(shelf.private)}, placeholders={"<set>": manifests}
+        builder.command(
+            replay, "tool", "-f", manifests, env={"TMPDIR": str(builder.private)}, placeholders={"<set>": manifests}
         ),
     )
-    expected = f" {manifests} {shelf.private}/LIVE-1 {replay.root}/app <prune>\n"
+    expected = f" {manifests} {builder.private}/LIVE-1 {replay.root}/app <prune>\n"
     assert outcome.stdout == b"\xff" + expected.encode()
     assert outcome.stderr == f"no {manifests}\n"
 
 
-def test_the_same_command_replays_in_order_and_once_more_is_an_error(shelf: Shelf) -> None:
-    shelf.write(recorded("tool", stdout="first"), recorded("tool", stdout="second"))
-    shelf.print("first", b"1")
-    shelf.print("second", b"2")
-    replay = shelf.open()
-    command = shelf.command(replay, "tool")
-    assert [shelf.run(replay, command).stdout for _ in range(2)] == [b"1", b"2"]
+def test_equal_commands_answer_in_order_and_only_once(builder: RecordingBuilder) -> None:
+    builder.write(recorded("tool", stdout="first"), recorded("tool", stdout="second"))
+    builder.print("first", b"1")
+    builder.print("second", b"2")
+    replay = builder.open()
+    command = builder.command(replay, "tool")
+    assert [builder.run(replay, command).stdout for _ in range(2)] == [b"1", b"2"]
     with pytest.raises(RecordingError, match="recorded: 2 times, and asked for once more"):
-        shelf.run(replay, command)
+        builder.run(replay, command)
 
 
-def test_commands_asked_side_by_side_are_each_answered_once(shelf: Shelf) -> None:
-    shelf.write(*(recorded("tool", str(number % 5)) for number in range(50)))
-    replay = shelf.open()
+def test_concurrent_commands_are_each_answered_once(builder: RecordingBuilder) -> None:
+    builder.write(*(recorded("tool", str(number % 5)) for number in range(50)))
+    replay = builder.open()
     with ThreadPoolExecutor(8) as pool:
         outcomes = list(
-            pool.map(lambda number: shelf.run(replay, shelf.command(replay, "tool", str(number % 5))), range(50))
+            pool.map(lambda number: builder.run(replay, builder.command(replay, "tool", str(number % 5))), range(50))
         )
     assert {outcome.exit_code for outcome in outcomes} == {0}
     assert replay.leftovers() == ()
 
 
-def test_leftovers_name_the_commands_that_nobody_asked_for(shelf: Shelf) -> None:
-    shelf.write(recorded("tool", "version"), recorded("tool", "diff", "-f", "<set>"))
-    replay = shelf.open()
-    shelf.run(replay, shelf.command(replay, "tool", "version"))
+def test_leftovers_lists_unused_commands(builder: RecordingBuilder) -> None:
+    builder.write(recorded("tool", "version"), recorded("tool", "diff", "-f", "<set>"))
+    replay = builder.open()
+    builder.run(replay, builder.command(replay, "tool", "version"))
     assert replay.leftovers() == ("tool diff -f <set> (step preview, command 2)",)
 
 
-Ask = Callable[[Shelf, Replay], Command]
+CommandFactory = Callable[[RecordingBuilder, Replay], Command]
 
 
 @pytest.mark.parametrize(
-    ("ask", "differs"),
+    ("make_command", "differs"),
     [
         (
-            lambda shelf, replay: shelf.command(replay, "kubectl", "diff", "--context=b", "-f", "x", env={"A": "1"}),
+            lambda builder, replay: builder.command(
+                replay, "kubectl", "diff", "--context=b", "-f", "x", env={"A": "1"}
+            ),
             "argument 2: asked '--context=b', recorded '-f'",
         ),
         (
-            lambda shelf, replay: shelf.command(replay, "kubectl", "diff", "-f", env={"A": "1"}),
+            lambda builder, replay: builder.command(replay, "kubectl", "diff", "-f", env={"A": "1"}),
             "argument 3: asked nothing, recorded 'x'",
         ),
         (
-            lambda shelf, replay: shelf.command(replay, "kubectl", "diff", "-f", "x", "y", env={"A": "1"}),
+            lambda builder, replay: builder.command(replay, "kubectl", "diff", "-f", "x", "y", env={"A": "1"}),
             "argument 4: asked 'y', recorded nothing",
         ),
         (
-            lambda _shelf, replay: Command(("kubectl", "diff", "-f", "x"), replay.root / "other", env={"A": "1"}),
+            lambda _builder, replay: Command(("kubectl", "diff", "-f", "x"), replay.root / "other", env={"A": "1"}),
             "directory: asked <root>/other, recorded <root>/app",
         ),
         (
-            lambda shelf, replay: shelf.command(replay, "kubectl", "diff", "-f", "x", env={"A": "CANARY", "B": "2"}),
+            lambda builder, replay: builder.command(
+                replay, "kubectl", "diff", "-f", "x", env={"A": "CANARY", "B": "2"}
+            ),
             "environment: A, B",
         ),
-        (lambda shelf, replay: shelf.command(replay, "kubectl", "diff", "-f", "x"), "environment: A"),
+        (lambda builder, replay: builder.command(replay, "kubectl", "diff", "-f", "x"), "environment: A"),
     ],
 )
-def test_a_missing_answer_names_what_differs_from_the_nearest(shelf: Shelf, ask: Ask, differs: str) -> None:
-    shelf.write(
+def test_a_missing_answer_names_what_differs_from_the_nearest(
+    builder: RecordingBuilder, make_command: CommandFactory, differs: str
+) -> None:
+    builder.write(
         recorded("kubectl", "version"),
         recorded("kubectl", "diff", "-f", "x", env={"A": "1"}),
         recorded("kubectl", "get", "-f", "x", env={"A": "1"}),
     )
-    replay = shelf.open()
+    replay = builder.open()
     with pytest.raises(RecordingError) as error:
-        shelf.run(replay, ask(shelf, replay))
+        builder.run(replay, make_command(builder, replay))
     text = str(error.value)
-    assert f"step preview of {shelf.directory}, stack web" in text
+    assert f"step preview of {builder.directory}, stack web" in text
     assert "nearest:  kubectl diff -f x (in <root>/app; command 2)" in text
     assert f"differs:  {differs}\n" in text
     assert "record:   sluiceway-recorder record kubectl/update --version v1.34.0" in text
@@ -212,49 +218,49 @@ def test_a_missing_answer_names_what_differs_from_the_nearest(shelf: Shelf, ask:
     assert replay.missing == [text.rpartition("\n")[0]]
 
 
-def test_a_missing_answer_names_the_step_that_has_it(shelf: Shelf) -> None:
-    shelf.write(recorded("tool", "diff"))
-    shelf.write(recorded("tool", "apply"), step="deploy", does="deploy")
-    replay = shelf.open()
+def test_a_missing_answer_names_the_step_that_has_it(builder: RecordingBuilder) -> None:
+    builder.write(recorded("tool", "diff"))
+    builder.write(recorded("tool", "apply"), step="deploy", action="deploy")
+    replay = builder.open()
     with pytest.raises(RecordingError, match=r"recorded in step deploy \(--replay .*update:deploy\)"):
-        shelf.run(replay, shelf.command(replay, "tool", "apply"))
+        builder.run(replay, builder.command(replay, "tool", "apply"))
 
 
-def test_a_step_without_commands_says_so(shelf: Shelf) -> None:
-    shelf.write()
-    replay = shelf.open()
+def test_missing_answer_reports_an_empty_step(builder: RecordingBuilder) -> None:
+    builder.write()
+    replay = builder.open()
     with pytest.raises(RecordingError, match="the step has no commands"):
-        shelf.run(replay, shelf.command(replay, "tool"))
+        builder.run(replay, builder.command(replay, "tool"))
 
 
-def test_a_step_is_chosen_by_name_by_what_it_does_or_it_is_the_first(shelf: Shelf) -> None:
-    shelf.write(step="before")
-    shelf.write(step="deploy", does="deploy")
-    shelf.write(step="after")
-    assert shelf.open().step.name == "before"
-    assert shelf.open("after").step.name == "after"
-    assert Replay.open(str(shelf.directory), action="deploy").step.name == "deploy"
-    assert Replay.open(f"{shelf.directory}:after", action="deploy").step.name == "after"
-    assert Replay.open(str(shelf.directory), action="drift").step.name == "before"
+def test_step_is_chosen_by_name_then_by_action_then_the_first(builder: RecordingBuilder) -> None:
+    builder.write(step="before")
+    builder.write(step="deploy", action="deploy")
+    builder.write(step="after")
+    assert builder.open().step.name == "before"
+    assert builder.open("after").step.name == "after"
+    assert Replay.open(str(builder.directory), action="deploy").step.name == "deploy"
+    assert Replay.open(f"{builder.directory}:after", action="deploy").step.name == "after"
+    assert Replay.open(str(builder.directory), action="drift").step.name == "before"
     with pytest.raises(RecordingError, match="has no recorded step 'later'; it has: before, deploy, after"):
-        shelf.open("later")
+        builder.open("later")
 
 
-def test_a_directory_with_a_colon_in_its_name_is_a_directory(tmp_path: Path) -> None:
-    shelf = Shelf(tmp_path / "a:b", tmp_path / "private")
-    shelf.write()
-    assert shelf.open().recording.path == tmp_path / "a:b"
-    assert shelf.open("preview").recording.path == tmp_path / "a:b"
+def test_colon_in_an_existing_path_is_not_a_step_separator(tmp_path: Path) -> None:
+    builder = RecordingBuilder(tmp_path / "a:b", tmp_path / "private")
+    builder.write()
+    assert builder.open().recording.path == tmp_path / "a:b"
+    assert builder.open("preview").recording.path == tmp_path / "a:b"
 
 
-def test_the_root_and_the_repository_are_the_recordings(shelf: Shelf) -> None:
-    shelf.write()
-    replay = shelf.open()
-    assert replay.root == shelf.directory / "files" / "preview"
+def test_root_and_repository_come_from_the_recording(builder: RecordingBuilder) -> None:
+    builder.write()
+    replay = builder.open()
+    assert replay.root == builder.directory / "files" / "preview"
     assert replay.repository == "octo-org/shop"
 
 
-def test_no_recording_says_so(tmp_path: Path) -> None:
+def test_missing_recording_is_reported(tmp_path: Path) -> None:
     with pytest.raises(RecordingError, match=r"there is no recording at .*absent$"):
         Replay.open(str(tmp_path / "absent"))
 
@@ -278,7 +284,7 @@ def test_no_recording_says_so(tmp_path: Path) -> None:
         "0001-01-01T00:00:00+23:59",
     ],
 )
-def test_a_damaged_recording_says_so_in_one_line(tmp_path: Path, text: str) -> None:
+def test_damaged_recording_is_reported_in_one_line(tmp_path: Path, text: str) -> None:
     (tmp_path / "recording.yaml").write_text(text)
     with pytest.raises(RecordingError) as error:
         load_recording(tmp_path)
@@ -288,7 +294,7 @@ def test_a_damaged_recording_says_so_in_one_line(tmp_path: Path, text: str) -> N
 
 
 NAMED = {"<set>": "/private/x/manifests.yaml", "<prune>": "/private/x/prune.yaml"}
-PLACES = PathPlaceholders(Path("/places/repo"), Path("/private/x"), NAMED)
+PLACEHOLDERS = PathPlaceholders(Path("/places/repo"), Path("/private/x"), NAMED)
 
 
 @pytest.mark.parametrize(
@@ -303,8 +309,8 @@ PLACES = PathPlaceholders(Path("/places/repo"), Path("/private/x"), NAMED)
         ("/private/x.", "<tmp>."),
     ],
 )
-def test_private_paths_are_hidden_by_the_longest_that_fits(text: str, hidden: str) -> None:
-    assert PLACES.hide(text) == hidden
+def test_longest_matching_path_wins(text: str, hidden: str) -> None:
+    assert PLACEHOLDERS.hide(text) == hidden
 
 
 @for_all(
@@ -319,41 +325,41 @@ def test_private_paths_are_hidden_by_the_longest_that_fits(text: str, hidden: st
     ),
     examples=60,
 )
-def test_what_was_hidden_is_filled_in_again(text: str) -> None:
-    if not PLACES.holds_placeholder(text):
-        assert PLACES.fill(PLACES.hide(text)) == text
+def test_fill_undoes_hide(text: str) -> None:
+    if not PLACEHOLDERS.contains_placeholder(text):
+        assert PLACEHOLDERS.fill(PLACEHOLDERS.hide(text)) == text
 
 
-def test_a_link_to_a_private_directory_hides_what_it_leads_to(tmp_path: Path) -> None:
+def test_target_of_a_symlinked_directory_is_hidden_too(tmp_path: Path) -> None:
     (tmp_path / "real").mkdir()
     (tmp_path / "link").symlink_to("real")
-    places = PathPlaceholders(tmp_path / "root", tmp_path / "link", {})
-    assert places.hide(f"{tmp_path}/real/a {tmp_path}/link/a") == "<tmp>/a <tmp>/a"
-    assert places.fill("<tmp>/a") == f"{tmp_path}/link/a"
+    placeholders = PathPlaceholders(tmp_path / "root", tmp_path / "link", {})
+    assert placeholders.hide(f"{tmp_path}/real/a {tmp_path}/link/a") == "<tmp>/a <tmp>/a"
+    assert placeholders.fill("<tmp>/a") == f"{tmp_path}/link/a"
 
 
-def test_a_command_is_asked_with_placeholders_and_its_environment_sorted() -> None:
+def test_invocation_has_placeholders_and_a_sorted_environment() -> None:
     command = Command(
         ("tool", "-f", NAMED["<set>"]),
         Path("/places/repo/app"),
         env={"B": "/private/x", "A": "1"},
         placeholders=NAMED,
     )
-    asked = Invocation.from_command(command, PLACES)
-    assert asked == Invocation(("tool", "-f", "<set>"), "<root>/app", {"A": "1", "B": "<tmp>"})
-    assert list(asked.env) == ["A", "B"]
+    invocation = Invocation.from_command(command, PLACEHOLDERS)
+    assert invocation == Invocation(("tool", "-f", "<set>"), "<root>/app", {"A": "1", "B": "<tmp>"})
+    assert list(invocation.env) == ["A", "B"]
 
 
-def test_a_replay_is_a_runner(shelf: Shelf) -> None:
-    shelf.write(recorded("tool"))
-    replay = shelf.open()
-    with replay.runner(private=shelf.private, relay=print, shown=print) as opened:
+def test_a_replay_is_a_runner(builder: RecordingBuilder) -> None:
+    builder.write(recorded("tool"))
+    replay = builder.open()
+    with replay.runner(private=builder.private, relay=print, shown=print) as opened:
         runner: Runner = opened
-        assert runner.start(shelf.command(replay, "tool")).wait().exit_code == 0
+        assert runner.start(builder.command(replay, "tool")).wait().exit_code == 0
 
 
-def test_opening_nothing_loads_nothing_heavy() -> None:
+def test_import_loads_no_heavy_module() -> None:
     heavy = "typer rich pydantic asyncio concurrent.futures difflib importlib.metadata"
     code = f"import sys, sluiceway.recordings; print([name for name in {heavy.split()} if name in sys.modules])"
-    done = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=True)
-    assert done.stdout.strip() == "[]"
+    process = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=True)
+    assert process.stdout.strip() == "[]"

@@ -117,7 +117,7 @@ def _check(step: TakenStep, command: Taken) -> None:
         )
     if _RACED.search(command.outcome.stdout):
         raise UnsteadyError(f"{place}: someone wrote an object while it was read")
-    if any(command.places.holds_placeholder(text) for text in _printed(command.outcome)):
+    if any(command.places.contains_placeholder(text) for text in _printed(command.outcome)):
         raise TakeError(f"{place}: the output holds the text of a placeholder, such as <root>")
 
 

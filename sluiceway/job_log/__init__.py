@@ -1,1 +1,1 @@
-"""The job log: a tool's output without secret values, terminal escapes or workflow commands."""
+"""The job log, which shows tools' output without secrets, terminal escapes or workflow commands."""

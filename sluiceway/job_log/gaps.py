@@ -1,46 +1,46 @@
-"""Parts of a line that are left out."""
+"""Gaps: the parts of a line of output that are left out because they may contain a secret."""
 
 from collections.abc import Iterable
 from typing import NamedTuple, Self
 
 LINE_CUT_NOTE = " (the rest of the line is left out)"
-
 OUTPUT_CUT_NOTE = " (all that follows is left out)"
 
 
 class Gap(NamedTuple):
-    """A part of a line that is left out, and what stands in its place."""
+    """A range of a line, and the text that is shown in its place."""
 
     start: int
     end: int
-    words: str = "***"
+    replacement: str = "***"
 
 
 def apply_gaps(line: str, gaps: Iterable[Gap]) -> str:
-    """Return ``line`` without ``gaps``; those that overlap go together, and where it is cut off that is said."""
-    kept: list[str] = []
-    done = 0
-    for start, end, words in sorted(gaps):
-        if words in (LINE_CUT_NOTE, OUTPUT_CUT_NOTE):
-            return "".join((*kept, line[done:start], words))
-        if start >= done:
-            kept += line[done:start], words
-        done = max(done, end)
-    return "".join(kept) + line[done:]
+    """Replace each gap in the line. Overlapping gaps are merged, and a cut note ends the line."""
+    pieces: list[str] = []
+    position = 0
+    for start, end, replacement in sorted(gaps):
+        if replacement in (LINE_CUT_NOTE, OUTPUT_CUT_NOTE):
+            return "".join((*pieces, line[position:start], replacement))
+        if start >= position:
+            pieces += [line[position:start], replacement]
+        position = max(position, end)
+    return "".join(pieces) + line[position:]
 
 
 class GappedLine(str):
-    """The text of a line without its gaps, which remembers the whole.
+    """A line with its gaps applied, which remembers the original.
 
-    A gap may lie within a value that is known. Only in the whole line can that be found, and the rest of it concealed.
+    A gap may cover only part of a known secret. The masker needs the original line to recognise
+    that secret and mask the rest of it.
     """
 
-    __slots__ = ("gaps", "whole")
-    whole: str
+    __slots__ = ("gaps", "original")
+    original: str
     gaps: tuple[Gap, ...]
 
-    def __new__(cls, whole: str, gaps: tuple[Gap, ...]) -> Self:
-        """Leave ``gaps`` out of the line ``whole``."""
-        line = super().__new__(cls, apply_gaps(whole, gaps))
-        line.whole, line.gaps = whole, gaps
+    def __new__(cls, original: str, gaps: tuple[Gap, ...]) -> Self:
+        line = super().__new__(cls, apply_gaps(original, gaps))
+        line.original = original
+        line.gaps = gaps
         return line

@@ -1,4 +1,10 @@
-"""Writes the job log, so that a tool's output can never be taken for a workflow command of GitHub Actions."""
+"""Writes the job log so that a tool's output is never taken for a GitHub Actions command.
+
+The Actions runner executes any line that looks like ``::name::``, and a tool may print text that
+an attacker controls. So on GitHub all text is written between ``::stop-commands::<token>`` and
+``::<token>::``. Each such region has a new random token, which makes a token from an earlier part
+of the log useless. Only Sluiceway's own annotations are written outside a region.
+"""
 
 import os
 import re
@@ -10,84 +16,84 @@ from sluiceway.job_log.escapes import make_encodable, strip_escapes
 
 Level = Literal["debug", "notice", "warning", "error"]
 
-_LINE_ENDS = re.compile(r"\r\n|\n|\r")
+_LINE_END = re.compile(r"\r\n|\n|\r")
 
 
 class JobLog:
-    """The one writer of the job log. Lines of stacks side by side never mix; safe between threads.
+    """The only writer of the job log. It is thread-safe, and lines of different stacks never mix.
 
-    With ``github``, all but our own annotations stands in a region where GitHub Actions takes no workflow commands:
-    ``::stop-commands::<token>`` until ``::<token>::``, with a fresh token for each region, so that one that was seen in
-    the log is worth nothing. Everything a tool wrote must go to the job log on this one stream, and the log must be
-    left (or closed) on every way out. Not for use in a signal handler.
-
-    A reader that is gone (a closed pipe, a full disk) does not end the work: what can't be written is dropped.
+    All tool output must go through this one stream, and the log must always be closed. Don't use it
+    in a signal handler. Text that can't be written, as to a closed pipe or a full disk, is dropped
+    so that the work goes on.
     """
 
     def __init__(self, stream: TextIO, *, github: bool) -> None:
         self._stream = stream
         self._github = github
-        self._token: str | None = None
-        self._writing = threading.Lock()
-
-    def write_tool_output(self, stack_id: str, text: str) -> None:
-        """Write what a tool of the stack wrote, as ``<stack id> | <text>``. Conceal values before."""
-        self._write_text([f"{stack_id} | {line}".rstrip() for line in _LINE_ENDS.split(text)])
+        self._stop_token: str | None = None
+        self._lock = threading.Lock()
 
     def write(self, text: str) -> None:
-        """Write a line (or several) of our own."""
-        self._write_text(_LINE_ENDS.split(text))
+        """Write one or more lines of Sluiceway's own."""
+        self._write_as_text(_LINE_END.split(text))
+
+    def write_tool_output(self, stack_id: str, text: str) -> None:
+        """Write each line as ``<stack id> | <line>``. The caller has masked the secrets."""
+        self._write_as_text([f"{stack_id} | {line}".rstrip() for line in _LINE_END.split(text)])
 
     def annotate(
         self, level: Level, text: str, file: str | None = None, line: int | None = None
     ) -> None:
-        """Say something that GitHub Actions shows beside the run, at a place in a file where one is given.
+        """Write an annotation, which GitHub shows on the run's page and at the file and line.
 
-        Elsewhere it is a line like ``sluiceway.yaml:3: error: <text>``.
+        Outside of GitHub it is a line such as ``sluiceway.yaml:3: error: <text>``.
         """
         if not self._github:
-            place = "".join(f"{part}:" for part in (file, line) if part)
-            self.write(f"{place} {level}: {text}".lstrip())
+            location = "".join(f"{part}:" for part in (file, line) if part)
+            self.write(f"{location} {level}: {text}".lstrip())
             return
-        with self._writing:
-            self._leave_region()
-            self._put([_command(level, text, file=file, line=line)])
+
+        with self._lock:
+            self._resume_commands()
+            self._write_lines([_format_annotation(level, text, file, line)])
 
     def close(self) -> None:
-        """Let GitHub Actions take commands again. A closed log may still be written to, and closed again."""
-        with self._writing:
-            self._leave_region()
+        """Turn workflow commands back on. The log can still be written to, and closed again."""
+        with self._lock:
+            self._resume_commands()
 
     def __enter__(self) -> Self:
         return self
 
     def __exit__(
         self,
-        kind: type[BaseException] | None,
-        error: BaseException | None,
-        trace: TracebackType | None,
+        exception_type: type[BaseException] | None,
+        exception: BaseException | None,
+        traceback: TracebackType | None,
     ) -> None:
         self.close()
 
-    def _write_text(self, lines: list[str]) -> None:
-        plain = [strip_escapes(line) for line in lines]
-        with self._writing:
-            if not self._github or self._token is not None:
-                self._put(plain)
+    def _write_as_text(self, lines: list[str]) -> None:
+        lines = [strip_escapes(line) for line in lines]
+        with self._lock:
+            if not self._github or self._stop_token is not None:
+                self._write_lines(lines)
                 return
+
+            # The token is stored only after the write. If a signal comes in between, the next call
+            # stops commands again, which is harmless inside an open region.
             token = os.urandom(16).hex()
-            # Remembered last: cut short before, the next text asks again, which a region that is open takes for text.
-            if self._put([f"::stop-commands::{token}", *plain]):
-                self._token = token
+            if self._write_lines([f"::stop-commands::{token}", *lines]):
+                self._stop_token = token
 
-    def _leave_region(self) -> None:
-        # Forgotten first, for the same reason.
-        token, self._token = self._token, None
+    def _resume_commands(self) -> None:
+        # The token is cleared before the write, so that a signal can't leave text unprotected.
+        token, self._stop_token = self._stop_token, None
         if token is not None:
-            self._put([f"::{token}::"])
+            self._write_lines([f"::{token}::"])
 
-    def _put(self, lines: list[str]) -> bool:
-        """Write whole lines at once, and tell whether that went well."""
+    def _write_lines(self, lines: list[str]) -> bool:
+        """Write whole lines in one call, and return whether that succeeded."""
         text = "".join(f"{line}\n" for line in lines)
         try:
             self._stream.write(make_encodable(text, self._stream.encoding))
@@ -97,18 +103,21 @@ class JobLog:
         return True
 
 
-def _command(level: Level, text: str, **places: str | int | None) -> str:
-    """Return the workflow command that makes an annotation."""
-    properties = ",".join(
-        f"{name}={_property(str(place))}" for name, place in places.items() if place
-    )
-    shown = "\n".join(strip_escapes(line) for line in _LINE_ENDS.split(text))
-    return f"::{level} {properties}".rstrip() + f"::{_data(shown)}"
+def _format_annotation(level: Level, text: str, file: str | None, line: int | None) -> str:
+    properties = []
+    if file:
+        properties.append(f"file={_escape_property(file)}")
+    if line:
+        properties.append(f"line={line}")
+
+    command = f"::{level} {','.join(properties)}".rstrip()
+    message = "\n".join(map(strip_escapes, _LINE_END.split(text)))
+    return f"{command}::{_escape_data(message)}"
 
 
-def _data(text: str) -> str:
+def _escape_data(text: str) -> str:
     return text.replace("%", "%25").replace("\r", "%0D").replace("\n", "%0A")
 
 
-def _property(text: str) -> str:
-    return _data(text).replace(":", "%3A").replace(",", "%2C")
+def _escape_property(text: str) -> str:
+    return _escape_data(text).replace(":", "%3A").replace(",", "%2C")

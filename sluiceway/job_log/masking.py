@@ -1,4 +1,8 @@
-"""Masks secret values in what a tool wrote, in every spelling in which a tool may print them."""
+"""Masks secrets in a tool's output.
+
+Adapters register secret values before they run a command that could print them. Every line of
+output is then searched for every spelling of those values, and each match becomes ``***``.
+"""
 
 import re
 import threading
@@ -7,204 +11,241 @@ from collections.abc import Iterable, Iterator, Mapping
 from sluiceway.job_log.escapes import strip_escapes
 from sluiceway.job_log.folded import FoldedSecrets
 from sluiceway.job_log.gaps import Gap, GappedLine, apply_gaps
-from sluiceway.job_log.spellings import MIN_MASKED_LENGTH, _forms, _within_base64
+from sluiceway.job_log.spellings import MIN_MASKED_LENGTH, list_base64_fragments, list_spellings
 
-_FEW = 100
-"""Fewer forms are faster looked for one by one."""
+_Span = tuple[int, int]
+"""The start and end offsets of a match."""
 
-_LOGIN = re.compile(r"(:/{1,2})[^\s/?#'\"`\\]+(?=@)")
+_URL_CREDENTIALS = re.compile(r"(:/{1,2})[^\s/?#'\"`\\]+(?=@)")
 _PERCENT_ENCODED = re.compile(r"(?:%[0-9A-Fa-f]{2})++")
 _BASE64_RUN = re.compile(r"[A-Za-z0-9+/_-]++={0,2}")
-_WORD = re.compile(r"[A-Za-z][a-z]{3,11}")
-_ENDS_IN_ESCAPE = re.compile(
+_PLAIN_WORD = re.compile(r"[A-Za-z][a-z]{3,11}")
+_TRAILING_ESCAPE = re.compile(
     r"(?:\\(?:[a-zA-Z]|[xuU][0-9a-fA-F]{2,8})|%[0-9a-fA-F]{2}|\[[0-9;:]*m)\Z"
 )
-"""What ends in a letter that is no part of the word behind it: ``\\n``, ``\\u003c``, ``%2F``, a colour."""
-_LONGEST_ESCAPE = 24
+r"""An escape whose last letter is not part of the next word: ``\n``, ``%2F`` or a colour."""
+_MAX_ESCAPE_LENGTH = 24
+_MAX_PERCENT_DECODINGS = 2
+"""A URL inside another URL's query is encoded twice."""
+_MIN_STRINGS_FOR_INDEX = 100
+"""With fewer strings, it is faster to rule out a line by searching it for each of them."""
 
 
 class MaybeSecret(str):
-    """A value that only may be secret, as in a values file: masked, except within an object's kind or name.
+    """A value that may or may not be secret, such as one from a values file.
 
-    If it is a plain word, it is not masked within a longer word either: ``text`` leaves ``context`` readable.
+    It is masked, except inside an object's kind or name. A plain word is not masked inside a longer
+    word either, so the value ``text`` leaves ``context`` readable.
     """
 
     __slots__ = ()
 
 
 class Masker:
-    """The values that must not be relayed, in the spellings in which a tool may print them. Safe between threads.
+    """Holds the values that must not be printed, and masks them in text. It is thread-safe.
 
-    A value is concealed whole and line by line, plain, in base64 (standard and for URLs, padded and not), and as JSON,
-    Go's ``%q`` and YAML quote it. What is shorter than ``SHORTEST`` is not. A real secret is also found where it is
-    percent-encoded, and within the base64 of a longer text.
+    A value is masked as a whole and line by line, in all spellings of :func:`list_spellings`. A
+    value that is not a :class:`MaybeSecret` is also found if it is percent-encoded, or inside the
+    base64 of a longer string.
     """
 
     def __init__(self) -> None:
-        self._secrets, self._maybes, self._names = _Texts(), _Texts(), _Texts()
-        self._within_base64, self._folded = _Texts(), FoldedSecrets()
+        self._secrets = _StringSet()
+        self._base64_fragments = _StringSet()
+        self._folded_secrets = FoldedSecrets()
+        self._maybe_secrets = _StringSet()
+        self._exempt_names = _StringSet()
 
     def add(self, values: Iterable[str]) -> None:
-        """Conceal ``values`` from now on."""
-        secrets, maybes, within_base64 = set[str](), set[str](), set[str]()
+        """Mask these values from now on."""
+        secrets: set[str] = set()
+        base64_fragments: set[str] = set()
+        maybe_secrets: set[str] = set()
         for value in values:
             if isinstance(value, MaybeSecret):
-                maybes.update(_forms(value))
+                maybe_secrets.update(list_spellings(value))
             else:
-                secrets.update(_forms(value))
-                within_base64.update(_within_base64(value.strip()))
-        self._within_base64.add(within_base64)
-        self._folded.add(secrets)
+                secrets.update(list_spellings(value))
+                base64_fragments.update(list_base64_fragments(value.strip()))
+
+        self._base64_fragments.add(base64_fragments)
+        self._folded_secrets.add(secrets)
         self._secrets.add(secrets)
-        self._maybes.add(maybes)
+        self._maybe_secrets.add(maybe_secrets)
 
     def exempt(self, names: Iterable[str]) -> None:
-        """Don't mask a :class:`MaybeSecret` within one of ``names``. Real secrets are masked there too."""
-        self._names.add(set(names))
-
-    def contains_secret(self, text: str) -> bool:
-        """Tell whether a known value other than a :class:`MaybeSecret` stands in ``text``."""
-        return any(self._secret_spans(text))
-
-    def mask_secrets(self, text: str) -> str:
-        """Return ``text`` with ``***`` in the place of every known value other than a :class:`MaybeSecret`."""
-        return apply_gaps(text, (Gap(*span) for span in self._secret_spans(text)))
+        """Don't mask a :class:`MaybeSecret` inside these names. Other secrets are still masked."""
+        self._exempt_names.add(set(names))
 
     def mask(self, text: str) -> str:
-        """Return ``text`` with ``***`` in the place of every known value; values that overlap go together."""
-        whole, gaps = (text.whole, text.gaps) if isinstance(text, GappedLine) else (text, ())
-        return apply_gaps(whole, (*gaps, *self.find_gaps(whole)))
+        """Replace every known value with ``***``."""
+        if isinstance(text, GappedLine):
+            return apply_gaps(text.original, [*text.gaps, *self.find_gaps(text.original)])
+        return apply_gaps(text, self.find_gaps(text))
+
+    def mask_diff_line(self, line: str) -> str:
+        """Mask a line of a diff. It keeps its colours unless they hide a secret.
+
+        Diff programs colour the part of a line that changed, which may be part of a password. A
+        line may also contain only part of a secret, because YAML folds long strings.
+        """
+        uncoloured = strip_escapes(line)
+        folded_gaps = [
+            Gap(start, end)
+            for start, end in self._folded_secrets.find_spans(uncoloured)
+            if end - start >= MIN_MASKED_LENGTH
+        ]
+        if folded_gaps:
+            return apply_gaps(uncoloured, [*folded_gaps, *self.find_gaps(uncoloured)])
+
+        masked = self.mask(line)
+        if "\x1b" not in masked:
+            return masked
+
+        # A secret that has a colour code in its middle is found only without the colours.
+        stripped = strip_escapes(masked)
+        masked_again = self.mask(stripped)
+        return masked if masked_again == stripped else masked_again
 
     def find_gaps(self, text: str) -> list[Gap]:
-        """Return where known values stand in ``text``."""
-        return [Gap(*span) for span in self._spans(text)]
+        """Return a gap for each occurrence of a known value."""
+        spans = [*self._find_secrets(text), *self._find_maybe_secrets(text)]
+        return [Gap(start, end) for start, end in spans]
 
-    def mask_diff_line(self, text: str) -> str:
-        """Return a line of a diff likewise, and without its colours where they stand within a value.
+    def contains_secret(self, text: str) -> bool:
+        """Check for a known value, ignoring each :class:`MaybeSecret`."""
+        return any(self._find_secrets(text))
 
-        Diff programs mark which part of a line has changed, and that may be a part of a password. The line may also
-        hold only a part of one, since YAML folds long strings.
-        """
-        plain = strip_escapes(text)
-        if parts := [
-            Gap(start, end)
-            for start, end in self._folded.spans(plain)
-            if end - start >= MIN_MASKED_LENGTH
-        ]:
-            return apply_gaps(plain, (*parts, *self.find_gaps(plain)))
-        shown = self.mask(text)
-        if "\x1b" not in shown:
-            return shown
-        plain = strip_escapes(shown)
-        clean = self.mask(plain)
-        return shown if clean == plain else clean
+    def mask_secrets(self, text: str) -> str:
+        """Replace the known values with ``***``, ignoring each :class:`MaybeSecret`."""
+        return apply_gaps(text, [Gap(start, end) for start, end in self._find_secrets(text)])
 
-    def _secret_spans(self, text: str, decodings: int = 2) -> Iterator[tuple[int, int]]:
-        """Yield where secrets are. A URL within a URL's query is encoded twice, hence two ``decodings``."""
-        yield from self._secrets.spans(text)
-        yield from _whole_runs(text, self._within_base64.spans(text))
-        if "+" in text:  # a space, in a query
-            yield from self._secrets.spans(text.replace("+", " "))
+    def _find_secrets(self, text: str, decodings: int = _MAX_PERCENT_DECODINGS) -> Iterator[_Span]:
+        yield from self._secrets.find_spans(text)
+        yield from _widen_to_base64_runs(text, self._base64_fragments.find_spans(text))
+
+        # In a URL's query, a plus sign means a space.
+        if "+" in text:
+            yield from self._secrets.find_spans(text.replace("+", " "))
+
         if decodings and "%" in text and _PERCENT_ENCODED.search(text):
             for variant in {text, text.replace("+", " ")}:
-                decoded, offsets = _percent_decoded(variant)
-                yield from (
-                    (offsets[start], offsets[end])
-                    for start, end in self._secret_spans(decoded, decodings - 1)
-                )
+                decoded, offsets = _percent_decode(variant)
+                for start, end in self._find_secrets(decoded, decodings - 1):
+                    yield offsets[start], offsets[end]
 
-    def _spans(self, text: str) -> Iterator[tuple[int, int]]:
-        yield from self._secret_spans(text)
-        names = self._names.spans(text)
-        name, named_to = next(names, None), 0
-        for start, end in _outside_words(text, list(self._maybes.spans(text))):
-            while name is not None and name[0] <= start:
-                named_to = max(named_to, name[1])
-                name = next(names, None)
-            if end > named_to:
+    def _find_maybe_secrets(self, text: str) -> Iterator[_Span]:
+        spans = _drop_parts_of_words(text, list(self._maybe_secrets.find_spans(text)))
+
+        # Both sequences are sorted by start, so one pass finds the spans that a name covers.
+        name_spans = self._exempt_names.find_spans(text)
+        next_name = next(name_spans, None)
+        exempt_until = 0
+        for start, end in spans:
+            while next_name is not None and next_name[0] <= start:
+                exempt_until = max(exempt_until, next_name[1])
+                next_name = next(name_spans, None)
+            if end > exempt_until:
                 yield start, end
 
 
-def _outside_words(text: str, spans: list[tuple[int, int]]) -> Iterator[tuple[int, int]]:
-    """Yield the spans but for plain words within longer ones. Values that are joined to each other all stay."""
-    starts, ends = {start for start, _ in spans}, {end for _, end in spans}
+def mask_url_credentials(text: str) -> str:
+    """Mask the user name and password in URLs such as ``https://name:password@host``.
+
+    One slash after the scheme counts too: kustomize first treats a URL as a path, and prints that.
+    """
+    return _URL_CREDENTIALS.sub(r"\1***", text) if ":/" in text else text
+
+
+def _drop_parts_of_words(text: str, spans: list[_Span]) -> Iterator[_Span]:
+    """Drop each span that is a plain word inside a longer word. Adjacent values are all kept."""
+    starts = {start for start, _ in spans}
+    ends = {end for _, end in spans}
     for start, end in spans:
-        before = text[max(0, start - _LONGEST_ESCAPE) : start]
-        continues_word = (
-            before[-1:].isalpha() and start not in ends and not _ENDS_IN_ESCAPE.search(before)
+        preceding = text[max(0, start - _MAX_ESCAPE_LENGTH) : start]
+        follows_letter = (
+            preceding[-1:].isalpha()
+            and start not in ends
+            and not _TRAILING_ESCAPE.search(preceding)
         )
-        word_goes_on = text[end : end + 1].isalpha() and end not in starts
-        if not ((continues_word or word_goes_on) and _WORD.fullmatch(text, start, end)):
+        precedes_letter = text[end : end + 1].isalpha() and end not in starts
+        is_inside_word = follows_letter or precedes_letter
+        if not (is_inside_word and _PLAIN_WORD.fullmatch(text, start, end)):
             yield start, end
 
 
-def _whole_runs(text: str, spans: Iterable[tuple[int, int]]) -> Iterator[tuple[int, int]]:
-    """Yield each run of base64 in which a span starts: the characters beside the span hold bits of the secret too."""
-    runs, run_end = _BASE64_RUN.finditer(text), 0
+def _widen_to_base64_runs(text: str, spans: Iterable[_Span]) -> Iterator[_Span]:
+    """Yield the whole base64 run around each span: adjacent characters hold bits of the secret."""
+    runs = _BASE64_RUN.finditer(text)
+    covered_until = 0
     for start, _ in spans:
-        if start >= run_end and (run := next((run for run in runs if run.end() > start), None)):
-            run_end = run.end()
-            yield run.span()
+        if start < covered_until:
+            continue
+        for run in runs:
+            if run.end() > start:
+                covered_until = run.end()
+                yield run.span()
+                break
 
 
-def _percent_decoded(text: str) -> tuple[str, list[int]]:
-    """Return ``text`` decoded, and where in ``text`` each character of that starts, followed by the end."""
-    pieces, offsets, done = list[str](), list[int](), 0
-    for encoded in _PERCENT_ENCODED.finditer(text):
-        characters = bytes.fromhex(encoded[0].replace("%", "")).decode("utf-8", "surrogateescape")
-        pieces += text[done : encoded.start()], characters
-        offsets += range(done, encoded.start())
-        done = encoded.start()
-        for character in characters:
-            offsets.append(done)
-            done += len("%00") * len(character.encode("utf-8", "surrogateescape"))
-    return "".join(pieces) + text[done:], [*offsets, *range(done, len(text) + 1)]
+def _percent_decode(text: str) -> tuple[str, list[int]]:
+    """Return the decoded text, and the offset in ``text`` of each of its characters and its end."""
+    pieces: list[str] = []
+    offsets: list[int] = []
+    position = 0
+    for match in _PERCENT_ENCODED.finditer(text):
+        pieces.append(text[position : match.start()])
+        offsets += range(position, match.start())
+        position = match.start()
+
+        decoded = bytes.fromhex(match[0].replace("%", "")).decode("utf-8", "surrogateescape")
+        pieces.append(decoded)
+        for character in decoded:
+            offsets.append(position)
+            position += len("%00") * len(character.encode("utf-8", "surrogateescape"))
+
+    pieces.append(text[position:])
+    offsets += range(position, len(text) + 1)
+    return "".join(pieces), offsets
 
 
-class _Texts:
-    """Texts that are looked for in others. Safe between threads."""
+class _StringSet:
+    """A set of strings that can all be searched for in a single pass. It is thread-safe.
+
+    A large chart can have ten thousand spellings, and its diff as many lines, so a search for each
+    string would be too slow. An index maps a string's first characters to the lengths worth trying.
+    """
 
     def __init__(self) -> None:
-        self._forms: frozenset[str] = frozenset()
-        self._lengths: Mapping[str, frozenset[int]] = {}
-        self._adding = threading.Lock()
+        # Both are replaced and never mutated, so a search needs no lock.
+        self._strings: frozenset[str] = frozenset()
+        self._lengths_by_prefix: Mapping[str, frozenset[int]] = {}
+        self._write_lock = threading.Lock()
 
-    def add(self, written: set[str]) -> None:
-        forms = frozenset(
-            form
-            for form in written | set(map(strip_escapes, written))
-            if len(form) >= MIN_MASKED_LENGTH
-        )
-        with self._adding:
-            new = forms - self._forms
-            if not new:
+    def add(self, strings: set[str]) -> None:
+        # Escapes are stripped from output before it is searched, so the stripped form counts too.
+        variants = strings | set(map(strip_escapes, strings))
+        long_enough = {string for string in variants if len(string) >= MIN_MASKED_LENGTH}
+
+        with self._write_lock:
+            new_strings = long_enough - self._strings
+            if not new_strings:
                 return
-            lengths = dict(self._lengths)
-            for form in new:
-                lengths[form[:MIN_MASKED_LENGTH]] = lengths.get(
-                    form[:MIN_MASKED_LENGTH], frozenset()
-                ) | {len(form)}
-            self._forms |= forms
-            self._lengths = lengths
+            index = dict(self._lengths_by_prefix)
+            for string in new_strings:
+                prefix = string[:MIN_MASKED_LENGTH]
+                index[prefix] = index.get(prefix, frozenset()) | {len(string)}
+            self._strings |= new_strings
+            self._lengths_by_prefix = index
 
-    def spans(self, text: str) -> Iterator[tuple[int, int]]:
-        """Yield where a form stands, from left to right.
-
-        There may be ten thousand forms, as of a large chart, and as many lines of a diff. So what stands in the text is
-        looked up, by the lengths of the forms that begin as it does, and not each form looked for.
-        """
-        lengths, forms = self._lengths, self._forms
-        if len(forms) < _FEW and not any(form in text for form in forms):
+    def find_spans(self, text: str) -> Iterator[_Span]:
+        """Yield every occurrence of every string, from left to right."""
+        index, strings = self._lengths_by_prefix, self._strings
+        if len(strings) < _MIN_STRINGS_FOR_INDEX and not any(string in text for string in strings):
             return
+
         for start in range(len(text) - MIN_MASKED_LENGTH + 1):
-            for length in lengths.get(text[start : start + MIN_MASKED_LENGTH], ()):
-                if start + length <= len(text) and text[start : start + length] in forms:
-                    yield start, start + length
-
-
-def mask_url_credentials(text: str) -> str:
-    """Return a text with ``***`` for who logs in by an address in it, as in ``https://name:password@host``.
-
-    kustomize takes such an address for a path first, and writes it with one slash (seen).
-    """
-    return _LOGIN.sub(r"\1***", text) if ":/" in text else text
+            for length in index.get(text[start : start + MIN_MASKED_LENGTH], ()):
+                end = start + length
+                if end <= len(text) and text[start:end] in strings:
+                    yield start, end

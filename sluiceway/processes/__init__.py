@@ -1,8 +1,8 @@
 """Runs tools as processes.
 
-``Command``, ``Outcome``, ``Running`` and ``Runner`` are all that an adapter knows; a recording answers the same
-protocol. ``ProcessRunner`` starts real processes, ``tool_environment`` gives them their environment, and
-``interrupt_all`` ends them.
+An adapter knows only ``Command``, ``Outcome``, ``Running`` and ``Runner``, so a recording can take
+the place of the real tools. ``ProcessRunner`` starts real processes, ``tool_environment`` builds
+their environment, and ``interrupt_all`` stops them.
 """
 
 from sluiceway.processes.environment import tool_environment

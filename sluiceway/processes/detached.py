@@ -1,9 +1,10 @@
-"""Runs a command of the action so that it outlives its step. ``python -m`` starts it: see ``action.yml``.
+"""Runs Sluiceway in the GitHub action so that it can outlive its step. See ``action.yml``.
 
-When a run is cancelled, GitHub's runner kills the step's process after ten seconds, but lets ``if: always()`` steps go
-on for five minutes. So this runs Sluiceway with its arguments in a session of its own, and only passes on its log,
-outputs and signals. If it is killed, the next step runs it without arguments, and that takes over. Both find their
-files in the directory that ``SLUICEWAY_STEP_DIRECTORY`` names.
+When a run is cancelled, GitHub's runner kills the step's process after ten seconds, but lets
+``if: always()`` steps run for five more minutes. A deploy needs that time to stop cleanly. So this
+wrapper starts Sluiceway in its own session, and only forwards its log, outputs and signals. If the
+wrapper is killed, the next step runs it again without arguments, and that instance takes over. Both
+use the files in the directory that ``SLUICEWAY_STEP_DIRECTORY`` names.
 """
 
 import fcntl
@@ -17,67 +18,85 @@ from contextlib import suppress
 from pathlib import Path
 from typing import BinaryIO
 
-_POLL = 0.05
-_STEP_FILES = ("GITHUB_OUTPUT", "GITHUB_STEP_SUMMARY")
-"""The runner reads these when their step ends, so the command gets files of its own."""
+_POLL_SECONDS = 0.05
+_STEP_FILE_VARIABLES = ("GITHUB_OUTPUT", "GITHUB_STEP_SUMMARY")
+"""The runner reads these files when their step ends, so the command writes to private ones."""
+_OWN_FILES = ("pid", "lock", "stdout", "stdout.shown", "stderr", "stderr.shown")
 _STOP_COMMANDS = b"::stop-commands::"
 
 
+def main() -> None:
+    directory = Path(os.environ.pop("SLUICEWAY_STEP_DIRECTORY"))
+    arguments = sys.argv[1:]
+    if arguments:
+        sys.exit(start(directory, [sys.executable, "-I", "-m", "sluiceway", *arguments]))
+    take_over(directory)
+
+
 def start(directory: Path, command: Sequence[str]) -> int:
-    """Run ``command`` with its files in the private ``directory``, and return its exit code."""
-    signals: list[int] = []
+    """Run the command with its files in the private ``directory``, and return its exit code."""
+    pending_signals: list[int] = []
     for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
-        signal.signal(number, lambda received, _frame: signals.append(received))
-    own_files = {name: str(directory / name) for name in _STEP_FILES if os.environ.get(name)}
+        signal.signal(number, lambda received, _frame: pending_signals.append(received))
+
+    process = _start_detached(directory, command)
+    (directory / "pid").write_text(str(process.pid), encoding="ascii")
+    _follow(directory, process.pid, pending_signals)
+
+    # Report death by a signal as a shell does.
+    exit_code = process.wait()
+    return 128 - exit_code if exit_code < 0 else exit_code
+
+
+def take_over(directory: Path) -> None:
+    """If the command's step was killed, interrupt the command and forward its remaining output."""
+    pid_file = directory / "pid"
+    if pid_file.exists():
+        _follow(directory, int(pid_file.read_text(encoding="ascii")), [signal.SIGTERM])
+
+
+def _start_detached(directory: Path, command: Sequence[str]) -> "subprocess.Popen[bytes]":
+    step_files = {
+        name: str(directory / name) for name in _STEP_FILE_VARIABLES if os.environ.get(name)
+    }
     with (
         (directory / "stdout").open("wb") as stdout,
         (directory / "stderr").open("wb") as stderr,
         (directory / "lock").open("wb") as lock,
     ):
-        # The command inherits the lock, which tells whether it still runs: a process id may be used again.
+        # The command inherits this lock, which shows whether it still runs. Its process id can't
+        # show that, because ids are reused.
         fcntl.flock(lock, fcntl.LOCK_EX)
-        process = subprocess.Popen(
+        return subprocess.Popen(
             command,
-            env={**os.environ, **own_files},
+            env={**os.environ, **step_files},
             stdin=subprocess.DEVNULL,
             stdout=stdout,
             stderr=stderr,
             pass_fds=(lock.fileno(),),
             start_new_session=True,
         )
-    (directory / "pid").write_text(str(process.pid), encoding="ascii")
-    _follow(directory, process.pid, signals)
-    exit_code = process.wait()
-    return 128 - exit_code if exit_code < 0 else exit_code
 
 
-def finish(directory: Path) -> None:
-    """Interrupt a command whose step was killed, wait for its end, and pass on what that step could not."""
-    if (directory / "pid").exists():
-        _follow(directory, int((directory / "pid").read_text(encoding="ascii")), [signal.SIGTERM])
-
-
-def _follow(directory: Path, pid: int, signals: list[int]) -> None:
-    """Pass on the log, and ``signals`` as they come, until the command has ended. Then hand over its files."""
-    logs = [
-        _Log(directory / "stdout", sys.stdout.buffer),
-        _Log(directory / "stderr", sys.stderr.buffer),
+def _follow(directory: Path, pid: int, pending_signals: list[int]) -> None:
+    """Forward signals and logs until the command exits, then hand over its files and clean up."""
+    forwarders = [
+        _LogForwarder(directory / "stdout", sys.stdout.buffer),
+        _LogForwarder(directory / "stderr", sys.stderr.buffer),
     ]
     with (directory / "lock").open("rb") as lock:
         while _is_locked(lock):
-            while signals:
+            while pending_signals:
                 with suppress(ProcessLookupError):
-                    os.kill(pid, signals.pop(0))
-            for log in logs:
-                log.pass_on()
-            time.sleep(_POLL)
-    for log in logs:
-        log.pass_on(to_the_end=True)
-    for name in _STEP_FILES:
-        if os.environ.get(name) and (directory / name).exists():
-            with Path(os.environ[name]).open("ab") as target:
-                target.write((directory / name).read_bytes())
-    for name in ("pid", "lock", "stdout", "stdout.shown", "stderr", "stderr.shown", *_STEP_FILES):
+                    os.kill(pid, pending_signals.pop(0))
+            for forwarder in forwarders:
+                forwarder.forward()
+            time.sleep(_POLL_SECONDS)
+
+    for forwarder in forwarders:
+        forwarder.forward(include_partial_line=True)
+    _copy_step_files(directory)
+    for name in (*_OWN_FILES, *_STEP_FILE_VARIABLES):
         (directory / name).unlink(missing_ok=True)
 
 
@@ -89,36 +108,55 @@ def _is_locked(lock: BinaryIO) -> bool:
     return False
 
 
-class _Log:
-    """One stream of the command. The size of a second file tells how much of it was shown, by whichever step."""
+def _copy_step_files(directory: Path) -> None:
+    """Append the command's outputs and summary to those of the current step."""
+    for name in _STEP_FILE_VARIABLES:
+        source = directory / name
+        if os.environ.get(name) and source.exists():
+            with Path(os.environ[name]).open("ab") as target:
+                target.write(source.read_bytes())
 
-    def __init__(self, file: Path, stream: BinaryIO) -> None:
-        self._file, self._stream = file, stream
-        self._progress = file.with_suffix(".shown")
-        self._progress.touch()
-        self._shown = self._progress.stat().st_size
-        with file.open("rb") as log:
-            token = _open_region(log.read(self._shown))
-        # Each step begins with workflow commands turned on, and what follows may be a tool's output.
-        self._write(_STOP_COMMANDS + token + b"\n" if token else b"")
 
-    def pass_on(self, *, to_the_end: bool = False) -> None:
-        with self._file.open("rb") as log:
-            log.seek(self._shown)
-            text = log.read()
-        if text := text if to_the_end else text[: text.rfind(b"\n") + 1]:
-            self._write(text)
-            self._shown += len(text)
-            os.truncate(self._progress, self._shown)
+class _LogForwarder:
+    """Copies a growing log file to a stream.
 
-    def _write(self, text: bytes) -> None:
-        with suppress(OSError):  # a reader that is gone must not end the work
-            self._stream.write(text)
+    The size of a second file records how many bytes were copied, so the next step can resume there.
+    """
+
+    def __init__(self, log_file: Path, stream: BinaryIO) -> None:
+        self._log_file = log_file
+        self._stream = stream
+        self._offset_file = log_file.with_suffix(".shown")
+        self._offset_file.touch()
+        self._offset = self._offset_file.stat().st_size
+
+        # Each step begins with workflow commands turned on, but the log may resume in tool output.
+        with log_file.open("rb") as log:
+            token = _find_open_stop_token(log.read(self._offset))
+        if token:
+            self._write(_STOP_COMMANDS + token + b"\n")
+
+    def forward(self, *, include_partial_line: bool = False) -> None:
+        with self._log_file.open("rb") as log:
+            log.seek(self._offset)
+            content = log.read()
+        if not include_partial_line:
+            content = content[: content.rfind(b"\n") + 1]
+
+        if content:
+            self._write(content)
+            self._offset += len(content)
+            os.truncate(self._offset_file, self._offset)
+
+    def _write(self, content: bytes) -> None:
+        # A closed pipe must not stop the work.
+        with suppress(OSError):
+            self._stream.write(content)
             self._stream.flush()
 
 
-def _open_region(log: bytes) -> bytes:
-    """Return the token of the region without workflow commands in which ``log`` ends; empty outside of one."""
+def _find_open_stop_token(log: bytes) -> bytes:
+    """Return the token of the ``stop-commands`` region in which the log ends, if there is one."""
     token = b""
     for line in log.split(b"\n"):
         if not token and line.startswith(_STOP_COMMANDS):
@@ -129,7 +167,4 @@ def _open_region(log: bytes) -> bytes:
 
 
 if __name__ == "__main__":
-    step_directory = Path(os.environ.pop("SLUICEWAY_STEP_DIRECTORY"))
-    if sys.argv[1:]:
-        sys.exit(start(step_directory, [sys.executable, "-I", "-m", "sluiceway", *sys.argv[1:]]))
-    finish(step_directory)
+    main()

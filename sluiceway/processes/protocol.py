@@ -1,4 +1,4 @@
-"""The ``Runner`` protocol, and the command and outcome it speaks of."""
+"""The interface through which adapters run tools: a ``Runner`` turns a command into an outcome."""
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
@@ -10,10 +10,10 @@ from sluiceway.job_log.gaps import Gap
 End = Literal["exited", "not-started", "timed-out", "too-large", "interrupted"]
 
 Sieve = Callable[[str], Sequence[Gap] | None]
-"""Gets the lines of one command's stderr in their order, and tells what of each is left out; None for all of it."""
+"""Receives each line of stderr in order, and returns the parts to omit, or None to omit it all."""
 
 STDOUT_LIMIT_MIB = 128
-"""At most this much of a tool's stdout is kept; more is a failure."""
+"""A command that prints more than this to stdout fails."""
 
 APPENDED_FILE_MARKER = b"\n==> file <==\n"
 """Precedes each of a command's ``appended`` files in its stdout."""
@@ -21,96 +21,94 @@ APPENDED_FILE_MARKER = b"\n==> file <==\n"
 
 @dataclass(frozen=True, slots=True)
 class Command:
-    """One tool command, as an adapter asks for it. There is no shell, and stdin is empty."""
+    """One invocation of a tool. It runs without a shell, and its stdin is empty.
+
+    To *relay* a line of stderr means to mask it and write it to the job log.
+    """
 
     argv: tuple[str, ...]
     cwd: Path
     env: Mapping[str, str] = field(default_factory=dict)
-    """Variables that are added to the environment."""
+    """Variables to add to the environment."""
     without: tuple[str, ...] = ()
-    """Variables that are taken out of it: names, or prefixes that end in ``*``."""
+    """Variables to remove from the environment: names, or prefixes that end in ``*``."""
     placeholders: Mapping[str, str] = field(default_factory=dict)
-    """What a recording holds in the place of private paths: ``{"<set>": "/…/manifests.yaml"}``."""
+    """Names for private paths in a recording, such as ``{"<set>": "/…/manifests.yaml"}``."""
     shown: bool = False
-    """Whether stdout goes to the person too, live."""
+    """Whether stdout is also shown to the user as it arrives."""
     writes: bool = False
-    """Whether it changes the cluster: it then gets a longer grace when it has to be ended."""
+    """Whether the command changes the target. If it must be stopped, it gets more time to exit."""
     answers: frozenset[str] = frozenset()
-    """Lines of stderr (or prefixes that end in ``*``) that are answers, such as ``not found``: never relayed."""
+    """Expected lines of stderr that are not relayed: whole lines, or prefixes that end in ``*``."""
     cut: tuple[str, ...] = ()
-    """Texts behind which a line of stderr may hold a value: the rest of the line is not relayed."""
+    """Strings after which a line of stderr may contain a value. The rest of the line is omitted."""
     cut_all: tuple[str, ...] = ()
-    """Texts behind which nothing more of stderr is relayed."""
+    """Strings after which all the rest of stderr is omitted."""
     tried: bool = False
-    """Whether another command stands in where this one fails: none of its stderr is relayed."""
+    """Whether the adapter has a fallback if the command fails. Its stderr is then not relayed."""
     tried_above: int | None = None
-    """The exit code above which it counts as ``tried``, if stdout is empty. Its stderr waits until it ends."""
+    """A higher exit code with empty stdout counts as ``tried``. Stderr is held back until exit."""
     newer: tuple[str, ...] = ()
-    """The last words of ``argv`` that older recordings lack. If all, their replay succeeds with no output."""
+    """The trailing arguments that older recordings lack.
+
+    If this is all of ``argv``, replaying such a recording succeeds with no output.
+    """
     sieve: Callable[[], Sieve] | None = None
-    """Makes, for each run, what finds the values in stderr that no fixed text announces."""
+    """Creates, for each run, a filter for values in stderr that ``cut`` can't describe."""
     tuning: Mapping[str, str] = field(default_factory=dict)
-    """Variables that change only the speed: the person's own go first, and no recording holds them."""
+    """Variables that affect only speed. The user's own values win, and recordings omit them."""
     originals: Mapping[str, str] = field(default_factory=dict)
-    """By the path of a private copy, what it is a copy of: the job log and recordings name that."""
+    """Maps the path of a private copy to its original, which the job log and recordings show."""
     chatter: tuple[str, ...] = ()
-    """A line of stderr that holds one of these is not relayed."""
+    """A line of stderr that contains one of these strings is not relayed."""
     formerly: tuple[str, ...] = ()
-    """The ``argv`` that older recordings have for this command."""
+    """The ``argv`` that this command has in older recordings."""
     watch: Callable[[str], None] | None = None
-    """Gets each line of stdout as it comes."""
+    """Receives each line of stdout as it arrives."""
     patient: bool = False
-    """Whether its grace counts from its last output, so that it is not killed while it still prints."""
+    """Whether output restarts the grace period, so that the tool is not killed while it prints."""
     seconds: float | None = None
-    """A time limit of its own, within the runner's."""
+    """A time limit for this command. The runner's limit applies too."""
     look: int = 0
-    """Of a command that polls, which round it belongs to, from 1. A recording keeps only the last round."""
+    """The round of a command that polls, counted from 1. A recording keeps only the last round."""
     appended: tuple[Path, ...] = ()
-    """Files that the tool writes. Each is added to stdout after a marker, so that recordings hold it too."""
+    """Files that the tool writes. They are appended to stdout, so that recordings contain them."""
     crash_code: int | None = None
-    """The exit code of a crash, after which the processes that the tool left behind are ended."""
+    """The exit code of a crash, after which the tool's remaining child processes are killed."""
     former_env: Mapping[str, str] | None = None
-    """The ``env`` that older recordings have with ``formerly``, if it differs."""
+    """The ``env`` that goes with ``formerly``, if it differs."""
 
     def is_given_up(self, outcome: "Outcome") -> bool:
-        """Tell whether the command ended with an exit code above ``tried_above``, and nothing on stdout."""
-        code = outcome.exit_code if outcome.ended == "exited" and not outcome.stdout else None
-        return self.tried_above is not None and code is not None and code > self.tried_above
-
-
-def replace_private_copies(text: str, originals: Mapping[str, str]) -> str:
-    """Return ``text`` with the original in the place of each private copy (:class:`Command`)."""
-    for copy, original in originals.items():
-        text = text.replace(f"{copy}/", f"{original.rstrip('/')}/").replace(copy, original)
-    return text
+        """Check for an exit code above ``tried_above`` together with an empty stdout."""
+        if self.tried_above is None or outcome.ended != "exited" or outcome.stdout:
+            return False
+        return outcome.exit_code is not None and outcome.exit_code > self.tried_above
 
 
 @dataclass(frozen=True, slots=True)
 class Outcome:
-    """How a command ended. ``stdout`` and ``stderr`` may hold values: they stay in the adapter, out of every ``repr``.
-
-    ``exit_code`` is None when the tool never started; a tool ended by a signal has minus its number.
-    ``limit`` is the time limit in minutes that ran out, with ``timed-out`` only.
-    ``replayed``: a recording answered, so no file that the tool writes is there.
-    """
+    """How a command ended. Its output may contain secrets, so it must stay inside the adapter."""
 
     ended: End
     exit_code: int | None = None
+    """None if the tool never started. If a signal ended it, the negative number of the signal."""
     stdout: bytes = field(default=b"", repr=False)
     stderr: str = field(default="", repr=False)
     limit: float | None = None
+    """The time limit in minutes, if the command timed out."""
     replayed: bool = field(default=False, compare=False)
+    """Whether this comes from a recording. If so, the files that the tool writes don't exist."""
 
 
 class Running(Protocol):
-    """A command that was started. What it writes to stderr is relayed from the first :meth:`wait` on.
+    """A command that was started. Its stderr is held back until the first call of :meth:`wait`.
 
-    So whoever runs commands side by side can learn from one which values another must not print; of one that is given
-    up, because another failed, nothing is relayed.
+    An adapter that runs commands concurrently can thus learn secrets from one command before the
+    output of another is relayed. If it never waits for a command, that stderr is never relayed.
     """
 
     def wait(self) -> Outcome:
-        """Wait until the command ended, within its runner's time limit, and return how."""
+        """Wait until the command exits or reaches its time limit."""
         ...
 
 
@@ -118,9 +116,17 @@ class Runner(Protocol):
     """Runs the commands of one stack, in its environment and within its time limit."""
 
     def start(self, command: Command) -> Running:
-        """Start ``command`` and return at once; commands are started in the order of these calls."""
+        """Start a command without waiting for it. Commands start in the order of these calls."""
         ...
 
     def run(self, command: Command) -> Outcome:
-        """Start ``command`` and wait for it."""
+        """Start a command and wait for it."""
         ...
+
+
+def replace_private_copies(text: str, originals: Mapping[str, str]) -> str:
+    """Replace the path of each private copy with its original. See ``Command.originals``."""
+    for copy, original in originals.items():
+        text = text.replace(f"{copy}/", f"{original.rstrip('/')}/")
+        text = text.replace(copy, original)
+    return text

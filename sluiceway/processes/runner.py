@@ -1,6 +1,5 @@
-"""The real ``Runner``: starts the tools of one stack, within one environment and one time limit."""
+"""The ``Runner`` that starts real processes."""
 
-import math
 import os
 import threading
 import time
@@ -11,24 +10,25 @@ from typing import Self
 
 from sluiceway.processes.environment import command_environment
 from sluiceway.processes.protocol import Command, Outcome
-from sluiceway.processes.supervision import RunnerState, RunningCommand
+from sluiceway.processes.supervision import RunningCommand, RunSettings
 
 
 class ProcessRunner:
-    """Runs commands as processes; leaving it ends whatever it started that still runs.
+    """Runs commands as processes. When its ``with`` block ends, it stops those that still run.
 
-    ``environment`` is the tools' whole environment (:func:`tool_environment`). ``limit`` is minutes for all commands
-    of this runner together, counted from here. Each stderr line goes to ``relay`` while the tool runs, as text with no
-    escapes, control characters or line end; each stdout line of a command with ``shown`` goes to ``shown``, colours
-    kept. Both are called from threads of the runner, one line after another for each command. ``grace`` and
-    ``write_grace`` are the seconds between SIGINT and SIGKILL for commands that read and that write.
+    ``environment`` is the complete environment of the tools. ``limit`` is the number of minutes for
+    all commands together, counted from now. ``grace`` and ``write_grace`` are the seconds between
+    SIGINT and SIGKILL for commands that read and commands that write.
 
-    A command over the limit, over ``STDOUT_LIMIT_MIB``, interrupted, or still running when the runner is left, is
-    ended with its whole session, as is one that a signal killed. What a tool that ended by itself leaves behind (a
-    browser that a credential plugin opened) is left alone, and read from for a second at most.
+    ``relay`` receives each line of stderr, without escape sequences. ``shown`` receives each line
+    of stdout of a ``shown`` command, with its colours. Both are called from the command's thread.
+
+    A command's whole session is killed if it times out, exceeds ``STDOUT_LIMIT_MIB``, is
+    interrupted or dies from a signal. If a tool exits by itself, its children are left running,
+    such as a browser that a credential plugin opened. Their output is read for one more second.
     """
 
-    def __init__(  # noqa: PLR0913  # six independent options, all by name
+    def __init__(  # noqa: PLR0913 - six independent keyword options
         self,
         *,
         environment: Mapping[str, str],
@@ -38,40 +38,35 @@ class ProcessRunner:
         grace: float = 5.0,
         write_grace: float = 120.0,
     ) -> None:
-        self._state = RunnerState(
+        self._settings = RunSettings(
             environment=dict(environment),
             relay=relay,
-            shown=shown,
-            limit=limit,
+            show=shown,
+            limit_minutes=limit,
             deadline=None if limit is None else time.monotonic() + limit * 60,
-            grace=grace,
-            write_grace=write_grace,
-            closing=threading.Event(),
+            grace_seconds=grace,
+            write_grace_seconds=write_grace,
+            runner_closed=threading.Event(),
         )
-        self._running: list[RunningCommand] = []
-        self._starting = threading.Lock()
+        self._running_commands: list[RunningCommand] = []
+        self._start_lock = threading.Lock()
 
     def start(self, command: Command) -> RunningCommand:
-        """Start ``command`` and return once its process runs (or is known not to).
+        """Start a command, and return when its process is running or has failed to start.
 
-        ``not-started`` is an outcome like the others, with the cause in our words as its stderr.
+        A failure to start is the outcome ``not-started``, whose stderr gives the cause.
         """
-        environment = command_environment(self._state.environment, command)
-        state = replace(self._state, environment=environment)
-        if command.seconds is not None and (own := time.monotonic() + command.seconds) < (
-            state.deadline or math.inf
-        ):
-            state = replace(state, limit=command.seconds / 60, deadline=own)
-        supervised = RunningCommand(command, find_tool(command.argv[0], environment), state)
-        with self._starting:
-            self._running = [running for running in self._running if not running.ended] + [
-                supervised
-            ]
-            supervised.launch()
-        return supervised
+        settings = self._build_settings(command)
+        executable = _find_executable(command.argv[0], settings.environment)
+        running = RunningCommand(command, executable, settings)
+
+        with self._start_lock:
+            unfinished = [other for other in self._running_commands if not other.has_ended]
+            self._running_commands = [*unfinished, running]
+            running.launch()
+        return running
 
     def run(self, command: Command) -> Outcome:
-        """Start ``command`` and wait for it."""
         return self.start(command).wait()
 
     def __enter__(self) -> Self:
@@ -79,37 +74,48 @@ class ProcessRunner:
 
     def __exit__(
         self,
-        kind: type[BaseException] | None,
-        error: BaseException | None,
-        trace: TracebackType | None,
+        exception_type: type[BaseException] | None,
+        exception: BaseException | None,
+        traceback: TracebackType | None,
     ) -> None:
-        self._state.closing.set()
+        self._settings.runner_closed.set()
         try:
-            self._join()
-        # a signal that came while waiting: the tools end before it goes on its way
+            self._join_all()
         except BaseException:
-            self._join()
+            # A signal arrived during the wait. The tools must be gone before it propagates.
+            self._join_all()
             raise
 
-    def _join(self) -> None:
-        for running in self._running:
+    def _build_settings(self, command: Command) -> RunSettings:
+        """Apply the command's own variables and time limit to the runner's settings."""
+        environment = command_environment(self._settings.environment, command)
+        settings = replace(self._settings, environment=environment)
+        if command.seconds is None:
+            return settings
+
+        deadline = time.monotonic() + command.seconds
+        if settings.deadline is not None and settings.deadline <= deadline:
+            return settings
+        return replace(settings, limit_minutes=command.seconds / 60, deadline=deadline)
+
+    def _join_all(self) -> None:
+        for running in self._running_commands:
             running.join()
 
 
-def find_tool(name: str, environment: Mapping[str, str]) -> str | None:
-    """Return the absolute path of a program, looked up on the ``PATH`` of ``environment``, or None.
+def _find_executable(name: str, environment: Mapping[str, str]) -> str | None:
+    """Look up a program on the ``PATH`` of ``environment``, and return its absolute path.
 
-    Relative entries of ``PATH`` are passed over: they would start a program out of the stack's own directory.
+    Relative paths are ignored, because they would run a program from the stack's own directory.
     """
     if "/" in name:
         return name if name.startswith("/") else None
+
     for directory in environment.get("PATH", os.defpath).split(os.pathsep):
         candidate = f"{directory}/{name}"
-        # Path.is_file raises where a directory on PATH may not be read; os.path takes it as no file.
-        if (
-            candidate.startswith("/")
-            and os.path.isfile(candidate)  # noqa: PTH113
-            and os.access(candidate, os.X_OK)
-        ):
+        if not candidate.startswith("/"):
+            continue
+        # Path.is_file would raise for a directory on PATH that is not readable.
+        if os.path.isfile(candidate) and os.access(candidate, os.X_OK):  # noqa: PTH113
             return candidate
     return None

@@ -1,7 +1,8 @@
 """Supervises one process from its start to its last byte, with a time limit on every wait.
 
-Each command has a thread of its own, which starts the process, reads what it writes, and ends it. No exception can be
-thrown into that thread by a signal (Python gives those to the main thread), so a process is never left unattended.
+Each command has its own thread, which starts the process, reads its output and stops it if needed.
+Python raises a signal's exception only in the main thread, so a signal can't leave a process
+unattended.
 """
 
 import os
@@ -26,112 +27,122 @@ from sluiceway.processes.protocol import (
 from sluiceway.processes.streams import MIB, DeferredRelay, LineSplitter, StderrBuffer, StdoutBuffer
 from sluiceway.repo_files import read_first_bytes
 
-POLL = 0.05
-"""Seconds between two looks at the clock, the interrupt mark and the process, while nothing is written."""
+DRAIN_SECONDS = 1.0
+"""How long a pipe is still read after the process has exited, if a child keeps it open."""
 
-DRAIN = 1.0
-"""Seconds that a pipe is still read once the process is gone, where another one holds it open."""
-
-_SHORTEST_POLL = 0.0005
-_CHUNK = 1 << 16
+_POLL_SECONDS = 0.05
+"""How often the deadline, the interrupt flag and the process are checked while it is silent."""
+_MIN_POLL_SECONDS = 0.0005
+_READ_SIZE = 64 * 1024
+_MAX_STDOUT_BYTES = STDOUT_LIMIT_MIB * MIB
 
 
 @dataclass(frozen=True, slots=True)
-class RunnerState:
-    """What all commands of a runner share. ``limit`` is minutes, ``deadline`` on the monotonic clock."""
+class RunSettings:
+    """The settings of a ``ProcessRunner``, as they apply to one of its commands."""
 
     environment: Mapping[str, str] = field(repr=False)
     relay: Callable[[str], None]
-    shown: Callable[[str], None]
-    limit: float | None
+    show: Callable[[str], None]
+    limit_minutes: float | None
     deadline: float | None
-    grace: float
-    write_grace: float
-    closing: threading.Event
+    """A time on the monotonic clock."""
+    grace_seconds: float
+    write_grace_seconds: float
+    runner_closed: threading.Event
 
-    def cause_to_end(self) -> End | None:
-        """Return why no command of this runner may run now, or None."""
-        if signals.interrupted_by() or self.closing.is_set():
+    def find_stop_cause(self) -> End | None:
+        """Return why the command may not run any longer, or None."""
+        if signals.interrupted_by() or self.runner_closed.is_set():
             return "interrupted"
         if self.deadline is not None and time.monotonic() >= self.deadline:
             return "timed-out"
         return None
 
-    def limit_of(self, ended: End) -> float | None:
-        """Return the time limit where it is why a command ended."""
-        return self.limit if ended == "timed-out" else None
+    def exceeded_limit(self, ended: End) -> float | None:
+        return self.limit_minutes if ended == "timed-out" else None
 
 
 class RunningCommand:
-    """A command that was started (``Running``)."""
+    """A command and the thread that supervises it. Implements ``Running``."""
 
-    def __init__(self, command: Command, executable: str | None, state: RunnerState) -> None:
+    def __init__(self, command: Command, executable: str | None, settings: RunSettings) -> None:
         self._command = command
         self._executable = executable
-        self._state = state
+        self._settings = settings
+        self._stderr_relay = DeferredRelay(settings.relay, command)
         self._started = threading.Event()
         self._ended = threading.Event()
         self._outcome: Outcome | None = None
         self._error: BaseException | None = None
-        self._held = DeferredRelay(state.relay, command)
         self._thread = threading.Thread(target=self._supervise, name=f"sluiceway {command.argv[0]}")
 
     def launch(self) -> None:
-        """Start the process; return once it runs, or is known not to."""
+        """Start the thread, and return when the process is running or has failed to start."""
         self._thread.start()
         self._started.wait()
 
     def wait(self) -> Outcome:
-        """Wait until the command ended and return how. Raises only what a relay raised, or for a bug."""
+        """Wait for the outcome. This raises only if a callback raised, or because of a bug."""
+        # With tried_above, only the outcome decides whether stderr is relayed.
         if self._command.tried_above is None:
-            self._held.release()
+            self._stderr_relay.release()
+
         self._ended.wait()
         if self._error is not None:
             raise self._error
-        assert self._outcome is not None  # noqa: S101  # one of the two is set before _ended is
+        assert self._outcome is not None  # noqa: S101 - the thread sets an error or an outcome
+
         if not self._command.is_given_up(self._outcome):
-            self._held.release()
+            self._stderr_relay.release()
         return self._outcome
 
     def join(self) -> None:
-        """Wait until nothing of the command runs any more."""
+        """Wait for the thread to finish, without relaying anything."""
         if self._thread.is_alive():
             self._thread.join()
 
     @property
-    def ended(self) -> bool:
-        """Whether :meth:`wait` would return at once."""
+    def has_ended(self) -> bool:
         return self._ended.is_set()
 
     def _supervise(self) -> None:
         try:
             self._outcome = self._run()
-        except BaseException as error:  # noqa: BLE001  # handed to whoever waits
+        except BaseException as error:  # noqa: BLE001 - wait() raises it in the caller's thread
             self._error = error
         finally:
             self._started.set()
             self._ended.set()
 
     def _run(self) -> Outcome:
-        if (cause := self._state.cause_to_end()) is not None:
-            return Outcome(cause, limit=self._state.limit_of(cause))
-        started = _start(self._command, self._executable, self._state.environment)
+        cause = self._settings.find_stop_cause()
+        if cause is not None:
+            return Outcome(cause, limit=self._settings.exceeded_limit(cause))
+
+        try:
+            process = _start_process(self._command, self._executable, self._settings.environment)
+        except _StartFailed as error:
+            return Outcome("not-started", stderr=f"{self._command.argv[0]}: {error}")
         self._started.set()
-        if isinstance(started, str):
-            return Outcome("not-started", stderr=started)
-        return ProcessWatcher(started, self._command, self._state, self._held).until_over()
+
+        return _ProcessWatcher(process, self._command, self._settings, self._stderr_relay).watch()
 
 
-def _start(
+class _StartFailed(Exception):
+    """A process could not be started. The message contains none of its arguments."""
+
+
+def _start_process(
     command: Command, executable: str | None, environment: Mapping[str, str]
-) -> "subprocess.Popen[bytes] | str":
-    """Return the process in a session of its own, or in our words why there is none."""
-    tool = command.argv[0]
+) -> "subprocess.Popen[bytes]":
+    """Start the process as the leader of a new session, so that its children can be killed too."""
     if executable is None:
-        return f"{tool}: not found on PATH"
-    # Path.is_dir raises where a parent may not be read
+        raise _StartFailed("not found on PATH")
+    # Path.is_dir would raise if a parent directory is not readable.
     if not os.path.isdir(command.cwd):  # noqa: PTH112
-        return f"{tool}: its working directory is missing"
+        raise _StartFailed("its working directory is missing")
+
     try:
         return subprocess.Popen(
             command.argv,
@@ -145,190 +156,215 @@ def _start(
             start_new_session=True,
         )
     except OSError as error:
-        return f"{tool}: {error.strerror}"
-    except ValueError:  # a NUL, or a surrogate
-        return f"{tool}: its command line holds a character that no program can be given"
+        raise _StartFailed(error.strerror) from None
+    except ValueError:
+        # An argument contains a NUL or a surrogate.
+        raise _StartFailed(
+            "its command line holds a character that no program can be given"
+        ) from None
 
 
-def _end_session(leader: int) -> None:
-    """Kill the process groups in a tool's session. Pulumi gives each plugin its own, and they outlive it.
-
-    The leader's number is not given out again while one of them lives.
-    """
-    for pid in _processes():
-        with suppress(ProcessLookupError, PermissionError):
-            if os.getsid(pid) == leader:
-                os.killpg(os.getpgid(pid), signal.SIGKILL)
-
-
-def _processes() -> list[int]:
-    if os.path.isdir("/proc/self"):  # noqa: PTH112  # as above
-        # only names are needed
-        return [int(name) for name in os.listdir("/proc") if name.isdigit()]  # noqa: PTH208
-    try:
-        listing = subprocess.run(
-            ("/bin/ps", "-A", "-o", "pid="), capture_output=True, timeout=DRAIN, check=False
-        )
-    except (OSError, subprocess.TimeoutExpired):
-        return []
-    return [int(word) for word in listing.stdout.split() if word.isdigit()]
-
-
-class ProcessWatcher:
-    """Reads a running process, and ends it when there is cause to."""
+class _ProcessWatcher:
+    """Reads the output of a running process. To stop it, sends SIGINT and later SIGKILL."""
 
     def __init__(
         self,
         process: "subprocess.Popen[bytes]",
         command: Command,
-        state: RunnerState,
-        relayed: DeferredRelay,
+        settings: RunSettings,
+        stderr_relay: DeferredRelay,
     ) -> None:
         self._process = process
         self._command = command
-        self._state = state
-        self._kept = StdoutBuffer()
-        self._ends = StderrBuffer()
-        self._lines = [LineSplitter(partial(self._pass_on, relayed.take), bound=MIB)]
-        self._cause: End | None = None
-        self._gone: float | None = None
-        self._kill_at = 0.0
-        self._killed: float | None = None
-        self._pace = _SHORTEST_POLL
-        self._fault: Exception | None = None
+        self._settings = settings
 
-    def until_over(self) -> Outcome:
-        """Watch until the process and what it wrote have come to their end."""
-        with ExitStack() as stack:
-            selector = stack.enter_context(selectors.PollSelector())
-            stack.callback(self._reap)
-            self._listen(selector, stack)
-            while not self._over(selector):
-                self._read(selector)
-                self._end_if_due()
-        for lines in self._lines:
-            lines.close()
-        if self._fault is not None:
-            raise self._fault
-        return self._outcome()
-
-    def _outcome(self) -> Outcome:
-        for file in self._command.appended:
-            self._kept.feed(APPENDED_FILE_MARKER)
-            with suppress(OSError):
-                self._kept.feed(read_first_bytes(file, STDOUT_LIMIT_MIB * MIB))
-        ended = self._cause or ("too-large" if self._kept.too_large else "exited")
-        return Outcome(
-            ended,
-            exit_code=self._process.returncode,
-            stdout=self._kept.content(),
-            stderr=self._ends.text(),
-            limit=self._state.limit_of(ended),
+        self._stdout = StdoutBuffer()
+        self._stderr = StderrBuffer()
+        self._stderr_splitter = LineSplitter(
+            partial(self._call_back, stderr_relay.add_line), max_bytes=MIB
         )
+        self._stdout_splitters = self._create_stdout_splitters()
+        self._callback_error: Exception | None = None
 
-    def _listen(self, selector: selectors.BaseSelector, stack: ExitStack) -> None:
-        relayed = self._lines[0]
-        sinks = [[self._kept.feed], [self._ends.feed, relayed.feed]]
+        self._poll_seconds = _MIN_POLL_SECONDS
+        self._stop_cause: End | None = None
+        self._kill_deadline = 0.0
+        self._killed_at: float | None = None
+        self._exited_at: float | None = None
+
+    def watch(self) -> Outcome:
+        """Run until the process has exited and its output has been read."""
+        with ExitStack() as cleanup:
+            selector = cleanup.enter_context(selectors.PollSelector())
+            cleanup.callback(self._reap)
+            self._register_pipes(selector, cleanup)
+            while not self._is_finished(selector):
+                self._read_output(selector)
+                self._check_process()
+
+        for splitter in (self._stderr_splitter, *self._stdout_splitters):
+            splitter.close()
+        if self._callback_error is not None:
+            raise self._callback_error
+
+        self._append_files()
+        return self._build_outcome()
+
+    def _create_stdout_splitters(self) -> list[LineSplitter]:
+        splitters = []
         if self._command.shown:
-            shown = LineSplitter(
-                partial(self._pass_on, self._state.shown),
-                bound=STDOUT_LIMIT_MIB * MIB,
-                keep_colour=True,
-            )
-            self._lines.append(shown)
-            sinks[0].append(shown.feed)
+            show = partial(self._call_back, self._settings.show)
+            splitters.append(LineSplitter(show, max_bytes=_MAX_STDOUT_BYTES, keep_colour=True))
         if self._command.watch is not None:
-            self._lines.append(
-                LineSplitter(
-                    partial(self._pass_on, self._command.watch), bound=STDOUT_LIMIT_MIB * MIB
-                )
-            )
-            sinks[0].append(self._lines[-1].feed)
-        for pipe, feeds in zip((self._process.stdout, self._process.stderr), sinks, strict=True):
-            assert pipe is not None  # noqa: S101  # both were asked for
-            stack.enter_context(pipe)
-            selector.register(pipe, selectors.EVENT_READ, feeds)
+            watch = partial(self._call_back, self._command.watch)
+            splitters.append(LineSplitter(watch, max_bytes=_MAX_STDOUT_BYTES))
+        return splitters
 
-    def _read(self, selector: selectors.BaseSelector) -> None:
-        """Read what is there, or wait a moment; less than a moment when only the process's own end is missing."""
-        self._pace = POLL if selector.get_map() else min(self._pace * 2, POLL)
-        for key, _ in selector.select(self._pace):
-            chunk = os.read(key.fd, _CHUNK)
+    def _call_back(self, callback: Callable[[str], None], line: str) -> None:
+        """Pass a line to a callback. After an error, lines are dropped and the tool runs on."""
+        if self._callback_error is None:
+            try:
+                callback(line)
+            except Exception as error:  # noqa: BLE001 - watch() raises it at the end
+                self._callback_error = error
+
+    def _register_pipes(self, selector: selectors.BaseSelector, cleanup: ExitStack) -> None:
+        consumers_by_pipe = {
+            self._process.stdout: [self._stdout, *self._stdout_splitters],
+            self._process.stderr: [self._stderr, self._stderr_splitter],
+        }
+        for pipe, consumers in consumers_by_pipe.items():
+            assert pipe is not None  # noqa: S101 - the process was started with both pipes
+            cleanup.enter_context(pipe)
+            selector.register(pipe, selectors.EVENT_READ, consumers)
+
+    def _is_finished(self, selector: selectors.BaseSelector) -> bool:
+        now = time.monotonic()
+        if self._exited_at is not None:
+            has_open_pipes = bool(selector.get_map())
+            return not has_open_pipes or now >= self._exited_at + DRAIN_SECONDS
+
+        # Give up on a process that survives SIGKILL: another user's, or one stuck in the kernel.
+        return self._killed_at is not None and now >= self._killed_at + DRAIN_SECONDS
+
+    def _read_output(self, selector: selectors.BaseSelector) -> None:
+        # Once the pipes are closed the process is about to exit, so start with short waits.
+        if selector.get_map():
+            self._poll_seconds = _POLL_SECONDS
+        else:
+            self._poll_seconds = min(self._poll_seconds * 2, _POLL_SECONDS)
+
+        for key, _ in selector.select(self._poll_seconds):
+            chunk = os.read(key.fd, _READ_SIZE)
             if not chunk:
                 selector.unregister(key.fileobj)
-                self._pace = _SHORTEST_POLL
-            elif self._command.patient and self._cause in ("timed-out", "interrupted"):
-                self._kill_at = time.monotonic() + self._grace()
-            for feed in key.data:
-                feed(chunk)
+                self._poll_seconds = _MIN_POLL_SECONDS
+            elif self._command.patient and self._stop_cause in ("timed-out", "interrupted"):
+                self._kill_deadline = time.monotonic() + self._grace_seconds()
+            for consumer in key.data:
+                consumer.feed(chunk)
 
-    def _end_if_due(self) -> None:
+    def _check_process(self) -> None:
+        """Notice whether the process has exited, and send the next signal if one is due."""
         now = time.monotonic()
-        if self._gone is None and self._has_exited():
-            self._gone = now
-        if self._cause is None and (cause := self._cause_to_end()) is not None:
-            self._cause = cause
-            self._kill_at = now + self._grace()
-            self._signal(signal.SIGINT)
-        if (
-            self._cause is not None
-            and self._killed is None
-            and (now >= self._kill_at or signals.at_once())
-        ):
-            self._killed = now
-            self._signal(signal.SIGKILL)
+        if self._exited_at is None and self._has_exited():
+            self._exited_at = now
 
-    def _grace(self) -> float:
-        if not self._command.writes:
-            return self._state.grace
-        return signals.seconds_left() or self._state.write_grace
+        if self._stop_cause is None:
+            self._stop_cause = self._find_stop_cause()
+            if self._stop_cause is None:
+                return
+            self._kill_deadline = now + self._grace_seconds()
+            self._signal_group(signal.SIGINT)
 
-    def _cause_to_end(self) -> End | None:
-        if self._kept.too_large:
-            return "too-large"
-        return None if self._gone is not None else self._state.cause_to_end()
-
-    def _over(self, selector: selectors.BaseSelector) -> bool:
-        now = time.monotonic()
-        if self._gone is not None:
-            return not selector.get_map() or now >= self._gone + DRAIN
-        # A process that SIGKILL does not end (another user's, or one stuck in the kernel) is not waited for.
-        return self._killed is not None and now >= self._killed + DRAIN
+        if self._killed_at is None and (now >= self._kill_deadline or signals.must_kill_now()):
+            self._killed_at = now
+            self._signal_group(signal.SIGKILL)
 
     def _has_exited(self) -> bool:
-        if not hasattr(os, "waitid"):  # macOS before Python 3.13
+        # macOS has no waitid before Python 3.13.
+        if not hasattr(os, "waitid"):
             return self._process.poll() is not None
+
+        # WNOWAIT leaves a zombie, so the id can't be reused for a group that we would then signal.
+        flags = os.WEXITED | os.WNOHANG | os.WNOWAIT
         try:
-            # Seen, not reaped: while it is a zombie, its number can't become that of a group of someone else.
-            return (
-                os.waitid(os.P_PID, self._process.pid, os.WEXITED | os.WNOHANG | os.WNOWAIT)
-                is not None
-            )
+            return os.waitid(os.P_PID, self._process.pid, flags) is not None
         except ChildProcessError:
-            self._gone = time.monotonic()
+            self._exited_at = time.monotonic()
             raise RuntimeError(
                 "the exit code is lost: SIGCHLD is ignored in this process"
             ) from None
 
-    def _reap(self) -> None:
-        """End what is left of a tool that was to be ended, or that somebody else killed, and take the exit code."""
-        is_to_end = self._cause is not None or self._gone is None
-        if is_to_end:
-            self._signal(signal.SIGKILL)
-        with suppress(subprocess.TimeoutExpired):
-            self._process.wait(DRAIN)
-        exit_code = self._process.returncode or 0
-        if is_to_end or exit_code < 0 or exit_code == self._command.crash_code:
-            _end_session(self._process.pid)
+    def _find_stop_cause(self) -> End | None:
+        if self._stdout.is_too_large:
+            return "too-large"
+        if self._exited_at is not None:
+            return None
+        return self._settings.find_stop_cause()
 
-    def _signal(self, number: int) -> None:
+    def _grace_seconds(self) -> float:
+        if not self._command.writes:
+            return self._settings.grace_seconds
+        return signals.seconds_left() or self._settings.write_grace_seconds
+
+    def _signal_group(self, signal_number: int) -> None:
         with suppress(ProcessLookupError, PermissionError):
-            os.killpg(self._process.pid, number)
+            os.killpg(self._process.pid, signal_number)
 
-    def _pass_on(self, receive: Callable[[str], None], line: str) -> None:
-        """Pass on one line. A receiver that fails gets no more, and the tool still comes to its end."""
-        if self._fault is None:
-            try:
-                receive(line)
-            except Exception as error:  # noqa: BLE001  # raised by until_over
-                self._fault = error
+    def _reap(self) -> None:
+        """Collect the exit code. If the tool was stopped or crashed, kill its children too."""
+        was_stopped = self._stop_cause is not None or self._exited_at is None
+        if was_stopped:
+            self._signal_group(signal.SIGKILL)
+        with suppress(subprocess.TimeoutExpired):
+            self._process.wait(DRAIN_SECONDS)
+
+        exit_code = self._process.returncode or 0
+        has_crashed = exit_code < 0 or exit_code == self._command.crash_code
+        if was_stopped or has_crashed:
+            _kill_session(self._process.pid)
+
+    def _append_files(self) -> None:
+        for file in self._command.appended:
+            self._stdout.feed(APPENDED_FILE_MARKER)
+            with suppress(OSError):
+                self._stdout.feed(read_first_bytes(file, _MAX_STDOUT_BYTES))
+
+    def _build_outcome(self) -> Outcome:
+        ended = self._stop_cause
+        if ended is None:
+            ended = "too-large" if self._stdout.is_too_large else "exited"
+        return Outcome(
+            ended,
+            exit_code=self._process.returncode,
+            stdout=self._stdout.content(),
+            stderr=self._stderr.text(),
+            limit=self._settings.exceeded_limit(ended),
+        )
+
+
+def _kill_session(leader_pid: int) -> None:
+    """Kill every process group in a tool's session.
+
+    Pulumi puts each plugin in a group of its own, and plugins outlive it. The leader's id is not
+    reused while any process of the session is alive.
+    """
+    for pid in _list_process_ids():
+        with suppress(ProcessLookupError, PermissionError):
+            if os.getsid(pid) == leader_pid:
+                os.killpg(os.getpgid(pid), signal.SIGKILL)
+
+
+def _list_process_ids() -> list[int]:
+    if os.path.isdir("/proc/self"):  # noqa: PTH112 - Path.is_dir can raise
+        return [int(name) for name in os.listdir("/proc") if name.isdigit()]  # noqa: PTH208
+
+    # macOS has no /proc.
+    try:
+        listing = subprocess.run(
+            ("/bin/ps", "-A", "-o", "pid="), capture_output=True, timeout=DRAIN_SECONDS, check=False
+        )
+    except (OSError, subprocess.TimeoutExpired):
+        return []
+    return [int(word) for word in listing.stdout.split() if word.isdigit()]

@@ -1,11 +1,15 @@
-"""Private temporary directories, for files that hold values while a run needs them.
+"""Private temporary directories, for files that contain secrets while a run needs them.
 
-Each is ``$TMPDIR/sluiceway-<uid>/<random>``, mode 0700, with a file in it that stays locked while its process lives.
-It is removed on every way out. What a SIGKILL leaves behind has a free lock, and the next :func:`sweep` removes it.
+Each is ``$TMPDIR/sluiceway-<uid>/<random>`` with mode 0700. It contains a lock file that stays
+locked as long as its process lives. The process removes the directory itself. If SIGKILL prevents
+that, the lock becomes free, and the next run removes the directory as abandoned.
 
-A directory is made and removed without a lock over all of them. The rules that make it safe: nothing but the lock is
-ever in a directory whose lock was not held; the lock goes last; and whoever took a lock looks whether the file is
-still the one at its path, since a sweep may have been quicker.
+There is no lock over all directories. Three rules make concurrent runs safe:
+
+- Until its lock is taken, a directory contains nothing but the lock file.
+- The lock file is removed last.
+- After taking a lock, a process checks that the file still exists, because another process may
+  have removed it in the meantime.
 """
 
 import fcntl
@@ -17,33 +21,36 @@ from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager, suppress
 from pathlib import Path
 
-_LOCK = "lock"
-_ATTEMPTS = 20
-_REMEDY = "Remove it, or set TMPDIR to a directory of your own."
+_LOCK_FILE = "lock"
+_MAX_ATTEMPTS = 20
+_ADVICE = "Remove it, or set TMPDIR to a directory of your own."
 
 
 class PrivateDirectoryError(OSError):
-    """There is no safe place for private files. The text names the place and what to do about it."""
+    """There is no safe place for private files. The message names the path and what to do."""
 
 
 @contextmanager
 def private_directory() -> Iterator[Path]:
-    """Make a private directory, and remove it with all that is in it on every way out.
+    """Create a private directory, and remove it with its contents on exit.
 
-    Raises :class:`PrivateDirectoryError` where the base is not ours alone, ``OSError`` where it can't be written or
-    where something in the directory can't be removed.
+    Raises :class:`PrivateDirectoryError` if other users have access to the base directory. Raises
+    ``OSError`` if the directory can't be created, or its contents can't be removed.
     """
-    base = _base()
-    _claim_base(base)
-    directory = lock = None
+    base = _base_directory()
+    _ensure_private_base(base)
+
+    directory = None
+    lock = None
     try:
-        for _ in range(_ATTEMPTS):
+        for _ in range(_MAX_ATTEMPTS):
             directory = base / os.urandom(8).hex()
-            if (lock := _make(directory)) is not None:
+            lock = _create_and_lock(directory)
+            if lock is not None:
                 break
         else:
             raise PrivateDirectoryError(
-                f"no directory stayed in {base}: another program removes them. {_REMEDY}"
+                f"no directory stayed in {base}: another program removes them. {_ADVICE}"
             )
         yield directory
     finally:
@@ -53,96 +60,100 @@ def private_directory() -> Iterator[Path]:
             os.close(lock)
 
 
-def disable_core_dumps() -> None:
-    """Let no crash of this process, or of the tools that it starts, write what its memory holds into a core file.
-
-    One byte is less than the smallest core file, and the one limit at which the kernel hands none to a program either.
-    """
-    _, highest = resource.getrlimit(resource.RLIMIT_CORE)
-    if highest != 0:
-        with suppress(OSError, ValueError):
-            resource.setrlimit(resource.RLIMIT_CORE, (1, highest))
-
-
 def remove_abandoned_directories() -> int:
-    """Remove the private directories whose process is gone, and return how many there were.
+    """Remove the private directories whose process is gone, and return their number.
 
-    Those of running processes stay, and so does anything that is not a directory of ours: no link is followed.
-    Raises :class:`PrivateDirectoryError` where the base is not ours alone, ``OSError`` where one can't be removed.
+    Symlinks are not followed. Raises the same errors as :func:`private_directory`.
     """
-    base = _base()
+    base = _base_directory()
     if not os.path.lexists(base):
         return 0
-    _claim_base(base)
+    _ensure_private_base(base)
+
     with os.scandir(base) as entries:
         directories = [Path(entry.path) for entry in entries if entry.is_dir(follow_symlinks=False)]
-    return sum(_sweep_one(directory) for directory in directories)
+    return sum(_remove_if_abandoned(directory) for directory in directories)
 
 
-def _base() -> Path:
-    # the base in it is checked to be ours alone
-    parent = os.environ.get("TMPDIR") or "/tmp"  # noqa: S108
+def disable_core_dumps() -> None:
+    """Keep a crash of this process, or of a tool that it starts, from writing secrets to disk.
+
+    The limit is one byte and not zero. One byte is too small for any core file, and it is the only
+    limit at which the kernel does not pipe the dump to a program either.
+    """
+    _, hard_limit = resource.getrlimit(resource.RLIMIT_CORE)
+    if hard_limit != 0:
+        with suppress(OSError, ValueError):
+            resource.setrlimit(resource.RLIMIT_CORE, (1, hard_limit))
+
+
+def _base_directory() -> Path:
+    parent = os.environ.get("TMPDIR") or "/tmp"  # noqa: S108 - _ensure_private_base checks it
     return Path(parent).absolute() / f"sluiceway-{os.geteuid()}"
 
 
-def _claim_base(base: Path) -> None:
-    """Make the base, or check that the one that is there is ours and nobody else's."""
+def _ensure_private_base(base: Path) -> None:
+    """Create the base directory, or check that only this user has access to the existing one."""
     try:
         base.mkdir(mode=0o700, exist_ok=True)
     except OSError as error:
-        raise PrivateDirectoryError(f"{base} can't be made: {error.strerror}. {_REMEDY}") from None
-    found = base.lstat()
-    if not stat.S_ISDIR(found.st_mode):
+        raise PrivateDirectoryError(f"{base} can't be made: {error.strerror}. {_ADVICE}") from None
+
+    status = base.lstat()
+    if not stat.S_ISDIR(status.st_mode):
         problem = "is not a directory"
-    elif found.st_uid != os.geteuid():
+    elif status.st_uid != os.geteuid():
         problem = "belongs to another user"
-    elif stat.S_IMODE(found.st_mode) & 0o077:
+    elif stat.S_IMODE(status.st_mode) & 0o077:
         problem = "may be entered by other users"
     else:
         return
-    raise PrivateDirectoryError(f"{base} {problem}. {_REMEDY}")
+    raise PrivateDirectoryError(f"{base} {problem}. {_ADVICE}")
 
 
-def _make(directory: Path) -> int | None:
-    """Make the directory and return its lock, held; None where a sweep took the newborn for an old one."""
+def _create_and_lock(directory: Path) -> int | None:
+    """Return the descriptor of the lock, or None if another run took the directory as abandoned."""
     directory.mkdir(mode=0o700)
     try:
-        lock = _take(directory, os.O_CREAT | os.O_EXCL)
+        lock = _try_lock(directory, os.O_CREAT | os.O_EXCL)
     except FileNotFoundError:
         return None
     if lock is None:
-        _clear(directory)
+        _remove_tree(directory)
     return lock
 
 
-def _take(directory: Path, flags: int = 0) -> int | None:
-    """Return the directory's lock, held, or None where someone else holds it or has removed it."""
-    lock = os.open(directory / _LOCK, os.O_RDWR | os.O_NOFOLLOW | flags, 0o600)
-    with ExitStack() as unless_taken:
-        unless_taken.callback(os.close, lock)
+def _try_lock(directory: Path, open_flags: int = 0) -> int | None:
+    """Return the descriptor of the lock, or None if another process has taken or removed it."""
+    path = directory / _LOCK_FILE
+    lock = os.open(path, os.O_RDWR | os.O_NOFOLLOW | open_flags, 0o600)
+    with ExitStack() as on_failure:
+        on_failure.callback(os.close, lock)
         with suppress(BlockingIOError, FileNotFoundError):
             fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
-            if os.path.samestat(os.fstat(lock), (directory / _LOCK).lstat()):
-                unless_taken.pop_all()
+            if os.path.samestat(os.fstat(lock), path.lstat()):
+                on_failure.pop_all()
                 return lock
     return None
 
 
-def _sweep_one(directory: Path) -> bool:
+def _remove_if_abandoned(directory: Path) -> bool:
     try:
-        lock = _take(directory)
-    except OSError:  # no lock in it, or none that can be opened
-        return _remove_empty(directory)
+        lock = _try_lock(directory)
+    except OSError:
+        # There is no lock file that can be opened. If another process has only just created the
+        # directory, it will notice the removal and try another name.
+        return _remove_if_empty(directory)
     if lock is None:
         return False
+
     try:
         return _remove(directory)
     finally:
         os.close(lock)
 
 
-def _remove_empty(directory: Path) -> bool:
-    """Remove a directory with no lock if it is empty. One that is in the making is made again under another name."""
+def _remove_if_empty(directory: Path) -> bool:
     try:
         directory.rmdir()
     except OSError:
@@ -151,24 +162,24 @@ def _remove_empty(directory: Path) -> bool:
 
 
 def _remove(directory: Path) -> bool:
-    """Remove the directory, whatever comes in between: a signal's exception, or what a tool closed to its owner."""
+    """Remove the directory even if a tool made parts of it read-only, or a signal interrupts."""
     try:
-        return _clear(directory)
+        return _remove_tree(directory)
     except OSError:
-        _open_up(directory)
-        return _clear(directory)
+        _restore_permissions(directory)
+        return _remove_tree(directory)
     except BaseException:
-        _clear(directory)
+        _remove_tree(directory)
         raise
 
 
-def _clear(directory: Path) -> bool:
-    """Remove what is in the directory, then its lock, then itself; tell whether nobody else was quicker."""
+def _remove_tree(directory: Path) -> bool:
+    """Remove the contents, then the lock file, then the directory. Return False if it is gone."""
     try:
-        for name in os.listdir(directory):  # noqa: PTH208  # names, not paths
-            if name != _LOCK:
-                _remove_entry(directory / name)
-        (directory / _LOCK).unlink(missing_ok=True)
+        for entry in list(directory.iterdir()):
+            if entry.name != _LOCK_FILE:
+                _remove_entry(entry)
+        (directory / _LOCK_FILE).unlink(missing_ok=True)
         directory.rmdir()
     except FileNotFoundError:
         return False
@@ -183,10 +194,10 @@ def _remove_entry(path: Path) -> None:
             path.unlink()
 
 
-def _open_up(directory: Path) -> None:
-    """Let the owner back into directories that a tool made read-only."""
+def _restore_permissions(directory: Path) -> None:
     directory.chmod(0o700)
-    for parent, names, _ in os.walk(directory):
-        for name in names:
-            if not (path := Path(parent, name)).is_symlink():
+    for parent, subdirectories, _ in os.walk(directory):
+        for name in subdirectories:
+            path = Path(parent, name)
+            if not path.is_symlink():
                 path.chmod(0o700)

@@ -1,4 +1,7 @@
-"""Recordings: their format (``docs/recording.md``), and the ``Runner`` that answers from one."""
+"""Recordings of what real tools printed, and the ``Runner`` that replays them.
+
+``docs/recording.md`` describes the file format.
+"""
 
 from sluiceway.recordings.format import (
     Invocation,

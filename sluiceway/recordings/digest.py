@@ -1,45 +1,49 @@
-"""The digest of a recording's steps. It is of the texts, not their YAML, so a checkout's line ends don't count."""
+"""Computes the digest that shows whether a recording was edited.
+
+It covers the parsed content and not the YAML text, so a checkout's line endings don't affect it. It
+guards against accidents only, because anyone can compute a new one.
+"""
 
 import hashlib
 import json
 from collections.abc import Iterator, Mapping, Sequence
 
-from sluiceway.recordings.format import RecordedStep
+from sluiceway.recordings.format import RecordedCommand, RecordedStep
 
 
 def digest_steps(steps: Sequence[RecordedStep]) -> str:
-    """Return what changes with any edit of ``steps``. It shows accidents; whoever wants to can compute a new one."""
-    described = [
-        [
-            step.action,
-            step.name,
-            files,
-            [
-                [
-                    it.invocation.argv,
-                    it.invocation.cwd,
-                    it.invocation.env,
-                    it.exit_code,
-                    it.stdout,
-                    it.stderr,
-                ]
-                for it in step.commands
-            ],
-        ]
-        for step, files in with_changed_files(steps)
-    ]
-    return f"sha256:{_sha256(json.dumps(described, sort_keys=True, default=_sha256).encode())}"
+    # Recordings store this digest, so the structure below must never change.
+    structure = []
+    for step, changed_files in with_changed_files(steps):
+        commands = [_list_fields(command) for command in step.commands]
+        structure.append([step.action, step.name, changed_files, commands])
+
+    # JSON can't hold bytes, so each output and file is represented by its own digest.
+    serialised = json.dumps(structure, sort_keys=True, default=_sha256)
+    return f"sha256:{_sha256(serialised.encode())}"
 
 
 def with_changed_files(
     steps: Sequence[RecordedStep],
 ) -> Iterator[tuple[RecordedStep, dict[str, bytes | None]]]:
-    """Yield each step with the files that differ from the step before, in order; None for one that is gone."""
-    before: Mapping[str, bytes] = {}
+    """Yield each step with the files that changed since the previous step. None means deleted."""
+    previous_files: Mapping[str, bytes] = {}
     for step in steps:
-        changed = sorted({name for name, _ in before.items() ^ step.files.items()})
-        yield step, {name: step.files.get(name) for name in changed}
-        before = step.files
+        changed_names = {name for name, _ in previous_files.items() ^ step.files.items()}
+        yield step, {name: step.files.get(name) for name in sorted(changed_names)}
+        previous_files = step.files
+
+
+def _list_fields(command: RecordedCommand) -> list[object]:
+    invocation = command.invocation
+    return [
+        invocation.argv,
+        invocation.cwd,
+        invocation.env,
+        command.exit_code,
+        command.stdout,
+        command.stderr,
+    ]
 
 
 def _sha256(data: bytes) -> str:

@@ -1,36 +1,40 @@
-"""What a recording holds, as values."""
+"""The data model of a recording.
+
+A recording is a sequence of steps, such as a preview and then a deploy. Each step has the files of
+the repository at that time, and the commands that ran with what they printed.
+"""
 
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 from pathlib import Path
+from typing import Self
 
 from sluiceway.processes import Command
 from sluiceway.recordings.paths import PathPlaceholders
 
 SUFFIX = ".yaml"
 MANIFEST = "recording.yaml"
-"""The file that makes a directory a recording of format 1."""
+"""A recording of format 1 is a directory that contains this file."""
 
 
 class RecordingError(Exception):
-    """A recording that is missing, damaged, or does not hold what was asked of it. Its text holds names only."""
+    """A recording is missing, damaged or lacks an answer. The message never quotes tool output."""
 
 
 @dataclass(frozen=True, slots=True)
 class Invocation:
-    """A command with placeholders for every private path: what a recorded one must equal."""
+    """The parts of a command by which a replay recognises it, with placeholders for local paths."""
 
     argv: tuple[str, ...]
     cwd: str
     env: Mapping[str, str] = field(default_factory=dict)
 
     @classmethod
-    def from_command(cls, command: Command, places: PathPlaceholders) -> "Invocation":
-        """Return ``command`` as a recording holds it."""
+    def from_command(cls, command: Command, placeholders: PathPlaceholders) -> Self:
         return cls(
-            tuple(places.hide(word) for word in command.argv),
-            places.hide(str(command.cwd)),
-            {name: places.hide(value) for name, value in sorted(command.env.items())},
+            argv=tuple(placeholders.hide(argument) for argument in command.argv),
+            cwd=placeholders.hide(str(command.cwd)),
+            env={name: placeholders.hide(value) for name, value in sorted(command.env.items())},
         )
 
     def __str__(self) -> str:
@@ -39,67 +43,67 @@ class Invocation:
 
 @dataclass(frozen=True, slots=True)
 class RecordedCommand:
-    """One command and how it ended. ``exit_code`` is None when the tool could not be started."""
+    """One command and its result."""
 
     invocation: Invocation
     exit_code: int | None = 0
+    """None if the tool could not be started."""
     stdout: bytes = field(default=b"", repr=False)
     stderr: bytes = field(default=b"", repr=False)
 
 
 @dataclass(frozen=True, slots=True)
 class RecordedStep:
-    """One recorded step of a scenario. ``does`` is its kind (``preview``), ``name`` is unique in the recording.
-
-    ``files`` are all files of the repository as the step saw them, by relative path.
-    """
+    """One recorded step of a scenario."""
 
     name: str
+    """Unique within the recording."""
     action: str
+    """What Sluiceway did, such as ``preview`` or ``deploy``."""
     commands: tuple[RecordedCommand, ...] = ()
     files: Mapping[str, bytes] = field(default_factory=dict, repr=False)
+    """All files of the repository during this step, by relative path."""
 
 
 @dataclass(frozen=True, slots=True)
 class Recording:
-    """What a real tool printed for one scenario.
-
-    ``cluster`` is the kind of cluster that made it (``kind``, ``local``, or ``none`` where none was needed),
-    ``versions`` are those of client and server by name. ``scenario_digest`` stands for the steps of the scenario that
-    was played, also those that were not recorded; older recordings have none.
-    """
+    """What a real tool printed for one scenario."""
 
     path: Path = field(compare=False)
     scenario: str
     description: str
     repository: str
     cluster: str
+    """The type of cluster that it was recorded on: ``kind``, ``local`` or ``none``."""
     versions: Mapping[str, str]
+    """The versions of the programs involved, by name. The recorded tool comes first."""
     steps: tuple[RecordedStep, ...]
     scenario_digest: str = ""
+    """A digest of all steps of the scenario, recorded or not. Older recordings have none."""
 
     def step(self, name: str) -> RecordedStep:
-        """Return the step called ``name``; raise :class:`RecordingError` that lists the steps there are."""
+        """Return the step with this name, or raise :class:`RecordingError`."""
         for step in self.steps:
             if step.name == name:
                 return step
-        known = ", ".join(step.name for step in self.steps)
-        raise RecordingError(f"{self.path} has no recorded step {name!r}; it has: {known}")
+        names = ", ".join(step.name for step in self.steps)
+        raise RecordingError(f"{self.path} has no recorded step {name!r}; it has: {names}")
 
-    def printed(self) -> Iterator[tuple[str, bytes]]:
-        """Yield each text that a tool printed, after its place in words."""
+    def outputs(self) -> Iterator[tuple[str, bytes]]:
+        """Yield a label and the content of each stdout and stderr that is not empty."""
         for step in self.steps:
             for number, command in enumerate(step.commands, 1):
-                for stream, text in (("stdout", command.stdout), ("stderr", command.stderr)):
-                    if text:
-                        yield f"step {step.name}, command {number}, {stream}", text
+                label = f"step {step.name}, command {number}"
+                if command.stdout:
+                    yield f"{label}, stdout", command.stdout
+                if command.stderr:
+                    yield f"{label}, stderr", command.stderr
 
 
 def as_text(data: bytes) -> str:
-    """Return ``data`` as text that :func:`as_bytes` turns back into it, UTF-8 or not."""
+    """Decode bytes so that :func:`as_bytes` restores them, even if they are not UTF-8."""
     return data.decode("utf-8", "surrogateescape")
 
 
 def as_bytes(text: str) -> bytes:
-    """Return the bytes that :func:`as_text` made ``text`` of."""
     return text.encode("utf-8", "surrogateescape")

@@ -126,9 +126,9 @@ def _older_helm_arguments(argv: tuple[str, ...]) -> Iterator[tuple[str, ...]]:
     elif argv[1:2] == ("upgrade",) and "--skip-crds" in argv:
         # --skip-crds was added first, and --timeout after it.
         position = argv.index("--skip-crds")
-        rest = tuple(flag for flag in argv[position + 1 :] if not flag.startswith("--timeout="))
-        yield (*argv[:position], *rest)
-        yield (*argv[:position], "--skip-crds", *rest)
+        later_flags = [flag for flag in argv[position + 1 :] if not flag.startswith("--timeout=")]
+        yield (*argv[:position], *later_flags)
+        yield (*argv[:position], "--skip-crds", *later_flags)
 
     elif argv[1:2] == ("template",) and "--dry-run=server" in argv:
         # The first render used to skip the check against the cluster's schemas.
@@ -167,7 +167,7 @@ def _lists_objects_of_chart(invocation: Invocation) -> bool:
 
 
 def _decrypts_pulumi_secrets(invocation: Invocation) -> bool:
-    """Recognise ``pulumi config`` on a file of ciphertexts, as opposed to the stack's own config."""
+    """Recognise ``pulumi config`` on a file of ciphertexts, and not on the stack's own config."""
     return (
         invocation.argv[:2] == ("pulumi", "config")
         and invocation.argv[-1].startswith("--config-file=")

@@ -1,83 +1,103 @@
-"""What a person reads when a recording has no answer: the nearest recorded command, and what differs from it."""
+"""Explains why a recording has no answer for a command, by comparing it with the closest one."""
 
 import shlex
-from collections.abc import Iterator
 from difflib import SequenceMatcher
 from itertools import zip_longest
 
 from sluiceway.recordings.format import Invocation, RecordedStep, Recording
 
+_TIE_BREAKER = 0.01
+"""The weight of an equal directory or environment, on a scale where equal arguments score 1."""
 
-def no_answer(recording: Recording, step: RecordedStep, asked: Invocation, stack_id: str) -> str:
-    """Return why ``asked`` has no answer in ``step``."""
-    place = f"step {step.name} of {recording.path}" + (f", stack {stack_id}" if stack_id else "")
-    times = sum(command.invocation == asked for command in step.commands)
-    reason = (
-        [f"recorded: {times} {'times' if times > 1 else 'time'}, and asked for once more"]
-        if times
-        else [*_nearest(step, asked), *_elsewhere(recording, step, asked)]
-    )
-    return "\n  ".join(
-        (
-            f"No recording answers this command ({place})",
-            f"asked:    {asked} (in {asked.cwd})",
-            *reason,
-        )
-    )
+
+def explain_missing_answer(
+    recording: Recording, step: RecordedStep, invocation: Invocation, stack_id: str
+) -> str:
+    location = f"step {step.name} of {recording.path}"
+    if stack_id:
+        location += f", stack {stack_id}"
+    lines = [
+        f"No recording answers this command ({location})",
+        f"asked:    {invocation} (in {invocation.cwd})",
+    ]
+
+    count = _count_matches(step, invocation)
+    if count:
+        times = "times" if count > 1 else "time"
+        lines.append(f"recorded: {count} {times}, and asked for once more")
+    else:
+        lines += _describe_nearest_command(step, invocation)
+        lines += _describe_other_steps(recording, step, invocation)
+    return "\n  ".join(lines)
 
 
 def record_advice(tool: str, scenario: str, version: str) -> str:
-    """Return the line with the command that makes one recording again, and no other."""
-    return f"record:   {shlex.join(['sluiceway-recorder', 'record', f'{tool}/{scenario}', '--version', version])}"
+    """Return a line with the command that records one scenario again for one version."""
+    argv = ["sluiceway-recorder", "record", f"{tool}/{scenario}", "--version", version]
+    return f"record:   {shlex.join(argv)}"
 
 
-def how_to_record(recording: Recording) -> str:
-    """Return :func:`record_advice` for ``recording``, whose first version is its tool's."""
+def rerecord_advice(recording: Recording) -> str:
+    """Return :func:`record_advice` for an existing recording."""
     tool, version = next(iter(recording.versions.items()), ("TOOL", "VERSION"))
     return record_advice(tool, recording.scenario, version)
 
 
-def _nearest(step: RecordedStep, asked: Invocation) -> Iterator[str]:
+def _count_matches(step: RecordedStep, invocation: Invocation) -> int:
+    return sum(command.invocation == invocation for command in step.commands)
+
+
+def _describe_nearest_command(step: RecordedStep, invocation: Invocation) -> list[str]:
     if not step.commands:
-        yield "nearest:  none, the step has no commands"
-        return
-    number, nearest = max(
-        enumerate((command.invocation for command in step.commands), 1),
-        key=lambda entry: _likeness(asked, entry[1]),
-    )
-    yield f"nearest:  {nearest} (in {nearest.cwd}; command {number})"
-    yield f"differs:  {_difference(asked, nearest)}"
+        return ["nearest:  none, the step has no commands"]
 
-
-def _likeness(asked: Invocation, recorded: Invocation) -> float:
-    words = SequenceMatcher(None, asked.argv, recorded.argv, autojunk=False).ratio()
-    return words + 0.01 * (asked.cwd == recorded.cwd) + 0.01 * (asked.env == recorded.env)
-
-
-def _difference(asked: Invocation, recorded: Invocation) -> str:
-    for index, (ours, theirs) in enumerate(zip_longest(asked.argv, recorded.argv)):
-        if ours != theirs:
-            return f"argument {index}: asked {_word(ours)}, recorded {_word(theirs)}"
-    if asked.cwd != recorded.cwd:
-        return f"directory: asked {asked.cwd}, recorded {recorded.cwd}"
-    names = sorted(
-        name
-        for name in {*asked.env, *recorded.env}
-        if asked.env.get(name) != recorded.env.get(name)
-    )
-    return f"environment: {', '.join(names)}"
-
-
-def _word(word: str | None) -> str:
-    return "nothing" if word is None else repr(word)
-
-
-def _elsewhere(recording: Recording, step: RecordedStep, asked: Invocation) -> Iterator[str]:
-    others = [
-        other.name
-        for other in recording.steps
-        if other.name != step.name
-        and any(command.invocation == asked for command in other.commands)
+    scores = [_similarity(invocation, command.invocation) for command in step.commands]
+    index = scores.index(max(scores))
+    nearest = step.commands[index].invocation
+    return [
+        f"nearest:  {nearest} (in {nearest.cwd}; command {index + 1})",
+        f"differs:  {_describe_first_difference(invocation, nearest)}",
     ]
-    if others:
-        yield f"other:    recorded in step {', '.join(others)} (--replay {recording.path}:{others[0]})"
+
+
+def _similarity(requested: Invocation, recorded: Invocation) -> float:
+    score = SequenceMatcher(None, requested.argv, recorded.argv, autojunk=False).ratio()
+    if requested.cwd == recorded.cwd:
+        score += _TIE_BREAKER
+    if requested.env == recorded.env:
+        score += _TIE_BREAKER
+    return score
+
+
+def _describe_first_difference(requested: Invocation, recorded: Invocation) -> str:
+    argument_pairs = zip_longest(requested.argv, recorded.argv)
+    for index, (requested_argument, recorded_argument) in enumerate(argument_pairs):
+        if requested_argument != recorded_argument:
+            return (
+                f"argument {index}: asked {_quote(requested_argument)}, "
+                f"recorded {_quote(recorded_argument)}"
+            )
+
+    if requested.cwd != recorded.cwd:
+        return f"directory: asked {requested.cwd}, recorded {recorded.cwd}"
+
+    # Only the names are shown, because a value may be a secret.
+    names = {name for name, _ in requested.env.items() ^ recorded.env.items()}
+    return f"environment: {', '.join(sorted(names))}"
+
+
+def _quote(argument: str | None) -> str:
+    return "nothing" if argument is None else repr(argument)
+
+
+def _describe_other_steps(
+    recording: Recording, current_step: RecordedStep, invocation: Invocation
+) -> list[str]:
+    names = [
+        step.name
+        for step in recording.steps
+        if step.name != current_step.name and _count_matches(step, invocation)
+    ]
+    if not names:
+        return []
+    return [f"other:    recorded in step {', '.join(names)} (--replay {recording.path}:{names[0]})"]

@@ -1,4 +1,9 @@
-"""Private paths and the placeholders that stand for them: ``<set>``, ``<prune>``, ``<root>``, ``<tmp>``."""
+"""Translates between local paths and the placeholders that a recording has in their place.
+
+Temporary directories differ from run to run. A recording therefore has ``<root>`` for the
+repository, ``<tmp>`` for the stack's private directory, and any names that a command declares, such
+as ``<set>``.
+"""
 
 import os
 import re
@@ -15,12 +20,7 @@ _NAME_CHARACTER = re.compile(r"[\w-]")
 
 
 class PathPlaceholders:
-    """The private paths of one command, both ways.
-
-    ``named`` maps a command's own placeholders to paths (``{"<set>": "/…/manifests.yaml"}``); anything else under
-    ``private`` is ``<tmp>/…``, under ``root`` ``<root>/…``. A link's target is known by the same placeholder.
-    A private copy is written as what ``originals`` say it is a copy of.
-    """
+    """The placeholders of one command. ``named`` and ``originals`` are as in ``Command``."""
 
     def __init__(
         self,
@@ -31,36 +31,46 @@ class PathPlaceholders:
     ) -> None:
         self._originals = originals or {}
         self.paths = {**named, ROOT: str(root), TMP: str(private)}
-        self._placeholders = dict(_spellings(self.paths))
-        self._written = re.compile("|".join(map(re.escape, self.paths)))
+        """The local path of each placeholder."""
+        self._placeholder_pattern = re.compile("|".join(map(re.escape, self.paths)))
+
+        # A tool may print a path with its symlinks resolved.
+        self._placeholders_by_path: dict[str, str] = {}
+        for placeholder, path in self.paths.items():
+            self._placeholders_by_path[_resolve_symlinks(path)] = placeholder
+            self._placeholders_by_path[path] = placeholder
 
     def hide(self, text: str) -> str:
-        """Return ``text`` with a placeholder for each private path."""
+        """Replace each local path with its placeholder."""
         text = replace_private_copies(text, self._originals)
-        # The paths are random, so a pattern of them would have to be compiled for each command.
+
+        # This uses no regex because the paths are random, and each command would compile its own.
+        # The sort order lets the longest path win among those with the same start.
         occurrences = sorted(
-            (start, -len(path), path)  # the longest path wins among those with the same start
-            for path in self._placeholders
+            (start, -len(path), path)
+            for path in self._placeholders_by_path
             if path in text
-            for start in _starts_of(path, text)
+            for start in _find_occurrences(path, text)
         )
-        pieces, position = [], 0
+
+        pieces = []
+        position = 0
         for start, _, path in occurrences:
             if start >= position:
-                pieces += [text[position:start], self._placeholders[path]]
+                pieces += [text[position:start], self._placeholders_by_path[path]]
                 position = start + len(path)
         return "".join(pieces) + text[position:]
 
     def fill(self, text: str) -> str:
-        """Return ``text`` with the private path for each placeholder."""
-        return self._written.sub(lambda found: self.paths[found[0]], text)
+        """Replace each placeholder with its local path."""
+        return self._placeholder_pattern.sub(lambda match: self.paths[match[0]], text)
 
-    def holds_placeholder(self, text: str) -> bool:
-        """Tell whether ``text`` holds a placeholder's own spelling, so that it could not be filled in again."""
-        return self._written.search(text) is not None
+    def contains_placeholder(self, text: str) -> bool:
+        """Check for a literal placeholder, with which :meth:`fill` could not undo :meth:`hide`."""
+        return self._placeholder_pattern.search(text) is not None
 
 
-def _starts_of(path: str, text: str) -> Iterator[int]:
+def _find_occurrences(path: str, text: str) -> Iterator[int]:
     """Yield each offset of ``path`` in ``text``. ``/tmp/a`` does not occur in ``/tmp/ab``."""
     start = text.find(path)
     while start >= 0:
@@ -69,18 +79,13 @@ def _starts_of(path: str, text: str) -> Iterator[int]:
         start = text.find(path, start + 1)
 
 
-def _spellings(paths: Mapping[str, str]) -> Iterator[tuple[str, str]]:
-    for placeholder, path in paths.items():
-        yield _real_path(path), placeholder
-        yield path, placeholder
-
-
-def _real_path(path: str) -> str:
-    """Resolve symlinks. The commands of a stack share a few directories, so those are cached."""
-    if not path.startswith("/") or os.path.islink(path):  # noqa: PTH114
+def _resolve_symlinks(path: str) -> str:
+    """Do as ``os.path.realpath``, with a cache for the few directories that all commands share."""
+    if not path.startswith("/") or os.path.islink(path):  # noqa: PTH114 - no Path is needed
         return os.path.realpath(path)
     directory, _, name = path.rpartition("/")
-    return os.path.normpath(f"{_real_directory(directory or '/').removesuffix('/')}/{name}")
+    resolved_directory = _resolve_directory(directory or "/").removesuffix("/")
+    return os.path.normpath(f"{resolved_directory}/{name}")
 
 
-_real_directory = lru_cache(maxsize=32)(os.path.realpath)
+_resolve_directory = lru_cache(maxsize=32)(os.path.realpath)

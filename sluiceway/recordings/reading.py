@@ -1,4 +1,8 @@
-"""Reads a recording: one YAML file (format 2), or a directory with a file for each text (format 1)."""
+"""Reads a recording from disk.
+
+Format 2 is one YAML file. Format 1 is a directory with a manifest and a file for each output. A
+recording may come from a stranger, so its size, its types and the paths in it are all checked.
+"""
 
 import os
 import shlex
@@ -25,155 +29,70 @@ from sluiceway.recordings.paths import ROOT
 from sluiceway.repo_files import read_first_bytes
 from sluiceway.yaml_errors import explain_yaml_error
 
-FORMAT = 2
-MOST_MIB = 256
-"""How large a recording may be, with each alias counted as what it stands for."""
-MOST_STEPS = 1000
-DEEPEST = 64
-"""How deep its YAML, and the path of a file in it, may be nested."""
+# Path.is_file raises for a name that is too long. os.path does not.
+# ruff: noqa: PTH113
 
-_NODE_BYTES = 256
-"""What one value costs besides its text."""
+FORMAT = 2
+MAX_MIB = 256
+"""The size limit of a recording, with all YAML aliases expanded."""
+MAX_STEPS = 1000
+MAX_DEPTH = 64
+"""The nesting limit of the YAML, and of the path of each recorded file."""
+
+_NODE_OVERHEAD_BYTES = 256
+"""The estimated memory of a YAML node, without its text."""
 _LOADER = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
+_MALFORMED_DOCUMENT_ERRORS = (ArithmeticError, AttributeError, LookupError, TypeError, ValueError)
+"""What the parsing functions below raise for a document of the wrong shape."""
+
 _T = TypeVar("_T")
 
 
-def find_recording(path: Path) -> Path | None:
-    """Return the file or directory of the recording that ``path`` names, with or without ``.yaml``; None if none."""
-    bare = str(path).removesuffix(SUFFIX)
-    places = (
-        (path, path),
-        (path, path / MANIFEST),
-        (bare + SUFFIX, bare + SUFFIX),
-        (bare, Path(bare, MANIFEST)),
-    )
-    # never raises
-    return next((Path(place) for place, file in places if os.path.isfile(file)), None)  # noqa: PTH113
-
-
 def load_recording(path: Path) -> Recording:
-    """Read the recording at ``path``; raise :class:`RecordingError` when it is missing, damaged or edited."""
-    found = find_recording(path)
-    if found is None:
+    """Read a recording. Raises :class:`RecordingError` if it is missing, damaged or edited."""
+    location = find_recording(path)
+    if location is None:
         raise RecordingError(f"there is no recording at {path}")
-    file = found / MANIFEST if found.is_dir() else found
+
+    file = location / MANIFEST if location.is_dir() else location
     try:
-        return parse_recording(read_first_bytes(file, MOST_MIB * MIB + 1), file)
+        return parse_recording(read_first_bytes(file, MAX_MIB * MIB + 1), file)
     except OSError as error:
         raise RecordingError(
-            f"the recording {found} is not whole: {error.filename}: {error.strerror}"
+            f"the recording {location} is not whole: {error.filename}: {error.strerror}"
         ) from None
 
 
+def find_recording(path: Path) -> Path | None:
+    """Return the recording's file or directory. ``path`` may be given with or without ``.yaml``."""
+    if os.path.isfile(path) or os.path.isfile(path / MANIFEST):
+        return path
+
+    stem = str(path).removesuffix(SUFFIX)
+    if os.path.isfile(stem + SUFFIX):
+        return Path(stem + SUFFIX)
+    if os.path.isfile(Path(stem, MANIFEST)):
+        return Path(stem)
+    return None
+
+
 def parse_recording(data: bytes, file: Path) -> Recording:
-    """Return the recording that ``file`` is when it holds ``data``. Raises as :func:`load_recording` does."""
+    """Parse ``data`` as the content of ``file``. Raises :class:`RecordingError`."""
     try:
-        _refuse_too_much(data, file)
-        return _recording(yaml.load(data, _LOADER), file)  # noqa: S506 # a safe one
+        _check_size(data, file)
+        document = yaml.load(data, _LOADER)  # noqa: S506 - the loader is a safe one
+        return _parse_document(document, file)
     except yaml.YAMLError as error:
         line = explain_yaml_error(data.decode("utf-8", "replace"), error).line
         raise RecordingError(f"{file} is damaged: line {line} can't be read as YAML") from None
-    except (ArithmeticError, AttributeError, LookupError, TypeError, ValueError):
+    except _MALFORMED_DOCUMENT_ERRORS:
         raise RecordingError(
             f"{file} is no recording, or a part of it is missing or was edited"
         ) from None
 
 
-def _refuse_too_much(data: bytes, file: Path) -> None:
-    """Measure before anything is built: a few lines of aliases can stand for gigabytes."""
-    size = 0
-    anchored: dict[str | None, int] = {}
-    opened: list[tuple[str | None, int]] = []
-    for event in yaml.parse(data, _LOADER):
-        size += _NODE_BYTES
-        if isinstance(event, yaml.ScalarEvent):
-            anchored[event.anchor] = len(event.value)
-            size += len(event.value)
-        elif isinstance(event, yaml.AliasEvent):
-            size += anchored.get(event.anchor, 0)
-        elif isinstance(event, yaml.CollectionStartEvent):
-            opened.append((event.anchor, size))
-        elif isinstance(event, yaml.CollectionEndEvent):
-            anchor, start = opened.pop()
-            anchored[anchor] = size - start
-        if max(size, len(data)) > MOST_MIB * MIB or len(opened) > DEEPEST:
-            raise RecordingError(
-                f"{file} is too large for a recording: at most {MOST_MIB} MiB, {DEEPEST} levels deep"
-            )
-
-
-def _recording(document: Any, file: Path) -> Recording:
-    form, items = _of(int, document["format"]), _of(list, document["steps"])
-    if form not in (1, FORMAT):
-        raise RecordingError(
-            f"{file} is of format {form}, and this Sluiceway reads formats 1 and {FORMAT}"
-        )
-    if not 0 < len(items) <= MOST_STEPS:
-        raise RecordingError(
-            f"{file} has {len(items)} steps, and a recording has 1 to {MOST_STEPS}"
-        )
-    if form == 1:
-        path, steps = file.parent, tuple(_step_in_directory(item, file.parent) for item in items)
-    else:
-        path, steps = file, tuple(_steps(items))
-        if document["digest"] != digest_steps(steps):
-            raise RecordingError(
-                f"{file} was edited or cut short: its steps no longer match its digest"
-            )
-    scenario, description, repository, cluster = (
-        _text(document[key]) for key in ("scenario", "description", "repository", "cluster")
-    )
-    versions, scenario_digest = (
-        _texts(document["versions"]),
-        _text(document.get("scenario_digest", "")),
-    )
-    return Recording(
-        path, scenario, description, repository, cluster, versions, steps, scenario_digest
-    )
-
-
-def _steps(items: list[Any]) -> Iterator[RecordedStep]:
-    files: dict[str, bytes] = {}
-    for item in items:
-        (does,) = item.keys() - {"files", "commands"}
-        files = dict(files)
-        for name, content in item.get("files", {}).items():
-            if content is None:
-                del files[_inside(name)]
-            else:
-                files[_inside(name)] = _bytes(content)
-        yield RecordedStep(
-            _text(item[does]), _text(does), tuple(map(_command, item["commands"])), files
-        )
-
-
-def _command(item: Any) -> RecordedCommand:
-    run = _text(item["run"])
-    argv = shlex.split(run) if "'" in run else run.split()
-    asked = Invocation(tuple(argv), _text(item.get("in", ROOT)), _texts(item.get("env", {})))
-    return RecordedCommand(
-        asked, _exit_code(item), _bytes(item.get("stdout", "")), _bytes(item.get("stderr", ""))
-    )
-
-
-def _step_in_directory(item: Any, directory: Path) -> RecordedStep:
-    root = directory / "files" / _inside(item["name"])
-    root.stat()
-    commands = tuple(_command_in_directory(command, directory) for command in item["commands"])
-    return RecordedStep(_text(item["name"]), _text(item["does"]), commands, read_files(root))
-
-
-def _command_in_directory(item: Any, directory: Path) -> RecordedCommand:
-    asked = Invocation(
-        tuple(map(_text, item["argv"])), _text(item["cwd"]), _texts(item.get("env", {}))
-    )
-    names = item.get("stdout"), item.get("stderr")
-    stdout, stderr = ((directory / _inside(name)).read_bytes() if name else b"" for name in names)
-    return RecordedCommand(asked, _exit_code(item), stdout, stderr)
-
-
 def read_files(root: Path) -> dict[str, bytes]:
-    """Return every file under ``root`` by its relative path, forward slashes; a link is read as what it leads to."""
+    """Read every file below ``root``, by relative path. A symlink is read as its target."""
     return {
         path.relative_to(root).as_posix(): path.read_bytes()
         for path in sorted(root.rglob("*"))
@@ -181,33 +100,167 @@ def read_files(root: Path) -> dict[str, bytes]:
     }
 
 
-def _exit_code(item: Any) -> int | None:
-    code = item.get("exit", 0)
-    return None if code is None else _of(int, code)
+def _check_size(data: bytes, file: Path) -> None:
+    """Measure the document before building it: a few lines of aliases can expand to gigabytes."""
+    size = 0
+    sizes_by_anchor: dict[str | None, int] = {}
+    open_collections: list[tuple[str | None, int]] = []
+
+    for event in yaml.parse(data, _LOADER):
+        size += _NODE_OVERHEAD_BYTES
+        if isinstance(event, yaml.ScalarEvent):
+            sizes_by_anchor[event.anchor] = len(event.value)
+            size += len(event.value)
+        elif isinstance(event, yaml.AliasEvent):
+            size += sizes_by_anchor.get(event.anchor, 0)
+        elif isinstance(event, yaml.CollectionStartEvent):
+            open_collections.append((event.anchor, size))
+        elif isinstance(event, yaml.CollectionEndEvent):
+            anchor, size_at_start = open_collections.pop()
+            sizes_by_anchor[anchor] = size - size_at_start
+
+        if max(size, len(data)) > MAX_MIB * MIB or len(open_collections) > MAX_DEPTH:
+            raise RecordingError(
+                f"{file} is too large for a recording: at most {MAX_MIB} MiB, "
+                f"{MAX_DEPTH} levels deep"
+            )
 
 
-def _inside(node: Any) -> str:
-    """Return a path that stays inside the directory that it is relative to."""
-    path = _text(node)
+def _parse_document(document: Any, file: Path) -> Recording:
+    format_number = _expect(int, document["format"])
+    step_nodes = _expect(list, document["steps"])
+    if format_number not in (1, FORMAT):
+        raise RecordingError(
+            f"{file} is of format {format_number}, and this Sluiceway reads formats 1 and {FORMAT}"
+        )
+    if not 1 <= len(step_nodes) <= MAX_STEPS:
+        raise RecordingError(
+            f"{file} has {len(step_nodes)} steps, and a recording has 1 to {MAX_STEPS}"
+        )
+
+    if format_number == 1:
+        path = file.parent
+        steps = tuple(_read_format_1_step(node, path) for node in step_nodes)
+    else:
+        path = file
+        steps = tuple(_parse_steps(step_nodes))
+        if document["digest"] != digest_steps(steps):
+            raise RecordingError(
+                f"{file} was edited or cut short: its steps no longer match its digest"
+            )
+
+    return Recording(
+        path=path,
+        scenario=_parse_string(document["scenario"]),
+        description=_parse_string(document["description"]),
+        repository=_parse_string(document["repository"]),
+        cluster=_parse_string(document["cluster"]),
+        versions=_parse_string_map(document["versions"]),
+        steps=steps,
+        scenario_digest=_parse_string(document.get("scenario_digest", "")),
+    )
+
+
+def _parse_steps(step_nodes: list[Any]) -> Iterator[RecordedStep]:
+    files: dict[str, bytes] = {}
+    for node in step_nodes:
+        # A step lists only the files that changed since the previous step. Null means deleted.
+        files = dict(files)
+        for name, content in node.get("files", {}).items():
+            if content is None:
+                del files[_parse_relative_path(name)]
+            else:
+                files[_parse_relative_path(name)] = _parse_bytes(content)
+
+        # The step's one other entry has the form `action: name`.
+        (action,) = node.keys() - {"files", "commands"}
+        yield RecordedStep(
+            name=_parse_string(node[action]),
+            action=_parse_string(action),
+            commands=tuple(map(_parse_command, node["commands"])),
+            files=files,
+        )
+
+
+def _parse_command(node: Any) -> RecordedCommand:
+    # shlex is slow, and only needed if an argument is quoted.
+    command_line = _parse_string(node["run"])
+    argv = shlex.split(command_line) if "'" in command_line else command_line.split()
+
+    invocation = Invocation(
+        argv=tuple(argv),
+        cwd=_parse_string(node.get("in", ROOT)),
+        env=_parse_string_map(node.get("env", {})),
+    )
+    return RecordedCommand(
+        invocation=invocation,
+        exit_code=_parse_exit_code(node),
+        stdout=_parse_bytes(node.get("stdout", "")),
+        stderr=_parse_bytes(node.get("stderr", "")),
+    )
+
+
+def _read_format_1_step(node: Any, directory: Path) -> RecordedStep:
+    files_root = directory / "files" / _parse_relative_path(node["name"])
+    # This raises if the directory is missing, which read_files would take for an empty one.
+    files_root.stat()
+
+    commands = tuple(_read_format_1_command(command, directory) for command in node["commands"])
+    return RecordedStep(
+        name=_parse_string(node["name"]),
+        action=_parse_string(node["does"]),
+        commands=commands,
+        files=read_files(files_root),
+    )
+
+
+def _read_format_1_command(node: Any, directory: Path) -> RecordedCommand:
+    invocation = Invocation(
+        argv=tuple(map(_parse_string, node["argv"])),
+        cwd=_parse_string(node["cwd"]),
+        env=_parse_string_map(node.get("env", {})),
+    )
+    return RecordedCommand(
+        invocation=invocation,
+        stdout=_read_format_1_output(node.get("stdout"), directory),
+        stderr=_read_format_1_output(node.get("stderr"), directory),
+        exit_code=_parse_exit_code(node),
+    )
+
+
+def _read_format_1_output(file_name: Any, directory: Path) -> bytes:
+    return (directory / _parse_relative_path(file_name)).read_bytes() if file_name else b""
+
+
+def _parse_exit_code(command_node: Any) -> int | None:
+    exit_code = command_node.get("exit", 0)
+    return None if exit_code is None else _expect(int, exit_code)
+
+
+def _parse_relative_path(node: Any) -> str:
+    """Accept only a path that stays inside the directory that it is relative to."""
+    path = _parse_string(node)
     parts = path.split("/")
-    if {"", ".", ".."} & set(parts) or "\0" in path or len(parts) > DEEPEST:
+    if any(part in ("", ".", "..") for part in parts) or "\0" in path or len(parts) > MAX_DEPTH:
         raise ValueError
     return path
 
 
-def _texts(node: Any) -> dict[str, str]:
-    return {_text(name): _text(value) for name, value in node.items()}
+def _parse_string_map(node: Any) -> dict[str, str]:
+    return {_parse_string(key): _parse_string(value) for key, value in node.items()}
 
 
-def _text(node: Any) -> str:
-    return as_text(_bytes(node))
+def _parse_string(node: Any) -> str:
+    return as_text(_parse_bytes(node))
 
 
-def _bytes(node: Any) -> bytes:
-    return node if isinstance(node, bytes) else as_bytes(_of(str, node))
+def _parse_bytes(node: Any) -> bytes:
+    """Accept a string, or ``!!binary`` for content that is not valid UTF-8."""
+    return node if isinstance(node, bytes) else as_bytes(_expect(str, node))
 
 
-def _of(kind: type[_T], node: Any) -> _T:
-    if type(node) is not kind:
+def _expect(expected_type: type[_T], node: Any) -> _T:
+    # isinstance would accept a bool as an int.
+    if type(node) is not expected_type:
         raise TypeError
     return node

@@ -1,12 +1,11 @@
-"""The ``Runner`` that answers from a recording. It starts no tool and reaches no network."""
+"""The ``Runner`` that answers from a recording. It starts no tool and uses no network."""
 
 import re
 import threading
 import weakref
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterator
 from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass
-from itertools import chain
 from pathlib import Path
 from typing import Self
 
@@ -24,21 +23,18 @@ from sluiceway.recordings.format import (
     as_bytes,
     as_text,
 )
-from sluiceway.recordings.legacy_plans import OlderPlans
+from sluiceway.recordings.legacy_plans import LegacyPlans
 from sluiceway.recordings.paths import PathPlaceholders
 from sluiceway.recordings.reading import find_recording, load_recording
 
-_TIME = re.compile(r"<time-step-(\d+)>")
-"""What a recording holds in the place of a time."""
+_TIME_PLACEHOLDER = re.compile(r"<time-step-(\d+)>")
 
 
 class Replay:
-    """Answers the commands of one recorded step: each recorded command once, in order, from any thread.
+    """Answers commands from one recorded step. It is thread-safe.
 
-    ``missing`` keeps the text of every command that had no answer, for a caller whose exceptions are caught on the
-    way. ``timed`` answers have times, made up, where the recording holds stand-ins for them.
-
-    ``root`` holds the repository's files as the step saw them, until ``close()`` is called or the replay is dropped.
+    Each recorded command answers once, and equal commands answer in their recorded order. With
+    ``timed``, the placeholders for timestamps are replaced with made-up times.
     """
 
     def __init__(self, recording: Recording, step: RecordedStep, *, timed: bool = False) -> None:
@@ -46,45 +42,39 @@ class Replay:
         self.step = step
         self.timed = timed
         self.missing: list[str] = []
-        self._used: set[int] = set()
-        self._older = OlderPlans(step)
+        """The error for each unanswered command, because a job turns exceptions into rows."""
+        self._used_numbers: set[int] = set()
+        self._legacy_plans = LegacyPlans(step)
         self._lock = threading.Lock()
-        held = ExitStack()
-        self.close = weakref.finalize(self, held.close)
+
+        cleanup = ExitStack()
+        self.close = weakref.finalize(self, cleanup.close)
+        """Removes the temporary files. It also runs when the replay is garbage-collected."""
+
+        # `root` holds the step's repository. A recording of format 1 already has it on disk.
         if recording.path.is_dir():
             self.root = recording.path / "files" / step.name
         else:
-            self.root = held.enter_context(private_directory()) / "root"
+            self.root = cleanup.enter_context(private_directory()) / "root"
             self._write_files()
 
-    def _write_files(self) -> None:
-        paths = {self.root / name: data for name, data in self.step.files.items()}
-        try:
-            for directory in {self.root, *(path.parent for path in paths)}:
-                directory.mkdir(parents=True, exist_ok=True)
-            for path, data in paths.items():
-                path.write_bytes(data)
-        except OSError as error:
-            raise RecordingError(
-                f"the files of {self.recording.path} can't be written: {error.strerror}"
-            ) from None
-
     @classmethod
-    def open(cls, text: str, *, action: str = "", timed: bool = False) -> Self:
-        """Open ``PATH`` or ``PATH:STEP``; without a step, the first that ``does`` what is asked, else the first.
+    def open(cls, reference: str, *, action: str = "", timed: bool = False) -> Self:
+        """Open ``PATH`` or ``PATH:STEP``. Raises :class:`RecordingError` if either is missing.
 
-        Raises :class:`RecordingError` when there is no such recording or step.
+        The default step is the first one with this ``action``, or else the first of all.
         """
-        path, name = _split(text)
+        path, step_name = _split_reference(reference)
         recording = load_recording(path)
-        if name:
-            return cls(recording, recording.step(name), timed=timed)
-        step = next((step for step in recording.steps if step.action == action), recording.steps[0])
-        return cls(recording, step, timed=timed)
+        if step_name:
+            return cls(recording, recording.step(step_name), timed=timed)
+
+        matching_steps = (step for step in recording.steps if step.action == action)
+        return cls(recording, next(matching_steps, recording.steps[0]), timed=timed)
 
     @property
     def repository(self) -> str:
-        """The repository's name that was recorded; a replay ignores the environment's."""
+        """The recorded name of the repository. A replay ignores the name in the environment."""
         return self.recording.repository
 
     @contextmanager
@@ -96,118 +86,160 @@ class Replay:
         relay: Callable[[str], None],
         shown: Callable[[str], None],
     ) -> Iterator[Runner]:
-        """Give a ``Runner`` for ``stack``, whose private files are under ``private``.
+        """Open a runner for a stack. ``relay`` and ``shown`` are as for ``ProcessRunner``."""
+        stack_id = stack.id if stack else ""
+        yield _ReplayRunner(self, stack_id=stack_id, private=private, relay=relay, show=shown)
 
-        ``relay`` gets each line of a replayed stderr, ``shown`` each line of a stdout that is shown to a person.
-        """
-        yield _Replayer(self, stack.id if stack else "", private, relay, shown)
+    def find_answer(
+        self, command: Command, invocation: Invocation, stack_id: str
+    ) -> RecordedCommand:
+        """Return the matching recorded command and mark it as used, or raise ``RecordingError``."""
+        with self._lock:
+            number = (
+                self._legacy_plans.find_command(invocation, stack_id)
+                or self._find_unused(invocation)
+                or self._find_unused_older_form(command, invocation)
+                or self._legacy_plans.find_init(invocation, self._used_numbers)
+            )
+            if number is not None:
+                self._used_numbers.add(number)
+                return self.step.commands[number - 1]
+
+        if legacy_commands.may_be_missing(command, invocation):
+            return RecordedCommand(invocation, exit_code=0)
+
+        from sluiceway.recordings import missing  # noqa: PLC0415 - rarely needed
+
+        explanation = missing.explain_missing_answer(
+            self.recording, self.step, invocation, stack_id
+        )
+        self.missing.append(explanation)
+        raise RecordingError(f"{explanation}\n  {missing.rerecord_advice(self.recording)}")
 
     def leftovers(self) -> tuple[str, ...]:
-        """Return the recorded commands that nobody asked for, as a person reads them."""
+        """Describe each recorded command that should have been run and was not."""
+        excused_numbers = self._used_numbers | self._legacy_plans.optional_numbers
         return tuple(
             f"{command.invocation} (step {self.step.name}, command {number})"
             for number, command in enumerate(self.step.commands, 1)
-            if number not in self._used
-            and number not in self._older.optional
+            if number not in excused_numbers
             and not legacy_commands.may_be_unused(command.invocation)
         )
 
-    def take(self, command: Command, asked: Invocation, stack_id: str = "") -> RecordedCommand:
-        """Return the first unused recorded command that equals ``asked``; raise :class:`RecordingError` if none."""
-        forms = chain([asked], legacy_commands.older_forms(command, asked))
-        with self._lock:
-            number = (
-                self._older.answer(asked, stack_id)
-                or self._first_unused(forms)
-                or self._older.init_for(asked, self._used)
-            )
-            if number is not None:
-                self._used.add(number)
-                return self.step.commands[number - 1]
-        if legacy_commands.may_be_missing(command, asked):
-            return RecordedCommand(asked, 0)
-        # rarely needed
-        from sluiceway.recordings.missing import how_to_record, no_answer  # noqa: PLC0415
-
-        text = no_answer(self.recording, self.step, asked, stack_id)
-        self.missing.append(text)
-        raise RecordingError(f"{text}\n  {how_to_record(self.recording)}")
-
-    def _first_unused(self, spellings: Iterable[Invocation]) -> int | None:
-        for wanted in spellings:
-            for number, command in enumerate(self.step.commands, 1):
-                if number not in self._used and command.invocation == wanted:
-                    return number
+    def _find_unused(self, invocation: Invocation) -> int | None:
+        """Return the number, counted from 1, of the first unused command that is equal."""
+        for number, command in enumerate(self.step.commands, 1):
+            if number not in self._used_numbers and command.invocation == invocation:
+                return number
         return None
 
+    def _find_unused_older_form(self, command: Command, invocation: Invocation) -> int | None:
+        for older_form in legacy_commands.older_forms(command, invocation):
+            number = self._find_unused(older_form)
+            if number is not None:
+                return number
+        return None
 
-def _split(text: str) -> tuple[Path, str]:
-    path, colon, step = text.rpartition(":")
-    if colon and find_recording(Path(text)) is None:
-        return Path(path), step
-    return Path(text), ""
+    def _write_files(self) -> None:
+        contents = {self.root / name: content for name, content in self.step.files.items()}
+        directories = {self.root, *(path.parent for path in contents)}
+        try:
+            for directory in directories:
+                directory.mkdir(parents=True, exist_ok=True)
+            for path, content in contents.items():
+                path.write_bytes(content)
+        except OSError as error:
+            raise RecordingError(
+                f"the files of {self.recording.path} can't be written: {error.strerror}"
+            ) from None
+
+
+def _split_reference(reference: str) -> tuple[Path, str]:
+    """Split ``PATH:STEP``, unless the colon is part of an existing recording's path."""
+    path, colon, step_name = reference.rpartition(":")
+    if colon and find_recording(Path(reference)) is None:
+        return Path(path), step_name
+    return Path(reference), ""
 
 
 @dataclass(frozen=True, slots=True)
-class _Replayer:
-    """The runner of one stack (a ``Runner``)."""
+class _ReplayRunner:
+    """Implements ``Runner`` for one stack."""
 
     replay: Replay
     stack_id: str
     private: Path
     relay: Callable[[str], None]
-    shown: Callable[[str], None]
+    show: Callable[[str], None]
 
-    def start(self, command: Command) -> "_Replayed":
-        places = PathPlaceholders(
-            self.replay.root, self.private, command.placeholders, command.originals
+    def start(self, command: Command) -> "_ReplayedCommand":
+        placeholders = PathPlaceholders(
+            root=self.replay.root,
+            private=self.private,
+            named=command.placeholders,
+            originals=command.originals,
         )
-        recorded = self.replay.take(
-            command, Invocation.from_command(command, places), self.stack_id
-        )
-        return _Replayed(self, command, recorded, places)
+        invocation = Invocation.from_command(command, placeholders)
+        answer = self.replay.find_answer(command, invocation, self.stack_id)
+        return _ReplayedCommand(self, command=command, answer=answer, placeholders=placeholders)
 
     def run(self, command: Command) -> Outcome:
         return self.start(command).wait()
 
 
 @dataclass(frozen=True, slots=True)
-class _Replayed:
-    """A recorded command that was asked for (a ``Running``)."""
+class _ReplayedCommand:
+    """Implements ``Running``. It passes recorded output to the callbacks, line by line."""
 
-    replayer: _Replayer
+    runner: _ReplayRunner
     command: Command
-    recorded: RecordedCommand
-    places: PathPlaceholders
+    answer: RecordedCommand
+    placeholders: PathPlaceholders
 
     def wait(self) -> Outcome:
-        upgraded = legacy_commands.upgrade_stdout(self.recorded.invocation, self.recorded.stdout)
-        stdout, stderr = self._printed(upgraded), self._printed(self.recorded.stderr)
-        text = stderr.decode("utf-8", "replace")
-        if self.recorded.exit_code is None:
-            return Outcome("not-started", stderr=text)
-        outcome = Outcome("exited", self.recorded.exit_code, stdout, text, replayed=True)
+        answer = self.answer
+        stderr = self._fill_placeholders(answer.stderr)
+        stderr_text = stderr.decode("utf-8", "replace")
+        if answer.exit_code is None:
+            return Outcome("not-started", stderr=stderr_text)
+
+        stdout = legacy_commands.upgrade_stdout(answer.invocation, answer.stdout)
+        stdout = self._fill_placeholders(stdout)
+        outcome = Outcome(
+            "exited", exit_code=answer.exit_code, stdout=stdout, stderr=stderr_text, replayed=True
+        )
+
         if not self.command.is_given_up(outcome):
-            stderr_filter = StderrFilter(self.command)
-            _pass_on(stderr, lambda line: self._relay(stderr_filter(line)))
+            self._relay_stderr(stderr)
         if self.command.shown:
-            _pass_on(stdout, self.replayer.shown, keep_colour=True)
+            _emit_lines(stdout, self.runner.show, keep_colour=True)
         if self.command.watch is not None:
-            _pass_on(stdout, self.command.watch)
+            _emit_lines(stdout, self.command.watch)
         return outcome
 
-    def _relay(self, line: str | None) -> None:
-        if line is not None:
-            self.replayer.relay(line)
+    def _fill_placeholders(self, output: bytes) -> bytes:
+        text = as_text(output)
+        if self.runner.replay.timed:
+            text = _TIME_PLACEHOLDER.sub(_make_up_time, text)
+        return as_bytes(self.placeholders.fill(text))
 
-    def _printed(self, recorded: bytes) -> bytes:
-        printed = as_text(recorded)
-        if self.replayer.replay.timed:
-            printed = _TIME.sub(lambda step: f"2026-11-30T12:30:{int(step[1]):02}Z", printed)
-        return as_bytes(self.places.fill(printed))
+    def _relay_stderr(self, stderr: bytes) -> None:
+        stderr_filter = StderrFilter(self.command)
+
+        def relay(line: str) -> None:
+            filtered_line = stderr_filter(line)
+            if filtered_line is not None:
+                self.runner.relay(filtered_line)
+
+        _emit_lines(stderr, relay)
 
 
-def _pass_on(printed: bytes, emit: Callable[[str], None], *, keep_colour: bool = False) -> None:
-    lines = LineSplitter(emit, bound=STDOUT_LIMIT_MIB * MIB, keep_colour=keep_colour)
-    lines.feed(printed)
-    lines.close()
+def _make_up_time(placeholder: re.Match[str]) -> str:
+    """Use the step's number as the seconds, so that later steps have later times."""
+    return f"2026-11-30T12:30:{int(placeholder[1]):02}Z"
+
+
+def _emit_lines(output: bytes, emit: Callable[[str], None], *, keep_colour: bool = False) -> None:
+    splitter = LineSplitter(emit, max_bytes=STDOUT_LIMIT_MIB * MIB, keep_colour=keep_colour)
+    splitter.feed(output)
+    splitter.close()

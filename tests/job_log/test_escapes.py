@@ -29,26 +29,26 @@ def test_leaves_plain_text(text: str, plain: str) -> None:
     assert strip_escapes(text) == plain
 
 
-def test_keeps_colours_only_where_asked() -> None:
+def test_keeps_colours_only_on_request() -> None:
     text = "\x1b[31mred\x1b[0m\x1b[2J\x1b]0;t\x07\x1b[1Aup\x1b\x1b[32mgreen"
     assert strip_escapes(text, keep_colour=True) == "\x1b[31mred\x1b[0mup\x1b[32mgreen"
 
 
 @for_all(HOSTILE, examples=200)
-def test_nothing_is_left_for_a_terminal_to_obey(text: str) -> None:
+def test_no_control_character_remains(text: str) -> None:
     plain = strip_escapes(text)
     assert all(character.isprintable() or character == "\t" for character in plain)
     assert strip_escapes(plain) == plain
 
 
 @for_all(HOSTILE, examples=200)
-def test_with_colours_kept_only_whole_colour_sequences_are_left(text: str) -> None:
+def test_keep_colour_keeps_only_complete_colour_sequences(text: str) -> None:
     assert strip_escapes(strip_escapes(text, keep_colour=True)) == strip_escapes(text)
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("part", ["\x1b]", "\x9d", "\x1b[", "\x9b0;", "\x1b[0;", "\x1bP0", "\x1b(", "\x1b", "\x90\x1b"])
-def test_a_hostile_line_takes_no_more_than_its_length(part: str) -> None:
-    began = time.process_time()
+def test_hostile_line_takes_linear_time(part: str) -> None:
+    start_time = time.process_time()
     strip_escapes(part * 100_000 + "é", keep_colour=True)
-    assert time.process_time() - began < 1
+    assert time.process_time() - start_time < 1

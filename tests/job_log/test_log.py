@@ -1,4 +1,4 @@
-"""What a tool wrote, on its way to the job log."""
+"""Masking a tool's output and writing it to the job log."""
 
 import base64
 import io
@@ -19,22 +19,22 @@ from tests.strategies import for_all, for_each, some, text_of
 CANARY = "c4n4ry-v4lue"
 
 
-def concealing(*values: str) -> Masker:
+def make_masker(*values: str) -> Masker:
     masker = Masker()
     masker.add(values)
     return masker
 
 
 @for_all(some(text_of("ab\"\\\n'é<", 9, 4), 4), text_of("ab \"\\'é<", 6))
-def test_no_value_or_spelling_of_it_is_left(values: list[str], around: str) -> None:
-    text = around.join(["", *values, *(json.dumps(value)[1:-1] for value in values), ""])
-    clean = concealing(*values).mask(text)
-    assert not any(value in clean for value in values if len(value.strip()) >= 4)
+def test_no_spelling_of_a_value_remains(values: list[str], separator: str) -> None:
+    text = separator.join(["", *values, *(json.dumps(value)[1:-1] for value in values), ""])
+    masked = make_masker(*values).mask(text)
+    assert not any(value in masked for value in values if len(value.strip()) >= 4)
 
 
-class TestConcealed:
+class TestMasker:
     @pytest.mark.parametrize(
-        ("value", "text", "clean"),
+        ("value", "text", "expected"),
         [
             (CANARY, f"a {CANARY}, {CANARY}.", "a ***, ***."),
             ("four", "four times", "*** times"),
@@ -58,34 +58,34 @@ class TestConcealed:
             ("lone\udc80half", "lone\udc80half", "***"),
         ],
     )
-    def test_takes_values_out(self, value: str, text: str, clean: str) -> None:
-        assert concealing(value).mask(text) == clean
+    def test_masks_every_spelling(self, value: str, text: str, expected: str) -> None:
+        assert make_masker(value).mask(text) == expected
 
     @pytest.mark.parametrize(
-        ("text", "clean"),
+        ("text", "expected"),
         [
             (f"\x1b[31m-a: {CANARY}\x1b[m", "\x1b[31m-a: ***\x1b[m"),
             (f"\x1b[31m-a: {CANARY[:5]}\x1b[7m{CANARY[5:]}\x1b[m", "-a: ***"),
             ("\x1b[31m-a: b\x1b[m", "\x1b[31m-a: b\x1b[m"),
         ],
     )
-    def test_takes_a_value_out_that_is_coloured_in_part(self, text: str, clean: str) -> None:
-        assert concealing(CANARY).mask_diff_line(text) == clean
+    def test_masks_a_partly_coloured_value(self, text: str, expected: str) -> None:
+        assert make_masker(CANARY).mask_diff_line(text) == expected
 
     @pytest.mark.parametrize("value", [CANARY, "subjects?_d=1>>>", "ünïcode ÿÿÿ?", "four", "trailing\n"])
-    def test_takes_base64_out(self, value: str) -> None:
+    def test_masks_base64(self, value: str) -> None:
         content = value.encode()
         forms = [base64.b64encode(content).decode(), base64.urlsafe_b64encode(content).decode()]
         forms += [form.rstrip("=") for form in forms]
-        assert concealing(value).mask(" ".join(forms)) == "*** *** *** ***"
+        assert make_masker(value).mask(" ".join(forms)) == "*** *** *** ***"
 
-    def test_the_longest_comes_first(self) -> None:
-        assert concealing("word", "password", "password-longer").mask("password-longer password word") == "*** *** ***"
+    def test_longest_value_wins(self) -> None:
+        assert make_masker("word", "password", "password-longer").mask("password-longer password word") == "*** *** ***"
 
-    def test_values_that_overlap_leave_no_rest(self) -> None:
-        assert concealing("abcdef", "defghi").mask("-abcdefghi-") == "-***-"
-        assert concealing("abab").mask("-ababab-") == "-***-"
-        assert concealing("abcdef", "cd-ef", "bcde").mask("abcdef") == "***"
+    def test_overlapping_values_are_masked_completely(self) -> None:
+        assert make_masker("abcdef", "defghi").mask("-abcdefghi-") == "-***-"
+        assert make_masker("abab").mask("-ababab-") == "-***-"
+        assert make_masker("abcdef", "cd-ef", "bcde").mask("abcdef") == "***"
 
     def test_values_may_be_added_at_any_time(self) -> None:
         masker = Masker()
@@ -94,10 +94,10 @@ class TestConcealed:
         masker.add(iter(["other"]))
         assert masker.mask(f"{CANARY} other") == "*** ***"
 
-    def test_holds_no_value_in_its_repr(self) -> None:
-        assert CANARY not in repr(concealing(CANARY))
+    def test_repr_contains_no_value(self) -> None:
+        assert CANARY not in repr(make_masker(CANARY))
 
-    def test_threads_lose_nothing(self) -> None:
+    def test_concurrent_additions_are_all_kept(self) -> None:
         masker = Masker()
         values = [f"value-{number:04}" for number in range(400)]
         threads = [threading.Thread(target=masker.add, args=([value],)) for value in values]
@@ -123,11 +123,11 @@ class TestConcealed:
         ("https://example.com/@a ab@example.com a://b c@d", "https://example.com/@a ab@example.com a://b c@d"),
     ]
 )
-def test_who_logs_in_by_an_address_is_left_out(text: str, clean: str) -> None:
-    assert mask_url_credentials(text) == clean
+def test_url_credentials_are_masked(text: str, expected: str) -> None:
+    assert mask_url_credentials(text) == expected
 
 
-class Log(JobLog):
+class MemoryLog(JobLog):
     """A job log in memory."""
 
     def __init__(self, *, github: bool = False) -> None:
@@ -141,9 +141,9 @@ class Log(JobLog):
         return text.split("\n")[:-1]
 
 
-def obeyed(lines: list[str]) -> list[str]:
-    """The workflow commands that GitHub Actions would take from these lines: its rules, old style included."""
-    taken, token = [], None
+def executed_commands(lines: list[str]) -> list[str]:
+    """Return the workflow commands that GitHub's runner would execute, including the old ##[…] syntax."""
+    commands, token = [], None
     for line in lines:
         command = re.match(r"\s*::([^ :]+)[^:]*::(.*)", line) or re.search(r"##\[([^ \]]+)[^\]]*\](.*)", line)
         if command is None:
@@ -153,9 +153,9 @@ def obeyed(lines: list[str]) -> list[str]:
         elif command[1] == "stop-commands":
             token = command[2]
         else:
-            taken.append(command[1])
+            commands.append(command[1])
     assert token is None, "a region was left open"
-    return taken
+    return commands
 
 
 HOSTILE = [
@@ -173,8 +173,8 @@ HOSTILE = [
 
 
 class TestJobLog:
-    def test_puts_the_stacks_id_before_each_line_of_its_tool(self) -> None:
-        log = Log()
+    def test_prefixes_tool_output_with_the_stack_id(self) -> None:
+        log = MemoryLog()
         log.write_tool_output("envs/prod:web", "Error: conflict  ")
         log.write_tool_output("web", "")
         log.write_tool_output("web", "one\ntwo\r\nthree\rfour")
@@ -187,21 +187,21 @@ class TestJobLog:
             "web | four",
         ]
 
-    def test_holds_no_escapes(self) -> None:
-        log = Log()
+    def test_strips_escapes(self) -> None:
+        log = MemoryLog()
         log.write_tool_output("w\x1b[1meb", "\x1b]0;t\x07a\x00")
         log.write("b\x1b[2J")
         log.annotate("error", "c\x07", file="d\x1bc.yaml")
         assert log.lines() == ["web | a", "b", "d.yaml: error: c"]
 
-    def test_says_what_we_say(self) -> None:
-        log = Log()
+    def test_writes_own_messages_without_a_prefix(self) -> None:
+        log = MemoryLog()
         log.write("previewing web")
         log.write("two\nlines")
         assert log.lines() == ["previewing web", "two", "lines"]
 
-    def test_annotates_with_the_place_first(self) -> None:
-        log = Log()
+    def test_annotation_starts_with_the_location(self) -> None:
+        log = MemoryLog()
         log.annotate("error", "unknown key", file="sluiceway.yaml", line=3)
         log.annotate("warning", "no line", file="sluiceway.yaml")
         log.annotate("notice", "no place")
@@ -211,21 +211,21 @@ class TestJobLog:
             "notice: no place",
         ]
 
-    def test_is_written_at_once(self, tmp_path: Path) -> None:
+    def test_flushes_each_write(self, tmp_path: Path) -> None:
         with (tmp_path / "log").open("w") as stream:
             JobLog(stream, github=False).write("a")
             assert (tmp_path / "log").read_text() == "a\n"
 
-    def test_writes_what_the_stream_cannot_hold_as_an_escape(self) -> None:
+    def test_escapes_characters_that_the_encoding_lacks(self) -> None:
         content = io.BytesIO()
         stream = io.TextIOWrapper(content, encoding="ascii", newline="")
         JobLog(stream, github=False).write("é \udc80")
-        log = Log()
+        log = MemoryLog()
         log.write("é \udc80")
         assert content.getvalue() == b"\\xe9 \\udc80\n"
         assert log.lines() == ["é \\udc80"]
 
-    def test_goes_on_where_its_reader_is_gone(self) -> None:
+    def test_survives_a_closed_pipe(self) -> None:
         reading, writing = os.pipe()
         os.close(reading)
         stream = os.fdopen(writing, "w")
@@ -236,8 +236,8 @@ class TestJobLog:
         with pytest.raises(BrokenPipeError):
             stream.close()
 
-    def test_lines_side_by_side_never_mix(self) -> None:
-        log = Log(github=True)
+    def test_concurrent_lines_never_mix(self) -> None:
+        log = MemoryLog(github=True)
         text = "x" * 200
 
         def write(stack: str) -> None:
@@ -252,30 +252,30 @@ class TestJobLog:
         for thread in threads:
             thread.join(5)
         log.close()
-        assert obeyed(log.lines()) == ["notice"] * 20
-        ours = re.compile(r"s[0-3] \| x{200}|::notice::s[0-3]|::stop-commands::[0-9a-f]{32}|::[0-9a-f]{32}::")
-        assert [line for line in log.lines() if not ours.fullmatch(line)] == []
+        assert executed_commands(log.lines()) == ["notice"] * 20
+        valid_line = re.compile(r"s[0-3] \| x{200}|::notice::s[0-3]|::stop-commands::[0-9a-f]{32}|::[0-9a-f]{32}::")
+        assert [line for line in log.lines() if not valid_line.fullmatch(line)] == []
 
 
 class TestInGithubActions:
     @pytest.mark.parametrize("text", HOSTILE)
-    def test_nothing_that_a_tool_wrote_is_a_command(self, text: str) -> None:
-        with Log(github=True) as log:
+    def test_tool_output_is_never_a_command(self, text: str) -> None:
+        with MemoryLog(github=True) as log:
             log.annotate("error", "ours")
             log.write_tool_output("web", text)
             log.write(text)
             log.annotate("warning", "ours")
             log.write_tool_output(text, text)
-        assert obeyed(log.lines()) == ["error", "warning"]
+        assert executed_commands(log.lines()) == ["error", "warning"]
 
     @pytest.mark.parametrize("text", HOSTILE)
-    def test_nothing_in_an_annotation_is_another(self, text: str) -> None:
-        with Log(github=True) as log:
+    def test_annotation_cannot_inject_a_command(self, text: str) -> None:
+        with MemoryLog(github=True) as log:
             log.annotate("error", text, file=text, line=1)
-        assert obeyed(log.lines()) == ["error"]
+        assert executed_commands(log.lines()) == ["error"]
 
-    def test_an_annotation_escapes_what_ends_it(self) -> None:
-        log = Log(github=True)
+    def test_annotation_escapes_its_delimiters(self) -> None:
+        log = MemoryLog(github=True)
         log.annotate("error", "50%: a,b\nnext\rlast", file="a:b,c%\n.yaml", line=3)
         log.annotate("warning", "no line", file="a.yaml")
         log.annotate("notice", "no place")
@@ -286,7 +286,7 @@ class TestInGithubActions:
         ]
 
     def test_each_region_has_a_token_of_its_own(self) -> None:
-        with Log(github=True) as log:
+        with MemoryLog(github=True) as log:
             for _ in range(3):
                 log.write_tool_output("web", "a")
                 log.write_tool_output("web", "b")
@@ -296,26 +296,26 @@ class TestInGithubActions:
         assert all(len(token) == 32 and f"::{token}::" in log.lines() for token in opened)
 
     def test_a_region_is_closed_when_an_exception_leaves_the_log(self) -> None:
-        log = Log(github=True)
+        log = MemoryLog(github=True)
         with pytest.raises(ZeroDivisionError), log:  # noqa: PT012  # the exception leaves a log that was written to
             log.write_tool_output("web", "::set-env name=A::b")
             raise ZeroDivisionError
-        assert obeyed(log.lines()) == []
+        assert executed_commands(log.lines()) == []
         assert log.lines()[-1] != "web | ::set-env name=A::b"
 
-    def test_a_log_that_wrote_nothing_closes_nothing(self) -> None:
-        with Log(github=True) as log:
+    def test_empty_log_writes_no_end_token(self) -> None:
+        with MemoryLog(github=True) as log:
             log.close()
         assert log.lines() == []
 
-    def test_a_closed_log_guards_what_still_comes(self) -> None:
-        log = Log(github=True)
+    def test_closed_log_still_stops_commands(self) -> None:
+        log = MemoryLog(github=True)
         log.close()
         log.write_tool_output("web", "::set-env name=A::b")
         log.close()
-        assert obeyed(log.lines()) == []
+        assert executed_commands(log.lines()) == []
 
-    def test_a_write_that_failed_leaves_nothing_unguarded(self) -> None:
+    def test_failed_write_leaves_no_text_unprotected(self) -> None:
         class Failing(io.StringIO):
             fail = False
 
@@ -330,13 +330,13 @@ class TestInGithubActions:
             log.write_tool_output("web", "lost")
             stream.fail = False
             log.write_tool_output("web", "text ##[add-mask]x")
-        assert obeyed(stream.getvalue().split("\n")) == []
+        assert executed_commands(stream.getvalue().split("\n")) == []
 
 
 def test_a_tools_canary_never_reaches_the_log(tmp_path: Path) -> None:
-    """All the way, as a run puts it together: process, plain text, concealed, job log."""
-    masker = concealing(CANARY, f"first-line\nsecond-{CANARY}")
-    log = Log(github=True)
+    """Follow the whole path of a real run: the process, stripping escapes, masking and the job log."""
+    masker = make_masker(CANARY, f"first-line\nsecond-{CANARY}")
+    log = MemoryLog(github=True)
     program = (
         "import sys, base64, json\n"
         "value = sys.argv[1]\n"
@@ -371,7 +371,7 @@ def test_a_tools_canary_never_reaches_the_log(tmp_path: Path) -> None:
     ]
 
 
-def test_a_setting_stands_within_a_name_and_a_secret_does_not() -> None:
+def test_exempt_names_apply_to_maybe_secrets_only() -> None:
     masker = Masker()
     masker.add([*map(MaybeSecret, ("nginx", "admission", "postgres", "ingress-nginx!42")), "postgres"])
     masker.exempt(["ingress-nginx", "ingress-nginx-admission", "postgres"])

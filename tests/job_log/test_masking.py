@@ -1,4 +1,4 @@
-"""Where known values are masked: secrets however they are embedded, and a values file's words only as whole words."""
+"""Secrets are masked however they are embedded. Words from a values file are masked only as whole words."""
 
 import json
 from base64 import b64encode, urlsafe_b64encode
@@ -15,7 +15,7 @@ from tests.strategies import for_all, for_each, text_of
 PASSWORD = "s3cr3t/p@ss word+é"  # noqa: S105 - made up
 
 
-def knowing(*values: str) -> Masker:
+def make_masker(*values: str) -> Masker:
     masker = Masker()
     masker.add(values)
     return masker
@@ -33,18 +33,18 @@ def knowing(*values: str) -> Masker:
         ("administrator", "***istrator"),
     ]
 )
-def test_a_word_of_a_values_file_is_not_masked_within_another(line: str, shown: str) -> None:
-    assert knowing(*map(MaybeSecret, ("text", "info", "form", "hunter2")), "admin").mask(line) == shown
+def test_maybe_secret_word_is_not_masked_inside_another_word(line: str, shown: str) -> None:
+    assert make_masker(*map(MaybeSecret, ("text", "info", "form", "hunter2")), "admin").mask(line) == shown
 
 
-def test_a_secret_is_masked_where_yaml_escapes_all_but_ascii() -> None:
-    assert knowing("p\xe4ss\U0001f511\u202e\xa0w").mask(r'a: "p\xE4ss\U0001F511\u202E\_w"') == 'a: "***"'
+def test_secret_is_masked_when_yaml_escapes_non_ascii() -> None:
+    assert make_masker("p\xe4ss\U0001f511\u202e\xa0w").mask(r'a: "p\xE4ss\U0001F511\u202E\_w"') == 'a: "***"'
 
 
 @for_all(text_of("aB3 /+@%é:&", 12), text_of("xyz", 5), text_of("xyz", 5), examples=60)
 def test_a_secret_is_masked_in_a_url_and_within_base64(middle: str, before: str, after: str) -> None:
     secret = f"S3{middle}cr"
-    masker = knowing(secret)
+    masker = make_masker(secret)
     for encoded in (secret, quote(secret), quote(secret, safe=""), quote_plus(secret), quote(quote_plus(secret))):
         assert masker.mask_secrets(f"a://{before}:{encoded}@{after}") == f"a://{before}:***@{after}"
     for encode in (b64encode, urlsafe_b64encode):
@@ -68,8 +68,8 @@ def test_a_secret_is_masked_in_a_url_and_within_base64(middle: str, before: str,
         ("pin", 123456, "***"),
     ]
 )
-def test_no_shown_value_holds_a_secret_even_where_it_is_cut(path: str, value: object, expected: str) -> None:
-    masker = knowing(PASSWORD, "t0ken", "true", "123456", MaybeSecret("info"))
+def test_shortened_value_contains_no_part_of_a_secret(path: str, value: object, expected: str) -> None:
+    masker = make_masker(PASSWORD, "t0ken", "true", "123456", MaybeSecret("info"))
     shown = to_readable_value(path, value, value)
     assert shown is not None
     change = Change("a", "A", "a", "update", (path,), values=(shown,), edits=(Edit("change", path, (path,), (shown,)),))

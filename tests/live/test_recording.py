@@ -31,7 +31,7 @@ def stage() -> Iterator[Resources]:
 def test_a_scenario_recorded_again_is_the_one_that_is_kept(stage: Resources, name: str, version: str) -> None:
     scenario = Scenario.load(HOME / "scenarios" / "kubectl" / f"{name}.yaml")
     finished = record(Setup(scenario, version, stage, "local"))
-    assert dict(finished.recording.printed()) == dict(store.kept(scenario, version).printed())
+    assert dict(finished.recording.outputs()) == dict(store.kept(scenario, version).outputs())
     assert store.holds(finished.recording)
 
 

@@ -35,7 +35,7 @@ CANARY = "c4n4ry-v4lue"
         ("_a1=é✓", {"_a1": "é✓"}),
     ]
 )
-def test_understands(text: str, expected: dict[str, str]) -> None:
+def test_parses_valid_syntax(text: str, expected: dict[str, str]) -> None:
     assert parse_env(text.encode()) == expected
 
 
@@ -56,10 +56,10 @@ def test_understands(text: str, expected: dict[str, str]) -> None:
     ]
 )
 def test_names_malformed_lines_by_number_only(text: str, lines: tuple[int, ...]) -> None:
-    found = parse_env(text.encode())
-    assert isinstance(found, EnvFileProblem)
-    assert found.lines == lines
-    assert CANARY not in repr(found)
+    result = parse_env(text.encode())
+    assert isinstance(result, EnvFileProblem)
+    assert result.lines == lines
+    assert CANARY not in repr(result)
 
 
 def test_the_problem_reads_as_a_sentence() -> None:
@@ -76,7 +76,7 @@ def test_reads_a_file(tmp_path: Path) -> None:
     assert read_env_file(tmp_path) == EnvFileProblem("can't be read: Is a directory")
 
 
-def test_a_file_that_can_only_be_something_else_is_not_read_whole(tmp_path: Path) -> None:
+def test_oversized_file_is_rejected(tmp_path: Path) -> None:
     (tmp_path / "largest").write_bytes(b"A=1\n" + b"#" * (MAX_BYTES - 4))
     (tmp_path / "larger").write_bytes(b"A=1\n" + b"#" * (MAX_BYTES - 3))
     assert read_env_file(tmp_path / "largest") == {"A": "1"}
@@ -85,9 +85,9 @@ def test_a_file_that_can_only_be_something_else_is_not_read_whole(tmp_path: Path
 
 
 def test_only_names_are_in_a_repr() -> None:
-    found = parse_env(f"A={CANARY}\nB={CANARY}".encode())
-    assert isinstance(found, Variables)
-    assert repr(found) == f"{found}" == "Variables(A, B)"
+    result = parse_env(f"A={CANARY}\nB={CANARY}".encode())
+    assert isinstance(result, Variables)
+    assert repr(result) == f"{result}" == "Variables(A, B)"
 
 
 NAMES = builds(str.__add__, text_of("Aaz_", 1, 1), text_of("Aaz_09", 4))
@@ -102,15 +102,15 @@ def test_any_value_can_be_written_in_double_quotes(values: dict[str, str]) -> No
 
 
 @for_all(text_of("AA=='\"\\ #\n\0\t", 20), examples=100)
-def test_any_text_is_read_or_refused(text: str) -> None:
-    found = parse_env(text.encode())
-    assert isinstance(found, Variables) or max(found.lines) <= text.count("\n") + 1
+def test_any_input_is_parsed_or_rejected(text: str) -> None:
+    result = parse_env(text.encode())
+    assert isinstance(result, Variables) or max(result.lines) <= text.count("\n") + 1
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("part", [" ", "A='", 'A="\n', "A= ", "export ", '\\"', "A=#\n", "'\n"])
-def test_a_hostile_file_takes_no_more_than_its_length(part: str) -> None:
-    began = time.process_time()
+def test_hostile_file_takes_linear_time(part: str) -> None:
+    start_time = time.process_time()
     parse_env(("A=" + part * 100_000).encode()[:200_000])
     parse_env((part * 100_000).encode()[:200_000])
-    assert time.process_time() - began < 2
+    assert time.process_time() - start_time < 2

@@ -1,4 +1,4 @@
-"""The real Runner: small Python programs stand for the tools."""
+"""The real Runner: small Python programs play the tools."""
 
 import os
 import signal
@@ -109,7 +109,7 @@ def wait_for(path: Path) -> str:
 
 
 class TestOutcome:
-    def test_holds_what_the_tool_wrote_and_its_exit_code(self, bench: Bench) -> None:
+    def test_has_the_output_and_exit_code(self, bench: Bench) -> None:
         outcome = bench.run(
             r"import sys; sys.stdout.buffer.write(b'out\0\xff'); sys.stderr.write('err\n'); sys.exit(3)"
         )
@@ -117,22 +117,22 @@ class TestOutcome:
         assert outcome.stdout == b"out\0\xff"
         assert outcome.stderr == "err\n"
 
-    def test_of_a_tool_that_a_signal_ended_has_minus_its_number(self, bench: Bench) -> None:
+    def test_exit_code_after_a_signal_is_its_negative_number(self, bench: Bench) -> None:
         outcome = bench.run("import os, signal; os.kill(os.getpid(), signal.SIGKILL)")
         assert (outcome.ended, outcome.exit_code) == ("exited", -signal.SIGKILL)
 
-    def test_its_stderr_is_dropped_above_the_exit_code_that_it_is_tried_to(self, bench: Bench) -> None:
+    def test_stderr_is_not_relayed_for_an_exit_code_over_tried_above(self, bench: Bench) -> None:
         program = "import sys; print(sys.argv[1], file=sys.stderr); sys.exit(int(sys.argv[1]))"
         with bench.runner() as runner:
             outcomes = [runner.run(replace(bench.command(program, code), tried_above=1)) for code in "12"]
         assert ([outcome.stderr for outcome in outcomes], bench.relayed) == (["1\n", "2\n"], ["1"])
 
-    def test_waiting_again_gives_the_same(self, bench: Bench) -> None:
+    def test_second_wait_returns_the_same_outcome(self, bench: Bench) -> None:
         with bench.runner() as runner:
             running = runner.start(bench.command("print(1)"))
             assert running.wait() is running.wait()
 
-    def test_shows_no_value_in_its_repr(self, bench: Bench) -> None:
+    def test_repr_contains_no_output(self, bench: Bench) -> None:
         outcome = bench.run("import sys; print(sys.argv[1]); sys.exit(sys.argv[1])", CANARY)
         assert CANARY in outcome.stderr
         assert CANARY.encode() in outcome.stdout
@@ -148,7 +148,7 @@ class TestStart:
         outcome = bench.run("import os; print(os.getsid(0) == os.getpgid(0) == os.getpid())")
         assert outcome.stdout == b"True\n"
 
-    def test_passes_on_no_open_file(self, bench: Bench) -> None:
+    def test_open_files_are_not_inherited(self, bench: Bench) -> None:
         reading, writing = os.pipe()
         os.set_inheritable(writing, True)
         try:
@@ -179,14 +179,14 @@ class TestStart:
         with bench.runner(environment=environment) as runner:
             assert runner.run(command).stdout == b"['KEEP', 'KUBE_A', 'OTHER', 'PATH'] new\n"
 
-    def test_starts_commands_at_once_and_side_by_side(self, bench: Bench) -> None:
+    def test_runs_commands_concurrently(self, bench: Bench) -> None:
         meet = (
             "import os, sys, time\nmine, other = sys.argv[1:]\nopen(mine, 'w')\n"
             "while not os.path.exists(other): time.sleep(.01)"
         )
         with bench.runner() as runner:
             running = [runner.start(bench.command(meet, *names)) for names in (("a", "b"), ("b", "a"))]
-            assert [it.wait().ended for it in running] == ["exited", "exited"]
+            assert [command.wait().ended for command in running] == ["exited", "exited"]
 
 
 class TestNotStarted:
@@ -196,49 +196,49 @@ class TestNotStarted:
         path.chmod(mode)
         return path
 
-    def run(self, bench: Bench, name: str, search: str, cwd: Path | None = None) -> Outcome:
-        with bench.runner(environment={"PATH": search}) as runner:
+    def run(self, bench: Bench, name: str, search_path: str, cwd: Path | None = None) -> Outcome:
+        with bench.runner(environment={"PATH": search_path}) as runner:
             return runner.run(Command((name, CANARY), cwd=cwd or bench.directory))
 
     def test_a_tool_is_looked_up_on_the_path_of_its_own_environment(self, bench: Bench) -> None:
         self.tool(bench.directory / "bin" / "deployer")
-        search = f"/nowhere:{bench.directory}/bin"
-        assert self.run(bench, "deployer", search).stdout == b"ran\n"
+        search_path = f"/nowhere:{bench.directory}/bin"
+        assert self.run(bench, "deployer", search_path).stdout == b"ran\n"
 
-    def test_one_that_is_missing_is_told_apart(self, bench: Bench) -> None:
+    def test_missing_tool_is_not_started(self, bench: Bench) -> None:
         outcome = self.run(bench, "deployer", "/nowhere")
         assert outcome == Outcome("not-started", stderr="deployer: not found on PATH")
 
-    @pytest.mark.parametrize("search", ["", ".", "bin", "./bin:", ":/nowhere"])
-    def test_nothing_runs_out_of_the_stacks_directory(
-        self, bench: Bench, monkeypatch: pytest.MonkeyPatch, search: str
+    @pytest.mark.parametrize("search_path", ["", ".", "bin", "./bin:", ":/nowhere"])
+    def test_relative_paths_never_run_a_program(
+        self, bench: Bench, monkeypatch: pytest.MonkeyPatch, search_path: str
     ) -> None:
         monkeypatch.chdir(bench.directory)
         self.tool(bench.directory / "deployer")
         self.tool(bench.directory / "bin" / "deployer")
-        assert self.run(bench, "deployer", search).ended == "not-started"
-        assert self.run(bench, "./deployer", search).ended == "not-started"
-        assert self.run(bench, "bin/deployer", search).ended == "not-started"
+        assert self.run(bench, "deployer", search_path).ended == "not-started"
+        assert self.run(bench, "./deployer", search_path).ended == "not-started"
+        assert self.run(bench, "bin/deployer", search_path).ended == "not-started"
 
-    def test_a_file_that_may_not_be_executed_is_passed_over(self, bench: Bench) -> None:
+    def test_non_executable_file_is_skipped(self, bench: Bench) -> None:
         self.tool(bench.directory / "first" / "deployer", mode=0o644)
         (bench.directory / "second" / "deployer").mkdir(parents=True)
         self.tool(bench.directory / "third" / "deployer")
-        search = ":".join(f"{bench.directory}/{name}" for name in ("first", "second"))
-        assert self.run(bench, "deployer", search).ended == "not-started"
-        assert self.run(bench, "deployer", f"{search}:{bench.directory}/third").stdout == b"ran\n"
+        search_path = ":".join(f"{bench.directory}/{name}" for name in ("first", "second"))
+        assert self.run(bench, "deployer", search_path).ended == "not-started"
+        assert self.run(bench, "deployer", f"{search_path}:{bench.directory}/third").stdout == b"ran\n"
 
-    def test_a_file_that_is_no_program_is_not_given_to_a_shell(self, bench: Bench) -> None:
+    def test_script_without_shebang_is_not_run_by_a_shell(self, bench: Bench) -> None:
         tool = self.tool(bench.directory / "deployer", text="echo ran\n")
         outcome = self.run(bench, str(tool), "")
         assert outcome.ended == "not-started"
         assert outcome.stderr.endswith(": Exec format error")
         assert outcome.exit_code is None
 
-    @pytest.mark.parametrize("word", ["a\0b", "a\ud800b"])
-    def test_a_word_that_no_program_can_be_given_is_an_outcome(self, bench: Bench, word: str) -> None:
+    @pytest.mark.parametrize("argument", ["a\0b", "a\ud800b"])
+    def test_invalid_character_in_an_argument_is_an_outcome(self, bench: Bench, argument: str) -> None:
         with bench.runner() as runner:
-            outcome = runner.run(Command((sys.executable, "-c", "", word), cwd=bench.directory))
+            outcome = runner.run(Command((sys.executable, "-c", "", argument), cwd=bench.directory))
         assert outcome.ended == "not-started"
         assert outcome.stderr.endswith("a character that no program can be given")
 
@@ -249,7 +249,7 @@ class TestNotStarted:
 
 
 class Clock:
-    """The clock by which time limits are judged; a test sets it ahead once its program has begun."""
+    """Replaces the clock for time limits. A test sets it ahead once its program has started."""
 
     ahead = 0.0
 
@@ -274,25 +274,25 @@ class TestTimeLimit:
             clock.ahead = HOUR
             return running.wait()
 
-    def test_ends_a_command_with_sigint_first(self, bench: Bench, clock: Clock) -> None:
+    def test_sends_sigint_first(self, bench: Bench, clock: Clock) -> None:
         program = f"try: {SLEEP}\nexcept KeyboardInterrupt: print('cleaned up')"
         outcome = self.over_the_limit(bench, clock, program, limit=7.5)
         assert outcome == Outcome("timed-out", exit_code=0, stdout=b"cleaned up\n", limit=7.5)
 
-    def test_kills_one_that_stays_past_the_grace(self, bench: Bench, clock: Clock) -> None:
+    def test_kills_after_the_grace_period(self, bench: Bench, clock: Clock) -> None:
         outcome = self.over_the_limit(bench, clock, f"{IGNORE_SIGINT} print(1, flush=True); {SLEEP}", grace=0.1)
         assert outcome == Outcome("timed-out", exit_code=-signal.SIGKILL, stdout=b"1\n", limit=1)
 
-    @pytest.mark.parametrize(("writes", "nap", "said"), [(True, 0.3, b"finished\n"), (False, 20, b"")])
+    @pytest.mark.parametrize(("writes", "cleanup_seconds", "expected"), [(True, 0.3, b"finished\n"), (False, 20, b"")])
     def test_gives_a_command_that_writes_a_longer_grace(
-        self, bench: Bench, clock: Clock, writes: bool, nap: float, said: bytes
+        self, bench: Bench, clock: Clock, writes: bool, cleanup_seconds: float, expected: bytes
     ) -> None:
-        program = f"try: {SLEEP}\nexcept KeyboardInterrupt: time.sleep({nap}); print('finished')"
+        program = f"try: {SLEEP}\nexcept KeyboardInterrupt: time.sleep({cleanup_seconds}); print('finished')"
         with bench.runner(grace=0.05, write_grace=20) as runner:
             running = runner.start(bench.command(program, writes=writes))
             wait_for(bench.directory / "began")
             clock.ahead = HOUR
-            assert running.wait().stdout == said
+            assert running.wait().stdout == expected
 
     def test_waits_for_a_patient_command_while_it_prints(self, bench: Bench, clock: Clock) -> None:
         program = f"try: {SLEEP}\nexcept KeyboardInterrupt:\n for n in range(12): print(n, flush=True); time.sleep(.05)"
@@ -303,31 +303,31 @@ class TestTimeLimit:
             clock.ahead = HOUR
             assert (running.wait().exit_code, watched[-1]) == (0, "11")
 
-    def test_ends_grandchildren_that_ignore_sigint_and_hold_the_pipes(
+    def test_kills_grandchildren_that_ignore_sigint_and_keep_the_pipes_open(
         self, bench: Bench, clock: Clock, monkeypatch: pytest.MonkeyPatch
     ) -> None:
-        monkeypatch.setattr(supervision, "DRAIN", 0.1)
+        monkeypatch.setattr(supervision, "DRAIN_SECONDS", 0.1)
         grandchild = f"{IGNORE_SIGINT} import os; print(os.getpid(), flush=True); {SLEEP}"
         program = "import subprocess, sys, time; subprocess.Popen(sys.argv[1:]); time.sleep(60)"
-        began = time.monotonic()
+        start_time = time.monotonic()
         outcome = self.over_the_limit(bench, clock, program, sys.executable, "-I", "-S", "-c", grandchild, grace=40)
-        assert time.monotonic() - began < 20
+        assert time.monotonic() - start_time < 20
         assert outcome.ended == "timed-out"
         assert is_gone(int(outcome.stdout))
 
-    def test_is_one_for_all_commands_of_a_runner(self, bench: Bench, clock: Clock) -> None:
+    def test_limit_is_shared_by_all_commands_of_a_runner(self, bench: Bench, clock: Clock) -> None:
         with bench.runner(limit=2) as runner:
             assert runner.run(bench.command("pass")).ended == "exited"
             clock.ahead = HOUR
             assert runner.run(bench.command("open('started', 'w')")) == Outcome("timed-out", limit=2)
         assert not (bench.directory / "started").exists()
 
-    def test_is_in_minutes(self, bench: Bench) -> None:
+    def test_limit_is_in_minutes(self, bench: Bench) -> None:
         with bench.runner(limit=0.1 / 60) as runner:
             outcome = runner.run(bench.command("import time; time.sleep(60)"))
         assert (outcome.ended, outcome.limit) == ("timed-out", 0.1 / 60)
 
-    def test_is_kept_while_nobody_waits(self, bench: Bench, clock: Clock) -> None:
+    def test_limit_is_enforced_without_a_wait(self, bench: Bench, clock: Clock) -> None:
         with bench.runner() as runner:
             runner.start(bench.command(f"import os; open('pid', 'w').write(str(os.getpid())); {SLEEP}"))
             wait_for(bench.directory / "began")
@@ -335,9 +335,9 @@ class TestTimeLimit:
             assert is_gone(int(wait_for(bench.directory / "pid")))
 
 
-class TestLeftBehind:
+class TestChildProcesses:
     @pytest.mark.parametrize("by_us", [True, False], ids=["ended by us", "killed by another"])
-    def test_a_plugin_in_a_group_of_its_own_ends_with_a_tool_that_is_killed(self, bench: Bench, *, by_us: bool) -> None:
+    def test_plugin_in_its_own_group_dies_with_a_killed_tool(self, bench: Bench, *, by_us: bool) -> None:
         program = (
             "import os, time\n"
             "if not os.fork():\n"
@@ -353,7 +353,7 @@ class TestLeftBehind:
                 assert running.wait().exit_code == -signal.SIGKILL
         assert is_gone(plugin)
 
-    def test_a_plugin_ends_with_a_tool_that_crashes(self, bench: Bench) -> None:
+    def test_plugin_dies_with_a_crashed_tool(self, bench: Bench) -> None:
         program = (
             "import os, time\n"
             "if plugin := os.fork(): print(plugin, flush=True); os._exit(2)\n"
@@ -374,23 +374,23 @@ class TestLeftBehind:
             large = replace(bench.command("open('log', 'w').write('2' * 2**20)"), appended=files)
             assert runner.run(large).ended == "too-large"
 
-    def test_what_a_tool_leaves_running_is_left_alone_and_not_waited_for(
+    def test_child_of_an_exited_tool_is_neither_killed_nor_waited_for(
         self, bench: Bench, monkeypatch: pytest.MonkeyPatch
     ) -> None:
-        monkeypatch.setattr(supervision, "DRAIN", 0.1)
+        monkeypatch.setattr(supervision, "DRAIN_SECONDS", 0.1)
         program = "import subprocess, sys; print(subprocess.Popen(sys.argv[1:]).pid)"
-        began = time.monotonic()
+        start_time = time.monotonic()
         outcome = bench.run(program, sys.executable, "-I", "-S", "-c", "import time; time.sleep(30)")
-        left = int(outcome.stdout)
+        child_pid = int(outcome.stdout)
         try:
-            assert time.monotonic() - began < 20
+            assert time.monotonic() - start_time < 20
             assert (outcome.ended, outcome.exit_code) == ("exited", 0)
-            os.kill(left, 0)
+            os.kill(child_pid, 0)
         finally:
-            os.kill(left, signal.SIGKILL)
+            os.kill(child_pid, signal.SIGKILL)
 
-    def test_what_it_still_writes_within_the_drain_is_kept(self, bench: Bench, monkeypatch: pytest.MonkeyPatch) -> None:
-        monkeypatch.setattr(supervision, "DRAIN", 20)
+    def test_output_during_the_drain_period_is_kept(self, bench: Bench, monkeypatch: pytest.MonkeyPatch) -> None:
+        monkeypatch.setattr(supervision, "DRAIN_SECONDS", 20)
         program = "import subprocess, sys; print('first', flush=True); subprocess.Popen(sys.argv[1:])"
         outcome = bench.run(program, sys.executable, "-I", "-S", "-c", "import time; time.sleep(.1); print('last')")
         assert outcome.stdout == b"first\nlast\n"
@@ -403,20 +403,20 @@ class TestLeftBehind:
 class TestStdout:
     WRITE = "import os, sys\nleft = int(sys.argv[1])\nwhile left: left -= os.write(1, bytes(min(left, 1 << 20)))"
 
-    def test_is_whole_at_the_limit_and_gone_above(self, bench: Bench, monkeypatch: pytest.MonkeyPatch) -> None:
+    def test_complete_at_the_limit_and_dropped_above_it(self, bench: Bench, monkeypatch: pytest.MonkeyPatch) -> None:
         monkeypatch.setattr(protocol, "STDOUT_LIMIT_MIB", 1)
         assert len(bench.run(self.WRITE, str(MIB)).stdout) == MIB
         above = bench.run(self.WRITE, str(MIB + 1))
         assert (above.ended, above.stdout) == ("too-large", b"")
 
-    def test_limit_is_128_mib_and_ends_the_tool(self, bench: Bench, monkeypatch: pytest.MonkeyPatch) -> None:
+    def test_limit_is_128_mib_and_stops_the_tool(self, bench: Bench, monkeypatch: pytest.MonkeyPatch) -> None:
         monkeypatch.setattr(protocol, "STDOUT_LIMIT_MIB", 1)  # of the buffer alone
         endless = "import os\nchunk = bytes(1 << 20)\nwhile True: os.write(1, chunk)"
         outcome = bench.run(endless)
         assert processes.STDOUT_LIMIT_MIB == 128
         assert (outcome.ended, outcome.exit_code) == ("too-large", -signal.SIGINT)
 
-    def test_of_a_shown_command_goes_to_the_person_too(self, bench: Bench) -> None:
+    def test_shown_command_also_prints_to_the_user(self, bench: Bench) -> None:
         program = r"print('\033[31mred\033[0m \033]0;title\a\033[2Jplain'); print('two', end='')"
         with bench.runner() as runner:
             outcome = runner.run(bench.command(program, shown=True))
@@ -442,7 +442,7 @@ class TestStderr:
             assert (first.wait().stderr, second.stderr) == ("first", "second")
         assert bench.relayed == ["second", "first"]
 
-    def test_of_a_command_that_nobody_waits_for_is_not_relayed(self, bench: Bench) -> None:
+    def test_is_not_relayed_without_a_wait(self, bench: Bench) -> None:
         with bench.runner() as runner:
             program = "import sys; sys.stderr.write('said\\n'); sys.stderr.flush(); open('seen', 'w').close()"
             runner.start(bench.command(program))
@@ -450,7 +450,7 @@ class TestStderr:
                 time.sleep(0.01)
         assert bench.relayed == []
 
-    def test_that_answers_what_was_asked_is_kept_and_not_relayed(self, bench: Bench) -> None:
+    def test_expected_answer_is_kept_but_not_relayed(self, bench: Bench) -> None:
         command = bench.command("import sys; sys.stderr.write('not found\\nmore\\n')")
         with bench.runner() as runner:
             outcome = runner.run(replace(command, answers=frozenset({"not found"})))
@@ -461,7 +461,7 @@ class TestStderr:
         bench.run(r"import os; os.write(2, b'10%\r20%\r\n\033[1mbold\033[m\0\n\xff\xfe\nlast')")
         assert bench.relayed == ["10%", "20%", "bold", "\ufffd\ufffd", "last"]
 
-    def test_keeps_its_ends_only_and_relays_all_the_same(self, bench: Bench) -> None:
+    def test_outcome_keeps_head_and_tail_while_every_line_is_relayed(self, bench: Bench) -> None:
         outcome = bench.run("import sys\nfor n in range(300): sys.stderr.write(f'line {n}' + 9999 * ' ' + '\\n')")
         assert len(bench.relayed) == 300
         assert outcome.stderr.startswith("line 0 ")
@@ -469,7 +469,7 @@ class TestStderr:
         assert " bytes left out)\n" in outcome.stderr
         assert len(outcome.stderr) < 2 * MIB + 100
 
-    def test_a_relay_that_fails_is_heard_of_after_the_tool_has_finished(self, bench: Bench) -> None:
+    def test_error_in_the_relay_is_raised_after_the_tool_has_finished(self, bench: Bench) -> None:
         def relay(_line: str) -> None:
             raise ZeroDivisionError
 
@@ -482,30 +482,30 @@ class TestStderr:
 
 
 class TestInterrupt:
-    def test_ends_what_runs_and_starts_nothing_more(self, bench: Bench) -> None:
+    def test_stops_running_commands_and_starts_no_more(self, bench: Bench) -> None:
         assert interrupted_by() is None
-        with bench.runner() as one, bench.runner() as other:
-            running = [one.start(bench.command(SLEEP)), other.start(bench.command(SLEEP))]
+        with bench.runner() as first, bench.runner() as other:
+            running = [first.start(bench.command(SLEEP)), other.start(bench.command(SLEEP))]
             wait_for(bench.directory / "began")
             interrupt_all(signal.SIGTERM)
-            assert {it.wait().ended for it in running} == {"interrupted"}
-            assert one.run(bench.command("open('started', 'w')")) == Outcome("interrupted")
+            assert {command.wait().ended for command in running} == {"interrupted"}
+            assert first.run(bench.command("open('started', 'w')")) == Outcome("interrupted")
         assert interrupted_by() == signal.SIGTERM
         assert not (bench.directory / "started").exists()
 
-    def test_at_once_forgoes_the_grace(self, bench: Bench) -> None:
+    def test_at_once_skips_the_grace_period(self, bench: Bench) -> None:
         with bench.runner(write_grace=40) as runner:
             running = runner.start(bench.command(IGNORE_SIGINT + SLEEP, writes=True))
             wait_for(bench.directory / "began")
             interrupt_all(signal.SIGINT)
             interrupt_all(signal.SIGTERM, at_once=True)
-            began = time.monotonic()
+            start_time = time.monotonic()
             outcome = running.wait()
-        assert time.monotonic() - began < 20
+        assert time.monotonic() - start_time < 20
         assert (outcome.ended, outcome.exit_code) == ("interrupted", -signal.SIGKILL)
         assert interrupted_by() == signal.SIGINT
 
-    def test_keeps_what_was_written_so_far(self, bench: Bench) -> None:
+    def test_keeps_the_output_so_far(self, bench: Bench) -> None:
         with bench.runner() as runner:
             running = runner.start(bench.command("print('done a', flush=True); " + SLEEP))
             wait_for(bench.directory / "began")
@@ -513,8 +513,8 @@ class TestInterrupt:
             assert running.wait().stdout == b"done a\n"
 
 
-class TestLeaving:
-    def test_ends_whatever_still_runs(self, bench: Bench) -> None:
+class TestRunnerExit:
+    def test_stops_commands_that_still_run(self, bench: Bench) -> None:
         with bench.runner() as runner:
             runner.start(bench.command("pass"))
             running = runner.start(
@@ -527,21 +527,21 @@ class TestLeaving:
         assert not (bench.directory / "started").exists()
 
     def test_many_commands_leave_no_open_file_thread_or_zombie(self, bench: Bench) -> None:
-        def held() -> tuple[int, int]:
+        def count_resources() -> tuple[int, int]:
             return len(list(Path("/dev/fd").iterdir())), threading.active_count()
 
-        before = held()
+        before = count_resources()
         for _ in range(3):
             with bench.runner() as runner:
                 running = [runner.start(Command(("true",), cwd=bench.directory)) for _ in range(10)]
-                assert {it.wait() for it in running} == {Outcome("exited", exit_code=0)}
+                assert {command.wait() for command in running} == {Outcome("exited", exit_code=0)}
                 assert runner.run(Command(("nothing-of-this-name",), cwd=bench.directory)).ended == "not-started"
-        assert held() == before
+        assert count_resources() == before
         with pytest.raises(ChildProcessError):
             os.waitpid(-1, os.WNOHANG)
 
 
-def test_a_bug_of_ours_leaves_no_process(bench: Bench, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_internal_error_leaves_no_process(bench: Bench, monkeypatch: pytest.MonkeyPatch) -> None:
     def break_down(*_: object) -> None:
         raise ZeroDivisionError
 
@@ -554,7 +554,7 @@ def test_a_bug_of_ours_leaves_no_process(bench: Bench, monkeypatch: pytest.Monke
         os.waitpid(-1, os.WNOHANG)
 
 
-def test_an_exit_code_that_the_system_threw_away_is_never_read_as_success(bench: Bench) -> None:
+def test_lost_exit_code_is_never_read_as_success(bench: Bench) -> None:
     before = signal.signal(signal.SIGCHLD, signal.SIG_IGN)
     try:
         with bench.runner() as runner:
@@ -565,7 +565,7 @@ def test_an_exit_code_that_the_system_threw_away_is_never_read_as_success(bench:
         signal.signal(signal.SIGCHLD, before)
 
 
-def test_the_tools_environment_is_the_jobs_without_inputs() -> None:
+def test_tool_environment_drops_action_inputs() -> None:
     environ = {"HOME": "/h", "INPUT_TOKEN": "x", "INPUT": "kept", "A": "1"}
     assert tool_environment(environ) == {"HOME": "/h", "INPUT": "kept", "A": "1"}
     assert tool_environment(environ, {"A": "2", "B": "3"}) == {"HOME": "/h", "INPUT": "kept", "A": "2", "B": "3"}

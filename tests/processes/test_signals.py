@@ -1,5 +1,5 @@
-# ruff: noqa: PT012 - what a signal's exception leaves is a block of several steps
-"""Signals to Sluiceway itself. A program of its own stands for a command of ours."""
+# ruff: noqa: PT012 - a signal interrupts a block of several statements
+"""Signals to Sluiceway itself. A small separate program plays one of its commands."""
 
 import os
 import signal
@@ -99,12 +99,12 @@ def program(body: str, directory: Path, *, before: str = "") -> Iterator["subpro
             process.kill()
 
 
-def said(process: "subprocess.Popen[str]") -> list[str]:
+def output_lines(process: "subprocess.Popen[str]") -> list[str]:
     return process.communicate(timeout=40)[0].split("\n")[:-1]
 
 
-def tool_of(directory: Path) -> int:
-    """Return the number of the tool's process, once it runs."""
+def wait_for_tool_pid(directory: Path) -> int:
+    """Return the tool's process id as soon as it runs."""
     for _ in range(1000):
         if (text := (directory / "pid").read_text() if (directory / "pid").exists() else "") != "":
             return int(text)
@@ -117,35 +117,35 @@ def is_running(pid: int) -> bool:
     return state.stdout.strip() != "" and not state.stdout.startswith("Z")
 
 
-def left_in(directory: Path) -> list[Path]:
+def private_directories_in(directory: Path) -> list[Path]:
     return list((directory / f"sluiceway-{os.geteuid()}").iterdir())
 
 
 def test_a_signal_leaves_no_tool_and_no_private_file(tmp_path: Path) -> None:
     number = signal.SIGHUP  # tests/commands/test_interrupts.py sends all three
     with program(WAITING, tmp_path) as process:
-        tool = tool_of(tmp_path)
+        tool = wait_for_tool_pid(tmp_path)
         assert is_running(tool)
         process.send_signal(number)
-        assert said(process)[1:] == [f"ended by {number.name}"]
+        assert output_lines(process)[1:] == [f"ended by {number.name}"]
     assert process.returncode == 128 + number
     assert not is_running(tool)
-    assert left_in(tmp_path) == []
+    assert private_directories_in(tmp_path) == []
 
 
-def test_a_run_that_is_finishing_returns_its_results_first(tmp_path: Path) -> None:
+def test_deferred_run_returns_its_results_first(tmp_path: Path) -> None:
     with program(FINISHING, tmp_path) as process:
-        tool = tool_of(tmp_path)
+        tool = wait_for_tool_pid(tmp_path)
         process.terminate()
-        assert said(process)[1:] == ["interrupted", "interrupted", "went on", "ended by SIGTERM"]
+        assert output_lines(process)[1:] == ["interrupted", "interrupted", "went on", "ended by SIGTERM"]
     assert process.returncode == 143
     assert not is_running(tool)
-    assert left_in(tmp_path) == []
+    assert private_directories_in(tmp_path) == []
 
 
-def test_a_second_signal_ends_at_once_but_not_within_a_second(tmp_path: Path) -> None:
+def test_second_signal_kills_at_once_unless_it_comes_within_a_second(tmp_path: Path) -> None:
     with program(STUBBORN, tmp_path) as process:
-        tool = tool_of(tmp_path)
+        tool = wait_for_tool_pid(tmp_path)
         process.send_signal(signal.SIGINT)
         with pytest.raises(subprocess.TimeoutExpired):
             process.wait(0.2)
@@ -154,23 +154,23 @@ def test_a_second_signal_ends_at_once_but_not_within_a_second(tmp_path: Path) ->
             process.wait(1.2)
         assert is_running(tool)
         process.send_signal(signal.SIGTERM)
-        assert said(process)[1:] == ["ended by SIGTERM"]
+        assert output_lines(process)[1:] == ["ended by SIGTERM"]
     assert not is_running(tool)
-    assert left_in(tmp_path) == []
+    assert private_directories_in(tmp_path) == []
 
 
-def test_where_sigint_was_ignored_before_it_still_ends_tools(tmp_path: Path) -> None:
+def test_tools_get_sigint_even_if_it_was_ignored_at_start(tmp_path: Path) -> None:
     with program(LEAVING, tmp_path, before="trap '' INT HUP;") as process:
-        tool = tool_of(tmp_path)
+        tool = wait_for_tool_pid(tmp_path)
         process.send_signal(signal.SIGINT)
         process.send_signal(signal.SIGHUP)
         (tmp_path / "go").touch()
-        assert said(process) == [str(-signal.SIGINT), "went on"]
+        assert output_lines(process) == [str(-signal.SIGINT), "went on"]
     assert process.returncode == 0
     assert not is_running(tool)
 
 
-def test_it_is_raised_at_once_and_once() -> None:
+def test_interrupted_is_raised_immediately_and_only_once() -> None:
     with pytest.raises(Interrupted) as caught, handle_signals() as signals:
         try:
             signal.raise_signal(signal.SIGTERM)
@@ -184,7 +184,7 @@ def test_it_is_raised_at_once_and_once() -> None:
     assert not isinstance(caught.value, Exception)
 
 
-def test_it_is_held_back_until_the_end_while_finishing() -> None:
+def test_deferred_signal_is_raised_on_exit() -> None:
     reported = False
     with pytest.raises(Interrupted, match="ended by SIGINT"), handle_signals() as signals, signals.deferred():
         signal.raise_signal(signal.SIGINT)
@@ -192,25 +192,25 @@ def test_it_is_held_back_until_the_end_while_finishing() -> None:
     assert reported
 
 
-def test_it_is_raised_in_the_end_though_it_was_swallowed() -> None:
+def test_swallowed_interrupt_is_raised_again_on_exit() -> None:
     with pytest.raises(Interrupted), handle_signals(), suppress(Interrupted):
         signal.raise_signal(signal.SIGTERM)
 
 
-def test_an_exception_of_the_run_goes_first() -> None:
+def test_exception_of_the_run_wins_over_a_deferred_signal() -> None:
     with pytest.raises(ZeroDivisionError), handle_signals() as signals, signals.deferred():
         signal.raise_signal(signal.SIGTERM)
         raise ZeroDivisionError
 
 
-def test_it_wakes_the_main_thread() -> None:
+def test_signal_wakes_the_main_thread() -> None:
     timer = threading.Timer(0.05, os.kill, (os.getpid(), signal.SIGTERM))
     with pytest.raises(Interrupted), handle_signals():
         timer.start()
         threading.Event().wait(20)
 
 
-def test_leaving_puts_everything_back() -> None:
+def test_exit_restores_the_previous_handlers() -> None:
     numbers = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP, signal.SIGCHLD)
     before = [signal.getsignal(number) for number in numbers]
     with pytest.raises(Interrupted), handle_signals():
@@ -221,7 +221,7 @@ def test_leaving_puts_everything_back() -> None:
     assert [signal.getsignal(number) for number in numbers] == before
 
 
-def test_exit_codes_are_not_lost_where_sigchld_was_ignored_before(tmp_path: Path) -> None:
+def test_exit_codes_are_kept_even_if_sigchld_was_ignored_at_start(tmp_path: Path) -> None:
     before = signal.signal(signal.SIGCHLD, signal.SIG_IGN)
     try:
         with (

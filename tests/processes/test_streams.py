@@ -1,4 +1,4 @@
-"""What a tool writes, cut into lines and kept within bounds."""
+"""Splitting a tool's output into lines, filtering it, and limiting its size."""
 
 from dataclasses import replace
 from pathlib import Path
@@ -12,81 +12,88 @@ from tests.strategies import between, builds, dice_itself, for_all, one_of, some
 COMMAND = Command(("tool",), Path("/"))
 
 
-class TestLines:
-    def split(self, *chunks: bytes, bound: int = 100) -> list[str]:
-        found: list[str] = []
-        lines = LineSplitter(found.append, bound=bound)
+class TestLineSplitter:
+    def split(self, *chunks: bytes, max_bytes: int = 100) -> list[str]:
+        emitted: list[str] = []
+        lines = LineSplitter(emitted.append, max_bytes=max_bytes)
         for chunk in chunks:
             lines.feed(chunk)
         lines.close()
-        return found
+        return emitted
 
-    def test_end_at_any_line_end(self) -> None:
+    def test_splits_at_every_kind_of_line_end(self) -> None:
         assert self.split(b"a\nb\r\nc\rd\n\ne") == ["a", "b", "c", "d", "", "e"]
         assert self.split(b"a\r", b"\n", b"\nb") == ["a", "", "b"]
 
-    def test_that_are_too_long_are_not_passed_on_in_pieces(self) -> None:
-        assert self.split(b"x" * 100, b"\n", bound=100) == ["x" * 100]
-        assert self.split(b"x" * 60, b"x" * 60, b"x\nnext\n", bound=100) == ["(a line of 121 bytes left out)", "next"]
+    def test_overlong_line_is_replaced_by_a_notice(self) -> None:
+        assert self.split(b"x" * 100, b"\n", max_bytes=100) == ["x" * 100]
+        assert self.split(b"x" * 60, b"x" * 60, b"x\nnext\n", max_bytes=100) == [
+            "(a line of 121 bytes left out)",
+            "next",
+        ]
 
-    def test_without_an_end_take_bounded_memory(self) -> None:
-        lines = LineSplitter(print, bound=MIB)
+    def test_endless_line_takes_bounded_memory(self) -> None:
+        lines = LineSplitter(print, max_bytes=MIB)
         for _ in range(8):
             lines.feed(bytes(MIB))
-        assert len(lines._rest) <= MIB
+        assert len(lines._line) <= MIB
 
 
 @for_all(some(one_of(b"a", b"b", b"\r", b"\n", b"\xc3\xa9"), 12), dice_itself, examples=100)
 def test_lines_do_not_depend_on_how_they_are_cut_into_chunks(parts, dice):
-    whole = b"".join(parts)
-    cuts = sorted(some(between(0, len(whole)), 6)(dice))
-    chunks = [whole[start:end] for start, end in zip([0, *cuts], [*cuts, len(whole)], strict=True)]
-    assert TestLines().split(*chunks) == TestLines().split(whole)
+    content = b"".join(parts)
+    cuts = sorted(some(between(0, len(content)), 6)(dice))
+    chunks = [content[start:end] for start, end in zip([0, *cuts], [*cuts, len(content)], strict=True)]
+    assert TestLineSplitter().split(*chunks) == TestLineSplitter().split(content)
 
 
 @for_all(some(builds(bytes, some(between(0, 255), 8)), 6), between(1, 6), examples=100)
-def test_ends_are_the_first_and_the_last_bytes(chunks: list[bytes], bound: int) -> None:
-    ends = StderrBuffer(bound)
+def test_stderr_buffer_keeps_head_and_tail(chunks: list[bytes], max_bytes: int) -> None:
+    buffer = StderrBuffer(max_bytes)
     for chunk in chunks:
-        ends.feed(chunk)
-    whole = b"".join(chunks)
-    if len(whole) <= 2 * bound:
-        expected = whole
+        buffer.feed(chunk)
+    content = b"".join(chunks)
+    if len(content) <= 2 * max_bytes:
+        expected = content
     else:
-        expected = b"%b\n(%d bytes left out)\n%b" % (whole[:bound], len(whole) - 2 * bound, whole[-bound:])
-    assert ends.text() == expected.decode("utf-8", "replace")
-    assert len(ends._last) <= 2 * bound + 8
+        expected = b"%b\n(%d bytes left out)\n%b" % (
+            content[:max_bytes],
+            len(content) - 2 * max_bytes,
+            content[-max_bytes:],
+        )
+    assert buffer.text() == expected.decode("utf-8", "replace")
+    assert len(buffer._tail) <= 2 * max_bytes + 8
 
 
-class TestHeld:
-    def test_keeps_lines_back_until_they_are_released_and_passes_on_what_comes_then(self) -> None:
-        found: list[str] = []
-        held = DeferredRelay(found.append, COMMAND)
-        held.take("before")
-        assert found == []
-        held.release()
-        held.take("after")
-        held.release()
-        assert found == ["before", "after"]
+class TestRelay:
+    def test_holds_lines_back_until_released(self) -> None:
+        emitted: list[str] = []
+        relay = DeferredRelay(emitted.append, COMMAND)
+        relay.add_line("before")
+        assert emitted == []
+        relay.release()
+        relay.add_line("after")
+        relay.release()
+        assert emitted == ["before", "after"]
 
     def test_drops_every_line_of_a_command_that_is_only_tried(self) -> None:
-        found: list[str] = []
-        held = DeferredRelay(found.append, replace(COMMAND, tried=True))
-        held.take("Error from server (Forbidden)")
-        held.release()
-        held.take("and more")
-        assert found == []
+        emitted: list[str] = []
+        relay = DeferredRelay(emitted.append, replace(COMMAND, tried=True))
+        relay.add_line("Error from server (Forbidden)")
+        relay.release()
+        relay.add_line("and more")
+        assert emitted == []
 
     def test_drops_lines_that_are_answers(self) -> None:
-        found: list[str] = []
-        held = DeferredRelay(found.append, replace(COMMAND, answers=frozenset({"not found"})))
-        held.take("not found")
-        held.release()
-        held.take("not found")
-        held.take("not found: really")
-        assert found == ["not found: really"]
+        emitted: list[str] = []
+        relay = DeferredRelay(emitted.append, replace(COMMAND, answers=frozenset({"not found"})))
+        relay.add_line("not found")
+        relay.release()
+        relay.add_line("not found")
+        relay.add_line("not found: really")
+        assert emitted == ["not found: really"]
 
-    def test_drops_lines_that_begin_as_an_answer_does(self) -> None:
+    def test_drops_lines_that_start_with_an_answer_prefix(self) -> None:
         stderr_filter = StderrFilter(replace(COMMAND, answers=frozenset({"wants: *", "*not*"})))
         assert [stderr_filter(line) for line in ("wants: 1.34", "who wants: 1.34", "not")] == [
             None,
@@ -105,7 +112,7 @@ class TestHeld:
     def test_cuts_a_line_where_a_value_may_follow(self, line: str, relayed: str) -> None:
         assert StderrFilter(replace(COMMAND, cut=("value: {", "bad")))(line) == relayed
 
-    def test_has_nothing_behind_a_line_that_a_whole_text_of_values_may_follow(self) -> None:
+    def test_cut_all_drops_everything_after_the_marker(self) -> None:
         stderr_filter = StderrFilter(replace(COMMAND, cut_all=("Can't read ",)))
         lines = ["before", "Can't read a: secret", "b: secret", "Error"]
         assert [stderr_filter(line) for line in lines] == [
@@ -115,10 +122,10 @@ class TestHeld:
             None,
         ]
 
-    def test_takes_bounded_memory_and_counts_what_it_left_out(self) -> None:
-        found: list[str] = []
-        held = DeferredRelay(found.append, COMMAND, bound=10)
+    def test_counts_the_lines_that_do_not_fit(self) -> None:
+        emitted: list[str] = []
+        relay = DeferredRelay(emitted.append, COMMAND, max_characters=10)
         for line in ("12345", "too long", "6", "more"):
-            held.take(line)
-        held.release()
-        assert found == ["12345", "6", "(2 lines left out)"]
+            relay.add_line(line)
+        relay.release()
+        assert emitted == ["12345", "6", "(2 lines left out)"]

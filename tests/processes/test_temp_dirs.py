@@ -1,4 +1,4 @@
-"""Private directories. A process of its own stands for another start of Sluiceway."""
+"""Private directories. A separate process plays another run of Sluiceway."""
 
 import fcntl
 import os
@@ -17,7 +17,7 @@ import pytest
 from sluiceway.processes import temp_dirs
 from sluiceway.processes.temp_dirs import PrivateDirectoryError, private_directory, remove_abandoned_directories
 
-HOLDER = """
+OTHER_RUN = """
 import sys
 from sluiceway.processes.temp_dirs import private_directory
 with private_directory() as directory:
@@ -32,15 +32,15 @@ import os, resource
 from sluiceway.processes.temp_dirs import disable_core_dumps
 _, highest = resource.getrlimit(resource.RLIMIT_CORE)
 resource.setrlimit(resource.RLIMIT_CORE, (highest, highest))
-if {kept}:
+if {is_disabled}:
     disable_core_dumps()
 os.system("ulimit -c >&2; kill -ABRT $$")
 os.abort()
 """
 
 
-class Cut(BaseException):
-    """What a signal's handler raises, anywhere."""
+class FakeInterrupt(BaseException):
+    """An exception that a signal handler may raise at any point."""
 
 
 @pytest.fixture(autouse=True)
@@ -55,9 +55,9 @@ def base(temporary: Path) -> Path:
 
 
 @contextmanager
-def holder() -> Iterator[tuple["subprocess.Popen[str]", Path]]:
+def other_run() -> Iterator[tuple["subprocess.Popen[str]", Path]]:
     """Another process that holds a private directory until its stdin ends."""
-    argv = [sys.executable, "-S", "-c", HOLDER]
+    argv = [sys.executable, "-S", "-c", OTHER_RUN]
     with subprocess.Popen(
         argv, cwd=Path(__file__).parents[2], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True
     ) as process:
@@ -65,8 +65,8 @@ def holder() -> Iterator[tuple["subprocess.Popen[str]", Path]]:
         yield process, Path(process.stdout.readline().strip())
 
 
-def abandoned(base: Path, name: str = "abandoned") -> Path:
-    """What a SIGKILL leaves: files, and a lock that nobody holds."""
+def make_abandoned(base: Path, name: str = "abandoned") -> Path:
+    """Create what a SIGKILL leaves behind: files, and a free lock."""
     directory = base / name
     directory.mkdir(parents=True)
     base.chmod(0o700)
@@ -76,7 +76,7 @@ def abandoned(base: Path, name: str = "abandoned") -> Path:
 
 
 class TestDirectory:
-    def test_is_its_owners_alone_and_gone_after(self, base: Path) -> None:
+    def test_is_private_and_removed_on_exit(self, base: Path) -> None:
         before = os.umask(0)
         try:
             with private_directory() as directory:
@@ -90,17 +90,17 @@ class TestDirectory:
             os.umask(before)
         assert list(base.iterdir()) == []
 
-    def test_each_is_its_own(self) -> None:
-        with private_directory() as one, private_directory() as other:
-            assert one != other
+    def test_each_call_makes_a_new_directory(self) -> None:
+        with private_directory() as first, private_directory() as other:
+            assert first != other
 
-    def test_is_absolute_where_tmpdir_is_not(self, monkeypatch: pytest.MonkeyPatch, temporary: Path) -> None:
+    def test_is_absolute_even_if_tmpdir_is_relative(self, monkeypatch: pytest.MonkeyPatch, temporary: Path) -> None:
         monkeypatch.chdir(temporary)
         monkeypatch.setenv("TMPDIR", ".")
         with private_directory() as directory:
             assert directory.is_absolute()
 
-    def test_without_tmpdir_lies_in_tmp(self, monkeypatch: pytest.MonkeyPatch) -> None:
+    def test_defaults_to_tmp(self, monkeypatch: pytest.MonkeyPatch) -> None:
         monkeypatch.delenv("TMPDIR")
         with private_directory() as directory:
             assert directory.parent == Path(f"/tmp/sluiceway-{os.geteuid()}")  # noqa: S108  # the default is the point
@@ -110,26 +110,24 @@ class TestDirectory:
         before = list(Path("/dev/fd").iterdir())
         for _ in range(5):
             with private_directory():
-                abandoned(base)
+                make_abandoned(base)
                 assert remove_abandoned_directories() == 1
         assert len(list(Path("/dev/fd").iterdir())) == len(before)
 
-    @pytest.mark.parametrize("error", [ValueError, KeyboardInterrupt, Cut, SystemExit])
+    @pytest.mark.parametrize("error", [ValueError, KeyboardInterrupt, FakeInterrupt, SystemExit])
     def test_is_removed_when_an_exception_leaves_it(self, base: Path, error: type[BaseException]) -> None:
         with pytest.raises(error), private_directory() as directory:  # noqa: PT012  # it leaves a filled directory
             (directory / "manifests.yaml").touch()
             raise error
         assert list(base.iterdir()) == []
 
-    def test_is_removed_though_a_signal_comes_while_it_is_removed(
-        self, base: Path, monkeypatch: pytest.MonkeyPatch
-    ) -> None:
-        def cut_short(path: Path) -> None:
+    def test_is_removed_if_a_signal_interrupts_the_removal(self, base: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+        def interrupt(path: Path) -> None:
             monkeypatch.undo()
-            raise Cut(path.name)
+            raise FakeInterrupt(path.name)
 
-        monkeypatch.setattr(temp_dirs, "_remove_entry", cut_short)
-        with pytest.raises(Cut), private_directory() as directory:
+        monkeypatch.setattr(temp_dirs, "_remove_entry", interrupt)
+        with pytest.raises(FakeInterrupt), private_directory() as directory:
             (directory / "manifests.yaml").touch()
         assert list(base.iterdir()) == []
 
@@ -147,18 +145,16 @@ class TestDirectory:
                 (directory / name).touch()
         assert sorted(removed) == ["a", "b", "c"]
 
-    def test_is_removed_though_a_signal_comes_while_it_is_made(
-        self, base: Path, monkeypatch: pytest.MonkeyPatch
-    ) -> None:
-        def cut_short(*_: object) -> None:
-            raise Cut
+    def test_is_removed_if_a_signal_interrupts_the_creation(self, base: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+        def interrupt(*_: object) -> None:
+            raise FakeInterrupt
 
-        monkeypatch.setattr(fcntl, "flock", cut_short)
-        with pytest.raises(Cut), private_directory():
+        monkeypatch.setattr(fcntl, "flock", interrupt)
+        with pytest.raises(FakeInterrupt), private_directory():
             pytest.fail("it was never made")
         assert list(base.iterdir()) == []
 
-    def test_is_removed_with_what_a_tool_closed_to_its_owner(self, base: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    def test_is_removed_even_with_read_only_subdirectories(self, base: Path, monkeypatch: pytest.MonkeyPatch) -> None:
         as_root = os.geteuid() == 0
         with private_directory() as directory:
             closed = directory / "cache" / "deep"
@@ -166,7 +162,7 @@ class TestDirectory:
             (closed / "file").touch()
             closed.chmod(0)
             closed.parent.chmod(0o500)
-            if as_root:  # whom no mode keeps out: stand in for the refusal
+            if as_root:  # Permissions don't stop root, so simulate the error.
                 monkeypatch.setattr(temp_dirs, "_remove_entry", refusing(closed))
         assert list(base.iterdir()) == []
 
@@ -180,24 +176,26 @@ class TestDirectory:
             (directory / "sub" / "link").symlink_to(kept)
         assert (kept / "file").exists()
 
-    def test_that_is_gone_already_is_fine(self) -> None:
+    def test_may_already_be_gone_on_exit(self) -> None:
         with private_directory() as directory:
             shutil.rmtree(directory)
 
-    def test_that_a_sweep_takes_at_its_birth_is_made_again(self, base: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-        born: list[Path] = []
+    def test_is_created_again_if_another_run_removes_it_first(
+        self, base: Path, monkeypatch: pytest.MonkeyPatch
+    ) -> None:
+        created: list[Path] = []
         make = Path.mkdir
 
-        def swept_at_once(path: Path, **options: int) -> None:
+        def mkdir_and_clean_up(path: Path, **options: int) -> None:
             make(path, **options)  # type: ignore[arg-type]
             if path.parent == base:
-                born.append(path)
-                if len(born) < 3:
+                created.append(path)
+                if len(created) < 3:
                     assert remove_abandoned_directories() == 1
 
-        monkeypatch.setattr(Path, "mkdir", swept_at_once)
+        monkeypatch.setattr(Path, "mkdir", mkdir_and_clean_up)
         with private_directory() as directory:
-            assert directory == born[2]
+            assert directory == created[2]
             assert remove_abandoned_directories() == 0
             assert directory.exists()
 
@@ -216,23 +214,23 @@ def refusing(closed: Path) -> Callable[[Path], None]:
 
 class TestBase:
     @pytest.mark.parametrize("use", [private_directory().__enter__, remove_abandoned_directories])
-    def test_that_others_may_enter_is_refused(self, base: Path, use: Callable[[], object]) -> None:
+    def test_base_that_others_can_enter_is_refused(self, base: Path, use: Callable[[], object]) -> None:
         base.mkdir()
         base.chmod(0o750)
         with pytest.raises(PrivateDirectoryError, match=r"may be entered by other users\. Remove it, or set TMPDIR"):
             use()
 
     @pytest.mark.parametrize("use", [private_directory().__enter__, remove_abandoned_directories])
-    def test_that_is_a_link_is_refused(self, base: Path, temporary: Path, use: Callable[[], object]) -> None:
+    def test_symlinked_base_is_refused(self, base: Path, temporary: Path, use: Callable[[], object]) -> None:
         elsewhere = temporary / "elsewhere"
-        old = abandoned(elsewhere)
+        old = make_abandoned(elsewhere)
         base.symlink_to(elsewhere)
         with pytest.raises(PrivateDirectoryError, match="is not a directory"):
             use()
         assert old.exists()
 
     @pytest.mark.parametrize("use", [private_directory().__enter__, remove_abandoned_directories])
-    def test_of_another_user_is_refused(
+    def test_base_of_another_user_is_refused(
         self, base: Path, monkeypatch: pytest.MonkeyPatch, use: Callable[[], object]
     ) -> None:
         monkeypatch.setattr(os, "geteuid", lambda: base.parent.stat().st_uid + 1)
@@ -240,7 +238,7 @@ class TestBase:
         with pytest.raises(PrivateDirectoryError, match="belongs to another user"):
             use()
 
-    def test_that_cannot_be_made_is_said(self, monkeypatch: pytest.MonkeyPatch, temporary: Path) -> None:
+    def test_failure_to_create_the_base_is_reported(self, monkeypatch: pytest.MonkeyPatch, temporary: Path) -> None:
         monkeypatch.setenv("TMPDIR", str(temporary / "nowhere"))
         with (
             pytest.raises(PrivateDirectoryError, match=r"can't be made: No such file or directory\. .* set TMPDIR"),
@@ -250,31 +248,31 @@ class TestBase:
         assert remove_abandoned_directories() == 0
 
 
-class TestSweep:
-    def test_finds_nothing_where_nothing_was(self, base: Path) -> None:
+class TestRemoveAbandoned:
+    def test_does_nothing_without_a_base(self, base: Path) -> None:
         assert remove_abandoned_directories() == 0
         assert not base.exists()
 
     def test_removes_what_a_sigkill_left_and_not_what_is_in_use(self, base: Path) -> None:
-        with private_directory() as ours, holder() as (other, theirs):
-            with holder() as (process, killed):
+        with private_directory() as own_directory, other_run() as (other, other_directory):
+            with other_run() as (process, killed):
                 process.kill()
             assert killed.exists()
             assert killed.parent == base
             assert remove_abandoned_directories() == 1
             assert not killed.exists()
-            assert (theirs / "manifests.yaml").exists()
-            assert ours.exists()
+            assert (other_directory / "manifests.yaml").exists()
+            assert own_directory.exists()
             other.send_signal(signal.SIGSTOP)  # a process that is stopped keeps its directory too
             try:
-                assert (remove_abandoned_directories(), theirs.exists()) == (0, True)
+                assert (remove_abandoned_directories(), other_directory.exists()) == (0, True)
             finally:
                 other.send_signal(signal.SIGCONT)
-        assert not theirs.exists()
+        assert not other_directory.exists()
 
-    def test_sweeps_side_by_side_count_each_once(self, base: Path) -> None:
+    def test_concurrent_calls_count_each_directory_once(self, base: Path) -> None:
         for number in range(20):
-            abandoned(base, str(number))
+            make_abandoned(base, str(number))
         counts: list[int] = []
         threads = [threading.Thread(target=lambda: counts.append(remove_abandoned_directories())) for _ in range(4)]
         for thread in threads:
@@ -284,15 +282,15 @@ class TestSweep:
         assert sum(counts) == 20
         assert list(base.iterdir()) == []
 
-    def test_goes_on_where_one_was_cut_short(self, base: Path) -> None:
-        abandoned(base, "has-its-lock-still").joinpath("manifests.yaml").unlink()
+    def test_finishes_an_interrupted_removal(self, base: Path) -> None:
+        make_abandoned(base, "has-its-lock-still").joinpath("manifests.yaml").unlink()
         (base / "has-lost-its-lock").mkdir()
         assert remove_abandoned_directories() == 2
         assert list(base.iterdir()) == []
 
     def test_follows_no_link_and_touches_nothing_else(self, base: Path, temporary: Path) -> None:
-        kept = abandoned(temporary / "elsewhere")
-        abandoned(base)
+        kept = make_abandoned(temporary / "elsewhere")
+        make_abandoned(base)
         (base / "link").symlink_to(kept)
         (base / "file").touch()
         (base / "no-lock").mkdir()
@@ -304,7 +302,7 @@ class TestSweep:
         assert (kept / "manifests.yaml").exists()
 
 
-def test_makers_and_sweepers_side_by_side_never_meet(base: Path) -> None:
+def test_cleanup_never_removes_a_directory_in_use(base: Path) -> None:
     failures: list[BaseException] = []
 
     def make() -> None:
@@ -327,15 +325,15 @@ def test_makers_and_sweepers_side_by_side_never_meet(base: Path) -> None:
 
 def test_a_crash_leaves_no_core_file(tmp_path: Path) -> None:
     written = {}
-    for kept in (False, True):
-        room = tmp_path / str(kept)
-        room.mkdir()
-        argv = [sys.executable, "-c", CRASH.format(kept=kept)]
-        answer = subprocess.run(argv, cwd=room, capture_output=True, text=True, timeout=60, check=False)
-        assert answer.returncode == -signal.SIGABRT
-        written[kept] = list(room.iterdir())
-        if kept:
-            assert answer.stderr.split()[0] == "0"
+    for is_disabled in (False, True):
+        directory = tmp_path / str(is_disabled)
+        directory.mkdir()
+        argv = [sys.executable, "-c", CRASH.format(is_disabled=is_disabled)]
+        process = subprocess.run(argv, cwd=directory, capture_output=True, text=True, timeout=60, check=False)
+        assert process.returncode == -signal.SIGABRT
+        written[is_disabled] = list(directory.iterdir())
+        if is_disabled:
+            assert process.stderr.split()[0] == "0"
     if not written[False]:
         pytest.skip("this machine writes no core file beside the program")
     assert written[True] == []

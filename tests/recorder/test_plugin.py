@@ -59,7 +59,7 @@ def record(pytester: pytest.Pytester, mode: str, *arguments: str, **outcome: int
 
 
 def answer(repo: Repo, version: str = VERSION) -> str:
-    [(_, printed)] = load_recording(repo.recording(version=version)).printed()
+    [(_, printed)] = load_recording(repo.recording(version=version)).outputs()
     return str(json.loads(printed)["clientVersion"]["gitVersion"])
 
 

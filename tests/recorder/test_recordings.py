@@ -154,7 +154,7 @@ def test_nothing_in_a_recording_is_of_one_run_or_one_machine(played, tool: str) 
         files = b"\n".join(data for step in recording.steps for data in step.files.values()).decode("utf-8", "replace")
         files += scenario.file.read_text(encoding="utf-8")  # an outside step may state a time too
         asked = repr([command.invocation for step in recording.steps for command in step.commands])
-        for place, text in [("commands", asked), *((place, data.decode()) for place, data in recording.printed())]:
+        for place, text in [("commands", asked), *((place, data.decode()) for place, data in recording.outputs())]:
             texts.setdefault(text, []).append((recording.path, place, files + constants))
     suspects = volatile_lines(texts)
     for text, places in texts.items():
@@ -213,7 +213,7 @@ PRINTED = {
 
 def test_the_canaries_are_where_they_should_be_missed(played, tool: str) -> None:
     """Without this the tests above could pass on nothing: the values do stand in what the tools print."""
-    printed = "".join(text.decode() for _, _, replayed in played for _, text in replayed.recording.printed())
+    printed = "".join(text.decode() for _, _, replayed in played for _, text in replayed.recording.outputs())
     assert [canary for canary in PRINTED[tool] if canary not in printed] == []
 
 

@@ -21,7 +21,7 @@ def is_unrecorded(outcome: Outcome) -> bool:
 
 
 def has_plain_render(mode: RenderMode) -> bool:
-    """Check whether the preview came from such a recording. Today's previews turn ``schemas`` off."""
+    """Recognise a preview from such a recording: all other previews turn ``schemas`` off."""
     return mode.schemas
 
 

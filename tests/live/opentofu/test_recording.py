@@ -20,5 +20,5 @@ def test_a_scenario_recorded_again_is_the_one_that_is_kept(name: str, tool: str)
     scenario, version = Scenario.load(ROOT / "scenarios" / tool / f"{name}.yaml"), f"v{LIVE[tool]}"
     with Resources() as resources:
         recording = finish(take(Setup(scenario, version, resources, "none"))).recording
-    assert dict(recording.printed()) == dict(store.kept(scenario, version).printed())
+    assert dict(recording.outputs()) == dict(store.kept(scenario, version).outputs())
     assert store.holds(recording)
