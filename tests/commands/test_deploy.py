@@ -226,7 +226,7 @@ def test_a_time_limit(program: Program) -> None:
     limits: list[object] = []
 
     def looking(place: Workplace) -> Deployed:
-        limits.append(place.runner._state.limit)  # type: ignore[attr-defined]
+        limits.append(place.runner._settings.limit_minutes)  # type: ignore[attr-defined]
         return Deployed()
 
     program.declare("web", more=", deployTimeout: 7")
