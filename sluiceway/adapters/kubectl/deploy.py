@@ -5,6 +5,7 @@ from collections import Counter
 from dataclasses import replace
 
 from sluiceway.adapters.base import Workplace
+from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.kubectl.client_side.replacements import move_entries
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
@@ -98,9 +99,10 @@ def _apply_and_prune(
     done, pruning = _done(plan, said), plan.saved.pruning
     if reason := _left_over(stderr) or _applied_after_all(plan, said):
         return _nothing_deleted(reason, done)
-    waited = wait_for(kubectl, plan, deadline) if deadline else Deployed()
-    if isinstance(waited, Failure):
-        return _nothing_deleted(_with_unpruned(waited.reason, plan), done)
+    try:
+        waited = wait_for(kubectl, plan, deadline) if deadline else Deployed()
+    except StepFailed as error:
+        return _nothing_deleted(_with_unpruned(error.reason, plan), done)
     checked = read_back(kubectl, plan, done)
     if isinstance(checked, Failure):
         return checked

@@ -4,6 +4,7 @@ from collections.abc import Callable, Collection, Iterable, Sequence
 from dataclasses import dataclass, field, replace
 
 from sluiceway.adapters.base import Preview, Workplace
+from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
 from sluiceway.adapters.kubectl.cluster.json_output import read_objects
@@ -15,7 +16,12 @@ from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef
 from sluiceway.adapters.kubernetes.waiting.deadline import Deadline
 from sluiceway.adapters.kubernetes.waiting.readiness import has_readiness
 from sluiceway.adapters.kubernetes.waiting.wait import wait_ended_reason, wait_until_running
-from sluiceway.adapters.kubernetes.waiting.watch import AwaitedObject, Watch, is_permanent_failure
+from sluiceway.adapters.kubernetes.waiting.watch import (
+    AwaitedObject,
+    Watch,
+    is_permanent_failure,
+    suppress_permanent_failure,
+)
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Deployed, Failure
 from sluiceway.processes import Command
@@ -28,13 +34,13 @@ WEBHOOK_MINUTES = 1
 """How long the preview of a deploy waits for a webhook whose pods an earlier stack has just seen ready."""
 
 
-def wait_in_sync(place: Workplace, plan: KubectlPlan) -> Deployed | Failure:
+def wait_in_sync(place: Workplace, plan: KubectlPlan) -> Deployed:
     """Wait until the objects of a set run that needs no apply."""
     return wait_for(replace(plan.saved.kubectl, place=place), plan, Deadline(place.minutes))
 
 
-def wait_for(kubectl: Kubectl, plan: KubectlPlan, deadline: Deadline) -> Deployed | Failure:
-    """Wait until the objects of the set run."""
+def wait_for(kubectl: Kubectl, plan: KubectlPlan, deadline: Deadline) -> Deployed:
+    """Wait until the objects of the set run. Raises ``StepFailed`` if they don't."""
     awaited = []
     for each in plan.pairs:
         seen, ignored = each.live or each.created, kubectl.target.ignored.may_select
@@ -58,8 +64,11 @@ def why_not_served(stage: Kubectl, plan: KubectlPlan, deadline: Deadline) -> Rea
     """Wait for what an early stage has applied for later ones; return why that failed."""
     applied = {manifest.identity for manifest in stage.manifests}
     pairs = tuple(each for each in plan.pairs if each.manifest.identity in applied)
-    waited = wait_for(stage, replace(plan, pairs=pairs), deadline)
-    return waited.reason if isinstance(waited, Failure) else None
+    try:
+        wait_for(stage, replace(plan, pairs=pairs), deadline)
+    except StepFailed as error:
+        return error.reason
+    return None
 
 
 def once_webhooks_answer(
@@ -96,44 +105,51 @@ class _Reader:
     failing: bool = False
     refused: dict[tuple[str, ...], Reason] = field(default_factory=dict)
 
-    def read(self, wanted: Sequence[LiveObject]) -> list[LiveObject] | Reason:
-        found = self._lists(wanted) if len(wanted) > FEW else None
-        if found is None or (isinstance(found, Reason) and is_permanent_failure(found)):
-            self.kubectl.commands.write(NAMED, names_file(map(ObjectRef.of, wanted)))
-            found = self._run([self.kubectl.commands.get_status(NAMED)])
-        self.failing = isinstance(found, Reason)
-        return found
+    def read(self, wanted: Sequence[LiveObject]) -> list[LiveObject]:
+        try:
+            objects = self._read(wanted)
+        except StepFailed:
+            self.failing = True
+            raise
+        self.failing = False
+        return objects
+
+    def _read(self, wanted: Sequence[LiveObject]) -> list[LiveObject]:
+        if len(wanted) > FEW:
+            with suppress_permanent_failure():
+                return self._lists(wanted)
+        self.kubectl.commands.write(NAMED, names_file(map(ObjectRef.of, wanted)))
+        return self._run([self.kubectl.commands.get_status(NAMED)])
 
     def list_kind(
         self, api_version: str, kind: str, namespaces: Collection[str | None]
-    ) -> list[LiveObject] | Reason:
+    ) -> list[LiveObject]:
         return self._list(
             {namespace: [resource_name(api_version, kind)] for namespace in namespaces}
         )
 
-    def _lists(self, wanted: Iterable[LiveObject]) -> list[LiveObject] | Reason:
+    def _lists(self, wanted: Iterable[LiveObject]) -> list[LiveObject]:
         kinds: dict[str | None, dict[str, None]] = {}
         for live in wanted:
             kinds.setdefault(live.namespace, {})[resource_of(live)] = None
         return self._list({namespace: list(found) for namespace, found in kinds.items()})
 
-    def _list(self, kinds: dict[str | None, list[str]]) -> list[LiveObject] | Reason:
+    def _list(self, kinds: dict[str | None, list[str]]) -> list[LiveObject]:
         """List kinds by namespace. Where that would take many processes, one lists them in all namespaces."""
         commands = self.kubectl.commands
         if len(kinds.keys() - {None}) > FEW_NAMESPACES:
             every = dict.fromkeys(kind for found in kinds.values() for kind in found)
-            found = self._run([commands.list_status(every, None)])
-            if not (isinstance(found, Reason) and is_permanent_failure(found)):
-                return found
+            with suppress_permanent_failure():
+                return self._run([commands.list_status(every, None)])
         return self._run(
             [commands.list_status(kinds[at], at) for at in sorted(kinds, key=lambda at: at or "")]
         )
 
-    def _run(self, commands: Iterable[Command]) -> list[LiveObject] | Reason:
+    def _run(self, commands: Iterable[Command]) -> list[LiveObject]:
         objects: list[LiveObject] = []
         for command in commands:
             if command.argv in self.refused:
-                return self.refused[command.argv]
+                raise StepFailed(self.refused[command.argv])
             # The same error would else stand in the job log after each pause.
             once = replace(
                 command,
@@ -151,6 +167,6 @@ class _Reader:
             if isinstance(found, Reason):
                 if is_permanent_failure(found):
                     self.refused[command.argv] = found
-                return found
+                raise StepFailed(found)
             objects += found
         return objects

@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from sluiceway.adapters.base import Workplace
-from sluiceway.adapters.errors import StepFailed
+from sluiceway.adapters.errors import StepFailed, returns_failure
 from sluiceway.adapters.helm import rollback, versions
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.commands import CRDS_MADE
@@ -51,14 +51,15 @@ def deploy(place: Workplace, plan: HelmPlan, *, repair_drift: bool) -> Deployed 
     post = _post_rendering(client, now)
     if isinstance(post, Reason):
         return _stopped(post)
-    before = read_before(client, now)
-    if isinstance(before, Reason):
-        return _stopped(before)
+    try:
+        before = read_before(client, now)
+    except StepFailed as error:
+        return _stopped(error.reason)
     timeout = step_timeout(client.target.timeout, place.minutes, undo)
     upgrade = _with_timeout(post.on(client.commands.upgrade(*flags)), timeout)
     ended = _create_crds(client, checked) or _run_upgrade(client, checked, now, upgrade, timeout)
     if isinstance(ended, Deployed):
-        waited = wait_for(client, checked, deadline, before)
+        waited = returns_failure(wait_for)(client, checked, deadline, before)
         stays = (
             ["helm has deployed the release, and it is not rolled back"]
             if isinstance(waited, Failure)

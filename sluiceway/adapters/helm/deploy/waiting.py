@@ -7,6 +7,7 @@ each Job, and ``--wait`` every object.
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass, replace
 
+from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.live.status import StatusRead
 from sluiceway.adapters.helm.manifests import ANY, ChartManifest
@@ -17,7 +18,11 @@ from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef, is_buil
 from sluiceway.adapters.kubernetes.waiting.deadline import Deadline
 from sluiceway.adapters.kubernetes.waiting.readiness import has_readiness
 from sluiceway.adapters.kubernetes.waiting.wait import unblocking_advice, wait_until_running
-from sluiceway.adapters.kubernetes.waiting.watch import AwaitedObject, Watch, is_permanent_failure
+from sluiceway.adapters.kubernetes.waiting.watch import (
+    AwaitedObject,
+    Watch,
+    suppress_permanent_failure,
+)
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Deployed, Failure
 
@@ -29,7 +34,7 @@ def wait_deadline(client: HelmClient) -> Deadline:
     return Deadline(client.place.minutes, default=client.target.timeout)
 
 
-def read_before(client: HelmClient, now: ReleaseReadings) -> list[LiveObject] | Reason:
+def read_before(client: HelmClient, now: ReleaseReadings) -> list[LiveObject]:
     """Read the objects that are waited for, before the upgrade: ``now.live`` has neither status nor generation."""
     wanted = (
         item for item in _waited_for(client, now) if client.place.wait or not is_plain_job(item)
@@ -37,8 +42,12 @@ def read_before(client: HelmClient, now: ReleaseReadings) -> list[LiveObject] | 
     there = [
         item.object for item in wanted if now.live.get(item.ref) or item.ref in now.live.denied
     ]
-    objects = _Reader(client, wait_deadline(client)).read(there) if there else []
-    return [] if isinstance(objects, Reason) and _may_go_unread(client, objects) else objects
+    try:
+        return _Reader(client, wait_deadline(client)).read(there) if there else []
+    except StepFailed as error:
+        if _may_go_unread(client, error.reason):
+            return []
+        raise
 
 
 def wait_for(
@@ -46,7 +55,7 @@ def wait_for(
     plan: HelmPlan,
     deadline: Deadline,
     before: Sequence[LiveObject] | None = None,
-) -> Deployed | Failure:
+) -> Deployed:
     """Wait until the objects of the release run; its hooks are over by then. ``before`` is None without an upgrade.
 
     An upgrade makes whatever is missing and may repair any object, whether the row names it or not.
@@ -76,17 +85,17 @@ def wait_for(
         return Deployed()
     reader = _Reader(client, deadline)
     watch = Watch(awaited, reader, client.place.holds_secret, has_changes=upgraded)
-    result = wait_until_running(client.place, watch, deadline, RERUN)
-    if reader.is_unrecorded:
-        return Deployed()
-    if isinstance(result, Failure) and _may_go_unread(client, result.reason):
-        unread = result.reason.names.get("resource", "them")
-        return Deployed(
-            notes=(
-                f"Jobs and custom resources were not checked: this account may not get {unread}",
-            )
-        )
-    return result
+    try:
+        result = wait_until_running(client.place, watch, deadline, RERUN)
+    except StepFailed as error:
+        if reader.is_unrecorded:
+            return Deployed()
+        if not _may_go_unread(client, error.reason):
+            raise
+        unread = error.reason.names.get("resource", "them")
+        note = f"Jobs and custom resources were not checked: this account may not get {unread}"
+        return Deployed(notes=(note,))
+    return Deployed() if reader.is_unrecorded else result
 
 
 def with_blocked_rollout(client: HelmClient, plan: HelmPlan, failure: Failure) -> Failure:
@@ -99,14 +108,12 @@ def with_blocked_rollout(client: HelmClient, plan: HelmPlan, failure: Failure) -
     if not workloads:
         return failure
     awaited = [AwaitedObject(item.object, is_new=True) for item in workloads]
-    findings = Watch(
-        awaited, _Reader(client, wait_deadline(client)), client.place.holds_secret, has_changes=True
-    ).poll()
-    blocked = (
-        []
-        if isinstance(findings, Reason)
-        else [finding for finding in findings if finding.blocking_pods]
-    )
+    reader = _Reader(client, wait_deadline(client))
+    try:
+        findings = Watch(awaited, reader, client.place.holds_secret, has_changes=True).poll()
+    except StepFailed:
+        return failure
+    blocked = [finding for finding in findings if finding.blocking_pods]
     notes = (
         f"{finding.live.address}: {finding.cause}. {unblocking_advice([finding]).removesuffix('.')}"
         for finding in blocked
@@ -138,27 +145,28 @@ class _Reader:
     may_list: bool = True
     is_unrecorded: bool = False
 
-    def read(self, wanted: Sequence[LiveObject]) -> list[LiveObject] | Reason:
+    def read(self, wanted: Sequence[LiveObject]) -> list[LiveObject]:
         refs = [ObjectRef.of(live) for live in wanted]
         if self.may_list:
-            objects = self._read((replace(ref, name="") for ref in refs), is_needed=True)
-            if not (isinstance(objects, Reason) and is_permanent_failure(objects)):
-                return objects
+            with suppress_permanent_failure():
+                return self._read((replace(ref, name="") for ref in refs), is_needed=True)
             self.may_list = False
         return self._read(refs, is_needed=True)
 
     def list_kind(
         self, api_version: str, kind: str, namespaces: Collection[str | None]
-    ) -> list[LiveObject] | Reason:
+    ) -> list[LiveObject]:
         return self._read(
             (ObjectRef(api_version, kind, space, "") for space in namespaces), is_needed=False
         )
 
-    def _read(self, refs: Iterable[ObjectRef], *, is_needed: bool) -> list[LiveObject] | Reason:
+    def _read(self, refs: Iterable[ObjectRef], *, is_needed: bool) -> list[LiveObject]:
         reading = StatusRead.start(
             self.client, "status", refs, look=self.poll_number, seconds=self.deadline.seconds_left
         )
         answer = reading.finish()
         self.replayed = answer.replayed
         self.is_unrecorded |= is_needed and answer.is_unrecorded
+        if isinstance(answer.objects, Reason):
+            raise StepFailed(answer.objects)
         return answer.objects

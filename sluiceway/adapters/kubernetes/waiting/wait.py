@@ -5,6 +5,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 
 from sluiceway.adapters.base import Workplace
+from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.adapters.kubernetes.waiting.deadline import Deadline
 from sluiceway.adapters.kubernetes.waiting.readiness import assess_readiness, has_readiness
@@ -15,7 +16,7 @@ from sluiceway.adapters.kubernetes.waiting.watch import (
     is_permanent_failure,
 )
 from sluiceway.model.reasons import Reason
-from sluiceway.model.results import Deployed, Failure
+from sluiceway.model.results import Deployed
 from sluiceway.model.text import format_count, join_names
 from sluiceway.processes import interrupted_by
 
@@ -28,7 +29,7 @@ _RUN_AGAIN = "It does not run again by itself: mend the cause, delete it, and de
 
 def wait_until_running(
     place: Workplace, watch: Watch, deadline: Deadline, rerun: str = _RUN_AGAIN
-) -> Deployed | Failure:
+) -> Deployed:
     """Wait until all objects run at once. The notes of the result name what was not waited for.
 
     ``rerun`` says how a failed Job or Pod is run again with this tool.
@@ -36,19 +37,23 @@ def wait_until_running(
     deadline.reset_backoff()
     late: list[Finding] = []
     while True:
-        found = watch.poll()
+        found: list[Finding] | Reason
+        try:
+            found = watch.poll()
+        except StepFailed as error:
+            found = error.reason
         trouble = found if isinstance(found, Reason) else None
         if not isinstance(found, Reason):
             late = [each for each in found if each.state == "waiting"]
             if failed := [each for each in found if each.state == "failed"]:
-                return Failure(_failed(failed, rerun))
+                raise StepFailed(_failed(failed, rerun))
             if not late:
                 return Deployed(notes=tuple(_exemptions(found)))
             place.tell(
                 [f"waiting for {watch.short_name(each.live)}: {each.cause}" for each in late]
             )
         elif is_permanent_failure(found):
-            return Failure(
+            raise StepFailed(
                 replace(found, what=f"Whether the workloads run can't be told: {found.what}")
             )
         # that is the end of the wait, and no news
@@ -57,7 +62,7 @@ def wait_until_running(
         else:
             place.tell([f"waiting for the cluster: {found.what}"])
         if not deadline.pause():
-            return Failure(_gave_up(late, trouble, deadline))
+            raise StepFailed(_gave_up(late, trouble, deadline))
 
 
 def describe_unready(place: Workplace, objects: Iterable[LiveObject]) -> str:

@@ -6,9 +6,11 @@ An object's own status is judged in ``readiness.py``. Here is what takes more: i
 import re
 import time
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
+from contextlib import contextmanager
 from dataclasses import dataclass, field, replace
 from typing import Protocol
 
+from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.kubernetes import crd
 from sluiceway.adapters.kubernetes.objects import (
     LiveObject,
@@ -79,13 +81,13 @@ class ClusterReader(Protocol):
     poll_number: int
     replayed: bool
 
-    def read(self, wanted: Sequence[LiveObject]) -> list[LiveObject] | Reason:
+    def read(self, wanted: Sequence[LiveObject]) -> list[LiveObject]:
         """Return those of ``wanted`` that are there, with their status; other objects may be among them."""
         ...
 
     def list_kind(
         self, api_version: str, kind: str, namespaces: Collection[str | None]
-    ) -> list[LiveObject] | Reason:
+    ) -> list[LiveObject]:
         """Return all objects of a kind in some namespaces; it may well be denied."""
         ...
 
@@ -167,12 +169,10 @@ class Watch:
         """Name an object briefly: with its namespace only where the wait is about several."""
         return f"{live.kind} {live.namespaced_name if self._is_spread else live.name}"
 
-    def poll(self) -> list[Finding] | Reason:
+    def poll(self) -> list[Finding]:
         """Read the cluster, and return the objects that are not simply ready, in their order."""
         self._cluster.poll_number += 1
         found = self._cluster.read([each.before for each in self._awaited])
-        if isinstance(found, Reason):
-            return found
         there = {live.address: live for live in found}
         gone = [
             each
@@ -184,10 +184,7 @@ class Watch:
             for it in gone
             if it.may_be_long_gone and it.before.address not in self._first
         }
-        if trouble := self._find_ends(
-            [each for each in gone if each.before.address not in self._ended]
-        ):
-            return trouble
+        self._find_ends([each for each in gone if each.before.address not in self._ended])
         judged = []
         for awaited in self._awaited:
             live = there.get(awaited.before.address)
@@ -271,16 +268,15 @@ class Watch:
         )
         if not any(awaited.was_changed or not awaited.is_optional for awaited in unclear):
             return {}
-        found = self._cluster.list_kind(
-            "apiextensions.k8s.io/v1", "CustomResourceDefinition", [None]
-        )
-        return {} if isinstance(found, Reason) else {crd.defined_kind(live): live for live in found}
+        try:
+            found = self._cluster.list_kind(crd.API_VERSION, crd.KIND, [None])
+        except StepFailed:
+            return {}
+        return {crd.defined_kind(live): live for live in found}
 
-    def _find_ends(self, jobs: Sequence[AwaitedObject]) -> Reason | None:
+    def _find_ends(self, jobs: Sequence[AwaitedObject]) -> None:
         """Learn from their events how Jobs ended that removed themselves between two looks."""
         events = self._if_allowed("Event", {each.before.namespace for each in jobs})
-        if isinstance(events, Reason):
-            return events
         about: dict[str, list[LiveObject]] = {}
         for event in events:
             job = as_mapping(event.tree.get("involvedObject"))
@@ -299,18 +295,15 @@ class Watch:
                 )
             elif not self._has_grace(address):
                 self._ended[address] = _UNTOLD
-        return None
 
-    def _if_allowed(
-        self, kind: str, namespaces: Collection[str | None]
-    ) -> list[LiveObject] | Reason:
+    def _if_allowed(self, kind: str, namespaces: Collection[str | None]) -> list[LiveObject]:
         """List a core kind, the oldest first. The wait does without what it may not read."""
-        found = self._cluster.list_kind("v1", kind, namespaces) if namespaces else []
-        if isinstance(found, Reason):
-            return [] if is_permanent_failure(found) else found
+        found: list[LiveObject] = []
+        with suppress_permanent_failure():
+            found = self._cluster.list_kind("v1", kind, namespaces) if namespaces else []
         return sorted(found, key=_age)
 
-    def _with_pods(self, judged: Sequence[tuple[LiveObject, Readiness]]) -> list[Finding] | Reason:
+    def _with_pods(self, judged: Sequence[tuple[LiveObject, Readiness]]) -> list[Finding]:
         """Add what pods tell: why a workload is not ready, and whether a claim is used."""
         needed = {seen.namespace for seen, standing in judged if standing.state == "unbound"}
         troubled = (
@@ -322,8 +315,6 @@ class Watch:
             list(dict.fromkeys(seen.namespace for seen in troubled))[:_MOST_NAMESPACES]
         )
         found = self._if_allowed("Pod", wanted)
-        if isinstance(found, Reason):
-            return found
         pods = [pod for pod in found if not pod.deletion_time]
         used = {
             claim
@@ -364,6 +355,16 @@ class Watch:
         return Finding(
             live, state, format_cause(standing, self._is_secret, trouble), readiness=standing
         )
+
+
+@contextmanager
+def suppress_permanent_failure() -> Iterator[None]:
+    """Leave the block quietly if a read fails permanently, so that the caller can fall back."""
+    try:
+        yield
+    except StepFailed as error:
+        if not is_permanent_failure(error.reason):
+            raise
 
 
 def is_permanent_failure(reason: Reason) -> bool:

@@ -5,6 +5,7 @@ from types import SimpleNamespace
 
 import pytest
 
+from sluiceway.adapters.errors import returns_failure
 from sluiceway.adapters.helm.deploy import waiting
 from sluiceway.adapters.helm.live.lookup import ClusterState
 from sluiceway.adapters.helm.manifests import ChartManifest
@@ -26,6 +27,7 @@ class Reader(Cluster):
 
 @pytest.fixture
 def waited(monkeypatch):
+    @returns_failure
     def run(rendered, *looks, before=None, flag=True, **options):
         """``before`` is what the cluster holds before an upgrade, where there is one. ``flag`` is ``--wait``."""
         client = SimpleNamespace(place=replace(workplace(), wait=flag), target=HelmTarget("web", "t", "./", **options))

@@ -5,6 +5,7 @@ from typing import Any
 
 import pytest
 
+from sluiceway.adapters.errors import StepFailed, returns_failure
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.adapters.kubernetes.waiting import deadline, watch
 from sluiceway.adapters.kubernetes.waiting.deadline import Deadline
@@ -50,12 +51,19 @@ class Cluster:
     replayed: bool = False
 
     def read(self, _wanted: Any) -> Any:
-        return self.looks[min(self.poll_number, len(self.looks)) - 1]
+        return return_or_raise(self.looks[min(self.poll_number, len(self.looks)) - 1])
 
     def list_kind(self, _version: str, kind: str, _namespaces: Any) -> Any:
-        return self.lists.get(kind, DENIED)
+        return return_or_raise(self.lists.get(kind, DENIED))
 
 
+def return_or_raise(answer: Any) -> Any:
+    if isinstance(answer, Reason):
+        raise StepFailed(answer)
+    return answer
+
+
+@returns_failure
 def waited(
     awaited: AwaitedObject, *looks: Any, minutes: float | None = None, has_changes: bool = True, **lists: Any
 ) -> Any:
