@@ -1,4 +1,7 @@
-"""Reads JSON as Go does, and writes JSON that kubectl reads the same way as YAML (decision 0119)."""
+"""Reads JSON as Go does, and writes JSON that means the same when kubectl reads it as YAML.
+
+JSON is almost a subset of YAML. The exceptions are some raw characters and very long keys.
+"""
 
 import json
 import re
@@ -10,21 +13,31 @@ from sluiceway.adapters.kubernetes.goscalars import JSON
 from sluiceway.adapters.kubernetes.goyaml import DEPTH_LIMIT
 from sluiceway.model.trees import Float
 
-_CONTENT = re.compile(r"[^ \t\r\n]")
-_SURROGATES = re.compile(
-    r"\\(?:\\|u(?i:d[89ab][0-9a-f]{2})\\u(?i:d[c-f][0-9a-f]{2})|(u(?i:d[89a-f][0-9a-f]{2})))"
-)
-_NOT_RAW = re.compile("[\x7f-\x9f\u2028\u2029\ufeff\ufffe\uffff]")
-"""What JSON holds as it is, and YAML refuses or takes for a line break."""
-_LONGEST_KEY = 1000
-"""YAML looks no further than 1,024 characters for the colon of a key, unless a question mark announces it."""
+_NOT_WHITESPACE = re.compile(r"[^ \t\r\n]")
 
-_encoded = json.JSONEncoder(ensure_ascii=False).encode
+_SURROGATE_ESCAPE = re.compile(
+    r"""
+    \\(?:
+        \\                                                  # An escaped backslash.
+      | u(?i:d[89ab][0-9a-f]{2})\\u(?i:d[c-f][0-9a-f]{2})   # A complete surrogate pair.
+      | (?P<lone>u(?i:d[89a-f][0-9a-f]{2}))                 # Half a pair.
+    )
+    """,
+    re.VERBOSE,
+)
+
+_UNSAFE_IN_YAML = re.compile("[\x7f-\x9f\u2028\u2029\ufeff\ufffe\uffff]")
+"""Characters that JSON allows unescaped, but that YAML rejects or reads as a line break."""
+
+_MAX_PLAIN_KEY_LENGTH = 1000
+"""YAML looks at most 1,024 characters ahead for a key's colon, unless ``?`` precedes the key."""
+
+_encode = json.JSONEncoder(ensure_ascii=False).encode
 
 
 @dataclass(frozen=True, slots=True)
 class Value:
-    """One JSON value, where it starts and ends in its text, and whether a key stands twice in one of its maps."""
+    """One top-level JSON value, with the offsets at which it starts and ends."""
 
     tree: Any = field(repr=False)
     start: int
@@ -33,70 +46,80 @@ class Value:
 
 
 def parse_values(text: str) -> Iterator[Value]:
-    """Yield the values that ``text`` begins with, as far as it is JSON. Raises ``RecursionError``.
+    """Yield the JSON values at the start of ``text``, and stop at anything that is not JSON.
 
-    Half a surrogate pair is U+FFFD, as for Go.
+    Raises ``RecursionError`` for a value that is nested too deeply.
     """
-    text = _SURROGATES.sub(lambda found: r"\ufffd" if found[1] else found[0], text)
-    repeats, end = False, 0
+    text = _SURROGATE_ESCAPE.sub(_replace_lone_surrogate, text)
+    has_repeated_keys = False
 
-    def mapped(pairs: list[tuple[str, Any]]) -> dict[str, Any]:
-        nonlocal repeats
-        built = dict(pairs)
-        repeats = repeats or len(built) < len(pairs)
-        return built
+    def build_object(pairs: list[tuple[str, Any]]) -> dict[str, Any]:
+        nonlocal has_repeated_keys
+        mapping = dict(pairs)
+        if len(mapping) < len(pairs):
+            has_repeated_keys = True
+        return mapping
 
     decoder = json.JSONDecoder(
         parse_float=JSON.parse_float,
         parse_int=JSON.parse_int,
         parse_constant=JSON.parse_constant,
-        object_pairs_hook=mapped,
+        object_pairs_hook=build_object,
     )
-    while content := _CONTENT.search(text, end):
-        repeats = False
+    end = 0
+    while first_character := _NOT_WHITESPACE.search(text, end):
+        start = first_character.start()
+        has_repeated_keys = False
         try:
-            tree, end = decoder.raw_decode(text, content.start())
+            tree, end = decoder.raw_decode(text, start)
         except ValueError:
             return
-        yield Value(tree, content.start(), end, repeats)
+        yield Value(tree, start, end, has_repeated_keys)
 
 
-def dump(tree: Any, room: int) -> str:
-    """Return a tree as one line, with only those escapes of JSON that YAML has too.
+def _replace_lone_surrogate(escape: re.Match[str]) -> str:
+    """Go reads half a surrogate pair as the replacement character."""
+    return r"\ufffd" if escape["lone"] else escape[0]
 
-    Raises ``RecursionError`` for a tree that is nested too deep, and ``OverflowError`` as soon as its scalars are
-    longer than ``room``: aliases make much of little.
+
+def dump(tree: Any, max_length: int) -> str:
+    """Return a tree as one line of JSON that is also valid YAML.
+
+    Raises ``RecursionError`` if the tree is nested too deeply. Raises ``OverflowError`` as soon as
+    its scalars exceed ``max_length``, because YAML aliases can make a small file expand hugely.
     """
+    remaining_length = max_length
 
-    def scalar(node: Any) -> str:
-        nonlocal room
-        text = str(node) if type(node) in (int, Float) else _encoded(node)
-        room -= len(text)
-        if room < 0:
+    def dump_scalar(node: Any) -> str:
+        nonlocal remaining_length
+        text = str(node) if type(node) in (int, Float) else _encode(node)
+        remaining_length -= len(text)
+        if remaining_length < 0:
             raise OverflowError
-        return _NOT_RAW.sub(_escape, text) if "\x7f" in text or not text.isascii() else text
+        if text.isascii() and "\x7f" not in text:
+            return text
+        return _UNSAFE_IN_YAML.sub(_unicode_escape, text)
 
-    def write(node: Any, depth: int) -> str:
+    def dump_node(node: Any, depth: int) -> str:
         if not isinstance(node, (dict, list)):
-            return scalar(node)
+            return dump_scalar(node)
         if depth >= DEPTH_LIMIT:
             raise RecursionError
         if isinstance(node, list):
-            return "[" + ", ".join([write(child, depth + 1) for child in node]) + "]"
-        return (
-            "{"
-            + ", ".join(
-                [_entry(scalar(key), write(child, depth + 1)) for key, child in node.items()]
-            )
-            + "}"
-        )
+            items = [dump_node(child, depth + 1) for child in node]
+            return "[" + ", ".join(items) + "]"
+        entries = [
+            _format_entry(dump_scalar(key), dump_node(child, depth + 1))
+            for key, child in node.items()
+        ]
+        return "{" + ", ".join(entries) + "}"
 
-    return write(tree, 0) + "\n"
-
-
-def _entry(key: str, value: str) -> str:
-    return f"? {key}: {value}" if len(key) > _LONGEST_KEY else f"{key}: {value}"
+    return dump_node(tree, 0) + "\n"
 
 
-def _escape(found: re.Match[str]) -> str:
-    return f"\\u{ord(found[0]):04x}"
+def _format_entry(key: str, value: str) -> str:
+    return f"? {key}: {value}" if len(key) > _MAX_PLAIN_KEY_LENGTH else f"{key}: {value}"
+
+
+def _unicode_escape(character: re.Match[str]) -> str:
+    return f"\\u{ord(character[0]):04x}"

@@ -1,7 +1,9 @@
-"""What a YAML scalar means to kubectl: the tables of Go's yaml.v2, and how sigs.k8s.io/yaml hands them to JSON.
+"""Interprets unquoted YAML scalars as kubectl and helm do.
 
-``y`` and ``on`` are booleans, ``08`` is a number, a date and ``12:30:45`` are text. Two different values never become
-equal: integers are exact, floats keep a text of their own (:class:`~sluiceway.model.trees.Float`).
+Both parse YAML with Go's yaml.v2, and sigs.k8s.io/yaml then converts the result to JSON. The rules
+differ from PyYAML's: ``y`` and ``on`` are booleans, ``08`` is a number, and a date or ``12:30:45``
+is a string. Two different values never become equal here, because integers are exact and a float
+is kept as a string (:class:`~sluiceway.model.trees.Float`).
 """
 
 import json
@@ -13,146 +15,174 @@ from typing import NoReturn
 from sluiceway.model.trees import Float
 
 Resolved = str | int | bool | float | None
-"""A scalar as Go's parser resolves it, before it has to be something that JSON can hold."""
+"""A scalar as Go's YAML parser returns it, before the conversion to JSON."""
 
 _TRUE = frozenset({"y", "Y", "yes", "Yes", "YES", "true", "True", "TRUE", "on", "On", "ON"})
 _FALSE = frozenset({"n", "N", "no", "No", "NO", "false", "False", "FALSE", "off", "Off", "OFF"})
 _NULL = frozenset({"", "~", "null", "Null", "NULL"})
+
 KEYWORDS = _TRUE | _FALSE | _NULL
-"""Plain scalars that are no text although they start with a letter."""
 
 LETTERS = frozenset("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz")
-"""What a plain scalar starts with that is text, unless it is one of the words: no number does."""
+"""A scalar that starts with one of these is a string, unless it is one of the ``KEYWORDS``."""
 
-_NOT_FINITE = {
-    **{
-        f"{sign}{word}": float(f"{sign}inf")
-        for sign in ("", "+", "-")
-        for word in (".inf", ".Inf", ".INF")
-    },
+_NON_FINITE = {
+    **dict.fromkeys((".inf", ".Inf", ".INF", "+.inf", "+.Inf", "+.INF"), math.inf),
+    **dict.fromkeys(("-.inf", "-.Inf", "-.INF"), -math.inf),
     **dict.fromkeys((".nan", ".NaN", ".NAN"), math.nan),
 }
+
 _NUMBER_START = frozenset("+-.0123456789")
 _FLOAT = re.compile(r"[-+]?(\.[0-9]+|[0-9]+(\.[0-9]*)?)([eE][-+]?[0-9]+)?\Z")
-_POINT_FIRST = re.compile(r"\.[0-9]+(_[0-9]+)*([eE][-+]?[0-9]+(_[0-9]+)*)?\Z")
-_WHOLE = re.compile(r"[-+]?(0|[1-9][0-9]{0,24})\Z")
-_BASED = re.compile(r"[-+]?(0[xX][0-9a-fA-F]+|0[bB][01]+|0[oO]?[0-7]+)\Z")
-_SIGN_BEHIND_BASE = re.compile(r"0b([-+][01]+)\Z")
-_INT64 = 2**63
-_UINT64 = 2**64
+_FLOAT_WITH_LEADING_POINT = re.compile(r"\.[0-9]+(_[0-9]+)*([eE][-+]?[0-9]+(_[0-9]+)*)?\Z")
+"""In this form Go allows an underscore only between digits. In other numbers it drops them all."""
+_DECIMAL_INTEGER = re.compile(r"[-+]?(0|[1-9][0-9]{0,24})\Z")
+_PREFIXED_INTEGER = re.compile(r"[-+]?(0[xX][0-9a-fA-F]+|0[bB][01]+|0[oO]?[0-7]+)\Z")
+_BINARY_WITH_INNER_SIGN = re.compile(r"0b([-+][01]+)\Z")
+
+_INT64_LIMIT = 2**63
+_UINT64_LIMIT = 2**64
+
+_MAX_FLOAT32_DECIMALS = 9
+_EXPONENTS_WRITTEN_OUT = range(-4, 6)
+"""Outside of this range, Go's shortest format for a float uses an exponent."""
 
 
 def resolve(text: str) -> Resolved:
-    """Return what an unquoted scalar is; its text where it is no word, no number and no boolean."""
+    """Return the value of an unquoted scalar."""
     if text in _NULL:
         return None
     if text in _TRUE:
         return True
     if text in _FALSE:
         return False
-    return _number(text) if text[0] in _NUMBER_START else text
+    return _resolve_number(text) if text[0] in _NUMBER_START else text
 
 
-def _number(text: str) -> str | int | float:
-    if text in _NOT_FINITE:
-        return _NOT_FINITE[text]
-    if text[0] == ".":
-        return _finite(text.replace("_", ""), text) if _POINT_FIRST.match(text) else text
+def _resolve_number(text: str) -> str | int | float:
+    """Return the number that ``text`` spells, or ``text`` itself if it spells none."""
+    if text in _NON_FINITE:
+        return _NON_FINITE[text]
+
     digits = text.replace("_", "")
-    whole = _whole(digits)
-    if whole is not None:
-        return whole
-    return _finite(digits, text) if _FLOAT.match(digits) else text
+    if text[0] == ".":
+        is_float = _FLOAT_WITH_LEADING_POINT.match(text)
+    else:
+        integer = _parse_integer(digits)
+        if integer is not None:
+            return integer
+        is_float = _FLOAT.match(digits)
 
-
-def _finite(digits: str, text: str) -> float | str:
+    if not is_float:
+        return text
     value = float(digits)
     return value if math.isfinite(value) else text
 
 
-def _whole(digits: str) -> int | None:
-    if _WHOLE.match(digits):
+def _parse_integer(digits: str) -> int | None:
+    """Return an integer that fits into 64 bits, or None."""
+    if _DECIMAL_INTEGER.match(digits):
         value = int(digits)
-    elif _BASED.match(digits):
-        value = _based(digits)
-    elif behind := _SIGN_BEHIND_BASE.match(digits):
-        value = int(behind[1], 2)
+    elif _PREFIXED_INTEGER.match(digits):
+        value = _parse_prefixed_integer(digits)
+    elif binary := _BINARY_WITH_INNER_SIGN.match(digits):
+        value = int(binary[1], 2)
     else:
         return None
-    return value if -_INT64 <= value < (_INT64 if digits[0] == "+" else _UINT64) else None
+
+    # Go parses a number as unsigned only if it has no sign.
+    upper_limit = _INT64_LIMIT if digits[0] == "+" else _UINT64_LIMIT
+    return value if -_INT64_LIMIT <= value < upper_limit else None
 
 
-def _based(digits: str) -> int:
-    bare = digits.lstrip("+-").lower()
-    value = int(bare, 0) if bare.startswith(("0x", "0b", "0o")) else int(bare, 8)
+def _parse_prefixed_integer(digits: str) -> int:
+    unsigned = digits.lstrip("+-").lower()
+    # A bare leading zero means octal, which Python doesn't detect by itself.
+    base = 0 if unsigned.startswith(("0x", "0b", "0o")) else 8
+    value = int(unsigned, base)
     return -value if digits[0] == "-" else value
 
 
+# Values in JSON
+
+
 def json_value(resolved: Resolved) -> str | int | bool | Float | None:
-    """Return a resolved scalar as JSON holds it. Raises ``ValueError`` for infinities and NaN."""
+    """Convert a resolved scalar to its JSON value. Raises ``ValueError`` for infinity and NaN."""
     if not isinstance(resolved, float):
         return resolved
     if not math.isfinite(resolved):
         raise ValueError
-    if resolved.is_integer() and -_INT64 < resolved < _INT64:
-        return _as_go_writes(resolved)
+    if resolved.is_integer() and -_INT64_LIMIT < resolved < _INT64_LIMIT:
+        return _whole_float_to_int(resolved)
     return Float(repr(resolved))
 
 
-def _as_go_writes(value: float) -> int:
-    """Return a whole float as JSON holds it: the fewest digits that tell it from its neighbours, then zeros."""
+def _whole_float_to_int(value: float) -> int:
+    """Convert as Go writes it: the fewest digits that identify the float, padded with zeros."""
     mantissa, _, exponent = repr(value).partition("e")
     if not exponent:
         return int(value)
-    whole, _, fraction = mantissa.partition(".")
-    return int(whole + fraction + "0" * (int(exponent) - len(fraction)))
+    integer_part, _, fraction = mantissa.partition(".")
+    return int(integer_part + fraction + "0" * (int(exponent) - len(fraction)))
 
 
-def _number_from_json(digits: str) -> int | Float:
-    whole = _whole(digits)
-    value = json_value(float(digits) if whole is None else whole)
-    assert isinstance(value, int | Float)  # noqa: S101 - a number gives one or the other
+def _parse_json_number(digits: str) -> int | Float:
+    integer = _parse_integer(digits)
+    value = json_value(float(digits) if integer is None else integer)
+    assert isinstance(value, int | Float)  # noqa: S101 - the argument was a number
     return value
 
 
-def _no_constant(_word: str) -> NoReturn:
+def _reject_constant(_name: str) -> NoReturn:
     raise ValueError
 
 
 JSON = json.JSONDecoder(
-    parse_float=_number_from_json, parse_int=_number_from_json, parse_constant=_no_constant
+    parse_float=_parse_json_number, parse_int=_parse_json_number, parse_constant=_reject_constant
 )
-"""Reads JSON so that a number is the same value as in YAML. Refuses ``NaN`` and ``Infinity``, as Go does."""
+"""Gives a JSON number the same value as in YAML. Rejects ``NaN`` and ``Infinity``, as Go does."""
+
+
+# Keys in JSON
 
 
 def key_string(resolved: Resolved) -> str:
-    """Return a resolved scalar as the key of a map. Raises ``ValueError`` for null and what is past a 64-bit integer.
+    """Convert a resolved scalar to a JSON key, which is always a string.
 
-    Keys are text always; a float is written as Go writes it with 32 bits, which is what kubectl does.
+    Raises ``ValueError`` for null and for an integer that exceeds a signed 64-bit integer.
     """
-    if resolved is None or (isinstance(resolved, int) and resolved >= _INT64):
+    if resolved is None or (isinstance(resolved, int) and resolved >= _INT64_LIMIT):
         raise ValueError
     if isinstance(resolved, bool):
         return "true" if resolved else "false"
-    return _float_key(resolved) if isinstance(resolved, float) else str(resolved)
+    return _format_float_key(resolved) if isinstance(resolved, float) else str(resolved)
 
 
-def _float_key(value: float) -> str:
+def _format_float_key(value: float) -> str:
+    """Format a float as kubectl does for a key: with 32 bits, in Go's shortest format."""
     if math.isnan(value):
         return ".nan"
-    single = _single(value)
-    if math.isinf(single):
-        return ".inf" if single > 0 else "-.inf"
-    places = next(
-        (places for places in range(9) if _single(float(f"{single:.{places}e}")) == single), 9
-    )
-    exponent = int(f"{single:.{places}e}".partition("e")[2])
-    if -4 <= exponent < 6:  # noqa: PLR2004 - where Go's shortest format starts to write an exponent
-        return f"{single:.{max(places - exponent, 0)}f}"
-    return f"{single:.{places}e}"
+    rounded = _to_float32(value)
+    if math.isinf(rounded):
+        return ".inf" if rounded > 0 else "-.inf"
+
+    decimals = _fewest_decimals(rounded)
+    scientific = f"{rounded:.{decimals}e}"
+    exponent = int(scientific.partition("e")[2])
+    if exponent in _EXPONENTS_WRITTEN_OUT:
+        return f"{rounded:.{max(decimals - exponent, 0)}f}"
+    return scientific
 
 
-def _single(value: float) -> float:
+def _fewest_decimals(float32: float) -> int:
+    """Return how many decimals scientific notation needs to identify a 32-bit float."""
+    for decimals in range(_MAX_FLOAT32_DECIMALS):
+        if _to_float32(float(f"{float32:.{decimals}e}")) == float32:
+            return decimals
+    return _MAX_FLOAT32_DECIMALS
+
+
+def _to_float32(value: float) -> float:
     try:
         return float(struct.unpack("f", struct.pack("f", value))[0])
     except OverflowError:
