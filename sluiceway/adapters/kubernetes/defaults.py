@@ -1,7 +1,7 @@
-"""The defaults that the API server fills in for built-in kinds.
+"""Recognises the defaults that the API server fills in for built-in kinds.
 
-Whoever created an object holds these in the managed fields as if they had stated them, so no note should list them. A
-default that is missing here only makes a note longer.
+In the managed fields, the creator of an object owns these defaults as if it had set them. Notes
+about fields that others own leave them out. If a default is missing here, such a note gets longer.
 """
 
 from typing import Any
@@ -10,8 +10,8 @@ from sluiceway.adapters.kubernetes.objects import as_mapping, as_string
 from sluiceway.model.paths import Path
 from sluiceway.model.trees import get_at_path, is_same_tree, leaf_paths
 
-_VALUES: dict[str, tuple[Any, ...]] = {
-    # pods
+_DEFAULTS_BY_FIELD: dict[str, tuple[Any, ...]] = {
+    # Pods
     "apiVersion": ("v1",),
     "defaultMode": (0o644,),
     "dnsPolicy": ("ClusterFirst",),
@@ -28,7 +28,7 @@ _VALUES: dict[str, tuple[Any, ...]] = {
     "terminationGracePeriodSeconds": (30,),
     "terminationMessagePath": ("/dev/termination-log",),
     "terminationMessagePolicy": ("File",),
-    # workloads
+    # Workloads
     "backoffLimit": (6,),
     "completionMode": ("NonIndexed",),
     "completions": (1,),
@@ -49,7 +49,7 @@ _VALUES: dict[str, tuple[Any, ...]] = {
     "suspend": (False,),
     "whenDeleted": ("Retain",),
     "whenScaled": ("Retain",),
-    # services and volumes
+    # Services and volumes
     "allocateLoadBalancerNodePorts": (True,),
     "externalTrafficPolicy": ("Cluster",),
     "internalTrafficPolicy": ("Cluster",),
@@ -59,20 +59,19 @@ _VALUES: dict[str, tuple[Any, ...]] = {
     "sessionAffinity": ("None",),
     "volumeBindingMode": ("Immediate",),
     "volumeMode": ("Filesystem",),
-    # the cluster's own set-up
+    # Cluster configuration
     "failurePolicy": ("Fail",),
     "finalizers": ("kubernetes", "kubernetes.io/pv-protection", "kubernetes.io/pvc-protection"),
     "matchPolicy": ("Equivalent",),
     "preemptionPolicy": ("PreemptLowerPriority",),
     "reinvocationPolicy": ("Never",),
     "strategy": ("None",),
-    # of several kinds
+    # Several kinds
     "timeoutSeconds": (1, 10800),
     "type": ("", "ClusterIP", "Opaque", "RollingUpdate"),
 }
-"""By the name of the field."""
 
-_GIVEN = frozenset(
+_GENERATED_FIELDS = frozenset(
     {
         "clusterIP",
         "clusterIPs",
@@ -83,52 +82,61 @@ _GIVEN = frozenset(
         "singular",
     }
 )
-"""What is allocated, or follows from the rest, whatever its value."""
+"""Fields that the cluster allocates or derives, so that any value may be a default."""
 
-_MARKS = frozenset(
+_GENERATED_LABELS_AND_ANNOTATIONS = frozenset(
     {
         "deployment.kubernetes.io/revision",
         "deprecated.daemonset.template.generation",
         "kubernetes.io/metadata.name",
     }
 )
-"""The labels and annotations among them."""
 
-_FREE = frozenset({"annotations", "binaryData", "data", "labels", "nodeSelector"})
-"""Maps whose keys are anybody's words."""
+_USER_MAPS = frozenset({"annotations", "binaryData", "data", "labels", "nodeSelector"})
+"""Maps whose keys the user chooses. A key there may have the name of a field with a default."""
 
-_SAY_SOMETHING_EMPTY = frozenset({"egress", "emptyDir", "ingress", "selector", "tolerations"})
+_MEANINGFUL_IF_EMPTY = frozenset({"egress", "emptyDir", "ingress", "selector", "tolerations"})
 
-_FOLLOWS = {"serviceAccount": "serviceAccountName", "targetPort": "port"}
+_COPIED_FROM_SIBLING = {"serviceAccount": "serviceAccountName", "targetPort": "port"}
+
+_SERVICE_REFERENCE_PORT = 443
+"""The default port of the ``service`` that an APIService or a webhook calls."""
 
 
 def is_server_default(tree: Any, path: Path) -> bool:
-    """Tell whether all that an object has at ``path`` is what the API server would put there by itself."""
-    return all(_is_default(tree, leaf) for leaf in leaf_paths(get_at_path(tree, path), path))
+    """Check whether everything at ``path`` is what the API server would fill in by itself."""
+    return all(_is_default_leaf(tree, leaf) for leaf in leaf_paths(get_at_path(tree, path), path))
 
 
-def _is_default(tree: Any, path: Path) -> bool:
-    value, beside = get_at_path(tree, path), as_mapping(get_at_path(tree, path[:-1]))
-    name = next(step for step in reversed(path) if isinstance(step, str))
+def _is_default_leaf(tree: Any, path: Path) -> bool:
+    value = get_at_path(tree, path)
+    siblings = as_mapping(get_at_path(tree, path[:-1]))
+    field_name = next(segment for segment in reversed(path) if isinstance(segment, str))
+
     if value in (None, {}, []):
-        return name not in _SAY_SOMETHING_EMPTY
-    if not _FREE.isdisjoint(path):
-        return name in _MARKS
-    if name == "imagePullPolicy":
-        return bool(value == _pull_policy(as_string(beside.get("image"))))
-    if name in _FOLLOWS:
-        return is_same_tree(value, beside.get(_FOLLOWS[name]))
-    if name == "policyTypes":
+        return field_name not in _MEANINGFUL_IF_EMPTY
+    if not _USER_MAPS.isdisjoint(path):
+        return field_name in _GENERATED_LABELS_AND_ANNOTATIONS
+    if field_name in _COPIED_FROM_SIBLING:
+        return is_same_tree(value, siblings.get(_COPIED_FROM_SIBLING[field_name]))
+    if field_name in _GENERATED_FIELDS:
+        # `clusterIP: None` asks for a headless Service.
+        return bool(value != "None")
+    if field_name == "imagePullPolicy":
+        return bool(value == _default_pull_policy(as_string(siblings.get("image"))))
+    if field_name == "policyTypes":
         spec = as_mapping(tree.get("spec"))
-        return spec.get(name) == (["Ingress", "Egress"] if spec.get("egress") else ["Ingress"])
-    # an APIService, a webhook
-    defaults = (443,) if path[-2:] == ("service", "port") else _VALUES.get(name, ())
-    return (name in _GIVEN and value != "None") or any(
-        is_same_tree(value, default) for default in defaults
-    )
+        default_types = ["Ingress", "Egress"] if spec.get("egress") else ["Ingress"]
+        return spec.get("policyTypes") == default_types
+    if path[-2:] == ("service", "port"):
+        return is_same_tree(value, _SERVICE_REFERENCE_PORT)
+    return any(is_same_tree(value, default) for default in _DEFAULTS_BY_FIELD.get(field_name, ()))
 
 
-def _pull_policy(image: str) -> str:
-    named, _, digest = image.partition("@")
-    tag = named.rpartition("/")[2].partition(":")[2]
-    return "Always" if tag == "latest" or not (tag or digest) else "IfNotPresent"
+def _default_pull_policy(image: str) -> str:
+    reference, _, digest = image.partition("@")
+    # A colon before the last slash belongs to the registry's port.
+    _, _, name_and_tag = reference.rpartition("/")
+    _, _, tag = name_and_tag.partition(":")
+    is_latest = tag == "latest" or not (tag or digest)
+    return "Always" if is_latest else "IfNotPresent"

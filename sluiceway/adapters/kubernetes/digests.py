@@ -1,8 +1,10 @@
-"""Digests of Kubernetes objects for a row's hash, keyed so that a reader of the dashboard can't test a guessed value.
+"""Computes the seals of a row: keyed digests of the values that a deploy would apply.
 
-The key is the uid of the ConfigMap that Kubernetes keeps in every namespace with the certificate of its own API. It is
-random, and whoever previews or deploys there can read it. It also identifies the cluster, whatever a kubeconfig calls
-that, so a user's own key is added to it and does not replace it.
+The digests go into a hash that is public on the dashboard. Without a key, a reader could test a
+guessed password against it. The key is the uid of a ConfigMap that Kubernetes creates in every
+namespace: it is random, and every account that previews or deploys there can read it. The uid also
+identifies the cluster, whatever a kubeconfig calls it, so a user's own key is added to the uid
+instead of replacing it.
 """
 
 import hashlib
@@ -20,10 +22,10 @@ from sluiceway.model.sealing import Seals
 from sluiceway.model.trees import convert_floats
 
 KEY_CONFIG_MAP = "kube-root-ca.crt"
-"""The name of that ConfigMap."""
+"""The ConfigMap whose uid is the key. It contains the certificate of the cluster's API."""
 
 FALLBACK_NAMESPACE = "default"
-"""Its key serves if the stack's own namespace gives none."""
+"""The namespace that provides the key if the stack's own namespace does not."""
 
 NO_KEY = Seals(
     None,
@@ -32,93 +34,87 @@ NO_KEY = Seals(
     tied=False,
 )
 
-_ROUNDS = 50_000
-"""How often a guess of a Secret's values has to be hashed, for whoever has the key: about 15 ms."""
+_PBKDF2_ROUNDS = 50_000
+"""Makes each guess of a Secret's values take about 15 ms, even for someone who has the key."""
 
 
 @dataclass(frozen=True, slots=True)
 class SealInput:
-    """What the code states of the object at ``address``, or, where it is deleted, the uid of the live one.
-
-    ``secret`` marks a v1 Secret. ``salt`` is what only those know of it who may read Secrets: the live one's uid.
-    """
+    """What is sealed for one object."""
 
     address: str
     tree: Any = field(repr=False)
+    """What the code declares for the object or, if it is deleted, the uid of the live object."""
     is_secret: bool = False
     salt: str = ""
+    """The uid of the live Secret, which only accounts that may read Secrets know."""
 
 
-def is_key_config_map(live: LiveObject) -> bool:
-    """Tell whether an object is the one whose uid is the key."""
-    return live.kind == "ConfigMap" and not live.group and live.name == KEY_CONFIG_MAP
+def seal_objects(key_uid: str, objects: Sequence[SealInput], user_key: str = "") -> Seals:
+    """Return the digests of ``objects``, keyed by ``key_uid`` and ``user_key``.
 
-
-def seal_objects(key_uid: str, objects: Sequence[SealInput], own_key: str = "") -> Seals:
-    """Return the digests of ``objects``, keyed by the uid of the key object and the user's key; either may be empty.
-
-    Many may read the ConfigMaps of a namespace and not its Secrets. So the digests of Secrets have a key of their own,
-    which takes the uids of the live ones, and long to make: all of them have to be guessed at once, and slowly.
+    Either key may be empty. Many accounts can read the ConfigMaps of a namespace but not its
+    Secrets, so Secrets get a key of their own. It is derived slowly from the values and the salts
+    of all Secrets, which an attacker therefore has to guess all at once.
     """
-    key = "\n".join(filter(None, (own_key, key_uid))).encode()
+    key = "\n".join(filter(None, (user_key, key_uid))).encode()
     if not key:
         return NO_KEY
-    texts = {stated.address: canonical_json(stated.tree) for stated in objects}
-    secrets = [stated for stated in objects if stated.is_secret]
-    slow_key = b""
-    if secrets:
-        contents = b"\n".join(texts[stated.address] + stated.salt.encode() for stated in secrets)
-        slow_key = _slow_key(contents, key)
-    digests = {
-        stated.address: hmac.digest(
-            slow_key if stated.is_secret else key, texts[stated.address], "sha256"
-        ).hex()
-        for stated in objects
-    }
+
+    contents = {sealed.address: canonical_json(sealed.tree) for sealed in objects}
+    salted_secrets = [
+        contents[sealed.address] + sealed.salt.encode() for sealed in objects if sealed.is_secret
+    ]
+    secret_key = _derive_secret_key(b"\n".join(salted_secrets), key) if salted_secrets else b""
+
+    digests = {}
+    for sealed in objects:
+        object_key = secret_key if sealed.is_secret else key
+        digests[sealed.address] = hmac.digest(object_key, contents[sealed.address], "sha256").hex()
     return Seals(digests, tied=bool(key_uid))
 
 
-@lru_cache(
-    maxsize=32
-)  # a stack's Secrets are sealed again for each preview and each equivalent seal
-def _slow_key(contents: bytes, key: bytes) -> bytes:
-    return hashlib.pbkdf2_hmac("sha256", contents, key, _ROUNDS)
+# A stack's Secrets are sealed again for each preview and for each equivalent seal.
+@lru_cache(maxsize=32)
+def _derive_secret_key(salted_secrets: bytes, key: bytes) -> bytes:
+    return hashlib.pbkdf2_hmac("sha256", salted_secrets, key, _PBKDF2_ROUNDS)
 
 
-def seal_without_values(key_uid: str, why: str) -> Seals:
-    """Return seals that cover no values, and still hold on one cluster only if ``key_uid`` is known."""
+def seal_without_values(key_uid: str, explanation: str) -> Seals:
+    """Return seals that cover no values. With a ``key_uid``, they are valid on one cluster only."""
     cluster = hmac.digest(key_uid.encode(), b"cluster", "sha256").hex() if key_uid else ""
-    return Seals(None, why, target=cluster, tied=bool(key_uid))
+    return Seals(None, explanation, target=cluster, tied=bool(key_uid))
 
 
 def equivalent_seals(
-    own_key: str, key_uids: Sequence[str], objects: Sequence[SealInput] | None
+    user_key: str, key_uids: Sequence[str], objects: Sequence[SealInput] | None
 ) -> Iterator[Seals]:
     """Yield the seals that an earlier preview of the same row may have had on this cluster.
 
-    Its account may have been allowed to read less, or the namespace was not there yet. ``objects`` is None if this
-    account can't read all that their digests need.
+    That preview may have run with fewer permissions, or before the namespace existed. ``objects``
+    is None if the current account can't read everything that the digests need.
     """
     for key_uid in dict.fromkeys((*key_uids, "")):
         if objects is not None:
-            yield seal_objects(key_uid, objects, own_key)
+            yield seal_objects(key_uid, objects, user_key)
         yield seal_without_values(key_uid, "")
 
 
+def is_key_config_map(live: LiveObject) -> bool:
+    return live.kind == "ConfigMap" and not live.group and live.name == KEY_CONFIG_MAP
+
+
 def canonical_json(tree: Any) -> bytes:
-    """Return a tree as JSON that is the same for the same values, however they were written."""
+    """Return JSON that depends only on the values in a tree, not on how they were written."""
     return json.dumps(convert_floats(tree), sort_keys=True, separators=(",", ":")).encode()
 
 
-def cluster_digest(place: Workplace, context: str | None, server: str | None = None) -> str:
-    """Return a digest that is equal for two stacks that surely go to one cluster.
+def cluster_digest(workplace: Workplace, context: str | None, server: str | None = None) -> str:
+    """Return a digest that is equal for two stacks only if they deploy to the same cluster.
 
-    No kubeconfig is read. No ``context`` means the current one.
+    It does not read the kubeconfig, so a ``context`` of None just means the current one. The result
+    is a digest because it goes into a shard's result file, which must not contain local paths.
     """
-    parts = [
-        context or "",
-        server or "",
-        *map(str, kubeconfig.find_files(place.environment, place.directory)),
-    ]
-    # a shard's result file must not hold the paths
+    files = kubeconfig.find_files(workplace.environment, workplace.directory)
+    parts = [context or "", server or "", *map(str, files)]
     return hashlib.sha256(ascii(parts).encode()).hexdigest()

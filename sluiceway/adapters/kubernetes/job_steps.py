@@ -1,8 +1,8 @@
-"""The step of a GitHub job that gives kubectl and helm their cluster."""
+"""The steps that ``init`` adds to a GitHub job to give kubectl and helm access to a cluster."""
 
 from sluiceway.adapters.base import JobSteps
 
-_KUBECONFIG = """\
+_KUBECONFIG_STEP = """\
 # The secret {secret} holds a kubeconfig. For a cloud's own login instead, see examples/ci of Sluiceway.
 - name: Give the tools their cluster
   env:
@@ -14,11 +14,11 @@ _KUBECONFIG = """\
 """
 
 
-def cluster_job_steps(install: str) -> JobSteps:
-    """Return the steps of a tool that ``install`` brings. The credentials are the same text for each such tool."""
+def cluster_job_steps(install_step: str) -> JobSteps:
+    """Return the steps for a tool. The credential steps are identical for kubectl and helm."""
     return JobSteps(
-        install,
-        credentials=_KUBECONFIG.replace("{secret}", "KUBECONFIG"),
-        preview_credentials=_KUBECONFIG.replace("{secret}", "KUBECONFIG_PREVIEW"),
+        install_step,
+        credentials=_KUBECONFIG_STEP.replace("{secret}", "KUBECONFIG"),
+        preview_credentials=_KUBECONFIG_STEP.replace("{secret}", "KUBECONFIG_PREVIEW"),
         to_do="Put a kubeconfig into the secret KUBECONFIG of that environment.",
     )

@@ -1,7 +1,7 @@
-"""The other stacks of ``sluiceway.yaml`` that deploy to the same cluster, and the objects that their code has.
+"""Finds the other stacks that deploy to the same cluster, and the objects that they declare.
 
-A file that moves from one stack to another leaves its object in the first stack's inventory or release. Whichever of
-the two is deployed first, the object must not be deleted.
+When a manifest moves from one stack to another, its object stays in the first stack's inventory or
+release. That stack must not delete the object, whichever of the two is deployed first.
 """
 
 import os
@@ -9,6 +9,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property
 from pathlib import Path
+from typing import NamedTuple
 
 from sluiceway.adapters.base import Workplace, working_directory
 from sluiceway.adapters.kubernetes import kubeconfig
@@ -16,7 +17,8 @@ from sluiceway.adapters.kubernetes.objects import LiveObject, format_address
 from sluiceway.model.stacks import Stack
 from sluiceway.model.text import join_names
 
-KUBECTL, HELM = "kubectl", "helm"
+KUBECTL = "kubectl"
+HELM = "helm"
 
 
 @dataclass(frozen=True)
@@ -27,86 +29,99 @@ class Neighbour:
     addresses: Sequence[str] | None
 
     def declares(self, live: LiveObject) -> bool:
-        """Tell whether the stack's code has the object. One that names no namespace may go to any."""
-        namespaces = self._namespaces.get(
-            format_address(live.group, live.kind, None, live.name), set()
-        )
-        return bool(namespaces) and (
-            live.namespace is None or not namespaces.isdisjoint((live.namespace, ""))
-        )
+        """Check whether the stack has the object. A manifest without a namespace matches any."""
+        address = format_address(live.group, live.kind, None, live.name)
+        namespaces = self._namespaces_by_object.get(address)
+        if not namespaces:
+            return False
+        return live.namespace is None or live.namespace in namespaces or "" in namespaces
 
     def may_declare(self, live: LiveObject) -> bool:
-        """Tell whether the stack can't be rendered, and its namespace doesn't rule the object out."""
+        """Check whether the stack can't be rendered, and its namespace allows for the object."""
+        if self.addresses is not None:
+            return False
         namespace = self.stack.options.get("namespace")
-        return self.addresses is None and (namespace is None or live.namespace in (None, namespace))
+        return namespace is None or live.namespace in (None, namespace)
 
     def uses_namespace(self, namespace: str) -> bool:
-        """Tell whether the stack deploys to a namespace."""
-        is_default = self.stack.options.get("namespace") == namespace
-        return is_default or any(
-            namespace in namespaces for namespaces in self._namespaces.values()
-        )
+        if self.stack.options.get("namespace") == namespace:
+            return True
+        return any(namespace in namespaces for namespaces in self._namespaces_by_object.values())
 
     @cached_property
-    def _namespaces(self) -> dict[str, set[str]]:
-        """The namespaces in which the stack has an object, by the object's address without one."""
+    def _namespaces_by_object(self) -> dict[str, set[str]]:
+        """The namespaces in which the stack has each object, by its address without a namespace."""
         namespaces: dict[str, set[str]] = {}
         for address in self.addresses or ():
-            kind, _, place = address.partition("/")
-            namespace, _, name = place.rpartition("/")
-            namespaces.setdefault(f"{kind}/{name}", set()).add(namespace)
+            resource, _, namespaced_name = address.partition("/")
+            namespace, _, name = namespaced_name.rpartition("/")
+            namespaces.setdefault(f"{resource}/{name}", set()).add(namespace)
         return namespaces
 
 
-def render_neighbours(place: Workplace, stacks: Iterable[Stack]) -> list[Neighbour]:
-    """Render ``stacks``, each with its own tool. That runs commands, so only a row that deletes something asks."""
-    return [Neighbour(stack, place.objects_of(stack)) for stack in stacks]
+def stacks_in_cluster(workplace: Workplace, *tools: str) -> list[Stack]:
+    """Return the other stacks of ``tools`` that use the same kubeconfig and context as this one."""
+    cluster = _select_cluster(workplace.stack, workplace.root, workplace.environment)
+    stacks = []
+    for stack in workplace.neighbours:
+        if stack.tool not in tools:
+            continue
+        environment = workplace.environment_of(stack)
+        # If the stack's env file can't be read, assume that it changes nothing.
+        if environment is None:
+            environment = workplace.environment
+        if _select_cluster(stack, workplace.root, environment) == cluster:
+            stacks.append(stack)
+    return stacks
+
+
+def render_neighbours(workplace: Workplace, stacks: Iterable[Stack]) -> list[Neighbour]:
+    """Render each stack with its own tool. This runs commands, so call it only before a delete."""
+    return [Neighbour(stack, workplace.objects_of(stack)) for stack in stacks]
 
 
 def namespace_loss_notes(
     deleted: Iterable[LiveObject], neighbours: Sequence[Neighbour]
 ) -> Iterator[str]:
     """Yield a note for each deleted Namespace that other stacks deploy to."""
-    for namespace in (live for live in deleted if live.is_namespace):
-        if stacks := [
-            other.stack.id for other in neighbours if other.uses_namespace(namespace.name)
-        ]:
-            yield f"DATA IS LOST: {namespace.address} takes the objects of other stacks with it: {join_names(stacks)}"
+    for live in deleted:
+        if not live.is_namespace:
+            continue
+        stack_ids = [other.stack.id for other in neighbours if other.uses_namespace(live.name)]
+        if stack_ids:
+            yield (
+                f"DATA IS LOST: {live.address} takes the objects of other stacks with it: "
+                f"{join_names(stack_ids)}"
+            )
 
 
 def stack_release(stack: Stack) -> tuple[str, str] | None:
-    """Return the name and the namespace of a Helm stack's release, or None for a stack of another tool."""
-    return (stack.options["release"], stack.options["namespace"]) if stack.tool == HELM else None
+    """Return the name and namespace of a Helm stack's release, or None for another tool."""
+    if stack.tool != HELM:
+        return None
+    return stack.options["release"], stack.options["namespace"]
 
 
-def stacks_in_cluster(place: Workplace, *tools: str) -> list[Stack]:
-    """Return the other stacks of ``tools`` that have the same kubeconfig and context as the stack of ``place``.
+class _ClusterSelection(NamedTuple):
+    """Everything that decides which cluster a tool connects to."""
 
-    A stack whose env file can't be read is assumed to have the same environment.
-    """
-    own, stacks = _cluster_choice(place.stack, place.root, place.environment), []
-    for stack in (stack for stack in place.neighbours if stack.tool in tools):
-        environment = place.environment_of(stack)
-        if (
-            _cluster_choice(
-                stack, place.root, place.environment if environment is None else environment
-            )
-            == own
-        ):
-            stacks.append(stack)
-    return stacks
+    context: str
+    server_override: str
+    kubeconfig_files: list[str]
 
 
-def _cluster_choice(stack: Stack, root: Path, environment: Mapping[str, str]) -> tuple[str, ...]:
-    """Return what selects a stack's cluster: the context, helm's own choice of a server, and the kubeconfig files."""
-    directory = working_directory(stack, root)
+def _select_cluster(stack: Stack, root: Path, environment: Mapping[str, str]) -> _ClusterSelection:
     if stack.tool == HELM:
         context = kubeconfig.helm_context(stack, environment)
-        server = environment.get(kubeconfig.HELM_SERVER_VARIABLE, "")
+        server_override = environment.get(kubeconfig.HELM_SERVER_VARIABLE, "")
     else:
-        context, server = stack.options.get("context"), ""
-    return (
-        context or kubeconfig.current_context(environment, directory),
-        server,
-        *map(os.path.realpath, kubeconfig.find_files(environment, directory)),
+        context = stack.options.get("context")
+        server_override = ""
+
+    directory = working_directory(stack, root)
+    files = kubeconfig.find_files(environment, directory)
+    return _ClusterSelection(
+        context=context or kubeconfig.current_context(environment, directory),
+        server_override=server_override,
+        kubeconfig_files=[os.path.realpath(file) for file in files],
     )

@@ -1,4 +1,4 @@
-"""How reasons and notes list names, fields and the managers that hold them."""
+"""Phrases and reasons that kubectl stacks and Helm stacks word in the same way."""
 
 from collections.abc import Iterable, Mapping, Sequence
 
@@ -10,41 +10,41 @@ from sluiceway.model.text import join_names
 
 
 def describe_fields(changes: Iterable[Change]) -> str:
-    """List the changed fields of some objects, and who holds them."""
-    return join_names(
-        [
-            f"{join_names(field_paths(it.changed_keys, it.edits))} of {it.address}{_by_whom(it)}"
-            for it in changes
-        ]
-    )
-
-
-def _by_whom(change: Change) -> str:
-    """Name the holders of a change in brackets; nothing where it has none."""
-    return (
-        f" ({join_names(sorted_unique(it.manager for it in change.holders))})"
-        if change.holders
-        else ""
-    )
+    """List changed fields with their owners, as in ``data.a of ConfigMap/shop/web (helm)``."""
+    descriptions = []
+    for change in changes:
+        fields = join_names(field_paths(change.changed_keys, change.edits))
+        description = f"{fields} of {change.address}"
+        if change.holders:
+            managers = sorted_unique(holder.manager for holder in change.holders)
+            description += f" ({join_names(managers)})"
+        descriptions.append(description)
+    return join_names(descriptions)
 
 
 def conflict_names(changes: Sequence[Change]) -> Mapping[str, str]:
-    """Return the names for the reason of conflicts that a preview foresees."""
+    """Return the ``names`` of the reason for conflicts that a preview predicts."""
+    managers = sorted_unique(holder.manager for change in changes for holder in change.holders)
+    fields = [key for change in changes for key in change.changed_keys]
+    objects = []
+    for change in changes:
+        _, _, name_without_namespace = change.name.rpartition("/")
+        objects.append(f"{change.type} {name_without_namespace}")
     return {
-        "manager": ", ".join(
-            sorted_unique(holder.manager for it in changes for holder in it.holders)
-        ),
-        "field": join_names([key for it in changes for key in it.changed_keys]),
-        "object": join_names([f"{it.type} {it.name.rpartition('/')[2]}" for it in changes]),
+        "manager": ", ".join(managers),
+        "field": join_names(fields),
+        "object": join_names(objects),
     }
 
 
 def missing_after_deploy(addresses: Sequence[str], next_step: str = "Then deploy again.") -> Reason:
-    """Return the reason for objects that are gone, or being deleted, right after they were applied."""
+    """Return the reason for a deploy whose tool succeeded, although applied objects are gone."""
     return Reason(
         "tool-error",
-        f"Applied, but gone from the cluster or being deleted right afterwards: {join_names(addresses)}",
-        f"Find what deletes it: a controller, a hook, or an ownerReference to an object that is gone. {next_step}",
+        "Applied, but gone from the cluster or being deleted right afterwards: "
+        f"{join_names(addresses)}",
+        "Find what deletes it: a controller, a hook, or an ownerReference to an object that is "
+        f"gone. {next_step}",
         exit_code=0,
         names={"objects": ", ".join(addresses)},
     )

@@ -1,1 +1,1 @@
-"""Why kubectl or helm failed, read from its stderr without letting a value out."""
+"""Recognises the Kubernetes errors that both kubectl and helm print, without leaking values."""
