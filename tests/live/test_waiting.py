@@ -25,7 +25,7 @@ pytestmark = pytest.mark.live
 READY = {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}
 
 _SHORT_PAUSES = (
-    "import runpy; from sluiceway.adapters.kubernetes.waiting import deadline; deadline._LONGEST_PAUSE = 0.4;"
+    "import runpy; from sluiceway.adapters.kubernetes.waiting import deadline; deadline._MAX_PAUSE_SECONDS = 0.4;"
     "runpy.run_module('sluiceway', run_name='__main__', alter_sys=True)"
 )
 EAGER = ("-c", _SHORT_PAUSES)

@@ -15,7 +15,7 @@ from sluiceway.adapters.kubectl.commands import NAMED
 from sluiceway.adapters.kubectl.manifests.documents import Manifest
 from sluiceway.adapters.kubectl.pruning.rules import Candidate
 from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef, as_mapping, as_string
-from sluiceway.adapters.kubernetes.waiting.readiness import (
+from sluiceway.adapters.kubernetes.waiting.pods import (
     may_have_old_pods,
     replaces_pods,
     workload_addresses,

@@ -1,1 +1,5 @@
-"""Waiting until what was applied runs, for every tool that deploys to a cluster."""
+"""Waits until the objects of a deploy are running, for both kubectl and Helm.
+
+``wait`` has the polling loop. ``watch`` remembers what earlier polls saw, and ``readiness`` judges
+one object by its status alone.
+"""

@@ -1,47 +1,60 @@
-"""The time that a deploy has for waiting, and the pauses between its tries."""
+"""The time limit of a wait, and the growing pauses between its attempts."""
 
 import time
 
 from sluiceway.processes import interrupted_by
 
 DEFAULT_MINUTES = 10
-"""How long a deploy without a time limit of its own waits."""
 
-_FIRST_PAUSE, _LONGEST_PAUSE = 0.25, 5.0
-_LONGEST_REST = 15.0
-_GROWTH = 1.5
-_NAP = 0.05
-"""Seconds between two looks at whether a signal came."""
+_FIRST_PAUSE_SECONDS = 0.25
+_MAX_PAUSE_SECONDS = 5.0
+_BACKOFF_FACTOR = 1.5
+_MAX_COOL_DOWN_SECONDS = 15.0
+_SIGNAL_CHECK_SECONDS = 0.05
 
 
 class Deadline:
-    """``minutes`` count from now. Without them the ``default`` counts from the first wait: an apply may take long."""
+    """Limits how long a deploy waits.
+
+    An explicit limit of ``minutes`` starts now. Without one, the ``default`` applies. That starts
+    only with the first wait, because the apply before it may take long.
+    """
 
     def __init__(self, minutes: float | None, *, default: float | None = None) -> None:
         self.minutes = minutes or default or DEFAULT_MINUTES
         self._end = time.monotonic() + minutes * 60 if minutes else None
-        self._pause = _FIRST_PAUSE
-        self._woke = time.monotonic()
+        self._backoff_seconds = _FIRST_PAUSE_SECONDS
+        self._attempt_start = time.monotonic()
 
     @property
     def seconds_left(self) -> float:
-        """How long it may still wait."""
+        """The remaining time. The first use starts a default limit."""
         if self._end is None:
             self._end = time.monotonic() + self.minutes * 60
         return max(0.0, self._end - time.monotonic())
 
     def reset_backoff(self) -> None:
-        """Start with short pauses again: something else is waited for now."""
-        self._pause, self._woke = _FIRST_PAUSE, time.monotonic()
+        """Go back to short pauses, when starting to wait for something else."""
+        self._backoff_seconds = _FIRST_PAUSE_SECONDS
+        self._attempt_start = time.monotonic()
 
     def pause(self) -> bool:
-        """Sleep until the next try is due; return False where there is none, since time is up or a signal came.
-
-        After a slow try it rests about as long as that took, so that a large stack does not keep the server busy.
-        """
+        """Sleep until the next attempt. Returns False if time is up or a signal has arrived."""
         now = time.monotonic()
-        due = now + min(max(self._pause, min(now - self._woke, _LONGEST_REST)), self.seconds_left)
-        while interrupted_by() is None and (left := due - time.monotonic()) > 0:
-            time.sleep(min(left, _NAP))
-        self._pause, self._woke = min(self._pause * _GROWTH, _LONGEST_PAUSE), time.monotonic()
+        # Pause as long as a slow attempt took, so that a large stack doesn't keep the server busy.
+        cool_down_seconds = min(now - self._attempt_start, _MAX_COOL_DOWN_SECONDS)
+        pause_seconds = max(self._backoff_seconds, cool_down_seconds)
+        _sleep_until(now + min(pause_seconds, self.seconds_left))
+
+        self._backoff_seconds = min(self._backoff_seconds * _BACKOFF_FACTOR, _MAX_PAUSE_SECONDS)
+        self._attempt_start = time.monotonic()
         return interrupted_by() is None and self.seconds_left > 0
+
+
+def _sleep_until(wake_time: float) -> None:
+    """Sleep until ``wake_time``, or until a signal asks the program to end."""
+    while interrupted_by() is None:
+        remaining = wake_time - time.monotonic()
+        if remaining <= 0:
+            return
+        time.sleep(min(remaining, _SIGNAL_CHECK_SECONDS))

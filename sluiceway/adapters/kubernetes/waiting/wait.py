@@ -1,4 +1,4 @@
-"""The wait itself: looks until everything runs, tells the person meanwhile, and words how it ended."""
+"""Polls the cluster until all objects of a deploy run, and reports progress and the outcome."""
 
 import shlex
 from collections.abc import Iterable, Mapping, Sequence
@@ -8,156 +8,181 @@ from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.adapters.kubernetes.waiting.deadline import Deadline
+from sluiceway.adapters.kubernetes.waiting.findings import Finding, format_cause
 from sluiceway.adapters.kubernetes.waiting.readiness import assess_readiness, has_readiness
-from sluiceway.adapters.kubernetes.waiting.watch import (
-    Finding,
-    Watch,
-    format_cause,
-    is_permanent_failure,
-)
+from sluiceway.adapters.kubernetes.waiting.watch import Watch, is_permanent_failure
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Deployed
 from sluiceway.model.text import format_count, join_names
 from sluiceway.processes import interrupted_by
 
-_MOST = 3
-"""How many objects a sentence gives the cause of."""
-_MOST_NAMED = 100
-_DESCRIBE = "`kubectl describe` tells more."
-_RUN_AGAIN = "It does not run again by itself: mend the cause, delete it, and deploy anew."
+_MAX_CAUSES = 3
+"""A message explains this many objects, and only counts the rest."""
+_MAX_NAMES = 100
+
+_DESCRIBE_ADVICE = "`kubectl describe` tells more."
+_RERUN_ADVICE = "It does not run again by itself: mend the cause, delete it, and deploy anew."
 
 
 def wait_until_running(
-    place: Workplace, watch: Watch, deadline: Deadline, rerun: str = _RUN_AGAIN
+    workplace: Workplace, watch: Watch, deadline: Deadline, rerun_advice: str = _RERUN_ADVICE
 ) -> Deployed:
-    """Wait until all objects run at once. The notes of the result name what was not waited for.
+    """Wait until one poll finds all objects running. Raises ``StepFailed`` otherwise.
 
-    ``rerun`` says how a failed Job or Pod is run again with this tool.
+    The notes of the result name the objects that were not waited for. ``rerun_advice`` says how to
+    run a failed Job or Pod again with the stack's tool.
     """
     deadline.reset_backoff()
-    late: list[Finding] = []
+    waiting: list[Finding] = []
     while True:
-        found: list[Finding] | Reason
+        read_error = None
         try:
-            found = watch.poll()
+            findings = watch.poll()
         except StepFailed as error:
-            found = error.reason
-        trouble = found if isinstance(found, Reason) else None
-        if not isinstance(found, Reason):
-            late = [each for each in found if each.state == "waiting"]
-            if failed := [each for each in found if each.state == "failed"]:
-                raise StepFailed(_failed(failed, rerun))
-            if not late:
-                return Deployed(notes=tuple(_exemptions(found)))
-            place.tell(
-                [f"waiting for {watch.short_name(each.live)}: {each.cause}" for each in late]
-            )
-        elif is_permanent_failure(found):
-            raise StepFailed(
-                replace(found, what=f"Whether the workloads run can't be told: {found.what}")
-            )
-        # that is the end of the wait, and no news
-        elif found.kind == "timed-out" or interrupted_by():
-            trouble = None
+            read_error = _handle_read_error(workplace, error.reason)
         else:
-            place.tell([f"waiting for the cluster: {found.what}"])
+            if failed := [finding for finding in findings if finding.state == "failed"]:
+                raise StepFailed(_failure_reason(failed, rerun_advice))
+            waiting = [finding for finding in findings if finding.state == "waiting"]
+            if not waiting:
+                return Deployed(notes=_exemption_notes(findings))
+            workplace.tell([_progress_line(watch, finding) for finding in waiting])
+
         if not deadline.pause():
-            raise StepFailed(_gave_up(late, trouble, deadline))
+            raise StepFailed(_not_ready_reason(waiting, read_error, deadline))
 
 
-def describe_unready(place: Workplace, objects: Iterable[LiveObject]) -> str:
-    """Say which of the objects that a preview has read don't run, as far as they tell it themselves; else nothing."""
-    judged = ((live, assess_readiness(live)) for live in objects if has_readiness(live))
-    late = [
-        (live, standing) for live, standing in judged if standing.state in ("waiting", "failed")
-    ]
-    return _causes(
-        [
-            Finding(live, standing.state, format_cause(standing, place.holds_secret))
-            for live, standing in late
-        ]
-    )
+def describe_unready(workplace: Workplace, objects: Iterable[LiveObject]) -> str:
+    """Describe the objects whose own status shows that they don't run; empty if all do."""
+    findings = []
+    for live in filter(has_readiness, objects):
+        readiness = assess_readiness(live)
+        if readiness.state in ("waiting", "failed"):
+            cause = format_cause(readiness, workplace.holds_secret)
+            findings.append(Finding(live, readiness.state, cause, readiness))
+    return _describe_causes(findings)
 
 
 def unblocking_advice(findings: Iterable[Finding]) -> str:
-    """Say how to get the first StatefulSet going again that waits for an old pod; empty if none does."""
+    """Return the next step for the first StatefulSet that waits for an old pod, if there is one."""
     blocked = next((finding for finding in findings if finding.blocking_pods), None)
     if blocked is None:
         return ""
-    pods = shlex.join(
-        [*blocked.blocking_pods[:_MOST_NAMED], f"--namespace={blocked.live.namespace}"]
-    )
+    arguments = [*blocked.blocking_pods[:_MAX_NAMES], f"--namespace={blocked.live.namespace}"]
     return (
-        f"A StatefulSet does not replace an old pod that is not ready. Delete it with `kubectl delete pod {pods}`, "
-        "and deploy again."
+        "A StatefulSet does not replace an old pod that is not ready. "
+        f"Delete it with `kubectl delete pod {shlex.join(arguments)}`, and deploy again."
     )
 
 
 def wait_ended_reason(
-    deadline: Deadline, cause: str, step: str, names: Mapping[str, str]
+    deadline: Deadline, cause: str, next_step: str, names: Mapping[str, str]
 ) -> Reason:
-    """Return the reason of a wait that a signal or the time limit has ended."""
+    """Return the reason for a wait that was ended by a signal or by its time limit."""
     if interrupted_by():
-        what = f"The wait was ended because Sluiceway was asked to end: {cause}"
         return Reason(
             "tool-error",
-            what,
+            f"The wait was ended because Sluiceway was asked to end: {cause}",
             "Deploy again to wait for the rest.",
             detail="not-ready",
             names=names,
         )
+
     minutes = f"{deadline.minutes:g}"
-    what = f"Not ready after {minutes} minute{'' if deadline.minutes == 1 else 's'}: {cause}"
-    step = f"{step} If it only needs longer, raise deployTimeout."
-    return Reason("timed-out", what, step, detail="not-ready", names={**names, "minutes": minutes})
-
-
-def _failed(failed: Sequence[Finding], rerun: str) -> Reason:
-    first, step = failed[0], _DESCRIBE
-    if first.readiness.id == "end-unknown":
-        step = "Give it a ttlSecondsAfterFinished of 60 or more, or the account the right to list events."
-    elif first.readiness.id == "run-failed":
-        step = (
-            "Mend the cause, and deploy anew."
-            if first.live.deletes_itself
-            else f"Its logs say why. {rerun}"
-        )
-    elif first.readiness.reason == "ProgressDeadlineExceeded":
-        step += " If it only needs longer, raise its progressDeadlineSeconds."
+    unit = "minute" if deadline.minutes == 1 else "minutes"
     return Reason(
-        "tool-error", _causes(failed), step, detail="workload-failed", names=_names(failed)
+        "timed-out",
+        f"Not ready after {minutes} {unit}: {cause}",
+        f"{next_step} If it only needs longer, raise deployTimeout.",
+        detail="not-ready",
+        names={**names, "minutes": minutes},
     )
 
 
-def _gave_up(late: Sequence[Finding], trouble: Reason | None, deadline: Deadline) -> Reason:
-    """``late`` is of the last look that was answered; ``trouble`` why the very last one was not."""
-    unread = f"the cluster can't be read ({trouble.what})" if trouble else ""
-    cause = "; ".join(filter(None, (_causes(late), unread))) or "the cluster has not answered yet"
-    reason = wait_ended_reason(
-        deadline, cause, trouble.next_step if trouble else _DESCRIBE, _names(late)
+def _handle_read_error(workplace: Workplace, reason: Reason) -> Reason | None:
+    """Raise if retrying is pointless. Otherwise return the error if the user should know of it."""
+    if is_permanent_failure(reason):
+        what = f"Whether the workloads run can't be told: {reason.what}"
+        raise StepFailed(replace(reason, what=what))
+
+    # The read was cut short because the wait itself is over.
+    if reason.kind == "timed-out" or interrupted_by():
+        return None
+
+    workplace.tell([f"waiting for the cluster: {reason.what}"])
+    return reason
+
+
+def _progress_line(watch: Watch, finding: Finding) -> str:
+    return f"waiting for {watch.short_name(finding.live)}: {finding.cause}"
+
+
+def _failure_reason(failed: Sequence[Finding], rerun_advice: str) -> Reason:
+    return Reason(
+        "tool-error",
+        _describe_causes(failed),
+        _failure_advice(failed[0], rerun_advice),
+        detail="workload-failed",
+        names=_reason_names(failed),
     )
-    return replace(reason, next_step=unblocking_advice(late) or reason.next_step)
 
 
-def _names(findings: Sequence[Finding]) -> dict[str, str]:
-    objects = join_names([each.live.address for each in findings], _MOST_NAMED)
-    return (
-        {"object": findings[0].live.address, "cause": findings[0].cause, "objects": objects}
-        if findings
-        else {}
-    )
+def _failure_advice(finding: Finding, rerun_advice: str) -> str:
+    readiness = finding.readiness
+    if readiness.id == "end-unknown":
+        return (
+            "Give it a ttlSecondsAfterFinished of 60 or more, "
+            "or the account the right to list events."
+        )
+    if readiness.id == "run-failed" and finding.live.deletes_itself:
+        return "Mend the cause, and deploy anew."
+    if readiness.id == "run-failed":
+        return f"Its logs say why. {rerun_advice}"
+    if readiness.reason == "ProgressDeadlineExceeded":
+        return f"{_DESCRIBE_ADVICE} If it only needs longer, raise its progressDeadlineSeconds."
+    return _DESCRIBE_ADVICE
 
 
-def _causes(findings: Sequence[Finding]) -> str:
-    more = [f"and {format_count(len(findings) - _MOST, 'more object')}"] if findings[_MOST:] else []
-    return "; ".join([*(f"{each.live.address}: {each.cause}" for each in findings[:_MOST]), *more])
+def _not_ready_reason(
+    waiting: Sequence[Finding], read_error: Reason | None, deadline: Deadline
+) -> Reason:
+    """Report what the last successful poll was ``waiting`` for, and why the final one failed."""
+    causes = []
+    if waiting:
+        causes.append(_describe_causes(waiting))
+    if read_error:
+        causes.append(f"the cluster can't be read ({read_error.what})")
+    cause = "; ".join(causes) or "the cluster has not answered yet"
+
+    next_step = read_error.next_step if read_error else _DESCRIBE_ADVICE
+    reason = wait_ended_reason(deadline, cause, next_step, _reason_names(waiting))
+    # More time doesn't help a blocked StatefulSet, so its advice replaces all other.
+    return replace(reason, next_step=unblocking_advice(waiting) or reason.next_step)
 
 
-def _exemptions(findings: Iterable[Finding]) -> Iterable[str]:
-    by_cause: dict[str, list[str]] = {}
-    for each in findings:
-        by_cause.setdefault(each.cause, []).append(each.live.address)
-    return (
+def _reason_names(findings: Sequence[Finding]) -> dict[str, str]:
+    if not findings:
+        return {}
+    addresses = [finding.live.address for finding in findings]
+    return {
+        "object": addresses[0],
+        "cause": findings[0].cause,
+        "objects": join_names(addresses, _MAX_NAMES),
+    }
+
+
+def _describe_causes(findings: Sequence[Finding]) -> str:
+    causes = [f"{finding.live.address}: {finding.cause}" for finding in findings[:_MAX_CAUSES]]
+    if len(findings) > _MAX_CAUSES:
+        causes.append(f"and {format_count(len(findings) - _MAX_CAUSES, 'more object')}")
+    return "; ".join(causes)
+
+
+def _exemption_notes(findings: Iterable[Finding]) -> tuple[str, ...]:
+    addresses_by_cause: dict[str, list[str]] = {}
+    for finding in findings:
+        addresses_by_cause.setdefault(finding.cause, []).append(finding.live.address)
+    return tuple(
         f"not waited for: {join_names(addresses)} ({cause})"
-        for cause, addresses in by_cause.items()
+        for cause, addresses in addresses_by_cause.items()
     )

@@ -13,7 +13,7 @@ from sluiceway.adapters.helm.preview.plan import HelmPlan
 from sluiceway.adapters.helm.preview.readings import ReleaseReadings
 from sluiceway.adapters.helm.target import HelmTarget
 from sluiceway.adapters.kubernetes.waiting.deadline import Deadline
-from sluiceway.adapters.kubernetes.waiting.watch import UNTOLD_END
+from sluiceway.adapters.kubernetes.waiting.watch import END_UNKNOWN
 from sluiceway.model.results import Deployed
 from tests.adapters.kubectl.made import live, workplace
 from tests.adapters.kubernetes.waiting.test_wait import DENIED, Cluster, cause, clock, gear  # noqa: F401 - a fixture
@@ -50,13 +50,13 @@ def job(end="", uid=""):
 def test_a_job_that_removes_itself_counts_as_long_as_it_is_there(waited):
     assert cause(waited(job(), job("Failed"))) == "it failed"
     assert cause(waited(job(), job("Failed"), before=[job("Failed")])) == "it failed"
-    assert cause(waited(job(), job(), None)) == UNTOLD_END
+    assert cause(waited(job(), job(), None)) == END_UNKNOWN.description
     assert waited(job(), None) == Deployed()
 
 
 def test_a_job_that_the_upgrade_makes_anew_is_judged_by_this_run(waited):
-    assert cause(waited(job(), None, before=[])) == UNTOLD_END
-    assert cause(waited(job(), job(uid="2"), None, before=[job("Complete", "1")])) == UNTOLD_END
+    assert cause(waited(job(), None, before=[])) == END_UNKNOWN.description
+    assert cause(waited(job(), job(uid="2"), None, before=[job("Complete", "1")])) == END_UNKNOWN.description
     assert waited(job(), job(uid="2"), job("Complete", "2"), before=[job("Failed", "1")]) == Deployed()
 
 

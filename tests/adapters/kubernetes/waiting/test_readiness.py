@@ -2,13 +2,9 @@ from pathlib import Path
 
 import yaml
 
-from sluiceway.adapters.kubernetes.waiting.readiness import (
-    assess_readiness,
-    has_readiness,
-    replaces_pods,
-    workload_addresses,
-)
-from sluiceway.adapters.kubernetes.waiting.watch import format_cause
+from sluiceway.adapters.kubernetes.waiting.findings import format_cause
+from sluiceway.adapters.kubernetes.waiting.pods import replaces_pods, workload_addresses
+from sluiceway.adapters.kubernetes.waiting.readiness import assess_readiness, has_readiness
 from tests.adapters.kubectl.made import live
 
 

@@ -10,7 +10,7 @@ from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.adapters.kubernetes.waiting import deadline, watch
 from sluiceway.adapters.kubernetes.waiting.deadline import Deadline
 from sluiceway.adapters.kubernetes.waiting.wait import wait_until_running
-from sluiceway.adapters.kubernetes.waiting.watch import GRACE_SECONDS, UNTOLD_END, AwaitedObject, Watch
+from sluiceway.adapters.kubernetes.waiting.watch import END_UNKNOWN, GRACE_SECONDS, AwaitedObject, Watch
 from sluiceway.model.reasons import Reason, timed_out
 from sluiceway.model.results import Deployed, Failure
 from tests.adapters.kubectl.made import live, workplace
@@ -36,7 +36,7 @@ class Clock:
 def clock(monkeypatch: pytest.MonkeyPatch) -> Clock:
     made = Clock()
     monkeypatch.setattr(deadline, "time", made)
-    monkeypatch.setattr(deadline, "_NAP", 60)
+    monkeypatch.setattr(deadline, "_SIGNAL_CHECK_SECONDS", 60)
     monkeypatch.setattr(watch, "time", made)
     return made
 
@@ -149,8 +149,8 @@ def test_a_job_that_removed_itself_is_judged_by_the_events_of_this_run_alone() -
         return live("Event", metadata={"creationTimestamp": at}, reason=reason, involvedObject=about)
 
     new, earlier = AwaitedObject(job(), is_new=True), event("Completed", "old", "4")
-    assert cause(waited(new, [], Event=[earlier])) == UNTOLD_END
-    assert cause(waited(new, [])) == UNTOLD_END
+    assert cause(waited(new, [], Event=[earlier])) == END_UNKNOWN.description
+    assert cause(waited(new, [])) == END_UNKNOWN.description
     failed = [event("DeadlineExceeded", "new", "6"), earlier]
     assert cause(waited(new, job(), [], Event=failed)) == "it failed (DeadlineExceeded)"
     assert waited(new, [], Event=[event("Completed", "new", "6")]) == Deployed()
