@@ -17,8 +17,8 @@ from sluiceway.adapters.helm.preview.notes import deploy_notes
 from sluiceway.adapters.helm.preview.plan import seals
 from sluiceway.adapters.helm.preview.readings import ReleaseReadings, with_live
 from sluiceway.adapters.helm.preview.row import HelmPreview
+from sluiceway.adapters.kubernetes.edits import as_drift
 from sluiceway.adapters.kubernetes.helm_ownership import HELM_MANAGER
-from sluiceway.adapters.kubernetes.object_changes import as_drift
 from sluiceway.adapters.kubernetes.wording import describe_fields
 from sluiceway.model.changes import Change, sort_changes
 from sluiceway.model.reasons import Reason, unreadable

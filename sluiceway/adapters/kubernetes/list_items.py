@@ -257,7 +257,7 @@ def _index_by_field(items: Sequence[Any], field: str) -> dict[str | int, int]:
 
 
 def find_namesakes(item: Any, candidates: Sequence[Any]) -> list[int]:
-    """Return the indexes of the candidates that have the same ``name`` as ``item``, or none too."""
+    """Return the indexes of the candidates whose ``name`` equals that of ``item``."""
     name = as_mapping(item).get("name")
     return [
         index for index, other in enumerate(candidates) if as_mapping(other).get("name") == name

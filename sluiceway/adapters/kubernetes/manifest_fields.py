@@ -1,7 +1,11 @@
-"""Pairs each field of a manifest with its live value and with the field managers that hold it."""
+"""Pairs each field of a manifest with its live value and with the field managers that own it.
+
+The API server rewrites some values when it stores them: ``1000m`` becomes ``1``, and ``false`` is
+often dropped. So each field also says whether the two values mean the same despite such rewriting.
+"""
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
 from decimal import Decimal
 from typing import Any
@@ -28,180 +32,233 @@ from sluiceway.adapters.kubernetes.objects import (
     as_mapping,
     is_built_in,
 )
-from sluiceway.model.paths import Path
+from sluiceway.model.paths import Path, Segment
 from sluiceway.model.trees import MISSING, Float, get_at_path, is_same_tree
 
-_QUANTITIES = frozenset(
+_QUANTITY_FIELDS = frozenset(
     {"capacity", "divisor", "hard", "limits", "overhead", "requests", "sizeLimit", "target"}
 )
-"""Below these the API server writes a quantity in its own way."""
+"""At and below these fields, the API server rewrites quantities in its canonical form."""
 
 _QUANTITY = re.compile(
-    r"([-+]?(?:[0-9]{1,30}\.?[0-9]{0,30}|\.[0-9]{1,30})(?:[eE][-+]?[0-9]{1,2})?)([a-zA-Z]{0,2})"
+    r"(?P<number>[-+]?(?:[0-9]{1,30}\.?[0-9]{0,30}|\.[0-9]{1,30})(?:[eE][-+]?[0-9]{1,2})?)"
+    r"(?P<unit>[a-zA-Z]{0,2})"
 )
-_UNITS = {
-    unit: Decimal(1000) ** power for power, unit in enumerate(("n", "u", "m", "", *"kMGTPE"), -3)
-} | {f"{unit}i": Decimal(1024) ** power for power, unit in enumerate("KMGTPE", 1)}
+_DECIMAL_UNITS = ("n", "u", "m", "", "k", "M", "G", "T", "P", "E")
+_BINARY_UNITS = ("Ki", "Mi", "Gi", "Ti", "Pi", "Ei")
+_UNIT_FACTORS = {
+    **{unit: Decimal(1000) ** power for power, unit in enumerate(_DECIMAL_UNITS, start=-3)},
+    **{unit: Decimal(1024) ** power for power, unit in enumerate(_BINARY_UNITS, start=1)},
+}
+
+_NUMBER_TYPES = (int, float, Float)
+
+_Owners = tuple[ManagedFieldsEntry, ...]
 
 
 @dataclass(frozen=True, slots=True)
 class ManifestField:
-    """One leaf, or all of an item that a list lacks. ``path`` is its place in the manifest, ``there`` in the cluster.
+    """One leaf of a manifest, or a whole list item that the live object lacks.
 
-    A side that lacks it is ``MISSING``: the manifest's only within a list or map that is written as a whole. ``alike``:
-    both sides mean the same, maybe in other words. ``has_parts``: the live node's parts are held one by one.
+    A value is ``MISSING`` on the side that lacks the field. For the manifest, that happens only
+    inside an atomic list or map, where an apply removes whatever the manifest leaves out.
     """
 
     path: Path
     live_path: Path
     manifest_value: Any = field(repr=False)
     live_value: Any = field(repr=False)
-    owners: tuple[ManagedFieldsEntry, ...]
+    owners: _Owners
     is_equivalent: bool
+    """The two values mean the same, though they may be written differently."""
     has_owned_parts: bool
+    """The live value is a list or map whose parts are owned one by one."""
     in_atomic_list: bool
 
     @property
     def is_equal(self) -> bool:
-        """Whether both sides are the same word for word, which is how a server-side apply looks for conflicts."""
-        return _equal(self.manifest_value, self.live_value)
+        """Whether the values are identical, which is how a server-side apply detects conflicts."""
+        return _is_equal(self.manifest_value, self.live_value)
 
 
-def manifest_fields(stated: Tree, live: LiveObject) -> list[ManifestField]:
+def manifest_fields(manifest: Tree, live: LiveObject) -> list[ManifestField]:
     """Return the fields of a manifest. Raises :class:`~.managed_fields.UnreadableFields`."""
-    held = [(entry, entry.effective_fields(live)) for entry in managed_entries(live)]
-    return list(_Walk(live, is_built_in(live.group)).node(stated, live.tree, _Place((), (), held)))
+    field_sets = [(entry, entry.effective_fields(live)) for entry in managed_entries(live)]
+    root = _Position(path=(), live_path=(), field_sets=field_sets)
+    return list(_FieldCollector(live).collect(manifest, live.tree, root))
 
 
 @dataclass(frozen=True, slots=True)
-class _Place:
-    """A node on both sides, and what each entry holds of it. ``whole``: who holds a list or map above it as one."""
+class _Position:
+    """A node in both trees, with the part of each manager's field set that describes it."""
 
     path: Path
-    there: Path
-    held: Sequence[tuple[ManagedFieldsEntry, Tree]]
-    whole: tuple[ManagedFieldsEntry, ...] = ()
-    in_whole_list: bool = False
+    live_path: Path
+    field_sets: Sequence[tuple[ManagedFieldsEntry, Tree]]
+    inherited_owners: _Owners = ()
+    """The owners of an atomic list or map around the node."""
+    in_atomic_list: bool = False
 
-    def below(
-        self, step: str | int, there: str | int, written: str, whole: tuple[ManagedFieldsEntry, ...]
-    ) -> "_Place":
-        held = [
-            (entry, as_mapping(fields[written])) for entry, fields in self.held if written in fields
+    def child(
+        self, segment: Segment, live_segment: Segment, element: str, *, atomic_owners: _Owners
+    ) -> "_Position":
+        field_sets = [
+            (entry, as_mapping(fields[element]))
+            for entry, fields in self.field_sets
+            if element in fields
         ]
-        return _Place(
-            (*self.path, step),
-            (*self.there, there),
-            held,
-            whole,
-            self.in_whole_list or (bool(whole) and isinstance(step, int)),
+        is_item_of_atomic_list = bool(atomic_owners) and isinstance(segment, int)
+        return _Position(
+            path=(*self.path, segment),
+            live_path=(*self.live_path, live_segment),
+            field_sets=field_sets,
+            inherited_owners=atomic_owners,
+            in_atomic_list=self.in_atomic_list or is_item_of_atomic_list,
         )
 
     @property
-    def holders(self) -> tuple[ManagedFieldsEntry, ...]:
-        return self.whole or tuple(entry for entry, _ in self.held)
+    def owners(self) -> _Owners:
+        return self.inherited_owners or tuple(entry for entry, _ in self.field_sets)
 
     @property
-    def has_parts(self) -> bool:
-        return any(fields for _, fields in self.held)
+    def has_owned_parts(self) -> bool:
+        return any(fields for _, fields in self.field_sets)
 
     @property
-    def as_one(self) -> tuple[ManagedFieldsEntry, ...]:
-        """Who holds this node as one; nobody where its parts are held one by one."""
-        return () if not self.path or self.has_parts else self.holders
+    def atomic_owners(self) -> _Owners:
+        """The managers that own the node as a whole; none if its parts are owned one by one."""
+        return () if not self.path or self.has_owned_parts else self.owners
 
 
-@dataclass(frozen=True, slots=True)
-class _Walk:
-    live: LiveObject
-    built_in: bool
+class _FieldCollector:
+    """Walks a manifest and its live object together."""
 
-    def node(self, stated: Any, live: Any, place: _Place) -> Iterator[ManifestField]:
-        if place.path in NEVER_OWNED:
+    def __init__(self, live_object: LiveObject) -> None:
+        self._live_object = live_object
+        self._is_built_in = is_built_in(live_object.group)
+
+    def collect(self, manifest: Any, live: Any, position: _Position) -> Iterator[ManifestField]:
+        if position.path in NEVER_OWNED:
             return
-        if stated in ({}, []) and type(live) is type(stated):  # it states only that there is one
-            yield ManifestField(
-                place.path,
-                place.there,
-                stated,
-                stated,
-                (),
-                is_equivalent=True,
-                has_owned_parts=False,
-                in_atomic_list=False,
-            )
-        if isinstance(stated, dict) and (
-            isinstance(live, dict) or (stated and _lacks_key(live, place))
-        ):
-            yield from self._map(stated, as_mapping(live), place)
-        elif isinstance(stated, list) and (
-            isinstance(live, list) or (stated and _lacks_key(live, place))
-        ):
-            yield from self._list(stated, as_list(live), place)
+        if manifest in ({}, []) and type(live) is type(manifest):
+            yield _empty_collection_field(manifest, position)
+
+        if _should_descend(dict, manifest, live, position):
+            yield from self._collect_map(manifest, as_mapping(live), position)
+        elif _should_descend(list, manifest, live, position):
+            yield from self._collect_list(manifest, as_list(live), position)
         else:
-            alike = self._alike(stated, live, place)
             yield ManifestField(
-                place.path,
-                place.there,
-                stated,
-                live,
-                place.holders,
-                alike,
-                place.has_parts,
-                place.in_whole_list,
+                path=position.path,
+                live_path=position.live_path,
+                manifest_value=manifest,
+                live_value=live,
+                owners=position.owners,
+                is_equivalent=self._is_equivalent(manifest, live, position),
+                has_owned_parts=position.has_owned_parts,
+                in_atomic_list=position.in_atomic_list,
             )
 
-    def _map(self, stated: Tree, live: Tree, place: _Place) -> Iterator[ManifestField]:
-        # An entry holds a map that was empty in the same words as one that is written as a whole.
-        filled = stated or any(entry.manager != HELM_MANAGER for entry in place.holders)
-        whole = (
-            place.as_one
-            if filled and live and GRANULAR_MAPS.isdisjoint(place.path[-1:])
-            else place.whole
+    def _collect_map(
+        self, manifest: Tree, live: Tree, position: _Position
+    ) -> Iterator[ManifestField]:
+        # In a field set, a map that helm applied empty looks the same as an atomic map.
+        was_applied_empty = not manifest and all(
+            entry.manager == HELM_MANAGER for entry in position.owners
         )
-        for key in {**stated, **live} if whole else stated:
-            below = place.below(key, key, f"f:{key}", whole)
-            yield from self.node(stated.get(key, MISSING), live.get(key, MISSING), below)
+        may_be_atomic = (
+            bool(live) and not was_applied_empty and GRANULAR_MAPS.isdisjoint(position.path[-1:])
+        )
+        atomic_owners = position.atomic_owners if may_be_atomic else position.inherited_owners
 
-    def _list(self, stated: list[Any], live: list[Any], place: _Place) -> Iterator[ManifestField]:
-        names = {
-            element_key(name): name for _, fields in place.held for name in fields if name != "."
+        keys = {**manifest, **live} if atomic_owners else manifest
+        for key in keys:
+            child = position.child(key, key, f"f:{key}", atomic_owners=atomic_owners)
+            yield from self.collect(manifest.get(key, MISSING), live.get(key, MISSING), child)
+
+    def _collect_list(
+        self, manifest: list[Any], live: list[Any], position: _Position
+    ) -> Iterator[ManifestField]:
+        elements = {
+            element_key(element): element
+            for _, fields in position.field_sets
+            for element in fields
+            if element != "."
         }
-        keys = key_names_of(names)
-        whole = place.as_one
-        numbers = pair_by_keys(stated, live, keys) if keys else range(max(len(stated), len(live)))
-        for number, there in enumerate(numbers):
-            item = get_at_path(live, (there,))
-            below = place.below(number, there, names.get(defaulted_item_key(item, keys), ""), whole)
-            yield from self.node(get_at_path(stated, (number,)), item, below)
+        key_names = key_names_of(elements)
+        live_indexes: Iterable[int]
+        if key_names:
+            live_indexes = pair_by_keys(manifest, live, key_names)
+        else:
+            live_indexes = range(max(len(manifest), len(live)))
 
-    def _alike(self, stated: Any, live: Any, place: _Place) -> bool:
-        of_texts = not STRING_MAPS.isdisjoint(place.path[-2:-1])
+        atomic_owners = position.atomic_owners
+        for index, live_index in enumerate(live_indexes):
+            live_item = get_at_path(live, (live_index,))
+            element = elements.get(defaulted_item_key(live_item, key_names), "")
+            child = position.child(index, live_index, element, atomic_owners=atomic_owners)
+            yield from self.collect(get_at_path(manifest, (index,)), live_item, child)
+
+    def _is_equivalent(self, manifest: Any, live: Any, position: _Position) -> bool:
+        in_string_map = len(position.path) > 1 and position.path[-2] in STRING_MAPS
         if live is MISSING or live is None:
-            if of_texts or isinstance(place.path[-1], int):
-                return stated is None
-            # its own kinds leave out 0 and false
-            return not stated and (self.built_in or not isinstance(stated, int))
-        if _equal(stated, live) or not self.built_in:
-            return _equal(stated, live)
-        if stated is MISSING or stated in (None, ""):
-            return (stated is None and not live) or (
-                not of_texts and is_server_default(self.live.tree, place.there)
-            )
-        if of_texts or _QUANTITIES.isdisjoint(place.path):
+            if in_string_map or isinstance(position.path[-1], int):
+                return manifest is None
+            # Every kind drops empty values, but only built-in kinds also drop 0 and false.
+            return not manifest and (self._is_built_in or not isinstance(manifest, int))
+
+        if _is_equal(manifest, live):
+            return True
+        if not self._is_built_in:
             return False
-        return _quantity(stated) is not None and _quantity(stated) == _quantity(live)
+
+        if manifest is None and not live:
+            return True
+        if in_string_map:
+            return False
+        if manifest is MISSING or manifest in (None, ""):
+            return is_server_default(self._live_object.tree, position.live_path)
+        return not _QUANTITY_FIELDS.isdisjoint(position.path) and _is_same_quantity(manifest, live)
 
 
-def _lacks_key(live: Any, place: _Place) -> bool:
-    return (live is MISSING or live is None) and isinstance(place.path[-1], str)
+def _empty_collection_field(empty: Any, position: _Position) -> ManifestField:
+    """Return the field for ``{}`` or ``[]``, which only declares that the map or list exists."""
+    return ManifestField(
+        path=position.path,
+        live_path=position.live_path,
+        manifest_value=empty,
+        live_value=empty,
+        owners=(),
+        is_equivalent=True,
+        has_owned_parts=False,
+        in_atomic_list=False,
+    )
 
 
-def _equal(one: Any, other: Any) -> bool:
-    numbers = all(type(side) in (int, float, Float) for side in (one, other))
-    return bool(hashable(one) == hashable(other)) if numbers else is_same_tree(one, other)
+def _should_descend(collection_type: type, manifest: Any, live: Any, position: _Position) -> bool:
+    """Check whether to compare the children of a node instead of the node as a whole."""
+    if not isinstance(manifest, collection_type):
+        return False
+    if isinstance(live, collection_type):
+        return True
+    # A missing field is compared leaf by leaf, but a missing list item stays in one piece.
+    is_missing_field = (live is MISSING or live is None) and isinstance(position.path[-1], str)
+    return bool(manifest) and is_missing_field
 
 
-def _quantity(value: Any) -> Decimal | None:
-    found = _QUANTITY.fullmatch(str(value))
-    return Decimal(found[1]) * _UNITS[found[2]] if found and found[2] in _UNITS else None
+def _is_equal(first: Any, second: Any) -> bool:
+    if type(first) in _NUMBER_TYPES and type(second) in _NUMBER_TYPES:
+        return bool(hashable(first) == hashable(second))
+    return is_same_tree(first, second)
+
+
+def _is_same_quantity(first: Any, second: Any) -> bool:
+    quantity = _parse_quantity(first)
+    return quantity is not None and quantity == _parse_quantity(second)
+
+
+def _parse_quantity(value: Any) -> Decimal | None:
+    match = _QUANTITY.fullmatch(str(value))
+    if match is None or match["unit"] not in _UNIT_FACTORS:
+        return None
+    return Decimal(match["number"]) * _UNIT_FACTORS[match["unit"]]

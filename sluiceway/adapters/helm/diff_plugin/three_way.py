@@ -12,8 +12,8 @@ from sluiceway.adapters.helm.live.lookup import ClusterState
 from sluiceway.adapters.helm.manifests import HOOK, ChartManifest
 from sluiceway.adapters.kubernetes import object_changes
 from sluiceway.adapters.kubernetes.defaults import is_server_default
+from sluiceway.adapters.kubernetes.edits import Edits
 from sluiceway.adapters.kubernetes.ignore_differences.rules import NO_IGNORE_RULES, IgnoreRules
-from sluiceway.adapters.kubernetes.object_changes import Edits
 from sluiceway.adapters.kubernetes.objects import LiveObject, as_mapping, is_built_in
 from sluiceway.model.changes import Change, sort_changes
 from sluiceway.model.order import sort_by_code_unit

@@ -1,9 +1,10 @@
-"""Explains why a path of ``ignoreDifferences`` can't match an object.
+"""Explains why a path of ``ignoreDifferences`` can't match an object, to help find typos.
 
-A field that is merely absent is no mistake, since a controller may write it later. So only the object's shape counts.
+An absent field is not a mistake, because a controller may write it later. A path is reported only
+if it contradicts the shape of the object, or closely resembles a field that exists.
 """
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from difflib import get_close_matches
 from typing import Any
 
@@ -14,83 +15,109 @@ from sluiceway.adapters.kubernetes.ignore_differences.paths import (
 )
 from sluiceway.adapters.kubernetes.objects import STRING_MAPS, LiveObject, is_built_in
 from sluiceway.model.path_patterns import POD_SPECS, Item, Key, PathPattern, Step
-from sluiceway.model.paths import Path, write_path
+from sluiceway.model.paths import Path, Segment, write_path
 from sluiceway.model.trees import get_at_path, leaf_paths
 
-_TOP_LEVEL = {
+_TOP_LEVEL_FIELDS = {
     "ConfigMap": {"metadata", "data", "binaryData", "immutable"},
     "Secret": {"metadata", "data", "stringData", "type", "immutable"},
 }
-_SLIP = 0.85
-"""How alike two keys must be for one to be taken for a slip of the other."""
+
+_MIN_TYPO_SIMILARITY = 0.85
 
 
-def explain_unmatched_path(written: str, live: LiveObject) -> str:
-    """Return why a path matches nothing in ``live``; an empty string if it does, or may later."""
-    patterns = expand_path(written)
-    pod_spec = next(
-        (path for path in POD_SPECS if isinstance(get_at_path(live.tree, path), dict)), ()
-    )
-    pattern = patterns[((), *POD_SPECS).index(pod_spec)] if len(patterns) > 1 else patterns[0]
-    reasons = list(
-        _Search(IgnoredPaths((pattern,), live), pattern).reasons(live.tree, (), pattern.steps)
-    )
-    return reasons[0] if reasons and all(reasons) else ""
+def explain_unmatched_path(path: str, live: LiveObject) -> str:
+    """Return why a path matches nothing in ``live``; empty if it matches, or may match later."""
+    pattern = _choose_pattern(path, live)
+    explanations = list(_PathChecker(pattern, live).explain(live.tree, (), pattern.steps))
+    # A wildcard leads to several places, and one plausible place is enough.
+    return explanations[0] if explanations and all(explanations) else ""
 
 
-class _Search:
-    def __init__(self, fields: IgnoredPaths, pattern: PathPattern) -> None:
-        self._fields, self._live, self._is_deep = fields, fields.live, bool(pattern.deep_steps)
+def _choose_pattern(path: str, live: LiveObject) -> PathPattern:
+    """Return the pattern for the pod spec that the object has, otherwise the path as written."""
+    as_written, *in_pod_specs = expand_path(path)
+    for pod_spec, pattern in zip(POD_SPECS, in_pod_specs, strict=False):
+        if isinstance(get_at_path(live.tree, pod_spec), dict):
+            return pattern
+    return as_written
 
-    def reasons(self, node: Any, at: Path, steps: Sequence[Step]) -> Iterator[str]:
-        """Yield, for each place to which ``steps`` lead, why they end there; an empty string if that is no mistake."""
+
+class _PathChecker:
+    """Follows one pattern through one object. An empty explanation means that nothing is wrong."""
+
+    def __init__(self, pattern: PathPattern, live: LiveObject) -> None:
+        self._pattern = pattern
+        self._live = live
+        self._ignored = IgnoredPaths((pattern,), live)
+
+    def explain(self, node: Any, path: Path, steps: Sequence[Step]) -> Iterator[str]:
+        """Yield one explanation for each place where following ``steps`` from ``node`` ends."""
         if not steps or node is None:
             yield ""
             return
-        step, rest = steps[0], steps[1:]
-        segments = (
-            self._fields.named_indexes(node, at)
-            if isinstance(node, list)
-            else node
-            if isinstance(node, dict)
-            else ()
-        )
-        matching = [segment for segment in segments if step_matches(step, segment)]
-        for segment in matching:
-            yield from self.reasons(node[segment], (*at, segment), rest)
-        if not matching:
-            yield self._why_absent(node, at, step, is_last=not rest and not self._is_deep)
 
-    def _why_absent(self, node: Any, at: Path, step: Step, *, is_last: bool) -> str:
-        place = write_path(at[:1] if self._live.is_secret else at)
-        if isinstance(node, list) and isinstance(step, Key):
-            return f"{place} is a list: write `[*]` or an item's name in brackets behind it"
+        step, *remaining_steps = steps
+        segments = [
+            segment for segment in self._segments(node, path) if step_matches(step, segment)
+        ]
+        for segment in segments:
+            yield from self.explain(node[segment], (*path, segment), remaining_steps)
+        if not segments:
+            is_last_step = not remaining_steps and not self._pattern.deep_steps
+            yield self._explain_dead_end(node, path, step, is_last_step=is_last_step)
+
+    def _segments(self, node: Any, path: Path) -> Iterable[Segment]:
         if isinstance(node, list):
-            is_missing = isinstance(step, Item) and step.is_name and not is_last
-            return f"{place} has no item of that name now" if is_missing else ""
-        if not isinstance(node, dict):
-            return f"{place} has nothing below it"
-        if isinstance(step, Item):
-            return f"{place} is a map: write a key behind a dot, or in brackets and quotes"
-        return (
-            ""
-            if "*" in step.glob or STRING_MAPS.intersection(at[-1:])
-            else self._why_no_key(node, at, step.glob)
-        )
+            return self._ignored.named_indexes(node, path)
+        return node if isinstance(node, dict) else ()
 
-    def _why_no_key(self, node: dict[str, Any], at: Path, key: str) -> str:
-        known = _TOP_LEVEL.get(self._live.kind, set()) if is_built_in(self._live.group) else set()
-        if not at and (key in known or key == "status"):
+    def _explain_dead_end(self, node: Any, path: Path, step: Step, *, is_last_step: bool) -> str:
+        shown_path = write_path(path[:1] if self._live.is_secret else path)
+        if isinstance(node, list):
+            if isinstance(step, Key):
+                return (
+                    f"{shown_path} is a list: write `[*]` or an item's name in brackets behind it"
+                )
+            # A path that ends with an item's name may be meant for an item that is injected later.
+            if step.is_name and not is_last_step:
+                return f"{shown_path} has no item of that name now"
             return ""
-        if slips := get_close_matches(key, [str(name) for name in node], n=1, cutoff=_SLIP):
-            return f"did you mean {write_path((*at, slips[0]))}?"
-        is_wrong_start = not at and bool(known or "spec" in node)
-        if (
-            is_wrong_start or (at == ("spec",) and is_built_in(self._live.group))
-        ) and not self._live.is_secret:
-            own = (
-                path for path in leaf_paths(node, at) if key in path and "managedFields" not in path
-            )
-            if deeper := next(own, None):
-                return f"{key} is at {write_path(deeper[: deeper.index(key) + 1])}"
-        return f"paths start at the top of the object, which has no {key}" if is_wrong_start else ""
+
+        if not isinstance(node, dict):
+            return f"{shown_path} has nothing below it"
+        if isinstance(step, Item):
+            return f"{shown_path} is a map: write a key behind a dot, or in brackets and quotes"
+        if "*" in step.glob or (path and path[-1] in STRING_MAPS):
+            return ""
+        return self._explain_missing_key(node, path, step.glob)
+
+    def _explain_missing_key(self, node: dict[str, Any], path: Path, key: str) -> str:
+        is_built_in_kind = is_built_in(self._live.group)
+        known_fields = _TOP_LEVEL_FIELDS.get(self._live.kind, ()) if is_built_in_kind else ()
+        if not path and (key in known_fields or key == "status"):
+            return ""
+
+        existing_keys = [str(existing_key) for existing_key in node]
+        if similar := get_close_matches(key, existing_keys, n=1, cutoff=_MIN_TYPO_SIMILARITY):
+            return f"did you mean {write_path((*path, similar[0]))}?"
+
+        # A common mistake is to omit the start of a path, as in `replicas` for `spec.replicas`.
+        has_wrong_start = not path and bool(known_fields or "spec" in node)
+        may_be_deeper = has_wrong_start or (path == ("spec",) and is_built_in_kind)
+        if may_be_deeper and not self._live.is_secret:
+            deeper_path = _find_key(node, path, key)
+            if deeper_path:
+                return f"{key} is at {write_path(deeper_path)}"
+
+        if has_wrong_start:
+            return f"paths start at the top of the object, which has no {key}"
+        return ""
+
+
+def _find_key(node: Any, path: Path, key: str) -> Path | None:
+    """Return the first path below ``node`` that ends with ``key``."""
+    for leaf_path in leaf_paths(node, path):
+        if key in leaf_path and "managedFields" not in leaf_path:
+            return leaf_path[: leaf_path.index(key) + 1]
+    return None
