@@ -289,7 +289,7 @@ def test_damaged_recording_is_reported_in_one_line(tmp_path: Path, text: str) ->
     with pytest.raises(RecordingError) as error:
         load_recording(tmp_path)
     assert re.fullmatch(
-        f"{tmp_path}/recording.yaml (is (no recording|damaged|too large)|has 0 steps).*", str(error.value)
+        f"{tmp_path}/recording.yaml (is (not a recording|damaged|too large)|has 0 steps).*", str(error.value)
     )
 
 

@@ -202,8 +202,8 @@ class CommandContext(Host):
         missing = missing_kubeconfig(environment)
         if missing:
             self.warn(
-                f"KUBECONFIG names no file that is there: {self.masker.mask(make_visible(missing))}. "
-                "The tools then ask the cluster whose pod they run in, or localhost."
+                f"No file in KUBECONFIG exists: {self.masker.mask(make_visible(missing))}. "
+                "The tools will use the cluster that they run in, if any, or else localhost."
             )
 
 
@@ -221,7 +221,7 @@ def missing_answer_reason() -> Reason:
     return Reason(
         "preparation-failed",
         "The recording has no answer for a command of this stack",
-        "The log says what was asked, and what is nearest to it.",
+        "The log shows the command and the closest recorded one.",
     )
 
 
@@ -254,8 +254,9 @@ def _read_seal_key(environ: Mapping[str, str]) -> str:
     key = environ.get(SEAL_KEY, "").strip()
     if key and len(key) < _MIN_SEAL_KEY_LENGTH:
         raise UsageProblem(
-            f"{SEAL_KEY} needs {_MIN_SEAL_KEY_LENGTH} characters, made by chance "
-            "(`openssl rand -hex 32`), the same wherever the stacks are previewed and deployed"
+            f"{SEAL_KEY} needs at least {_MIN_SEAL_KEY_LENGTH} random characters "
+            "(`openssl rand -hex 32`). Use the same key wherever the stacks are previewed and "
+            "deployed"
         )
     return key
 

@@ -158,9 +158,9 @@ def _start_process(
     except OSError as error:
         raise _StartFailed(error.strerror) from None
     except ValueError:
-        # An argument contains a NUL or a surrogate.
+        # The character is a NUL or a surrogate.
         raise _StartFailed(
-            "its command line holds a character that no program can be given"
+            "an argument contains a character that can't be passed to a program"
         ) from None
 
 

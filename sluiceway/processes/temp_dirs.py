@@ -50,7 +50,7 @@ def private_directory() -> Iterator[Path]:
                 break
         else:
             raise PrivateDirectoryError(
-                f"no directory stayed in {base}: another program removes them. {_ADVICE}"
+                f"another program keeps removing the directories in {base}. {_ADVICE}"
             )
         yield directory
     finally:
@@ -97,7 +97,9 @@ def _ensure_private_base(base: Path) -> None:
     try:
         base.mkdir(mode=0o700, exist_ok=True)
     except OSError as error:
-        raise PrivateDirectoryError(f"{base} can't be made: {error.strerror}. {_ADVICE}") from None
+        raise PrivateDirectoryError(
+            f"{base} can't be created: {error.strerror}. {_ADVICE}"
+        ) from None
 
     status = base.lstat()
     if not stat.S_ISDIR(status.st_mode):
@@ -105,7 +107,7 @@ def _ensure_private_base(base: Path) -> None:
     elif status.st_uid != os.geteuid():
         problem = "belongs to another user"
     elif stat.S_IMODE(status.st_mode) & 0o077:
-        problem = "may be entered by other users"
+        problem = "is accessible to other users"
     else:
         return
     raise PrivateDirectoryError(f"{base} {problem}. {_ADVICE}")

@@ -59,7 +59,7 @@ def load_recording(path: Path) -> Recording:
         return parse_recording(read_first_bytes(file, MAX_MIB * MIB + 1), file)
     except OSError as error:
         raise RecordingError(
-            f"the recording {location} is not whole: {error.filename}: {error.strerror}"
+            f"the recording {location} is incomplete: {error.filename}: {error.strerror}"
         ) from None
 
 
@@ -87,7 +87,7 @@ def parse_recording(data: bytes, file: Path) -> Recording:
         raise RecordingError(f"{file} is damaged: line {line} can't be read as YAML") from None
     except _MALFORMED_DOCUMENT_ERRORS:
         raise RecordingError(
-            f"{file} is no recording, or a part of it is missing or was edited"
+            f"{file} is not a recording, or a part of it is missing or was edited"
         ) from None
 
 
@@ -131,11 +131,12 @@ def _parse_document(document: Any, file: Path) -> Recording:
     step_nodes = _expect(list, document["steps"])
     if format_number not in (1, FORMAT):
         raise RecordingError(
-            f"{file} is of format {format_number}, and this Sluiceway reads formats 1 and {FORMAT}"
+            f"{file} has format {format_number}, but this version of Sluiceway reads only formats "
+            f"1 and {FORMAT}"
         )
     if not 1 <= len(step_nodes) <= MAX_STEPS:
         raise RecordingError(
-            f"{file} has {len(step_nodes)} steps, and a recording has 1 to {MAX_STEPS}"
+            f"{file} has {len(step_nodes)} steps, but a recording must have 1 to {MAX_STEPS}"
         )
 
     if format_number == 1:

@@ -30,11 +30,12 @@ REPAIR_HINT = (
 )
 VALUES_HINT = "A value that the row does not show may have changed."
 UNREADABLE_KEY_HINT = (
-    "It may have been approved with a key for its values, which this job can't read: give it the "
-    "right to."
+    "The approval may have covered the values with a key that this job can't read. Give the job "
+    "permission to read that key."
 )
 OLD_APPROVAL_HINT = (
-    "It was approved before approvals covered the values too: preview and approve it anew."
+    "The approval comes from an older Sluiceway whose approvals did not cover values. Preview and "
+    "approve the stack again."
 )
 _OTHER_CLUSTER_HINT = "Or it was approved for another cluster."
 _UNKNOWN_CLUSTER_HINT = "Or it was approved for a cluster that this job can't identify."

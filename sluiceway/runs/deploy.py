@@ -30,15 +30,15 @@ from sluiceway.runs.preview import (
 )
 
 INTERRUPTED = "Nothing was deployed: the run was interrupted before this stack's deploy began."
-PREVIEW_FAILED = "Nothing was deployed: what would change could not be told."
-UNKNOWN_PROGRESS = "How far the deploy came can't be told. A new preview shows what is left."
+PREVIEW_FAILED = "Nothing was deployed: the changes could not be determined."
+UNKNOWN_PROGRESS = "It is not known how far the deploy got. A new preview shows what is left."
 SHARED_OBJECT_HINT = (
-    "If it shares an object with a stack that this run deployed before it, that is why."
+    "This can happen if it shares an object with a stack that this run deployed earlier."
 )
 _CONTEXT_SWITCHED = (
     "Nothing was deployed: the kubeconfig's current context has changed since the preview."
 )
-_NOT_DEPLOYABLE = "Nothing was deployed: this deploy can't do what the row asks for."
+_NOT_DEPLOYABLE = "Nothing was deployed: this deploy can't make the changes that the row shows."
 _NOT_RUNNING = (
     "Nothing was deployed: the stack is in sync, and counts as done only when its workloads run."
 )

@@ -259,7 +259,7 @@ def _missing_adapter_reason(tool: str) -> Reason:
     return Reason(
         "tool-missing",
         f"No adapter for {tool} is installed",
-        "Install the package that brings it, or correct the stack's tool.",
+        "Install the package that provides it, or correct the stack's tool.",
         names={"tool": tool},
     )
 

@@ -203,7 +203,7 @@ def _suggest_dependencies(failure: Failure, stack: Stack) -> Failure:
     reason = failure.reason
     if not stack.depends_on or reason.detail not in _MISSING_DEPENDENCY_DETAILS:
         return failure
-    advice = f"Deploy {', '.join(stack.depends_on)} first (dependsOn). If that does not bring it:"
+    advice = f"Deploy {', '.join(stack.depends_on)} first (dependsOn). If that does not help:"
     return replace(failure, reason=replace(reason, next_step=f"{advice} {reason.next_step}"))
 
 
@@ -325,8 +325,8 @@ def _excuse_discovered_stack(row: Row, stack: Stack) -> Row:
         return row
 
     note = (
-        "This fails no run, since no entry of sluiceway.yaml names the stack. Give it one to make "
-        f'it count, or leave it out with `ignore: ["{make_glob(stack.id)}"]`.'
+        "This does not fail the run, because the stack has no entry in sluiceway.yaml. Add one to "
+        f'make it count, or leave it out with `ignore: ["{make_glob(stack.id)}"]`.'
     )
     return replace(row, excused=True, notes=(*row.notes, note))
 

@@ -241,7 +241,7 @@ def test_a_bug_in_an_adapter_shows_its_type_only(program: Program) -> None:
     ended = program("deploy", "web", "--hash", HASH, "--verbose")
     assert ended.code == 1
     assert "Sluiceway itself failed (RuntimeError)" in ended.out
-    assert "How far the deploy came can't be told." in ended.out
+    assert "It is not known how far the deploy got." in ended.out
     assert "web: RuntimeError\n" in ended.err
     assert "sluiceway/runs/deploy.py:" in ended.err
     assert CANARY not in ended.out + ended.err

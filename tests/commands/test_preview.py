@@ -185,12 +185,12 @@ def test_a_relative_kubeconfig_counts_from_where_the_person_stands(
     err = program("preview", "--root", "repo").err
     assert "web | of the env file\n" in err
     assert "db | of the environment\n" in err
-    assert "names no file" not in err
+    assert "No file in KUBECONFIG" not in err
 
 
 def test_a_kubeconfig_that_is_not_there_is_told_once(program: Program, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("KUBECONFIG", "gone.yaml")
-    said = f"sluiceway: KUBECONFIG names no file that is there: {program.root}/gone.yaml. The tools then ask"
+    said = f"sluiceway: No file in KUBECONFIG exists: {program.root}/gone.yaml. The tools will use"
     assert program("preview", "--quiet").err.count(said) == 1
     monkeypatch.setenv("KUBECONFIG", "gone.yaml:/dev/null")
     assert program("preview", "--quiet").err == ""

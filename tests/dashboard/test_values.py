@@ -155,7 +155,7 @@ def test_shards_pass_the_box_on_and_earlier_ones_are_read(world: World, web: Web
 
 def test_a_key_that_is_too_short_is_refused(world: World) -> None:
     outcome = world.job("schedule", SLUICEWAY_SEAL_KEY="too short")
-    assert (outcome.code, "SLUICEWAY_SEAL_KEY needs 32 characters" in outcome.log) == (2, True)
+    assert (outcome.code, "SLUICEWAY_SEAL_KEY needs at least 32 random" in outcome.log) == (2, True)
 
 
 def test_a_tick_on_changes_that_only_the_drift_check_found_deploys_with_that_check(world: World, ada: Person) -> None:

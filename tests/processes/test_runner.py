@@ -240,7 +240,7 @@ class TestNotStarted:
         with bench.runner() as runner:
             outcome = runner.run(Command((sys.executable, "-c", "", argument), cwd=bench.directory))
         assert outcome.ended == "not-started"
-        assert outcome.stderr.endswith("a character that no program can be given")
+        assert outcome.stderr.endswith("a character that can't be passed to a program")
 
     def test_a_missing_directory_is_not_a_missing_tool(self, bench: Bench) -> None:
         outcome = self.run(bench, sys.executable, "", cwd=bench.directory / "nowhere")

@@ -217,7 +217,7 @@ class TestBase:
     def test_base_that_others_can_enter_is_refused(self, base: Path, use: Callable[[], object]) -> None:
         base.mkdir()
         base.chmod(0o750)
-        with pytest.raises(PrivateDirectoryError, match=r"may be entered by other users\. Remove it, or set TMPDIR"):
+        with pytest.raises(PrivateDirectoryError, match=r"is accessible to other users\. Remove it, or set TMPDIR"):
             use()
 
     @pytest.mark.parametrize("use", [private_directory().__enter__, remove_abandoned_directories])
@@ -241,7 +241,7 @@ class TestBase:
     def test_failure_to_create_the_base_is_reported(self, monkeypatch: pytest.MonkeyPatch, temporary: Path) -> None:
         monkeypatch.setenv("TMPDIR", str(temporary / "nowhere"))
         with (
-            pytest.raises(PrivateDirectoryError, match=r"can't be made: No such file or directory\. .* set TMPDIR"),
+            pytest.raises(PrivateDirectoryError, match=r"can't be created: No such file or directory\. .* set TMPDIR"),
             private_directory(),
         ):
             pytest.fail("there is no place for it")

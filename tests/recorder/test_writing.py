@@ -109,8 +109,8 @@ def test_a_checkout_with_other_line_ends_is_no_edit():
         ("    stdout: *version\n", "", "was edited or cut short"),
         ("&version ", "", "is damaged: line 33 can't be read as YAML"),
         ("steps:\n", "<<<<<<< HEAD\nsteps:\n", "is damaged: line 8 can't be read as YAML"),
-        ("digest:", "#", "is no recording, or a part of it is missing"),
-        ("format: 2", "format: 3", "is of format 3, and this Sluiceway reads formats 1 and 2"),
+        ("digest:", "#", "is not a recording, or a part of it is missing"),
+        ("format: 2", "format: 3", "has format 3, but this version of Sluiceway reads only formats 1 and 2"),
     ],
 )
 def test_an_edit_is_told_in_one_sentence(old, new, said):
@@ -121,7 +121,7 @@ def test_an_edit_is_told_in_one_sentence(old, new, said):
 @pytest.mark.parametrize("name", ["../a", "/a", "a/../../b", "", "a\0", "a/" * 70 + "b"])
 def test_no_file_of_a_recording_leads_out_of_its_root(name):
     recording = replace(sample(), steps=(RecordedStep("a", "preview", (), {name: b""}),))
-    with pytest.raises(RecordingError, match="is no recording"):
+    with pytest.raises(RecordingError, match="is not a recording"):
         parse_recording(dump(recording).encode(), FILE)
 
 

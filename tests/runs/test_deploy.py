@@ -164,7 +164,7 @@ def test_exception_in_deploy_is_an_internal_error_without_its_message(world: Wor
     assert row.outcome == "failed"
     assert row.reason is not None
     assert row.reason.kind == "internal-error"
-    assert "can't be told" in row.notes[-1]
+    assert row.notes[-1] == UNKNOWN_PROGRESS
     assert CANARY not in repr(row)
 
 
