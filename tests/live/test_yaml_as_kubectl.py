@@ -123,7 +123,7 @@ def test_kubectl_rounds_what_is_past_64_bits(kubectl: Kubectl) -> None:
 
 
 def test_kubectl_keeps_one_of_two_keys_that_are_one_text(kubectl: Kubectl) -> None:
-    answers = kubectl.ask(f"value: {text}" for text in CASES["by_chance"])
+    answers = kubectl.ask(f"value: {text}" for text in CASES["ambiguous_keys"])
     assert answers is not None
     assert all(len(answer["value"]) == 1 for answer in answers)
 

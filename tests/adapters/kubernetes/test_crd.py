@@ -1,4 +1,4 @@
-"""Objects held against a definition, and one definition against another."""
+"""Checking custom objects against a CRD, and comparing two CRDs."""
 
 from typing import Any
 
@@ -20,7 +20,7 @@ def with_spec(schema: Any) -> LiveObject:
 
 
 @pytest.mark.parametrize(
-    ("schema", "spec", "found"),
+    ("schema", "spec", "expected"),
     [
         (OBJECT, {"a": 1, "b": None}, {("spec", "a"): True}),
         (ANY, {"a": {"b": 1}}, {}),
@@ -32,12 +32,12 @@ def with_spec(schema: Any) -> LiveObject:
         ({"enum": ["a"]}, "b", {("spec",): False}),
     ],
 )
-def test_what_does_not_fit(schema: Any, spec: Any, found: Any) -> None:
-    assert schema_violations(LiveObject({**custom(), "spec": spec}), with_spec(schema)) == found
+def test_schema_violations(schema: Any, spec: Any, expected: Any) -> None:
+    assert schema_violations(LiveObject({**custom(), "spec": spec}), with_spec(schema)) == expected
 
 
 @pytest.mark.parametrize(
-    ("more", "found"),
+    ("extra_rules", "expected"),
     [
         ({"description": "a", "nullable": False, "required": [], "properties": {}}, []),
         ({"minimum": 0}, ["spec"]),
@@ -45,24 +45,24 @@ def test_what_does_not_fit(schema: Any, spec: Any, found: Any) -> None:
         ({"properties": {"a": OBJECT}}, ["spec.a"]),
     ],
 )
-def test_where_two_definitions_differ(more: Any, found: list[str]) -> None:
-    assert schema_differences(with_spec({**OBJECT, **more}), with_spec(OBJECT)) == found
+def test_schema_differences(extra_rules: Any, expected: list[str]) -> None:
+    assert schema_differences(with_spec({**OBJECT, **extra_rules}), with_spec(OBJECT)) == expected
 
 
 @seeds
-def test_any_schema_is_read(seed: int) -> None:
+def test_malformed_schemas_do_not_raise(seed: int) -> None:
     dice = dice_of(seed)
     for _ in range(100):
-        one, other = (tree(dice, lambda: dice.choice([None, True, False, *KEYS]), KEYS) for _ in "ab")
-        assert schema_differences(with_spec(one), with_spec(other)) == schema_differences(
-            with_spec(other), with_spec(one)
+        first, second = (tree(dice, lambda: dice.choice([None, True, False, *KEYS]), KEYS) for _ in "ab")
+        assert schema_differences(with_spec(first), with_spec(second)) == schema_differences(
+            with_spec(second), with_spec(first)
         )
         assert all(
-            path[0] == "spec" for path in schema_violations(LiveObject({**custom(), "spec": other}), with_spec(one))
+            path[0] == "spec" for path in schema_violations(LiveObject({**custom(), "spec": second}), with_spec(first))
         )
 
 
 @pytest.mark.parametrize("pair", ["Policy policies", "Gateway gateways", "Prometheus prometheuses", "Pod pods"])
-def test_regular_plurals(pair: str) -> None:
+def test_likely_names_include_regular_plurals(pair: str) -> None:
     kind, plural = pair.split()
     assert f"{plural}.a.io" in likely_names("a.io", kind)

@@ -1,4 +1,4 @@
-"""The tables of known errors against the captured examples, and what holds for both tools."""
+"""Checks the error tables of kubectl and helm against the captured examples."""
 
 import json
 import re
@@ -27,7 +27,7 @@ def entries(tool: Tool) -> list[KnownError]:
     return [*tool.errors.tables["errors"], *tool.errors.tables.get("dependency-build", ())]
 
 
-# the examples
+# The examples
 
 
 @each_tool
@@ -47,7 +47,7 @@ def test_each_example_gives_the_expected_reason(tool: Tool) -> None:
         assert reason.exit_code == (None if reason.kind == "tool-missing" else tool.exit_code)
         assert not re.search(r"[?<>]", reason.what)
         assert not re.search(r"[<>]|helm uninstall", reason.next_step)
-        found = {
+        actual = {
             "entry": reason.id,
             "kind": None if reason.kind == "tool-error" else reason.kind,
             "detail": reason.detail,
@@ -55,12 +55,12 @@ def test_each_example_gives_the_expected_reason(tool: Tool) -> None:
             "next": None if usual_steps.get(reason.id) == reason.next_step else reason.next_step,
             "names": dict(reason.names),
         }
-        return {key: value for key, value in found.items() if value}
+        return {key: value for key, value in actual.items() if value}
 
     assert {name: row(name) for name in tool.texts} == {name: tool.expected[tool.row_of(name)] for name in tool.texts}
 
 
-# the tables
+# The tables
 
 
 def test_each_entry_has_an_example() -> None:
@@ -86,17 +86,17 @@ def test_each_entry_is_well_formed(tool: Tool) -> None:
 
 
 @each_tool
-def test_each_phrase_has_a_text_that_needs_no_name(tool: Tool) -> None:
+def test_each_phrase_has_a_fallback_without_names(tool: Tool) -> None:
     assert [name for name, texts in entries(tool)[0].phrases.items() if "{" in texts[-1]] == []
 
 
 @each_tool
-def test_each_entry_that_code_asks_for_exists(tool: Tool) -> None:
+def test_each_entry_used_in_code_exists(tool: Tool) -> None:
     code = "".join(path.read_text("utf-8") for path in Path(*sluiceway.adapters.__path__, tool.name).rglob("*.py"))
     uses = re.findall(r'ERRORS\["[^"]+"|(?:entry|reason|refusal)\.id (?:[=!]= "[^"]+"|(?:not )?in \([^)]+\))', code)
-    asked = set(re.findall('"([^"]+)"', " ".join(uses)))
-    assert asked
-    assert asked <= {entry.id for entry in tool.errors.tables["errors"]}
+    used_ids = set(re.findall('"([^"]+)"', " ".join(uses)))
+    assert used_ids
+    assert used_ids <= {entry.id for entry in tool.errors.tables["errors"]}
 
 
 @pytest.mark.parametrize(
@@ -111,18 +111,18 @@ def test_each_entry_that_code_asks_for_exists(tool: Tool) -> None:
         ("Deployment", "Or delete it by hand"),
     ],
 )
-def test_the_way_past_an_immutable_field_loses_nothing_unsaid(kind: str, advice: str) -> None:
+def test_advice_for_an_immutable_field_warns_of_losses(kind: str, advice: str) -> None:
     error = f'{kind} "a" is invalid: spec.a: Invalid value: "b": field is immutable\n'
     assert advice in KUBECTL.reason(f"The {error}").next_step
     assert advice in HELM.reason(f"Error: {error}").next_step
 
 
-# values
+# Values never leak
 
 
 _CONFLICT = f'Apply failed with 1 conflict: conflict with "{CANARY}" using v1: .{CANARY}'
 _HELM_CONFLICT = f"conflict occurred while applying object {CANARY}/{CANARY} /v1, Kind={CANARY}: {_CONFLICT}"
-_OF_THE_SERVER = [
+_SERVER_LOOKALIKES = [
     CANARY,
     f'conflict with "{CANARY}": .spec.{CANARY}',
     f'conflict with "{CANARY}" using v1: .spec.{CANARY}',
@@ -138,14 +138,14 @@ _OF_THE_SERVER = [
 ]
 LOOKALIKES = {
     "kubectl": [
-        *_OF_THE_SERVER,
+        *_SERVER_LOOKALIKES,
         f"\nError from server (Conflict): {_CONFLICT}\n",
         f'\nerror: context "{CANARY}" does not exist\n',
         f'\nThe Secret "{CANARY}" is invalid: x: field is immutable\n',
         f"\nW1130 16:00:46.017340   27416 diff.go:723] Object (/v1, Kind=Secret: {CANARY}) keeps changing\n",
     ],
     "helm": [
-        *_OF_THE_SERVER,
+        *_SERVER_LOOKALIKES,
         f"\nError: repo {CANARY} not found\n",
         f"\nError: UPGRADE FAILED: {_HELM_CONFLICT}\n",
         f'\nError: ConfigMap "{CANARY}" is invalid: x: field is immutable\n',
@@ -195,17 +195,19 @@ def test_no_value_in_an_example_is_in_its_reason(tool: Tool, rounds: int) -> Non
         for _ in range(0 if name.startswith(MARK_IS_A_KEY) else 3 * rounds):
             value = hostile(tool, dice)
             plain, logged = value if re.match(UNQUOTED[tool.name], name) else quoted(value), quoted(quoted(value))
-            lines = ((logged if "level=" in it else plain).join(re.split(r"CANARY\w*", it)) for it in text.split("\n"))
+            lines = (
+                (logged if "level=" in line else plain).join(re.split(r"CANARY\w*", line)) for line in text.split("\n")
+            )
             assert CANARY not in everything(tool.reason("\n".join(lines), name)), (name, value)
 
 
 @each_tool
 @rounds
-def test_nothing_behind_an_error_is_in_its_reason(tool: Tool, rounds: int) -> None:
+def test_text_after_an_error_never_reaches_its_reason(tool: Tool, rounds: int) -> None:
     dice = dice_of(1)
     for name, text in tool.texts.items():
         if tool is KUBECTL and "entry" not in tool.expected[name]:
-            continue  # some of those hold no error: what follows would be the first
+            continue  # some of these contain no error, so the appended text would be the first
         # A list of conflicts goes on in the next line.
         end = "\n\nPlease review the fields above\n" if tool is KUBECTL and "conflict" in name else "\n\n"
         for _ in range(rounds):
@@ -222,13 +224,13 @@ def test_a_value_in_the_key_of_a_list_item_is_never_part_of_a_field(rounds: int)
         fields = f"- .spec.replicas\n- .spec.containers[name={key}].env[name={key}].value\n"
         conflict = f'Apply failed with 2 conflicts: conflicts with "m" using v1:\n{fields}'
         assert KUBECTL.reason(f"error: {conflict}").names["field"] == "spec.replicas, spec.containers[].env[].value"
-        of_helm = HELM.reason(f"Error: conflict occurred while applying object shop/a /v1, Kind=Pod: {conflict}")
-        assert CANARY not in everything(of_helm)
-        assert of_helm.names["field"].startswith("spec.replicas")
+        helm_reason = HELM.reason(f"Error: conflict occurred while applying object shop/a /v1, Kind=Pod: {conflict}")
+        assert CANARY not in everything(helm_reason)
+        assert helm_reason.names["field"].startswith("spec.replicas")
 
 
 @rounds
-def test_of_invalid_fields_neither_a_key_nor_what_a_value_holds_is_named(rounds: int) -> None:
+def test_invalid_fields_name_neither_keys_nor_values(rounds: int) -> None:
     dice = dice_of(1)
     for _ in range(50 * rounds):
         value = json.dumps(f"{hostile(KUBECTL, dice)}, {CANARY}: Forbidden")
@@ -237,7 +239,7 @@ def test_of_invalid_fields_neither_a_key_nor_what_a_value_holds_is_named(rounds:
         assert reason.names["field"] == "data, metadata.labels[]", value
 
 
-# how a command ended
+# How a command ended
 
 
 @each_tool
@@ -257,7 +259,7 @@ def test_a_command_that_did_not_exit(tool: Tool, ended: End, kind: str, words: s
 
 
 @each_tool
-def test_a_tool_that_cannot_be_started_says_why_in_the_runners_words(tool: Tool) -> None:
+def test_tool_that_cannot_start_reports_the_runners_error(tool: Tool) -> None:
     reason = tool.failed(Outcome("not-started", None, b"", f"{tool.name}: not on PATH"))
     assert (reason.kind, dict(reason.names)) == ("tool-missing", {"tool": tool.name})
     assert f"{tool.name} can't be started: not on PATH" in reason.text

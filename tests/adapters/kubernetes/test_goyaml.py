@@ -13,12 +13,12 @@ from tests.strategies import for_all
 
 CANARY = "c4n4ry-v4lue"
 SECONDS = 3
-"""CPU time that no text of this size comes near unless it takes more than linear time."""
+"""A CPU time that these inputs reach only if loading takes more than linear time."""
 
 
-def refusal(text: str, **how: Any) -> UnreadableYAML:
+def refusal(text: str, **options: Any) -> UnreadableYAML:
     with pytest.raises(UnreadableYAML) as caught:
-        load(text, **how)
+        load(text, **options)
     return caught.value
 
 
@@ -30,25 +30,25 @@ def read(written: str) -> Any:
     return item
 
 
-def test_every_value_is_what_it_is_to_kubectl() -> None:
+def test_values_match_kubectl() -> None:
     expected = {**CASES["values"], **CASES["past_int64"]}
-    found = {written: read(f"- value: {written}\n") for written in expected}
-    assert [written for written, value in expected.items() if not is_same_tree(found[written], {"value": value})] == []
+    loaded = {written: read(f"- value: {written}\n") for written in expected}
+    assert [written for written, value in expected.items() if not is_same_tree(loaded[written], {"value": value})] == []
 
 
-def test_every_key_is_what_it_is_to_kubectl() -> None:
-    found = {written: read(f"- {written} : x\n") for written in CASES["keys"]}
-    assert found == {written: {key: "x"} for written, key in CASES["keys"].items()}
+def test_keys_match_kubectl() -> None:
+    loaded = {written: read(f"- {written} : x\n") for written in CASES["keys"]}
+    assert loaded == {written: {key: "x"} for written, key in CASES["keys"].items()}
 
 
-def test_what_is_refused() -> None:
-    refused = [*CASES["refused"], *CASES["by_chance"], *CASES["refused_here"]]
+def test_invalid_and_ambiguous_values_are_refused() -> None:
+    refused = [*CASES["refused"], *CASES["ambiguous_keys"], *CASES["refused_here"]]
     assert [written for written in refused if read(f"- value: {written}\n") is not UnreadableYAML] == []
 
 
-def test_what_only_kubectl_refuses_is_read_somehow() -> None:
-    found = {text: load(f"value: {text}\n")["value"] for text in CASES["refused_by_kubectl"]}
-    assert found == CASES["refused_by_kubectl"]
+def test_values_that_only_kubectl_refuses_still_load() -> None:
+    loaded = {text: load(f"value: {text}\n")["value"] for text in CASES["refused_by_kubectl"]}
+    assert loaded == CASES["refused_by_kubectl"]
 
 
 def test_an_empty_document_is_none() -> None:
@@ -64,7 +64,7 @@ def test_only_the_first_document_is_read() -> None:
     assert load("a: 1\n...\nb: 2\n") == {"a": 1}
 
 
-def test_a_second_document_is_refused_where_the_first_stands_alone() -> None:
+def test_single_document_refuses_a_second_document() -> None:
     for text in CASES["two_documents"]:
         assert refusal(text, single_document=True).expected == "nothing behind the end of the document", text
 
@@ -85,54 +85,54 @@ def test_a_refusal_names_the_line_and_never_the_text() -> None:
         assert error.__context__ is None or error.__suppress_context__
 
 
-def test_the_line_of_a_refusal() -> None:
+def test_refusal_has_the_expected_line() -> None:
     assert {text: refusal(text).line for text in CASES["refused_at_line"]} == CASES["refused_at_line"]
 
 
-# keys that stand twice
+# Repeated keys
 
 
 def repeated_in(text: str) -> list[RepeatedKey]:
-    found: list[RepeatedKey] = []
-    load(text, repeated=found)
-    return found
+    repeated: list[RepeatedKey] = []
+    load(text, repeated=repeated)
+    return repeated
 
 
-def test_a_key_that_stands_twice_is_noted_with_its_line_and_the_last_one_counts() -> None:
+def test_repeated_key_is_recorded_and_last_value_wins() -> None:
     text = "a: 1\nb:\n  c: 1\n  d: 2\n  c: 3\na: 4\n"
     assert load(text) == {"a": 4, "b": {"c": 3, "d": 2}}
     assert repeated_in(text) == [RepeatedKey(5, "c"), RepeatedKey(6, "a")]
 
 
-def test_a_key_that_stands_three_times_is_noted_twice() -> None:
+def test_key_that_appears_three_times_is_recorded_twice() -> None:
     assert repeated_in("a: 1\na: 2\na: 3\n") == [RepeatedKey(2, "a"), RepeatedKey(3, "a")]
 
 
-def test_the_same_key_in_other_maps_or_spelled_otherwise() -> None:
+def test_repetition_is_per_map_and_ignores_spelling() -> None:
     assert repeated_in("- a: 1\n- a: 2\n") == []
     assert repeated_in("y: 1\non: 2\n") == [RepeatedKey(2, "true")]
 
 
-def test_a_key_that_overrides_a_merged_one_is_the_use_of_a_merge() -> None:
+def test_overriding_a_merged_key_is_not_a_repetition() -> None:
     assert repeated_in("x: &x {a: 1}\nb:\n  <<: *x\n  a: 2\n") == []
 
 
-def test_a_merge_that_overrides_a_key_is_noted_since_other_readers_do_it_the_other_way_round() -> None:
+def test_merge_that_overrides_a_key_is_recorded() -> None:
     assert repeated_in("x: &x {a: 1}\nb:\n  a: 2\n  <<: *x\n") == [RepeatedKey(4, "a")]
 
 
-def test_a_key_that_stands_twice_behind_a_merge_is_noted_once() -> None:
+def test_key_repeated_after_a_merge_is_recorded_once() -> None:
     assert repeated_in("x: &x {a: 1}\nb:\n  <<: *x\n  a: 2\n  a: 3\n") == [RepeatedKey(5, "a")]
 
 
-# bounds
+# Limits
 
 
-@pytest.mark.parametrize("deep", [DEPTH_LIMIT + 1, 900, pytest.param(100_000, marks=pytest.mark.slow)])
-def test_nesting_is_bounded(deep: int) -> None:
+@pytest.mark.parametrize("depth", [DEPTH_LIMIT + 1, 900, pytest.param(100_000, marks=pytest.mark.slow)])
+def test_nesting_is_bounded(depth: int) -> None:
     assert load("[" * DEPTH_LIMIT + "]" * DEPTH_LIMIT)
     for start, end in (("[", "]"), ("{a: ", "}"), ("- ", "")):
-        refusal(start * deep + "x" + end * deep)
+        refusal(start * depth + "x" + end * depth)
 
 
 def bomb(levels: int) -> str:
@@ -160,11 +160,11 @@ def test_many_aliases_that_multiply_nothing_are_read() -> None:
     assert load(common) == [{"app": "web", "tier": "front"}] * 1001
 
 
-def test_an_anchor_that_is_set_anew_counts_from_there_on() -> None:
+def test_alias_uses_the_latest_definition_of_its_anchor() -> None:
     assert load("- &a 1\n- *a\n- &a {b: 2}\n- *a\n") == [1, 1, {"b": 2}, {"b": 2}]
 
 
-# what a cluster answers
+# YAML that kubectl printed
 
 
 def test_anchors_aliases_and_tags_are_refused_from_a_cluster() -> None:
@@ -183,7 +183,7 @@ def test_floats_and_dates_are_never_objects_of_python() -> None:
 
 
 @for_all(trees)
-def test_what_kubectl_would_print_reads_back(tree: Any) -> None:
+def test_kubectl_output_round_trips(tree: Any) -> None:
     assert is_same_tree(load(dump(tree), refuse_tags=True, single_document=True), tree)
 
 
@@ -199,18 +199,18 @@ def test_any_text_is_read_or_refused_at_one_of_its_lines() -> None:
 
 
 @pytest.mark.parametrize("times", [20, pytest.param(20_000, marks=pytest.mark.slow)])
-def test_a_key_that_stands_very_often_takes_no_time_of_its_own(times: int) -> None:
+def test_many_repeated_keys_take_linear_time(times: int) -> None:
     text = "".join(f"a: {number}\n" for number in range(times))
-    begun = time.process_time()
+    started = time.process_time()
     repeated = repeated_in(text)
-    assert time.process_time() - begun < SECONDS
+    assert time.process_time() - started < SECONDS
     assert len(repeated) == times - 1
     with pytest.raises(UnreadableYAML, match="line 2: expected no key that is another one as text"):
         load(f"1: a\n'1': b\n{text}")
 
 
 @pytest.mark.parametrize("keys", ["<<: a\n<<: b\n", "b: 1\n<<: a\n<<: b\nb: 2\n"])
-def test_a_merge_key_that_is_only_a_key_may_stand_twice(keys: str) -> None:
+def test_merge_key_is_an_ordinary_key_in_kubectl_output(keys: str) -> None:
     repeated: list[RepeatedKey] = []
     assert load(keys, refuse_tags=True, repeated=repeated)["<<"] == "b"
-    assert "<<" in {found.key for found in repeated}
+    assert "<<" in {entry.key for entry in repeated}

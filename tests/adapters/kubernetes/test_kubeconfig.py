@@ -46,7 +46,7 @@ def context_in(*contents: str | bytes | None) -> str:
         (["current-context: {a: b}\n"], ""),
     ]
 )
-def test_the_first_file_that_names_a_context_counts(contents, expected) -> None:
+def test_first_file_that_sets_a_context_wins(contents, expected) -> None:
     assert context_in(*contents) == expected
 
 
@@ -57,11 +57,11 @@ def test_a_written_name_is_read_back(name: str) -> None:
 
 
 @for_all(any_text(30), examples=200)
-def test_no_content_raises(text: str) -> None:
+def test_arbitrary_content_does_not_raise(text: str) -> None:
     assert isinstance(context_in(f"current-context: {text}".encode("utf-8", "surrogatepass")), str)
 
 
-def test_the_option_goes_first_and_the_home_directory_last(tmp_path: Path) -> None:
+def test_option_overrides_the_kubeconfig_in_the_home_directory(tmp_path: Path) -> None:
     (tmp_path / ".kube").mkdir()
     (tmp_path / ".kube" / "config").write_text("current-context: home\n")
     environment = {"HOME": str(tmp_path), "KUBECONFIG": ""}
@@ -70,7 +70,7 @@ def test_the_option_goes_first_and_the_home_directory_last(tmp_path: Path) -> No
     assert find_destination(None, {}, tmp_path) is None
 
 
-def test_a_pipe_is_left_for_the_tool(tmp_path: Path) -> None:
+def test_pipe_is_not_read(tmp_path: Path) -> None:
     os.mkfifo(tmp_path / "pipe")
     (tmp_path / "file").write_text("current-context: later\n")
     assert current_context({"KUBECONFIG": "pipe:file"}, tmp_path) == ""

@@ -4,7 +4,6 @@ from typing import Any
 
 import pytest
 
-from sluiceway.adapters.kubernetes.list_items import has_keys
 from sluiceway.adapters.kubernetes.managed_fields import (
     ChildFinder,
     FieldSetNode,
@@ -26,11 +25,11 @@ CANARY = "c4n4ry-v4lue"
 NAME_A, NAME_B = 'k:{"name":"A"}', 'k:{"name":"B"}'
 
 
-# elements
+# Path elements
 
 
 @pytest.mark.parametrize(
-    ("written", "element"),
+    ("element_text", "element"),
     [
         ("f:name", PathElement("f", "name")),
         ("f:", PathElement("f", "")),
@@ -49,18 +48,18 @@ NAME_A, NAME_B = 'k:{"name":"A"}', 'k:{"name":"B"}'
         ("i:3", PathElement("i", 3)),
     ],
 )
-def test_each_kind_of_element_is_typed(written: str, element: PathElement) -> None:
-    read = parse_element(written)
+def test_parses_each_kind_of_element(element_text: str, element: PathElement) -> None:
+    read = parse_element(element_text)
     assert (read.kind, read.value, type(read.value)) == (element.kind, element.value, type(element.value))
 
 
 @pytest.mark.parametrize(
-    "written",
+    "element_text",
     ["", "x", "name", "x:name", "k:", "k:[1]", 'k:"a"', "k:{", "v:", "v:navy", "v:{", "i:", "i:x", "i:1.5", "v:NaN"],
 )
-def test_an_element_of_no_known_kind_is_refused_without_its_text(written: str) -> None:
+def test_unknown_element_is_refused_without_quoting_it(element_text: str) -> None:
     with pytest.raises(UnreadableFields) as caught:
-        parse_element(f"{written}")
+        parse_element(element_text)
     assert str(caught.value) == ""
 
 
@@ -68,14 +67,14 @@ def test_an_element_does_not_show_its_value() -> None:
     assert CANARY not in repr(parse_element(f'v:"{CANARY}"'))
 
 
-# where an element is
+# Finding a child
 
 
 LIST = [{"name": "A", "value": "1"}, {"name": "B"}, {"name": "A", "value": "2"}, "x", 1, True, [1]]
 
 
 @pytest.mark.parametrize(
-    ("written", "index"),
+    ("element_text", "index"),
     [
         (NAME_A, 0),
         (NAME_B, 1),
@@ -94,38 +93,30 @@ LIST = [{"name": "A", "value": "1"}, {"name": "B"}, {"name": "A", "value": "2"},
         ("i:-1", None),
     ],
 )
-def test_an_item_of_a_list_is_found_by_its_keys_value_or_index_and_by_type(written: str, index: int | None) -> None:
-    found = ChildFinder(LIST).find(parse_element(written))
-    assert (found and found[0]) == index
-    assert found is None or found[1] is LIST[found[0]]  # type: ignore[index]
+def test_finds_item_by_keys_value_or_index_respecting_types(element_text: str, index: int | None) -> None:
+    child = ChildFinder(LIST).find(parse_element(element_text))
+    assert (child and child[0]) == index
+    assert child is None or child[1] is LIST[child[0]]  # type: ignore[index]
 
 
-def test_a_field_is_found_in_a_map_whether_it_is_there_or_not() -> None:
+def test_absent_field_is_found_as_missing() -> None:
     assert ChildFinder({"a": 1}).find(parse_element("f:a")) == ("a", 1)
     assert ChildFinder({"a": 1}).find(parse_element("f:b")) == ("b", MISSING)
     assert ChildFinder([1]).find(parse_element("f:b")) == ("b", MISSING)
     assert ChildFinder({"name": "A"}).find(parse_element(NAME_A)) is None
 
 
-def test_the_order_of_keys_does_not_matter_and_their_types_do() -> None:
-    item = {"port": 80, "protocol": "TCP", "more": 1}
-    assert has_keys(item, {"protocol": "TCP", "port": 80})
-    assert not has_keys(item, {"port": "80"})
-    assert not has_keys(item, {"port": True})
-    assert not has_keys("text", {"port": 80})
-
-
-# nodes
+# Resolving a field set
 
 
 def paths(fields: dict[str, Any], tree: Any) -> dict[Path, tuple[bool, bool]]:
-    found = list(resolve_fields(fields, tree))
-    assert len({node.path for node in found}) == len(found)
-    return {node.path: (node.is_leaf, node.is_owned) for node in found}
+    nodes = list(resolve_fields(fields, tree))
+    assert len({node.path for node in nodes}) == len(nodes)
+    return {node.path: (node.is_leaf, node.is_owned) for node in nodes}
 
 
-PASSED, SCALAR, NODE = (False, False), (True, True), (False, True)
-"""Passed through on the way; the whole of it held; the node held, and what is below said apart."""
+PARENT, LEAF, OWNED_PARENT = (False, False), (True, True), (False, True)
+"""Pairs of ``is_leaf`` and ``is_owned``."""
 
 
 def test_fields_become_paths_of_the_object() -> None:
@@ -135,18 +126,18 @@ def test_fields_become_paths_of_the_object() -> None:
         "f:spec": {"f:replicas": {}, "f:selector": {}, "f:gone": {"f:deeper": {}}},
     }
     assert paths(fields, tree) == {
-        ("metadata",): PASSED,
-        ("metadata", "labels"): NODE,
-        ("metadata", "labels", "a"): SCALAR,
-        ("spec",): PASSED,
-        ("spec", "replicas"): SCALAR,
-        ("spec", "selector"): SCALAR,
-        ("spec", "gone"): PASSED,
-        ("spec", "gone", "deeper"): SCALAR,
+        ("metadata",): PARENT,
+        ("metadata", "labels"): OWNED_PARENT,
+        ("metadata", "labels", "a"): LEAF,
+        ("spec",): PARENT,
+        ("spec", "replicas"): LEAF,
+        ("spec", "selector"): LEAF,
+        ("spec", "gone"): PARENT,
+        ("spec", "gone", "deeper"): LEAF,
     }
 
 
-def test_items_of_keyed_lists_become_indexes_and_items_that_are_gone_give_none() -> None:
+def test_keyed_items_become_indexes_and_removed_items_are_skipped() -> None:
     tree = {"env": [{"name": "B", "value": "1"}, {"name": "A", "value": "2"}]}
     fields: dict[str, Any] = {
         "f:env": {
@@ -156,10 +147,10 @@ def test_items_of_keyed_lists_become_indexes_and_items_that_are_gone_give_none()
         }
     }
     assert paths(fields, tree) == {
-        ("env",): NODE,
-        ("env", 1): NODE,
-        ("env", 1, "name"): SCALAR,
-        ("env", 1, "value"): SCALAR,
+        ("env",): OWNED_PARENT,
+        ("env", 1): OWNED_PARENT,
+        ("env", 1, "name"): LEAF,
+        ("env", 1, "value"): LEAF,
     }
 
 
@@ -171,61 +162,63 @@ def test_ports_are_found_by_two_keys_in_any_order() -> None:
         assert ("ports", 1, "hostPort") in paths({"f:ports": {key: {"f:hostPort": {}}}}, tree)
 
 
-def test_each_item_of_a_set_list_is_its_own() -> None:
+def test_set_items_are_owned_separately() -> None:
     tree = {"finalizers": ["a", "b", "c"]}
     assert paths({"f:finalizers": {".": {}, 'v:"c"': {}, 'v:"gone"': {}, 'v:"a"': {}}}, tree) == {
-        ("finalizers",): NODE,
-        ("finalizers", 2): SCALAR,
-        ("finalizers", 0): SCALAR,
+        ("finalizers",): OWNED_PARENT,
+        ("finalizers", 2): LEAF,
+        ("finalizers", 0): LEAF,
     }
 
 
-def test_an_index_is_an_index() -> None:
+def test_index_element_selects_by_position() -> None:
     assert paths({"f:a": {"i:1": {"f:b": {}}}}, {"a": [{}, {"b": 1}]}) == {
-        ("a",): PASSED,
-        ("a", 1): PASSED,
-        ("a", 1, "b"): SCALAR,
+        ("a",): PARENT,
+        ("a", 1): PARENT,
+        ("a", 1, "b"): LEAF,
     }
 
 
-def test_fields_of_nothing_hold_nothing() -> None:
+def test_empty_field_set_owns_nothing() -> None:
     assert paths({}, {"a": 1}) == {}
     assert paths({".": {}}, {"a": 1}) == {}
 
 
-def test_one_name_twice_is_no_path_twice() -> None:
+def test_duplicate_key_resolves_to_the_first_item() -> None:
     tree = {"env": [{"name": "A", "value": "1"}, {"name": "A", "value": "2"}]}
     assert paths({"f:env": {NAME_A: {"f:value": {}}}}, tree) == {
-        ("env",): PASSED,
-        ("env", 0): PASSED,
-        ("env", 0, "value"): SCALAR,
+        ("env",): PARENT,
+        ("env", 0): PARENT,
+        ("env", 0, "value"): LEAF,
     }
 
 
 @pytest.mark.parametrize("below", [None, [], "x", 1])
 def test_a_node_of_another_shape_is_a_leaf(below: Any) -> None:
-    assert paths({"f:a": below}, {"a": 1}) == {("a",): SCALAR}
+    assert paths({"f:a": below}, {"a": 1}) == {("a",): LEAF}
 
 
-def test_an_element_that_is_not_known_is_refused_wherever_it_stands() -> None:
+def test_unknown_element_is_refused_at_any_depth() -> None:
     with pytest.raises(UnreadableFields):
         list(resolve_fields({"f:a": {"f:b": {"x:c": {}}}}, {}))
 
 
-# entries
+# Entries
 
 
-def test_entries_are_read_with_all_they_say() -> None:
-    found = managed_entries(
+def test_parses_all_attributes_of_an_entry() -> None:
+    entries = managed_entries(
         live(
             metadata=held_by(entry("kubectl", {"f:a": {}}, subresource="scale", time="2026-11-30T12:00:00Z"), applied())
         )
     )
-    assert [(e.manager, e.operation, e.subresource, e.time, e.api_version) for e in found] == [
+    assert [
+        (parsed.manager, parsed.operation, parsed.subresource, parsed.time, parsed.api_version) for parsed in entries
+    ] == [
         ("kubectl", "Update", "scale", "2026-11-30T12:00:00Z", "v1"),
         ("kubectl", "Apply", None, None, "v1"),
     ]
-    assert found[0].fields == {"f:a": {}}
+    assert entries[0].fields == {"f:a": {}}
     assert CANARY not in repr(managed_entries(live(metadata=held_by(entry("m", {f'v:"{CANARY}"': {}})))))
 
 
@@ -235,14 +228,14 @@ def test_managed_fields_that_are_missing_empty_or_stripped_have_no_entries(manag
     assert managed_entries(live()) == []
 
 
-@pytest.mark.parametrize("odd", [{}, {"manager": 5, "fieldsV1": []}, {"manager": None, "fieldsV1": None}])
-def test_an_entry_that_says_little_holds_nothing(odd: dict[str, Any]) -> None:
-    (found,) = managed_entries(live(metadata={"managedFields": [odd]}))
-    assert (found.manager, found.fields) == ("", {})
+@pytest.mark.parametrize("malformed", [{}, {"manager": 5, "fieldsV1": []}, {"manager": None, "fieldsV1": None}])
+def test_malformed_entry_owns_nothing(malformed: dict[str, Any]) -> None:
+    (parsed,) = managed_entries(live(metadata={"managedFields": [malformed]}))
+    assert (parsed.manager, parsed.fields) == ("", {})
 
 
-def test_own_is_the_name_and_the_operation_apply() -> None:
-    found = managed_entries(
+def test_is_applied_by_needs_manager_apply_and_no_subresource() -> None:
+    entries = managed_entries(
         live(
             metadata=held_by(
                 applied(),
@@ -253,34 +246,36 @@ def test_own_is_the_name_and_the_operation_apply() -> None:
             )
         )
     )
-    assert [e.is_applied_by("kubectl") for e in found] == [True, False, False, False, False]
+    assert [parsed.is_applied_by("kubectl") for parsed in entries] == [True, False, False, False, False]
 
 
-# what an entry holds
+# Ownership
 
 
-def held(fields: dict[str, Any], found: LiveObject) -> Ownership:
-    (only,) = managed_entries(LiveObject({**found.tree, "metadata": {**found.metadata, **held_by(entry("m", fields))}}))
-    return Ownership.resolve(only, found)
+def ownership(fields: dict[str, Any], live_object: LiveObject) -> Ownership:
+    (only,) = managed_entries(
+        LiveObject({**live_object.tree, "metadata": {**live_object.metadata, **held_by(entry("m", fields))}})
+    )
+    return Ownership.resolve(only, live_object)
 
 
-def test_an_entry_holds_its_nodes_and_not_what_it_passes_through() -> None:
-    found = live(spec={"a": {"b": 1, "c": 2}, "t": [{"key": "x"}]})
-    holds = held({"f:spec": {"f:a": {".": {}, "f:b": {}}, "f:t": {}}}, found).owns
-    assert holds(("spec", "a", "b"))
-    assert holds(("spec", "a"))
-    assert not holds(("spec", "a", "c"))
-    assert not holds(("spec",))
-    assert not holds(("spec", "b"))
+def test_entry_owns_its_nodes_but_not_their_parents() -> None:
+    live_object = live(spec={"a": {"b": 1, "c": 2}, "t": [{"key": "x"}]})
+    owns = ownership({"f:spec": {"f:a": {".": {}, "f:b": {}}, "f:t": {}}}, live_object).owns
+    assert owns(("spec", "a", "b"))
+    assert owns(("spec", "a"))
+    assert not owns(("spec", "a", "c"))
+    assert not owns(("spec",))
+    assert not owns(("spec", "b"))
 
 
-def test_an_atomic_list_or_map_is_held_with_all_that_is_below() -> None:
-    found = live(spec={"tolerations": [{"key": "x"}], "selector": {"app": "web"}})
-    holds = held({"f:spec": {"f:tolerations": {}, "f:selector": {}}}, found).owns
+def test_atomic_list_or_map_is_owned_with_its_content() -> None:
+    live_object = live(spec={"tolerations": [{"key": "x"}], "selector": {"app": "web"}})
+    owns = ownership({"f:spec": {"f:tolerations": {}, "f:selector": {}}}, live_object).owns
     for path in (("spec", "tolerations"), ("spec", "tolerations", 0, "key"), ("spec", "tolerations", 4, "new")):
-        assert holds(path)
-    assert holds(("spec", "selector", "app"))
-    assert not holds(("spec", "other", "app"))
+        assert owns(path)
+    assert owns(("spec", "selector", "app"))
+    assert not owns(("spec", "other", "app"))
 
 
 @pytest.mark.parametrize(
@@ -291,25 +286,25 @@ def test_an_atomic_list_or_map_is_held_with_all_that_is_below() -> None:
         {"f:data": {"f:k": {}}},
     ],
 )
-def test_string_data_of_a_secret_holds_its_data_too(fields: dict[str, Any]) -> None:
-    found = live("Secret", data={"k": "***", "other": "***"})
-    assert held(fields, found).owns(("data", "k"))
-    assert held(fields, found).owns(("data", "other")) is ("f:other" in fields.get("f:data", {}))
-    assert not held({"f:stringData": {"f:k": {}}}, live(data={"k": "1"})).owns(("data", "k"))
+def test_owner_of_string_data_owns_the_data(fields: dict[str, Any]) -> None:
+    live_object = live("Secret", data={"k": "***", "other": "***"})
+    assert ownership(fields, live_object).owns(("data", "k"))
+    assert ownership(fields, live_object).owns(("data", "other")) is ("f:other" in fields.get("f:data", {}))
+    assert not ownership({"f:stringData": {"f:k": {}}}, live(data={"k": "1"})).owns(("data", "k"))
 
 
 def test_an_entry_that_cannot_be_read_is_refused() -> None:
     with pytest.raises(UnreadableFields):
-        held({"f:a": {"?": {}}}, live())
+        ownership({"f:a": {"?": {}}}, live())
 
 
-# the same node in another tree
+# Translating paths
 
 
 KEYED: dict[str, Any] = {"f:env": {NAME_A: {".": {}, "f:value": {}}, NAME_B: {".": {}}}}
 
 
-def test_an_item_is_found_by_its_keys_where_its_index_shifted() -> None:
+def test_shifted_item_is_found_by_its_keys() -> None:
     before = {"env": [{"name": "A", "value": "1"}, {"name": "B", "value": "2"}]}
     after = {"env": [{"name": "B", "value": "2"}, {"name": "A", "value": "3"}]}
     assert PathTranslator([KEYED], before, after).translate(("env", 0, "value")) == ("env", 1, "value")
@@ -317,14 +312,14 @@ def test_an_item_is_found_by_its_keys_where_its_index_shifted() -> None:
     assert PathTranslator([KEYED], before, after).translate(("env", 1)) == ("env", 0)
 
 
-def test_an_item_that_is_gone_is_nowhere() -> None:
+def test_removed_item_has_no_translation() -> None:
     before = {"env": [{"name": "A", "value": "1"}, {"name": "B"}]}
     after = {"env": [{"name": "B"}]}
     assert PathTranslator([KEYED], before, after).translate(("env", 0, "value")) is None
     assert PathTranslator([KEYED], before, after).find_value(("env", 0, "value")) is MISSING
 
 
-def test_where_no_entry_knows_the_list_the_index_counts() -> None:
+def test_list_without_keys_is_matched_by_index() -> None:
     before, after = {"a": [1, 2]}, {"a": [2]}
     assert PathTranslator([{"f:a": {}}], before, after).translate(("a", 0)) == ("a", 0)
     assert PathTranslator([{"f:a": {}}], before, after).translate(("a", 1)) is None
@@ -368,7 +363,7 @@ def test_lists_in_lists_are_followed() -> None:
     )
 
 
-def test_a_node_that_is_missing_or_null_is_not_stated() -> None:
+def test_find_value_treats_null_as_missing() -> None:
     assert PathTranslator([], {"a": {"b": 1}}, {"a": {"b": None}}).find_value(("a", "b")) is MISSING
     assert PathTranslator([], {"a": {"b": 1}}, {"a": {}}).find_value(("a", "b")) is MISSING
     assert PathTranslator([], {"a": {"b": 1}}, {}).find_value(("a", "b")) is MISSING
@@ -376,14 +371,14 @@ def test_a_node_that_is_missing_or_null_is_not_stated() -> None:
 
 
 @for_all(lambda dice: dice.sample("ABCD", 4), lambda dice: dice.sample("ABCD", 4), between(0, 3))
-def test_a_keyed_item_is_itself_wherever_it_stands(before: list[str], after: list[str], index: int) -> None:
+def test_keyed_item_is_found_in_any_order(before: list[str], after: list[str], index: int) -> None:
     fields: dict[str, Any] = {"f:env": {f"k:{json.dumps({'name': name})}": {"f:value": {}} for name in before}}
     trees = [{"env": [{"name": name, "value": name} for name in names]} for names in (before, after)]
     assert PathTranslator([fields], *trees).find_value(("env", index, "value")) == before[index]
 
 
 @for_all(builds(lambda keys: dict.fromkeys(keys, 1), some(any_text(3), 4)))
-def test_every_field_that_is_written_is_held(tree: dict[str, int]) -> None:
+def test_every_field_of_a_field_set_is_owned(tree: dict[str, int]) -> None:
     fields: dict[str, Any] = {f"f:{key}": {} for key in tree}
     assert list(resolve_fields(fields, tree)) == [FieldSetNode((key,), is_leaf=True, is_owned=True) for key in tree]
 

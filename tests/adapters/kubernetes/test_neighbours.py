@@ -15,7 +15,7 @@ ROLE = live("ClusterRole", "reader", None, version="rbac.authorization.k8s.io/v1
 
 
 @pytest.mark.parametrize(
-    ("own_context", "stack", "variables", "same"),
+    ("own_context", "stack", "variables", "is_same_cluster"),
     [
         (None, (KUBECTL, {}), {}, True),
         (None, (KUBECTL, {}), {"KUBECONFIG": "../kc"}, True),
@@ -33,15 +33,15 @@ ROLE = live("ClusterRole", "reader", None, version="rbac.authorization.k8s.io/v1
         (None, ("pulumi", {}), {}, False),
     ],
 )
-def test_the_kubeconfig_and_the_context_tell_clusters_apart(
-    tmp_path: Path, own_context: str | None, stack: tuple[str, Any], variables: Any, same: bool
+def test_kubeconfig_and_context_identify_the_cluster(
+    tmp_path: Path, own_context: str | None, stack: tuple[str, Any], variables: Any, is_same_cluster: bool
 ) -> None:
     (tmp_path / "other").mkdir()
     (tmp_path / "kc").write_text("current-context: current\n")
-    own, other = Stack("own", "own", KUBECTL, {"context": own_context}), Stack("other", "other", *stack)
+    own_stack, other = Stack("own", "own", KUBECTL, {"context": own_context}), Stack("other", "other", *stack)
     environment = {"KUBECONFIG": str(tmp_path / "kc")}
     place = Workplace(
-        own,
+        own_stack,
         tmp_path,
         FakeRunner(),
         tmp_path,
@@ -49,7 +49,7 @@ def test_the_kubeconfig_and_the_context_tell_clusters_apart(
         environment=environment,
         environment_of=lambda _stack: None if variables is None else environment | variables,
     )
-    assert stacks_in_cluster(place, KUBECTL, HELM) == [other] * same
+    assert stacks_in_cluster(place, KUBECTL, HELM) == [other] * is_same_cluster
 
 
 def neighbour(addresses: list[str] | None, **options: str) -> Neighbour:
@@ -57,24 +57,24 @@ def neighbour(addresses: list[str] | None, **options: str) -> Neighbour:
 
 
 @pytest.mark.parametrize(
-    ("address", "has"),
+    ("address", "is_declared"),
     [("ConfigMap/t/a", True), ("ConfigMap/a", True), ("ConfigMap/u/a", False), ("ConfigMap.e.com/t/a", False)],
 )
-def test_an_object_is_matched_by_group_kind_namespace_and_name(address: str, has: bool) -> None:
-    assert neighbour([address]).declares(live()) == has
+def test_an_object_is_matched_by_group_kind_namespace_and_name(address: str, is_declared: bool) -> None:
+    assert neighbour([address]).declares(live()) == is_declared
 
 
 def test_a_cluster_scoped_object_is_matched_in_any_namespace() -> None:
     assert neighbour(["ClusterRole.rbac.authorization.k8s.io/t/reader"]).declares(ROLE)
 
 
-def test_a_stack_that_cant_be_rendered_may_have_what_its_namespace_allows() -> None:
+def test_unrenderable_stack_may_declare_any_object_of_its_namespace() -> None:
     broken = neighbour(None, namespace="t")
-    assert [broken.may_declare(each) for each in (live(), ROLE, live(namespace="u"))] == [True, True, False]
+    assert [broken.may_declare(candidate) for candidate in (live(), ROLE, live(namespace="u"))] == [True, True, False]
     assert (neighbour(None).may_declare(live()), neighbour([]).may_declare(live())) == (True, False)
 
 
-def test_a_deleted_namespace_names_the_stacks_in_it() -> None:
+def test_deleted_namespace_names_the_stacks_that_use_it() -> None:
     deleted = [live("Namespace", "t", None), live("Namespace", "u", None), live(name="t")]
     assert list(namespace_loss_notes(deleted, [neighbour(["Secret/t/s"])])) == [
         "DATA IS LOST: Namespace/t takes the objects of other stacks with it: other"

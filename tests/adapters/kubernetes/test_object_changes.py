@@ -32,9 +32,13 @@ def after(before: LiveObject, **content: Any) -> dict[str, Any]:
 
 
 def test_a_create_and_a_delete_list_no_keys() -> None:
-    found = live("Deployment", "web", "shop", version="apps/v1", spec={"replicas": 1})
-    assert object_changes.create_change(found) == Change("Deployment.apps/shop/web", "Deployment", "shop/web", "create")
-    assert object_changes.delete_change(found) == Change("Deployment.apps/shop/web", "Deployment", "shop/web", "delete")
+    live_object = live("Deployment", "web", "shop", version="apps/v1", spec={"replicas": 1})
+    assert object_changes.create_change(live_object) == Change(
+        "Deployment.apps/shop/web", "Deployment", "shop/web", "create"
+    )
+    assert object_changes.delete_change(live_object) == Change(
+        "Deployment.apps/shop/web", "Deployment", "shop/web", "delete"
+    )
     assert object_changes.create_change(live("Namespace", "shop", None)).name == "shop"
 
 
@@ -46,7 +50,7 @@ def test_an_update_lists_every_leaf_path_that_differs_sorted() -> None:
 
 
 @pytest.mark.parametrize("field", sorted(SERVER_FIELDS))
-def test_what_the_server_keeps_for_itself_is_no_change(field: str) -> None:
+def test_server_fields_are_not_a_change(field: str) -> None:
     before = live(metadata={field: "1", "labels": {"a": "b"}}, status={"x": 1})
     metadata = {**before.metadata, field: "2", "labels": {"a": "b"}}
     assert differing_paths(before, after(before, metadata=metadata, status={"x": 2})) == []
@@ -59,8 +63,8 @@ def test_what_the_server_keeps_for_itself_is_no_change(field: str) -> None:
     )
 
 
-def test_the_status_of_a_custom_object_is_what_an_apply_writes() -> None:
-    """Where the kind has a subresource for it, the API server lets an apply change none, and both sides are alike."""
+def test_status_of_a_custom_object_is_compared() -> None:
+    """If the kind has a status subresource, an apply can't change the status, and both sides are equal."""
     before = live("Widget", version="e.com/v1", metadata={"resourceVersion": "1"}, status={"x": 1})
     stateless = {key: node for key, node in before.tree.items() if key != "status"}
     assert differing_paths(before, after(before, status={"x": 2, "y": 1})) == [("status", "x"), ("status", "y")]
@@ -69,22 +73,22 @@ def test_the_status_of_a_custom_object_is_what_an_apply_writes() -> None:
     assert differing_paths(before, written) == []
 
 
-def test_those_are_the_servers_fields_of_the_record_and_only_in_metadata() -> None:
+def test_server_fields_are_ignored_only_in_metadata() -> None:
     assert {"generation", "resourceVersion", "uid", "creationTimestamp", "managedFields", "selfLink"} == SERVER_FIELDS
     before = live(spec={"generation": 1, "status": 1, "metadata": {"uid": "1"}})
-    found = differing_paths(before, after(before, spec={"generation": 2, "status": 2, "metadata": {"uid": "2"}}))
-    assert set(found) == {("spec", "generation"), ("spec", "status"), ("spec", "metadata", "uid")}
+    paths = differing_paths(before, after(before, spec={"generation": 2, "status": 2, "metadata": {"uid": "2"}}))
+    assert set(paths) == {("spec", "generation"), ("spec", "status"), ("spec", "metadata", "uid")}
     assert without_server_fields(None) == {}
 
 
-def test_a_deletion_time_and_finalizers_are_the_objects_own() -> None:
+def test_finalizers_are_compared() -> None:
     before = live(metadata={"finalizers": ["a"]})
     assert differing_paths(before, after(before, metadata={**before.metadata, "finalizers": []})) == [
         ("metadata", "finalizers", 0)
     ]
 
 
-# a Secret is held whole
+# Secrets
 
 
 def test_the_paths_of_a_secret_stop_at_its_data() -> None:
@@ -102,18 +106,18 @@ def test_the_paths_of_a_secret_stop_at_its_data() -> None:
     assert CANARY not in repr(change)
 
 
-def test_labels_of_a_secret_are_compared_as_any() -> None:
+def test_labels_of_a_secret_are_compared() -> None:
     before = live("Secret", metadata={"labels": {"x": "y"}}, data={"a": "***"})
     metadata = {**before.metadata, "labels": {"x": "z"}}
     assert changed(before, after(before, metadata=metadata)).changed_keys == ("metadata.labels.x",)
 
 
-def test_an_object_that_is_only_called_secret_is_not_cut() -> None:
+def test_custom_kind_named_secret_is_not_truncated() -> None:
     before = live("Secret", version="e.com/v1", data={"a": "1"})
     assert changed(before, after(before, data={"a": "2"})).changed_keys == ("data.a",)
 
 
-def test_data_that_appears_goes_or_is_emptied_is_the_one_path() -> None:
+def test_any_change_of_secret_data_is_one_path() -> None:
     bare = live("Secret")
     assert changed(bare, after(bare, data={"a": "1", "b": "2"})).changed_keys == ("data",)
     filled = live("Secret", data={"a": "1", "b": "2"})
@@ -122,7 +126,7 @@ def test_data_that_appears_goes_or_is_emptied_is_the_one_path() -> None:
     assert changed(filled, after(filled, data=None)).changed_keys == ("data",)
 
 
-def test_cutting_keeps_each_path_once_and_leaves_others_alone() -> None:
+def test_truncating_removes_duplicates_and_keeps_other_paths() -> None:
     paths: list[Path] = [("data", "a"), ("metadata", "labels", "a"), ("data", "b"), ("stringData",), ("x", "data")]
     assert truncate_secret_paths(live("Secret"), paths) == [
         ("data",),
@@ -133,7 +137,7 @@ def test_cutting_keeps_each_path_once_and_leaves_others_alone() -> None:
     assert truncate_secret_paths(live(), paths) == paths
 
 
-# what may be shown
+# Shown values
 
 
 def test_listed_values_are_shown_and_no_others() -> None:
@@ -149,7 +153,7 @@ def test_listed_values_are_shown_and_no_others() -> None:
     assert CANARY not in repr(change)
 
 
-def test_a_tree_several_lines_and_null_are_not_shown_though_listed() -> None:
+def test_trees_multiline_strings_and_null_are_never_shown() -> None:
     before = live(data={"a": {"x": CANARY}, "b": "one", "c": None, "d": "x"})
     content = {"a": "text", "b": f"{CANARY}\ntwo", "c": CANARY, "d": [CANARY]}
     change = changed(before, after(before, data=content), "data.*", "data.*.*", "data.*[*]")
@@ -157,7 +161,7 @@ def test_a_tree_several_lines_and_null_are_not_shown_though_listed() -> None:
     assert [value.path for value in change.values] == ["data.a.x", "data.d[0]"]
 
 
-def test_the_annotation_that_holds_an_applied_object_is_never_shown() -> None:
+def test_last_applied_annotation_is_never_shown() -> None:
     before = live(metadata={"annotations": {LAST_APPLIED: "{}", "other": "1"}})
     metadata = {**before.metadata, "annotations": {LAST_APPLIED: CANARY, "other": "2"}}
     change = changed(
@@ -168,7 +172,7 @@ def test_the_annotation_that_holds_an_applied_object_is_never_shown() -> None:
 
 
 @for_all(pairs)
-def test_an_update_lists_what_differs_and_nothing_of_what_it_holds(pair: tuple[dict[str, Any], dict[str, Any]]) -> None:
+def test_update_lists_paths_and_no_values(pair: tuple[dict[str, Any], dict[str, Any]]) -> None:
     before = live(spec=pair[0])
     change = changed(before, after(before, spec=pair[1]))
     assert len(change.changed_keys) == len(set(change.changed_keys))

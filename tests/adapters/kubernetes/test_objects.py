@@ -17,7 +17,7 @@ CANARY = "c4n4ry-v4lue"
 
 
 @pytest.mark.parametrize(
-    ("found", "address", "place"),
+    ("live_object", "address", "namespaced_name"),
     [
         (live("Deployment", "web", "shop", version="apps/v1"), "Deployment.apps/shop/web", "shop/web"),
         (live("ConfigMap", "settings", "shop"), "ConfigMap/shop/settings", "shop/settings"),
@@ -29,18 +29,18 @@ CANARY = "c4n4ry-v4lue"
         (live("Namespace", "shop", None), "Namespace/shop", "shop"),
     ],
 )
-def test_the_address_is_kind_group_namespace_and_name_and_never_the_version(
-    found: LiveObject, address: str, place: str
+def test_address_has_kind_group_namespace_and_name_but_no_version(
+    live_object: LiveObject, address: str, namespaced_name: str
 ) -> None:
-    assert (found.address, found.namespaced_name) == (address, place)
-    assert format_address(found.group, found.kind, found.namespace, found.name) == address
-    assert format_namespaced_name(found.namespace, found.name) == place
+    assert (live_object.address, live_object.namespaced_name) == (address, namespaced_name)
+    assert format_address(live_object.group, live_object.kind, live_object.namespace, live_object.name) == address
+    assert format_namespaced_name(live_object.namespace, live_object.name) == namespaced_name
 
 
 @pytest.mark.parametrize(
     ("version", "group"), [("v1", ""), ("apps/v1", "apps"), ("a.b/v1/v2", "a.b"), ("", ""), ("/v1", "")]
 )
-def test_the_group_of_a_version(version: str, group: str) -> None:
+def test_api_group(version: str, group: str) -> None:
     assert api_group(version) == group
 
 
@@ -50,8 +50,8 @@ def test_only_a_v1_secret_is_a_secret() -> None:
     assert not live("secret").is_secret
 
 
-def test_what_the_cluster_says_of_an_object() -> None:
-    found = live(
+def test_metadata_properties() -> None:
+    live_object = live(
         metadata={
             "uid": "u",
             "resourceVersion": "7",
@@ -59,22 +59,26 @@ def test_what_the_cluster_says_of_an_object() -> None:
             "finalizers": ["a/b", 5, None, "c"],
         }
     )
-    assert (found.uid, found.resource_version, found.deletion_time) == ("u", "7", "2026-11-30T12:00:00Z")
-    assert found.finalizers == ("a/b", "c")
+    assert (live_object.uid, live_object.resource_version, live_object.deletion_time) == (
+        "u",
+        "7",
+        "2026-11-30T12:00:00Z",
+    )
+    assert live_object.finalizers == ("a/b", "c")
     bare = live()
     assert (bare.uid, bare.resource_version, bare.deletion_time, bare.finalizers) == ("", "", None, ())
 
 
 @pytest.mark.parametrize("metadata", [None, [], "x", {"name": 5}, {"name": None}, {}])
-def test_what_names_no_object(metadata: Any) -> None:
+def test_identity_needs_api_version_kind_and_name(metadata: Any) -> None:
     assert not LiveObject({"apiVersion": "v1", "kind": "A", "metadata": metadata}).has_identity
     assert not LiveObject({"kind": "A", "metadata": {"name": "a"}}).has_identity
     assert LiveObject({"apiVersion": "v1", "kind": "A", "metadata": {"name": "a"}}).has_identity
 
 
-def test_an_object_shows_its_address_and_nothing_it_holds() -> None:
-    found = live(metadata={"labels": {"a": CANARY}}, data={"k": CANARY})
-    assert repr(found) == "LiveObject('ConfigMap/t/a')"
+def test_repr_shows_only_the_address() -> None:
+    live_object = live(metadata={"labels": {"a": CANARY}}, data={"k": CANARY})
+    assert repr(live_object) == "LiveObject('ConfigMap/t/a')"
 
 
 @pytest.mark.parametrize("node", [None, 1, "x", True, [], {}, [1], {"a": 1}])

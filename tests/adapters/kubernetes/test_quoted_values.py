@@ -1,4 +1,4 @@
-"""What the job log has of errors that quote values.
+"""What reaches the job log of errors that quote values.
 
 ``quoted/*.txt`` is what the tools wrote: kubectl v1.34.0 and helm v3.18.0 on a 1.34 server, v1.37.1 and v4.3.0 on 1.37.
 """
@@ -17,7 +17,9 @@ from sluiceway.processes import Command
 from sluiceway.processes.streams import StderrFilter
 from tests.adapters.kubernetes.random_trees import dice_of, seeds, tree
 
-TEXTS = {path.stem: path.read_text(encoding="utf-8") for path in sorted((Path(__file__).parent / "quoted").iterdir())}
+REAL_ERRORS = {
+    path.stem: path.read_text(encoding="utf-8") for path in sorted((Path(__file__).parent / "quoted").iterdir())
+}
 
 
 def logged(stderr: str, *known: str) -> str:
@@ -28,14 +30,14 @@ def logged(stderr: str, *known: str) -> str:
 
 
 def test_no_value_of_a_real_error_is_logged() -> None:
-    for name, text in TEXTS.items():
+    for name, text in REAL_ERRORS.items():
         assert "CANARY" in text, name
         assert "CANARY" not in logged(text), name
         assert logged(text).startswith(text[:17]), name
 
 
 @pytest.mark.parametrize(
-    ("name", "words"),
+    ("name", "expected"),
     [
         ("jobs.apply-1.34", '"j2" is invalid: spec.template: Invalid value: ***: field is immutable'),
         ("selector.helm-1.37", '"sel" is invalid: spec.selector: Invalid value: ***: field is immutable'),
@@ -47,12 +49,12 @@ def test_no_value_of_a_real_error_is_logged() -> None:
         ("type-lines.diff-1.34", f".args: expected list, got {OUTPUT_CUT_NOTE}"),
     ],
 )
-def test_which_field_and_why_is_logged(name: str, words: str) -> None:
-    assert words in logged(TEXTS[name])
+def test_field_and_explanation_are_logged(name: str, expected: str) -> None:
+    assert expected in logged(REAL_ERRORS[name])
 
 
 @pytest.mark.parametrize(
-    "said",
+    "message",
     [
         'denied the request: [must-have-team] you must provide labels: {"team"}',
         '(container "a" must set securityContext.capabilities.drop=["ALL"])',
@@ -63,8 +65,8 @@ def test_which_field_and_why_is_logged(name: str, words: str) -> None:
         "* spec: Invalid value: `min` is above `max`\n* spec.a: Invalid value: null: needed",
     ],
 )
-def test_brackets_without_values_stay(said: str) -> None:
-    assert logged(said) == said
+def test_brackets_without_values_stay(message: str) -> None:
+    assert logged(message) == message
 
 
 @pytest.mark.parametrize(
@@ -84,23 +86,23 @@ def test_brackets_without_values_stay(said: str) -> None:
     ],
 )
 @pytest.mark.parametrize("before", ["spec: Invalid value: ", "denied the request: not "])
-def test_the_forms_of_go(before: str, value: str) -> None:
+def test_go_and_json_values_are_cut(before: str, value: str) -> None:
     assert "CANARY" not in logged(f"{before}{value}: why")
 
 
-def test_the_error_behind_a_warning_of_several_lines_is_logged() -> None:
+def test_error_after_a_multiline_warning_is_logged() -> None:
     warning = "coalesce.go:301: warning: destination for a.b is a table. Ignoring non-table value ("
-    said = f"{warning}CANARY\nError: CANARY (a)\nCANARY)\nError: why"
-    assert logged(said) == f"{warning}{LINE_CUT_NOTE}\nError: why"
+    message = f"{warning}CANARY\nError: CANARY (a)\nCANARY)\nError: why"
+    assert logged(message) == f"{warning}{LINE_CUT_NOTE}\nError: why"
 
 
 @pytest.mark.parametrize("known", ['CANARY {"a":1} CANARY', "CANARY&{x", "Invalid value"])
-def test_a_gap_and_a_known_value_do_not_hide_each_other(known: str) -> None:
+def test_gaps_and_known_secrets_are_both_masked(known: str) -> None:
     assert "CANARY" not in logged(f'a: Invalid value: "CANARY": {known}', known)
 
 
 @seeds
-def test_whatever_a_refused_value_holds_exactly_that_is_left_out(seed: int) -> None:
+def test_exactly_the_refused_value_is_cut(seed: int) -> None:
     dice = dice_of(seed)
 
     def text() -> str:
@@ -111,11 +113,11 @@ def test_whatever_a_refused_value_holds_exactly_that_is_left_out(seed: int) -> N
 
     for _ in range(150):
         value = tree(dice, leaf, [text(), text(), text()], depth=2)
-        said = f"spec: Invalid value: {json.dumps(value, separators=(',', ':'))}: why"
-        assert logged(said) == "spec: Invalid value: ***: why", said
-        assert "CANARY" not in logged(f'level=WARN msg="failed" error={json.dumps(said)}'), said
+        message = f"spec: Invalid value: {json.dumps(value, separators=(',', ':'))}: why"
+        assert logged(message) == "spec: Invalid value: ***: why", message
+        assert "CANARY" not in logged(f'level=WARN msg="failed" error={json.dumps(message)}'), message
         for indent in (None, 2):
-            assert "CANARY" not in logged(f"denied: {json.dumps([value], indent=indent)}"), said
+            assert "CANARY" not in logged(f"denied: {json.dumps([value], indent=indent)}"), message
 
 
 @pytest.mark.slow

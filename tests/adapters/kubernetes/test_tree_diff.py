@@ -30,12 +30,12 @@ def change(before: Any, after: Any, *globs: str) -> Change:
     )
 
 
-def said(found: list[FieldLine]) -> list[str]:
-    return [line.strip().removeprefix("- ") for line in list_fields(found, str)]
+def to_strings(field_lines: list[FieldLine]) -> list[str]:
+    return [line.strip().removeprefix("- ") for line in list_fields(field_lines, str)]
 
 
 def lines(before: Any, after: Any, *globs: str) -> list[str]:
-    return said(change_lines(change(before, after, *globs)))
+    return to_strings(change_lines(change(before, after, *globs)))
 
 
 def pod(*containers: Any) -> Any:
@@ -69,8 +69,8 @@ def rule(resource: object, *verbs: str) -> Any:
         ({"args": ["a", "b"]}, {"args": ["b", "a"]}, ["~ args (in another order)"]),
         ({"rules": [rule("a")]}, {"rules": [rule("b"), rule("a", "list")]}, ["+ rules[0]", "+ rules[1].verbs[1]"]),
         (
-            {"rules": [rule(at) for at in range(12)]},
-            {"rules": [rule(at) for at in range(12) if at not in (7, 10)]},
+            {"rules": [rule(index) for index in range(12)]},
+            {"rules": [rule(index) for index in range(12) if index not in (7, 10)]},
             ["- rules[7]", "- rules[10]"],
         ),
         (
@@ -85,11 +85,11 @@ def rule(resource: object, *verbs: str) -> Any:
         ),
     ],
 )
-def test_one_change_of_a_person_is_one_line(before: Any, after: Any, expected: list[str]) -> None:
+def test_one_edit_in_the_code_is_one_line(before: Any, after: Any, expected: list[str]) -> None:
     assert lines(before, after) == expected
 
 
-def test_the_managed_fields_tell_the_key_of_a_custom_list() -> None:
+def test_managed_fields_provide_the_merge_key_of_a_custom_list() -> None:
     entry = {"apiVersion": "v1", "fieldsV1": {"f:pools": {'k:{"zone":"a"}': {}}}}
     before = {"metadata": {"name": "it", "managedFields": [entry]}, "pools": [{"zone": "a", "name": "x"}]}
     after = {"pools": [{"zone": "b", "name": "x"}, {"zone": "a", "name": "y"}]}
@@ -101,7 +101,7 @@ def test_nothing_of_a_secret_is_named() -> None:
     assert lines({"kind": "Secret"}, after, "data.*", "env[*].*") == ["+ data", "+ env[0]"]
 
 
-def test_the_count_of_templates_is_no_second_line() -> None:
+def test_template_generation_gets_no_line_of_its_own() -> None:
     old, new = (
         {"metadata": {"name": "it", "annotations": {object_changes.TEMPLATE_GENERATION_PATH[-1]: text}}}
         for text in "12"
@@ -109,7 +109,7 @@ def test_the_count_of_templates_is_no_second_line() -> None:
     assert lines(old, new | {"size": 1}) == ["+ size"]
 
 
-def test_the_copy_of_an_object_is_no_second_line_and_never_shown() -> None:
+def test_last_applied_annotation_gets_no_line_of_its_own_and_no_value() -> None:
     old, new = ({"metadata": {"name": "it", "annotations": {object_changes.LAST_APPLIED: text}}} for text in "ab")
     path = f'metadata.annotations["{object_changes.LAST_APPLIED}"]'
     assert lines(old, new | {"size": 1}, path) == ["+ size"]
@@ -129,19 +129,19 @@ def test_the_copy_of_an_object_is_no_second_line_and_never_shown() -> None:
         ("containers[0].image", True, False),
     ],
 )
-def test_a_glob_lets_out_no_neighbour(glob: str, proxy: bool, web: bool) -> None:
+def test_glob_never_shows_the_value_of_another_item(glob: str, proxy: bool, web: bool) -> None:
     assert lines(pod(WEB), pod(PROXY, NEWER), glob) == [
         "+ containers[proxy]" + " (image: envoy:1)" * proxy,
         "~ containers[web].image" + ": nginx:1.29 → 1.30" * web,
     ]
 
 
-def test_what_a_name_lets_out_is_among_the_values_that_are_hashed() -> None:
+def test_value_shown_by_item_name_is_hashed() -> None:
     shown = ShownValue(f"{POD}.containers[0].image", "nginx:1.29", "nginx:1.30")
     assert change(pod(WEB), pod(NEWER), "containers[web].image").values == (shown,)
 
 
-def test_the_usual_list_shows_neither_settings_nor_the_environment() -> None:
+def test_common_paths_show_neither_settings_nor_the_environment() -> None:
     after = pod(WEB | env("image") | {"resources": {"limits": {"cpu": 1}}}) | {"data": {"image": "a"}}
     assert lines({}, after, *COMMON_PATHS) == [
         "+ data.image",
@@ -149,7 +149,7 @@ def test_the_usual_list_shows_neither_settings_nor_the_environment() -> None:
     ]
 
 
-def test_the_usual_list_shows_what_a_role_grants() -> None:
+def test_common_paths_show_what_a_role_grants() -> None:
     rules = [rule("secrets", "list"), rule("pods", "delete"), rule("jobs") | {"apiGroups": ["", "batch"]}]
     assert lines({"rules": [rule("pods")]}, {"rules": rules}, *COMMON_PATHS) == [
         "+ rules[0] (resources: secrets; verbs: get, list)",
@@ -158,7 +158,7 @@ def test_the_usual_list_shows_what_a_role_grants() -> None:
     ]
 
 
-def test_a_field_of_a_schema_goes_as_a_whole() -> None:
+def test_removed_schema_property_is_one_line() -> None:
     before = {"openAPIV3Schema": {"properties": {"old": {"type": "string"}}}}
     assert lines(before, {"openAPIV3Schema": {}}) == ["- openAPIV3Schema.properties.old (type)"]
 
@@ -184,34 +184,34 @@ def test_an_image_shows_what_changes(old: str, new: str, expected: str) -> None:
     ]
 
 
-def test_drift_says_all_that_was_done_to_a_list_outside_the_code() -> None:
+def test_drift_lists_every_edit_of_an_atomic_list() -> None:
     live, code = {"args": ["b", "d", "mine"], "size": 1}, {"args": ["a", "b", "c", "d"], "size": 2}
     keys = change(live, code | {"size": 1}).changed_keys
-    found = replace(change({}, {}), changed_keys=keys, holders=(Holder("vi", "Update", None, None, keys),))
+    result = replace(change({}, {}), changed_keys=keys, holders=(Holder("vi", "Update", None, None, keys),))
     drift = object_changes.find_edits(LiveObject(HEAD | live), HEAD | code, lambda _path: True).to_drift(
-        found, "before"
+        result, "before"
     )
-    assert said(drift_lines(drift)) == ["by vi (Update)", "removed args[0]", "added args[2]", "removed args[2]"]
+    assert to_strings(drift_lines(drift)) == ["by vi (Update)", "removed args[0]", "added args[2]", "removed args[2]"]
     assert "mine" not in repr(drift)
 
 
-def test_who_changed_a_field_of_an_item_that_the_code_drops_did_not_add_it() -> None:
-    found = replace(change({}, {}), changed_keys=("env[1].value",))
-    drift = object_changes.find_edits(LiveObject(HEAD | env("A", "B")), HEAD | env("A")).to_drift(found, "before")
-    assert said(drift_lines(drift)) == ["changed env[B]"]
+def test_changing_a_field_of_a_removed_item_is_not_adding_the_item() -> None:
+    result = replace(change({}, {}), changed_keys=("env[1].value",))
+    drift = object_changes.find_edits(LiveObject(HEAD | env("A", "B")), HEAD | env("A")).to_drift(result, "before")
+    assert to_strings(drift_lines(drift)) == ["changed env[B]"]
 
 
-def test_a_path_of_the_live_object_gets_its_names() -> None:
-    walk = TreeDiff(LiveObject(HEAD | env("A", "B")))
-    assert list(walk.name_paths([("env", 1, "value"), ("env", 2)])) == [("env", "B", "value"), ("env", 2)]
+def test_name_paths_replaces_indexes_with_names() -> None:
+    tree_diff = TreeDiff(LiveObject(HEAD | env("A", "B")))
+    assert list(tree_diff.name_paths([("env", 1, "value"), ("env", 2)])) == [("env", "B", "value"), ("env", 2)]
 
 
-@pytest.mark.parametrize("item", [rule, lambda at: at % 2, lambda at: {"name": "twin", "value": at}])
+@pytest.mark.parametrize("item", [rule, lambda index: index % 2, lambda index: {"name": "twin", "value": index}])
 @pytest.mark.parametrize("length", [40, pytest.param(2000, marks=pytest.mark.slow)])
-def test_long_lists_take_no_long_time(item: Any, length: int) -> None:
-    old, started = [item(at) for at in range(length)], time.process_time()
+def test_long_lists_are_compared_quickly(item: Any, length: int) -> None:
+    old, started = [item(index) for index in range(length)], time.process_time()
     assert len(lines({"a": old}, {"a": [item(-1), *old]})) == 1
-    assert lines({"a": old}, {"a": [item(-1 - at) for at in range(length)]})
+    assert lines({"a": old}, {"a": [item(-1 - index) for index in range(length)]})
     assert time.process_time() - started < 10
 
 
@@ -233,53 +233,53 @@ def sides(seed: int) -> Iterator[tuple[Any, Any]]:
 @random_trees.seeds
 def test_each_changed_key_has_a_line(seed: int) -> None:
     for before, after in sides(seed):
-        found = change(before, after)
-        assert {key for edit in found.edits for key in edit.keys} == set(found.changed_keys), (before, after)
+        result = change(before, after)
+        assert {key for edit in result.edits for key in edit.keys} == set(result.changed_keys), (before, after)
 
 
 @random_trees.seeds
-def test_the_lines_make_the_new_side_of_the_old_one(seed: int) -> None:
+def test_applying_the_differences_gives_the_new_tree(seed: int) -> None:
     for before, after in sides(seed):
         assert is_same_tree(_patched(before, after), after), (before, after)
 
 
 def _patched(before: Any, after: Any) -> Any:
-    """Deep ones first, so that the old paths hold; a list in another order must have the right items by then."""
-    found = list(TreeDiff(LiveObject(HEAD)).differences(Side(before), Side(after)))
+    """Apply the deepest differences first, so that old paths stay valid and a reorder sees the final items."""
+    differences = list(TreeDiff(LiveObject(HEAD)).differences(Side(before), Side(after)))
     tree = json.loads(json.dumps(before))
 
-    def turn(one: Any) -> tuple[int, ...]:
-        last = one.subject.path[-1] if isinstance(one.subject.path[-1], int) else 0
-        rank = ["reorder", "change", "remove", "add"].index(one.op)
-        return -len(one.subject.path), rank, -last if one.op == "remove" else last
+    def patch_order(difference: Any) -> tuple[int, ...]:
+        last = difference.subject.path[-1] if isinstance(difference.subject.path[-1], int) else 0
+        rank = ["reorder", "change", "remove", "add"].index(difference.op)
+        return -len(difference.subject.path), rank, -last if difference.op == "remove" else last
 
-    for one in sorted(found, key=turn):
-        if one.op == "reorder":
-            items = get_at_path(tree, one.old.path)
-            for wanted in one.new.node:
-                items.append(items.pop(next(at for at, item in enumerate(items) if is_same_tree(item, wanted))))
-        elif one.op == "remove":
-            _remove(tree, one, after)
+    for difference in sorted(differences, key=patch_order):
+        if difference.op == "reorder":
+            items = get_at_path(tree, difference.old.path)
+            for wanted in difference.new.node:
+                items.append(items.pop(next(index for index, item in enumerate(items) if is_same_tree(item, wanted))))
+        elif difference.op == "remove":
+            _remove(tree, difference, after)
         else:
-            _put(tree, one)
+            _put(tree, difference)
     return tree
 
 
-def _put(tree: Any, one: Any) -> None:
-    path = (*one.old.path, *one.new.path[len(one.old.path) :])
+def _put(tree: Any, difference: Any) -> None:
+    path = (*difference.old.path, *difference.new.path[len(difference.old.path) :])
     for step, below in pairwise(path):
         tree = tree[step] if isinstance(step, int) else tree.setdefault(step, [] if isinstance(below, int) else {})
-    if one.op == "add" and isinstance(tree, list):
-        tree.insert(path[-1], one.new.node)
+    if difference.op == "add" and isinstance(tree, list):
+        tree.insert(path[-1], difference.new.node)
     else:
-        tree[path[-1]] = one.new.node
+        tree[path[-1]] = difference.new.node
 
 
-def _remove(tree: Any, one: Any, after: Any) -> None:
-    """The only leaf of a subtree stands for the subtree: what it leaves empty goes too, unless the new side has it."""
-    path = one.old.path
+def _remove(tree: Any, difference: Any, after: Any) -> None:
+    """Remove a node, and also the parents that this leaves empty, unless the new tree has them."""
+    path = difference.old.path
     del get_at_path(tree, path[:-1])[path[-1]]
     while not get_at_path(tree, path := path[:-1]) and not isinstance(
-        get_at_path(after, one.new.path[: len(path)]), dict | list
+        get_at_path(after, difference.new.path[: len(path)]), dict | list
     ):
         del get_at_path(tree, path[:-1])[path[-1]]

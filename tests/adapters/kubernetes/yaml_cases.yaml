@@ -196,7 +196,7 @@ values:
   "+0xFFFFFFFFFFFFFFFF": "+0xFFFFFFFFFFFFFFFF"
   "!!binary 4oI=": "\ufffd\ufffd"
   "!<int> 5": "5"
-  # tags: one that is not YAML's own makes a text, one of a collection means nothing
+  # tags: a custom tag gives a string, and a tag on a collection has no effect
   "! 5": "5"
   "! y": "y"
   "&a ! 5": "5"
@@ -251,7 +251,7 @@ values:
   "\"a\\\n   b\"": "ab"
   "'a\n\n   b'": "a\nb"
   "a\n   b": "a b"
-  # merge keys: set where they stand, so one behind a key counts more, and so does the later of two
+  # merge keys: a merge overrides the keys and the merges before it
   "{<<: {a: 2, b: 3}, a: 1}": {"a": 1, "b": 3}
   "{a: 1, <<: {a: 2, b: 3}}": {"a": 2, "b": 3}
   "{<<: {a: 1}, <<: {a: 2}}": {"a": 2}
@@ -260,7 +260,7 @@ values:
   "{!!merge <<: {a: 1}}": {"a": 1}
   "{\"<<\": {a: 1}}": {"<<": {"a": 1}}
   "{!!str <<: {a: 1}}": {"<<": {"a": 1}}
-  # keys that stand twice: the last one counts
+  # repeated keys: the last one wins
   "{a: 1, a: 2}": {"a": 2}
   "{1: a, 0x1: b}": {"1": "b"}
   "{y: a, true: b}": {"true": "b"}
@@ -273,7 +273,7 @@ values:
   "|\n   a\u0085   b": "a\nb\n"
   ">\n   a\n   b\n\n   c": "a b\nc\n"
 
-# A key as it is written in a file, and the text that it is.
+# A key as it is written in a file, and the string that it becomes.
 keys:
   "y": "true"
   "on": "true"
@@ -401,14 +401,14 @@ refused_here:
   - "[!!str, {a: 5}]"
   - "[&a !, 5]"
 
-# Values that only kubectl refuses. No deploy comes of them, so what Sluiceway makes of them does not matter.
+# Values that only kubectl refuses. They can never be deployed, so Sluiceway's reading doesn't matter.
 refused_by_kubectl:
   "\"\\/\"": "/"
   "!!timestamp foo": "foo"
   "!!float 18446744073709551615": !float "1.8446744073709552e+19"
 
-# Values in which kubectl keeps one of two keys that are the same text, by chance: Sluiceway refuses them.
-by_chance:
+# Maps with two keys that become the same string. kubectl keeps one at random, and Sluiceway refuses them.
+ambiguous_keys:
   - "{1: a, \"1\": b}"
   - "{\"1\": b, 1: a}"
   - "{1: a, 1.0: b}"
@@ -428,9 +428,9 @@ past_int64:
   "9.3e18": !float "9.3e+18"
   "1e19": !float "1e+19"
 
-# The rest is about whole texts, and is not asked of the real kubectl.
+# The remaining cases are whole files. They are not checked against the real kubectl.
 
-# Texts without a document.
+# Files without a document.
 empty:
   - ""
   - "\n"
@@ -448,14 +448,14 @@ same_document:
   - "--- # x\na: 1\nb: 2\n...\n"
   - "a: 1\rb: 2\r"
 
-# Refused where the first document has to stand alone.
+# Refused if only a single document is allowed.
 two_documents:
   - "a: 1\n---\nb: 2\n"
   - "a: 1\n...\n---\nb: 2\n"
   - "a: 1\n--- b\n"
   - "a: 1\r---\rb: 2"
 
-# A text that is refused, and the line that is named.
+# A file that is refused, and the line that the error names.
 refused_at_line:
   "a: 1\nb: .inf\n": 2
   "a: 1\n\n\nb: !!int x\n": 4
@@ -466,7 +466,7 @@ refused_at_line:
   "a: 1\n1: x\n\"1\": y\n": 3
   "b: 1\na: &a\n- *a\n": 2
 
-# Refused in what a cluster answers: kubectl never prints them.
+# Refused in kubectl's output, because kubectl never prints them.
 anchors_and_tags:
   - "a: &x 1\n"
   - "a: &x {b: 1}\n"
@@ -483,7 +483,7 @@ anchors_and_tags:
   - "a: ! 5\n"
   - "--- !foo\na: 1\n"
 
-# Read in what a cluster answers.
+# Accepted in kubectl's output.
 like_anchors_and_tags:
   - "a: b &c\n"
   - "a: 'x &y'\n"

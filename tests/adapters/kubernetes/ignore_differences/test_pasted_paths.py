@@ -1,4 +1,4 @@
-"""What a row prints can be pasted into ``ignoreDifferences`` and ``showValues``, and a futile path gets a note."""
+"""Paths from a row can be pasted into ``ignoreDifferences`` and ``showValues``; a wrong one gets a note."""
 
 from collections.abc import Iterable, Iterator
 from random import Random
@@ -46,7 +46,7 @@ def check_pasting(tool: str, change: Change) -> int:
 
 
 def workload(dice: Random) -> dict[str, Any]:
-    def some(*choices: Any) -> list[Any]:
+    def random_subset(*choices: Any) -> list[Any]:
         return [choice for choice in choices if dice.random() < 0.7]
 
     def text() -> str:
@@ -56,15 +56,20 @@ def workload(dice: Random) -> dict[str, Any]:
         {
             "name": name,
             "image": text(),
-            "env": [{"name": key, "value": text()} for key in some("A", "a.b", "1", 'q "]', "A")],
-            "ports": [{"containerPort": 53, "protocol": protocol, "hostIP": text()} for protocol in some("TCP", "UDP")],
-            "volumeMounts": [{"name": "v", "mountPath": path, "subPath": text()} for path in some("/a.b", "/c d")],
+            "env": [{"name": key, "value": text()} for key in random_subset("A", "a.b", "1", 'q "]', "A")],
+            "ports": [
+                {"containerPort": 53, "protocol": protocol, "hostIP": text()}
+                for protocol in random_subset("TCP", "UDP")
+            ],
+            "volumeMounts": [
+                {"name": "v", "mountPath": path, "subPath": text()} for path in random_subset("/a.b", "/c d")
+            ],
         }
-        for name in some("proxy", "web", "10.0.0.1")
+        for name in random_subset("proxy", "web", "10.0.0.1")
     ]
     template = {
-        "metadata": {"labels": {"app": "a", **{key: text() for key in some("a.io/b", "c-d", "0", "e\\")}}},
-        "spec": {"containers": [{key: node for key, node in each.items() if node} for each in containers]},
+        "metadata": {"labels": {"app": "a", **{key: text() for key in random_subset("a.io/b", "c-d", "0", "e\\")}}},
+        "spec": {"containers": [{key: node for key, node in container.items() if node} for container in containers]},
     }
     kind, spec = dice.choice(
         [("Deployment", {"template": template}), ("CronJob", {"jobTemplate": {"spec": {"template": template}}})]
@@ -77,31 +82,31 @@ def change_of(live: LiveObject, tree: Any, *shown: str) -> Change:
 
 
 @for_all(dice_itself, examples=8)
-def test_a_pasted_line_leaves_the_row_or_shows_its_value(dice: Random) -> None:
-    live, code = LiveObject(workload(dice)), workload(dice)
-    while code["kind"] != live.kind:
-        code = workload(dice)
-    change = change_of(live, code)
+def test_pasted_path_is_ignored_or_shows_its_value(dice: Random) -> None:
+    live, manifest = LiveObject(workload(dice)), workload(dice)
+    while manifest["kind"] != live.kind:
+        manifest = workload(dice)
+    change = change_of(live, manifest)
     check_pasting("kubectl", change)
     lines = list(printed(change_lines(change)))
     for edit, path in zip(change.edits, lines, strict=True):
         if "[A" in path:  # which of two namesakes is which depends on their values
             continue
-        left = change_of(live, keep_ignored(code, live.tree, rules(live.kind, path).paths_for(live)))
-        assert edit.path not in {other.path for other in left.edits}
+        remaining = change_of(live, keep_ignored(manifest, live.tree, rules(live.kind, path).paths_for(live)))
+        assert edit.path not in {other.path for other in remaining.edits}
         assert {
             other.path for other in change.edits if not other.path.startswith(edit.path) and "[A" not in other.path
-        } <= {other.path for other in left.edits}
+        } <= {other.path for other in remaining.edits}
         if edit.op == "change":
-            assert [other.path for other in change_of(live, code, path).edits if other.values] == [edit.path]
+            assert [other.path for other in change_of(live, manifest, path).edits if other.values] == [edit.path]
     assert (
         not change.edits
-        or not change_of(live, keep_ignored(code, live.tree, rules(live.kind, "spec").paths_for(live))).edits
+        or not change_of(live, keep_ignored(manifest, live.tree, rules(live.kind, "spec").paths_for(live))).edits
     )
 
 
 @for_all(text_of('a0.*[]"\\/ =', 14), examples=200)
-def test_any_text_is_parsed_or_refused_with_an_example(text: str) -> None:
+def test_any_string_is_parsed_or_refused(text: str) -> None:
     ShowValues([text])("a[0].b")
     try:
         ignored = rules("Deployment", text)
@@ -138,7 +143,7 @@ def test_every_spelling_of_an_image(path: str, covered: list[bool]) -> None:
     assert list(map(rules("Deployment", path).paths_for(WEB).covers, IMAGES)) == covered
 
 
-def test_what_init_and_conflicts_print_is_taken() -> None:
+def test_paths_printed_by_init_and_conflicts_are_accepted() -> None:
     assert not list(rules("Deployment", *(path for path in COMMON_PATHS if "rules" not in path)).unmatched_notes([WEB]))
     conflict = ['conflicts with "m":', "- .metadata.labels.a.io/b", "- .data.ca.crt", '- .spec.a[name="b"].c']
     fields = parse_conflicts([("ConfigMap", conflict)])["field"]
@@ -147,8 +152,8 @@ def test_what_init_and_conflicts_print_is_taken() -> None:
 
 
 def test_an_item_of_a_custom_kind_is_selected_by_its_merge_keys() -> None:
-    listed = [{"name": "a", "zone": "x", "id": 7}, {"name": "a", "zone": "y", "id": 8}]
-    live = LiveObject({"apiVersion": "a.example/v1", "kind": "Pool", "metadata": {"name": "a"}, "spec": {"n": listed}})
+    items = [{"name": "a", "zone": "x", "id": 7}, {"name": "a", "zone": "y", "id": 8}]
+    live = LiveObject({"apiVersion": "a.example/v1", "kind": "Pool", "metadata": {"name": "a"}, "spec": {"n": items}})
     for path in ("spec.n[a/y]", "spec.n[id=8]"):
         assert [rules("Pool", path).paths_for(live).covers(("spec", "n", index)) for index in range(2)] == [False, True]
 
@@ -171,7 +176,9 @@ def test_an_item_of_a_custom_kind_is_selected_by_its_merge_keys() -> None:
         ("spec.template.spec.securityContext", ""),
     ]
 )
-def test_a_path_that_does_not_fit_the_object_gets_a_note(path: str, why: str) -> None:
+def test_a_path_that_does_not_fit_the_object_gets_a_note(path: str, explanation: str) -> None:
     notes = list(rules("Deployment", path).unmatched_notes([WEB]))
-    assert len(notes) == bool(why)
-    assert all(note.startswith("ignoreDifferences[0].paths[0] matches nothing in ") and why in note for note in notes)
+    assert len(notes) == bool(explanation)
+    assert all(
+        note.startswith("ignoreDifferences[0].paths[0] matches nothing in ") and explanation in note for note in notes
+    )

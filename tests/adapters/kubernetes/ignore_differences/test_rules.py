@@ -22,8 +22,8 @@ KEYS = text_of('ab0.-/[]"? é', 6)
 
 
 @for_all(KEYS, some(one_of(KEYS, between(0, 99)), 4), examples=60)
-def test_a_path_can_be_copied_from_a_row(first: str, rest: list[str | int]) -> None:
-    path = (first, *rest)
+def test_a_path_can_be_copied_from_a_row(first: str, segments: list[str | int]) -> None:
+    path = (first, *segments)
     (pattern,) = expand_path(write_path(path))
     assert [step.glob for step in pattern.steps] == list(map(str, path))
     assert pattern_covers(pattern, (*path, "below"))
@@ -31,7 +31,7 @@ def test_a_path_can_be_copied_from_a_row(first: str, rest: list[str | int]) -> N
 
 
 @pytest.mark.parametrize(
-    ("written", "path", "left"),
+    ("written", "path", "is_ignored"),
     [
         ("a[*].b", ("a", 3, "b"), True),
         ("a[1].b", ("a", 3, "b"), False),
@@ -42,12 +42,12 @@ def test_a_path_can_be_copied_from_a_row(first: str, rest: list[str | int]) -> N
         ("metadata.annotations", ("metadata", "annotations", "helm.sh/resource-policy"), False),
     ],
 )
-def test_what_a_path_covers(written: str, path: Path, left: bool) -> None:
-    assert IgnoreRules([{"kind": "Deployment", "paths": [written]}]).paths_for(WEB).covers(path) is left
+def test_path_coverage(written: str, path: Path, is_ignored: bool) -> None:
+    assert IgnoreRules([{"kind": "Deployment", "paths": [written]}]).paths_for(WEB).covers(path) is is_ignored
 
 
 @pytest.mark.parametrize("other", [{"kind": "Job"}, {"group": ""}, {"name": "we"}, {"namespace": "lab"}])
-def test_an_entry_about_other_objects_leaves_nothing_and_is_noted(other: dict[str, str]) -> None:
+def test_entry_for_other_objects_ignores_nothing_and_gets_a_note(other: dict[str, str]) -> None:
     entry = {"kind": "Deployment", "group": "apps", "name": "w*", "namespace": "shop", "paths": ["spec"]}
     assert not IgnoreRules([entry | other]).paths_for(WEB)
     (note,) = IgnoreRules([entry, entry | other]).unmatched_notes([WEB])
@@ -55,7 +55,7 @@ def test_an_entry_about_other_objects_leaves_nothing_and_is_noted(other: dict[st
 
 
 @pytest.mark.parametrize(
-    ("keys", "said"),
+    ("keys", "message"),
     [
         ({"jsonPointers": ["/spec/replicas"]}, "is a key of Argo CD"),
         ({"paths": ["/webhooks/0/a~1b"]}, 'write `webhooks[0]["a/b"]`'),
@@ -75,22 +75,22 @@ def test_an_entry_about_other_objects_leaves_nothing_and_is_noted(other: dict[st
         ({"name": "shop/web"}, "without its namespace"),
     ],
 )
-def test_a_wrong_entry_has_one_problem(keys: dict[str, Any], said: str) -> None:
+def test_invalid_entry_has_exactly_one_problem(keys: dict[str, Any], message: str) -> None:
     with pytest.raises(ValidationError) as raised:
         KubectlOptions.model_validate({"ignoreDifferences": [{"kind": "Job", "paths": ["spec"], **keys}]})
     (error,) = (error for error in raised.value.errors() if error["type"] != "extra_forbidden")
-    assert said in error["msg"]
+    assert message in error["msg"]
 
 
-HOLDS: dict[str, Any] = {"f:s": {"f:r": {}}}
+FIELD_SET: dict[str, Any] = {"f:s": {"f:r": {}}}
 
 
-def fields(path: str, *, secret: bool = False) -> IgnoredPaths:
+def ignored_paths(path: str, *, secret: bool = False) -> IgnoredPaths:
     return IgnoredPaths(tuple(expand_path(path)), LiveObject({"apiVersion": "v1", "kind": "Secret"}) if secret else WEB)
 
 
 @pytest.mark.parametrize(
-    ("path", "code", "live", "stated"),
+    ("path", "manifest", "live", "expected"),
     [
         ("s.r", "s: {r: 3, x: 1}", "s: {r: 9, x: 2, y: 2}", "s: {r: 9, x: 1}"),
         ("s.r", "s: {r: null}", "s: {r: 9}", "s: {r: 9}"),
@@ -124,44 +124,51 @@ def fields(path: str, *, secret: bool = False) -> IgnoredPaths:
         ("s[*].r", "s: [{name: new, r: 1}]", "s: [{name: old, r: 9}]", "s: [{name: new, r: 1}]"),
     ],
 )
-def test_a_field_at_risk_is_stated_as_it_is(path: str, code: str, live: str, stated: str) -> None:
-    assert keep_ignored(tree(code), tree(live), fields(path)) == tree(stated)
+def test_field_at_risk_gets_its_live_value(path: str, manifest: str, live: str, expected: str) -> None:
+    assert keep_ignored(tree(manifest), tree(live), ignored_paths(path)) == tree(expected)
 
 
 @pytest.mark.parametrize("path", ["data.a", "stringData.a"])
-def test_a_key_of_a_secret_is_left_however_it_is_written(path: str) -> None:
-    stated = keep_ignored(tree("stringData: {a: x, b: x}"), tree("data: {a: eQ==, b: eQ==}"), fields(path, secret=True))
-    assert stated == tree("{data: {a: eQ==}, stringData: {b: x}}")
+def test_secret_key_is_ignored_in_data_and_string_data(path: str) -> None:
+    rewritten = keep_ignored(
+        tree("stringData: {a: x, b: x}"), tree("data: {a: eQ==, b: eQ==}"), ignored_paths(path, secret=True)
+    )
+    assert rewritten == tree("{data: {a: eQ==}, stringData: {b: x}}")
 
 
 @pytest.mark.parametrize(
     ("entry", "at_risk"),
     [
-        ({"manager": "kubectl", "fieldsV1": HOLDS}, True),
-        ({"manager": "kubectl", "subresource": "scale", "fieldsV1": HOLDS}, False),
-        ({"manager": "other", "fieldsV1": HOLDS}, False),
+        ({"manager": "kubectl", "fieldsV1": FIELD_SET}, True),
+        ({"manager": "kubectl", "subresource": "scale", "fieldsV1": FIELD_SET}, False),
+        ({"manager": "other", "fieldsV1": FIELD_SET}, False),
         ({"manager": "other", "fieldsV1": {"f:s": {}}}, True),
-        ({"manager": "old", "fieldsV1": {**HOLDS, "f:metadata": {"f:annotations": {f"f:{LAST_APPLIED}": {}}}}}, True),
+        (
+            {"manager": "old", "fieldsV1": {**FIELD_SET, "f:metadata": {"f:annotations": {f"f:{LAST_APPLIED}": {}}}}},
+            True,
+        ),
         ({"manager": "other", "fieldsV1": {"?": {}}}, True),
         ({}, True),
     ],
 )
-def test_an_apply_states_only_what_it_would_lose(entry: dict[str, Any], at_risk: bool) -> None:
+def test_apply_declares_only_fields_at_risk(entry: dict[str, Any], at_risk: bool) -> None:
     live = LiveObject({"metadata": {"managedFields": [entry]}, "s": {"r": 9}})
-    stated = keep_ignored(tree("s: {r: 3, x: 1}"), live.tree, fields("s.r"), at_risk_in_apply(live, "kubectl"))
-    assert stated == tree("s: {r: 9, x: 1}" if at_risk else "s: {x: 1}")
+    rewritten = keep_ignored(
+        tree("s: {r: 3, x: 1}"), live.tree, ignored_paths("s.r"), at_risk_in_apply(live, "kubectl")
+    )
+    assert rewritten == tree("s: {r: 9, x: 1}" if at_risk else "s: {x: 1}")
 
 
 @pytest.mark.parametrize(
-    ("before", "code", "stated"),
+    ("before", "manifest", "expected"),
     [
         ("s: {r: 3}", "s: {x: 1}", "s: {r: 9, x: 1}"),
         ("s: {x: 1}", "s: {r: 3, x: 1}", "s: {x: 1}"),
         ("s: {x: 1}", "{}", "s: {r: 9}"),
     ],
 )
-def test_a_patch_states_only_what_it_would_lose(before: str, code: str, stated: str) -> None:
-    left = fields("s.r")
-    assert keep_ignored(tree(code), tree("s: {r: 9}"), left, at_risk_in_patch(tree(before), tree(code), left)) == tree(
-        stated
-    )
+def test_patch_declares_only_fields_at_risk(before: str, manifest: str, expected: str) -> None:
+    ignored = ignored_paths("s.r")
+    assert keep_ignored(
+        tree(manifest), tree("s: {r: 9}"), ignored, at_risk_in_patch(tree(before), tree(manifest), ignored)
+    ) == tree(expected)

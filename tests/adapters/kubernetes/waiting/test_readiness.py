@@ -8,18 +8,18 @@ from sluiceway.adapters.kubernetes.waiting.readiness import assess_readiness, ha
 from tests.adapters.kubectl.made import live
 
 
-def test_each_status_of_the_table() -> None:
+def test_each_status_in_the_table_has_the_expected_readiness() -> None:
     table = yaml.load(Path(__file__).with_name("readiness.yaml").read_text(encoding="utf-8"), yaml.CSafeLoader)
     for name, cases in table.items():
         version, kind = name.split()
         for expected, tree in cases.items():
-            found = live(kind, version=version, metadata={"generation": 2, **tree.pop("metadata", {})}, **tree)
-            standing = assess_readiness(found)
-            said = f"{standing.state}: {format_cause(standing, lambda _word: False)}".removesuffix(": ")
-            assert (name, has_readiness(found), said) == (name, True, expected)
+            live_object = live(kind, version=version, metadata={"generation": 2, **tree.pop("metadata", {})}, **tree)
+            readiness = assess_readiness(live_object)
+            actual = f"{readiness.state}: {format_cause(readiness, lambda _word: False)}".removesuffix(": ")
+            assert (name, has_readiness(live_object), actual) == (name, True, expected)
 
 
-def test_other_built_in_kinds_are_not_looked_at() -> None:
+def test_other_built_in_kinds_have_no_readiness() -> None:
     others = (
         live(),
         live("Service"),
@@ -29,12 +29,15 @@ def test_other_built_in_kinds_are_not_looked_at() -> None:
     assert not any(map(has_readiness, others))
 
 
-def test_which_workloads_leave_no_old_pod() -> None:
-    strategies = {"type": "OnDelete"}, {"rollingUpdate": {"partition": 1}}
-    keeping = [{"paused": True}, {"replicas": 0}, *({"updateStrategy": it} for it in strategies)]
-    assert [replaces_pods(live("StatefulSet", version="apps/v1", spec=it)) for it in ({}, *keeping)] == [True] + [
-        False
-    ] * 4
+def test_replaces_pods() -> None:
+    assert replaces_pods(live("StatefulSet", version="apps/v1", spec={}))
+    for spec in (
+        {"paused": True},
+        {"replicas": 0},
+        {"updateStrategy": {"type": "OnDelete"}},
+        {"updateStrategy": {"rollingUpdate": {"partition": 1}}},
+    ):
+        assert not replaces_pods(live("StatefulSet", version="apps/v1", spec=spec)), spec
     assert not replaces_pods(live("ReplicaSet", version="apps/v1"))
 
 

@@ -1,4 +1,4 @@
-"""The wait from look to look, on a scripted cluster and by a clock that only sleeping moves."""
+"""The wait, on a scripted cluster and with a fake clock that advances only during sleep."""
 
 from dataclasses import dataclass, field
 from typing import Any
@@ -16,7 +16,7 @@ from sluiceway.model.results import Deployed, Failure
 from tests.adapters.kubectl.made import live, workplace
 
 DENIED = Reason("tool-error", "may not", detail="denied")
-AWAY = Reason("tool-error", "the server is away", "Look at it.")
+UNREACHABLE = Reason("tool-error", "the server is away", "Look at it.")
 UP = {"observedGeneration": 1, "replicas": 1, "updatedReplicas": 1, "availableReplicas": 1}
 DOWN = {**UP, "availableReplicas": 0}
 
@@ -34,24 +34,24 @@ class Clock:
 
 @pytest.fixture(autouse=True)
 def clock(monkeypatch: pytest.MonkeyPatch) -> Clock:
-    made = Clock()
-    monkeypatch.setattr(deadline, "time", made)
+    fake_clock = Clock()
+    monkeypatch.setattr(deadline, "time", fake_clock)
     monkeypatch.setattr(deadline, "_SIGNAL_CHECK_SECONDS", 60)
-    monkeypatch.setattr(watch, "time", made)
-    return made
+    monkeypatch.setattr(watch, "time", fake_clock)
+    return fake_clock
 
 
 @dataclass
 class Cluster:
-    """Gives one of ``looks`` after the other, and then the last for ever."""
+    """Answers each poll with the next of ``polls``, and then keeps repeating the last."""
 
-    looks: list[Any]
+    polls: list[Any]
     lists: dict[str, Any] = field(default_factory=dict)
     poll_number: int = 0
     replayed: bool = False
 
     def read(self, _wanted: Any) -> Any:
-        return return_or_raise(self.looks[min(self.poll_number, len(self.looks)) - 1])
+        return return_or_raise(self.polls[min(self.poll_number, len(self.polls)) - 1])
 
     def list_kind(self, _version: str, kind: str, _namespaces: Any) -> Any:
         return return_or_raise(self.lists.get(kind, DENIED))
@@ -65,9 +65,9 @@ def return_or_raise(answer: Any) -> Any:
 
 @returns_failure
 def waited(
-    awaited: AwaitedObject, *looks: Any, minutes: float | None = None, has_changes: bool = True, **lists: Any
+    awaited: AwaitedObject, *polls: Any, minutes: float | None = None, has_changes: bool = True, **lists: Any
 ) -> Any:
-    cluster = Cluster([[it] if isinstance(it, LiveObject) else it for it in looks], lists)
+    cluster = Cluster([[answer] if isinstance(answer, LiveObject) else answer for answer in polls], lists)
     return wait_until_running(
         workplace(), Watch([awaited], cluster, lambda _word: False, has_changes=has_changes), Deadline(minutes)
     )
@@ -83,44 +83,47 @@ def web(status: Any = None, uid: str = "1", **spec: Any) -> LiveObject:
 
 
 @pytest.mark.parametrize(("minutes", "seconds"), [(None, 600), (25, 1500), (0.5, 30)])
-def test_it_ends_with_the_time_limit_or_after_ten_minutes(clock: Clock, minutes: float | None, seconds: int) -> None:
+def test_wait_ends_at_the_time_limit_or_after_ten_minutes(clock: Clock, minutes: float | None, seconds: int) -> None:
     reason = waited(AwaitedObject(web()), web(), minutes=minutes).reason
     assert clock.now == pytest.approx(seconds)
     assert (reason.kind, reason.detail, reason.names["object"]) == ("timed-out", "not-ready", "Deployment.apps/t/web")
 
 
-def test_the_progress_names_a_namespace_only_where_there_are_several() -> None:
+def test_progress_names_the_namespace_only_if_there_are_several() -> None:
     other = AwaitedObject(live("Pod", namespace="u"))
-    watches = (
-        Watch(it, Cluster([]), bool, has_changes=True) for it in ([AwaitedObject(web())], [AwaitedObject(web()), other])
-    )
-    assert [it.short_name(web()) for it in watches] == ["Deployment web", "Deployment t/web"]
+
+    def short_name(*awaited: AwaitedObject) -> str:
+        return Watch(awaited, Cluster([]), bool, has_changes=True).short_name(web())
+
+    assert short_name(AwaitedObject(web())) == "Deployment web"
+    assert short_name(AwaitedObject(web()), other) == "Deployment t/web"
 
 
-def test_a_server_that_is_away_is_asked_again_and_one_that_refuses_is_not() -> None:
-    assert waited(AwaitedObject(web()), AWAY, web(), AWAY, web(UP)) == Deployed()
+def test_unreachable_server_is_retried_but_a_denial_is_not() -> None:
+    assert waited(AwaitedObject(web()), UNREACHABLE, web(), UNREACHABLE, web(UP)) == Deployed()
     assert waited(AwaitedObject(web()), DENIED, web(UP)).reason.detail == "denied"
 
 
-def test_the_reason_has_the_last_look_that_was_answered() -> None:
-    said = "Not ready after 1 minute: Deployment.apps/t/web: 0 of 1 pod ready"
-    assert waited(AwaitedObject(web()), web(), timed_out(1, "get"), minutes=1).reason.what == said
-    away = waited(AwaitedObject(web()), web(), AWAY, minutes=1).reason.what
-    assert away == f"{said}; the cluster can't be read (the server is away)"
+def test_reason_describes_the_last_successful_poll() -> None:
+    expected = "Not ready after 1 minute: Deployment.apps/t/web: 0 of 1 pod ready"
+    assert waited(AwaitedObject(web()), web(), timed_out(1, "get"), minutes=1).reason.what == expected
+    away = waited(AwaitedObject(web()), web(), UNREACHABLE, minutes=1).reason.what
+    assert away == f"{expected}; the cluster can't be read (the server is away)"
 
 
-def test_what_someone_replaces_or_rolls_back_is_not_the_deploys() -> None:
+def test_object_that_someone_replaces_or_rolls_back_fails() -> None:
     assert cause(waited(AwaitedObject(web()), web(UP, uid="2"))) == "someone deleted it and made it anew"
     assert waited(AwaitedObject(web(uid="dry run"), is_new=True), web(UP)) == Deployed()
-    ours = AwaitedObject(web(), manifest={"spec": {"template": {"image": "new"}}})
+    awaited = AwaitedObject(web(), manifest={"spec": {"template": {"image": "new"}}})
     first = web(template={"image": "new"})
     assert (
-        cause(waited(ours, first, web(UP, template={"image": "old"}))) == "someone changed its pod template meanwhile"
+        cause(waited(awaited, first, web(UP, template={"image": "old"})))
+        == "someone changed its pod template meanwhile"
     )
-    assert waited(ours, first, web(UP, template={"image": "new", "restartedAt": "now"})) == Deployed()
+    assert waited(awaited, first, web(UP, template={"image": "new", "restartedAt": "now"})) == Deployed()
 
 
-def test_a_deadline_that_passed_before_the_deploy_is_final_only_if_that_changes_nothing() -> None:
+def test_earlier_progress_failure_is_final_only_without_changes() -> None:
     def late(at: str) -> LiveObject:
         condition = {"type": "Progressing", "reason": "ProgressDeadlineExceeded", "lastUpdateTime": at}
         return web({**DOWN, "conditions": [condition]})
@@ -136,10 +139,10 @@ def test_a_claim_is_waited_for_once_a_pod_uses_it() -> None:
     unused = Deployed(notes=("not waited for: PersistentVolumeClaim/t/a (no pod uses it yet)",))
     assert waited(AwaitedObject(claim), claim, Pod=[]) == unused
     assert cause(waited(AwaitedObject(claim), claim, Pod=[pod], minutes=0.1)) == "not bound to a volume"
-    assert isinstance(waited(AwaitedObject(claim), claim, Pod=AWAY, minutes=0.1), Failure)
+    assert isinstance(waited(AwaitedObject(claim), claim, Pod=UNREACHABLE, minutes=0.1), Failure)
 
 
-def test_a_job_that_removed_itself_is_judged_by_the_events_of_this_run_alone() -> None:
+def test_deleted_job_is_judged_only_by_events_of_this_run() -> None:
     def job(**more: Any) -> LiveObject:
         metadata = {"uid": "new", "creationTimestamp": "5"}
         return live("Job", version="batch/v1", metadata=metadata, spec={"ttlSecondsAfterFinished": 0}, **more)
@@ -167,7 +170,7 @@ def definition(**version: Any) -> list[LiveObject]:
     return [live("CustomResourceDefinition", spec=spec)]
 
 
-def test_a_custom_resource_without_conditions_gets_the_time_that_its_definition_calls_for(clock: Clock) -> None:
+def test_crd_decides_how_long_to_wait_for_a_first_condition(clock: Clock) -> None:
     new = AwaitedObject(gear(), is_new=True, was_changed=True)
     assert (waited(new, gear(), CustomResourceDefinition=definition()), clock.now) == (Deployed(), 0)
     (note,) = waited(new, gear(), CustomResourceDefinition=definition(subresources={"status": {}})).notes
@@ -177,7 +180,7 @@ def test_a_custom_resource_without_conditions_gets_the_time_that_its_definition_
     assert waited(new, gear(), CustomResourceDefinition=shown, minutes=1).reason.detail == "not-ready"
 
 
-def test_a_ready_that_may_be_left_from_the_version_before_is_not_believed_at_once(clock: Clock) -> None:
+def test_possibly_stale_ready_condition_gets_a_grace_period(clock: Clock) -> None:
     assert (waited(AwaitedObject(gear(1, "True")), gear(1, "True")), clock.now) == (Deployed(), 0)
     changed = AwaitedObject(gear(1, "True"), was_changed=True)
     assert cause(waited(changed, gear(2, "True"), gear(2, "False"), minutes=1)) == "Ready is False"
@@ -190,10 +193,12 @@ def test_a_custom_resource_that_loses_its_ready_condition_is_waited_for() -> Non
 
 
 def test_only_the_columns_of_the_objects_own_version_count(clock: Clock) -> None:
-    (both,) = definition()
+    (two_versions,) = definition()
     column = {"jsonPath": ".status.conditions[?(@.type=='Ready')].status"}
-    both.tree["spec"]["versions"].append({"name": "v1beta1", "additionalPrinterColumns": [column]})
-    result = waited(AwaitedObject(gear(), is_new=True, was_changed=True), gear(), CustomResourceDefinition=[both])
+    two_versions.tree["spec"]["versions"].append({"name": "v1beta1", "additionalPrinterColumns": [column]})
+    result = waited(
+        AwaitedObject(gear(), is_new=True, was_changed=True), gear(), CustomResourceDefinition=[two_versions]
+    )
     assert (result, clock.now) == (Deployed(), 0)
 
 
@@ -205,11 +210,11 @@ def test_an_outdated_condition_of_another_kind_does_not_cut_the_grace_short(cloc
     assert clock.now >= GRACE_SECONDS
 
 
-def pod_of(kind: str, name: str, revision: str, created: str, trouble: str = "") -> LiveObject:
+def pod_of(kind: str, name: str, revision: str, created: str, problem: str = "") -> LiveObject:
     owner = {"apiVersion": "apps/v1", "kind": kind, "name": "web"}
     labels = {"controller-revision-hash": revision}
     status = (
-        {"phase": "Pending", "reason": trouble} if trouble else {"conditions": [{"type": "Ready", "status": "True"}]}
+        {"phase": "Pending", "reason": problem} if problem else {"conditions": [{"type": "Ready", "status": "True"}]}
     )
     metadata = {"ownerReferences": [owner], "labels": labels, "creationTimestamp": created}
     return live("Pod", name, metadata=metadata, status=status)
@@ -231,6 +236,6 @@ def test_a_stateful_set_that_waits_for_an_old_pod_says_which_to_delete() -> None
         assert "delete" not in other.next_step
 
 
-def test_the_trouble_of_an_old_pod_is_not_called_the_newest() -> None:
+def test_problem_of_an_old_pod_is_not_reported_as_the_newest() -> None:
     pods = [pod_of("Deployment", "a", "old", "1", "Evicted"), pod_of("Deployment", "b", "new", "2")]
     assert cause(waited(AwaitedObject(web()), web(), Pod=pods, minutes=1)) == "0 of 1 pod ready"
