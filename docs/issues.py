@@ -35,7 +35,7 @@ from sluiceway.dashboard.body import (
     replaced,
     with_recent,
 )
-from sluiceway.dashboard.writing import STALE, signed
+from sluiceway.dashboard.issue.writing import STALE, signed
 from sluiceway.model.rows import Row
 from sluiceway.runs.deploy import Approved, deploy_stack
 from sluiceway.runs.preview import preview_stack

@@ -4,13 +4,13 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 
 from sluiceway.commands.arguments import Exit
-from sluiceway.dashboard.apply import apply
+from sluiceway.dashboard.apply.command import apply
 from sluiceway.dashboard.errors import DashboardError
-from sluiceway.dashboard.events import Work
-from sluiceway.dashboard.resolve import resolve
-from sluiceway.dashboard.scan import scan
+from sluiceway.dashboard.resolve.command import resolve
+from sluiceway.dashboard.scan.command import scan
 from sluiceway.dashboard.settle import settle
-from sluiceway.dashboard.step import Step
+from sluiceway.dashboard.workflow.events import Work
+from sluiceway.dashboard.workflow.step import Step
 
 AT_ONCE = 20
 """How many ticks get a record at a time: where GitHub stops answering, the others stay ticked."""

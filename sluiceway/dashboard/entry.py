@@ -13,22 +13,23 @@ from sluiceway.commands.context import open_context
 from sluiceway.commands.github_run import WorkflowRun
 from sluiceway.commands.output import Output
 from sluiceway.commands.project import Problems, Project, open_project
-from sluiceway.dashboard import events, sharding
-from sluiceway.dashboard.answers import tell_stuck
-from sluiceway.dashboard.apply import apply
+from sluiceway.dashboard.apply.command import apply
 from sluiceway.dashboard.auto import auto
+from sluiceway.dashboard.check_github.probe import Probe, check_github
 from sluiceway.dashboard.errors import DashboardError
 from sluiceway.dashboard.github import GitHub, connect
-from sluiceway.dashboard.probe import Probe, check_github
+from sluiceway.dashboard.issue.comments import tell_stuck
 from sluiceway.dashboard.pull_requests.comment import comment
 from sluiceway.dashboard.pull_requests.handover import pull_of
 from sluiceway.dashboard.pull_requests.preview import Request, preview
-from sluiceway.dashboard.resolve import resolve
-from sluiceway.dashboard.result import Result, write_result
-from sluiceway.dashboard.scan import scan
+from sluiceway.dashboard.resolve.command import resolve
+from sluiceway.dashboard.scan import sharding
+from sluiceway.dashboard.scan.command import scan
 from sluiceway.dashboard.settle import settle
-from sluiceway.dashboard.step import Step
-from sluiceway.dashboard.time_limit import TimeLimit
+from sluiceway.dashboard.workflow import events
+from sluiceway.dashboard.workflow.result import Result, write_result
+from sluiceway.dashboard.workflow.step import Step
+from sluiceway.dashboard.workflow.time_limit import TimeLimit
 from sluiceway.job_log.log import JobLog
 from sluiceway.model.text import make_visible
 from sluiceway.reports.result_file import Command

@@ -6,7 +6,6 @@ from datetime import datetime
 from functools import cache, partial
 
 from sluiceway.commands.github_run import Attempt
-from sluiceway.dashboard.approvals import Tickers
 from sluiceway.dashboard.body import (
     WORKING,
     Board,
@@ -17,9 +16,18 @@ from sluiceway.dashboard.body import (
     replaced,
     with_recent,
 )
-from sluiceway.dashboard.github import State
-from sluiceway.dashboard.issue import board_of, find_dashboard
-from sluiceway.dashboard.records import (
+from sluiceway.dashboard.commits.freshness import (
+    OUTDATED,
+    SUPERSEDED,
+    TICK_AGAIN,
+    is_superseded,
+    outdated_stacks,
+    unknown_row,
+    unscanned_stacks,
+    unseen_stacks,
+)
+from sluiceway.dashboard.deployments.approvals import Tickers
+from sluiceway.dashboard.deployments.records import (
     Record,
     affordable,
     matrix_entry,
@@ -30,19 +38,11 @@ from sluiceway.dashboard.records import (
     shown_records,
     working_row,
 )
-from sluiceway.dashboard.rules import checkout_rules
-from sluiceway.dashboard.scope import (
-    OUTDATED,
-    SUPERSEDED,
-    TICK_AGAIN,
-    is_superseded,
-    outdated_stacks,
-    unknown_row,
-    unscanned_stacks,
-    unseen_stacks,
-)
-from sluiceway.dashboard.step import Step
-from sluiceway.dashboard.writing import write
+from sluiceway.dashboard.deployments.rules import checkout_rules
+from sluiceway.dashboard.github import State
+from sluiceway.dashboard.issue.lookup import board_of, find_dashboard
+from sluiceway.dashboard.issue.writing import write
+from sluiceway.dashboard.workflow.step import Step
 from sluiceway.model.rows import Row
 
 DIED = "The run ended without a result: how far the deploy came can't be told."

@@ -9,8 +9,8 @@ from itertools import pairwise
 
 from sluiceway.dashboard.body import DashboardRow, parse
 from sluiceway.dashboard.body.rows import WORKING
+from sluiceway.dashboard.issue.writing import GONE
 from sluiceway.dashboard.settle import DIED, NEVER
-from sluiceway.dashboard.writing import GONE
 from tests.dashboard.attacker import Attacker
 from tests.dashboard.github.standin.state import Deployment, Issue, State, Status, Version
 from tests.dashboard.world import Deploy

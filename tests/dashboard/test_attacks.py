@@ -5,8 +5,8 @@ from collections.abc import Callable
 
 import pytest
 
+from sluiceway.dashboard.apply.tracing import NO_TICK
 from sluiceway.dashboard.body.comparing import DIFFERS, HIDDEN, HIDES_DELETES
-from sluiceway.dashboard.tracing import NO_TICK
 from tests.dashboard.attacker import RULES, Forger, ticked_at
 from tests.dashboard.github.standin import InProcess, Person
 from tests.dashboard.github.standin.state import Run

@@ -2,7 +2,7 @@
 
 import pytest
 
-from sluiceway.dashboard.scope import MOST_SKIPPED
+from sluiceway.dashboard.commits.freshness import MOST_SKIPPED
 from sluiceway.model.reasons import Reason
 from tests.fakes import FindingAdapter, lay_out, pulumi_project
 

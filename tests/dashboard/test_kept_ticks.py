@@ -2,7 +2,7 @@
 
 import pytest
 
-from sluiceway.dashboard.tracing import NO_TICK
+from sluiceway.dashboard.apply.tracing import NO_TICK
 from tests.dashboard.attacker import Forger
 from tests.dashboard.github.standin import Person
 from tests.dashboard.github.standin.state import Deployment

@@ -5,9 +5,9 @@ from pathlib import Path
 
 import pytest
 
+from tests.dashboard.commits.test_old_checkouts import at, began
 from tests.dashboard.github.standin import Died, Person
 from tests.dashboard.github.standin.state import Status
-from tests.dashboard.test_old_checkouts import at, began
 from tests.dashboard.test_settle import die
 from tests.dashboard.world import Live, World
 

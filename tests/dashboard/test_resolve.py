@@ -5,7 +5,7 @@ import pytest
 from sluiceway.commands.github_run import Attempt, WorkflowRun
 from sluiceway.dashboard import entry
 from sluiceway.dashboard.github import GitHub
-from sluiceway.dashboard.writing import comment_on_stacks
+from sluiceway.dashboard.issue.writing import comment_on_stacks
 from tests.dashboard.github.standin import Died, Fault, GitHubServer, Person
 from tests.dashboard.github.standin.state import START, Comment
 from tests.dashboard.test_settle import die

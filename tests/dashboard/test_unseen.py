@@ -4,8 +4,8 @@ from pathlib import Path
 
 import pytest
 
+from tests.dashboard.commits.test_old_checkouts import at, began
 from tests.dashboard.github.standin import Died, Fault, Person
-from tests.dashboard.test_old_checkouts import at, began
 from tests.dashboard.test_settle import die
 from tests.dashboard.world import World
 

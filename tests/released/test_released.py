@@ -7,7 +7,7 @@ from types import SimpleNamespace
 
 from sluiceway.cli import run
 from sluiceway.dashboard.body import BodySettings, build, parse
-from sluiceway.dashboard.records import Approval
+from sluiceway.dashboard.deployments.records import Approval
 
 HERE = Path(__file__).parent
 

@@ -17,8 +17,8 @@ from sluiceway.dashboard.body.board import (
 from sluiceway.dashboard.body.building import TooLarge, build
 from sluiceway.dashboard.body.drawing import OpenReason, deploying, draw, failed_why, queued
 from sluiceway.dashboard.body.formatting import BodySettings
+from sluiceway.dashboard.body.merging import Rebased, rebased
 from sluiceway.dashboard.body.parsing import is_dashboard, parse, same
-from sluiceway.dashboard.body.rebasing import Rebased, rebased
 from sluiceway.dashboard.body.rows import (
     AIM,
     KNOWN_STATES,

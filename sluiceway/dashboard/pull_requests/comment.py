@@ -23,8 +23,8 @@ from sluiceway.dashboard.errors import DashboardError, Denied
 from sluiceway.dashboard.github import Actor, Comment, GitHub
 from sluiceway.dashboard.pull_requests.handover import Forecast, Pull
 from sluiceway.dashboard.pull_requests.text import comment_text, no_result_text, overtaken_text
-from sluiceway.dashboard.sharding import read_part
-from sluiceway.dashboard.step import bot_of
+from sluiceway.dashboard.scan.sharding import read_part
+from sluiceway.dashboard.workflow.step import bot_of
 from sluiceway.git_checkout import find_workspace_checkout
 from sluiceway.job_log.log import JobLog
 from sluiceway.model.changes import Change, Edit, ShownValue

@@ -6,8 +6,8 @@ from typing import Literal
 
 from sluiceway.commands.github_run import WorkflowRun
 from sluiceway.dashboard.errors import DashboardError
-from sluiceway.dashboard.events import Skip, why_unsafe
-from sluiceway.dashboard.shard_file import ShardFile
+from sluiceway.dashboard.scan.shard_file import ShardFile
+from sluiceway.dashboard.workflow.events import Skip, why_unsafe
 from sluiceway.model.rows import Row
 from sluiceway.model.text import make_visible
 

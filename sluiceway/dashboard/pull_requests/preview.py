@@ -17,12 +17,12 @@ from sluiceway.commands.project import Problems, Project, open_project
 from sluiceway.commands.reporting import report
 from sluiceway.config import Config
 from sluiceway.config.file import NAMES
+from sluiceway.dashboard.commits.stack_files import touched_stacks
 from sluiceway.dashboard.errors import DashboardError
 from sluiceway.dashboard.pull_requests.attribution import NO_SEALS, Seen, attribute
 from sluiceway.dashboard.pull_requests.base_checkout import Base, base_of
 from sluiceway.dashboard.pull_requests.handover import Forecast, Pull, Unseen
-from sluiceway.dashboard.sharding import write_part
-from sluiceway.dashboard.stack_files import touched_stacks
+from sluiceway.dashboard.scan.sharding import write_part
 from sluiceway.model.globs import glob_matches
 from sluiceway.model.results import Failure
 from sluiceway.model.rows import Row

@@ -5,7 +5,7 @@ from dataclasses import dataclass, replace
 
 import pytest
 
-from sluiceway.dashboard.shard_file import dump
+from sluiceway.dashboard.scan.shard_file import dump
 from sluiceway.model.changes import Edit, ShownValue
 from tests.dashboard.github.standin import TOKEN, Fault, InProcess
 from tests.dashboard.github.standin.state import Comment

@@ -9,7 +9,7 @@ import pytest
 from sluiceway.adapters.base import Preview
 from sluiceway.dashboard.pull_requests.attribution import FAILS_TOO, UNTOLD, Seen, attribute
 from sluiceway.dashboard.pull_requests.handover import Forecast
-from sluiceway.dashboard.shard_file import load, load_as
+from sluiceway.dashboard.scan.shard_file import load, load_as
 from sluiceway.model.changes import Change, Diff, ShownValue
 from sluiceway.model.rows import Row
 from sluiceway.model.sealing import Seals

@@ -1,0 +1,1 @@
+"""``sluiceway apply``: deploys one deployment record."""

@@ -1,0 +1,1 @@
+"""``sluiceway check-github``: tests the dashboard's assumptions about GitHub."""

@@ -1,0 +1,1 @@
+"""Works out which stacks the commits touch."""

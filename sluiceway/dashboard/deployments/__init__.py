@@ -1,0 +1,1 @@
+"""Deployment records, and the rules for who may deploy."""

@@ -1,0 +1,1 @@
+"""``sluiceway resolve``: turns ticks into deployment records."""

@@ -1,0 +1,1 @@
+"""``sluiceway scan``: previews stacks and writes the dashboard issue."""

@@ -1,0 +1,1 @@
+"""The workflow step in which a dashboard command runs."""
