@@ -11,6 +11,7 @@ from dataclasses import dataclass, replace
 
 from sluiceway.model.changes import Change, Edit, ShownValue
 from sluiceway.model.notes import edit_note
+from sluiceway.model.reasons import Reason
 from sluiceway.model.rows import Row
 from sluiceway.model.show_values import mask_value
 
@@ -26,11 +27,14 @@ def mask_row(
     changes = tuple(map(masker.mask_change, row.changes))
     drift = None if row.drift is None else tuple(map(masker.mask_change, row.drift))
     notes = tuple(masker.mask_note(note, row) for note in row.notes)
-
-    reason = row.reason
-    if reason is not None:
-        reason = replace(reason, what=masker.mask_item_names(reason.what))
-    return replace(row, changes=changes, drift=drift, notes=notes, reason=reason)
+    return replace(
+        row,
+        changes=changes,
+        drift=drift,
+        notes=notes,
+        reason=masker.mask_reason(row.reason),
+        drift_reason=masker.mask_reason(row.drift_reason),
+    )
 
 
 @dataclass(frozen=True, slots=True)
@@ -39,6 +43,11 @@ class _RowMasker:
 
     contains_secret: Callable[[str], bool]
     mask_secrets: Callable[[str], str]
+
+    def mask_reason(self, reason: Reason | None) -> Reason | None:
+        if reason is None:
+            return None
+        return replace(reason, what=self.mask_item_names(reason.what))
 
     def mask_change(self, change: Change) -> Change:
         address = change.address

@@ -2,6 +2,7 @@ from copy import deepcopy
 
 from sluiceway.model.advice import add_context_to_commands
 from sluiceway.model.notes import CLUSTER_NOT_TIED, VALUES_NOT_COVERED, Note, get_note_id
+from sluiceway.model.reasons import Reason
 from sluiceway.model.row_masking import mask_row
 from sluiceway.model.rows import Footprint, Row
 from sluiceway.model.sealing import NOT_COVERED, NOT_TIED
@@ -34,3 +35,9 @@ def test_item_name_is_not_masked_if_the_note_shows_it_in_an_address() -> None:
     notes = ("Pod/shop/postgres: containers[postgres]", "containers[postgres] of Pod/shop/postgres", "a[postgres]")
     row = Row("web", "kubectl", "pending", notes=notes, footprint=Footprint("", ("Pod/shop/postgres",)))
     assert mask_row(row, "postgres".__eq__).notes == (*notes[:2], "a[***]")
+
+
+def test_secret_item_name_is_masked_in_both_reasons() -> None:
+    reason = Reason("tool-error", "env[hunter2] is invalid")
+    row = mask_row(Row("web", "kubectl", "pending", reason=reason, drift_reason=reason), "hunter2".__eq__)
+    assert row.reason.what == row.drift_reason.what == "env[***] is invalid"
