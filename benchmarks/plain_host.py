@@ -21,6 +21,8 @@ class PlainHost(Host):
 
     variables: Mapping[str, str]
     log: Callable[[str], None] = print
+    logs_messages: bool = True
+    """Whether the adapter's own messages go to ``log`` too, and not only the tools' stderr."""
     cache: dict[object, Any] | None = field(default=None, repr=False)
 
     def open_runner(self, stack: Stack, minutes: float | None, private: Path) -> AbstractContextManager[Runner]:
@@ -30,10 +32,12 @@ class PlainHost(Host):
         return private_directory()
 
     def write_output(self, stack: Stack, channel: Channel, text: str) -> None:
-        self.log(text)
+        if self.logs_messages:
+            self.log(text)
 
     def write_warning(self, text: str) -> None:
-        self.log(text)
+        if self.logs_messages:
+            self.log(text)
 
     def report_exception(self, stack: Stack, error: Exception) -> Reason:
         raise error

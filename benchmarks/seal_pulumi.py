@@ -186,7 +186,7 @@ class Workspace:
 
     def job(self) -> Job:
         """Return what Sluiceway runs in."""
-        host = PlainHost(variables=self.environment, cache=self.bench.shared)
+        host = PlainHost(variables=self.environment, logs_messages=False, cache=self.bench.shared)
         return Job(host=host, root=self.root, stacks=(STACK,), private=self.directory)
 
     def preview(self) -> Row:

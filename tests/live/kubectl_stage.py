@@ -7,6 +7,7 @@ from tests.live.repo import documents
 from tests.live.stage import Fault, Objects, Stage, Trial, text_of, value_of
 
 _NOTHING_DONE = ("nothing was deployed", "nothing was applied")
+_PROGRESS_UNKNOWN = ("can't be told", "it is not known how far the deploy got")
 
 
 class KubectlStage(Stage):
@@ -18,7 +19,7 @@ class KubectlStage(Stage):
         "this is half a deploy",
         "nothing was deleted",
         "not deleted, and still listed",
-        "can't be told",
+        *_PROGRESS_UNKNOWN,
     )
 
     def put(self, trees: list[Any]) -> None:
@@ -75,7 +76,7 @@ class KubectlStage(Stage):
         if not applied <= changed or not deleted <= gone:
             return "says more than was done"
         unsaid = (changed - applied) | (gone - deleted)
-        if len(unsaid) > 1 and "can't be told" not in text:
+        if len(unsaid) > 1 and not any(phrase in text for phrase in _PROGRESS_UNKNOWN):
             return f"does not say {sorted(unsaid)}"
         if (applied or deleted) and any(said in text for said in _NOTHING_DONE):
             return "says that nothing was done"
