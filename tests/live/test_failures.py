@@ -295,8 +295,8 @@ def test_a_refusal_names_the_manifest_and_the_way_out_and_logs_no_value(repo: Re
 
     why = {name: row["reason"] for name, row in seen.rows.items()}
     assert why["exported"]["names"]["file"] == "exported/b.yaml"
-    assert "Take uid, resourceVersion and managedFields out" in why["exported"]["text"]
+    assert "Remove uid, resourceVersion and managedFields" in why["exported"]["text"]
     assert why["strategy"]["names"]["field"] == "spec.strategy.rollingUpdate"
-    assert "all its present values" in why["strategy"]["text"]
+    assert "all its current values" in why["strategy"]["text"]
     assert '"Value": ***' in seen.err
     assert CANARY not in seen.err

@@ -152,7 +152,7 @@ def test_a_dropped_namespace_is_refused_or_announced(mixed: HelmRepo) -> None:
 
     done = mixed.put_out()
     assert f"Namespace/{second} is deleted with everything that is in that namespace" in done.notes
-    assert f"Namespace/{second} takes the objects of other stacks with it: plain" in done.notes
+    assert f"Namespace/{second} also deletes the objects of other stacks: plain" in done.notes
     assert (mixed.config_maps(), mixed.statuses()[-1]) == ({"own"}, "deployed")
 
 

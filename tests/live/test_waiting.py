@@ -250,7 +250,7 @@ def test_a_definition_that_never_gets_served(repo: Repo, widgets: Any) -> None:
     for answer in (with_an_object, in_sync):
         assert (answer.code, answer.row["outcome"]) == (1, "failed")
         assert answer.row["reason"]["names"]["object"] == f"CustomResourceDefinition.apiextensions.k8s.io/{name}"
-        assert answer.row["reason"]["names"]["cause"].startswith("its names are taken, so it is not served (")
+        assert answer.row["reason"]["names"]["cause"].startswith("its names are already in use, so it is not served (")
 
 
 def test_a_custom_resource_is_waited_for_by_its_conditions(repo: Repo, widgets: Any) -> None:

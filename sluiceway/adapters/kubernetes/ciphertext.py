@@ -77,7 +77,7 @@ def refusal_reason(tree: Tree, location: str, file: str = "") -> Reason:
     subject = f"{live.kind} {live.name}" if has_readable_name else "an object"
     return Reason(
         "preparation-failed",
-        f"{location}: {subject} holds a value that {sops.ENCRYPTED}, "
+        f"{location}: {subject} contains a value that {sops.ENCRYPTED}, "
         "and Sluiceway does not decrypt",
         "Decrypt the file that it comes from before Sluiceway runs: "
         "`sops --decrypt --in-place FILE`. If a program in the cluster decrypts it, "

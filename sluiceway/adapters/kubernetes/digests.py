@@ -29,8 +29,8 @@ FALLBACK_NAMESPACE = "default"
 
 NO_KEY = Seals(
     None,
-    f"this account can't get the ConfigMap {KEY_CONFIG_MAP}, whose uid is the key, "
-    "in the stack's namespace or in default",
+    f"this account can't get the ConfigMap {KEY_CONFIG_MAP} in the stack's namespace "
+    "or in default, and its uid is needed as the key",
     tied=False,
 )
 

@@ -56,7 +56,7 @@ _BARE_TAG = re.compile(r"(?:&[A-Za-z0-9_-]+\s+)?!\s")
 
 _INVALID_UTF8_BYTE = re.compile("[\udc80-\udcff]")
 
-_VALID_KEY = "a text, number or boolean as a key"
+_VALID_KEY = "a string, number or boolean as a key"
 
 
 @dataclass(frozen=True, slots=True)
@@ -214,7 +214,7 @@ class _TreeBuilder:
         try:
             return goscalars.json_value(self._resolve(node))
         except ValueError:
-            raise UnreadableYAML(line_number(node), "a number that JSON can hold") from None
+            raise UnreadableYAML(line_number(node), "a finite number, as JSON requires") from None
 
     def _resolve(self, node: yaml.ScalarNode) -> Resolved:
         text: str = node.value
@@ -285,7 +285,7 @@ class _AliasCounter:
         ):
             raise UnreadableYAML(
                 line_number(node),
-                "fewer aliases: nearly all of the document would come out of them",
+                "fewer aliases: they expand to nearly all of the document",
             )
 
     def _allowed_ratio(self) -> float:
@@ -308,7 +308,7 @@ def _refuse_ambiguous_key(node: yaml.Node, yaml_values: set[str]) -> None:
     if len(yaml_values) > 1 or "nan" in yaml_values:
         raise UnreadableYAML(
             line_number(node),
-            "no key that is another one as text: kubectl keeps one of them by chance",
+            "no two keys that become the same string: kubectl keeps one of them at random",
         )
 
 
@@ -317,7 +317,7 @@ def _refuse_signed_zero_keys(mapping: yaml.Node, key_values: dict[str, set[str]]
     if "-0.0" in key_values.get("-0", ()) and "0.0" in key_values.get("0", ()):
         raise UnreadableYAML(
             line_number(mapping),
-            "no key that is another one as a number: kubectl keeps the later one",
+            "no two keys that are the same number: kubectl keeps the later one",
         )
 
 
@@ -342,6 +342,6 @@ def _decode_binary(node: yaml.ScalarNode) -> str:
     try:
         data = b64decode(node.value.replace("\n", "").replace("\r", ""), validate=True)
     except ValueError:
-        raise UnreadableYAML(line_number(node), "base64 behind !!binary") from None
+        raise UnreadableYAML(line_number(node), "base64 after !!binary") from None
     # Go writes one replacement character for each invalid byte, where Python may merge several.
     return _INVALID_UTF8_BYTE.sub("\ufffd", data.decode("utf-8", "surrogateescape"))

@@ -21,7 +21,7 @@ except ImportError:  # pragma: no cover
 DEPTH_LIMIT = 200
 """Deeper nesting is refused. No Kubernetes object comes near this limit, but a hostile file can."""
 
-END_OF_INPUT = "nothing behind the end of the document"
+END_OF_INPUT = "nothing after the end of the document"
 """The ``expected`` of the error about a second document."""
 
 # The tags of nodes that have none in the text. They can be compared by identity.
@@ -34,8 +34,8 @@ _MAX_CACHED_LENGTH = 4096
 _POSSIBLE_ANCHOR = re.compile(r"(?:^|[\s\[{,?:\ufeff-])&[A-Za-z0-9_-]", re.MULTILINE)
 
 _UNDEFINED_ALIAS = (
-    "an alias without its anchor, which must stand above it in the same file and document: "
-    "copy it there, or put text that starts with `*` in quotes"
+    "an alias without its anchor, which must come before it in the same file and document: "
+    "copy the anchor there, or quote a string that starts with `*`"
 )
 
 # Unicode reserves these two characters for a program's internal use.

@@ -65,7 +65,7 @@ def adoption_advice(objects: Sequence[LiveObject], release: str, namespace: str)
     label = kubectl_commands("label", objects, "--overwrite", f"{_MANAGED_BY}=Helm")
     annotate = kubectl_commands("annotate", objects, "--overwrite", annotations)
     return (
-        "Use other names in the chart, or hand over to the release what is there: "
+        "Use other names in the chart, or let the release adopt the existing objects: "
         f"{label} and {annotate}."
     )
 
@@ -74,8 +74,8 @@ def release_option_advice(release: str, namespace: str) -> str:
     """Return the next step if another release owns an object and the stack's is not installed."""
     return (
         f"If this stack is meant to deploy that release, set `release: {release}` and "
-        f"`namespace: {namespace}` in its options. For a second release beside it: give the "
-        "chart's object another name, or take it out of one of the two charts."
+        f"`namespace: {namespace}` in its options. To install a second release instead, "
+        "rename the object in the chart, or remove it from one of the two charts."
     )
 
 
@@ -84,7 +84,7 @@ def release_move_advice(live: LiveObject, release: str, namespace: str) -> str:
     annotations = release_annotation_arguments(release, namespace)
     keep = f"{RESOURCE_POLICY}=keep"
     command = kubectl_commands("annotate", [live], "--overwrite", keep, annotations)
-    return f"To move the object to this release, take it out of the other chart and run {command}."
+    return f"To move the object to this release, remove it from the other chart and run {command}."
 
 
 def keep_commands(objects: Iterable[LiveObject]) -> str:

@@ -90,7 +90,7 @@ def namespace_loss_notes(
         stack_ids = [other.stack.id for other in neighbours if other.uses_namespace(live.name)]
         if stack_ids:
             yield (
-                f"DATA IS LOST: {live.address} takes the objects of other stacks with it: "
+                f"DATA IS LOST: deleting {live.address} also deletes the objects of other stacks: "
                 f"{join_names(stack_ids)}"
             )
 

@@ -41,10 +41,10 @@ def missing_after_deploy(addresses: Sequence[str], next_step: str = "Then deploy
     """Return the reason for a deploy whose tool succeeded, although applied objects are gone."""
     return Reason(
         "tool-error",
-        "Applied, but gone from the cluster or being deleted right afterwards: "
+        "These objects were applied, but were gone or being deleted right afterwards: "
         f"{join_names(addresses)}",
-        "Find what deletes it: a controller, a hook, or an ownerReference to an object that is "
-        f"gone. {next_step}",
+        "Find out what deletes them: a controller, a hook, or an ownerReference "
+        f"to an object that is gone. {next_step}",
         exit_code=0,
         names={"objects": ", ".join(addresses)},
     )

@@ -63,7 +63,7 @@ cluster.authority-diff:
   what: the cluster's certificate is signed by a certificate authority (CA) that is not known here
 cluster.config-context-diff:
   entry: current-context-missing
-  what: the kubeconfig has no context gone, which it is to use
+  what: the context gone is selected, but the kubeconfig does not define it
   names: {context: gone}
 cluster.config-files-diff:
   entry: certificate-file-missing
@@ -82,13 +82,13 @@ cluster.login-missing-diff:
   names: {program: no-such-login-tool}
 cluster.login-old-diff:
   entry: login-api-version
-  what: the apiVersion of the kubeconfig's login program is out of date, or not the one in which it answers
+  what: the apiVersion of the kubeconfig's login program is outdated, or differs from that of the program's answer
 cluster.nokubeconfig-diff:
   entry: unreachable
   what: the cluster can't be reached
 cluster.proxy-login-diff:
   entry: proxy-login
-  what: the proxy wants a login
+  what: the proxy requires a login
 cluster.unauthorized-diff:
   entry: unauthorized
   detail: denied
@@ -252,14 +252,14 @@ denied-policy.upgrade:
   names: {object: settings, kind: ConfigMap, resource: configmaps, policy: units-policy, binding: units-binding}
 denied-webhook.down-3.18.0:
   entry: webhook-down
-  what: the admission webhook units.example.com can't be asked; the release was rolled back
+  what: the admission webhook units.example.com can't be called; the release was rolled back
   names: {object: settings, kind: ConfigMap, webhook: units.example.com}
 denied-webhook.down-4.3.0:
   entry: webhook-down
   detail: rollback-failed
-  what: the admission webhook units.example.com can't be asked; the rollback failed too
+  what: the admission webhook units.example.com can't be called; the rollback failed too
   next: >-
-    See that what answers for it runs; why the call failed stands in the job log. Then deploy again: that puts out all
+    Check that the webhook's server is running. The job log shows why the call failed. Then deploy again: that puts out all
     of the release, which is failed now.
   names: {object: settings, kind: ConfigMap, webhook: units.example.com}
 denied-webhook.lines:
@@ -300,13 +300,13 @@ forbidden-delete.upgrade:
   entry: no-right
   detail: rollback-failed
   what: the kubeconfig's user may not delete configmaps (second); the rollback failed too
-  next: "Grant it (docs: rights). Then deploy again: that puts out all of the release, which is failed now."
+  next: "Grant that permission. See Permissions in the docs. Then deploy again: that puts out all of the release, which is failed now."
   names: {resource: configmaps, object: second, verb: delete}
 forbidden.install-3.18.0:
   entry: no-right
   detail: rollback-failed
   what: the kubeconfig's user may not create configmaps; the uninstall of what it had installed failed too
-  next: "Grant it (docs: rights). Then preview again: it says how to go on from what is left."
+  next: "Grant that permission. See Permissions in the docs. Then preview again: it says how to go on from what is left."
   names: {resource: configmaps, verb: create}
 forbidden.install-4.3.0:
   entry: no-right
@@ -347,7 +347,7 @@ forbidden.upgrade-4.3.0:
   entry: no-right
   detail: rollback-failed
   what: the kubeconfig's user may not patch configmaps (settings); the rollback failed too
-  next: "Grant it (docs: rights). Then deploy again: that puts out all of the release, which is failed now."
+  next: "Grant that permission. See Permissions in the docs. Then deploy again: that puts out all of the release, which is failed now."
   names: {resource: configmaps, object: settings, verb: patch}
 forced-on-csa.upgrade:
   detail: rollback-failed
@@ -432,7 +432,7 @@ invalid-field.name-3.18.0:
   entry: invalid
   detail: rollback-failed
   what: "the cluster refuses ConfigMap CANARY_Name as invalid: metadata.name; the rollback failed too"
-  next: "Why stands in the job log. Then deploy again: that puts out all of the release, which is failed now."
+  next: "The job log shows why. Then deploy again: that puts out all of the release, which is failed now."
   names: {kind: ConfigMap, object: CANARY_Name, field: metadata.name}
 invalid-field.name-4.3.0:
   entry: invalid
@@ -567,7 +567,7 @@ not-ours.cluster:
   entry: not-owned
   what: "ClusterRole view is there already, and is not this release's: it is not marked as helm's"
   next: >-
-    Use other names in the chart, or hand over to the release what is there: `kubectl label clusterrole/view --overwrite
+    Use other names in the chart, or let the release adopt the existing objects: `kubectl label clusterrole/view --overwrite
     app.kubernetes.io/managed-by=Helm` and `kubectl annotate clusterrole/view --overwrite meta.helm.sh/release-name=web
     meta.helm.sh/release-namespace=shop`.
   names: {kind: ClusterRole, object: view}
@@ -575,7 +575,7 @@ not-ours.diff:
   entry: not-owned
   what: "ConfigMap settings is there already, and is not this release's: it is not marked as helm's"
   next: >-
-    Use other names in the chart, or hand over to the release what is there: `kubectl label configmap/settings
+    Use other names in the chart, or let the release adopt the existing objects: `kubectl label configmap/settings
     --namespace=units-helm --overwrite app.kubernetes.io/managed-by=Helm` and `kubectl annotate configmap/settings
     --namespace=units-helm --overwrite meta.helm.sh/release-name=web meta.helm.sh/release-namespace=shop`.
   names: {kind: ConfigMap, object: settings, namespace: units-helm}
@@ -583,7 +583,7 @@ not-ours.install:
   entry: not-owned
   what: "ConfigMap settings is there already, and is not this release's: it is not marked as helm's"
   next: >-
-    Use other names in the chart, or hand over to the release what is there: `kubectl label configmap/settings
+    Use other names in the chart, or let the release adopt the existing objects: `kubectl label configmap/settings
     --namespace=units-helm --overwrite app.kubernetes.io/managed-by=Helm` and `kubectl annotate configmap/settings
     --namespace=units-helm --overwrite meta.helm.sh/release-name=web meta.helm.sh/release-namespace=shop`.
   names: {kind: ConfigMap, object: settings, namespace: units-helm}
@@ -599,7 +599,7 @@ not-ours.update:
   entry: not-owned
   what: "ConfigMap second is there already, and is not this release's: it is not marked as helm's"
   next: >-
-    Use other names in the chart, or hand over to the release what is there: `kubectl label configmap/second
+    Use other names in the chart, or let the release adopt the existing objects: `kubectl label configmap/second
     --namespace=units-helm --overwrite app.kubernetes.io/managed-by=Helm` and `kubectl annotate configmap/second
     --namespace=units-helm --overwrite meta.helm.sh/release-name=web meta.helm.sh/release-namespace=shop`.
   names: {kind: ConfigMap, object: second, namespace: units-helm}
@@ -720,32 +720,28 @@ rolled-back-immutable-configmap.three-way:
   detail: immutable-field
   what: ConfigMap settings would change a field that can't be changed in place
   next: >-
-    Keep the field as it is: helm never replaces an object. Or save what it holds, which may be the only copy, then
-    delete it by hand and deploy anew.
+    Keep the field as it is: helm never replaces an object. Or back up its data, which may be the only copy, then delete it by hand and deploy again.
   names: {kind: ConfigMap, object: settings}
 rolled-back-immutable-configmap.upgrade:
   entry: immutable-field
   detail: immutable-field
   what: ConfigMap settings would change a field that can't be changed in place; the release was rolled back
   next: >-
-    Keep the field as it is: helm never replaces an object. Or save what it holds, which may be the only copy, then
-    delete it by hand and deploy anew.
+    Keep the field as it is: helm never replaces an object. Or back up its data, which may be the only copy, then delete it by hand and deploy again.
   names: {kind: ConfigMap, object: settings}
 rolled-back-immutable.three-way:
   entry: immutable-field
   detail: immutable-field
   what: Deployment web would change a field that can't be changed in place
   next: >-
-    Keep the field as it is: helm never replaces an object. Or delete it by hand and deploy anew: what it runs or grants
-    is gone until then.
+    Keep the field as it is: helm never replaces an object. Or delete it by hand and deploy again. What it runs or grants is unavailable in between.
   names: {kind: Deployment, object: web}
 rolled-back-immutable.upgrade:
   entry: immutable-field
   detail: immutable-field
   what: Deployment web would change a field that can't be changed in place; the release was rolled back
   next: >-
-    Keep the field as it is: helm never replaces an object. Or delete it by hand and deploy anew: what it runs or grants
-    is gone until then.
+    Keep the field as it is: helm never replaces an object. Or delete it by hand and deploy again. What it runs or grants is unavailable in between.
   names: {kind: Deployment, object: web}
 rolled-back-invalid.upgrade:
   entry: invalid
@@ -771,24 +767,24 @@ serviceaccount.install:
   entry: service-account-missing
   detail: needs-earlier-object
   what: >-
-    it needs the ServiceAccount mysa, which is not there yet, and a dry run can't see what isn't there; the release was
+    a Pod needs the ServiceAccount mysa, which does not exist yet, so its dry run fails; the release was
     uninstalled
   names: {object: mysa}
 serviceaccount.upgrade-3.18.0:
   entry: service-account-missing
   detail: rollback-failed
   what: >-
-    it needs the ServiceAccount mysa, which is not there yet, and a dry run can't see what isn't there; the rollback
+    a Pod needs the ServiceAccount mysa, which does not exist yet, so its dry run fails; the rollback
     failed too
   next: >-
-    Put the ServiceAccount into a stack of its own that is deployed before, and name it in dependsOn. Then deploy again:
+    Move the ServiceAccount to a separate stack, and list that stack in dependsOn. Then deploy again:
     that puts out all of the release, which is failed now.
   names: {object: mysa}
 serviceaccount.upgrade-4.3.0:
   entry: service-account-missing
   detail: needs-earlier-object
   what: >-
-    it needs the ServiceAccount mysa, which is not there yet, and a dry run can't see what isn't there; the release was
+    a Pod needs the ServiceAccount mysa, which does not exist yet, so its dry run fails; the release was
     rolled back
   names: {object: mysa}
 sops-field.install-4.3.0:
@@ -801,7 +797,7 @@ statefulset.three-way:
   what: StatefulSet db would change a field that can't be changed in place
   next: >-
     Keep the field as it is: helm never replaces an object. Or delete it with `kubectl delete statefulset NAME
-    --cascade=orphan`, which leaves its pods and volume claims as they are, and deploy anew.
+    --cascade=orphan`, which leaves its pods and volume claims as they are, and deploy again.
   names: {kind: StatefulSet, object: db}
 statefulset.upgrade:
   entry: immutable-field
@@ -809,7 +805,7 @@ statefulset.upgrade:
   what: StatefulSet db would change a field that can't be changed in place; the release was rolled back
   next: >-
     Keep the field as it is: helm never replaces an object. Or delete it with `kubectl delete statefulset NAME
-    --cascade=orphan`, which leaves its pods and volume claims as they are, and deploy anew.
+    --cascade=orphan`, which leaves its pods and volume claims as they are, and deploy again.
   names: {kind: StatefulSet, object: db}
 template.annotations-diff:
   entry: template-no-yaml

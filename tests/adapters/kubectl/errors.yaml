@@ -14,7 +14,7 @@ authority.diff:
   what: the cluster's certificate is signed by a certificate authority (CA) that is not known here
 config-context.diff:
   entry: current-context-missing
-  what: the kubeconfig has no context gone, which it is to use
+  what: the context gone is selected, but the kubeconfig does not define it
   names: {context: gone}
 config-files.diff:
   entry: certificate-file-missing
@@ -102,11 +102,11 @@ context.apply:
   names: {context: CANARYctx}
 conversion.apply:
   entry: conversion-webhook-down
-  what: the conversion webhook of Part (errors.example.com) can't be asked
+  what: the conversion webhook of Part (errors.example.com) can't be called
   names: {group: errors.example.com, kind: Part}
 conversion.diff:
   entry: conversion-webhook-down
-  what: the conversion webhook of Part (errors.example.com) can't be asked
+  what: the conversion webhook of Part (errors.example.com) can't be called
   names: {group: errors.example.com, kind: Part}
 crd-enum.apply:
   entry: invalid
@@ -133,10 +133,10 @@ empty.apply:
   next: Its own words are in the job log.
 export-managed.apply:
   entry: managed-fields-stated
-  what: a manifest states metadata.managedFields
+  what: a manifest sets metadata.managedFields
 export-uid.apply:
   entry: uid-of-another
-  what: the manifest of ConfigMap web states the metadata.uid of another object
+  what: the manifest of ConfigMap web sets the metadata.uid of another object
   names: {kind: ConfigMap, object: web}
 first-apply.diff:
   entry: conflict
@@ -204,16 +204,15 @@ immutable-address.diff:
   detail: immutable-field
   what: Service web would change a field that can't be changed in place
   next: >-
-    Keep the field as it is: kubectl never replaces an object. Or delete it by hand and deploy anew: it loses its
-    addresses, that of a load balancer too.
+    Keep the field as it is: kubectl never replaces an object. Or delete it by hand and deploy again. It then loses its addresses, including that of a load balancer.
   names: {kind: Service, object: web}
 immutable-claim.diff:
   entry: immutable-field
   detail: immutable-field
   what: PersistentVolumeClaim web would change a field that can't be changed in place
   next: >-
-    Keep the field as it is: kubectl never replaces an object. Do not delete the claim: its data can go with it. It can
-    grow once it is bound; for any other change add a claim of another name, and copy the data before the old one leaves
+    Keep the field as it is: kubectl never replaces an object. Do not delete the claim: its data may be deleted with it. It can
+    grow once it is bound; for any other change, add a claim with another name, and copy the data before the old one leaves
     the stack.
   names: {kind: PersistentVolumeClaim, object: web}
 immutable-configmap.apply:
@@ -221,64 +220,56 @@ immutable-configmap.apply:
   detail: immutable-field
   what: ConfigMap im would change a field that can't be changed in place
   next: >-
-    Keep the field as it is: kubectl never replaces an object. Or save what it holds, which may be the only copy, then
-    delete it by hand and deploy anew.
+    Keep the field as it is: kubectl never replaces an object. Or back up its data, which may be the only copy, then delete it by hand and deploy again.
   names: {kind: ConfigMap, object: im}
 immutable-containers.diff:
   entry: immutable-field
   detail: immutable-field
   what: Pod web would change a field that can't be changed in place
   next: >-
-    Keep the field as it is: kubectl never replaces an object. To delete it by hand and deploy anew loses all that it
-    holds or owns: find out first what that is.
+    Keep the field as it is: kubectl never replaces an object. Deleting it by hand and deploying again loses everything that it contains or owns, so check that first.
   names: {kind: Pod, object: web}
 immutable-job.apply:
   entry: immutable-field
   detail: immutable-field
   what: Job job would change a field that can't be changed in place
   next: >-
-    Keep the field as it is: kubectl never replaces an object. Or delete it by hand once it has ended, and deploy anew:
-    it then runs again.
+    Keep the field as it is: kubectl never replaces an object. Or delete it by hand once it has ended, and deploy again. The Job then runs again.
   names: {kind: Job, object: job}
 immutable-parameters.diff:
   entry: immutable-field
   detail: immutable-field
   what: StorageClass units would change a field that can't be changed in place
   next: >-
-    Keep the field as it is: kubectl never replaces an object. To delete it by hand and deploy anew loses all that it
-    holds or owns: find out first what that is.
+    Keep the field as it is: kubectl never replaces an object. Deleting it by hand and deploying again loses everything that it contains or owns, so check that first.
   names: {kind: StorageClass, object: units}
 immutable-priority.diff:
   entry: immutable-field
   detail: immutable-field
   what: PriorityClass units would change a field that can't be changed in place
   next: >-
-    Keep the field as it is: kubectl never replaces an object. To delete it by hand and deploy anew loses all that it
-    holds or owns: find out first what that is.
+    Keep the field as it is: kubectl never replaces an object. Deleting it by hand and deploying again loses everything that it contains or owns, so check that first.
   names: {kind: PriorityClass, object: units}
 immutable-role.diff:
   entry: immutable-field
   detail: immutable-field
   what: RoleBinding web would change a field that can't be changed in place
   next: >-
-    Keep the field as it is: kubectl never replaces an object. Or delete it by hand and deploy anew: what it runs or
-    grants is gone until then.
+    Keep the field as it is: kubectl never replaces an object. Or delete it by hand and deploy again. What it runs or grants is unavailable in between.
   names: {kind: RoleBinding, object: web}
 immutable-secret-type.apply:
   entry: immutable-field
   detail: immutable-field
   what: Secret sec2 would change a field that can't be changed in place
   next: >-
-    Keep the field as it is: kubectl never replaces an object. Or save what it holds, which may be the only copy, then
-    delete it by hand and deploy anew.
+    Keep the field as it is: kubectl never replaces an object. Or back up its data, which may be the only copy, then delete it by hand and deploy again.
   names: {kind: Secret, object: sec2}
 immutable.apply:
   entry: immutable-field
   detail: immutable-field
   what: Deployment web would change a field that can't be changed in place
   next: >-
-    Keep the field as it is: kubectl never replaces an object. Or delete it by hand and deploy anew: what it runs or
-    grants is gone until then.
+    Keep the field as it is: kubectl never replaces an object. Or delete it by hand and deploy again. What it runs or grants is unavailable in between.
   names: {kind: Deployment, object: web}
 invalid-name.apply:
   entry: invalid
@@ -385,7 +376,7 @@ list-forbidden.get:
   names: {resource: configmaps, verb: list}
 login-answer.diff:
   entry: login-no-credentials
-  what: the kubeconfig's login program gave no credentials
+  what: the kubeconfig's login program returned no credentials
 login-failed.diff:
   entry: login-program-failed
   what: the kubeconfig's login program sh failed
@@ -396,10 +387,10 @@ login-missing.diff:
   names: {program: no-such-login-tool}
 login-old.diff:
   entry: login-api-version
-  what: the apiVersion of the kubeconfig's login program is out of date, or not the one in which it answers
+  what: the apiVersion of the kubeconfig's login program is outdated, or differs from that of the program's answer
 login-other.diff:
   entry: login-api-version
-  what: the apiVersion of the kubeconfig's login program is out of date, or not the one in which it answers
+  what: the apiVersion of the kubeconfig's login program is outdated, or differs from that of the program's answer
 login-path.apply:
   entry: login-program-missing
   what: the kubeconfig's login program login is not installed, or can't be started
@@ -409,7 +400,7 @@ login-provider.diff:
   what: the kubeconfig logs in with an auth-provider that is not built in
 login-terminal.diff:
   entry: login-wants-terminal
-  what: the kubeconfig's login program wants a terminal, and gets none
+  what: the kubeconfig's login program needs a terminal, but there is none
 mismatch.apply:
   entry: other-namespace
   what: an object names the namespace other, and the stack's option is units
@@ -432,10 +423,10 @@ modified.diff:
   names: {object: web}
 name-namespace.diff:
   entry: odd-namespace
-  what: an object names a namespace that no cluster can have
+  what: an object has an invalid namespace
 name-slash.diff:
   entry: odd-name
-  what: an object has a name that no cluster takes
+  what: an object has an invalid name
 name-tab.diff:
   entry: invalid
   what: "the cluster refuses ConfigMap with an unusual name as invalid: metadata.name"
@@ -466,8 +457,7 @@ old-version.diff:
 ondelete.diff:
   entry: default-kept
   what: >-
-    the cluster refuses StatefulSet db as invalid: spec.updateStrategy.rollingUpdate does not go with the type of its
-    strategy
+    the cluster refuses StatefulSet db as invalid: spec.updateStrategy.rollingUpdate is not allowed with this type of strategy
   names: {kind: StatefulSet, object: db, field: spec.updateStrategy.rollingUpdate}
 patch-forbidden.apply:
   entry: no-right
@@ -486,7 +476,7 @@ policy-inventory.diff:
     the admission policy errors denied sluiceway-0123456789abcdef (configmaps); that is the stack's own inventory, the
     ConfigMap that prune needs
   next: >-
-    The policy's own words are in the job log. Give it what is asked for with the options inventoryLabels and
+    See the job log for the policy's message. Give it what is asked for with the options inventoryLabels and
     inventoryAnnotations.
   names:
     resource: configmaps
@@ -502,14 +492,14 @@ policy.apply:
 priority.diff:
   entry: pod-class-missing
   detail: needs-earlier-object
-  what: a Pod needs the PriorityClass high, which is not there yet
+  what: a Pod needs the PriorityClass high, which does not exist yet
   names: {kind: PriorityClass, object: high}
 proxy-forbids.apply:
   entry: proxy-refuses
   what: the proxy does not connect to the cluster
 proxy-login.diff:
   entry: proxy-login
-  what: the proxy wants a login
+  what: the proxy requires a login
 quota-inventory.apply:
   entry: quota-exceeded
   detail: denied
@@ -526,7 +516,7 @@ quota.apply:
 recreate.diff:
   entry: default-kept
   what: >-
-    the cluster refuses Deployment web as invalid: spec.strategy.rollingUpdate does not go with the type of its strategy
+    the cluster refuses Deployment web as invalid: spec.strategy.rollingUpdate is not allowed with this type of strategy
   names: {kind: Deployment, object: web, field: spec.strategy.rollingUpdate}
 refused.apply:
   entry: unreachable
@@ -537,14 +527,13 @@ refused.diff:
 role-more.diff:
   entry: escalation
   detail: denied
-  what: reader (roles.rbac.authorization.k8s.io) grants rights that the kubeconfig's user does not have
+  what: reader (roles.rbac.authorization.k8s.io) grants permissions that the kubeconfig's user does not have
   names: {resource: roles.rbac.authorization.k8s.io, object: reader}
 role.diff:
   entry: role-missing
   detail: needs-earlier-object
   what: >-
-    a binding needs the Role or ClusterRole reader, which is not there yet, and the kubeconfig's user may bind only
-    roles that are
+    a binding needs the Role or ClusterRole reader, which does not exist yet, and the kubeconfig's user may bind only existing roles
   names: {object: reader}
 same-nodeport.diff:
   entry: same-node-port
@@ -560,7 +549,7 @@ secret-number.apply:
 serviceaccount.apply:
   entry: service-account-missing
   detail: needs-earlier-object
-  what: it needs the ServiceAccount mysa, which is not there yet, and a dry run can't see what isn't there
+  what: a Pod needs the ServiceAccount mysa, which does not exist yet, so its dry run fails
   names: {object: mysa}
 sops-field.diff:
   entry: sops-field
@@ -576,7 +565,7 @@ token.apply:
   what: the cluster does not know the kubeconfig's user
 uid.apply:
   entry: uid-unknown
-  what: the manifest of copy (configmaps) states the metadata.uid of an object that is not in this cluster
+  what: the manifest of copy (configmaps) sets the metadata.uid of an object that is not in this cluster
   names: {resource: configmaps, object: copy}
 unknown-field.apply:
   entry: unknown-field
@@ -596,7 +585,7 @@ webhook-conflict.diff:
   what: it crashed, as it does where the cluster answers a new object with a conflict
 webhook-down.apply:
   entry: webhook-down
-  what: the admission webhook units.example.com can't be asked
+  what: the admission webhook units.example.com can't be called
   names: {webhook: units.example.com}
 webhook-invalid.apply:
   entry: webhook-denies

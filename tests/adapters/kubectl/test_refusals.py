@@ -67,12 +67,12 @@ def test_no_object_is_guessed_where_the_dry_run_ends_otherwise(said: str, dry_ru
 
 def test_a_diff_that_crashed_is_explained_by_the_dry_run() -> None:
     reason = explain_diff(kubectl(took(TEXTS["uid.apply"], "a")), reason_of(TEXTS["webhook-conflict.diff"]))
-    assert "web/a.yaml:7: the manifest of copy (configmaps) states the metadata.uid" in reason.text
+    assert "web/a.yaml:7: the manifest of copy (configmaps) sets the metadata.uid" in reason.text
 
 
 @for_each(
     [
-        ("recreate.diff", applied(), None, "deploy once; then make the change and take the field out."),
+        ("recreate.diff", applied(), None, "deploy once. Then make the change again and remove the field."),
         ("recreate.diff", entry("old", CLIENT_SIDE | SURGE), None, "then make the change and take the field out."),
         ("recreate.diff", entry("kubectl-create", SURGE), None, "by hand (`kubectl edit`), and take it out."),
         ("recreate.diff", applied(), {"maxSurge": 1}, "Why stands in the job log."),
@@ -93,7 +93,7 @@ def test_the_way_out_is_told_by_who_holds_what(said: str, holder: dict[str, Any]
 @for_each(
     [
         ("name-tab.diff", manifest(name="a\tb"), r"the cluster refuses ConfigMap 'a\tb' as invalid: metadata.name"),
-        ("name-slash.diff", manifest(name="a/b"), "an object has a name that"),
+        ("name-slash.diff", manifest(name="a/b"), "an object has an invalid name"),
         ("name-namespace.diff", manifest(namespace="a b"), "an object names a namespace that"),
         ("kind-space.diff", manifest("Config Map"), "an object has a kind or apiVersion that"),
         ("policy.apply", manifest(name="pol"), "the admission policy units-policy denied pol (configmaps)"),

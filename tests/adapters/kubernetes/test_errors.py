@@ -106,8 +106,8 @@ def test_each_entry_used_in_code_exists(tool: Tool) -> None:
         ("PersistentVolume", "Do not delete"),
         ("CustomResourceDefinition", "Do not delete"),
         ("StatefulSet", "--cascade=orphan"),
-        ("Secret", "save what it holds"),
-        ("Database", "loses all that it holds"),
+        ("Secret", "back up its data"),
+        ("Database", "loses everything that it contains"),
         ("Deployment", "Or delete it by hand"),
     ],
 )

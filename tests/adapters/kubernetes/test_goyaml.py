@@ -66,7 +66,7 @@ def test_only_the_first_document_is_read() -> None:
 
 def test_single_document_refuses_a_second_document() -> None:
     for text in CASES["two_documents"]:
-        assert refusal(text, single_document=True).expected == "nothing behind the end of the document", text
+        assert refusal(text, single_document=True).expected == "nothing after the end of the document", text
 
 
 def test_a_refusal_names_the_line_and_never_the_text() -> None:
@@ -205,7 +205,7 @@ def test_many_repeated_keys_take_linear_time(times: int) -> None:
     repeated = repeated_in(text)
     assert time.process_time() - started < SECONDS
     assert len(repeated) == times - 1
-    with pytest.raises(UnreadableYAML, match="line 2: expected no key that is another one as text"):
+    with pytest.raises(UnreadableYAML, match="line 2: expected no two keys that become the same string"):
         load(f"1: a\n'1': b\n{text}")
 
 

@@ -77,5 +77,5 @@ def test_unrenderable_stack_may_declare_any_object_of_its_namespace() -> None:
 def test_deleted_namespace_names_the_stacks_that_use_it() -> None:
     deleted = [live("Namespace", "t", None), live("Namespace", "u", None), live(name="t")]
     assert list(namespace_loss_notes(deleted, [neighbour(["Secret/t/s"])])) == [
-        "DATA IS LOST: Namespace/t takes the objects of other stacks with it: other"
+        "DATA IS LOST: deleting Namespace/t also deletes the objects of other stacks: other"
     ]

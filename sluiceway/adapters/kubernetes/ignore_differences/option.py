@@ -45,13 +45,13 @@ _ARGO_CD_KEYS = {
 
 def _validate_path(path: str) -> str:
     if not path.isprintable():
-        raise ValueError("holds a control character or a line break: take it out")
+        raise ValueError("contains a control character or a line break: remove it")
     if path.startswith("/"):
         raise ValueError(f"is a JSON pointer: write `{_pointer_to_path(path)}`, as a row prints it")
     if "**" in path:
         raise ValueError(
-            "holds `**`: `*` stands for one name or index, "
-            "and a path takes along all that is below it"
+            "contains `**`: use `*` for one name or index. "
+            "A path already includes everything below it"
         )
     if problem := _dotted_key_problem(_BEFORE_DOTTED_METADATA_KEY, path):
         raise ValueError(problem)
@@ -64,18 +64,17 @@ def _validate_pattern(pattern: PathPattern) -> None:
     for step in pattern.steps[1:]:
         if isinstance(step, Key) and not step.is_quoted and step.glob.isdigit():
             raise ValueError(
-                'has a number behind a dot: write `[0]` for an item of a list, `["0"]` for a key'
+                'has a number after a dot: write `[0]` for an item of a list, `["0"]` for a key'
             )
     for identity_path in _IDENTITY_PATHS:
         if pattern_covers(pattern, identity_path):
             raise ValueError(
-                f"covers `{write_path(identity_path)}`, which says what object this is: "
+                f"covers `{write_path(identity_path)}`, which identifies the object: "
                 "name a field of its content"
             )
     if any(pattern_covers(pattern, ("metadata", name)) for name in SERVER_FIELDS):
         raise ValueError(
-            "names a field that the API server keeps for itself, and that is never compared: "
-            "take it out"
+            "names a field that the API server maintains and that is never compared: remove it"
         )
 
 

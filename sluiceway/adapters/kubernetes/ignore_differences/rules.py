@@ -54,7 +54,7 @@ class IgnoreRules:
             else:
                 yield (
                     f"{entry_name} ({_describe_selector(entry)}) matches no object of the stack, "
-                    "and leaves nothing to others"
+                    "so it has no effect"
                 )
 
 

@@ -76,18 +76,16 @@ class _PathChecker:
         shown_path = write_path(path[:1] if self._live.is_secret else path)
         if isinstance(node, list):
             if isinstance(step, Key):
-                return (
-                    f"{shown_path} is a list: write `[*]` or an item's name in brackets behind it"
-                )
+                return f"{shown_path} is a list: add `[*]`, or an item's name in brackets"
             # A path that ends with an item's name may be meant for an item that is injected later.
             if step.is_name and not is_last_step:
-                return f"{shown_path} has no item of that name now"
+                return f"{shown_path} currently has no item of that name"
             return ""
 
         if not isinstance(node, dict):
             return f"{shown_path} has nothing below it"
         if isinstance(step, Item):
-            return f"{shown_path} is a map: write a key behind a dot, or in brackets and quotes"
+            return f"{shown_path} is a map: write the key after a dot, or in brackets and quotes"
         if "*" in step.glob or (path and path[-1] in STRING_MAPS):
             return ""
         return self._explain_missing_key(node, path, step.glob)

@@ -107,7 +107,7 @@ def _assess_daemon_set(live: LiveObject) -> Readiness:
         return NOT_OBSERVED
     desired = status_count(live, "desiredNumberScheduled")
     if desired == 0:
-        return Readiness("exempt", "no node is to run it")
+        return Readiness("exempt", "no node is selected to run it")
 
     total = status_count(live, "currentNumberScheduled")
     updated = status_count(live, "updatedNumberScheduled")
@@ -203,7 +203,7 @@ def _assess_crd(live: LiveObject) -> Readiness:
     if names_accepted.get("status") == "False":
         return Readiness(
             "failed",
-            "its names are taken, so it is not served",
+            "its names are already in use, so it is not served",
             reason=as_string(names_accepted.get("reason")),
             since=as_string(names_accepted.get("lastTransitionTime")),
         )

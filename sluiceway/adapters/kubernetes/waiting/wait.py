@@ -20,8 +20,8 @@ _MAX_CAUSES = 3
 """A message explains this many objects, and only counts the rest."""
 _MAX_NAMES = 100
 
-_DESCRIBE_ADVICE = "`kubectl describe` tells more."
-_RERUN_ADVICE = "It does not run again by itself: mend the cause, delete it, and deploy anew."
+_DESCRIBE_ADVICE = "Run `kubectl describe` for details."
+_RERUN_ADVICE = "It does not run again by itself: fix the cause, delete it, and deploy again."
 
 
 def wait_until_running(
@@ -82,7 +82,7 @@ def wait_ended_reason(
     if interrupted_by():
         return Reason(
             "tool-error",
-            f"The wait was ended because Sluiceway was asked to end: {cause}",
+            f"The wait was interrupted because Sluiceway was asked to end: {cause}",
             "Deploy again to wait for the rest.",
             detail="not-ready",
             names=names,
@@ -102,7 +102,7 @@ def wait_ended_reason(
 def _handle_read_error(workplace: Workplace, reason: Reason) -> Reason | None:
     """Raise if retrying is pointless. Otherwise return the error if the user should know of it."""
     if is_permanent_failure(reason):
-        what = f"Whether the workloads run can't be told: {reason.what}"
+        what = f"Could not check whether the workloads are running: {reason.what}"
         raise StepFailed(replace(reason, what=what))
 
     # The read was cut short because the wait itself is over.
@@ -130,14 +130,11 @@ def _failure_reason(failed: Sequence[Finding], rerun_advice: str) -> Reason:
 def _failure_advice(finding: Finding, rerun_advice: str) -> str:
     readiness = finding.readiness
     if readiness.id == "end-unknown":
-        return (
-            "Give it a ttlSecondsAfterFinished of 60 or more, "
-            "or the account the right to list events."
-        )
+        return "Set its ttlSecondsAfterFinished to 60 or more, or allow the account to list events."
     if readiness.id == "run-failed" and finding.live.deletes_itself:
-        return "Mend the cause, and deploy anew."
+        return "Fix the cause, and deploy again."
     if readiness.id == "run-failed":
-        return f"Its logs say why. {rerun_advice}"
+        return f"See its logs for the cause. {rerun_advice}"
     if readiness.reason == "ProgressDeadlineExceeded":
         return f"{_DESCRIBE_ADVICE} If it only needs longer, raise its progressDeadlineSeconds."
     return _DESCRIBE_ADVICE

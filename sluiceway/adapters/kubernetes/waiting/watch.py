@@ -45,14 +45,14 @@ GRACE_SECONDS = 15
 
 END_UNKNOWN = Readiness(
     "failed",
-    "it was removed before its result could be read, and no event tells it",
+    "it was removed before its result could be read, and no event reports the result",
     id="end-unknown",
 )
 _END_PENDING = Readiness("waiting", "it is gone, and how it ended is not known yet")
 _MISSING = Readiness("failed", "it is not in the cluster any more")
-_RECREATED = Readiness("failed", "someone deleted it and made it anew")
-_TEMPLATE_OVERWRITTEN = Readiness("failed", "someone changed its pod template meanwhile")
-_NO_REACTION_YET = Readiness("waiting", "its controller has not said anything of this version yet")
+_RECREATED = Readiness("failed", "someone deleted and recreated it")
+_TEMPLATE_OVERWRITTEN = Readiness("failed", "someone changed its pod template during the wait")
+_NO_REACTION_YET = Readiness("waiting", "its controller has not reported on this version yet")
 
 _READY_COLUMN = re.compile(
     rf"""\.status\.conditions\[\?\(@\.type ?== ?["'](?:{"|".join(READY_CONDITIONS)})["']\)\]"""

@@ -95,12 +95,13 @@ def test_a_chart_of_another_name_in_another_case_is_none(root: Path) -> None:
             b"a: *x\n",
             1,
             (
-                "can't be read as YAML: an alias without its anchor, which must stand above it in the same file and "
-                "document: copy it there, or put text that starts with `*` in quotes"
+                "can't be read as YAML: an alias without its anchor, which must come before it in the same file "
+                "and document: "
+                "copy the anchor there, or quote a string that starts with `*`"
             ),
         ),
         (b"a: 1\n\tb: 1\n", 2, "can't be read as YAML: a tab in the indentation: indent with spaces"),
-        (b"a: .inf\n", 1, "can't be read as YAML: expected a number that JSON can hold"),
+        (b"a: .inf\n", 1, "can't be read as YAML: expected a finite number, as JSON requires"),
         (b"# a chart\n---\n- name: web\n", 3, "holds no mapping: write keys with their values"),
         (b"c4n4ry\n", 1, "holds no mapping: write keys with their values"),
         (b"false\n", 1, "holds no mapping: write keys with their values"),

@@ -61,7 +61,7 @@ def test_an_annotation_that_is_no_text_is_found_though_kubectl_names_no_object()
         (
             "Error from server (BadRequest): metadata.managedFields must be nil",
             manifest(metadata={"name": "a", "managedFields": []}),
-            "a manifest states metadata.managedFields",
+            "a manifest sets metadata.managedFields",
         ),
     ],
 )

@@ -35,7 +35,7 @@ apps/v1 DaemonSet:
   "ready":
     status: {observedGeneration: 2, desiredNumberScheduled: 2, updatedNumberScheduled: 2, numberAvailable: 2}
   "waiting: its controller has not seen this version yet": {status: {desiredNumberScheduled: 0}}
-  "exempt: no node is to run it": {status: {observedGeneration: 2, desiredNumberScheduled: 0}}
+  "exempt: no node is selected to run it": {status: {observedGeneration: 2, desiredNumberScheduled: 0}}
   "waiting: 0 of 2 pods ready, 2 old":
     status: {observedGeneration: 2, desiredNumberScheduled: 2, currentNumberScheduled: 2, numberAvailable: 2}
   "exempt: its update strategy leaves old pods running":

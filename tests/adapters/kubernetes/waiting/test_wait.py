@@ -112,13 +112,13 @@ def test_reason_describes_the_last_successful_poll() -> None:
 
 
 def test_object_that_someone_replaces_or_rolls_back_fails() -> None:
-    assert cause(waited(AwaitedObject(web()), web(UP, uid="2"))) == "someone deleted it and made it anew"
+    assert cause(waited(AwaitedObject(web()), web(UP, uid="2"))) == "someone deleted and recreated it"
     assert waited(AwaitedObject(web(uid="dry run"), is_new=True), web(UP)) == Deployed()
     awaited = AwaitedObject(web(), manifest={"spec": {"template": {"image": "new"}}})
     first = web(template={"image": "new"})
     assert (
         cause(waited(awaited, first, web(UP, template={"image": "old"})))
-        == "someone changed its pod template meanwhile"
+        == "someone changed its pod template during the wait"
     )
     assert waited(awaited, first, web(UP, template={"image": "new", "restartedAt": "now"})) == Deployed()
 
