@@ -135,7 +135,7 @@ def test_a_namespace_comes_first_and_what_lives_in_it_afterwards(repo: Repo) -> 
     assert seen.rows["space"]["changes"][0]["address"] == f"Namespace/{place}"
     reason = seen.rows["app"]["reason"]
     assert (reason["detail"], reason["names"]["namespace"]) == ("namespace-missing", place)
-    assert "stack of its own" in reason["text"]
+    assert "separate stack" in reason["text"]
 
     held = repo.run("deploy", "app", "space", f"--hash=space={'0' * 16}", "--format=json")
     assert (held.code, held.rows["space"]["outcome"], held.rows["app"]["outcome"]) == (1, "moved", "refused")

@@ -73,12 +73,12 @@ def test_a_diff_that_crashed_is_explained_by_the_dry_run() -> None:
 @for_each(
     [
         ("recreate.diff", applied(), None, "deploy once. Then make the change again and remove the field."),
-        ("recreate.diff", entry("old", CLIENT_SIDE | SURGE), None, "then make the change and take the field out."),
+        ("recreate.diff", entry("old", CLIENT_SIDE | SURGE), None, "Then make the change again and remove the field."),
         ("recreate.diff", entry("kubectl-create", SURGE), None, "by hand (`kubectl edit`), and take it out."),
-        ("recreate.diff", applied(), {"maxSurge": 1}, "Why stands in the job log."),
+        ("recreate.diff", applied(), {"maxSurge": 1}, "The job log shows why."),
         ("csa-port.diff", entry("old", CLIENT_SIDE), None, "takes the object over, and make the change then."),
         ("csa-port.diff", entry("helm", SURGE), None, "takes the object over, and make the change then."),
-        ("csa-port.diff", applied(), None, "Why stands in the job log."),
+        ("csa-port.diff", applied(), None, "The job log shows why."),
     ]
 )
 def test_the_way_out_is_told_by_who_holds_what(said: str, holder: dict[str, Any], stated: Any, ending: str) -> None:
@@ -94,7 +94,7 @@ def test_the_way_out_is_told_by_who_holds_what(said: str, holder: dict[str, Any]
     [
         ("name-tab.diff", manifest(name="a\tb"), r"the cluster refuses ConfigMap 'a\tb' as invalid: metadata.name"),
         ("name-slash.diff", manifest(name="a/b"), "an object has an invalid name"),
-        ("name-namespace.diff", manifest(namespace="a b"), "an object names a namespace that"),
+        ("name-namespace.diff", manifest(namespace="a b"), "an object has an invalid namespace"),
         ("kind-space.diff", manifest("Config Map"), "an object has a kind or apiVersion that"),
         ("policy.apply", manifest(name="pol"), "the admission policy units-policy denied pol (configmaps)"),
     ]
