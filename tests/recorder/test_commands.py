@@ -148,6 +148,7 @@ def test_sync_records_a_new_version_and_only_then_removes_the_replaced_one(repo:
     assert run(repo, "sync", "--cluster=local").stdout == "0 to record\n"
 
 
+@pytest.mark.slow
 def test_our_matrix_has_a_job_for_each_version_and_the_workflow_installs_its_tools(tmp_path, monkeypatch) -> None:
     monkeypatch.setattr("recorder.commands.selection.check", lambda *_: None)  # each scenario's own test does that
     root = Path(__file__).parents[2]

@@ -155,6 +155,7 @@ def test_a_misplaced_scenario_and_a_missing_snapshot_are_told_plainly(pytester: 
 
 
 @pytest.mark.usefixtures("recorded")
+@pytest.mark.slow
 def test_a_recording_that_was_copied_from_another_version_fails(pytester: pytest.Pytester, repo: Repo) -> None:
     repo.versions(VERSION, OTHER)
     repo.write(f"recordings/kubectl/{OTHER}/version.yaml", repo.recording().read_text())

@@ -133,6 +133,12 @@ packages: {aws: aws@7.0.0, own: ../own, other: {source: ../other}}
     assert {"src/**", "provider/**", "own/**"} <= set(globs)
 
 
+def test_a_source_that_is_a_broken_link_names_nothing(tmp_path):
+    lay_out(tmp_path, pulumi_project("infra") | {"infra/main.py": "open('../data.txt')", "data.txt": ""})
+    (tmp_path / "infra/gone.py").symlink_to("nowhere")
+    assert projects.reads(Stack("id", "infra", "pulumi", name="dev"), tmp_path)[0] == "data.txt"
+
+
 def project_texts(random):
     keys = ("name", "main", "stackConfigDir", "config", "runtime", "plugins", "packages", "options", "<<")
     values = (*HOSTILE, '"a\\0b"', "../..", "x" * 5000, "[a]", "{providers: [{path: [1]}]}", "{a: {source: .}}", "~")
