@@ -34,10 +34,10 @@ from sluiceway.adapters.kubernetes.ignore_differences.paths import expand_path, 
 from sluiceway.adapters.kubernetes.managed_fields import PathTranslator
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.adapters.pulumi import changes as pulumi_changes
-from sluiceway.adapters.pulumi import projects
-from sluiceway.adapters.pulumi.events import Stream
-from sluiceway.adapters.pulumi.properties import Secrets
-from sluiceway.adapters.pulumi.state import Config, State, secrets_of_state
+from sluiceway.adapters.pulumi.output.events import Stream
+from sluiceway.adapters.pulumi.output.properties import Secrets
+from sluiceway.adapters.pulumi.output.state import Config, State, secrets_of_state
+from sluiceway.adapters.pulumi.project import project_file as projects
 from sluiceway.config import git_ignore, reading
 from sluiceway.model.reasons import Reason
 from sluiceway.model.stacks import Stack

@@ -11,7 +11,7 @@ from typing import Any, Self
 
 from sluiceway.adapters.base import Adapter, FileProblem, Plan, Preview, Sighting, Workplace
 from sluiceway.adapters.options import Options
-from sluiceway.adapters.pulumi import projects
+from sluiceway.adapters.pulumi.project import project_file as projects
 from sluiceway.adapters.registry import BUILT_IN
 from sluiceway.job_log.masking import Masker
 from sluiceway.model.changes import Change, Diff, Holder

@@ -32,7 +32,7 @@ PROBLEMS = (
     "adapters/opentofu/code/files.py",
     "adapters/opentofu/options.py",
     "adapters/options.py",
-    "adapters/pulumi/projects.py",
+    "adapters/pulumi/project/project_file.py",
     "config/*.py",
     "workflows/*.py",
     "yaml_errors.py",

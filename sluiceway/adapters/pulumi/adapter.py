@@ -32,7 +32,7 @@ class PulumiAdapter(BuiltInAdapter):
 
     def check_files(self, stack: Stack, root: Path) -> list[FileProblem]:
         """Return what is wrong with the project file and the stack file."""
-        from sluiceway.adapters.pulumi.projects import check
+        from sluiceway.adapters.pulumi.project.project_file import check
 
         return check(stack, root)
 
@@ -44,21 +44,21 @@ class PulumiAdapter(BuiltInAdapter):
     ) -> list[FileProblem]:
         """Return the stack's files that SOPS encrypted."""
         from sluiceway.adapters.encrypted_files import as_check_problems
-        from sluiceway.adapters.pulumi.projects import read_project
-        from sluiceway.adapters.pulumi.stack_file import encrypted_with_sops
+        from sluiceway.adapters.pulumi.project.project_file import read_project
+        from sluiceway.adapters.pulumi.project.stack_file import encrypted_with_sops
 
         return as_check_problems(encrypted_with_sops(stack, root, read_project(root / stack.path)))
 
     @property
     def marks(self) -> Sequence[str]:
         """The names of a project file."""
-        from sluiceway.adapters.pulumi.projects import PROJECT_FILES
+        from sluiceway.adapters.pulumi.project.project_file import PROJECT_FILES
 
         return PROJECT_FILES
 
     def find(self, path: str, root: Path) -> list[Sighting]:
         """Return a stack for each stack file of the project in ``path``."""
-        from sluiceway.adapters.pulumi.projects import sightings
+        from sluiceway.adapters.pulumi.project.project_file import sightings
 
         return sightings(path, root)
 
@@ -76,7 +76,7 @@ class PulumiAdapter(BuiltInAdapter):
 
     def reads(self, stack: Stack, root: Path) -> tuple[str, ...]:
         """Return the program, plugins, packages and stack file that lie outside of the stack's directory."""
-        from sluiceway.adapters.pulumi.projects import reads
+        from sluiceway.adapters.pulumi.project.project_file import reads
 
         return reads(stack, root)
 

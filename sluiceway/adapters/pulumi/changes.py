@@ -7,9 +7,9 @@ from typing import NamedTuple
 
 from sluiceway.adapters.errors import UnknownStep, UnreadableOutput
 from sluiceway.adapters.json_trees import Tree, as_list, as_mapping, as_string, get_child
-from sluiceway.adapters.pulumi.events import Step, is_provider, type_and_name
-from sluiceway.adapters.pulumi.properties import Secrets, has_unknown, marks, surely_differ
-from sluiceway.adapters.pulumi.resource_options import TRIGGER, ResourceOptions
+from sluiceway.adapters.pulumi.output.events import Step, is_provider, type_and_name
+from sluiceway.adapters.pulumi.output.properties import Secrets, has_unknown, marks, surely_differ
+from sluiceway.adapters.pulumi.output.resource_options import TRIGGER, ResourceOptions
 from sluiceway.model.changes import Change, Edit, EditOp, Op, ShownValue, Tracking
 from sluiceway.model.order import natural_key, sorted_unique
 from sluiceway.model.paths import Path, write_path

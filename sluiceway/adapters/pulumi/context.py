@@ -4,8 +4,8 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from sluiceway.adapters.json_trees import as_mapping, get_child
-from sluiceway.adapters.pulumi.projects import Project, content_of, read_mapping
-from sluiceway.adapters.pulumi.state import Config, State
+from sluiceway.adapters.pulumi.output.state import Config, State
+from sluiceway.adapters.pulumi.project.project_file import Project, content_of, read_mapping
 
 
 @dataclass(frozen=True, slots=True)

@@ -13,11 +13,11 @@ from sluiceway.adapters.private_files import PLAN_CHANGED, file_sha256
 from sluiceway.adapters.pulumi import commands
 from sluiceway.adapters.pulumi.changes import NOTHING_WRITTEN, OF_A_REPLACE, folded
 from sluiceway.adapters.pulumi.errors import failure, tell
-from sluiceway.adapters.pulumi.events import Step, Stream
+from sluiceway.adapters.pulumi.output.events import Step, Stream
+from sluiceway.adapters.pulumi.output.properties import Secrets
+from sluiceway.adapters.pulumi.output.state import State, how_to_settle
 from sluiceway.adapters.pulumi.preview import PreviewPlan, read_preview
-from sluiceway.adapters.pulumi.properties import Secrets
 from sluiceway.adapters.pulumi.saved_plan import cannot_hold, outputs_differ, spared
-from sluiceway.adapters.pulumi.state import State, how_to_settle
 from sluiceway.model.order import sort_by_code_unit, sorted_unique
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Deployed, Failure

@@ -7,7 +7,8 @@ from sluiceway.adapters.builtin import expect_type
 from sluiceway.adapters.errors import UnknownStep, UnreadableOutput
 from sluiceway.adapters.pulumi import commands
 from sluiceway.adapters.pulumi.changes import lines_of, named, with_lines
-from sluiceway.adapters.pulumi.events import Step, is_provider
+from sluiceway.adapters.pulumi.output.events import Step, is_provider
+from sluiceway.adapters.pulumi.output.properties import Secrets
 from sluiceway.adapters.pulumi.preview import (
     PreviewPlan,
     StackPreview,
@@ -15,7 +16,6 @@ from sluiceway.adapters.pulumi.preview import (
     preview_of,
     read_preview,
 )
-from sluiceway.adapters.pulumi.properties import Secrets
 from sluiceway.model.changes import Change, sort_changes
 from sluiceway.model.results import CannotCheck, DriftFound, Failure
 

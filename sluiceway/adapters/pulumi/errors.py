@@ -11,9 +11,9 @@ from sluiceway.adapters.exits import abnormal_end_reason, exit_code_reason, succ
 from sluiceway.adapters.json_trees import as_mapping
 from sluiceway.adapters.known_errors import ErrorTables
 from sluiceway.adapters.pulumi import commands
-from sluiceway.adapters.pulumi.events import Diagnostic, Stream
-from sluiceway.adapters.pulumi.properties import Secrets
-from sluiceway.adapters.pulumi.state import secrets_of_state
+from sluiceway.adapters.pulumi.output.events import Diagnostic, Stream
+from sluiceway.adapters.pulumi.output.properties import Secrets
+from sluiceway.adapters.pulumi.output.state import secrets_of_state
 from sluiceway.model.results import Failure
 from sluiceway.processes import Command, Outcome
 

@@ -6,7 +6,7 @@ from pathlib import Path
 from typing import Any
 
 from sluiceway.adapters.base import JobSteps
-from sluiceway.adapters.pulumi.projects import Project, read_project
+from sluiceway.adapters.pulumi.project.project_file import Project, read_project
 
 _PULUMI = """\
 # Without a command, this action only installs Pulumi. Name the version that you use.

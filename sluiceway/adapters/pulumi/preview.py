@@ -11,20 +11,26 @@ from sluiceway.adapters.errors import UnreadableOutput
 from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.private_files import create_plan_file, file_sha256
 from sluiceway.adapters.pulumi import commands
-from sluiceway.adapters.pulumi.approval import Coverage, Sealer
 from sluiceway.adapters.pulumi.changes import Hidden, Planned, notes, planned, with_values
 from sluiceway.adapters.pulumi.context import Context
 from sluiceway.adapters.pulumi.errors import WITHHELD, conceal_state, failure, tell
-from sluiceway.adapters.pulumi.events import PROVIDER, Step, Stream, is_provider, type_and_name
-from sluiceway.adapters.pulumi.planned_values import PlannedValues
-from sluiceway.adapters.pulumi.printout import Printout
-from sluiceway.adapters.pulumi.projects import Project, read_project
-from sluiceway.adapters.pulumi.properties import Secrets
-from sluiceway.adapters.pulumi.random_names import RandomNames
-from sluiceway.adapters.pulumi.resource_options import ResourceOptions
+from sluiceway.adapters.pulumi.output.events import (
+    PROVIDER,
+    Step,
+    Stream,
+    is_provider,
+    type_and_name,
+)
+from sluiceway.adapters.pulumi.output.planned_values import PlannedValues
+from sluiceway.adapters.pulumi.output.printout import Printout
+from sluiceway.adapters.pulumi.output.properties import Secrets
+from sluiceway.adapters.pulumi.output.resource_options import ResourceOptions
+from sluiceway.adapters.pulumi.output.state import Config, State
+from sluiceway.adapters.pulumi.project.project_file import Project, read_project
+from sluiceway.adapters.pulumi.project.stack_file import encrypted_with_sops, private_copy
 from sluiceway.adapters.pulumi.saved_plan import leave_file_assets_open, leave_open
-from sluiceway.adapters.pulumi.stack_file import encrypted_with_sops, private_copy
-from sluiceway.adapters.pulumi.state import Config, State
+from sluiceway.adapters.pulumi.seal.approval import Coverage, Sealer
+from sluiceway.adapters.pulumi.seal.random_names import RandomNames
 from sluiceway.model.changes import Change, Diff, sort_changes
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure, ToolDiff

@@ -9,9 +9,9 @@ from typing import Any
 from sluiceway.adapters.errors import UnreadableOutput
 from sluiceway.adapters.json_trees import Tree, as_mapping, get_child
 from sluiceway.adapters.pulumi.changes import DELETED_FIRST, Planned
-from sluiceway.adapters.pulumi.events import Step, Stream
-from sluiceway.adapters.pulumi.properties import UNKNOWN, holds_resource
-from sluiceway.adapters.pulumi.unstated import assets_without_hash
+from sluiceway.adapters.pulumi.output.events import Step, Stream
+from sluiceway.adapters.pulumi.output.properties import UNKNOWN, holds_resource
+from sluiceway.adapters.pulumi.seal.unstated import assets_without_hash
 from sluiceway.model.reasons import Reason
 
 _NOT_NEEDED = re.compile(r"expected resource operations for (.+) but none were seen\s*", re.DOTALL)

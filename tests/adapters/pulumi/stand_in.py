@@ -8,8 +8,8 @@ from pathlib import Path
 from types import SimpleNamespace
 
 from sluiceway.adapters.pulumi import adapter
-from sluiceway.adapters.pulumi.events import SECRET
-from sluiceway.adapters.pulumi.properties import SIGNATURE
+from sluiceway.adapters.pulumi.output.events import SECRET
+from sluiceway.adapters.pulumi.output.properties import SIGNATURE
 from sluiceway.job_log.masking import Masker
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import Command, Outcome

@@ -5,7 +5,7 @@ from dataclasses import replace
 
 import pytest
 
-from sluiceway.adapters.pulumi.properties import SIGNATURE, UNKNOWN
+from sluiceway.adapters.pulumi.output.properties import SIGNATURE, UNKNOWN
 from sluiceway.runs.deploy import Approved, deploy_stack
 from tests.adapters.pulumi.stand_in import (
     KEY,

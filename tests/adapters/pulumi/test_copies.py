@@ -1,6 +1,6 @@
 import json
 
-from sluiceway.adapters.pulumi.state import State
+from sluiceway.adapters.pulumi.output.state import State
 from sluiceway.model.shared_objects import build_sharing_notes
 
 ROOT = "urn:pulumi:dev::shop::pulumi:pulumi:Stack::shop-dev"

@@ -6,11 +6,11 @@ import pytest
 
 from sluiceway.adapters.errors import UnreadableOutput
 from sluiceway.adapters.pulumi.commands import SECRET_TRIGGER_PANIC
-from sluiceway.adapters.pulumi.events import Stream
+from sluiceway.adapters.pulumi.output.events import Stream
+from sluiceway.adapters.pulumi.output.printout import Printout
+from sluiceway.adapters.pulumi.output.properties import EXPORTED, UNKNOWN
+from sluiceway.adapters.pulumi.output.resource_options import ResourceOptions
 from sluiceway.adapters.pulumi.preview import OPTIONS_UNSEEN
-from sluiceway.adapters.pulumi.printout import Printout
-from sluiceway.adapters.pulumi.properties import EXPORTED, UNKNOWN
-from sluiceway.adapters.pulumi.resource_options import ResourceOptions
 from sluiceway.processes.protocol import APPENDED_FILE_MARKER
 from tests.adapters.pulumi.stand_in import (
     MARKED,

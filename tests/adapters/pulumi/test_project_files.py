@@ -6,8 +6,8 @@ import subprocess
 import pytest
 
 from sluiceway.adapters.base import Workplace
-from sluiceway.adapters.pulumi.project_files import FileCollector
-from sluiceway.adapters.pulumi.projects import read_project
+from sluiceway.adapters.pulumi.project.project_file import read_project
+from sluiceway.adapters.pulumi.seal.source_files import FileCollector
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import ProcessRunner
 

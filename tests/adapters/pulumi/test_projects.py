@@ -3,7 +3,7 @@ from random import Random
 
 import pytest
 
-from sluiceway.adapters.pulumi import projects
+from sluiceway.adapters.pulumi.project import project_file as projects
 from sluiceway.model.stacks import Stack
 from tests.fakes import lay_out, pulumi_project
 from tests.strategies import HOSTILE

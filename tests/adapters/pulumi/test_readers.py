@@ -5,8 +5,8 @@ import time
 import pytest
 import yaml
 
-from sluiceway.adapters.pulumi.path_mentions import Mention, mentions_in_source, mentions_in_yaml
-from sluiceway.adapters.pulumi.yaml_digest import digest_of_yaml
+from sluiceway.adapters.pulumi.seal.path_mentions import Mention, mentions_in_source, mentions_in_yaml
+from sluiceway.adapters.pulumi.seal.yaml_digest import digest_of_yaml
 from tests.strategies import HOSTILE, dice_itself, for_all, for_each
 
 SCALARS = (1, "1", 1.5, "1.5", True, "true", None, "null", "", "a", "b", "a\nb", "a b", "./${a}", "${a}", "# c")

@@ -6,9 +6,9 @@ import pytest
 
 from sluiceway.adapters.errors import UnreadableOutput
 from sluiceway.adapters.pulumi.changes import Hidden, planned, with_values
-from sluiceway.adapters.pulumi.events import Stream
-from sluiceway.adapters.pulumi.properties import EXPORTED, UNKNOWN, Secrets
-from sluiceway.adapters.pulumi.resource_options import ResourceOptions
+from sluiceway.adapters.pulumi.output.events import Stream
+from sluiceway.adapters.pulumi.output.properties import EXPORTED, UNKNOWN, Secrets
+from sluiceway.adapters.pulumi.output.resource_options import ResourceOptions
 from sluiceway.model.paths import write_path
 from tests.adapters.pulumi.stand_in import (
     MARKED,

@@ -6,7 +6,7 @@ from dataclasses import replace
 import pytest
 
 from sluiceway.adapters.pulumi.errors import WITHHELD
-from sluiceway.adapters.pulumi.properties import EXPORTED, SIGNATURE, UNKNOWN
+from sluiceway.adapters.pulumi.output.properties import EXPORTED, SIGNATURE, UNKNOWN
 from sluiceway.processes import Outcome
 from sluiceway.processes.environment import command_environment
 from tests.adapters.pulumi.stand_in import (

@@ -6,17 +6,17 @@ from typing import Any
 
 from sluiceway.adapters.json_trees import Tree, as_list, as_mapping, as_string, canonical_string
 from sluiceway.adapters.pulumi.changes import Planned
-from sluiceway.adapters.pulumi.events import Step, is_provider
-from sluiceway.adapters.pulumi.planned_values import PlannedValues, printed_values
-from sluiceway.adapters.pulumi.properties import (
+from sluiceway.adapters.pulumi.output.events import Step, is_provider
+from sluiceway.adapters.pulumi.output.planned_values import PlannedValues, printed_values
+from sluiceway.adapters.pulumi.output.properties import (
     SIGNATURE,
     has_unknown,
     is_hidden,
     is_marked,
     is_withheld,
 )
-from sluiceway.adapters.pulumi.random_names import RandomNames
-from sluiceway.adapters.pulumi.resource_options import ResourceOptions
+from sluiceway.adapters.pulumi.output.resource_options import ResourceOptions
+from sluiceway.adapters.pulumi.seal.random_names import RandomNames
 
 _RESOURCE_REFERENCE = "5cf8f73096256a8f31e491e813e4eb8e"
 

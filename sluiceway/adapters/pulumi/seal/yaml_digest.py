@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 import yaml
 
-from sluiceway.adapters.pulumi.projects import DEEPEST
+from sluiceway.adapters.pulumi.project.project_file import DEEPEST
 
 _MAY_BE_NO_STRING = re.compile(
     r"[-+.0-9][-+.,:_0-9a-fotxz ]*|[-+]?\.(?:inf|nan)|y|n|yes|no|on|off|true|false|null|~|<<|=|",

@@ -13,9 +13,9 @@ from sluiceway.adapters.json_trees import (
     get_child,
     load_object,
 )
-from sluiceway.adapters.pulumi.events import ROOT_TYPE, is_provider, type_and_name
-from sluiceway.adapters.pulumi.properties import is_marked, marks, nodes, texts
-from sluiceway.adapters.pulumi.resource_options import TRIGGER, options_of
+from sluiceway.adapters.pulumi.output.events import ROOT_TYPE, is_provider, type_and_name
+from sluiceway.adapters.pulumi.output.properties import is_marked, marks, nodes, texts
+from sluiceway.adapters.pulumi.output.resource_options import TRIGGER, options_of
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.rows import Footprint
 from sluiceway.model.text import join_names

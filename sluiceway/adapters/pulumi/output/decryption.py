@@ -11,9 +11,9 @@ from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.json_trees import Tree, as_string, get_child, load_object
 from sluiceway.adapters.private_files import create_plan_file
 from sluiceway.adapters.pulumi import commands
-from sluiceway.adapters.pulumi.properties import is_marked, nodes
-from sluiceway.adapters.pulumi.stack_file import encryption_settings
-from sluiceway.adapters.pulumi.state import outputs_of_state
+from sluiceway.adapters.pulumi.output.properties import is_marked, nodes
+from sluiceway.adapters.pulumi.output.state import outputs_of_state
+from sluiceway.adapters.pulumi.project.stack_file import encryption_settings
 
 
 def decrypt(place: Workplace, stack_file: Path, trees: Mapping[str, Tree]) -> dict[str, Tree]:

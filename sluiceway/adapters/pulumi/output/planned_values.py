@@ -14,9 +14,9 @@ from sluiceway.adapters.json_trees import (
     get_child,
     load_object,
 )
-from sluiceway.adapters.pulumi.decryption import decrypt, stack_outputs
-from sluiceway.adapters.pulumi.events import Step, is_provider
-from sluiceway.adapters.pulumi.properties import (
+from sluiceway.adapters.pulumi.output.decryption import decrypt, stack_outputs
+from sluiceway.adapters.pulumi.output.events import Step, is_provider
+from sluiceway.adapters.pulumi.output.properties import (
     has_unknown,
     holds_resource,
     is_hidden,

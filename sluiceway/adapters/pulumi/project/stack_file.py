@@ -10,7 +10,7 @@ from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.json_trees import as_string, load_object
 from sluiceway.adapters.private_files import create_plan_file
 from sluiceway.adapters.pulumi import commands
-from sluiceway.adapters.pulumi.projects import Project, content_of, read_mapping
+from sluiceway.adapters.pulumi.project.project_file import Project, content_of, read_mapping
 from sluiceway.model.reasons import Reason
 from sluiceway.model.stacks import Stack
 

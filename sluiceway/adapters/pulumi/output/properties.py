@@ -11,7 +11,7 @@ import yaml
 
 from sluiceway.adapters.errors import UnreadableOutput
 from sluiceway.adapters.json_trees import MAX_DEPTH, child_keys, get_child, load_object
-from sluiceway.adapters.pulumi.events import SECRET, Step
+from sluiceway.adapters.pulumi.output.events import SECRET, Step
 from sluiceway.job_log.masking import Masker
 from sluiceway.model.paths import Path, Segment
 from sluiceway.model.trees import MISSING, get_at_path

@@ -18,15 +18,15 @@ from sluiceway.adapters.json_trees import (
 )
 from sluiceway.adapters.pulumi.changes import DYNAMIC_CODE, Planned
 from sluiceway.adapters.pulumi.context import Context
-from sluiceway.adapters.pulumi.decryption import stack_outputs
-from sluiceway.adapters.pulumi.events import Step, Stream, is_provider, type_and_name
-from sluiceway.adapters.pulumi.path_mentions import calls_functions
-from sluiceway.adapters.pulumi.planned_values import PlannedValues, printed_values
-from sluiceway.adapters.pulumi.project_files import FileCollector, ProjectFiles, parsed_programs
-from sluiceway.adapters.pulumi.properties import SIGNATURE, is_hidden, is_marked, texts
-from sluiceway.adapters.pulumi.random_names import RandomNames
-from sluiceway.adapters.pulumi.resource_options import ResourceOptions
-from sluiceway.adapters.pulumi.unstated import Unstated, find_unstated
+from sluiceway.adapters.pulumi.output.decryption import stack_outputs
+from sluiceway.adapters.pulumi.output.events import Step, Stream, is_provider, type_and_name
+from sluiceway.adapters.pulumi.output.planned_values import PlannedValues, printed_values
+from sluiceway.adapters.pulumi.output.properties import SIGNATURE, is_hidden, is_marked, texts
+from sluiceway.adapters.pulumi.output.resource_options import ResourceOptions
+from sluiceway.adapters.pulumi.seal.path_mentions import calls_functions
+from sluiceway.adapters.pulumi.seal.random_names import RandomNames
+from sluiceway.adapters.pulumi.seal.source_files import FileCollector, ProjectFiles, parsed_programs
+from sluiceway.adapters.pulumi.seal.unstated import Unstated, find_unstated
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.text import join_names
 

@@ -8,7 +8,7 @@ import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
 
 from sluiceway.adapters.json_trees import as_list, as_mapping, as_string, get_child
-from sluiceway.adapters.pulumi.events import Step, type_and_name
+from sluiceway.adapters.pulumi.output.events import Step, type_and_name
 
 _NAMING = re.compile(r"(?:name|bucket|identifier|id|prefix)\Z", re.IGNORECASE)
 _SUFFIX = re.compile(r"[0-9a-f]{7,8}(?=(?:\.fifo)?\Z)")

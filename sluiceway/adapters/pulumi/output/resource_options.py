@@ -17,8 +17,8 @@ from sluiceway.adapters.json_trees import (
     get_child,
     load_object,
 )
-from sluiceway.adapters.pulumi.events import Step
-from sluiceway.adapters.pulumi.properties import is_withheld
+from sluiceway.adapters.pulumi.output.events import Step
+from sluiceway.adapters.pulumi.output.properties import is_withheld
 from sluiceway.model.changes import EditOp
 
 TRIGGER = "replacementTrigger"

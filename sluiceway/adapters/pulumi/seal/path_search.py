@@ -5,7 +5,7 @@ import re
 from collections.abc import Collection, Iterable, Iterator
 from pathlib import Path
 
-from sluiceway.adapters.pulumi.path_mentions import Mention
+from sluiceway.adapters.pulumi.seal.path_mentions import Mention
 from sluiceway.model.globs import glob_matches
 from sluiceway.repo_files import real_path
 

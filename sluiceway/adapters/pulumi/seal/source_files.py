@@ -12,16 +12,21 @@ from pathlib import Path
 
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.input_files import digest_files, list_tracked_files, walk_files
-from sluiceway.adapters.pulumi.path_mentions import (
+from sluiceway.adapters.pulumi.project.project_file import (
+    PROJECT_FILES,
+    Project,
+    content_of,
+    read_mapping,
+)
+from sluiceway.adapters.pulumi.seal.path_mentions import (
     Mention,
     mentions_in_manifest,
     mentions_in_source,
     mentions_in_string,
     mentions_in_yaml,
 )
-from sluiceway.adapters.pulumi.path_search import PathSearch
-from sluiceway.adapters.pulumi.projects import PROJECT_FILES, Project, content_of, read_mapping
-from sluiceway.adapters.pulumi.yaml_digest import digest_of_yaml
+from sluiceway.adapters.pulumi.seal.path_search import PathSearch
+from sluiceway.adapters.pulumi.seal.yaml_digest import digest_of_yaml
 from sluiceway.git_checkout import find_checkout_top
 from sluiceway.model.globs import glob_matches
 from sluiceway.repo_files import real_path, with_real_parent

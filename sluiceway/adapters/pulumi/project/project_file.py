@@ -15,7 +15,7 @@ from typing import Any
 import yaml
 
 from sluiceway.adapters.base import FileProblem, Sighting
-from sluiceway.adapters.pulumi.mentioned_paths import mentioned_paths
+from sluiceway.adapters.pulumi.project.external_paths import mentioned_paths
 from sluiceway.git_checkout import find_checkout_top
 from sluiceway.model.globs import GuessedGlob
 from sluiceway.model.stacks import Stack

@@ -1,0 +1,1 @@
+"""Parses what Pulumi prints: events, the state, the config and the saved plan."""
