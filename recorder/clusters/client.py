@@ -7,6 +7,7 @@ import base64
 import http.client
 import json
 import ssl
+import time
 from pathlib import Path
 from typing import Any
 from urllib.parse import urlsplit
@@ -15,6 +16,9 @@ import yaml
 
 REQUEST_SECONDS = 30.0
 """How long one request may take, in seconds."""
+
+BUSY_PAUSES = (0.25, 0.5, 1.0, 2.0, 4.0)
+"""The seconds to wait after each 429: a server answers so until it has cached a new kind."""
 
 
 class AdminError(Exception):
@@ -34,6 +38,10 @@ class Kube:
     def get(self, path: str) -> Any:
         """Return the answer to a GET of ``path``; raise :class:`AdminError` when it is no success."""
         status, answer = self._asked("GET", path, None, "application/json")
+        for pause in BUSY_PAUSES:
+            if status == http.client.TOO_MANY_REQUESTS:
+                time.sleep(pause)
+                status, answer = self._asked("GET", path, None, "application/json")
         if status != http.client.OK:
             raise AdminError(f"the API server answered {status} to a GET of {path}")
         return answer

@@ -348,6 +348,12 @@ class _Taking:
             **self.setup.resources.variables(tool, version, home, temporary),
             **self.service_variables,
         }
+        if plugins := variables.get("HELM_PLUGINS"):
+            # `helm env` prints this path, and only those of the take have a placeholder.
+            link = self.directory / "helm-plugins"
+            if not link.is_symlink():
+                link.symlink_to(plugins)
+            variables["HELM_PLUGINS"] = str(link)
         variables |= declared_variables(self.rules, state)
         if tool in mirror.USERS:
             variables |= mirror.variables(state, self.setup.resources.environment)

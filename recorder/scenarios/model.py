@@ -55,6 +55,14 @@ class Remove:
 
 
 @dataclass(frozen=True, slots=True)
+class Pack:
+    """Move ``directory`` into the archive ``file``, a gzipped tar such as a packaged chart."""
+
+    directory: str
+    file: str
+
+
+@dataclass(frozen=True, slots=True)
 class Outside:
     """Run a command that someone else runs against the cluster. ``argv[0]`` is a tool, or ``tool-<version>``.
 
@@ -112,7 +120,7 @@ class Ask:
     wait: bool | None = None
 
 
-Step = Edit | Write | Remove | Outside | Publish | Ask
+Step = Edit | Write | Remove | Pack | Outside | Publish | Ask
 
 
 @dataclass(frozen=True, slots=True)
@@ -260,6 +268,11 @@ def _remove(node: Located) -> Remove:
     return Remove(_inside(node.mapping(("remove",))["remove"]))
 
 
+def _pack(node: Located) -> Pack:
+    parts = node.mapping(("pack", "to"), required=("to",))
+    return Pack(_inside(parts["pack"]), _inside(parts["to"]))
+
+
 def _outside(node: Located, other_keys: tuple[str, ...] = ()) -> Outside:
     keys = ("outside", "killed_after", "not_before", "may_fail", "running", "killed", "environment")
     parts = node.mapping((*keys, *other_keys))
@@ -381,6 +394,7 @@ _STEPS: Final[dict[str, Callable[[Located], Step]]] = {
     "edit": _edit,
     "write": _write,
     "remove": _remove,
+    "pack": _pack,
     "outside": _outside,
     "publish": _publish,
     **{does: partial(_ask, does) for does in ASKS},

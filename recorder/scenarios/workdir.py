@@ -1,14 +1,17 @@
 """The files of a scenario: the example copied fresh, and the steps that change them."""
 
+import gzip
+import io
 import os
 import shutil
 import subprocess
+import tarfile
 from collections.abc import Iterable
 from pathlib import Path
 
 import yaml
 
-from recorder.scenarios.model import Edit, Remove, Scenario, ScenarioError, Write
+from recorder.scenarios.model import Edit, Pack, Remove, Scenario, ScenarioError, Write
 from sluiceway.repo_files import is_inside
 
 CONFIG = "sluiceway.yaml"
@@ -33,7 +36,7 @@ def start(scenario: Scenario, root: Path) -> None:
         (root / CONFIG).write_text(text, "utf-8")
     if scenario.git:
         # Enough for a replay to find the top of the checkout. What git prints is recorded.
-        _write(Write(".git/HEAD", "ref: refs/heads/main\n"), root / ".git" / "HEAD")
+        change(Write(".git/HEAD", "ref: refs/heads/main\n"), root)
 
 
 def track_files(root: Path) -> None:
@@ -65,7 +68,7 @@ def check_out(source: Path, root: Path, state_files: Iterable[str]) -> None:
     shutil.rmtree(before)
 
 
-def change(step: Edit | Write | Remove, root: Path) -> None:
+def change(step: Edit | Write | Remove | Pack, root: Path) -> None:
     """Do ``step`` to the files in ``root``; raise :class:`ScenarioError` when it can't be done as it says."""
     path = root / step.file
     changed = path.parent if isinstance(step, Remove) else path
@@ -75,10 +78,12 @@ def change(step: Edit | Write | Remove, root: Path) -> None:
         case Edit():
             _edit(step, path)
         case Write():
-            _write(step, path)
+            _write_bytes(f"write {step.file}", path, step.text.encode())
         case Remove():
             _remove(step, path)
             _drop_empty(path.parent, root)
+        case Pack():
+            _pack(step, path, root)
 
 
 def _edit(step: Edit, path: Path) -> None:
@@ -91,14 +96,30 @@ def _edit(step: Edit, path: Path) -> None:
     path.write_bytes(text.replace(step.old.encode(), step.new.encode()))
 
 
-def _write(step: Write, path: Path) -> None:
+def _write_bytes(action: str, path: Path, content: bytes) -> None:
     try:
         path.parent.mkdir(parents=True, exist_ok=True)
-        path.write_text(step.text, "utf-8")
+        path.write_bytes(content)
     except OSError as error:
-        raise ScenarioError(
-            f"write {step.file}: no file can be made there ({error.strerror})"
-        ) from None
+        raise ScenarioError(f"{action}: no file can be made there ({error.strerror})") from None
+
+
+def _pack(step: Pack, path: Path, root: Path) -> None:
+    """Write the same bytes on every machine: no times, and no compression, which varies."""
+    directory, archive = root / step.directory, io.BytesIO()
+    if not directory.is_dir() or not is_inside(directory, root):
+        raise ScenarioError(f"pack {step.directory}: there is no such directory in the example")
+    with tarfile.open(fileobj=archive, mode="w") as tar:
+        for file in sorted(file for file in directory.rglob("*") if file.is_file()):
+            member = tarfile.TarInfo(file.relative_to(directory.parent).as_posix())
+            member.size = file.stat().st_size
+            tar.addfile(member, io.BytesIO(file.read_bytes()))
+        end = archive.tell() + 2 * tarfile.BLOCKSIZE  # without the padding to 10 KiB
+    packed = io.BytesIO()
+    with gzip.GzipFile(fileobj=packed, mode="wb", compresslevel=0, mtime=0) as stream:
+        stream.write(archive.getvalue()[:end])
+    change(Remove(step.directory), root)
+    _write_bytes(f"pack {step.directory}", path, packed.getvalue())
 
 
 def _remove(step: Remove, path: Path) -> None:

@@ -128,3 +128,10 @@ def test_a_client_certificate_of_a_kubeconfig_is_a_private_file(tmp_path: Path) 
     assert written.read_bytes() == b"a certificate"
     assert written.stat().st_mode & 0o777 == 0o600
     assert kube_module._file({"client-key": "/elsewhere"}, "client-key", tmp_path) == "/elsewhere"
+
+
+def test_a_get_is_repeated_a_few_times_while_the_server_is_busy(kube: Kube, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(kube_module, "BUSY_PAUSES", (0, 0))
+    with pytest.raises(AdminError, match="answered 429"):
+        kube.get("/429")
+    assert len(Server.account) == 3

@@ -1,11 +1,12 @@
 import subprocess
+import tarfile
 from pathlib import Path
 
 import pytest
 import yaml
 
 from recorder.scenarios import workdir
-from recorder.scenarios.model import Edit, Remove, Scenario, ScenarioError, Write
+from recorder.scenarios.model import Edit, Pack, Remove, Scenario, ScenarioError, Write
 from sluiceway.git_checkout import find_checkout_top
 from sluiceway.recordings.reading import read_files
 from tests.recorder.repo import CONFIG, MANIFEST, SCENARIO, Repo
@@ -106,3 +107,17 @@ def test_a_git_scenario_says_that_git_is_missing(root: Path, monkeypatch: pytest
     monkeypatch.setenv("PATH", str(root))
     with pytest.raises(ScenarioError, match="needs git"):
         workdir.track_files(root)
+
+
+def test_pack_moves_a_directory_into_an_archive_without_times(root: Path) -> None:
+    workdir.change(Pack("app", "charts/app.tgz"), root)
+    assert read_files(root).keys() == {"charts/app.tgz"}
+    with tarfile.open(root / "charts/app.tgz", "r:gz") as archive:
+        (member,) = archive
+        assert (member.name, member.mtime) == ("app/a.txt", 0)
+        assert archive.extractfile(member).read() == b"one\r\ntwo\r\none more\n"
+
+
+def test_pack_refuses_what_is_no_directory(root: Path) -> None:
+    with pytest.raises(ScenarioError, match=r"pack app/a.txt: there is no such directory"):
+        workdir.change(Pack("app/a.txt", "app.tgz"), root)
