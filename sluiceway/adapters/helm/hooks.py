@@ -234,6 +234,7 @@ class Hooks:
             for side in (self.start.items if self.start else (), self.items)
         )
         earlier = _hooks_run_by(self.last) if self.last else set()
+        plain_object = next(self._written_by_helm(live), None)
         for hook in self._running:
             named, plain = hook.ref, (hook.address, False)
             if live.knows(named) or ANY in named.name:
@@ -245,9 +246,24 @@ class Hooks:
                     again=hook.address in earlier,
                     was_plain=plain in stored,
                     is_plain=plain in rendered,
-                    server_side=not self.helm_3
-                    and (self.start is None or there is None or _was_applied(there)),
+                    server_side=self._is_server_side(there, plain_object),
                 )
+
+    def _written_by_helm(self, live: ClusterState) -> Iterator[LiveObject]:
+        """Yield the plain objects of the release that helm owns fields of."""
+        stored = self.start.items if self.start else ()
+        existing = (live.get(item.ref) for item in stored if not item.hook)
+        return (obj for obj in existing if obj and any(_of_helm(obj)))
+
+    def _is_server_side(self, existing: LiveObject | None, plain_object: LiveObject | None) -> bool:
+        """Tell whether helm applies a hook server-side: it does if it so applies the release.
+
+        An ``existing`` object that was handed over doesn't show that, but a ``plain_object`` does.
+        """
+        if self.helm_3 or self.start is None:
+            return not self.helm_3
+        written = existing if existing and any(_of_helm(existing)) else plain_object
+        return _was_applied(written) if written else existing is None
 
 
 def skipped(stderr: str) -> Iterator[str]:

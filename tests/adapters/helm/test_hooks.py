@@ -186,6 +186,15 @@ def test_nobody_is_told_to_delete_what_holds_data(tmp_path: Path, tree: Tree) ->
     assert (said.startswith("refused"), "delete" in said) == (True, False)
 
 
+@pytest.mark.parametrize(("operation", "is_refused"), [("Apply", False), ("Update", True), (None, True)])
+def test_a_plain_object_tells_how_helm_applies_a_hook_that_was_handed_over(
+    tmp_path: Path, operation: str | None, is_refused: bool
+) -> None:
+    plain, kept = made("Secret"), hook(SETTINGS, FAILED)
+    existing = [marked(SETTINGS), *([left(plain, operation=operation)] if operation else [])]
+    assert isinstance(foreseen(tmp_path, upgrade(plain, kept, before=[plain]), *existing), Reason) == is_refused
+
+
 def test_helm_3_fails_on_a_hook_that_meets_itself(tmp_path: Path) -> None:
     hooks = Hooks(read(hook(SETTINGS, FAILED, "pre-install,post-install")), helm_3=True)
     assert words(foreseen(tmp_path, hooks)).startswith("refused: helm would make a hook twice")
