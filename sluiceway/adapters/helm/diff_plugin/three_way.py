@@ -13,6 +13,7 @@ from sluiceway.adapters.helm.manifests import HOOK, ChartManifest
 from sluiceway.adapters.kubernetes import object_changes
 from sluiceway.adapters.kubernetes.defaults import is_server_default
 from sluiceway.adapters.kubernetes.edits import Edits
+from sluiceway.adapters.kubernetes.helm_ownership import MANAGED_BY_PATH
 from sluiceway.adapters.kubernetes.ignore_differences.rules import NO_IGNORE_RULES, IgnoreRules
 from sluiceway.adapters.kubernetes.objects import LiveObject, as_mapping, is_built_in
 from sluiceway.model.changes import Change, sort_changes
@@ -126,6 +127,7 @@ def _drifted(diffs: Diffs, address: str, shown: _Shown) -> Change | None:
             for side in ((sides.before, sides.after) if sides else (tree,))
         )
         and not _follows(path, sides, tree)
+        and not _is_set_by_helm(path, sides)
         and not _explained(path, seen.object, plain, sides, of_the_code)
     ]
     if not paths:
@@ -175,6 +177,12 @@ def _follows(path: Path, sides: ObjectSides | None, stored: Mapping[str, Any]) -
         if get_at_path(side, path) not in (MISSING, {}, [])
     ]
     return bool(having) and all(is_server_default(side, path) for side in having)
+
+
+def _is_set_by_helm(path: Path, sides: ObjectSides | None) -> bool:
+    """Tell whether the path is helm's own label, intact. Every deploy overrides the chart there."""
+    live = sides.before if sides else None
+    return path == MANAGED_BY_PATH and get_at_path(live, path) == "Helm"
 
 
 def _unset(live: Any, stored: Any) -> Any:
