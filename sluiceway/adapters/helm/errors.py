@@ -43,7 +43,7 @@ _AFTERMATH: dict[State | None, tuple[str, str]] = {
     "uninstalled": ("; the release was uninstalled", ""),
     "rollback-failed": (
         "; the rollback failed too",
-        " Then deploy again: that puts out all of the release, which is failed now.",
+        " Then preview again: it says how to go on.",
     ),
     "uninstall-failed": (
         "; the uninstall of what it had installed failed too",

@@ -259,8 +259,7 @@ denied-webhook.down-4.3.0:
   detail: rollback-failed
   what: the admission webhook units.example.com can't be called; the rollback failed too
   next: >-
-    Check that the webhook's server is running. The job log shows why the call failed. Then deploy again: that puts out all
-    of the release, which is failed now.
+    Check that the webhook's server is running. The job log shows why the call failed. Then preview again: it says how to go on.
   names: {object: settings, kind: ConfigMap, webhook: units.example.com}
 denied-webhook.lines:
   entry: webhook-denies
@@ -300,7 +299,7 @@ forbidden-delete.upgrade:
   entry: no-right
   detail: rollback-failed
   what: the kubeconfig's user may not delete configmaps (second); the rollback failed too
-  next: "Grant that permission. See Permissions in the docs. Then deploy again: that puts out all of the release, which is failed now."
+  next: "Grant that permission. See Permissions in the docs. Then preview again: it says how to go on."
   names: {resource: configmaps, object: second, verb: delete}
 forbidden.install-3.18.0:
   entry: no-right
@@ -347,12 +346,12 @@ forbidden.upgrade-4.3.0:
   entry: no-right
   detail: rollback-failed
   what: the kubeconfig's user may not patch configmaps (settings); the rollback failed too
-  next: "Grant that permission. See Permissions in the docs. Then deploy again: that puts out all of the release, which is failed now."
+  next: "Grant that permission. See Permissions in the docs. Then preview again: it says how to go on."
   names: {resource: configmaps, object: settings, verb: patch}
 forced-on-csa.upgrade:
   detail: rollback-failed
   what: it failed for a reason that stands in the job log; the rollback failed too
-  next: "Mend what it was. Then deploy again: that puts out all of the release, which is failed now."
+  next: "Mend what it was. Then preview again: it says how to go on."
 hook-broken.invalid:
   entry: invalid
   what: >-
@@ -432,7 +431,7 @@ invalid-field.name-3.18.0:
   entry: invalid
   detail: rollback-failed
   what: "the cluster refuses ConfigMap CANARY_Name as invalid: metadata.name; the rollback failed too"
-  next: "The job log shows why. Then deploy again: that puts out all of the release, which is failed now."
+  next: "The job log shows why. Then preview again: it says how to go on."
   names: {kind: ConfigMap, object: CANARY_Name, field: metadata.name}
 invalid-field.name-4.3.0:
   entry: invalid
@@ -443,7 +442,7 @@ invalid-field.secret-3.18.0:
   detail: rollback-failed
   what: "the cluster can't read the Secret: a value is not of the type that its field has; the rollback failed too"
   next: >-
-    Which field and why stands in the job log. Then deploy again: that puts out all of the release, which is failed now.
+    Which field and why stands in the job log. Then preview again: it says how to go on.
   names: {kind: Secret}
 invalid-field.secret-4.3.0:
   entry: wrong-type
@@ -455,7 +454,7 @@ invalid-field.secret-number-3.18.0:
   detail: rollback-failed
   what: "the cluster can't read the Secret: a value is not of the type that its field has; the rollback failed too"
   next: >-
-    Which field and why stands in the job log. Then deploy again: that puts out all of the release, which is failed now.
+    Which field and why stands in the job log. Then preview again: it says how to go on.
   names: {kind: Secret}
 invalid-field.secret-number-4.3.0:
   entry: wrong-type
@@ -467,7 +466,7 @@ invalid-field.type-3.18.0:
   detail: rollback-failed
   what: "the cluster can't read the Deployment: a value is not of the type that its field has; the rollback failed too"
   next: >-
-    Which field and why stands in the job log. Then deploy again: that puts out all of the release, which is failed now.
+    Which field and why stands in the job log. Then preview again: it says how to go on.
   names: {kind: Deployment}
 invalid-field.type-4.3.0:
   entry: wrong-type
@@ -706,14 +705,14 @@ rollback-timeout.upgrade-3.18.0:
   what: something was not ready in time; the rollback failed too
   next: >-
     Look at it in the cluster. If it only needs longer, raise timeout in the stack's options (5 minutes by default), and
-    deployTimeout if that is set. Then deploy again: that puts out all of the release, which is failed now.
+    deployTimeout if that is set. Then preview again: it says how to go on.
 rollback-timeout.upgrade-4.3.0:
   entry: object-not-ready
   detail: rollback-failed
   what: Deployment web was not ready in time; the rollback failed too
   next: >-
     Look at it in the cluster. If it only needs longer, raise timeout in the stack's options (5 minutes by default), and
-    deployTimeout if that is set. Then deploy again: that puts out all of the release, which is failed now.
+    deployTimeout if that is set. Then preview again: it says how to go on.
   names: {kind: Deployment, object: web}
 rolled-back-immutable-configmap.three-way:
   entry: immutable-field
@@ -777,8 +776,7 @@ serviceaccount.upgrade-3.18.0:
     a Pod needs the ServiceAccount mysa, which does not exist yet, so its dry run fails; the rollback
     failed too
   next: >-
-    Move the ServiceAccount to a separate stack, and list that stack in dependsOn. Then deploy again:
-    that puts out all of the release, which is failed now.
+    Move the ServiceAccount to a separate stack, and list that stack in dependsOn. Then preview again: it says how to go on.
   names: {object: mysa}
 serviceaccount.upgrade-4.3.0:
   entry: service-account-missing
