@@ -117,9 +117,13 @@ def _went_through(
         f"applied {it.address}" for it in plan.changes
     }
     applied = tuple(done for done in applied if done not in untouched)
+    absent = {ref.address for ref in before.live.objects if before.live.lacks(ref)}
+    gone = [address for address in deletes if address in absent]
+    deleted = (address for address in deletes if address not in staying and address not in absent)
     deployed = Deployed(
-        (*applied, *(f"deleted {address}" for address in deletes if address not in staying)),
+        (*applied, *(f"deleted {address}" for address in deleted)),
         (
+            *([f"gone already before this deploy: {join_names(gone)}"] if gone else ()),
             *(f"{address} should go, and {why}" for address, why in staying.items()),
             *(
                 [f"in the release, and not so in the cluster: {describe_fields(lost)}"]

@@ -181,8 +181,13 @@ def _each(
 
 
 def _of_objects(settled: Sequence[ManifestDiff], live: ClusterState) -> Iterator[str]:
-    for one in (it for it in settled if it.op == "forget"):
-        yield f"{one.address} is no longer in the chart and stays in the cluster: its annotation {POLICY} says so"
+    for kept in (diff for diff in settled if diff.op == "forget"):
+        fate = (
+            "is gone from the cluster already"
+            if live.lacks(kept.either.ref)
+            else f"stays in the cluster: its annotation {POLICY} says so"
+        )
+        yield f"{kept.address} is no longer in the chart and {fate}"
     for namespace in _deleted_namespaces(settled):
         yield f"{namespace.address} is deleted with everything that is in that namespace"
     stored = [it.before for it in settled if it.before and it.op != "forget"]

@@ -158,10 +158,18 @@ def row_notes(client: HelmClient, readings: ReleaseReadings) -> Iterator[str]:
 
 def _hook_notes(readings: ReleaseReadings) -> Iterator[str]:
     """Say of which hooks a deploy does something else than the row suggests."""
+    plain = {item.address for item in readings.items if not item.hook}
+    deleted = {diff.address for diff in readings.compared if diff.op == "delete"}
     for dropped in (it.address for it in readings.compared if it.op == "forget" and it.either.hook):
-        why = "a hook, which helm never deletes for that"
-        yield f"{dropped} is no longer in the chart, and stays in the cluster if it is there: {why}"
+        if dropped in plain:
+            yield f"the chart drops the hook {dropped}, and keeps the plain object of that name"
+        elif dropped not in deleted:
+            yield (
+                f"{dropped} is no longer in the chart, and stays in the cluster if it is there: "
+                "a hook, which helm never deletes for that"
+            )
     hooks = {item.address for item in readings.items if item.hook}
+    hooks -= {item.address for item in readings.stored if item.hook}
     turned = [it.address for it in readings.compared if it.op == "delete" and it.address in hooks]
     if turned:
         yield f"becomes a hook, and an upgrade deletes the object that the release had: {', '.join(turned)}"
