@@ -28,7 +28,11 @@ _TEMPORARY = re.compile(
 _CERTIFICATE = re.compile(r'(?P<before>"ca\.crt": ?")(?P<value>-----BEGIN CERTIFICATE-----[^"]*)')
 """Each cluster has its own, in the ConfigMap whose uid is the key of the seals."""
 _PORT = re.compile(r"(?P<before>(?:127\.0\.0\.1|localhost|\[::1\]):)(?P<value>\d+)\b")
-_NODE_PORT = re.compile(r'(?P<before>\b(?:n|healthCheckN)odePort\\?"?: ?)(?P<value>\d{5})\b')
+_NODE_PORT = re.compile(
+    r'(?P<before>\b(?:n|healthCheckN)odePort(?:\\?"?|",\s+"change": "\w+",\s+"oldValue"): ?)'
+    r"(?P<value>\d{5})\b"
+)
+"""In an object, or as a changed field in the structured output of Helm's diff plugin."""
 _TIME = re.compile(r"\b\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d+)?(?:Z|[-+]\d\d:\d\d)")
 _FILE_TIME = re.compile(rf'(modtime":"){_TIME.pattern}')
 """Of each file of the chart, in a release that Helm 4 prints as JSON."""

@@ -177,3 +177,8 @@ def test_what_has_no_stand_in_is_found_by_line_and_kind(text: str, what: str) ->
 )
 def test_what_is_stable_is_not_found(text: str) -> None:
     assert list(volatile.find(text)) == []
+
+
+def test_a_node_port_that_the_diff_plugin_lists_gets_the_same_stand_in() -> None:
+    text = 'nodePort: 31440\n"field": "nodePort",\n  "change": "remove",\n  "oldValue": 31440\n'
+    assert StandIns(Timeline(0), [text]).replace(text) == text.replace("31440", "40001")
