@@ -13,8 +13,6 @@ RULES = RecordingRules(
         # Places in the language host's source, by a path from the project: they depend on where both lie.
         Fixed("stack-trace", r'"stackTrace": (\[[^\]]*\])', text="[]"),
         Fixed("position", r'"sourcePosition": "([^"]+)"'),
-        # The one crash that the adapter expects: that of a secret replacement trigger.
-        Fixed("goroutines", r"^panic: attempt to encrypt value.*\n\n(goroutine (?s:.*))"),
         Fixed("holder", r"created by (\S+@\S+) \(pid", text="someone@somewhere"),
         Fixed("pid", r"\(pid (\d+)\)", text="1"),
         Fixed("since", r"\(pid \d+\) at (\S+)", text="00:00:00Z"),  # the adapter reads it
@@ -31,4 +29,6 @@ RULES = RecordingRules(
             group=r'"urn":"((?:[^"\\]|\\.)*)"|"severity":"((?!debug)[^"]+)"',
         ),
     ],
+    # The directories that a program names are listed in any order.
+    unordered_commands=[r"^git .* ls-files "],
 )
