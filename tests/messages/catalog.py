@@ -29,7 +29,7 @@ PROBLEMS = (
     "adapters/helm/chart/charts.py",
     "adapters/helm/options.py",
     "adapters/kubectl/manifests/paths.py",
-    "adapters/opentofu/code/files.py",
+    "adapters/opentofu/code/checks.py",
     "adapters/opentofu/options.py",
     "adapters/options.py",
     "adapters/pulumi/project/project_file.py",

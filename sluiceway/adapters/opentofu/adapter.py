@@ -34,9 +34,9 @@ class OpenTofuAdapter(BuiltInAdapter):
 
     def check_files(self, stack: Stack, root: Path) -> list[FileProblem]:
         """Return what is wrong with the root module's directory, and with the files that the options name."""
-        from sluiceway.adapters.opentofu.code.files import check
+        from sluiceway.adapters.opentofu.code.checks import check_files
 
-        return check(stack, root)
+        return check_files(stack, root)
 
     def destination(
         self,
@@ -45,14 +45,14 @@ class OpenTofuAdapter(BuiltInAdapter):
         environment: Mapping[str, str],
     ) -> Destination | None:
         """Return the stack's workspace, unless it is the default one."""
-        from sluiceway.adapters.opentofu.code.states import workspace_of
+        from sluiceway.adapters.opentofu.code.backends import get_workspace
 
-        workspace = workspace_of(stack, environment)
+        workspace = get_workspace(stack, environment)
         return None if workspace == "default" else Destination("workspace", workspace)
 
     def check_neighbours(self, stack: Stack, earlier: Sequence[Stack]) -> list[FileProblem]:
         """Return a problem where another stack of the directory has the other one of the two tools."""
-        from sluiceway.adapters.opentofu.code.files import check_tool
+        from sluiceway.adapters.opentofu.code.checks import check_tool
 
         return check_tool(stack, earlier)
 
@@ -61,12 +61,12 @@ class OpenTofuAdapter(BuiltInAdapter):
     ) -> list[FileProblem]:
         """Return the files that SOPS encrypted, and a warning if the stack's backend lacks a required setting."""
         from sluiceway.adapters.encrypted_files import as_check_problems
-        from sluiceway.adapters.opentofu.code.files import warnings
-        from sluiceway.adapters.opentofu.code.variables import encrypted_settings
+        from sluiceway.adapters.opentofu.code.checks import find_warnings
+        from sluiceway.adapters.opentofu.code.variables import find_encrypted_settings
 
         return [
-            *as_check_problems(encrypted_settings(stack, root, environment)),
-            *warnings(stack, root, environment),
+            *as_check_problems(find_encrypted_settings(stack, root, environment)),
+            *find_warnings(stack, root, environment),
         ]
 
     def require_version(self, runner: Runner, root: Path) -> None:
@@ -133,15 +133,15 @@ class OpenTofuAdapter(BuiltInAdapter):
 
     def propose(self, root: Path) -> list[Proposal]:
         """Return the root modules that are for this tool."""
-        from sluiceway.adapters.opentofu.code.proposals import propose
+        from sluiceway.adapters.opentofu.code.proposals import propose_stacks
 
-        return propose(root, self.tool)
+        return propose_stacks(root, self.tool)
 
     def embedded_files(self, root: Path) -> dict[str, str]:
         """Return the manifests and charts that modules read, each with the path of such a module."""
-        from sluiceway.adapters.opentofu.code.proposals import embedded_files
+        from sluiceway.adapters.opentofu.code.proposals import find_embedded_files
 
-        return embedded_files(root, self.tool)
+        return find_embedded_files(root, self.tool)
 
     def job_steps(self, top: Path, paths: Sequence[str]) -> JobSteps:
         """Return the steps that give a GitHub job the tool, and an example of credentials."""
@@ -157,9 +157,9 @@ class OpenTofuAdapter(BuiltInAdapter):
 
     def reads(self, stack: Stack, root: Path) -> tuple[str, ...]:
         """Return the local modules, var files and other files that the stack reads outside of its directory."""
-        from sluiceway.adapters.opentofu.code.files import reads
+        from sluiceway.adapters.opentofu.code.outside_inputs import list_outside_inputs
 
-        return reads(stack, root)
+        return list_outside_inputs(stack, root)
 
     def recording_rules(self) -> "RecordingRules":
         """Return how the tool is recorded."""
@@ -170,6 +170,6 @@ class OpenTofuAdapter(BuiltInAdapter):
 
 def _explain_partial_backend(place: Workplace) -> AbstractContextManager[None]:
     """Add the settings that a partial backend lacks to a failure of `init`."""
-    from sluiceway.adapters.opentofu.code.states import with_missing_settings
+    from sluiceway.adapters.opentofu.code.backends import explain_partial_backend
 
-    return amend_failure(lambda failure: with_missing_settings(place, failure))
+    return amend_failure(lambda failure: explain_partial_backend(place, failure))

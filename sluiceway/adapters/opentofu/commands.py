@@ -9,9 +9,9 @@ from functools import cached_property
 from pathlib import Path
 
 from sluiceway.adapters.base import Workplace
+from sluiceway.adapters.opentofu.code.backends import backend_arguments, get_workspace
 from sluiceway.adapters.opentofu.code.modules import Module
-from sluiceway.adapters.opentofu.code.states import backend_arguments, workspace_of
-from sluiceway.adapters.opentofu.code.variables import flags_in
+from sluiceway.adapters.opentofu.code.variables import parse_cli_args
 from sluiceway.adapters.opentofu.tools import ALWAYS, LOGGING, TOOLS
 from sluiceway.adapters.private_files import private_tmpdir_env
 from sluiceway.adapters.versions import (
@@ -52,7 +52,10 @@ class Commands:
     def forbidden_flags(self) -> Reason | None:
         """Return why no command may run: the environment adds flags behind our back, ``-destroy`` for example."""
         for variable in _ADDED:
-            if any(flag not in _HARMLESS for flag, _ in flags_in(self.place.environment, variable)):
+            if any(
+                flag not in _HARMLESS
+                for flag, _ in parse_cli_args(self.place.environment, variable)
+            ):
                 return Reason(
                     "preparation-failed",
                     f"{variable} holds a flag that could change what {self.tool.program} plans or applies",
@@ -65,7 +68,7 @@ class Commands:
     def home(self) -> Path:
         """A private directory for all stacks that one ``init`` serves, inside one for all of their directory."""
         stack = self.place.stack
-        key = _digest([_settings_key(stack), workspace_of(stack, self.place.environment)])
+        key = _digest([_settings_key(stack), get_workspace(stack, self.place.environment)])
         return self.lasting / _digest(stack.path) / key
 
     @property
@@ -82,7 +85,7 @@ class Commands:
         the code computes a source or a version.
         """
         stack, key_of = self.place.stack, _settings_key
-        if any(module.computes_a_source for module in self.modules):
+        if any(module.has_computed_source for module in self.modules):
             key_of = _workspace_key
         key = key_of(stack)
         siblings = [
@@ -166,7 +169,7 @@ class Commands:
 
     def _only_variables(self, command: Command, *, takes: bool = True) -> Command:
         """Return a command with only those flags of ``TF_CLI_ARGS`` that it knows: the tool adds them to each."""
-        flags = flags_in(self.place.environment, "TF_CLI_ARGS") if takes else []
+        flags = parse_cli_args(self.place.environment, "TF_CLI_ARGS") if takes else []
         kept = [f"{flag}={value}" for flag, value in flags if re.fullmatch("-var(?:-file)?", flag)]
         tuning = {**command.tuning, **({"TF_CLI_ARGS": shlex.join(kept)} if kept else {})}
         return replace(command, without=(*command.without, "TF_CLI_ARGS"), tuning=tuning)

@@ -59,10 +59,10 @@ def drifted_inputs(run: PlanRun) -> tuple[Change, ...]:
     The plan may leave them as they are, because of ``ignore_changes`` for example, and still replace what reads them.
     """
     reading, configuration = run.reading, run.configuration
-    reach = configuration.reach(
+    reach = configuration.find_reachable(
         node_of(planned.entry) for planned in reading.changes if planned.is_object
     )
-    targets, names = {read.target for read in reach.reads}, configuration.names_in(reach.nodes)
+    targets, names = {read.target for read in reach.reads}, configuration.collect_names(reach.nodes)
     changes = []
     for entry in managed(reading.tree, "resource_drift"):
         if node_of(entry) in targets and steps_of(entry.get("change"), entry["address"]) == (

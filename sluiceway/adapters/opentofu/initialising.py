@@ -10,9 +10,10 @@ from dataclasses import dataclass, replace
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.exits import succeeded
-from sluiceway.adapters.opentofu.code import states
-from sluiceway.adapters.opentofu.code.modules import text_of
-from sluiceway.adapters.opentofu.code.variables import encrypted_settings, known_values
+from sluiceway.adapters.opentofu.code.backends import get_workspace, resolve_backend
+from sluiceway.adapters.opentofu.code.modules import read_text
+from sluiceway.adapters.opentofu.code.shared_states import check_shared_state
+from sluiceway.adapters.opentofu.code.variables import collect_known_values, find_encrypted_settings
 from sluiceway.adapters.opentofu.commands import NO_SUCH_WORKSPACE, Commands
 from sluiceway.adapters.opentofu.errors import failure
 from sluiceway.adapters.opentofu.installation.lock_file import LockFile, selections_in
@@ -66,11 +67,11 @@ class ReadyStack:
 def initialised(place: Workplace) -> Iterator[ReadyStack]:
     """Give the stack ready to be planned or applied. Raises :class:`StepFailed` if it can't be."""
     commands = Commands(place, lambda: log.sieve)
-    secret, plain = known_values(place.stack, commands.modules, place.environment)
+    secret, plain = collect_known_values(place.stack, commands.modules, place.environment)
     place.conceal(secret)
     log = Log(place.relay, plain | secret, place.spare)
-    encrypted = next(encrypted_settings(place.stack, place.root, place.environment), None)
-    if reason := encrypted or commands.forbidden_flags() or states.clash(place):
+    encrypted = next(find_encrypted_settings(place.stack, place.root, place.environment), None)
+    if reason := encrypted or commands.forbidden_flags() or check_shared_state(place):
         raise StepFailed(Failure(reason))
     ready, lock_file = (
         ReadyStack(place, commands, log),
@@ -80,7 +81,7 @@ def initialised(place: Workplace) -> Iterator[ReadyStack]:
         notes = _init_once(commands, lock_file)
         if ready.loses_state:
             notes += (_NO_BACKEND,)
-        workspace = states.workspace_of(place.stack, place.environment)
+        workspace = get_workspace(place.stack, place.environment)
         if "workspace" not in place.stack.options and workspace != "default":
             notes += (
                 "the workspace comes from TF_WORKSPACE in the environment, not from the stack's options",
@@ -99,7 +100,7 @@ def _init_once(commands: Commands, lock_file: LockFile) -> tuple[str, ...]:
                     if unfixed := _init(commands):
                         note.write_text(unfixed, "utf-8")
                 done.touch()
-    return (text_of(note),) if note.exists() else ()
+    return (read_text(note),) if note.exists() else ()
 
 
 def _init(commands: Commands) -> str:
@@ -156,10 +157,10 @@ def _keep_local_workspaces(place: Workplace, commands: Commands) -> None:
     file = commands.data / "terraform.tfstate"
     if module.backend is None or file.exists() or not (directory / _WORKSPACES).is_dir():
         return
-    kind, settings = states.backend_of(place.stack, module, place.environment)
+    kind, settings = resolve_backend(place.stack, module, place.environment)
     config = {name: settings.get(name) for name in ("path", "workspace_dir")}
     is_elsewhere = os.path.normpath(config["path"] or "terraform.tfstate") != "terraform.tfstate"
-    has_moved = is_elsewhere and bool(text_of(directory / "terraform.tfstate").strip())
+    has_moved = is_elsewhere and bool(read_text(directory / "terraform.tfstate").strip())
     if (
         kind == "local"
         and os.path.normpath(config["workspace_dir"] or _WORKSPACES) == _WORKSPACES

@@ -6,7 +6,7 @@ from pathlib import Path
 from typing import Any
 
 from sluiceway.adapters.base import JobSteps
-from sluiceway.adapters.opentofu.code.versions import Choice, Version, choose
+from sluiceway.adapters.opentofu.code.versions import Version, VersionChoice, choose_version
 from sluiceway.adapters.opentofu.tools import TOOLS, Tool
 from sluiceway.model.text import make_visible
 
@@ -34,7 +34,7 @@ _MAX_NAMED = 3
 
 def steps_for(tool: str, top: Path, paths: Sequence[str]) -> JobSteps:
     """Return the step that installs the version that the root modules at ``paths`` ask for, and example credentials."""
-    choice = choose(tool, top, paths)
+    choice = choose_version(tool, top, paths)
     about = (
         f"This version fits {choice.origin}." if choice.origin else "Name the version that you use."
     )
@@ -42,7 +42,7 @@ def steps_for(tool: str, top: Path, paths: Sequence[str]) -> JobSteps:
     return JobSteps(install, _CREDENTIALS, to_do=" ".join(_to_do(TOOLS[tool], choice)))
 
 
-def _to_do(tool: Tool, choice: Choice) -> Iterator[str]:
+def _to_do(tool: Tool, choice: VersionChoice) -> Iterator[str]:
     yield f"For {tool.name}, give the job `dashboard` the credentials of the backends and providers."
     version = _dotted(choice.version)
     if choice.version < tool.floor:
@@ -50,11 +50,13 @@ def _to_do(tool: Tool, choice: Choice) -> Iterator[str]:
             f"The job installs {version}, as {choice.origin} asks, but Sluiceway needs {_dotted(tool.floor)} or newer: "
             "upgrade the repo and the workflow."
         )
-    if choice.misfits:
+    if choice.incompatible_paths:
         more = (
-            f" and {len(choice.misfits) - _MAX_NAMED} more" if choice.misfits[_MAX_NAMED:] else ""
+            f" and {len(choice.incompatible_paths) - _MAX_NAMED} more"
+            if choice.incompatible_paths[_MAX_NAMED:]
+            else ""
         )
-        names = make_visible(", ".join(choice.misfits[:_MAX_NAMED]))
+        names = make_visible(", ".join(choice.incompatible_paths[:_MAX_NAMED]))
         yield f"Version {version} does not fit {names}{more}: agree on one, or install a version manager such as tenv."
 
 

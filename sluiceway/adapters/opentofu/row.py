@@ -6,7 +6,7 @@ from dataclasses import replace
 from sluiceway.adapters.base import Preview, Workplace
 from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.exits import succeeded
-from sluiceway.adapters.opentofu.code.states import workspace_of
+from sluiceway.adapters.opentofu.code.backends import get_workspace
 from sluiceway.adapters.opentofu.errors import failure
 from sluiceway.adapters.opentofu.plan import notes
 from sluiceway.adapters.opentofu.planning import PlanRun
@@ -31,7 +31,7 @@ def preview_of(run: PlanRun) -> Preview:
 
     sealer = Sealer(place, reading.tree, run.configuration, reading.changes)
     changes = tuple(planned.change for planned in sealer.changes)
-    workspace = workspace_of(place.stack, _without_secret(place))
+    workspace = get_workspace(place.stack, _without_secret(place))
     about_plan = notes.notes(reading.tree, sealer.changes, workspace, sealer.provisioners)
     row_notes = (*run.ready.notes, *about_plan, *sealer.outputs.notes())
     target = target_of(place.stack, workspace, reading.tree, sealer.changes)

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from functools import cached_property
 
 from sluiceway.adapters.opentofu.code.hcl import Block
-from sluiceway.adapters.opentofu.code.locations import Location, locate
+from sluiceway.adapters.opentofu.code.locations import Location, locate_lines
 from sluiceway.adapters.opentofu.code.modules import Module
 from sluiceway.adapters.opentofu.code.sensitivity import (
     UNTRACEABLE,
@@ -14,8 +14,8 @@ from sluiceway.adapters.opentofu.code.sensitivity import (
     Sensitivity,
     Traits,
     Value,
-    arguments,
-    iterated_by,
+    dynamic_collections,
+    provider_arguments,
 )
 from sluiceway.adapters.opentofu.diagnostics import Diagnostic
 
@@ -74,12 +74,14 @@ class Subjects:
         if not file.endswith((".tf", ".tofu", ".tf.json", ".tofu.json")):
             return Subject()  # a variable's value, which is a constant and masked
         path = self._code.root.directory / file
-        module = self._code.module_in(path.parent)
+        module = self._code.module_at(path.parent)
         if path.name not in module.files:
             return Subject([UNTRACEABLE])
         if file not in self._locations:
             self._locations[file] = (
-                {} if file.endswith(".json") else locate(module.files[path.name], self._lines[file])
+                {}
+                if file.endswith(".json")
+                else locate_lines(module.files[path.name], self._lines[file])
             )
         location = self._locations[file].get(line)
         return (
@@ -87,7 +89,7 @@ class Subjects:
         )
 
     def _traits(self, *values: Value) -> Traits:
-        return self._code.traits(values, self._sensitive_names)
+        return self._code.trace(values, self._sensitive_names)
 
     @cached_property
     def _placeless(self) -> Subject:
@@ -97,7 +99,7 @@ class Subjects:
             for module in self._code.modules
             for kind in ("ephemeral", "action", "import")
             for block in module.blocks(kind)
-            for name, value in arguments(module, block)
+            for name, value in provider_arguments(module, block)
             if (kind, name) != ("import", "to")
         )
         return Subject([self._traits(value) for value in values])
@@ -129,15 +131,22 @@ class Subjects:
         elif block.type == "variable":
             named = [("", _variable(module, block))]
         elif location.argument and (block.type == "resource" or not diagnostic.address):
-            expression = (*inner.attributes[location.argument], *iterated_by(*location.blocks))
+            expression = (
+                *inner.attributes[location.argument],
+                *dynamic_collections(*location.blocks),
+            )
             named = [(location.argument, Value(module, block, expression))]
         # a provider reads a data source and its own configuration whole, whichever argument it blames
         else:
             has_overrides = block.labels and block.type != "provider"
             versions = (
-                self._code.declared(module, block.type, *block.labels) if has_overrides else [block]
+                self._code.declarations(module, block.type, *block.labels)
+                if has_overrides
+                else [block]
             )
-            named = [argument for version in versions for argument in arguments(module, version)]
+            named = [
+                argument for version in versions for argument in provider_arguments(module, version)
+            ]
         traits = [self._traits(value) for _, value in named]
         words = _words(block, named)
         if not diagnostic.address:
@@ -164,8 +173,8 @@ class Subjects:
         return [
             self._traits(value)
             for owner in dict.fromkeys((module, self._code.root))
-            for configuration in self._code.declared(owner, "provider", provider)
-            for name, value in arguments(owner, configuration)
+            for configuration in self._code.declarations(owner, "provider", provider)
+            for name, value in provider_arguments(owner, configuration)
             if not _CREDENTIAL.search(name)
         ]
 

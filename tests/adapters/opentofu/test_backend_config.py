@@ -4,8 +4,8 @@ import pytest
 from pydantic import ValidationError
 
 from sluiceway.adapters.base import Workplace
+from sluiceway.adapters.opentofu.code.backends import describe_state_location, explain_partial_backend
 from sluiceway.adapters.opentofu.code.modules import Module
-from sluiceway.adapters.opentofu.code.states import location, with_missing_settings
 from sluiceway.adapters.opentofu.commands import Commands
 from sluiceway.adapters.opentofu.options import RootModuleOptions
 from sluiceway.adapters.opentofu.seal.approval import target_of
@@ -31,7 +31,7 @@ def test_another_setting_is_another_state_init_and_approval(tmp_path):
     def identity(**settings):
         place = workplace(tmp_path, backendConfig=settings, backendConfigFiles=["prod.hcl"])
         return (
-            location(place, Module(place.directory, [".tf"])),
+            describe_state_location(place, Module(place.directory, [".tf"])),
             Commands(place).home,
             target_of(place.stack, "default", {}, []),
         )
@@ -52,7 +52,7 @@ def test_another_setting_is_another_state_init_and_approval(tmp_path):
 )
 def test_a_failed_init_names_the_missing_settings(tmp_path, options, detail, added):
     failure = Failure(Reason("preparation-failed", "init failed", "Read the log.", detail=detail, exit_code=1))
-    reason = with_missing_settings(workplace(tmp_path, **options), failure).reason
+    reason = explain_partial_backend(workplace(tmp_path, **options), failure).reason
     assert (reason.what, "backendConfig" in reason.next_step) == (f"init failed{added}", bool(added))
 
 

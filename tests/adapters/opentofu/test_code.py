@@ -7,8 +7,8 @@ import pytest
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.opentofu import opentofu, terraform
 from sluiceway.adapters.opentofu.code.modules import Module
-from sluiceway.adapters.opentofu.code.states import clash
-from sluiceway.adapters.opentofu.code.variables import known_values
+from sluiceway.adapters.opentofu.code.shared_states import check_shared_state
+from sluiceway.adapters.opentofu.code.variables import collect_known_values
 from sluiceway.model.stacks import Stack
 from tests.fakes import FakeRunner
 from tests.messages.catalog import lay
@@ -98,7 +98,7 @@ def test_secrets_are_known_before_the_tool_runs(tmp_path):
     }
     lay(files, tmp_path)
     environment = {"TF_VAR_c": '["listed"]', "TF_CLI_ARGS_plan": "-var d=flagged"}
-    secret, plain = known_values(stack("s", varFiles=["v.tfvars"]), [Module(tmp_path, [".tf"])], environment)
+    secret, plain = collect_known_values(stack("s", varFiles=["v.tfvars"]), [Module(tmp_path, [".tf"])], environment)
     assert secret >= {"json-key", "1234", "hcl_key", "in-file", "listed", "flagged", "written"}
     assert plain == {"plain"}
 
@@ -153,7 +153,7 @@ def test_two_stacks_of_one_state_name_each_other(tmp_path, stacks, files, shared
     lay(files, tmp_path)
     for own, other in (stacks, stacks[::-1]):
         place = Workplace(own, tmp_path, FakeRunner(), tmp_path, neighbours=(other,))
-        reason = clash(replace(place, environment_of=lambda it: {it.env_file: "x"} if it.env_file else {}))
+        reason = check_shared_state(replace(place, environment_of=lambda it: {it.env_file: "x"} if it.env_file else {}))
         assert (reason and reason.names["stack"]) == (other.id if shared else None)
 
 

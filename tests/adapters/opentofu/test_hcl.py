@@ -46,7 +46,7 @@ def test_an_interpolation_may_hold_quotes_and_braces():
     body = parse('a = "x${f("}", {k = "\\""})}y"\r\nb { c = true }\r\n')
     assert body.attributes == {"a": ('x${f("}", {k = """})}y',)}
     assert isinstance(body.attributes["a"][0], Quoted)
-    assert body.of("b")[0].text("c") == "true"
+    assert body.blocks_of_type("b")[0].text("c") == "true"
 
 
 @pytest.mark.slow

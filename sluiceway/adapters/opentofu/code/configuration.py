@@ -64,7 +64,7 @@ class Reference(NamedTuple):
     steps: Steps = ()
 
 
-class Reach(NamedTuple):
+class ReachableCode(NamedTuple):
     """The code that some values are computed from. It ends at objects: ``reads`` has those, and data sources."""
 
     nodes: set[Node]
@@ -75,7 +75,7 @@ class Reach(NamedTuple):
         return {node.head[1] for node in self.nodes if node.kind == "variable" and not node.scope}
 
 
-def scope_of(module_address: str) -> Scope:
+def parse_scope(module_address: str) -> Scope:
     """Return the calls ``a`` and ``b`` of ``module.a["x"].module.b``."""
     return tuple(INSTANCE_KEY.sub("", module_address).split(".")[1::2])
 
@@ -122,9 +122,9 @@ class Configuration:
             "",
         )
 
-    def reach(self, roots: Iterable[Node]) -> Reach:
+    def find_reachable(self, roots: Iterable[Node]) -> ReachableCode:
         """Return ``roots`` with all that their values are computed from."""
-        reach = Reach(set(), set())
+        reach = ReachableCode(set(), set())
         pending = list(roots)
         while pending:
             node = pending.pop()
@@ -138,7 +138,7 @@ class Configuration:
                     pending.append(reference.target)
         return reach
 
-    def names_in(self, nodes: Iterable[Node]) -> frozenset[str]:
+    def collect_names(self, nodes: Iterable[Node]) -> frozenset[str]:
         """Return the words and literal strings in the code of ``nodes``. Any of them may select an attribute."""
         expressions = (expression for node in nodes for _, expression in self.attributes(node))
         return frozenset(

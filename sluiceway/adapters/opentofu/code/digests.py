@@ -12,7 +12,7 @@ from dataclasses import dataclass, field
 from sluiceway.adapters.opentofu.code import hcl
 from sluiceway.adapters.opentofu.code.hcl import Block, Expression
 from sluiceway.adapters.opentofu.code.lexer import Token
-from sluiceway.adapters.opentofu.code.modules import Module, body_of, is_override
+from sluiceway.adapters.opentofu.code.modules import Module, is_override, parse_body
 from sluiceway.adapters.private_files import file_sha256
 
 _COMMA = Token("sign", ",")
@@ -48,7 +48,7 @@ def _parts_of_file(text: str, *, is_json: bool) -> list[str] | None:
             ]
         except (ValueError, RecursionError):
             return None
-    body = body_of(text, is_json=False)
+    body = parse_body(text, is_json=False)
     return (
         list(map(block_digest, body.blocks)) if body.is_complete and not body.attributes else None
     )

@@ -5,7 +5,7 @@ import re
 from collections.abc import Iterator, Mapping
 from pathlib import Path
 
-from sluiceway.adapters.opentofu.code.expressions import UNKNOWN, Scope, calls
+from sluiceway.adapters.opentofu.code.evaluator import UNKNOWN, Scope, calls
 from sluiceway.adapters.opentofu.code.hcl import Expression, Quoted
 from sluiceway.adapters.opentofu.code.modules import Module, names_in
 from sluiceway.adapters.source_tree import walk_source_directories

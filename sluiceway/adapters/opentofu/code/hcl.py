@@ -33,7 +33,7 @@ class Block:
     is_complete: bool = True
     """Of a file's body: whether the outline holds every token."""
 
-    def of(self, *types: str) -> list["Block"]:
+    def blocks_of_type(self, *types: str) -> list["Block"]:
         """Return the blocks of these types that are directly inside this one."""
         return [block for block in self.blocks if block.type in types]
 

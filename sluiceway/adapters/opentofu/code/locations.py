@@ -18,7 +18,7 @@ class Location:
     argument: str = ""
 
 
-def locate(code: str, line_numbers: Collection[int]) -> dict[int, Location]:
+def locate_lines(code: str, line_numbers: Collection[int]) -> dict[int, Location]:
     """Return what is written on these lines of a file in native syntax, for those that have a block or an argument.
 
     The parser keeps no positions. So a marker is put at the start of each line, and looked for in the outline.

@@ -11,7 +11,7 @@ from sluiceway.adapters.opentofu.code import hcl
 from sluiceway.adapters.opentofu.code.hcl import Block, Expression, Quoted
 from sluiceway.repo_files import read_regular_file
 
-MANIFEST = "modules.json"
+MODULES_MANIFEST = "modules.json"
 
 LARGEST = 32 << 20
 """Bytes. A larger file is not read; in a root module it is a problem."""
@@ -48,25 +48,25 @@ class Module:
         """The text of each file by its name, in the order in which the tools read them: overrides last."""
         names = code_files(names_in(self.directory), self._suffixes)
         names.sort(key=is_override)
-        return {name: text_of(self.directory / name) for name in names}
+        return {name: read_text(self.directory / name) for name in names}
 
     def bodies(self, *words: str) -> Iterator[Block]:
         """Yield the body of each file that holds one of ``words``."""
         for name, text in self.files.items():
             if any(word in text for word in words):
-                yield body_of(text, is_json=name.endswith(".json"))
+                yield parse_body(text, is_json=name.endswith(".json"))
 
     def blocks(self, kind: str) -> list[Block]:
         """Return the top-level blocks of one type."""
-        return [block for body in self.bodies(kind) for block in body.of(kind)]
+        return [block for body in self.bodies(kind) for block in body.blocks_of_type(kind)]
 
     def settings(self, *kinds: str) -> list[Block]:
         """Return the blocks of these types inside ``terraform`` blocks."""
         return [
             block
             for body in self.bodies(*kinds)
-            for outer in body.of("terraform")
-            for block in outer.of(*kinds)
+            for outer in body.blocks_of_type("terraform")
+            for block in outer.blocks_of_type(*kinds)
         ]
 
     @cached_property
@@ -82,7 +82,7 @@ class Module:
         ]
 
     @cached_property
-    def computes_a_source(self) -> bool:
+    def has_computed_source(self) -> bool:
         """Whether the ``source`` or ``version`` of a module call is more than a plain string."""
         settings = (
             (block, name) for block in self.blocks("module") for name in ("source", "version")
@@ -96,14 +96,14 @@ class Module:
         waiting = [self]
         while waiting:
             caller = waiting.pop()
-            for source in filter(is_local, caller.sources):
+            for source in filter(is_local_source, caller.sources):
                 if (place := os.path.realpath(caller.directory / source)) not in found:
                     found[place] = Module(Path(place), self._suffixes)
                     waiting.append(found[place])
         return list(found.values())
 
 
-def is_local(source: str) -> bool:
+def is_local_source(source: str) -> bool:
     """Tell whether a module's source is a path, which the tools read in place."""
     return (
         f"{source}/".startswith(("./", "../"))
@@ -138,16 +138,16 @@ def code_files(names: Sequence[str], suffixes: Sequence[str]) -> list[str]:
     return [name for name in found if name not in hidden]
 
 
-def text_of(file: Path) -> str:
+def read_text(file: Path) -> str:
     """Return the text of a file with its own line ends; nothing if it can't be read, which the tool will report."""
     content = read_regular_file(file, LARGEST) or b""
     return content.decode("utf-8-sig", "replace")
 
 
-def installed_modules(directory: Path) -> dict[str, dict[str, Any]]:
+def read_installed_modules(directory: Path) -> dict[str, dict[str, Any]]:
     """Return the entries of the manifest that ``init`` keeps in ``directory``, by key, such as ``vpc.subnets``."""
     try:
-        entries = json.loads(text_of(directory / MANIFEST))["Modules"]
+        entries = json.loads(read_text(directory / MODULES_MANIFEST))["Modules"]
         return {
             entry["Key"]: entry
             for entry in entries
@@ -159,14 +159,14 @@ def installed_modules(directory: Path) -> dict[str, dict[str, Any]]:
 
 def settings_in(file: Path) -> dict[str, Expression]:
     """Return what a var file or a backend's file sets."""
-    text = text_of(file)
+    text = read_text(file)
     if not file.name.endswith(".json"):
-        return body_of(text, is_json=False).attributes
+        return parse_body(text, is_json=False).attributes
     return _block("", (), _loaded(text), {}).attributes
 
 
 @lru_cache(maxsize=1024)
-def body_of(text: str, *, is_json: bool) -> Block:
+def parse_body(text: str, *, is_json: bool) -> Block:
     """Return the body of a file of code, in either syntax. Stacks share modules, so each text is parsed once."""
     return _block("", (), _loaded(text), _LABELS) if is_json else hcl.parse(text)
 

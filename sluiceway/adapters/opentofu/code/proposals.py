@@ -7,16 +7,16 @@ from pathlib import Path, PurePosixPath
 
 from sluiceway.adapters.base import Proposal
 from sluiceway.adapters.layout import is_base
+from sluiceway.adapters.opentofu.code.backends import backend_kind, partial_backend
 from sluiceway.adapters.opentofu.code.embedded import embedded_paths
-from sluiceway.adapters.opentofu.code.expressions import UNKNOWN
+from sluiceway.adapters.opentofu.code.evaluator import UNKNOWN
 from sluiceway.adapters.opentofu.code.hcl import Expression
-from sluiceway.adapters.opentofu.code.modules import Module, code_files, is_local, text_of
+from sluiceway.adapters.opentofu.code.modules import Module, code_files, is_local_source, read_text
 from sluiceway.adapters.opentofu.code.remote_states import Dependencies, dependencies
 from sluiceway.adapters.opentofu.code.settings_files import MAX_NAMED, SettingsFiles
 from sluiceway.adapters.opentofu.code.sources import module_sources
-from sluiceway.adapters.opentofu.code.states import backend_kind, partial_backend
 from sluiceway.adapters.opentofu.code.terragrunt import Terragrunt
-from sluiceway.adapters.opentofu.code.variables import given
+from sluiceway.adapters.opentofu.code.variables import read_assignments
 from sluiceway.adapters.opentofu.tools import LOCK_FILE, TOOLS
 from sluiceway.adapters.source_tree import walk_source_directories
 from sluiceway.model.stacks import Stack
@@ -47,14 +47,14 @@ _CLOUD_NOTICE = (
 )
 
 
-def propose(root: Path, tool: str) -> list[Proposal]:
+def propose_stacks(root: Path, tool: str) -> list[Proposal]:
     """Return the root modules that are for ``tool``: with a backend or a lock file, and no module of another."""
     repo = _Repo(root)
     proposals = [*repo.left_out(), *repo.stacks()]
     return [proposal for proposal in proposals if repo.tool_of(proposal.path) == tool]
 
 
-def embedded_files(root: Path, tool: str) -> dict[str, str]:
+def find_embedded_files(root: Path, tool: str) -> dict[str, str]:
     """Return the manifests and charts that the code for ``tool`` reads, each with the path of a module that does."""
     tree = {path: names for path, names in walk_source_directories(root) if code_files(names, _ALL)}
     modules = {path: Module(root / path, _ALL) for path in tree}
@@ -140,19 +140,21 @@ def _bare_stack(path: str) -> Stack:
 
 def _variables(path: str, module: Module) -> dict[str, Expression]:
     """Return the values that a root module's variables have without any option."""
-    return dict(given(_bare_stack(path), module, {}))
+    return dict(read_assignments(_bare_stack(path), module, {}))
 
 
 def _called_by(path: str, module: Module) -> Iterator[str]:
     sources = module_sources(module, {})
     if any(UNKNOWN in source for source in sources):
         sources = module_sources(module, _variables(path, module))
-    return (os.path.realpath(module.directory / source) for source in filter(is_local, sources))
+    return (
+        os.path.realpath(module.directory / source) for source in filter(is_local_source, sources)
+    )
 
 
 def _tool_of(module: Module, names: Sequence[str]) -> str:
     """Return ``terraform`` unless OpenTofu was here: its first apply rewrites the providers' addresses in a state."""
-    is_locked_by_tofu = _FROM_OPENTOFU.search(text_of(module.directory / LOCK_FILE))
+    is_locked_by_tofu = _FROM_OPENTOFU.search(read_text(module.directory / LOCK_FILE))
     has_own_files = bool(code_files(names, (".tofu", ".tofu.json")))
     return (
         "opentofu"

@@ -8,10 +8,10 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import NamedTuple
 
-from sluiceway.adapters.opentofu.code.expressions import Scope
+from sluiceway.adapters.opentofu.code.backends import backend_kind
+from sluiceway.adapters.opentofu.code.evaluator import Scope
 from sluiceway.adapters.opentofu.code.hcl import Block, Expression
 from sluiceway.adapters.opentofu.code.modules import Module
-from sluiceway.adapters.opentofu.code.states import backend_kind
 
 _SETTINGS: dict[str, dict[str, str | None]] = {
     "s3": {"bucket": None, "key": None},
@@ -104,7 +104,9 @@ def _add(dependencies: Dependencies, candidates: list[str], *, is_certain: bool)
 def _states_read(root: Module, root_scope: Scope) -> Iterator[_State]:
     for module in root.with_local_modules():
         blocks = [
-            block for body in module.bodies("terraform_remote_state") for block in body.of("data")
+            block
+            for body in module.bodies("terraform_remote_state")
+            for block in body.blocks_of_type("data")
         ]
         scope = root_scope if module is root or not blocks else Scope.of(module, {}, ".")
         for block in blocks:

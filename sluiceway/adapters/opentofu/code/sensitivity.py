@@ -13,7 +13,7 @@ from functools import cached_property
 from pathlib import Path
 
 from sluiceway.adapters.opentofu.code.hcl import Block, Expression, Quoted
-from sluiceway.adapters.opentofu.code.modules import Module, installed_modules, is_local
+from sluiceway.adapters.opentofu.code.modules import Module, is_local_source, read_installed_modules
 
 SensitiveNames = Callable[[str, str], Container[str] | None]
 """Takes ``resource`` or ``data`` and a type. Returns the attributes that its provider marks, or None if unknown."""
@@ -65,7 +65,7 @@ class Value:
     expression: Expression
 
 
-def arguments(module: Module, block: Block) -> Iterator[tuple[str, Value]]:
+def provider_arguments(module: Module, block: Block) -> Iterator[tuple[str, Value]]:
     """Yield the arguments that a block hands to its provider. Those of nested blocks have their own names."""
     attributes = {
         name: expression for name, expression in block.attributes.items() if name not in _NOT_SENT
@@ -77,14 +77,14 @@ def arguments(module: Module, block: Block) -> Iterator[tuple[str, Value]]:
     pending: list[tuple[Block, Expression]] = [(sent, ())]
     while pending:
         body, outer = pending.pop()
-        iterated = (*outer, *iterated_by(body))
+        iterated = (*outer, *dynamic_collections(body))
         yield from (
             (name, Value(module, block, (*own, *iterated))) for name, own in body.attributes.items()
         )
         pending += [(inner, iterated) for inner in body.blocks]
 
 
-def iterated_by(*blocks: Block) -> Expression:
+def dynamic_collections(*blocks: Block) -> Expression:
     """Return what the dynamic blocks among ``blocks`` iterate over, to append to an argument inside them."""
     dynamic = (block for block in blocks if block.type == "dynamic")
     return tuple(
@@ -105,24 +105,28 @@ class Sensitivity:
         """The root module, and each module that it calls, directly or not."""
         return [self.root, *self._callers]
 
-    def module_in(self, directory: Path) -> Module:
+    def module_at(self, directory: Path) -> Module:
         """Return the module in a directory, the same object each time."""
         path = os.path.realpath(directory)
         return self._modules.setdefault(path, Module(Path(path), self._suffixes))
 
-    def declared(self, module: Module, *key: str) -> list[Block]:
+    def declarations(self, module: Module, *key: str) -> list[Block]:
         """Return the top-level blocks with this type and these labels: the original, and its overrides."""
         if module not in self._declarations:
             blocks = self._declarations[module] = {}
             for body in module.bodies(""):
                 for block in (
                     *body.blocks,
-                    *(data for check in body.of("check") for data in check.of("data")),
+                    *(
+                        data
+                        for check in body.blocks_of_type("check")
+                        for data in check.blocks_of_type("data")
+                    ),
                 ):
                     blocks.setdefault((block.type, *block.labels), []).append(block)
         return self._declarations[module].get(key, [])
 
-    def traits(self, values: Iterable[Value], sensitive_names: SensitiveNames) -> Traits:
+    def trace(self, values: Iterable[Value], sensitive_names: SensitiveNames) -> Traits:
         """Return the traits of ``values`` and of all that they refer to."""
         traits, pending = Traits.NONE, list(values)
         visited: set[tuple[Module, int, Expression]] = set()
@@ -158,31 +162,33 @@ class Sensitivity:
         elif root == "var":
             sources = self._variable(module, name)
         elif root == "local":
-            sources = _named(module, self.declared(module, "locals"), name)
+            sources = _named(module, self.declarations(module, "locals"), name)
         elif root == "module":
             sources = self._outputs(module, name, attribute)
         elif root == "each" and name != "key":  # the tools refuse a sensitive key
-            sources = _named(module, self.declared(module, block.type, *block.labels), "for_each")
+            sources = _named(
+                module, self.declarations(module, block.type, *block.labels), "for_each"
+            )
         elif root == "self" and block.type in ("resource", "data", "ephemeral"):
             sources = self._attribute(module, (block.type, *block.labels), name, marked)
-        elif self.declared(module, kind, root, name):
+        elif self.declarations(module, kind, root, name):
             sources = self._attribute(module, (kind, root, name), attribute, marked)
         return sources
 
     def _variable(self, module: Module, name: str) -> Iterator[Traits | Value]:
-        yield from map(_declared_traits, self.declared(module, "variable", name))
+        yield from map(_declared_traits, self.declarations(module, "variable", name))
         if module is not self.root and module not in self._callers:
             yield UNTRACEABLE
         for caller, call in self._callers.get(module, ()):
-            yield from _named(caller, self.declared(caller, "module", call), name)
+            yield from _named(caller, self.declarations(caller, "module", call), name)
 
     def _outputs(self, module: Module, call: str, name: str) -> Iterator[Traits | Value]:
         callees = [callee for callee, callers in self._callers.items() if (module, call) in callers]
-        if not callees and self.declared(module, "module", call):
+        if not callees and self.declarations(module, "module", call):
             yield UNTRACEABLE
         for callee in callees:
             # With count or for_each, a name that is no output is the key of an instance.
-            outputs = self.declared(callee, "output", name) or callee.blocks("output")
+            outputs = self.declarations(callee, "output", name) or callee.blocks("output")
             yield from map(_declared_traits, outputs)
             yield from _named(callee, outputs, "value")
 
@@ -191,7 +197,7 @@ class Sensitivity:
     ) -> Iterator[Traits | Value]:
         """Yield the sources of an attribute of a resource or data source; of all of them if ``name`` is empty."""
         kind, resource_type = (*key, "")[:2]
-        blocks, sensitive = self.declared(module, *key), marked(kind, resource_type)
+        blocks, sensitive = self.declarations(module, *key), marked(kind, resource_type)
         yield Traits.READ if kind == "data" else Traits.APPLIED
         if kind == "ephemeral":
             yield Traits.SECRET | Traits.EPHEMERAL
@@ -206,7 +212,7 @@ class Sensitivity:
         yield from _named(module, blocks, name) or (
             value
             for block in blocks
-            for argument, value in arguments(module, block)
+            for argument, value in provider_arguments(module, block)
             if not name or argument not in (sensitive or ())
         )
 
@@ -215,10 +221,10 @@ class Sensitivity:
         """For each module, the modules that call it and the names of those calls."""
         installed = [
             (key, entry["Dir"])
-            for key, entry in installed_modules(self._data_directory / "modules").items()
+            for key, entry in read_installed_modules(self._data_directory / "modules").items()
         ]
         directories = {"": self.root} | {
-            key: self.module_in(self.root.directory / path) for key, path in installed
+            key: self.module_at(self.root.directory / path) for key, path in installed
         }
         callers: dict[Module, set[tuple[Module, str]]] = {}
         for key, module in directories.items():
@@ -226,11 +232,11 @@ class Sensitivity:
             if key and parent in directories:
                 callers.setdefault(module, set()).add((directories[parent], call))
         for module in map(
-            self.module_in, [local.directory for local in self.root.with_local_modules()]
+            self.module_at, [local.directory for local in self.root.with_local_modules()]
         ):
             for block in module.blocks("module"):
-                if block.labels and is_local(source := block.text("source")):
-                    callers.setdefault(self.module_in(module.directory / source), set()).add(
+                if block.labels and is_local_source(source := block.text("source")):
+                    callers.setdefault(self.module_at(module.directory / source), set()).add(
                         (module, block.labels[0])
                     )
         return callers

@@ -4,10 +4,10 @@ import os
 from collections.abc import Iterator, Mapping
 from pathlib import Path
 
-from sluiceway.adapters.opentofu.code.expressions import UNKNOWN, Scope
+from sluiceway.adapters.opentofu.code.evaluator import UNKNOWN, Scope
 from sluiceway.adapters.opentofu.code.hcl import Expression
-from sluiceway.adapters.opentofu.code.modules import Module, code_files, is_local
-from sluiceway.adapters.opentofu.code.variables import given
+from sluiceway.adapters.opentofu.code.modules import Module, code_files, is_local_source
+from sluiceway.adapters.opentofu.code.variables import read_assignments
 from sluiceway.adapters.opentofu.tools import TOOLS
 from sluiceway.adapters.source_tree import walk_source_directories
 from sluiceway.git_checkout import find_checkout_top
@@ -31,7 +31,7 @@ def possible_modules(stack: Stack, root: Path) -> tuple[list[Module], set[Path]]
         caller = waiting.pop()
         for source in _possible_sources(caller, stack if caller is root_module else None):
             start, unknown, _ = source.partition(UNKNOWN)
-            called = [caller.directory / source] if is_local(source) else []
+            called = [caller.directory / source] if is_local_source(source) else []
             if unknown and (parent := _parent(caller, start, root, top)) and parent not in searched:
                 searched.add(parent)
                 called = [
@@ -67,10 +67,12 @@ def _possible_sources(module: Module, stack: Stack | None) -> Iterator[str]:
     """Yield the sources of a module. ``stack`` is None for a called module, whose variables are not worked out."""
     open_sources = module_sources(module, {}, "." if stack else UNKNOWN)
     if stack is not None and any(UNKNOWN in source for source in open_sources):
-        from_files = module_sources(module, dict(given(stack, module, {})))
+        from_files = module_sources(module, dict(read_assignments(stack, module, {})))
         yield from from_files
         # The files' values say whether a source that begins with a variable is a path at all.
-        if not stack.env_file and not any(map(is_local, set(from_files).difference(open_sources))):
+        if not stack.env_file and not any(
+            map(is_local_source, set(from_files).difference(open_sources))
+        ):
             open_sources = [source for source in open_sources if not source.startswith(UNKNOWN)]
     yield from open_sources
 
@@ -79,7 +81,7 @@ def _parent(caller: Module, start: str, root: Path, top: Path | None) -> Path | 
     """Return the directory of the checkout that holds every source beginning with ``start``; None for a remote one."""
     if not start.strip("."):
         return top or root
-    if not is_local(start):
+    if not is_local_source(start):
         return None
     parent = Path(os.path.realpath(caller.directory / start.rpartition("/")[0]))
     if root.is_relative_to(parent):

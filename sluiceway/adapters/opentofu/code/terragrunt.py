@@ -7,9 +7,9 @@ from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 
 from sluiceway.adapters.layout import find_sample_directory, path_and_parents
-from sluiceway.adapters.opentofu.code.expressions import UNKNOWN, Scope, one_of
+from sluiceway.adapters.opentofu.code.evaluator import UNKNOWN, Scope, one_of
 from sluiceway.adapters.opentofu.code.hcl import Block, Expression
-from sluiceway.adapters.opentofu.code.modules import body_of, text_of
+from sluiceway.adapters.opentofu.code.modules import parse_body, read_text
 
 UNIT_FILES = frozenset({"terragrunt.hcl", "terragrunt.hcl.json", "terragrunt.stack.hcl"})
 
@@ -89,7 +89,7 @@ def _sources(root: Path, tree: Mapping[str, Sequence[str]]) -> Iterator[tuple[st
     included = {name: one_of(strings) for name, strings in values.items()}
     for path, body in bodies:
         scope = Scope(ChainMap(_locals(body), included))
-        for block in body.of("terraform", "unit", "stack"):
+        for block in body.blocks_of_type("terraform", "unit", "stack"):
             if "source" in block.attributes:
                 yield from ((path, source) for source in scope.strings(block.attributes["source"]))
 
@@ -101,12 +101,14 @@ def _is_config(name: str) -> bool:
 
 
 def _body(file: Path) -> Block:
-    return body_of(_INCLUDED_LOCAL.sub("included.", text_of(file)), is_json=file.suffix == ".json")
+    return parse_body(
+        _INCLUDED_LOCAL.sub("included.", read_text(file)), is_json=file.suffix == ".json"
+    )
 
 
 def _locals(body: Block) -> dict[str, Expression]:
     return {
         f"local.{name}": value
-        for block in body.of("locals")
+        for block in body.blocks_of_type("locals")
         for name, value in block.attributes.items()
     }

@@ -19,7 +19,7 @@ _SECRET_WORDS = ("sensitive", "passw", "passphrase", "secret", "token", "key")
 _WORDS_OF_HCL = frozenset({"true", "false", "null"})
 
 
-def flags_in(environment: Mapping[str, str], *variables: str) -> list[tuple[str, str | None]]:
+def parse_cli_args(environment: Mapping[str, str], *variables: str) -> list[tuple[str, str | None]]:
     """Return the flags that the tool adds from ``TF_CLI_ARGS*``, each with one dash and its value, if it has one.
 
     A text that can't be split into words is one flag without a name.
@@ -38,7 +38,7 @@ def flags_in(environment: Mapping[str, str], *variables: str) -> list[tuple[str,
     return flags
 
 
-def given(
+def read_assignments(
     stack: Stack, module: Module, environment: Mapping[str, str]
 ) -> Iterator[tuple[str, Expression]]:
     """Yield each value that a variable is given, with its name; of two for one name the later one counts."""
@@ -55,7 +55,7 @@ def given(
             yield from _raw(*text.partition("=")[::2])
 
 
-def encrypted_settings(
+def find_encrypted_settings(
     stack: Stack, root: Path, environment: Mapping[str, str]
 ) -> Iterator[Reason]:
     """Yield a refusal for each var file or backend file that SOPS encrypted. The tool would take one in JSON as is."""
@@ -79,7 +79,7 @@ def _plan_flags(
     files += [name for name in names if name.endswith((".auto.tfvars", ".auto.tfvars.json"))]
     return [
         *(("-var-file", name) for name in files),
-        *flags_in(environment, "TF_CLI_ARGS", "TF_CLI_ARGS_plan"),
+        *parse_cli_args(environment, "TF_CLI_ARGS", "TF_CLI_ARGS_plan"),
         *(("-var-file", name) for name in stack.options.get("varFiles", ())),
     ]
 
@@ -91,7 +91,7 @@ def _raw(name: str, value: str) -> Iterator[tuple[str, Expression]]:
     yield name, (Quoted(value),)
 
 
-def known_values(
+def collect_known_values(
     stack: Stack, modules: list[Module], environment: Mapping[str, str]
 ) -> tuple[set[str], set[str]]:
     """Return the texts that are secret, and those of all other variables. The first of ``modules`` is the root."""
@@ -102,7 +102,7 @@ def known_values(
         if block.labels and "true" in (block.text("sensitive"), block.text("ephemeral"))
     }
     secret, plain = set[str](), set[str]()
-    for name, value in given(stack, modules[0], environment):
+    for name, value in read_assignments(stack, modules[0], environment):
         if name in marked:
             secret.update(_texts(value))
         else:

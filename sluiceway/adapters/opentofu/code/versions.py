@@ -9,7 +9,7 @@ from itertools import chain
 from pathlib import Path
 
 from sluiceway.adapters.layout import path_and_parents
-from sluiceway.adapters.opentofu.code.modules import Module, text_of
+from sluiceway.adapters.opentofu.code.modules import Module, read_text
 from sluiceway.adapters.opentofu.tools import TOOLS
 
 Version = tuple[int, ...]
@@ -54,15 +54,15 @@ class _Constraint:
 
 
 @dataclass(frozen=True, slots=True)
-class Choice:
+class VersionChoice:
     """A version, the file or setting that asks for it (empty for the default), and the stacks that it does not fit."""
 
     version: Version
     origin: str
-    misfits: tuple[str, ...]
+    incompatible_paths: tuple[str, ...]
 
 
-def choose(tool: str, top: Path, paths: Sequence[str]) -> Choice:
+def choose_version(tool: str, top: Path, paths: Sequence[str]) -> VersionChoice:
     """Return the version that fits most of the root modules at ``paths``, and of those a tested one if possible."""
     wanted = {
         path: (*_pinned(tool, top, path), *_required(tool, top / path))
@@ -88,10 +88,10 @@ def choose(tool: str, top: Path, paths: Sequence[str]) -> Choice:
         for constraint in constraints
         if constraint.sign == "=" or not constraint.allows(_TESTED[tool][0])
     )
-    misfits = tuple(
+    incompatible_paths = tuple(
         path for path, constraints in wanted.items() if not _allow(constraints, version)
     )
-    return Choice(version, next(origins, ""), misfits)
+    return VersionChoice(version, next(origins, ""), incompatible_paths)
 
 
 def _allow(constraints: Sequence[_Constraint], version: Version) -> bool:
@@ -106,7 +106,7 @@ def _pinned(tool: str, top: Path, path: str) -> list[_Constraint]:
     }
     for directory in path_and_parents(path):
         for name, pattern in files.items():
-            text = text_of(top / directory / name)
+            text = read_text(top / directory / name)
             if match := re.search(pattern, text, re.MULTILINE):
                 numbers = _numbers(match[1])
                 return [
@@ -135,14 +135,20 @@ def _required(tool: str, directory: Path) -> Iterator[_Constraint]:
         if not any(_allow(constraints, version) for version in supported[:_MAX_CANDIDATES]):
             constraints = _required_versions(Module(directory, (".tofu", ".tofu.json")))
         for block in (
-            inner for outer in module.blocks("language") for inner in outer.of("compatible_with")
+            inner
+            for outer in module.blocks("language")
+            for inner in outer.blocks_of_type("compatible_with")
         ):
             yield from _parsed(block.text("opentofu"), "compatible_with")
     yield from constraints
 
 
 def _required_versions(module: Module) -> list[_Constraint]:
-    blocks = (block for body in module.bodies("required_version") for block in body.of("terraform"))
+    blocks = (
+        block
+        for body in module.bodies("required_version")
+        for block in body.blocks_of_type("terraform")
+    )
     return [
         constraint
         for block in blocks

@@ -14,7 +14,7 @@ from pathlib import Path
 from typing import NamedTuple, Self
 
 from sluiceway.adapters.opentofu.code.hcl import Quoted
-from sluiceway.adapters.opentofu.code.modules import body_of, text_of
+from sluiceway.adapters.opentofu.code.modules import parse_body, read_text
 from sluiceway.adapters.opentofu.tools import LOCK_FILE
 from sluiceway.adapters.private_files import write_atomically
 
@@ -31,7 +31,9 @@ class Selection(NamedTuple):
 def selections_in(directory: Path) -> dict[str, Selection]:
     """Return what the lock file of a root module selects, by the provider's address."""
     selections = {}
-    for block in body_of(text_of(directory / LOCK_FILE), is_json=False).of("provider"):
+    for block in parse_body(read_text(directory / LOCK_FILE), is_json=False).blocks_of_type(
+        "provider"
+    ):
         hashes = [
             token for token in block.attributes.get("hashes", ()) if isinstance(token, Quoted)
         ]
@@ -51,7 +53,7 @@ class _Edit:
     @classmethod
     def load(cls, file: Path) -> Self | None:
         try:
-            edit = cls(**json.loads(text_of(file)))
+            edit = cls(**json.loads(read_text(file)))
         except (ValueError, TypeError, RecursionError):
             return None
         return edit if all(isinstance(value, str) for value in asdict(edit).values()) else None

@@ -12,7 +12,12 @@ from typing import Any
 
 from sluiceway.adapters.input_files import digest_files, walk_files
 from sluiceway.adapters.opentofu.code.configuration import Configuration, Node, Scope
-from sluiceway.adapters.opentofu.code.modules import MANIFEST, Module, installed_modules, is_local
+from sluiceway.adapters.opentofu.code.modules import (
+    MODULES_MANIFEST,
+    Module,
+    is_local_source,
+    read_installed_modules,
+)
 from sluiceway.adapters.opentofu.commands import Commands
 from sluiceway.adapters.private_files import write_atomically
 from sluiceway.repo_files import real_path
@@ -21,14 +26,14 @@ from sluiceway.repo_files import real_path
 def reuse_fetched_modules(commands: Commands) -> None:
     """Before ``init``: tell it which modules the checkout has, so that it fetches only what it would for the user."""
     shutil.rmtree(commands.data / "modules", ignore_errors=True)
-    if records := installed_modules(commands.place.directory / commands.fetched_modules):
+    if records := read_installed_modules(commands.place.directory / commands.fetched_modules):
         _write(commands.data / "modules", records)
 
 
 def keep_fetched_modules(commands: Commands) -> None:
     """After ``init``: move what it fetched into the checkout, and correct both manifests."""
     private, relative = commands.data / "modules", commands.fetched_modules
-    kept, records = commands.place.directory / relative, installed_modules(private)
+    kept, records = commands.place.directory / relative, read_installed_modules(private)
     fetched = sorted(path for path in private.glob("*") if path.is_dir())
     if not fetched:
         return
@@ -67,7 +72,7 @@ def _content(package: Path) -> str:
 
 def load_configuration(commands: Commands, scopes: Iterable[Scope]) -> Configuration:
     """Return the code of the modules that ``scopes`` lead to. Each caller has to come before what it calls."""
-    records, root = installed_modules(commands.data / "modules"), commands.modules[0]
+    records, root = read_installed_modules(commands.data / "modules"), commands.modules[0]
     by_directory = {real_path(module.directory): module for module in commands.modules}
     modules: dict[Scope, Module | None] = {(): root}
     configuration = Configuration(modules)
@@ -78,7 +83,7 @@ def load_configuration(commands: Commands, scopes: Iterable[Scope]) -> Configura
         )
         if record := records.get(".".join(scope)):
             directory = real_path(root.directory / record["Dir"])
-        elif caller is not None and is_local(source):  # a replay has no manifest
+        elif caller is not None and is_local_source(source):  # a replay has no manifest
             directory = real_path(caller.directory / source)
         else:
             modules[scope] = None
@@ -90,4 +95,6 @@ def load_configuration(commands: Commands, scopes: Iterable[Scope]) -> Configura
 
 
 def _write(directory: Path, records: dict[str, dict[str, Any]]) -> None:
-    write_atomically(directory / MANIFEST, json.dumps({"Modules": list(records.values())}).encode())
+    write_atomically(
+        directory / MODULES_MANIFEST, json.dumps({"Modules": list(records.values())}).encode()
+    )

@@ -9,7 +9,7 @@ import shutil
 from pathlib import Path
 from typing import NamedTuple
 
-from sluiceway.adapters.opentofu.code.modules import text_of
+from sluiceway.adapters.opentofu.code.modules import read_text
 from sluiceway.adapters.opentofu.commands import Commands
 from sluiceway.adapters.opentofu.installation.lock_file import Selection, selections_in
 from sluiceway.repo_files import real_path
@@ -40,7 +40,7 @@ class SharedProviders:
         self._commands, self._directory = commands, commands.place.directory
         self._installed = commands.data / "providers"
         self._list = commands.lasting / "providers.json"
-        self._in_use = [_Package(*fields) for fields in json.loads(text_of(self._list) or "[]")]
+        self._in_use = [_Package(*fields) for fields in json.loads(read_text(self._list) or "[]")]
 
     def link_known(self, *, from_checkout: bool) -> bool:
         """Link the providers that need no download. Return whether one of them is from the user's ``.terraform``."""

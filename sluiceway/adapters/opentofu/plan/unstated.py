@@ -15,7 +15,7 @@ from sluiceway.adapters.opentofu.code.configuration import (
     INSTANCE_KEY,
     Configuration,
     Node,
-    scope_of,
+    parse_scope,
 )
 from sluiceway.adapters.opentofu.code.hcl import Block, Quoted
 from sluiceway.adapters.opentofu.plan.changes import Planned
@@ -30,7 +30,7 @@ def node_of(entry: Tree) -> Node:
     """Return the block of an object or a data source, from its entry in a plan."""
     kind = "data" if entry.get("mode") == "data" else "resource"
     return Node(
-        scope_of(as_string(entry.get("module_address"))),
+        parse_scope(as_string(entry.get("module_address"))),
         (kind, as_string(entry.get("type")), as_string(entry.get("name"))),
     )
 
@@ -85,7 +85,7 @@ def argument_names(configuration: Configuration, node: Node) -> set[str]:
 def _inner_blocks(block: Block) -> Iterator[tuple[str, Block]]:
     for inner in block.blocks:
         if inner.type == "dynamic" and inner.labels:
-            yield from ((inner.labels[0], content) for content in inner.of("content"))
+            yield from ((inner.labels[0], content) for content in inner.blocks_of_type("content"))
         else:
             yield inner.type, inner
 
@@ -163,7 +163,7 @@ class Provisioners:
 
 def _has_provisioner(block: Block) -> bool:
     return "provisioner" in block.attributes or any(
-        inner.of("provisioner") for inner in block.all_blocks()
+        inner.blocks_of_type("provisioner") for inner in block.all_blocks()
     )
 
 

@@ -11,7 +11,12 @@ from typing import Any
 
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.json_trees import Tree, as_mapping, as_string, canonical_string, get_child
-from sluiceway.adapters.opentofu.code.configuration import Configuration, Node, Reach
+from sluiceway.adapters.opentofu.code.backends import (
+    backend_arguments,
+    describe_state_location,
+    get_workspace,
+)
+from sluiceway.adapters.opentofu.code.configuration import Configuration, Node, ReachableCode
 from sluiceway.adapters.opentofu.code.digests import (
     block_digest,
     digest,
@@ -19,9 +24,8 @@ from sluiceway.adapters.opentofu.code.digests import (
     module_digest,
 )
 from sluiceway.adapters.opentofu.code.modules import Module
-from sluiceway.adapters.opentofu.code.states import backend_arguments, location, workspace_of
-from sluiceway.adapters.opentofu.code.string_values import StringValues
-from sluiceway.adapters.opentofu.code.variables import given
+from sluiceway.adapters.opentofu.code.possible_strings import PossibleStrings
+from sluiceway.adapters.opentofu.code.variables import read_assignments
 from sluiceway.adapters.opentofu.plan import unstated
 from sluiceway.adapters.opentofu.plan.changes import Planned
 from sluiceway.adapters.opentofu.plan.unstated import Provisioners, node_of
@@ -91,7 +95,7 @@ class Sealer:
     def coverage(self) -> Coverage:
         """Return what an approval of the row covers."""
         inputs = {
-            "the state's location": location(self._place, self._root),
+            "the state's location": describe_state_location(self._place, self._root),
             **self.outputs.beside_row,
         }
         inputs |= self._providers_chosen() | self._providers_configured()
@@ -153,7 +157,7 @@ class Sealer:
         return bool(self._unstated or self._actions or self.outputs.has_unsealed_values)
 
     @cached_property
-    def _deployed(self) -> Reach:
+    def _deployed(self) -> ReachableCode:
         """All code whose values can go into an object, an output or a command."""
         configuration = self._configuration
         roots = set(self._unstated)
@@ -165,12 +169,12 @@ class Sealer:
                 roots.update(node._replace(attribute=name) for name in _CALL_SETTINGS)
             elif node.kind not in _NO_ROOTS or (node.kind == "output" and not node.scope):
                 roots.add(node)
-        return configuration.reach(roots)
+        return configuration.find_reachable(roots)
 
     @cached_property
     def _only_for_providers(self) -> set[str]:
         """The variables that only providers and the backend use. Each job may have its own credentials."""
-        used = self._configuration.reach(
+        used = self._configuration.find_reachable(
             self._configuration.nodes("provider", "terraform")
         ).root_variables()
         return used and used - self._deployed.root_variables()
@@ -179,15 +183,15 @@ class Sealer:
         return self._configuration.setting(Node((), ("variable", variable)), "ephemeral") == "true"
 
     @cached_property
-    def _strings(self) -> StringValues:
+    def _strings(self) -> PossibleStrings:
         variables = self._values.variables.items()
         strings = {
             name: set(strings_in(value))
             for name, value in variables
             if not self._is_ephemeral(name)
         }
-        return StringValues(
-            self._configuration, strings, workspace_of(self._place.stack, self._place.environment)
+        return PossibleStrings(
+            self._configuration, strings, get_workspace(self._place.stack, self._place.environment)
         )
 
     def _variables(self, names: Iterable[str]) -> dict[str, Any]:
@@ -197,7 +201,7 @@ class Sealer:
             if not self._is_ephemeral(name)
         }
 
-    def _code(self, reach: Reach) -> str:
+    def _code(self, reach: ReachableCode) -> str:
         blocks = {node: self._configuration.blocks(node) for node in reach.nodes}
         return digest(
             sorted((node, list(map(block_digest, own))) for node, own in blocks.items() if own)
@@ -211,7 +215,7 @@ class Sealer:
         )
         behind = self._behind_unstated
         reads = (read for read in behind.reads if read.target.kind == "resource")
-        objects = self._values.read_by(reads, self._configuration.names_in(behind.nodes))
+        objects = self._values.read_by(reads, self._configuration.collect_names(behind.nodes))
         files.add_modules()
         files.add_named_by_code(self._deployed.nodes)
         files.add_named_by_values(strings_in(list(variables.values())), as_commands=True)
@@ -226,8 +230,8 @@ class Sealer:
         return {"the code": digest(code), **_written(variables | data | objects)}
 
     @cached_property
-    def _behind_unstated(self) -> Reach:
-        return self._configuration.reach(self._unstated)
+    def _behind_unstated(self) -> ReachableCode:
+        return self._configuration.find_reachable(self._unstated)
 
     def _providers_chosen(self) -> dict[str, str]:
         """Return what decides which provider configuration each object uses. The plan's changes don't tell."""
@@ -238,12 +242,12 @@ class Sealer:
             roots.update(
                 Node(node.scope[:depth], ("module", name), "providers") for depth, name in calls
             )
-        reach = self._configuration.reach(roots)
+        reach = self._configuration.find_reachable(roots)
         values = self._variables(reach.root_variables()) | self._values.read_by(reach.reads)
         return {"the choice of providers": self._code(reach), **_written(values)}
 
     @cached_property
-    def _behind_providers(self) -> Reach:
+    def _behind_providers(self) -> ReachableCode:
         """The code of the provider blocks, apart from those of providers that no change of the row uses."""
         used = {planned.entry.get("provider_name") for planned in self._objects}
         sources: dict[str, set[str]] = {}
@@ -256,7 +260,7 @@ class Sealer:
             )
         unused = {name for name, full_names in sources.items() if used.isdisjoint(full_names)}
         nodes = self._configuration.nodes("provider")
-        return self._configuration.reach(
+        return self._configuration.find_reachable(
             node for node in nodes if self._is_open or node.head[1] not in unused
         )
 
@@ -273,7 +277,7 @@ class Sealer:
         reach = self._behind_providers
         if not reach.nodes:
             return {}
-        in_files = dict(given(self._place.stack, self._root, {}))
+        in_files = dict(read_assignments(self._place.stack, self._root, {}))
         own = {
             name
             for name in reach.root_variables() & self._only_for_providers
@@ -293,8 +297,8 @@ class Sealer:
     def _from_environment(self, variables: Iterable[str]) -> list[str]:
         stack, root = self._place.stack, self._root
         in_files, in_job = (
-            dict(given(stack, root, {})),
-            dict(given(stack, root, self._place.environment)),
+            dict(read_assignments(stack, root, {})),
+            dict(read_assignments(stack, root, self._place.environment)),
         )
         names = (name for name in variables if in_job.get(name) != in_files.get(name))
         return sorted(name for name in names if not self._is_ephemeral(name))
@@ -339,7 +343,7 @@ class Sealer:
             node_of(planned.entry) for planned in self._objects if planned.change.op != "delete"
         ]
         changed += [Node((), ("output", planned.change.name)) for planned in self.outputs.on_row]
-        stated = self._configuration.reach(changed)
+        stated = self._configuration.find_reachable(changed)
         yield from self._values.callers(stated.reads)
         reach = self._deployed if self._is_open else stated
         variables = (
@@ -350,7 +354,7 @@ class Sealer:
         yield from (
             f"var.{name} from the environment" for name in self._from_environment(variables)
         )
-        in_files = dict(given(self._place.stack, self._root, {}))
+        in_files = dict(read_assignments(self._place.stack, self._root, {}))
         for name in sorted(
             self._behind_providers.root_variables() & self._only_for_providers & in_files.keys()
         ):

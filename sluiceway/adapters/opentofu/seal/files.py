@@ -10,10 +10,10 @@ from pathlib import Path
 
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.input_files import digest_files, list_tracked_files, walk_files
+from sluiceway.adapters.opentofu.code.backends import resolve_backend
 from sluiceway.adapters.opentofu.code.configuration import Node
 from sluiceway.adapters.opentofu.code.modules import Module
-from sluiceway.adapters.opentofu.code.states import backend_of
-from sluiceway.adapters.opentofu.code.string_values import UNKNOWN, StringValues
+from sluiceway.adapters.opentofu.code.possible_strings import UNKNOWN, PossibleStrings
 from sluiceway.adapters.opentofu.tools import LOCK_FILE, TOOLS
 from sluiceway.git_checkout import find_checkout_top
 from sluiceway.model.stacks import Stack
@@ -46,7 +46,7 @@ _LEFT_BY_A_JOB = re.compile(
 class InputFiles:
     """Collects files. All paths have a real directory; the last part may be a link."""
 
-    def __init__(self, place: Workplace, strings: StringValues) -> None:
+    def __init__(self, place: Workplace, strings: PossibleStrings) -> None:
         self._place, self._strings = place, strings
         self._root = real_path(place.directory)
         self._top = find_checkout_top(place.directory) or real_path(place.root)
@@ -331,7 +331,7 @@ class InputFiles:
         own = self._place.stack
         module = Module(self._root, TOOLS[own.tool].suffixes)
         backends = (
-            backend_of(stack, module, {}) for stack in self._stacks if stack.path == own.path
+            resolve_backend(stack, module, {}) for stack in self._stacks if stack.path == own.path
         )
         paths = (settings.get("path", "") for kind, settings in backends if kind == "local")
         return {real_path(self._root / path) for path in paths if path.isprintable()}

@@ -57,9 +57,11 @@ class Outputs:
     def _reads_if_any_varies(self) -> dict[str, set[Reference]]:
         """Return what each output reads. That takes a walk for each, so nothing if it could make no difference."""
         nodes = [node for node in self._configuration.nodes("output") if not node.scope]
-        all_reads = self._configuration.reach(nodes).reads
+        all_reads = self._configuration.find_reachable(nodes).reads
         if self._values.callers(all_reads) or any(map(self._values.changed_in_refresh, all_reads)):
-            return {node.address: self._configuration.reach([node]).reads for node in nodes}
+            return {
+                node.address: self._configuration.find_reachable([node]).reads for node in nodes
+            }
         return {}
 
     def _follows_the_provider(self, reads: Iterable[Reference]) -> bool:

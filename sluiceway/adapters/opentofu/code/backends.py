@@ -8,14 +8,12 @@ import os
 import re
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, replace
-from pathlib import Path
 
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.opentofu.code.hcl import Expression, Quoted
 from sluiceway.adapters.opentofu.code.modules import Module, settings_in
-from sluiceway.adapters.opentofu.code.variables import flags_in, given
+from sluiceway.adapters.opentofu.code.variables import parse_cli_args, read_assignments
 from sluiceway.adapters.opentofu.tools import TOOLS
-from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
 from sluiceway.model.stacks import Stack
 
@@ -99,7 +97,7 @@ def partial_backend(
     return PartialBackend(kind, missing) if missing and all(map(os.path.isfile, files)) else None
 
 
-def with_missing_settings(place: Workplace, failure: Failure) -> Failure:
+def explain_partial_backend(place: Workplace, failure: Failure) -> Failure:
     """Add what a partial backend lacks to an unexplained failure of ``init``.
 
     The tool is asked first: a replay lacks the environment that completed the backend when it was recorded.
@@ -125,7 +123,7 @@ def backend_kind(module: Module) -> str:
     return (*module.backend.labels, module.backend.type)[0] if module.backend else "local"
 
 
-def workspace_of(stack: Stack, environment: Mapping[str, str]) -> str:
+def get_workspace(stack: Stack, environment: Mapping[str, str]) -> str:
     """Return the workspace in which a stack's commands run."""
     return stack.options.get("workspace") or environment.get("TF_WORKSPACE") or "default"
 
@@ -139,36 +137,7 @@ def backend_arguments(stack: Stack) -> list[str]:
     ]
 
 
-def clash(place: Workplace) -> Reason | None:
-    """Return why the stack must not be planned, if a neighbour has the same state."""
-    stack, others = place.stack, [other for other in place.neighbours if other.tool in TOOLS]
-    own = _state(place, stack) if others else ""
-    if sharing := [other.id for other in others if _state(place, other) == own]:
-        named = ", ".join(sharing[:3]) + (f" and {len(sharing) - 3} more" if sharing[3:] else "")
-        return Reason(
-            "preparation-failed",
-            f"{stack.id} has the same backend and workspace as {named}, so a deploy of one would take over the "
-            "other's objects",
-            "Give each its own workspace, or its own backendConfig or backendConfigFiles.",
-            detail="state-shared",
-            names={"stack": sharing[0]},
-        )
-    return None
-
-
-def _state(place: Workplace, stack: Stack) -> str:
-    """Return a digest that is the same for two stacks with one state."""
-    if ("state", stack.id) not in place.shared:
-        # Where this job lacks a neighbour's env file, which may name a workspace, its state can't be told.
-        environment = place.environment_of(stack)
-        described = ascii(
-            stack.id if environment is None else _described(stack, place.root, environment)
-        )
-        place.shared["state", stack.id] = hashlib.sha256(described.encode()).hexdigest()
-    return str(place.shared["state", stack.id])
-
-
-def backend_of(
+def resolve_backend(
     stack: Stack, module: Module, environment: Mapping[str, str]
 ) -> tuple[str, dict[str, str]]:
     """Return the type of a stack's backend, and its settings as far as they can be worked out."""
@@ -178,36 +147,17 @@ def backend_of(
     }
 
 
-def location(place: Workplace, module: Module) -> str:
+def describe_state_location(place: Workplace, module: Module) -> str:
     """Return which state a plan is for: a copy of a state has its lineage, and a key of one's own is the same for all.
 
     Of the backend only what the files say of the place counts, since each job may have its own way in.
     """
-    kind, settings = backend_of(place.stack, module, {})
+    kind, settings = resolve_backend(place.stack, module, {})
     counted = set(
         _PLACES.get(kind, "path workspace_dir name organization bucket key prefix").split()
     ) - {"conn_str"}
     named = sorted(it for it in settings.items() if it[0] in counted)
-    return ascii((workspace_of(place.stack, place.environment), kind, named))
-
-
-def _described(stack: Stack, root: Path, environment: Mapping[str, str]) -> object:
-    module = Module(root / stack.path, TOOLS[stack.tool].suffixes)
-    if partial_backend(stack, module, environment):
-        return stack.id
-    kind, settings = backend_of(stack, module, environment)
-    workspace = workspace_of(stack, environment)
-    if kind == "local":
-        path = settings.get("path") or "terraform.tfstate"
-        if workspace != "default":
-            path = f"{settings.get('workspace_dir') or 'terraform.tfstate.d'}/{workspace}/terraform.tfstate"
-        return os.path.realpath(module.directory / ascii(path)[1:-1])
-    settings |= {f"${name}": value for name, value in environment.items()}
-    counted = _PLACES[kind].split() if kind in _PLACES else sorted(settings)
-    if kind == "cloud" and workspace == "default":
-        # without a name, these select the workspace
-        counted += ["tags", "project", "$TF_CLOUD_PROJECT"]
-    return kind, workspace, [(name, settings[name]) for name in counted if name in settings]
+    return ascii((get_workspace(place.stack, place.environment), kind, named))
 
 
 def _settings(
@@ -230,7 +180,7 @@ def _settings(
 def _all_backend_arguments(stack: Stack, environment: Mapping[str, str]) -> list[str]:
     flags = [
         value
-        for flag, value in flags_in(environment, "TF_CLI_ARGS_init")
+        for flag, value in parse_cli_args(environment, "TF_CLI_ARGS_init")
         if flag == "-backend-config" and value
     ]
     return [*flags, *backend_arguments(stack)]
@@ -263,7 +213,8 @@ class _Values:
     def _named(self, name: str, depth: int) -> str:
         if not self._known:
             self._known = {
-                f"var.{key}": it for key, it in given(self._stack, self._module, self._environment)
+                f"var.{key}": it
+                for key, it in read_assignments(self._stack, self._module, self._environment)
             }
             for block in self._module.blocks("locals"):
                 self._known |= {f"local.{key}": it for key, it in block.attributes.items()}

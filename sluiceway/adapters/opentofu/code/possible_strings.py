@@ -47,7 +47,7 @@ _FORMAT_VERB = re.compile(r"(%[^A-Za-z%]*+[A-Za-z%]?)")
 _GLOB = re.compile(r"\*\*/|[*?]+|\[[^\]]*+\]|\{[^}]*+\}")
 
 
-class StringValues:
+class PossibleStrings:
     """The strings of a stack's code. ``variables`` has those in the value of each variable of the root module.
 
     Paths are relative to the root module, as the tools have them.
@@ -147,7 +147,7 @@ class _Reader:
     """Reads one expression."""
 
     def __init__(
-        self, values: StringValues, node: Node, expression: Expression, depth: int
+        self, values: PossibleStrings, node: Node, expression: Expression, depth: int
     ) -> None:
         self._values, self._node, self._depth = values, node, depth
         self.tokens = hcl.flatten(expression)
