@@ -287,7 +287,7 @@ def _recording(data: bytes) -> Iterator[str]:
 
 def _config(data: bytes) -> Iterator[str]:
     (room() / "sluiceway.yaml").write_bytes(data)
-    for problem in reading.read(room()).problems:
+    for problem in reading.read_config(room()).problems:
         yield problem.problem
         yield problem.key
 

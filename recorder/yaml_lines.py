@@ -9,7 +9,7 @@ from typing import Any, NoReturn, cast
 
 import yaml
 
-from sluiceway.config.document import parse, problems_of
+from sluiceway.config.document import parse, to_problems
 from sluiceway.config.file import decode
 from sluiceway.model.paths import Segment
 from sluiceway.model.stacks import Problem
@@ -50,7 +50,7 @@ class Located:
         text = decode(data)
         # The reader of sluiceway.yaml explains bad YAML. It refuses every tag; here YAML's own (!!str) are fine.
         findings = parse(text, "is empty")[1] if isinstance(text, str) else [text]
-        wrong = problems_of(
+        wrong = to_problems(
             [it for it in findings if "`tag:yaml.org," not in it.problem], str(file)
         )
         if wrong or not isinstance(text, str):

@@ -12,10 +12,10 @@ from sluiceway.adapters.encrypted_files import as_check_problems
 from sluiceway.adapters.registry import find_adapter
 from sluiceway.commands.arguments import Arguments, Exit, Format, UsageProblem
 from sluiceway.commands.output import Output
-from sluiceway.commands.project import Problems, Project, annotate_problems, open_project
+from sluiceway.commands.project import ConfigProblems, Project, annotate_problems, open_project
 from sluiceway.config.discovery import key_path
-from sluiceway.config.document import Finding, problems_of
-from sluiceway.config.reading import read
+from sluiceway.config.document import Finding, to_problems
+from sluiceway.config.reading import read_config
 from sluiceway.git_checkout import default_branch, find_checkout_top
 from sluiceway.job_log.log import JobLog
 from sluiceway.model.order import sorted_unique
@@ -32,7 +32,7 @@ def run(args: Arguments, output: Output) -> int:
     """Report every problem at once; none is ``Exit.DONE``."""
     try:
         project = open_project(args)
-    except Problems as found:
+    except ConfigProblems as found:
         project, problems = None, found.problems
     else:
         problems = ()
@@ -66,7 +66,9 @@ def _stack_findings(
 ) -> tuple[tuple[Problem, ...], tuple[Problem, ...]]:
     """Return the errors and the warnings that only ``check`` looks for. A stack without an entry gets only errors."""
     indexes = {entry.stack.id: entry.index for entry in project.config.entries}
-    reading = cache(lambda: read(project.root, find_adapter))  # only for the lines of findings
+    reading = cache(
+        lambda: read_config(project.root, find_adapter)
+    )  # only for the lines of findings
     errors, warnings = list[Problem](), list[Problem]()
     for stack in project.stacks:
         for finding in (
@@ -74,7 +76,7 @@ def _stack_findings(
         ):
             if stack.id in indexes:
                 key = ("stacks", indexes[stack.id], *key_path(finding.key))
-                problems = problems_of(
+                problems = to_problems(
                     [Finding(reading().position(key), key, finding.problem)], reading().file
                 )
                 (errors if finding.fails_preview else warnings).extend(problems)
@@ -130,7 +132,7 @@ def _branch(args: Arguments, top: Path) -> str | None:
     from sluiceway.commands.github_run import WorkflowRun  # noqa: PLC0415 - only for a filter of pushes
 
     try:
-        branch = WorkflowRun.of(args).default_branch
+        branch = WorkflowRun.from_arguments(args).default_branch
     except UsageProblem:
         branch = ""
     return branch or default_branch(top)

@@ -92,10 +92,10 @@ def command(
 
         @wraps(function)
         def called(**given: Any) -> None:
-            from sluiceway.commands.errors import exit_code_of  # noqa: PLC0415 - `--help` needs none of it
+            from sluiceway.commands.errors import run_command  # noqa: PLC0415 - `--help` needs none of it
 
             args = Arguments(**{name: given.pop(name) for name in shared}, environ=os.environ)
-            raise typer.Exit(exit_code_of(args, lambda output: function(args, output, **given)))
+            raise typer.Exit(run_command(args, lambda output: function(args, output, **given)))
 
         # typer reads the options from the signature.
         parameters = [*own, *shared.values()]

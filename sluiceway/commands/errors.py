@@ -9,7 +9,7 @@ from traceback import walk_tb
 
 from sluiceway.commands.arguments import Arguments, Exit, UsageProblem
 from sluiceway.commands.output import Output, report_files
-from sluiceway.commands.project import Problems, annotate_problems
+from sluiceway.commands.project import ConfigProblems, annotate_problems
 from sluiceway.job_log.log import JobLog
 from sluiceway.model.reasons import Reason, internal_error
 from sluiceway.processes.temp_dirs import PrivateDirectoryError
@@ -17,7 +17,7 @@ from sluiceway.processes.temp_dirs import PrivateDirectoryError
 _OURS = Path(__file__).parents[1]
 
 
-def exit_code_of(args: Arguments, command: Callable[[Output], int]) -> int:
+def run_command(args: Arguments, command: Callable[[Output], int]) -> int:
     """Run ``command`` with an :class:`Output` on stdout, and return its exit code. Only a signal's exception passes."""
     output = Output.on(sys.stdout, args)
     with JobLog(sys.stderr, github=args.github) as log:
@@ -38,7 +38,7 @@ def _run(args: Arguments, command: Callable[[Output], int], output: Output, log:
     try:
         output.files = report_files(args.output or ())
         return command(output)
-    except Problems as found:
+    except ConfigProblems as found:
         annotate_problems(log, args, "error", found.problems)
         log.write(f"sluiceway: {found} in {found.where}; nothing was run")
         return Exit.USAGE

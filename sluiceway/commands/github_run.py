@@ -23,7 +23,7 @@ class Attempt:
     number: int
 
     @classmethod
-    def of_url(cls, url: str) -> Self | None:
+    def from_url(cls, url: str) -> Self | None:
         """Return the attempt whose page this is, as :attr:`WorkflowRun.url` writes it."""
         found = _ATTEMPT.search(url)
         return cls(int(found[1]), int(found[2])) if found else None
@@ -47,7 +47,7 @@ class WorkflowRun:
     default_branch: str = ""
 
     @classmethod
-    def of(cls, args: Arguments) -> Self:
+    def from_arguments(cls, args: Arguments) -> Self:
         """Read the run from the environment. Raises :class:`UsageProblem` for what can't be read."""
         environ = args.environ
         run, number = environ.get("GITHUB_RUN_ID", ""), environ.get("GITHUB_RUN_ATTEMPT", "1")

@@ -69,7 +69,7 @@ class Output:
         for path, form in self.files.items():
             content = render(form).encode("utf-8", "backslashreplace")
             try:
-                write_whole(path, content)
+                write_atomically(path, content)
             except OSError as error:
                 self.unwritten.append(
                     f"{make_visible(str(path))} can't be written: {error.strerror}"
@@ -153,7 +153,7 @@ def _mode(path: Path) -> int:
         return 0
 
 
-def write_whole(path: Path, content: bytes) -> None:
+def write_atomically(path: Path, content: bytes) -> None:
     """Write a file whole or not at all, with the rights that a new file has here; a link keeps leading to it.
 
     What is there and is no plain file (a pipe, ``/dev/stderr``) is written to as it is.

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 from sluiceway.commands.arguments import Arguments, UsageProblem
 from sluiceway.config import Config
 from sluiceway.config.discovery import Discovered, discover
-from sluiceway.config.file import NAMES
+from sluiceway.config.file import CONFIG_NAMES
 from sluiceway.git_checkout import find_checkout_top
 from sluiceway.job_log.log import JobLog, Level
 from sluiceway.model.stacks import Problem, Stack
@@ -18,13 +18,13 @@ from sluiceway.model.text import format_count, make_visible
 _LISTED = 20
 
 
-class Problems(Exception):
+class ConfigProblems(Exception):
     """The repo's ``sluiceway.yaml``, or what it names, has problems: nothing runs."""
 
     def __init__(self, problems: Sequence[Problem]) -> None:
         super().__init__(format_count(len(problems), "problem"))
         self.problems = tuple(problems)
-        is_ours = any(problem.key or problem.file in NAMES for problem in problems)
+        is_ours = any(problem.key or problem.file in CONFIG_NAMES for problem in problems)
         self.where = (
             "what sluiceway.yaml says" if is_ours else "the files of stacks that were found"
         )
@@ -114,7 +114,7 @@ def _above(root: Path) -> Path | None:
     top = find_checkout_top(root)
     places = [place for place in root.resolve().parents if top and place.is_relative_to(top)]
     return next(
-        (place for place in places if any((place / name).is_file() for name in NAMES)), None
+        (place for place in places if any((place / name).is_file() for name in CONFIG_NAMES)), None
     )
 
 
@@ -131,11 +131,11 @@ def open_project(args: Arguments, command: str = "", names: Sequence[str] = ()) 
     root, name = (replay.root, replay.repository) if replay else (args.root or Path(), given)
     found = discover(root, wanted=names)
     if not isinstance(found, Discovered):
-        raise Problems(found)
+        raise ConfigProblems(found)
     config, warnings = found.config, found.warnings
     if config.file is None and found.stacks and replay is None and (above := _above(root)):
         said = f"is not here, and the one in {above} is not read: if it is for these stacks, name that with --root"
-        warnings += (Problem(NAMES[0], 0, "", said),)
+        warnings += (Problem(CONFIG_NAMES[0], 0, "", said),)
     return Project(
         root,
         name or config.repository,

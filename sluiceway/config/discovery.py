@@ -10,10 +10,10 @@ from pathlib import Path
 
 from sluiceway.adapters.base import Adapter, ChecksNeighbours, ChecksPath, FileProblem
 from sluiceway.adapters.registry import find_adapter
-from sluiceway.config.document import Finding, problems_of
+from sluiceway.config.document import Finding, to_problems
 from sluiceway.config.found import Harvest, harvest
 from sluiceway.config.model import Config, Entry
-from sluiceway.config.reading import Find, PartialEntry, Reading, read
+from sluiceway.config.reading import Find, PartialEntry, Reading, read_config
 from sluiceway.git_checkout import find_checkout_top
 from sluiceway.model.globs import glob_matches
 from sluiceway.model.order import sort_by_code_unit
@@ -45,7 +45,7 @@ def discover(
     ``find`` gives the adapter of a tool, which says what a stack's files must hold. Where only some ids are ``wanted``
     and the file has them all, the repo is not searched for more.
     """
-    reading = read(root, find)
+    reading = read_config(root, find)
     config = reading.config
     declared: list[Entry | PartialEntry] = [*config.entries, *reading.partial]
     by_path: dict[str, list[Stack]] = {}
@@ -181,7 +181,7 @@ def _gone(reading: Reading, entries: list[Entry], root: Path) -> tuple[Problem, 
         if not (root / entry.stack.path).exists()
     ]
     said = "is not there, so the stack is empty: mend the path, or take the entry out once its deletes are deployed"
-    return problems_of([Finding(reading.position(key), key, said) for key in keys], reading.file)
+    return to_problems([Finding(reading.position(key), key, said) for key in keys], reading.file)
 
 
 def _idle_globs(reading: Reading, ids: Sequence[str]) -> tuple[Problem, ...]:
@@ -195,7 +195,7 @@ def _idle_globs(reading: Reading, ids: Sequence[str]) -> tuple[Problem, ...]:
         for index, glob in enumerate(reading.config.ignore)
         if not any(glob_matches(glob, stack_id) for stack_id in ids)
     ]
-    return problems_of(idle, reading.file)
+    return to_problems(idle, reading.file)
 
 
 def _malformed_value_globs(reading: Reading) -> tuple[Problem, ...]:
@@ -207,7 +207,7 @@ def _malformed_value_globs(reading: Reading) -> tuple[Problem, ...]:
         except ValueError as error:
             key = ("dashboard", "showValues", index)
             findings.append(Finding(reading.position(key), key, f"shows nothing: {error}"))
-    return problems_of(findings, reading.file)
+    return to_problems(findings, reading.file)
 
 
 def _remedy(glob: str, ids: Sequence[str]) -> str:

@@ -40,7 +40,7 @@ class Finding(NamedTuple):
     """True if the file is too large for our parser. It may still be valid YAML."""
 
 
-def problems_of(findings: list[Finding], file: str) -> tuple[Problem, ...]:
+def to_problems(findings: list[Finding], file: str) -> tuple[Problem, ...]:
     """Return the findings of ``file`` as problems, in the order of the file."""
     return tuple(
         Problem(
@@ -144,7 +144,7 @@ def parse(text: str, empty: str = _EMPTY) -> tuple[Node | None, list[Finding]]:
     return None, [*(builder.findings if builder else []), fatal]
 
 
-def position_of(root: Node, path: Path) -> Position:
+def find_position(root: Node, path: Path) -> Position:
     """Return where the key or item at ``path`` stands, or the nearest one above it that is there."""
     node, position = root, root.position
     for segment in path:

@@ -8,8 +8,8 @@ from pathlib import Path
 from sluiceway.config.document import Finding, Position
 from sluiceway.repo_files import is_inside, read_first_bytes
 
-NAMES = ("sluiceway.yaml", "sluiceway.yml")
-LARGEST = 4 * 1024 * 1024
+CONFIG_NAMES = ("sluiceway.yaml", "sluiceway.yml")
+MAX_FILE_BYTES = 4 * 1024 * 1024
 """The largest file that is read, in bytes: some 10,000 stacks."""
 
 _OTHER_ENCODINGS = (
@@ -24,9 +24,9 @@ _LINE_BREAK = re.compile("\r\n|\r|\n")
 
 def read_source(root: Path) -> tuple[str, str | Finding] | None:
     """Return the config file's name with its text or why it can't be read, or None when the repo has no such file."""
-    name = NAMES[0]
+    name = CONFIG_NAMES[0]
     try:
-        present = [one for one in NAMES if _is_there(root / one)]
+        present = [one for one in CONFIG_NAMES if _is_there(root / one)]
         if not present:
             return (
                 None
@@ -35,12 +35,12 @@ def read_source(root: Path) -> tuple[str, str | Finding] | None:
             )
         name = present[-1]
         problem = (
-            f"stands beside {NAMES[0]}: keep one of the two"
+            f"stands beside {CONFIG_NAMES[0]}: keep one of the two"
             if present[1:]
             else _why_no_file(root, root / name)
         )
         if problem is None:
-            return name, decode(read_first_bytes(root / name, LARGEST + 1))
+            return name, decode(read_first_bytes(root / name, MAX_FILE_BYTES + 1))
     except FileNotFoundError:
         problem = "is a link that leads nowhere: mend it, or remove it"
     except OSError as error:
@@ -68,8 +68,10 @@ def _is_there(path: Path) -> bool:
 
 def decode(data: bytes) -> str | Finding:
     """Return the text of a YAML file, without a byte order mark, or why it is not UTF-8 text."""
-    if len(data) > LARGEST:
-        return _at(0, f"is larger than {LARGEST // 1024 // 1024} MiB: take out what is not needed")
+    if len(data) > MAX_FILE_BYTES:
+        return _at(
+            0, f"is larger than {MAX_FILE_BYTES // 1024 // 1024} MiB: take out what is not needed"
+        )
     for mark, encoding in _OTHER_ENCODINGS:
         if data.startswith(mark):
             return _at(1, f"is saved as {encoding}: save it as UTF-8")

@@ -3,7 +3,7 @@
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from sluiceway.config.document import Finding, printable, problems_of
+from sluiceway.config.document import Finding, printable, to_problems
 from sluiceway.config.model import Entry
 from sluiceway.config.reading import Find, PartialEntry, Reading
 from sluiceway.config.search import MOST, Found
@@ -78,4 +78,4 @@ def _hidden(reading: Reading, found: Found, index: int) -> tuple[Problem, ...]:
         f"has the id `{printable(found.id)}` of the {found.tool} stack in {printable(found.seen.file)}, which gets "
         "no row: to have both, give this entry another `name` or `id`"
     )
-    return problems_of([Finding(reading.position(at), at, said)], reading.file)
+    return to_problems([Finding(reading.position(at), at, said)], reading.file)

@@ -52,7 +52,7 @@ def stack_id(path: str, name: str | None, given: str | None = None) -> str:
     return given or (f"{path}:{name}" if name else path)
 
 
-def config_from(file: str, keys: FileKeys) -> Config:
+def build_config(file: str, keys: FileKeys) -> Config:
     """Return what the file's keys say, without its entries."""
     return Config(
         file=file,
@@ -67,7 +67,7 @@ def config_from(file: str, keys: FileKeys) -> Config:
     )
 
 
-def entry_from(
+def build_entry(
     index: int, keys: StackKeys, tool: str, options: Mapping[str, Any], for_all: FileKeys
 ) -> Entry:
     """Return one entry, with what the file says ``for_all`` stacks where the entry says nothing itself."""

@@ -16,16 +16,16 @@ from sluiceway.config.document import (
     Finding,
     Node,
     Position,
+    find_position,
     nearest,
     parse,
-    position_of,
     printable,
-    problems_of,
+    to_problems,
 )
 from sluiceway.config.entries import Draft, check_dependencies, check_unique, drafts_of
-from sluiceway.config.file import NAMES, read_source
+from sluiceway.config.file import CONFIG_NAMES, read_source
 from sluiceway.config.keys import FileKeys, StackKeys
-from sluiceway.config.model import Config, config_from, entry_from
+from sluiceway.config.model import Config, build_config, build_entry
 from sluiceway.config.search import Search
 from sluiceway.config.validation_errors import findings_of, keys_of
 from sluiceway.model.paths import Path
@@ -66,7 +66,7 @@ class Reading:
 
     def position(self, path: Path) -> Position:
         """Return where the key or item at ``path`` stands in the file, or the nearest one above it."""
-        return position_of(self.root, path) if self.root else WHOLE_FILE
+        return find_position(self.root, path) if self.root else WHOLE_FILE
 
     def wrong_paths(self) -> set[Path]:
         """Return the path of each finding so far, and of all that holds it."""
@@ -84,10 +84,10 @@ class Reading:
     @property
     def problems(self) -> tuple[Problem, ...]:
         """All that is wrong, in the order of the file."""
-        return problems_of(self.findings, self.file)
+        return to_problems(self.findings, self.file)
 
 
-def read(root: FilePath, find: Find = find_adapter) -> Reading:
+def read_config(root: FilePath, find: Find = find_adapter) -> Reading:
     """Read the config file in ``root``; never raises for what it holds.
 
     Other files are read only for what it says of stacks that are found. A repo without the file has an empty config.
@@ -95,7 +95,7 @@ def read(root: FilePath, find: Find = find_adapter) -> Reading:
     """
     source, search = read_source(root), Search(root, ALWAYS_SEARCHED_TOOLS, find)
     if source is None:
-        return Reading(NAMES[0], Config(), search)
+        return Reading(CONFIG_NAMES[0], Config(), search)
     name, text = source
     if isinstance(text, Finding):
         return Reading(name, Config(), search, [text])
@@ -132,7 +132,7 @@ def _validate(reading: Reading, root: Node, find: Find) -> None:
     ]
     # In a file with too many problems, wrong globs that were not reported are left among those.
     for_all = keys or _if_valid(FileKeys, {"ignore": globs}) or FileKeys()
-    config = config_from(reading.file, for_all)
+    config = build_config(reading.file, for_all)
 
     drafts = drafts_of(stacks, wrong)
     all_known = len(drafts) == len(stacks) and all(draft.id for draft in drafts)
@@ -168,7 +168,7 @@ def _validate(reading: Reading, root: Node, find: Find) -> None:
         if model and ("stacks", index) not in wrong
     ]
     entries = tuple(
-        entry_from(index, model, tools[index], options[index], for_all) for index, model in right
+        build_entry(index, model, tools[index], options[index], for_all) for index, model in right
     )
     reading.config = replace(config, entries=entries)
 

@@ -7,7 +7,7 @@ from pydantic import BaseModel, ValidationError
 from pydantic.fields import FieldInfo
 
 from sluiceway.adapters.options import found
-from sluiceway.config.document import Finding, Node, nearest, node_at, position_of
+from sluiceway.config.document import Finding, Node, find_position, nearest, node_at
 from sluiceway.config.keys import LIST, MAPPING, TEXT
 from sluiceway.model.paths import Path, Segment
 
@@ -44,7 +44,9 @@ def keys_of(model: type[BaseModel]) -> list[str]:
 def _finding(detail: dict[str, Any], model: type[BaseModel], root: Node, at: Path) -> Finding:
     below = _without_tags(detail["loc"], key=detail["type"] == "extra_forbidden")
     path = (*at, *below)
-    return Finding(position_of(root, path), path, _words(detail, model, below, node_at(root, path)))
+    return Finding(
+        find_position(root, path), path, _words(detail, model, below, node_at(root, path))
+    )
 
 
 def _without_tags(loc: tuple[Segment, ...], *, key: bool) -> Path:

@@ -12,7 +12,7 @@ from sluiceway.commands.arguments import Arguments, Exit, UsageProblem
 from sluiceway.commands.context import open_context
 from sluiceway.commands.github_run import WorkflowRun
 from sluiceway.commands.output import Output
-from sluiceway.commands.project import Problems, Project, open_project
+from sluiceway.commands.project import ConfigProblems, Project, open_project
 from sluiceway.dashboard.apply.command import apply
 from sluiceway.dashboard.auto import auto
 from sluiceway.dashboard.check_github.probe import Probe, check_github
@@ -76,7 +76,7 @@ class Invocation:
             except UsageProblem as problem:
                 result.problems.append(make_visible(f"{problem}."))
                 raise
-            except Problems as found:
+            except ConfigProblems as found:
                 words = f"{found} in {found.where}: they are annotations of this run."
                 result.problems.append(make_visible(words))
                 raise
@@ -95,7 +95,7 @@ class Invocation:
             return sharding.Shard.parse(self.shard).scan(
                 args, output, self.rows, self.drift, self.now
             )
-        run = WorkflowRun.of(args)
+        run = WorkflowRun.from_arguments(args)
         if self.command == "check-github":
             asked = Probe(
                 self._connect(args, run),
@@ -119,7 +119,7 @@ class Invocation:
             return self._work(step, work)
 
     def _pull_request(self, args: Arguments, output: Output, result: Result, log: JobLog) -> int:
-        run, file = WorkflowRun.of(args), self.rows or Path()
+        run, file = WorkflowRun.from_arguments(args), self.rows or Path()
         pull = pull_of(run, args.environ.get("GITHUB_ACTOR", ""))
         if isinstance(pull, events.Skip):
             log.annotate("notice", pull.why)
@@ -162,7 +162,7 @@ class Invocation:
             try:
                 context = held.enter_context(open_context(args, output, self.command))
                 _require_config(context.project)
-            except (Problems, DashboardError):
+            except (ConfigProblems, DashboardError):
                 if self.command in ("auto", "resolve") and not run.fork:
                     tell_stuck(github, run, NO_PROJECT, scan_too=True)
                 raise

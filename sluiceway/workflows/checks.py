@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterator, Mapping
 from pathlib import Path as FilePath
 from typing import Literal, NamedTuple
 
-from sluiceway.config.document import Finding, Node, parse, position_of, printable, problems_of
+from sluiceway.config.document import Finding, Node, find_position, parse, printable, to_problems
 from sluiceway.config.file import decode
 from sluiceway.model.paths import Path
 from sluiceway.model.stacks import Problem
@@ -98,7 +98,7 @@ def check_workflows(
         ]
         remarks += [("warning", path, words) for path, words in pitfalls]
         found[file] = [
-            (level, Finding(position_of(workflow.root, at), at, words))
+            (level, Finding(find_position(workflow.root, at), at, words))
             for level, at, words in remarks
         ]
     return WorkflowReport(_of_level("error", found), _of_level("warning", found))
@@ -111,7 +111,7 @@ def _of_level(
         file: [one for its, one in dict.fromkeys(found[file]) if its == level]
         for file in sorted(found)
     }
-    return tuple(problem for file, some in findings.items() for problem in problems_of(some, file))
+    return tuple(problem for file, some in findings.items() for problem in to_problems(some, file))
 
 
 def _read(content: bytes) -> Node | tuple[_Level, Finding]:
@@ -158,7 +158,7 @@ def _placeholder(workflow: Workflow) -> Iterator[_Remark]:
     """Report it once, however many steps have it: it is one thing to fill in."""
     if steps := [step for step in workflow.steps if step.uses.lower().startswith(_PLACEHOLDERS)]:
         also = "".join(
-            f" and in line {position_of(workflow.root, (*step.path, 'uses')).line}"
+            f" and in line {find_position(workflow.root, (*step.path, 'uses')).line}"
             for step in steps[1:]
         )
         words = f"`{printable(steps[0].uses)}` stands for the repository that holds Sluiceway's action: write yours"

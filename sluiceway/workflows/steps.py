@@ -8,7 +8,7 @@ from pathlib import Path as FilePath
 from typing import Any, Self
 
 from sluiceway.config.document import Node
-from sluiceway.config.file import LARGEST
+from sluiceway.config.file import MAX_FILE_BYTES
 from sluiceway.model.paths import Path
 from sluiceway.repo_files import is_inside, read_first_bytes, real_path
 from sluiceway.workflows.conditions import holds
@@ -179,7 +179,7 @@ def _content(path: FilePath) -> bytes | None:
     try:
         if not stat.S_ISREG(path.lstat().st_mode):
             return None
-        return read_first_bytes(path, LARGEST + 1)
+        return read_first_bytes(path, MAX_FILE_BYTES + 1)
     except (OSError, ValueError):
         return None
 

@@ -14,7 +14,7 @@ from sluiceway.commands.init.workflow_text import ACTION, workflow_text
 from sluiceway.commands.output import Output
 from sluiceway.commands.project import open_project
 from sluiceway.config.discovery import Discovered, discover
-from sluiceway.config.file import NAMES
+from sluiceway.config.file import CONFIG_NAMES
 from sluiceway.model.show_values import COMMON_PATHS
 from sluiceway.workflows import check_workflows
 from tests.adapters.helm.chart.test_proposals import chart
@@ -152,7 +152,7 @@ def test_what_was_there_stands_again_where_the_other_file_cannot_be_written(
             raise OSError(errno.ENOSPC, "No space left on device")
         path.write_bytes(content)
 
-    monkeypatch.setattr(command, "write_whole", full)
+    monkeypatch.setattr(command, "write_atomically", full)
     assert "No space left on device; nothing was written" in refused(tmp_path, force=False)
     assert not (tmp_path / "sluiceway.yaml").exists()
     (tmp_path / "sluiceway.yaml").write_text("mine: 1\n")
@@ -189,7 +189,7 @@ def test_a_directory_in_the_place_of_a_file_is_refused(tmp_path: Path) -> None:
 
 
 def test_of_two_config_files_one_has_to_go_first(tmp_path: Path) -> None:
-    for name in NAMES:
+    for name in CONFIG_NAMES:
         (tmp_path / name).write_text("mine: 1\n")
     assert refused(tmp_path, force=True) == "sluiceway.yaml and sluiceway.yml are both there: keep one of the two"
 

@@ -17,7 +17,7 @@ import pytest
 import yaml
 from jsonschema import Draft202012Validator
 
-from sluiceway.config.reading import read
+from sluiceway.config.reading import read_config
 from sluiceway.config.schema import json_schema
 
 GROUPS = {
@@ -48,7 +48,7 @@ def test_case(name, editor, tmp_path):
     for value, problems in cases(group):
         text = group["file"].replace("$value", json.dumps(value)).replace("$text", str(value))
         (tmp_path / "sluiceway.yaml").write_text(text, encoding="utf-8")
-        reading = read(tmp_path)
+        reading = read_config(tmp_path)
         assert [f"{it.line} {it.key}: {it.problem}" for it in reading.problems] == problems, text
         assert all(it.file == "sluiceway.yaml" for it in reading.problems)
         if not problems:

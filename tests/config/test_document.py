@@ -12,12 +12,12 @@ from sluiceway.config.document import (
     LONGEST,
     Finding,
     Position,
+    find_position,
     node_at,
     parse,
-    position_of,
     printable,
-    problems_of,
     scalar,
+    to_problems,
 )
 from sluiceway.model.stacks import Problem
 from tests.strategies import for_all, for_each
@@ -90,17 +90,17 @@ def test_keys_are_text_as_written() -> None:
 def test_every_key_and_item_knows_its_place() -> None:
     node, _ = parse("# comment\na:\n  - x\n  -\n    b: 1\n    c: {d: 2}\n")
     assert node is not None
-    assert position_of(node, ()) == Position(2, 1)
-    assert position_of(node, ("a",)) == Position(2, 1)
-    assert position_of(node, ("a", 0)) == Position(3, 5)
-    assert position_of(node, ("a", 1, "b")) == Position(5, 5)
-    assert position_of(node, ("a", 1, "c", "d")) == Position(6, 9)
+    assert find_position(node, ()) == Position(2, 1)
+    assert find_position(node, ("a",)) == Position(2, 1)
+    assert find_position(node, ("a", 0)) == Position(3, 5)
+    assert find_position(node, ("a", 1, "b")) == Position(5, 5)
+    assert find_position(node, ("a", 1, "c", "d")) == Position(6, 9)
 
 
 def test_what_is_not_there_stands_where_it_would_belong() -> None:
     node, _ = parse("a:\n  - b: 1\n")
     assert node is not None
-    assert position_of(node, ("a", 0, "missing", "deeper")) == position_of(node, ("a", 0))
+    assert find_position(node, ("a", 0, "missing", "deeper")) == find_position(node, ("a", 0))
     assert node_at(node, ("a", 0, "missing", "deeper")) is None
 
 
@@ -120,7 +120,7 @@ def test_merging_adds_what_a_mapping_does_not_say_itself() -> None:
 def test_a_merged_key_stands_where_it_was_written() -> None:
     node, _ = parse("- &a\n  x: 1\n- <<: *a\n")
     assert node is not None
-    assert position_of(node, (1, "x")) == Position(2, 3)
+    assert find_position(node, (1, "x")) == Position(2, 3)
 
 
 def test_a_quoted_merge_key_is_a_key() -> None:
@@ -261,7 +261,7 @@ def test_problems_stand_in_the_order_of_the_file() -> None:
         Finding(Position(10, 1), ("c",), "last"),
         Finding(Position(2, 1), ("a", 0, "x"), "first"),
     ]
-    assert problems_of(findings, "sluiceway.yml") == (
+    assert to_problems(findings, "sluiceway.yml") == (
         Problem("sluiceway.yml", 2, "a[0].x", "first"),
         Problem("sluiceway.yml", 2, "b", "second of its line"),
         Problem("sluiceway.yml", 10, "c", "last"),
@@ -273,7 +273,7 @@ def test_a_problem_of_another_file_names_it_and_keeps_its_turn() -> None:
         Finding(Position(9, 1), ("b",), "later"),
         Finding(Position(3, 1), ("a",), "earlier", "web/x.yaml", 77),
     ]
-    assert [(problem.file, problem.line) for problem in problems_of(findings, "sluiceway.yaml")] == [
+    assert [(problem.file, problem.line) for problem in to_problems(findings, "sluiceway.yaml")] == [
         ("web/x.yaml", 77),
         ("sluiceway.yaml", 9),
     ]

@@ -4,7 +4,7 @@ from pathlib import Path
 import pytest
 
 from sluiceway.config.document import Finding
-from sluiceway.config.file import LARGEST, decode, read_source
+from sluiceway.config.file import MAX_FILE_BYTES, decode, read_source
 
 
 def refusal(root: Path) -> str:
@@ -114,7 +114,7 @@ def test_utf_8_with_and_without_a_byte_order_mark() -> None:
         (b"\xef\xbb\xbfa: 1\nb: 2\n\xe9\n", "3 holds bytes that are not UTF-8: save it as UTF-8"),
         (b"a: 1\rb: 2\r\n\xed\xa0\x80", "3 holds bytes that are not UTF-8: save it as UTF-8"),
         (b"a: 1\n\nb: \x1b[0m", "3 holds a character that YAML doesn't allow (U+001B): take it out"),
-        (b"#" * (LARGEST + 1), "0 is larger than 4 MiB: take out what is not needed"),
+        (b"#" * (MAX_FILE_BYTES + 1), "0 is larger than 4 MiB: take out what is not needed"),
     ],
     ids=range(9),
 )

@@ -9,7 +9,7 @@ from sluiceway.adapters.registry import find_adapter
 from sluiceway.config import validation_errors
 from sluiceway.config.keys import DashboardKeys, FileKeys, ScanKeys, StackKeys
 from sluiceway.config.model import Config, Entry
-from sluiceway.config.reading import read
+from sluiceway.config.reading import read_config
 from sluiceway.config.validation_errors import keys_of
 from sluiceway.model.stacks import Problem, Stack
 from tests.fakes import FakeAdapter
@@ -21,7 +21,7 @@ Told = Callable[[str], list[str]]
 def load(tmp_path: Path) -> Callable[[str], Config | tuple[Problem, ...]]:
     def loaded(text: str) -> Config | tuple[Problem, ...]:
         (tmp_path / "sluiceway.yaml").write_text(text, encoding="utf-8")
-        reading = read(tmp_path, lambda tool: FakeAdapter() if tool == "fake" else find_adapter(tool))
+        reading = read_config(tmp_path, lambda tool: FakeAdapter() if tool == "fake" else find_adapter(tool))
         return reading.problems or reading.config
 
     return loaded
@@ -147,7 +147,7 @@ def test_all_is_optional(config: Callable[[str], Config]) -> None:
 
 
 def test_no_file_is_no_stacks(tmp_path: Path) -> None:
-    reading = read(tmp_path)
+    reading = read_config(tmp_path)
     assert (reading.config, reading.problems) == (Config(file=None), ())
 
 
@@ -300,7 +300,7 @@ def test_no_file_whatever_raises(tmp_path, rounds):
         texts = (near_yaml(dice), f"stacks:\n- {near_yaml(dice)}\n- {near_yaml(dice)}\n", f"stacks: [{entry}]")
         for data in (dice.randbytes(dice.randrange(200)), *(it.encode("utf-8", "surrogatepass") for it in texts)):
             (tmp_path / "sluiceway.yaml").write_bytes(data)
-            assert all(it.problem.isprintable() and it.key.isprintable() for it in read(tmp_path).problems), data
+            assert all(it.problem.isprintable() and it.key.isprintable() for it in read_config(tmp_path).problems), data
 
 
 def test_ids_never_collide_in_silence(load):

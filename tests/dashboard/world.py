@@ -13,7 +13,7 @@ from typing import Any
 from sluiceway.adapters import registry
 from sluiceway.adapters.base import Workplace
 from sluiceway.commands.arguments import Arguments
-from sluiceway.commands.errors import exit_code_of
+from sluiceway.commands.errors import run_command
 from sluiceway.dashboard.body import Board, DashboardRow, parse
 from sluiceway.dashboard.entry import Invocation
 from sluiceway.dashboard.github import GitHub
@@ -265,7 +265,7 @@ class World:
         out, log = io.StringIO(), io.StringIO()
         checkout, adapter = self._at(environ["GITHUB_SHA"]), installed(self.cluster.adapter)
         with redirect_stdout(out), redirect_stderr(log), adapter, checkout:
-            code = exit_code_of(settings, lambda output: invocation.run(settings, output))
+            code = run_command(settings, lambda output: invocation.run(settings, output))
         return Outcome(
             code, out.getvalue(), log.getvalue(), self._outputs(here / "output"), _read(here / "result.json")
         )

@@ -13,8 +13,8 @@ from sluiceway.commands.arguments import Arguments, Exit, UsageProblem
 from sluiceway.commands.init.config_text import config_text
 from sluiceway.commands.init.proposals import Proposed, proposed, tools_in_use
 from sluiceway.commands.init.workflow_text import ACTION, BRANCH, job_steps, workflow_text
-from sluiceway.commands.output import Output, write_whole
-from sluiceway.config.file import NAMES
+from sluiceway.commands.output import Output, write_atomically
+from sluiceway.config.file import CONFIG_NAMES
 from sluiceway.config.keys import REPOSITORY
 from sluiceway.git_checkout import default_branch, find_checkout_top, origin_name
 from sluiceway.model.text import format_count, make_visible
@@ -41,7 +41,9 @@ def run(args: Arguments, output: Output, *, force: bool, action: str | None) -> 
     top = find_checkout_top(root)
     workflow = Target(top or root, WORKFLOW)
     found = [
-        target for target in (workflow, *(Target(root, name) for name in NAMES)) if target.exists
+        target
+        for target in (workflow, *(Target(root, name) for name in CONFIG_NAMES))
+        if target.exists
     ]
     if found and not force:
         shown = " and ".join(target.shown for target in found)
@@ -50,14 +52,14 @@ def run(args: Arguments, output: Output, *, force: bool, action: str | None) -> 
             f"{shown} {is_there} already: move {it} away, or write over {it} with --force"
         )
     there = [target.name for target in found]
-    if there[-len(NAMES) :] == [*NAMES]:
-        raise UsageProblem(f"{' and '.join(NAMES)} are both there: keep one of the two")
+    if there[-len(CONFIG_NAMES) :] == [*CONFIG_NAMES]:
+        raise UsageProblem(f"{' and '.join(CONFIG_NAMES)} are both there: keep one of the two")
     branch = default_branch(top) if top else None
     below = root.resolve().relative_to(top).as_posix() if top else "."
     origin = origin_name(top) if top else ""
     repository = origin if re.fullmatch(REPOSITORY, origin) else ""
     proposals = proposed(root)
-    config = Target(root, next((name for name in NAMES if name in there), NAMES[0]))
+    config = Target(root, next((name for name in CONFIG_NAMES if name in there), CONFIG_NAMES[0]))
     steps = job_steps(top or root, _paths(proposals, below))
     _write(
         {
@@ -111,7 +113,7 @@ def _write(texts: Mapping[Target, str]) -> None:
         path = target.path
         try:
             before[path] = path.read_bytes() if path.exists() else None
-            write_whole(path, text.encode())
+            write_atomically(path, text.encode())
         except OSError as error:
             _undo(before)
             raise _unwritten(path, error) from None
@@ -137,7 +139,7 @@ def _undo(before: Mapping[Path, bytes | None]) -> None:
             if content is None:
                 path.unlink(missing_ok=True)
             elif path.read_bytes() != content:
-                write_whole(path, content)
+                write_atomically(path, content)
 
 
 def _unwritten(path: Path, error: OSError) -> UsageProblem:

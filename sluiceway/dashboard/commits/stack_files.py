@@ -9,7 +9,7 @@ from pathlib import Path
 from sluiceway.adapters.base import ReadsElsewhere
 from sluiceway.adapters.registry import find_adapter
 from sluiceway.commands.project import Project
-from sluiceway.config.file import NAMES
+from sluiceway.config.file import CONFIG_NAMES
 from sluiceway.model.globs import GuessedGlob, glob_matches
 from sluiceway.model.stacks import Stack
 
@@ -48,7 +48,7 @@ def touched_stacks(
             if _covers(glob, file)
         ]
         is_owned = from_root.startswith("../") or any(owns for _, owns in matches)
-        if from_root in NAMES or not (
+        if from_root in CONFIG_NAMES or not (
             is_owned or any(glob_matches(glob, from_root) for glob in unrelated)
         ):
             return set(claims), from_root

@@ -179,7 +179,7 @@ def _record(step: Step, deployment: Deployment, statuses: Sequence[Status]) -> R
     owner = (
         None
         if is_waiting
-        else Attempt.of_url((claims or starts or statuses[:1])[-1].log_url) or approval.attempt
+        else Attempt.from_url((claims or starts or statuses[:1])[-1].log_url) or approval.attempt
     )
     status = results[-1] if results else statuses[0]
     return Record(

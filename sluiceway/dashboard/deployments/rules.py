@@ -7,9 +7,9 @@ from dataclasses import dataclass
 from pydantic import ValidationError
 
 from sluiceway.config.document import parse
-from sluiceway.config.file import NAMES, decode
+from sluiceway.config.file import CONFIG_NAMES, decode
 from sluiceway.config.keys import FileKeys
-from sluiceway.config.model import Entry, Tickers, config_from, entry_from
+from sluiceway.config.model import Entry, Tickers, build_config, build_entry
 from sluiceway.dashboard.errors import DashboardError
 from sluiceway.dashboard.workflow.step import Step
 from sluiceway.model.text import make_visible
@@ -48,7 +48,7 @@ def checkout_rules(step: Step) -> Rules:
 
 def current_rules(step: Step) -> Rules:
     """Read the rules from the default branch. Raises :class:`DashboardError` if they can't be told."""
-    for name in sorted(NAMES, key=lambda name: name != step.config.file):
+    for name in sorted(CONFIG_NAMES, key=lambda name: name != step.config.file):
         content = step.github.file(posixpath.join(step.directory, name))
         if content is not None:
             return _rules_in(step, name, content)
@@ -77,8 +77,8 @@ def _rules_in(step: Step, name: str, content: bytes) -> Rules:
         raise DashboardError(
             f"{name} of the default branch has problems: who may deploy can't be told. `sluiceway check` lists them."
         )
-    config = config_from(name, keys)
-    entries = [entry_from(index, entry, "", {}, keys) for index, entry in enumerate(keys.stacks)]
+    config = build_config(name, keys)
+    entries = [build_entry(index, entry, "", {}, keys) for index, entry in enumerate(keys.stacks)]
     by_place = {(entry.stack.path, entry.stack.name): entry.tickers for entry in entries}
     by_id = {entry.stack.id: entry.tickers for entry in entries}
     removed = {entry.stack.id for entry in step.config.entries} - by_id.keys()

@@ -4,7 +4,7 @@ import os
 import re
 from pathlib import Path
 
-from sluiceway.config.file import NAMES
+from sluiceway.config.file import CONFIG_NAMES
 from sluiceway.dashboard.body import Board, is_dashboard, parse
 from sluiceway.dashboard.errors import DashboardError
 from sluiceway.dashboard.github import Issue
@@ -83,7 +83,7 @@ def _require_ours(step: Step, issue: Issue) -> None:
     place = step.context.project.root / os.path.relpath(
         board.root.project or ".", step.directory or "."
     )
-    for name in NAMES:
+    for name in CONFIG_NAMES:
         if (place / name).is_file():
             raise DashboardError(
                 f"The dashboard {issue.url} shows {make_visible(Path(board.root.project, name).as_posix())}, "

@@ -14,9 +14,9 @@ from zoneinfo import ZoneInfo
 from sluiceway.commands.arguments import Arguments, UsageProblem
 from sluiceway.commands.github_run import WorkflowRun
 from sluiceway.config import Config
-from sluiceway.config.file import NAMES
+from sluiceway.config.file import CONFIG_NAMES
 from sluiceway.config.keys import DashboardKeys
-from sluiceway.config.reading import read
+from sluiceway.config.reading import read_config
 from sluiceway.dashboard.body import BodySettings
 from sluiceway.dashboard.body.markers import Marker, ending
 from sluiceway.dashboard.errors import DashboardError, Denied
@@ -40,7 +40,7 @@ _LEFT = "A later push or run has the say: the comment is left to it."
 
 def comment(args: Arguments, github: GitHub, pull: Pull, file: Path, log: JobLog) -> str:
     """Write, rewrite or delete the comment, unless a later run has the say. Return its page, where it is ours."""
-    run = WorkflowRun.of(args)
+    run = WorkflowRun.from_arguments(args)
     attempt = run.require_attempt()
     thread = _Thread(github, bot_of(github), pull, _Stamp(attempt.run, attempt.number, pull.head))
     config = _default_branch_config(args, github, log)
@@ -73,11 +73,11 @@ def _default_branch_config(args: Arguments, github: GitHub, log: JobLog) -> Conf
     root, workspace = args.root or Path(), Path(args.environ.get("GITHUB_WORKSPACE") or ".")
     directory = os.path.relpath(os.path.realpath(root), find_workspace_checkout(root, workspace))
     with private_directory() as private:
-        for name in NAMES:
+        for name in CONFIG_NAMES:
             if (held := github.file(os.path.normpath(Path(directory, name)))) is not None:
                 # GitHub sends nothing of a file that is too large
                 (private / name).write_bytes(held or b"?")
-        reading = read(private)
+        reading = read_config(private)
     if reading.findings:
         log.annotate(
             "warning",

@@ -13,10 +13,10 @@ from sluiceway.commands.arguments import Arguments, Exit, UsageProblem
 from sluiceway.commands.context import CommandContext, open_context
 from sluiceway.commands.github_run import WorkflowRun
 from sluiceway.commands.output import Output
-from sluiceway.commands.project import Problems, Project, open_project
+from sluiceway.commands.project import ConfigProblems, Project, open_project
 from sluiceway.commands.reporting import report
 from sluiceway.config import Config
-from sluiceway.config.file import NAMES
+from sluiceway.config.file import CONFIG_NAMES
 from sluiceway.dashboard.commits.stack_files import touched_stacks
 from sluiceway.dashboard.errors import DashboardError
 from sluiceway.dashboard.pull_requests.attribution import NO_SEALS, Seen, attribute
@@ -62,7 +62,7 @@ def preview(
             raise UsageProblem(
                 f"--tool {make_visible(tool)}: there is no such tool; write it as sluiceway.yaml does"
             )
-    run, began = WorkflowRun.of(args), now()
+    run, began = WorkflowRun.from_arguments(args), now()
     forecast = Forecast((), began, began, run.sha)
     with open_context(args, output, "pr-preview") as context:
         if pull.base == run.default_branch:
@@ -153,7 +153,7 @@ def _project_before(context: CommandContext, base: Base) -> Project | None:
         return replace(merged, root=base.root, config=Config(), stacks=())
     try:
         before = open_project(replace(context.args, root=base.root))
-    except Problems as found:
+    except ConfigProblems as found:
         context.log.write(
             f"The default branch has {found} in what sluiceway.yaml says: it is not previewed."
         )
@@ -168,7 +168,7 @@ def _touched(merged: Project, before: Project | None, base: Base) -> tuple[set[s
     That file touches the stacks whose entries differ. Others are previewed too where that can be done, since a stack
     prunes by what its neighbours deploy; but they are not worth naming where it can't.
     """
-    configs = {os.path.normpath(Path(base.directory, name)) for name in NAMES}
+    configs = {os.path.normpath(Path(base.directory, name)) for name in CONFIG_NAMES}
     touched, shared = touched_stacks(
         [*filter(None, [before]), merged], base.directory, base.changed - configs
     )

@@ -11,7 +11,7 @@ from typing import Self
 from sluiceway.commands.arguments import Arguments, Exit, UsageProblem
 from sluiceway.commands.context import open_context
 from sluiceway.commands.github_run import WorkflowRun
-from sluiceway.commands.output import Output, write_whole
+from sluiceway.commands.output import Output, write_atomically
 from sluiceway.commands.reporting import report
 from sluiceway.dashboard.commits.freshness import unknown_row
 from sluiceway.dashboard.deployments.records import Record
@@ -62,7 +62,7 @@ class Shard:
         now: Callable[[], datetime],
     ) -> int:
         """Preview this shard and write its rows to ``file``. A failed preview is for ``--merge`` to show."""
-        run = WorkflowRun.of(args)
+        run = WorkflowRun.from_arguments(args)
         if why := events.why_unsafe(run):
             raise UsageProblem(why)
         with open_context(args, output, "scan") as context:
@@ -122,7 +122,7 @@ def merge(step: Step, files: Sequence[str]) -> Scanned:
 def write_part(file: Path, part: ShardFile) -> None:
     """Write the file of ``--rows``. Raises :class:`UsageProblem` where that can't be done."""
     try:
-        write_whole(file, dump(part).encode())
+        write_atomically(file, dump(part).encode())
     except OSError as error:
         raise UsageProblem(
             f"--rows {make_visible(str(file))} can't be written: {error.strerror}"

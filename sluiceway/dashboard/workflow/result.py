@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from sluiceway.commands.output import write_whole
+from sluiceway.commands.output import write_atomically
 from sluiceway.dashboard.body import Board
 from sluiceway.reports.result_file import (
     Command,
@@ -75,7 +75,7 @@ def write_result(
         problems.append(f"the outputs of this step can't be written: {error.strerror}")
     try:
         if file is not None:
-            write_whole(file, (json.dumps(document, indent=2) + "\n").encode())
+            write_atomically(file, (json.dumps(document, indent=2) + "\n").encode())
     except OSError as error:
         problems.append(f"the result file can't be written: {error.strerror}")
     return problems

@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 
 from sluiceway.commands.arguments import Arguments
-from sluiceway.commands.project import Problems, Project, open_project
+from sluiceway.commands.project import ConfigProblems, Project, open_project
 from sluiceway.dashboard.commits.stack_files import touched_stacks
 
 
@@ -94,7 +94,7 @@ def test_what_a_program_only_mentions_is_still_shared_with_all(tmp_path: Path) -
 
 def test_inputs_end_with_the_checkout(tmp_path: Path) -> None:
     config = FILES["deploy/sluiceway.yaml"].replace("../config", "../../config")
-    with pytest.raises(Problems) as raised:
+    with pytest.raises(ConfigProblems) as raised:
         project_in(tmp_path, {**FILES, "deploy/sluiceway.yaml": config})
 
     assert [problem.key for problem in raised.value.problems] == ["stacks[2].inputs[0]"]

@@ -158,16 +158,16 @@ def test_outside_of_a_workflow_run_no_record_is_opened(world: World) -> None:
 
 
 def test_a_page_of_an_attempt_is_read_back() -> None:
-    found = WorkflowRun.of(
+    found = WorkflowRun.from_arguments(
         Arguments(environ={"GITHUB_RUN_ID": "12", "GITHUB_RUN_ATTEMPT": "3", "GITHUB_REPOSITORY": "o/n"})
     )
     assert found.url == "https://github.com/o/n/actions/runs/12/attempts/3"
-    assert Attempt.of_url(found.url) == found.attempt
-    assert Attempt.of_url("https://github.com/o/n/actions/runs/12") is None
+    assert Attempt.from_url(found.url) == found.attempt
+    assert Attempt.from_url("https://github.com/o/n/actions/runs/12") is None
 
 
 def test_an_event_that_can_not_be_read_is_said() -> None:
     with pytest.raises(UsageProblem, match="GITHUB_EVENT_PATH"):
-        WorkflowRun.of(Arguments(environ={"GITHUB_EVENT_PATH": "/nowhere.json"}))
+        WorkflowRun.from_arguments(Arguments(environ={"GITHUB_EVENT_PATH": "/nowhere.json"}))
     with pytest.raises(UsageProblem, match="numbers"):
-        WorkflowRun.of(Arguments(environ={"GITHUB_RUN_ID": "x"}))
+        WorkflowRun.from_arguments(Arguments(environ={"GITHUB_RUN_ID": "x"}))
