@@ -50,7 +50,7 @@ def _compare(scratch: Path, tool: str, objects: int, rounds: int) -> None:
     program, root = tools.need(tool, LIVE[tool]).path, scratch / "repo"
     environment = {
         **os.environ,
-        **mirror.variables(scratch),
+        **mirror.set_up(scratch),
         "PATH": f"{program.parent}{os.pathsep}{os.environ['PATH']}",
         "CHECKPOINT_DISABLE": "1",
     }

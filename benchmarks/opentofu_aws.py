@@ -93,7 +93,7 @@ class _Bench:
 
     def bare(self, *commands: str) -> float:
         """Return the CPU seconds of ``init`` and ``commands`` in a new data directory."""
-        program, data = tools.described(self.tool).program, self.scratch / "data"
+        program, data = tools.get_tool(self.tool).program, self.scratch / "data"
         script = " && ".join(f"{program} {command} -input=false" for command in ("init", *commands))
         environment = {**self.environment, "TF_DATA_DIR": str(data)}
         seconds = Run(script, ("sh", "-c", script), environment, self.root / "app").take().cpu

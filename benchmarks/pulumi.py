@@ -48,7 +48,7 @@ def _write(project: Path, objects: int, text: str) -> None:
 def _compare(scratch: Path, objects: int, rounds: int) -> None:
     program, python = tools.need("pulumi", VERSION).path, tools.need(tools.PULUMI_SDK).path
     path, root = f"{program.parent}{os.pathsep}{os.environ['PATH']}", scratch / "repo"
-    environment = {**os.environ, **pulumi_home.variables(scratch, python), "PATH": path}
+    environment = {**os.environ, **pulumi_home.set_up(scratch, python), "PATH": path}
 
     def bare(*words: str) -> Run:
         argv = (str(program), *words, "--non-interactive", "--stack=dev")

@@ -48,7 +48,7 @@ class Bench:
         self.scratch, self.tool, self._numbers = scratch, tool, count()
         self.program = tools.need(tool, version).path
         self.environment = {"PATH": f"{self.program.parent}{os.pathsep}{os.environ['PATH']}", "HOME": str(scratch)}
-        self.environment |= mirror.variables(scratch)
+        self.environment |= mirror.set_up(scratch)
         self.remote = scratch / "remote.zip"
         self.bases = {uses_shelf: self._deploy_base(uses_shelf=uses_shelf) for uses_shelf in (False, True)}
 
@@ -88,7 +88,7 @@ class Workspace:
             shutil.copytree(base / "results", self.results, dirs_exist_ok=True)
             shutil.copy(base / "repo/app/terraform.tfstate", self.root / "app")
         for name, fields in checkout.items.items():
-            shelf.by_hand(self.results, ["set", name, json.dumps(fields)])
+            shelf.change_item(self.results, ["set", name, json.dumps(fields)])
         if has_git:
             excluded = (f":!{name}" for name in (*checkout.untracked, "*.tfstate"))
             for words in (("init", "--quiet"), ("add", "--", ".", *excluded)):
@@ -180,7 +180,7 @@ def differences(bench: Bench, seed: int, most: int, counts: Counter[str]) -> Ite
 def main() -> int:
     """Generate programs until there are enough pairs, and print the differences and the counts."""
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--tool", choices=mirror.USERS, default="opentofu")
+    parser.add_argument("--tool", choices=mirror.TOOLS, default="opentofu")
     parser.add_argument("--pairs", type=int, default=500)
     parser.add_argument("--seed", type=int, default=1, help="of the first program; each next one adds 1")
     parser.add_argument("--version", default="", help="of the tool; by default any that is installed")

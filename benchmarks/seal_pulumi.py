@@ -55,7 +55,7 @@ class Bench:
         self.scratch, self._numbers = scratch, count()
         program, python = tools.need("pulumi", version).path, tools.need(tools.PULUMI_SDK).path
         self.environment = {"PATH": f"{program.parent}{os.pathsep}{os.environ['PATH']}", "HOME": str(scratch)}
-        self.environment |= pulumi_home.variables(scratch, python)
+        self.environment |= pulumi_home.set_up(scratch, python)
         self.shared: dict[object, Any] = {}
         self._ciphertexts: dict[tuple[int, bool], str] = {}
         self._net_states: dict[tuple[int, int], bytes] = {}

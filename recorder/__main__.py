@@ -10,9 +10,9 @@ def main() -> None:
         # Whether a forgotten sort shows depends on the order of sets, and a seed must give the same result each time.
         os.execve(sys.executable, sys.orig_argv, {**os.environ, "PYTHONHASHSEED": "0"})  # noqa: S606 - ourselves again
     from recorder.cli import app  # noqa: PLC0415  # typer is heavy
-    from recorder.sigterm import leave_on_sigterm  # noqa: PLC0415  # as above
+    from recorder.sigterm import exit_on_sigterm  # noqa: PLC0415  # as above
 
-    leave_on_sigterm()
+    exit_on_sigterm()
     app()
 
 

@@ -14,7 +14,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from recorder import sigterm, tools
-from recorder.tools import Found
+from recorder.tools import FoundTool
 
 BUILD_SECONDS = 3600.0
 """How long one command of Go may take, in seconds: a slow machine needs half an hour for an API server."""
@@ -91,7 +91,7 @@ def recipe_for(tool: str, wanted: str) -> Recipe | None:
         module, variable = f"{PULUMI}/pkg/v3", f"{PULUMI}/sdk/v3/go/common/version.Version"
         return Recipe(tool, wanted, module, f"{module}/cmd/pulumi", variable, beside=(_YAML_HOST,))
     if wanted and tool == "helm":
-        module = f"helm.sh/helm/v{tools.numbers(wanted)[0]}"
+        module = f"helm.sh/helm/v{tools.version_numbers(wanted)[0]}"
         return Recipe(
             tool, wanted, module, f"{module}/cmd/helm", f"{module}/internal/version.version"
         )
@@ -101,7 +101,7 @@ def recipe_for(tool: str, wanted: str) -> Recipe | None:
     )
 
 
-def build(recipe: Recipe, environment: Mapping[str, str] = os.environ) -> Found:
+def build(recipe: Recipe, environment: Mapping[str, str] = os.environ) -> FoundTool:
     """Build ``recipe`` into the asset cache and return it. Raises ``BuildError``; then nothing is in the cache."""
     folder = tools.cache_directory(environment) / tools.TOOLS[recipe.tool].folder
     folder.mkdir(parents=True, exist_ok=True)
@@ -109,7 +109,7 @@ def build(recipe: Recipe, environment: Mapping[str, str] = os.environ) -> Found:
     with tempfile.TemporaryDirectory(prefix=".build-", dir=folder) as directory:
         made = Path(directory) / recipe.tool
         _Go(recipe, Path(directory), environment).build(made)
-        said = tools.version_of(recipe.tool, made, environment)
+        said = tools.read_version(recipe.tool, made, environment)
         if said is None or not tools.satisfies(said, recipe.version):
             raise BuildError(
                 f"{recipe.tool} v{recipe.version} was built, but says it is {said or 'nothing'}"
@@ -125,7 +125,7 @@ def build(recipe: Recipe, environment: Mapping[str, str] = os.environ) -> Found:
         for other in recipe.beside:
             made.with_name(other.tool).replace(target.with_name(other.tool))
         made.replace(target)
-    return Found(recipe.tool, f"v{said}", target, str(folder))
+    return FoundTool(recipe.tool, f"v{said}", target, str(folder))
 
 
 class _Go:
@@ -162,7 +162,9 @@ class _Go:
         flags = f"-s -w -X {recipe.variable}={module['Version']}" if recipe.variable else "-s -w"
         if recipe.module == "helm.sh/helm/v3":
             # As Helm's own build does. Without it, Helm 3 renders charts for Kubernetes 1.20.
-            minor = tools.numbers(self._run("list", "-m", "-f={{.Version}}", "k8s.io/client-go"))[1]
+            minor = tools.version_numbers(
+                self._run("list", "-m", "-f={{.Version}}", "k8s.io/client-go")
+            )[1]
             flags += f" -X {recipe.module}/pkg/chartutil.k8sVersionMinor={minor}"
         self._run("build", "-trimpath", f"-ldflags={flags}", "-o", str(target), recipe.package)
 

@@ -10,7 +10,7 @@ from typing import Annotated
 import typer
 
 from recorder import installing, required_tools, tools, versions
-from recorder.clusters import standing
+from recorder.clusters import detached
 from recorder.clusters.base import ClusterError, ClusterKind
 from recorder.commands import scenarios
 from recorder.commands.convert import convert
@@ -18,7 +18,7 @@ from recorder.commands.mutate import mutate
 from recorder.commands.pin import pin
 from recorder.commands.review.cli import review
 from recorder.commands.scenarios import Format
-from recorder.tools import Found, Missing
+from recorder.tools import FoundTool, MissingTool
 
 app = typer.Typer(
     no_args_is_help=True,
@@ -53,7 +53,11 @@ def list_tools(
 ) -> None:
     """Show the tools that scenarios/versions.yaml calls for: where each is, or the command that installs it."""
     with scenarios.mistakes():
-        needed = required_tools.named(home, names) if names else required_tools.everything(home)
+        needed = (
+            required_tools.for_names(home, names)
+            if names
+            else required_tools.for_all_versions(home)
+        )
     fine = (
         installing.install(needed, only_build=not install, guess=bool(names))
         if install or build
@@ -82,9 +86,11 @@ def up(
     """Make clusters that stand until 'down', and print how to use each."""
     with _errors(), scenarios.mistakes():
         minors = (
-            minor or versions.minors(versions.applying(Path())) or versions.minors(versions.OURS)
+            minor
+            or versions.minors(versions.find_directory(Path()))
+            or versions.minors(versions.BUILTIN_DIRECTORY)
         )
-        made = standing.up(cluster, minors, nodes=nodes)
+        made = detached.start_clusters(cluster, minors, nodes=nodes)
     for each in made:
         typer.echo(f"# {each.context} ({each.server_version})")
         typer.echo(f"export KUBECONFIG={shlex.quote(str(each.kubeconfig))}")
@@ -94,8 +100,8 @@ def up(
 def status() -> None:
     """Show the clusters that stand."""
     with _errors():
-        for each in standing.all_standing():
-            missing = standing.missing(each)
+        for each in detached.list_clusters():
+            missing = detached.find_stopped(each)
             state = f"not running: {', '.join(missing)}" if missing else "running"
             typer.echo(
                 f"{each.name}  {each.server_version or 'not finished'}  {state}  {each.kubeconfig}"
@@ -106,8 +112,8 @@ def status() -> None:
 def down() -> None:
     """End every cluster that stands, and remove its files."""
     with _errors():
-        for each in standing.all_standing():
-            standing.down(each)
+        for each in detached.list_clusters():
+            detached.stop_cluster(each)
             typer.echo(f"ended {each.name}")
 
 
@@ -120,19 +126,19 @@ def _errors() -> Iterator[None]:
         raise typer.Exit(1) from None
 
 
-def _as_text(wanted: str, result: Found | Missing) -> str:
-    if isinstance(result, Found):
+def _as_text(wanted: str, result: FoundTool | MissingTool) -> str:
+    if isinstance(result, FoundTool):
         return f"{result.tool:<24} {wanted or 'any':<10} {result.version:<10} {result.path}"
     return f"{result.tool:<24} {wanted or 'any':<10} {'missing':<10} {result.advice}"
 
 
-def _as_json(wanted: str, result: Found | Missing) -> dict[str, object]:
+def _as_json(wanted: str, result: FoundTool | MissingTool) -> dict[str, object]:
     common: dict[str, object] = {
         "tool": result.tool,
         "wanted": wanted,
-        "found": isinstance(result, Found),
+        "found": isinstance(result, FoundTool),
     }
-    if isinstance(result, Found):
+    if isinstance(result, FoundTool):
         return {
             **common,
             "version": result.version,

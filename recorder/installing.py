@@ -12,7 +12,7 @@ from pathlib import Path
 from recorder import building, sigterm, tools
 from recorder.building import BuildError
 from recorder.providers import pulumi_home
-from recorder.tools import Found, MissingToolError
+from recorder.tools import FoundTool, MissingToolError
 
 INSTALL_SECONDS = 900.0
 """How long one installer may take, in seconds."""
@@ -46,14 +46,16 @@ def install(
     for name, wanted in dict.fromkeys(needed):
         ways = list(_ways(name, wanted, only_build=only_build, guess=guess))
         for way in ways:
-            if isinstance(tools.find(name, wanted), Found):
+            if isinstance(tools.find(name, wanted), FoundTool):
                 break
             try:
                 way()
             except (BuildError, MissingToolError, OSError) as error:
                 _say(str(error))
-        if ways and not isinstance(missing := tools.find(name, wanted), Found):
-            _say(f"{tools.spelled(name, wanted)} was not installed. Get it from {missing.home}")
+        if ways and not isinstance(missing := tools.find(name, wanted), FoundTool):
+            _say(
+                f"{tools.format_requirement(name, wanted)} was not installed. Get it from {missing.home}"
+            )
             fine = False
     return fine
 
@@ -64,9 +66,7 @@ def _ways(name: str, wanted: str, *, only_build: bool, guess: bool) -> Iterator[
             yield partial(_with_helm, wanted)
         elif name in _PIP_LOCKS:
             yield partial(_with_pip, name, wanted)
-        elif tools.described(name).program in _CONDA_PACKAGES or (
-            guess and name not in tools.TOOLS
-        ):
+        elif tools.get_tool(name).program in _CONDA_PACKAGES or (guess and name not in tools.TOOLS):
             yield partial(_from_conda_forge, name, wanted)
     if recipe := building.recipe_for(name, wanted):
         yield partial(_with_go, recipe)
@@ -76,7 +76,7 @@ def _from_conda_forge(name: str, wanted: str) -> None:
     conda = next(filter(shutil.which, ("micromamba", "mamba", "conda")), None)
     if conda is None:
         raise BuildError(f"to get {name} from conda-forge, put micromamba, mamba or conda on PATH")
-    package = _CONDA_PACKAGES.get(tools.described(name).program, name) + (
+    package = _CONDA_PACKAGES.get(tools.get_tool(name).program, name) + (
         f"={wanted}" if wanted[:1].isdigit() else wanted
     )
     prefix = _place(name, wanted, "conda-forge")
@@ -133,7 +133,7 @@ def _with_go(recipe: building.Recipe) -> None:
 def _place(name: str, wanted: str, source: str) -> Path:
     return (
         tools.cache_directory()
-        / tools.described(name).folder
+        / tools.get_tool(name).folder
         / f"v{wanted.removeprefix('>=') or 0}-{source}"
     )
 

@@ -11,27 +11,27 @@ from recorder.scenarios.model import Scenario
 from recorder.services.catalog import SERVICES
 from recorder.yaml_lines import ScenarioError
 
-Need = tuple[str, str]
+Requirement = tuple[str, str]
 """A tool and the version wanted of it, as ``tools.find`` takes them."""
 
 
-def everything(home: Path) -> list[Need]:
+def for_all_versions(home: Path) -> list[Requirement]:
     """Return the tools for every version that applies in ``home``, on either kind of cluster."""
-    scenarios = versions.applying(home)
+    scenarios = versions.find_directory(home)
     needed = [(tool, version[1:]) for tool, version in versions.all_tools(scenarios)]
     order = list(dict(needed))
-    needed.sort(key=lambda need: (order.index(need[0]), tools.numbers(need[1])))
+    needed.sort(key=lambda need: (order.index(need[0]), tools.version_numbers(need[1])))
     needed += _helpers(tools.PLUGIN, "crane") if "helm" in order else []
-    needed += _helpers(*tools.PROVIDERS, "rclone") if set(mirror.USERS) & set(order) else []
-    needed += _helpers(tools.PULUMI_SDK) if pulumi_home.USER in order else []
+    needed += _helpers(*tools.PROVIDERS, "rclone") if set(mirror.TOOLS) & set(order) else []
+    needed += _helpers(tools.PULUMI_SDK) if pulumi_home.TOOL in order else []
     if minors := versions.minors(scenarios):
         needed += _of_cluster("local", minors) + _of_cluster("kind", minors)
     return list(dict.fromkeys(needed))
 
 
-def named(home: Path, names: Iterable[str]) -> list[Need]:
+def for_names(home: Path, names: Iterable[str]) -> list[Requirement]:
     """Return the tools that ``names`` mean: ``helm=4.2.0`` is that one, ``helm`` each that ``home`` calls for."""
-    needed: list[Need] = []
+    needed: list[Requirement] = []
     for name in names:
         match = re.fullmatch(r"(\w[\w.-]*)(?:=v?(\d+(?:\.\d+){0,2}))?", name)
         if match is None:
@@ -39,11 +39,11 @@ def named(home: Path, names: Iterable[str]) -> list[Need]:
         if match[2]:
             needed.append((match[1], match[2]))
         else:
-            needed += [need for need in everything(home) if need[0] == name] or _helpers(name)
+            needed += [need for need in for_all_versions(home) if need[0] == name] or _helpers(name)
     return needed
 
 
-def to_record(scenario: Scenario, version: str, cluster: str) -> list[Need]:
+def for_recording(scenario: Scenario, version: str, cluster: str) -> list[Requirement]:
     """Return the tools that recording ``scenario`` with ``version`` on that kind of ``cluster`` takes."""
     needed = [(tool, its[1:]) for tool, its in tools_of(scenario, version).values()]
     needed += _helpers(tools.PLUGIN) if "helm" in dict(needed) else []
@@ -63,7 +63,7 @@ def to_record(scenario: Scenario, version: str, cluster: str) -> list[Need]:
     return needed
 
 
-def job(scenarios: Sequence[Scenario], version: str) -> dict[str, str]:
+def matrix_entry(scenarios: Sequence[Scenario], version: str) -> dict[str, str]:
     """Return a workflow's matrix entry for recording one tool's ``scenarios`` with ``version`` on kind.
 
     It has the version of each program under the name that the scenarios use, and under ``needs`` all the tools.
@@ -72,12 +72,14 @@ def job(scenarios: Sequence[Scenario], version: str) -> dict[str, str]:
         name: its for each in scenarios for name, (_, its) in tools_of(each, version).items()
     }
     needed = dict.fromkeys(
-        tools.spelled(*need) for each in scenarios for need in to_record(each, version, "kind")
+        tools.format_requirement(*need)
+        for each in scenarios
+        for need in for_recording(each, version, "kind")
     )
     return {**programs, "tool": scenarios[0].tool, "version": version, "needs": " ".join(needed)}
 
 
-def _of_cluster(cluster: str, minors: Sequence[str]) -> list[Need]:
+def _of_cluster(cluster: str, minors: Sequence[str]) -> list[Requirement]:
     if cluster == "kind":
         return _helpers("docker", "kind")
     return [(name, minor) for name in tools.CONTROL_PLANE for minor in minors] + _helpers(
@@ -85,5 +87,5 @@ def _of_cluster(cluster: str, minors: Sequence[str]) -> list[Need]:
     )
 
 
-def _helpers(*names: str) -> list[Need]:
+def _helpers(*names: str) -> list[Requirement]:
     return [(name, tools.FLOORS.get(name, "")) for name in names]

@@ -18,7 +18,7 @@ class _Mark:
     asked = 0
 
 
-def leave_on_sigterm() -> None:
+def exit_on_sigterm() -> None:
     """Let SIGTERM raise ``SystemExit`` in the main thread, so that what was begun is cleaned up."""
     signal.signal(signal.SIGTERM, _leave)
 

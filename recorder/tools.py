@@ -39,7 +39,7 @@ class Tool:
 
 
 @dataclass(frozen=True, slots=True)
-class Found:
+class FoundTool:
     """A tool that was found, with the version it gave itself (``v1.34.0``), and the place it lies in.
 
     ``path`` is the executable; for the plugin of Helm the plugin's directory, whose parent is ``HELM_PLUGINS``.
@@ -52,7 +52,7 @@ class Found:
 
 
 @dataclass(frozen=True, slots=True)
-class Missing:
+class MissingTool:
     """A tool that was not found: ``looked`` names each place, with what lay there instead."""
 
     tool: str
@@ -65,7 +65,7 @@ class Missing:
         """The command that installs it; None for Docker, whose engine is part of the system."""
         if self.tool == "docker":
             return None
-        return f"sluiceway-recorder tools --install {spelled(self.tool, self.wanted)}"
+        return f"sluiceway-recorder tools --install {format_requirement(self.tool, self.wanted)}"
 
     @property
     def advice(self) -> str:
@@ -182,41 +182,41 @@ FLOORS |= {
 """What is wanted of the tools that help to record, whose versions ``versions.yaml`` does not list."""
 
 
-def spelled(name: str, wanted: str) -> str:
+def format_requirement(name: str, wanted: str) -> str:
     """Return a tool as the command line takes it: ``helm=4.2.0``, or the name alone where a floor is wanted."""
     return f"{name}={wanted}" if wanted[:1].isdigit() else name
 
 
 def find(
     name: str, wanted: str = "", environment: Mapping[str, str] = os.environ
-) -> Found | Missing:
+) -> FoundTool | MissingTool:
     """Look for the tool ``name`` and return where it is, or where it was looked for.
 
     ``wanted`` is a whole version (``1.34.0``), the start of one (``1.34``: any patch of it), a floor (``>=3.15.11``)
     or empty for any. The first place that has one wins: in the cache the highest version, on PATH the first.
     """
-    tool = described(name)
+    tool = get_tool(name)
     looked: list[str] = []
     for place, candidates in _places(tool, environment):
         others: list[str] = []
         for path in candidates:
-            version = version_of(name, path, environment)
+            version = read_version(name, path, environment)
             if version is not None and satisfies(version, wanted):
-                return Found(name, f"v{version}", path, place)
+                return FoundTool(name, f"v{version}", path, place)
             others.append(f"v{version}" if version else "one that does not answer")
         looked.append(f"{place} ({', '.join(others) or 'none'})")
-    return Missing(name, wanted, tuple(looked), tool.home)
+    return MissingTool(name, wanted, tuple(looked), tool.home)
 
 
-def described(name: str) -> Tool:
+def get_tool(name: str) -> Tool:
     """Return the tool ``name``: one that the recorder knows, or one of another package."""
     return TOOLS.get(name) or Tool(rules_of(name).program or name, name, (), "whoever makes it")
 
 
-def need(name: str, wanted: str = "", environment: Mapping[str, str] = os.environ) -> Found:
+def need(name: str, wanted: str = "", environment: Mapping[str, str] = os.environ) -> FoundTool:
     """Return what ``find`` finds; raises ``MissingToolError`` when there is nothing."""
     result = find(name, wanted, environment)
-    if isinstance(result, Missing):
+    if isinstance(result, MissingTool):
         raise MissingToolError(str(result))
     return result
 
@@ -224,12 +224,12 @@ def need(name: str, wanted: str = "", environment: Mapping[str, str] = os.enviro
 def satisfies(version: str, wanted: str) -> bool:
     """Return whether ``version`` (without v) is what ``wanted`` asks for; see ``find``."""
     if wanted.startswith(">="):
-        return numbers(version) >= numbers(wanted[2:])
-    asked = numbers(wanted)
-    return numbers(version)[: len(asked)] == asked
+        return version_numbers(version) >= version_numbers(wanted[2:])
+    asked = version_numbers(wanted)
+    return version_numbers(version)[: len(asked)] == asked
 
 
-def version_of(name: str, path: Path, environment: Mapping[str, str] = os.environ) -> str | None:
+def read_version(name: str, path: Path, environment: Mapping[str, str] = os.environ) -> str | None:
     """Run the tool ``name`` at ``path``; return the version it says (without v), None when it says none in time.
 
     What it said is remembered for as long as its file stays the same; that it said nothing is not.
@@ -335,7 +335,7 @@ def _places(tool: Tool, environment: Mapping[str, str]) -> Iterator[tuple[str, l
 def _in_versions(folder: Path, *leaves: str) -> list[Path]:
     """Return ``<folder>/<version>/<leaf>`` of every version there is, with v or without, the highest first."""
     named = [path for path in folder.glob("*") if re.match(r"v?\d", path.name)]
-    versions = sorted(named, key=lambda version: numbers(version.name), reverse=True)
+    versions = sorted(named, key=lambda version: version_numbers(version.name), reverse=True)
     return _existing(version / leaf for version in versions for leaf in leaves)
 
 
@@ -353,6 +353,6 @@ def _existing(paths: Iterable[Path]) -> list[Path]:
     return [path for path in paths if path.exists()]
 
 
-def numbers(version: str) -> tuple[int, ...]:
+def version_numbers(version: str) -> tuple[int, ...]:
     """Return the numbers of ``version``, to sort by: v4.10 comes after v4.3."""
     return tuple(int(number) for number in re.findall(r"\d+", version))

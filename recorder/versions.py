@@ -6,13 +6,13 @@ Each function takes the directory of that file, and raises ``ScenarioError`` wit
 import re
 from pathlib import Path
 
-from recorder.tools import TOOLS, numbers, satisfies
+from recorder.tools import TOOLS, satisfies, version_numbers
 from recorder.yaml_lines import Located
 
 FILE = "versions.yaml"
 
 _PACKAGE = Path(__file__).parent
-OURS = _PACKAGE if (_PACKAGE / FILE).is_file() else _PACKAGE.parent / "scenarios"
+BUILTIN_DIRECTORY = _PACKAGE if (_PACKAGE / FILE).is_file() else _PACKAGE.parent / "scenarios"
 """The directory of Sluiceway's own file; the wheel carries a copy."""
 
 OWN_SERVER = "kubectl"
@@ -24,9 +24,9 @@ _SETTINGS = ("servers", "outside", "images", "afterwards")
 _WHOLE = r"\d+\.\d+\.\d+"
 
 
-def applying(home: Path) -> Path:
+def find_directory(home: Path) -> Path:
     """Return the directory of the file that applies in ``home``: its own, or else Sluiceway's."""
-    return home / "scenarios" if (home / "scenarios" / FILE).is_file() else OURS
+    return home / "scenarios" if (home / "scenarios" / FILE).is_file() else BUILTIN_DIRECTORY
 
 
 def all_versions(scenarios: Path) -> dict[str, tuple[str, ...]]:
@@ -79,7 +79,11 @@ def server_minor(scenarios: Path, tool: str, version: str) -> str | None:
         minor.matching(r"\d+\.\d+", "a minor of Kubernetes is expected (1.34)")
     best = max(
         servers,
-        key=lambda it: (satisfies(version, it), numbers(it)[0] == numbers(version)[0], numbers(it)),
+        key=lambda it: (
+            satisfies(version, it),
+            version_numbers(it)[0] == version_numbers(version)[0],
+            version_numbers(it),
+        ),
     )
     return servers[best].text()
 
@@ -95,7 +99,7 @@ def minors(scenarios: Path) -> list[str]:
         for tool in served
         for version in listed.get(tool, ())
     }
-    return sorted(filter(None, found), key=numbers)
+    return sorted(filter(None, found), key=version_numbers)
 
 
 def all_tools(scenarios: Path) -> list[tuple[str, str]]:
@@ -137,7 +141,9 @@ def outside_tool(scenarios: Path, name: str, tool: str, version: str) -> tuple[s
 
 def images(scenarios: Path) -> dict[str, str]:
     """Return kind's node image for each minor: Sluiceway's own, unless the file states another."""
-    stated = _entries(_read(OURS).get("images")) | _entries(_read(scenarios).get("images"))
+    stated = _entries(_read(BUILTIN_DIRECTORY).get("images")) | _entries(
+        _read(scenarios).get("images")
+    )
     expected = "an image with its digest is expected (kindest/node:v1.34.0@sha256:…)"
     return {
         minor: image.matching(r"[^\s@]+@sha256:[0-9a-f]{64}", expected)
@@ -145,7 +151,7 @@ def images(scenarios: Path) -> dict[str, str]:
     }
 
 
-def afterwards(scenarios: Path) -> str | None:
+def script_after_sync(scenarios: Path) -> str | None:
     """Return the Python script that ``sync`` runs last, if the file names one."""
     script = _read(scenarios).get("afterwards")
     return script.text() if script else None
@@ -169,4 +175,4 @@ def _versions(tool: str, listed: Located) -> tuple[str, ...]:
         item.matching(f"v{form}", "a whole version is expected (v1.34.0)")
         for item in listed.items()
     }
-    return tuple(sorted(found, key=numbers))
+    return tuple(sorted(found, key=version_numbers))

@@ -11,12 +11,18 @@ from recorder.clusters.api import wait_until as wait_for_cluster
 from recorder.clusters.base import ClusterError
 from recorder.clusters.client import AdminError
 
-LIMIT_SECONDS = 90.0
+TIMEOUT_SECONDS = 90.0
 """How long a namespace may take to become empty, ready or settled, in seconds."""
 
 POLL_SECONDS = 0.1
 
-SYSTEM = {"default", "kube-node-lease", "kube-public", "kube-system", "local-path-storage"}
+SYSTEM_NAMESPACES = {
+    "default",
+    "kube-node-lease",
+    "kube-public",
+    "kube-system",
+    "local-path-storage",
+}
 _GIVEN = {("ConfigMap", "kube-root-ca.crt"), ("ServiceAccount", "default")}
 """What the controllers put into every namespace."""
 
@@ -39,7 +45,7 @@ _CRDS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"
 Object = dict[str, Any]
 
 
-class Requests(Protocol):
+class ApiClient(Protocol):
     """What the administrator asks of an API server (``recorder.clusters.client.Kube``)."""
 
     def get(self, path: str) -> Any:
@@ -47,14 +53,14 @@ class Requests(Protocol):
         ...
 
     def send(
-        self, method: str, path: str, body: object = None, *, form: str = "application/json"
+        self, method: str, path: str, body: object = None, *, content_type: str = "application/json"
     ) -> int:
         """Make a request that writes, and return its status."""
         ...
 
 
 @dataclass(frozen=True, slots=True)
-class Kind:
+class ResourceKind:
     """A kind of object: where its API is (``/apis/apps/v1``) and what it is called there."""
 
     api: str
@@ -75,7 +81,7 @@ class Kind:
 class Admin:
     """An administrator of a cluster of the recorder's own."""
 
-    kube: Requests
+    kube: ApiClient
     _at_first: set[str] | None = field(default=None, init=False)
 
     def reset(self, namespaces: Iterable[str]) -> None:
@@ -86,7 +92,7 @@ class Admin:
             item["metadata"]["name"]: item["metadata"]
             for item in self.kube.get(_NAMESPACES)["items"]
         }
-        there = [name for name in found if name not in SYSTEM]
+        there = [name for name in found if name not in SYSTEM_NAMESPACES]
         kept = [name for name in there if name in wanted and _is_plain(found[name])]
         crds = self._names(_CRDS)
         kinds = self._kinds() if crds else self.kinds
@@ -112,14 +118,14 @@ class Admin:
             ),
         )
 
-    def objects(self) -> dict[str, Object]:
+    def read_objects(self) -> dict[str, Object]:
         """Return the CRDs, the scenario's namespaces and the objects of ``kinds`` in them, by path."""
         found = {
             f"{_CRDS}/{item['metadata']['name']}": {**item, "kind": "CustomResourceDefinition"}
             for item in self.kube.get(_CRDS)["items"]
         }
         for namespace in self.kube.get(_NAMESPACES)["items"]:
-            if (name := namespace["metadata"]["name"]) not in SYSTEM:
+            if (name := namespace["metadata"]["name"]) not in SYSTEM_NAMESPACES:
                 found[f"{_NAMESPACES}/{name}"] = {**namespace, "kind": "Namespace"}
                 found |= {
                     kind.path(name, item): item for kind, item in self._objects(name, self.kinds)
@@ -129,17 +135,17 @@ class Admin:
     def patch(self, path: str, change: Object) -> bool:
         """Merge ``change`` into the object at ``path``; return whether the server took it."""
         return (
-            self.kube.send("PATCH", path, change, form="application/merge-patch+json")
+            self.kube.send("PATCH", path, change, content_type="application/merge-patch+json")
             == http.client.OK
         )
 
     @cached_property
-    def kinds(self) -> list[Kind]:
+    def kinds(self) -> list[ResourceKind]:
         """The kinds that a namespace can hold, while there are no custom ones."""
         return self._kinds()
 
     @cached_property
-    def _cluster_kinds(self) -> list[Kind]:
+    def _cluster_kinds(self) -> list[ResourceKind]:
         return [kind for kind in self._kinds(namespaced=False) if kind.name not in _NOT_SWEPT]
 
     def _sweep(self) -> None:
@@ -174,14 +180,14 @@ class Admin:
     def _names(self, path: str) -> list[str]:
         return [item["metadata"]["name"] for item in self.kube.get(path)["items"]]
 
-    def _kinds(self, *, namespaced: bool = True) -> list[Kind]:
+    def _kinds(self, *, namespaced: bool = True) -> list[ResourceKind]:
         groups = self.kube.get("/apis")["groups"]
         apis = [
             "/api/v1",
             *(f"/apis/{group['preferredVersion']['groupVersion']}" for group in groups),
         ]
         return [
-            Kind(api, found["name"], found["kind"])
+            ResourceKind(api, found["name"], found["kind"])
             for api in apis
             for found in self.kube.get(api)["resources"]
             if found["namespaced"] == namespaced
@@ -189,12 +195,14 @@ class Admin:
             and found["kind"] not in _TELLING
         ]
 
-    def _objects(self, namespace: str, kinds: list[Kind]) -> Iterator[tuple[Kind, Object]]:
+    def _objects(
+        self, namespace: str, kinds: list[ResourceKind]
+    ) -> Iterator[tuple[ResourceKind, Object]]:
         for kind in kinds:
             for item in self.kube.get(kind.path(namespace))["items"]:
                 yield kind, {**item, "kind": kind.name}
 
-    def _empty(self, namespace: str, kinds: list[Kind]) -> bool:
+    def _empty(self, namespace: str, kinds: list[ResourceKind]) -> bool:
         """Delete what is in ``namespace``; return whether nothing was."""
         left = [
             (kind, item) for kind, item in self._objects(namespace, kinds) if not _is_given(item)
@@ -231,7 +239,7 @@ def is_furnished(objects: Iterable[Object]) -> bool:
 def wait_until(what: str, done: Callable[[], bool]) -> None:
     """Ask ``done`` until it says so; raise ``AdminError`` that names ``what`` when that takes too long."""
     try:
-        wait_for_cluster(what, done, seconds=LIMIT_SECONDS, pause=POLL_SECONDS)
+        wait_for_cluster(what, done, seconds=TIMEOUT_SECONDS, pause=POLL_SECONDS)
     except ClusterError as error:
         raise AdminError(str(error)) from None
 

@@ -58,7 +58,7 @@ class Cluster(Protocol):
         ...
 
 
-class StandingCluster(Cluster, Protocol):
+class DetachableCluster(Cluster, Protocol):
     """A cluster that can outlive the command that made it."""
 
     def detach(self) -> None:

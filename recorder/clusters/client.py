@@ -25,7 +25,7 @@ class AdminError(Exception):
     """The cluster did not do what the recorder needs. Names requests and objects, never what a server answered."""
 
 
-class Kube:
+class KubeClient:
     """The API server that ``kubeconfig`` leads to, as its current user. For one thread at a time.
 
     ``scratch`` is a private directory: a client certificate has to be a file.
@@ -47,10 +47,10 @@ class Kube:
         return answer
 
     def send(
-        self, method: str, path: str, body: object = None, *, form: str = "application/json"
+        self, method: str, path: str, body: object = None, *, content_type: str = "application/json"
     ) -> int:
         """Make a request that writes, and return its status; raise :class:`AdminError` when the server fails."""
-        status, _ = self._asked(method, path, body, form)
+        status, _ = self._asked(method, path, body, content_type)
         if status >= http.client.INTERNAL_SERVER_ERROR:
             raise AdminError(f"the API server answered {status} to a {method} of {path}")
         return status
@@ -61,9 +61,9 @@ class Kube:
             self._connection.close()
             self._connection = None
 
-    def _asked(self, method: str, path: str, body: object, form: str) -> tuple[int, Any]:
+    def _asked(self, method: str, path: str, body: object, content_type: str) -> tuple[int, Any]:
         content = None if body is None else json.dumps(body)
-        headers = {**self._headers, "Accept": "application/json", "Content-Type": form}
+        headers = {**self._headers, "Accept": "application/json", "Content-Type": content_type}
         fresh = self._connection is None
         try:
             connection = self._connection = self._connection or self._connect()
@@ -77,7 +77,7 @@ class Kube:
                     f"no answer to a {method} of {path} ({type(error).__name__})"
                 ) from None
         # A server may close a connection that was idle.
-        return self._asked(method, path, body, form)
+        return self._asked(method, path, body, content_type)
 
     def _connect(self) -> http.client.HTTPConnection:
         address = urlsplit(self._address)

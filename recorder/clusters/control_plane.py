@@ -66,11 +66,11 @@ def write_secrets(layout: Layout) -> dict[str, str]:
     tokens = {user: secrets.token_urlsafe(32) for user in _GROUPS}
     rows = [f'{tokens[user]},{user},{user},"{group}"' for user, group in _GROUPS.items()]
     write_private(layout.tokens, "\n".join(rows) + "\n")
-    write_private(layout.service_account_key, elliptic_curve_key())
+    write_private(layout.service_account_key, generate_ec_key())
     return tokens
 
 
-def elliptic_curve_key() -> str:
+def generate_ec_key() -> str:
     """Return a new P-256 private key in PEM (SEC 1): a random number and the name of its curve, nothing to compute."""
     number = 1 + secrets.randbelow(_P256_ORDER - 1)
     der = _EC_KEY_HEAD + number.to_bytes(32, "big") + _EC_KEY_TAIL
@@ -85,7 +85,7 @@ def write_kubeconfigs(layout: Layout, *, context: str, server: str, tokens: dict
         kubeconfig.write(path, context=context, server=server, ca_file=layout.ca_file, token=token)
 
 
-def etcd(binary: Path) -> list[str]:
+def etcd_command(binary: Path) -> list[str]:
     """Return etcd's command line. Its data is thrown away, so it need not wait for the disk."""
     return [
         str(binary),
@@ -99,7 +99,7 @@ def etcd(binary: Path) -> list[str]:
     ]
 
 
-def apiserver(binary: Path, layout: Layout, *, port: int) -> list[str]:
+def apiserver_command(binary: Path, layout: Layout, *, port: int) -> list[str]:
     """Return kube-apiserver's command line, serving on loopback at ``port``."""
     return [
         str(binary),
@@ -121,7 +121,7 @@ def apiserver(binary: Path, layout: Layout, *, port: int) -> list[str]:
     ]
 
 
-def controller_manager(binary: Path, layout: Layout) -> list[str]:
+def controller_manager_command(binary: Path, layout: Layout) -> list[str]:
     """Return kube-controller-manager's command line: it serves nothing, so that it needs no port."""
     return [
         str(binary),
@@ -137,7 +137,7 @@ def controller_manager(binary: Path, layout: Layout) -> list[str]:
     ]
 
 
-def scheduler(binary: Path, layout: Layout) -> list[str]:
+def scheduler_command(binary: Path, layout: Layout) -> list[str]:
     """Return kube-scheduler's command line: it serves nothing either."""
     return [
         str(binary),
@@ -147,6 +147,6 @@ def scheduler(binary: Path, layout: Layout) -> list[str]:
     ]
 
 
-def kwok(binary: Path, layout: Layout) -> list[str]:
+def kwok_command(binary: Path, layout: Layout) -> list[str]:
     """Return kwok's command line: it plays the kubelet of every node, so that pods become ready without running."""
     return [str(binary), f"--kubeconfig={layout.kubeconfig(NODES)}", "--manage-all-nodes=true"]

@@ -29,7 +29,7 @@ class Identity:
         return start_of(self.pid) == self.started
 
 
-def write(path: Path, processes: Mapping[str, Identity]) -> None:
+def write_identities(path: Path, processes: Mapping[str, Identity]) -> None:
     """Write who ``processes`` are to ``path``, whole or not at all."""
     content = (
         json.dumps({name: asdict(process) for name, process in processes.items()}, indent=2) + "\n"
@@ -37,7 +37,7 @@ def write(path: Path, processes: Mapping[str, Identity]) -> None:
     replace_private(path, content)
 
 
-def read(path: Path) -> dict[str, Identity]:
+def read_identities(path: Path) -> dict[str, Identity]:
     """Read what ``write`` wrote; nobody when there is no such file."""
     try:
         content = json.loads(path.read_text(encoding="utf-8"))
@@ -82,7 +82,7 @@ def _start_from_ps(pid: int) -> str | None:
     return None if not state or state.startswith("Z") else started.strip()
 
 
-def end(process: Identity, *, seconds: float = END_SECONDS) -> bool:
+def terminate(process: Identity, *, seconds: float = END_SECONDS) -> bool:
     """Ask ``process`` to end, kill it after ``seconds``; return whether it is gone. A stranger is left alone."""
     for number in (signal.SIGTERM, signal.SIGKILL):
         if not process.alive:

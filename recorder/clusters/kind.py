@@ -12,10 +12,10 @@ from typing import Literal, Self
 from recorder import tools
 from recorder.clusters.api import wait_until
 from recorder.clusters.base import ClusterError
-from recorder.clusters.held import Held
-from recorder.clusters.kubeconfig import refuse_foreign, server_of
-from recorder.tools import Missing, MissingToolError
-from recorder.versions import applying, images
+from recorder.clusters.kubeconfig import check_server, read_server
+from recorder.clusters.process_group import ProcessGroup
+from recorder.tools import MissingTool, MissingToolError
+from recorder.versions import find_directory, images
 
 CREATE_SECONDS = 900.0
 """How long a cluster may take, in seconds, with the pull of its node image."""
@@ -49,9 +49,9 @@ class KindCluster:
         self.name = f"sluiceway-{minor.replace('.', '-')}-{secrets.token_hex(3)}"
         self.server_version = ""
         self._place = directory
-        self._images = images(applying(home))
+        self._images = images(find_directory(home))
         self._server = ""
-        self._held: Held | None = None
+        self._held: ProcessGroup | None = None
         self._directory: Path | None = None
 
     @property
@@ -82,7 +82,7 @@ class KindCluster:
                 f"no node image is pinned for Kubernetes {self.minor}: choose one of {', '.join(self._images)}, "
                 "or add it to images in scenarios/versions.yaml"
             )
-        kind, kubectl = kind_programs(self.minor)
+        kind, kubectl = find_kind_programs(self.minor)
         try:
             self._create(kind, image)
             versions = json.loads(self._ask(kubectl, "version", "--output=json"))
@@ -115,35 +115,35 @@ class KindCluster:
     def detach(self) -> None:
         """Let the cluster outlive this process."""
         if self._held is not None:
-            self._held.leave()
+            self._held.abandon()
             self._held = None
 
     def check(self) -> None:
         """Raise ``ClusterError`` when the kubeconfig leads anywhere else than to the cluster that was made here."""
-        refuse_foreign(self.kubeconfig, context=self.context, server=self._server)
+        check_server(self.kubeconfig, context=self.context, server=self._server)
 
     def _create(self, kind: Path, image: str) -> None:
-        held = self._held = Held(self._place)
+        held = self._held = ProcessGroup(self._place)
         self._directory = held.directory
         name, kubeconfig = f"--name={self.name}", f"--kubeconfig={self.kubeconfig}"
         # Said before it is created, so that half a cluster is deleted too.
-        held.afterwards([str(kind), "delete", "cluster", name, kubeconfig], _environment())
+        held.run_on_close([str(kind), "delete", "cluster", name, kubeconfig], _environment())
         argv = [str(kind), "create", "cluster", name, f"--image={image}", kubeconfig, "--wait=120s"]
         held.start(_CREATE, argv, _environment())
         wait_until(
-            f"the kind cluster {self.name}", lambda: bool(held.ended()), seconds=CREATE_SECONDS
+            f"the kind cluster {self.name}", lambda: bool(held.exit_codes()), seconds=CREATE_SECONDS
         )
-        code = held.ended()[_CREATE]
+        code = held.exit_codes()[_CREATE]
         if code:
             # Nothing of a stack was in this cluster yet that its log could quote.
-            lines = held.log(_CREATE).splitlines()
+            lines = held.read_log(_CREATE).splitlines()
             # kind says what failed first, and then all that the failed command printed.
             errors = [line for line in lines[:-TAIL_LINES] if line.startswith("ERROR: ")]
             tail = "\n".join(errors[:1] + lines[-TAIL_LINES:])
             raise ClusterError(
                 f"kind could not make the cluster {self.name} (exit code {code}); its log ends:\n{tail}"
             )
-        self._server = server_of(self.kubeconfig, context=self.context)
+        self._server = read_server(self.kubeconfig, context=self.context)
 
     def _need_ready_node(self, kubectl: Path) -> None:
         # When its --wait runs out, kind warns and exits with 0.
@@ -167,7 +167,7 @@ class KindCluster:
         return _output([str(kubectl), *arguments], _environment() | self.environment() | private)
 
 
-def kind_programs(minor: str) -> tuple[Path, Path]:
+def find_kind_programs(minor: str) -> tuple[Path, Path]:
     """Return kind and a kubectl for ``minor``; raise ``ClusterError`` without them, or without Docker."""
     need_docker()
     return _need("kind", tools.FLOORS["kind"]), _need("kubectl", minor)
@@ -175,7 +175,7 @@ def kind_programs(minor: str) -> tuple[Path, Path]:
 
 def need_docker() -> None:
     """Raise ``ClusterError`` unless a Docker engine answers: an installed client alone makes no cluster."""
-    if isinstance(tools.find("docker"), Missing):
+    if isinstance(tools.find("docker"), MissingTool):
         raise ClusterError(
             "kind needs Docker, and no Docker engine answers: start it, or use --cluster=local"
         )
@@ -186,7 +186,7 @@ def name_of(context: str) -> str:
     return context.removeprefix("kind-")
 
 
-def names() -> list[str]:
+def list_clusters() -> list[str]:
     """Return the names of all kind clusters of this Docker engine."""
     return _run("get", "clusters").split()
 

@@ -25,7 +25,7 @@ def replace_private(path: Path, text: str) -> None:
     aside.replace(path)
 
 
-def server_of(kubeconfig: Path, *, context: str) -> str:
+def read_server(kubeconfig: Path, *, context: str) -> str:
     """Return the server of the current context of ``kubeconfig``; ``ClusterError`` unless that context is ``context``.
 
     The context's name is not enough for the caller to know the cluster as its own: a file can be changed.
@@ -43,9 +43,9 @@ def server_of(kubeconfig: Path, *, context: str) -> str:
     return server
 
 
-def refuse_foreign(kubeconfig: Path, *, context: str, server: str) -> None:
+def check_server(kubeconfig: Path, *, context: str, server: str) -> None:
     """Raise ``ClusterError`` unless ``kubeconfig`` leads to ``server`` by ``context``."""
-    if server_of(kubeconfig, context=context) != server:
+    if read_server(kubeconfig, context=context) != server:
         raise ClusterError(
             f"refused: {kubeconfig.name} leads {context} to a server that was not made here"
         )

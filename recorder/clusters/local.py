@@ -13,8 +13,8 @@ from recorder.clusters import contents, control_plane, kubeconfig
 from recorder.clusters.api import Api, wait_until
 from recorder.clusters.base import ClusterError
 from recorder.clusters.control_plane import ADMIN, Layout
-from recorder.clusters.held import Held
 from recorder.clusters.identity import Identity
+from recorder.clusters.process_group import ProcessGroup
 from recorder.tools import MissingToolError
 
 READY_SECONDS = 90.0
@@ -55,7 +55,7 @@ class LocalCluster:
         self.server_version = ""
         self._place = directory
         self._binaries: dict[str, Path] = {}
-        self._held: Held | None = None
+        self._held: ProcessGroup | None = None
         self._layout: Layout | None = None
         self._api: Api | None = None
         self._ready = False
@@ -90,7 +90,7 @@ class LocalCluster:
         return {"KUBECONFIG": str(self.kubeconfig)}
 
     def __enter__(self) -> Self:
-        self._binaries = local_programs(self.minor, self.nodes)
+        self._binaries = find_local_programs(self.minor, self.nodes)
         try:
             self._start()
         except BaseException:
@@ -120,7 +120,7 @@ class LocalCluster:
     def check(self) -> None:
         """Raise ``ClusterError`` when a process has ended by itself, or the kubeconfig leads anywhere else."""
         self._check_processes()
-        kubeconfig.refuse_foreign(self.kubeconfig, context=self.context, server=self.api.address)
+        kubeconfig.check_server(self.kubeconfig, context=self.context, server=self.api.address)
 
     def stop_apiserver(self) -> None:
         """End kube-apiserver; what it stored stays."""
@@ -128,7 +128,7 @@ class LocalCluster:
 
     def start_apiserver(self) -> None:
         """Start kube-apiserver, after ``stop_apiserver`` on the same port, and wait until it is ready."""
-        argv = control_plane.apiserver(
+        argv = control_plane.apiserver_command(
             self._binaries[APISERVER], _made(self._layout), port=self.api.port
         )
         self._run(APISERVER, argv)
@@ -148,10 +148,10 @@ class LocalCluster:
         return path
 
     def _start(self) -> None:
-        self._held = Held(self._place)
+        self._held = ProcessGroup(self._place)
         self._layout = Layout(self._held.directory)
         tokens = control_plane.write_secrets(self._layout)
-        self._run(ETCD, control_plane.etcd(self._binaries[ETCD]))
+        self._run(ETCD, control_plane.etcd_command(self._binaries[ETCD]))
         self._start_apiserver_on_free_port(tokens[ADMIN])
         self.server_version = self.api.get("/version")[1]["gitVersion"]
         control_plane.write_kubeconfigs(
@@ -164,24 +164,24 @@ class LocalCluster:
 
     def _start_apiserver_on_free_port(self, token: str) -> None:
         for tries_left in reversed(range(PORT_TRIES)):
-            self._api = Api(free_port(), _made(self._layout).ca_file, token)
+            self._api = Api(find_free_port(), _made(self._layout).ca_file, token)
             try:
                 self.start_apiserver()
                 break
             except ClusterError:
                 # Another program may have taken the port between its choice and its use.
-                if not tries_left or _PORT_TAKEN not in _made(self._held).log(APISERVER):
+                if not tries_left or _PORT_TAKEN not in _made(self._held).read_log(APISERVER):
                     raise
                 self.stop_apiserver()
 
     def _start_controllers(self, layout: Layout) -> None:
         self._run(
             CONTROLLER_MANAGER,
-            control_plane.controller_manager(self._binaries[CONTROLLER_MANAGER], layout),
+            control_plane.controller_manager_command(self._binaries[CONTROLLER_MANAGER], layout),
         )
-        self._run(SCHEDULER, control_plane.scheduler(self._binaries[SCHEDULER], layout))
+        self._run(SCHEDULER, control_plane.scheduler_command(self._binaries[SCHEDULER], layout))
         if self.nodes:
-            self._run(KWOK, control_plane.kwok(self._binaries[KWOK], layout))
+            self._run(KWOK, control_plane.kwok_command(self._binaries[KWOK], layout))
 
     def _run(self, name: str, argv: list[str]) -> None:
         # HOME is the private directory and nothing else is passed on: no file or variable of the person's counts.
@@ -214,13 +214,13 @@ class LocalCluster:
 
     def _check_processes(self) -> None:
         held = _made(self._held)
-        for name, code in held.ended().items():
+        for name, code in held.exit_codes().items():
             # Once the cluster is handed out, a log may quote what was sent to it.
-            tail = "" if self._ready else "; its log ends:\n" + _tail(held.log(name))
+            tail = "" if self._ready else "; its log ends:\n" + _tail(held.read_log(name))
             raise ClusterError(f"{name} of {self.context} ended by itself (exit code {code}){tail}")
 
 
-def local_programs(minor: str, nodes: int) -> dict[str, Path]:
+def find_local_programs(minor: str, nodes: int) -> dict[str, Path]:
     """Return the programs of a control plane by name; raise ``ClusterError`` when one is missing."""
     names = [ETCD, APISERVER, CONTROLLER_MANAGER, SCHEDULER, *([KWOK] if nodes else [])]
     try:
@@ -241,7 +241,7 @@ def _tail(log: str) -> str:
     return "\n".join(log.splitlines()[-TAIL_LINES:])
 
 
-def free_port() -> int:
+def find_free_port() -> int:
     """Return a port on loopback that nobody listens on."""
     for _ in range(PORT_TRIES * len(PORTS)):
         port = secrets.choice(PORTS)

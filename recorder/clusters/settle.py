@@ -17,8 +17,8 @@ def settle(admin: Admin, *, ready: bool = False) -> dict[str, Object]:
     readings: deque[dict[str, Object]] = deque(maxlen=READINGS)
 
     def at_rest() -> bool:
-        readings.append(objects := admin.objects())
-        return readings.count(objects) == READINGS and not unsettled(
+        readings.append(objects := admin.read_objects())
+        return readings.count(objects) == READINGS and not find_unsettled(
             list(objects.values()), ready=ready
         )
 
@@ -33,14 +33,14 @@ def settle(admin: Admin, *, ready: bool = False) -> dict[str, Object]:
         if not readings:
             raise
         changing = [item for path, item in readings[-1].items() if readings[0].get(path) != item]
-        busy = unsettled(list(readings[-1].values()), ready=ready) or changing
+        busy = find_unsettled(list(readings[-1].values()), ready=ready) or changing
         raise AdminError(
             "\n  ".join([str(error), *(f"{it['kind']} {it['metadata']['name']}" for it in busy)])
         ) from None
     return readings[-1]
 
 
-def unsettled(objects: list[Object], *, ready: bool = False) -> list[Object]:
+def find_unsettled(objects: list[Object], *, ready: bool = False) -> list[Object]:
     """Return the ``objects`` that the controllers have yet to see as they are, make replicas of, or delete.
 
     One that waits for a finalizer is at rest: nobody but its owner can go on. A rollout whose pods can't become ready

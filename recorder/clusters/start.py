@@ -5,7 +5,7 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import AbstractContextManager, ExitStack, contextmanager
 from pathlib import Path
 
-from recorder.clusters.base import KINDS, ClusterError, StandingCluster
+from recorder.clusters.base import KINDS, ClusterError, DetachableCluster
 from recorder.clusters.kind import KindCluster
 from recorder.clusters.local import LocalCluster
 
@@ -17,7 +17,7 @@ def open_cluster(
     nodes: int = 0,
     directory: Path | None = None,
     home: Path = Path(),
-) -> AbstractContextManager[StandingCluster]:
+) -> AbstractContextManager[DetachableCluster]:
     """Return a context manager that makes a cluster of ``minor``, and throws it away at the end.
 
     ``nodes`` is how many nodes stand in so that pods become ready; kind always brings its own. ``directory`` is where
@@ -38,7 +38,7 @@ def open_clusters(
     *,
     nodes: int = 0,
     directory: Path | None = None,
-) -> Iterator[list[StandingCluster]]:
+) -> Iterator[list[DetachableCluster]]:
     """Make a cluster of each of ``minors`` side by side, in that order; all of them or none.
 
     ``directory`` is the parent of their directories (``<kind>-<minor>``); the rest is as for ``open_cluster``.

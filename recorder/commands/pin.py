@@ -8,7 +8,7 @@ import typer
 
 from recorder import pins, store
 from recorder.commands.review.git import Index, ReviewError
-from recorder.commands.review.pairs import Name, by_name
+from recorder.commands.review.pairs import RecordingName, group_by_recording
 from recorder.commands.scenarios import Home, mistakes
 from recorder.commands.selection import named_files
 from recorder.scenarios.model import Scenario, digest_of
@@ -74,14 +74,14 @@ class _History:
                 raise ScenarioError(
                     "this clone lacks older commits: run git fetch --unshallow first"
                 )
-            self._uncommitted = by_name(self._index.changed() | self._index.staged())
+            self._uncommitted = group_by_recording(self._index.changed() | self._index.staged())
             self._commits = self._last_recorded()
         except ReviewError as error:
             raise ScenarioError(str(error)) from None
 
     def problem(self, scenario: Scenario, version: str) -> str:
         """Return why the recording can't be shown to be of today's ``scenario``; nothing if it can."""
-        name = Name(scenario.tool, version, scenario.name)
+        name = RecordingName(scenario.tool, version, scenario.name)
         if name not in self._commits or self._uncommitted.get(name, set()) - name.snapshots:
             return "the recording is not committed"
         commit = self._commits[name]
@@ -89,14 +89,14 @@ class _History:
             return f"the scenario was different in {commit[:10]}, which brought the recording"
         return ""
 
-    def _last_recorded(self) -> dict[Name, str]:
+    def _last_recorded(self) -> dict[RecordingName, str]:
         """Return the last commit that changed each recording. Converting it from format 1 is no change."""
-        commits: dict[Name, str] = {}
+        commits: dict[RecordingName, str] = {}
         for commit, files in self._index.history("recordings"):
-            converted = by_name(
+            converted = group_by_recording(
                 path for status, path in files if status == "D" and path.endswith(f"/{MANIFEST}")
             )
-            for name in by_name(path for _, path in files).keys() - converted.keys():
+            for name in group_by_recording(path for _, path in files).keys() - converted.keys():
                 commits.setdefault(name, commit)
         return commits
 

@@ -81,13 +81,13 @@ def sync(
     Installs the tools and records what is new, with snapshots. Then removes the versions that are no longer listed.
     """
     scenarios, code = _chosen(home)
-    cluster = cluster or ("kind" if isinstance(tools.find("docker"), tools.Found) else "local")
+    cluster = cluster or ("kind" if isinstance(tools.find("docker"), tools.FoundTool) else "local")
     with mistakes():
         due = unrecorded(scenarios)
         needed = dict.fromkeys(
-            need for pair in due for need in required_tools.to_record(*pair, cluster)
+            need for pair in due for need in required_tools.for_recording(*pair, cluster)
         )
-        script = versions.afterwards(home / "scenarios")
+        script = versions.script_after_sync(home / "scenarios")
     typer.echo(f"{len(due)} to record")
     if not installing.install(needed):
         raise typer.Exit(1)
@@ -147,7 +147,7 @@ def matrix(home: Home = Path()) -> None:
     with mistakes():
         for tool, listed in versions.all_versions(home / "scenarios").items():
             if own := [scenario for scenario in scenarios if scenario.tool == tool]:
-                jobs += [required_tools.job(own, version) for version in listed]
+                jobs += [required_tools.matrix_entry(own, version) for version in listed]
     typer.echo(json.dumps({"include": jobs}))
 
 

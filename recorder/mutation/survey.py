@@ -11,7 +11,7 @@ from recorder.mutation.importing import OWN_PACKAGES
 from recorder.mutation.sources import Source, Sources
 from recorder.mutation.trials import Trial, Trials
 from recorder.mutation.usage import Usage
-from recorder.tools import numbers
+from recorder.tools import version_numbers
 from recorder.versions import versions
 from recorder.yaml_lines import ScenarioError
 from sluiceway.adapters.base import Adapter
@@ -89,7 +89,7 @@ class Survey:
 
 def _versions(scenario: Path, *, newest: bool) -> Sequence[str]:
     listed = versions(scenario.parent.parent, scenario.parent.name)
-    return [max(listed, key=numbers)] if newest else listed
+    return [max(listed, key=version_numbers)] if newest else listed
 
 
 def _adapter(tool: str) -> Adapter:

@@ -7,17 +7,17 @@ from pathlib import Path
 
 from recorder import tools
 
-USERS = ("opentofu", "terraform")
+TOOLS = ("opentofu", "terraform")
 """The tools that load providers."""
 
 
-def named_in(texts: Iterable[str]) -> list[str]:
+def find_providers(texts: Iterable[str]) -> list[str]:
     """Return the recorder's providers whose source address stands in ``texts``, as ``tools.find`` takes them."""
     text = "\n".join(texts)
     return [name for name in tools.PROVIDERS if tools.provider_source(name) in text]
 
 
-def variables(directory: Path, environment: Mapping[str, str] = os.environ) -> dict[str, str]:
+def set_up(directory: Path, environment: Mapping[str, str] = os.environ) -> dict[str, str]:
     """Write a CLI configuration into ``directory``; return the variables that name it, and the shelf beside it."""
     # Errors print the mirror's path. Behind a link it is one of the take's own, and has a placeholder.
     mirror, cached = directory / "mirror", tools.cache_directory(environment) / tools.MIRROR

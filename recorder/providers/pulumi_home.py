@@ -3,7 +3,7 @@
 import shlex
 from pathlib import Path
 
-USER = "pulumi"
+TOOL = "pulumi"
 """The tool that loads these plugins."""
 
 SOURCE = Path(__file__).parent / "pulumi_source"
@@ -19,7 +19,7 @@ _PLUGINS = {
 """The arguments of Python for each plugin. The second is the SDK's host for dynamic providers."""
 
 
-def variables(directory: Path, python: Path) -> dict[str, str]:
+def set_up(directory: Path, python: Path) -> dict[str, str]:
     """Make the home and the backend in ``directory``; return the variables that name them, and the shelf beside them.
 
     ``python`` has the package ``pulumi``, and runs the plugins.

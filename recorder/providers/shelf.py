@@ -15,7 +15,7 @@ PROGRAM = "shelf"
 _USAGE = "expected: shelf set ITEM JSON-OBJECT, shelf remove ITEM, or shelf jam ITEM"
 
 
-def read(arguments: Sequence[str]) -> tuple[str, str, dict[str, Any]]:
+def parse_arguments(arguments: Sequence[str]) -> tuple[str, str, dict[str, Any]]:
     """Return the verb, the item and the fields that ``arguments`` name; raise :class:`ScenarioError` if they don't."""
     match arguments:
         case ["set", item, text]:
@@ -32,13 +32,13 @@ def read(arguments: Sequence[str]) -> tuple[str, str, dict[str, Any]]:
     return arguments[0], item, fields
 
 
-def by_hand(directory: Path, arguments: Sequence[str]) -> None:
+def change_item(directory: Path, arguments: Sequence[str]) -> None:
     """Change an item in ``directory``.
 
     ``set`` overwrites fields, or makes the item. ``remove`` deletes it. After ``jam``, the provider fails to read or
     delete it, until ``set`` makes it anew.
     """
-    verb, item, fields = read(arguments)
+    verb, item, fields = parse_arguments(arguments)
     file = directory / f"{item}.json"
     if verb == "set":
         directory.mkdir(parents=True, exist_ok=True)

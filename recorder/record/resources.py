@@ -15,13 +15,13 @@ from typing import NamedTuple, Protocol, Self
 from recorder import tools
 from recorder.clusters.admin import Admin
 from recorder.clusters.base import Cluster, ClusterError
-from recorder.clusters.client import AdminError, Kube
-from recorder.clusters.kind import kind_programs
-from recorder.clusters.local import local_programs
+from recorder.clusters.client import AdminError, KubeClient
+from recorder.clusters.kind import find_kind_programs
+from recorder.clusters.local import find_local_programs
 from recorder.clusters.start import open_cluster
 from recorder.record.take import TakeError
 from recorder.services.starting import need_programs
-from recorder.tools import Found
+from recorder.tools import FoundTool
 from sluiceway.processes.temp_dirs import private_directory, remove_abandoned_directories
 
 _HELPERS = ("diff",)
@@ -59,7 +59,7 @@ class Resources:
     """
 
     open_cluster: OpenCluster = open_cluster
-    need: Callable[[str, str], Found] = tools.need
+    need: Callable[[str, str], FoundTool] = tools.need
     environment: Mapping[str, str] = field(default_factory=lambda: os.environ, repr=False)
 
     def __enter__(self) -> Self:
@@ -94,7 +94,7 @@ class Resources:
                     (directory / name).symlink_to(helper)
         return directory
 
-    def plugin(self) -> Found:
+    def plugin(self) -> FoundTool:
         """Return Helm's diff plugin."""
         return self.need(tools.PLUGIN, tools.PLUGIN_WANTED)
 
@@ -156,7 +156,7 @@ class Resources:
         )
         private = self.directory / f"{wanted.kind}-{wanted.minor}-{wanted.nodes}"
         private.mkdir(mode=0o700)
-        kube = Kube(cluster.kubeconfig, private)
+        kube = KubeClient(cluster.kubeconfig, private)
         self._held.callback(kube.close)
         return Standing(cluster, Admin(kube), since)
 
@@ -172,9 +172,9 @@ def _missing(kind: str, minor: str | None, nodes: int, services: tuple[str, ...]
     try:
         need_programs(services)
         if minor and kind == "kind":
-            kind_programs(minor)
+            find_kind_programs(minor)
         elif minor and kind == "local":
-            local_programs(minor, nodes)
+            find_local_programs(minor, nodes)
     except (ClusterError, tools.MissingToolError) as error:
         return str(error)
     return ""

@@ -219,7 +219,7 @@ class Scheduler:
             setup.kind,
             server_minor(setup.scenario.home / "scenarios", setup.scenario.tool, setup.version),
         )
-        if setup.scenario.tool in (*mirror.USERS, pulumi_home.USER):  # their takes share nothing
+        if setup.scenario.tool in (*mirror.TOOLS, pulumi_home.TOOL):  # their takes share nothing
             key = (setup.scenario.tool, setup.version)
         if key not in self._workers:
             self._workers[key] = ThreadPoolExecutor(1, thread_name_prefix="record")

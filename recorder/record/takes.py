@@ -14,7 +14,7 @@ from recorder.clusters import kubeconfig
 from recorder.clusters.admin import Admin
 from recorder.clusters.api import wait_until
 from recorder.clusters.client import AdminError
-from recorder.clusters.held import Held
+from recorder.clusters.process_group import ProcessGroup
 from recorder.providers import mirror, pulumi_home, shelf
 from recorder.record.differences import difference, difference_from_kept
 from recorder.record.meanwhile import Meanwhile
@@ -29,7 +29,7 @@ from recorder.scenarios.model import Ask, Outside, Publish, Scenario, ScenarioEr
 from recorder.scenarios.player import Player, failure_of
 from recorder.services.charts import publish, remove_times
 from recorder.services.starting import open_services
-from recorder.tools import FLOORS, PLUGIN, PULUMI_SDK, MissingToolError, described
+from recorder.tools import FLOORS, PLUGIN, PULUMI_SDK, MissingToolError, get_tool
 from recorder.versions import server_minor
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import Command, ProcessRunner, Runner
@@ -311,18 +311,20 @@ class _Taking:
 
     def _outside(self, step: Outside, number: int, advice: str = _MAY_FAIL) -> None:
         if step.argv[0] == shelf.PROGRAM:
-            shelf.by_hand(self.directory / "state" / "shelf", step.argv[1:])
+            shelf.change_item(self.directory / "state" / "shelf", step.argv[1:])
             return
         tool, version = self.tools[step.argv[0]]
         environment = self._environment(tool, version, number) | dict(step.environment)
         if step.running:
-            held = self.running.enter_context(closing(Held(self.directory / f"running-{number}")))
-            _leave_running(step, described(tool).program, self.root, environment, held)
+            held = self.running.enter_context(
+                closing(ProcessGroup(self.directory / f"running-{number}"))
+            )
+            _leave_running(step, get_tool(tool).program, self.root, environment, held)
             if step.killed:
                 held.close()
             return
         admin = self.standing.admin if self.standing else None
-        done = _run_outside(step, described(tool).program, self.root, environment, admin)
+        done = _run_outside(step, get_tool(tool).program, self.root, environment, admin)
         if done is None:
             return
         for line in done.stderr.decode("utf-8", "replace").splitlines():
@@ -355,10 +357,10 @@ class _Taking:
                 link.symlink_to(plugins)
             variables["HELM_PLUGINS"] = str(link)
         variables |= declared_variables(self.rules, state)
-        if tool in mirror.USERS:
-            variables |= mirror.variables(state, self.setup.resources.environment)
-        elif tool == pulumi_home.USER:
-            variables |= pulumi_home.variables(
+        if tool in mirror.TOOLS:
+            variables |= mirror.set_up(state, self.setup.resources.environment)
+        elif tool == pulumi_home.TOOL:
+            variables |= pulumi_home.set_up(
                 state, self.setup.resources.need(PULUMI_SDK, FLOORS[PULUMI_SDK]).path
             )
         return variables | (self.standing.cluster.environment() if self.standing else {})
@@ -400,11 +402,11 @@ def _run_outside(
 
 
 def _names(admin: Admin) -> set[str]:
-    return {f"{item['kind']}/{item['metadata']['name']}" for item in admin.objects().values()}
+    return {f"{item['kind']}/{item['metadata']['name']}" for item in admin.read_objects().values()}
 
 
 def _leave_running(
-    step: Outside, program: str, directory: Path, environment: Mapping[str, str], held: Held
+    step: Outside, program: str, directory: Path, environment: Mapping[str, str], held: ProcessGroup
 ) -> None:
     """Start ``step`` as a process of ``held``, and return once it has printed what it is waited for."""
     held.start(
@@ -414,9 +416,9 @@ def _leave_running(
     )
 
     def printed() -> bool:
-        if held.ended():
+        if held.exit_codes():
             raise ScenarioError(f"{step.argv[0]} ended, and was to keep running")
-        return step.running in held.log("outside")
+        return step.running in held.read_log("outside")
 
     wait_until(f"{step.argv[0]} printing {step.running!r}", printed, seconds=OUTSIDE_SECONDS)
 

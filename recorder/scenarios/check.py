@@ -9,7 +9,7 @@ from recorder.scenarios import workdir
 from recorder.scenarios.model import Ask, Outside, Publish, Scenario, ScenarioError
 from recorder.scenarios.player import WrongStacks, chosen, discover_stacks
 from recorder.services.catalog import SERVICES
-from recorder.tools import PULUMI_SDK, described
+from recorder.tools import PULUMI_SDK, get_tool
 from recorder.versions import all_versions, outside_tool
 from recorder.yaml_lines import told
 from sluiceway.adapters.registry import BUILT_IN
@@ -111,7 +111,7 @@ def _check_stacks(scenario: Scenario, index: int, ask: Ask, stacks: tuple[Stack,
 def tools_of(scenario: Scenario, version: str) -> dict[str, tuple[str, str]]:
     """Return the tool and version behind each name that ``scenario`` runs when it is recorded with ``version``."""
     found = dict.fromkeys(
-        (scenario.tool, described(scenario.tool).program), (scenario.tool, version)
+        (scenario.tool, get_tool(scenario.tool).program), (scenario.tool, version)
     )
     for index, name in _programs(scenario):
         if name not in found:
@@ -137,11 +137,11 @@ def _programs(scenario: Scenario) -> Iterator[tuple[int, str]]:
 
 def providers_of(scenario: Scenario) -> list[str]:
     """Return the providers that the scenario's example or steps name; for Pulumi, what runs its provider."""
-    if scenario.tool == pulumi_home.USER:
+    if scenario.tool == pulumi_home.TOOL:
         return [PULUMI_SDK]
-    if scenario.tool not in mirror.USERS:
+    if scenario.tool not in mirror.TOOLS:
         return []
     files = read_files(scenario.home / "examples" / scenario.example).values()
-    return mirror.named_in(
+    return mirror.find_providers(
         [repr(scenario.steps), *(data.decode(errors="replace") for data in files)]
     )

@@ -14,7 +14,7 @@ from functools import partial
 from pathlib import Path, PurePosixPath
 from typing import Any, Final, Literal, get_args
 
-from recorder.clusters.admin import SYSTEM
+from recorder.clusters.admin import SYSTEM_NAMESPACES
 from recorder.providers import shelf
 from recorder.services.catalog import SERVICES
 from recorder.yaml_lines import Located, ScenarioError
@@ -280,7 +280,7 @@ def _outside(node: Located, other_keys: tuple[str, ...] = ()) -> Outside:
     if argv[0] == shelf.PROGRAM:
         node.mapping(("outside", *other_keys))
         try:
-            shelf.read(argv[1:])
+            shelf.parse_arguments(argv[1:])
         except ScenarioError as error:
             node.fail(str(error))
     if "running" in parts:
@@ -409,7 +409,7 @@ def _namespaces(node: Located) -> tuple[str, ...]:
         )
         if name in names:
             item.fail(f"the namespace {name} is listed twice")
-        if name in SYSTEM:
+        if name in SYSTEM_NAMESPACES:
             item.fail(
                 f"the namespace {name} counts as the cluster's own and is never emptied: choose another name"
             )

@@ -33,7 +33,7 @@ def open_proxy(ports: Mapping[str, int], directory: Path) -> Iterator[dict[str, 
     tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
     authority.issue_cert(*(SERVICES[name].host for name in ports)).configure_cert(tls)
     routes = {SERVICES[name].address: port for name, port in ports.items()}
-    with listening(partial(_Proxy, routes=routes, tls=tls)) as port:
+    with serve_on_loopback(partial(_Proxy, routes=routes, tls=tls)) as port:
         url = f"http://127.0.0.1:{port}"
         variables = {"http_proxy": url, "https_proxy": url, "no_proxy": "127.0.0.1,localhost"}
         yield {
@@ -44,7 +44,7 @@ def open_proxy(ports: Mapping[str, int], directory: Path) -> Iterator[dict[str, 
 
 
 @contextmanager
-def listening(handler: Callable[..., BaseHTTPRequestHandler]) -> Iterator[int]:
+def serve_on_loopback(handler: Callable[..., BaseHTTPRequestHandler]) -> Iterator[int]:
     """Answer requests on loopback with ``handler``, in threads; yield the port."""
     with ThreadingHTTPServer(("127.0.0.1", 0), handler) as server:
         threading.Thread(target=server.serve_forever, args=(0.05,), daemon=True).start()
@@ -54,7 +54,7 @@ def listening(handler: Callable[..., BaseHTTPRequestHandler]) -> Iterator[int]:
             server.shutdown()
 
 
-class Forwarding(BaseHTTPRequestHandler):
+class ForwardingHandler(BaseHTTPRequestHandler):
     """A handler that can hand its request to another server on loopback."""
 
     timeout = IDLE_SECONDS
@@ -82,7 +82,7 @@ class Forwarding(BaseHTTPRequestHandler):
         _relay(self.connection, port, "\r\n".join(lines).encode("latin-1"))
 
 
-class _Proxy(Forwarding):
+class _Proxy(ForwardingHandler):
     def __init__(self, *arguments: Any, routes: Mapping[str, int], tls: ssl.SSLContext) -> None:
         self._routes, self._tls = routes, tls
         super().__init__(*arguments)

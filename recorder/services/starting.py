@@ -15,8 +15,8 @@ from pytest_docker.plugin import get_docker_ip, get_docker_services
 from recorder import tools
 from recorder.clusters.api import wait_until
 from recorder.clusters.base import ClusterError
-from recorder.clusters.held import Held
-from recorder.clusters.local import free_port
+from recorder.clusters.local import find_free_port
+from recorder.clusters.process_group import ProcessGroup
 from recorder.services.catalog import COMPOSE_FILE, SERVICES
 from recorder.services.proxy import open_proxy
 
@@ -39,7 +39,7 @@ def open_services(
     if not names:
         yield {}
         return
-    with closing(Held(directory)) as held:
+    with closing(ProcessGroup(directory)) as held:
         for name in names:
             (directory / name).mkdir()
         if docker := _docker():
@@ -55,9 +55,9 @@ def open_services(
             yield variables | own
 
 
-def start_process(name: str, held: Held) -> int:
+def start_process(name: str, held: ProcessGroup) -> int:
     """Start the service ``name`` as a process of ``held``; return its port once it answers."""
-    port = free_port()
+    port = find_free_port()
     held.start(
         name, [_program(name), *(word.format(port=port) for word in SERVICES[name].process[1:])], {}
     )
@@ -80,11 +80,11 @@ def _program(name: str) -> str:
 def _docker() -> Path | None:
     # The loopback of an engine on another machine is out of reach.
     docker = tools.find("docker") if get_docker_ip() in ("127.0.0.1", "localhost") else None
-    return docker.path if isinstance(docker, tools.Found) else None
+    return docker.path if isinstance(docker, tools.FoundTool) else None
 
 
 def _start_containers(
-    names: Sequence[str], held: Held, docker: Path, stopped: Callable[[], bool]
+    names: Sequence[str], held: ProcessGroup, docker: Path, stopped: Callable[[], bool]
 ) -> dict[str, int]:
     file, project = (
         str(shutil.copy(COMPOSE_FILE, held.directory)),
@@ -93,11 +93,13 @@ def _start_containers(
     compose = [str(docker), "compose"]
     ours = [*compose, "-f", file, "-p", project]
     # pytest-docker cleans up neither after an `up` that failed nor after a kill.
-    held.afterwards([*ours, "down", "--volumes", "--timeout=0"], os.environ)
+    held.run_on_close([*ours, "down", "--volumes", "--timeout=0"], os.environ)
     # Nor can it limit or end a command, so the slow part comes first. If that fails, `up` says why.
     held.start("pull", [*ours, "pull", "--policy=missing", *names], os.environ)
     wait_until(
-        "the images of the services", lambda: stopped() or bool(held.ended()), seconds=PULL_SECONDS
+        "the images of the services",
+        lambda: stopped() or bool(held.exit_codes()),
+        seconds=PULL_SECONDS,
     )
     if stopped():
         raise ClusterError("stopped before the services started")
@@ -118,10 +120,12 @@ def _start_containers(
     return ports
 
 
-def _wait_for(name: str, port: int, held: Held) -> None:
+def _wait_for(name: str, port: int, held: ProcessGroup) -> None:
     def answers() -> bool:
-        if name in held.ended():
-            raise ClusterError(f"the service {name} ended as it started: {held.log(name).strip()}")
+        if name in held.exit_codes():
+            raise ClusterError(
+                f"the service {name} ended as it started: {held.read_log(name).strip()}"
+            )
         # Docker accepts a connection before the container listens: only an answer counts.
         try:
             with closing(http.client.HTTPConnection("127.0.0.1", port, timeout=5)) as connection:

@@ -49,7 +49,7 @@ class HelmRepo(Repo):
     @property
     def major(self) -> int:
         """The major version of the helm."""
-        return tools.numbers(str(tools.version_of("helm", self.helm)))[0]
+        return tools.version_numbers(str(tools.read_version("helm", self.helm)))[0]
 
     # The repo's files.
 
@@ -272,13 +272,13 @@ def runs_plugin(arguments: Sequence[str]) -> bool:
 def plugin_directory() -> Path | None:
     """Return the value for ``HELM_PLUGINS``; None if the diff plugin is not installed."""
     plugin = tools.find(tools.PLUGIN, tools.PLUGIN_WANTED)
-    return plugin.path.parent if isinstance(plugin, tools.Found) else None
+    return plugin.path.parent if isinstance(plugin, tools.FoundTool) else None
 
 
 def missing() -> str:
     """Return where helm's diff plugin was looked for in vain; empty when it is there."""
     found = tools.find(tools.PLUGIN, tools.PLUGIN_WANTED)
-    return "" if isinstance(found, tools.Found) else f"helm's diff plugin: {found}"
+    return "" if isinstance(found, tools.FoundTool) else f"helm's diff plugin: {found}"
 
 
 def _escaped(objects: Iterable[Any]) -> str:

@@ -18,7 +18,7 @@ from unittest.mock import patch
 import trustme
 import yaml
 
-from recorder.clusters import contents, control_plane, held, identity
+from recorder.clusters import contents, control_plane, identity, process_group
 from recorder.clusters.local import LocalCluster
 from tests.recorder import compose
 from tests.recorder.programs import write_program
@@ -50,8 +50,8 @@ def kind(folder: str, *, ready: bool) -> None:
         case ["get", "clusters"]:
             sys.stdout.writelines(f"{it.name}\n" for it in sorted(place.glob("*")))
         case ["delete", "cluster"]:
-            for process in identity.read(place / held.PROCESSES).values():
-                identity.end(process)
+            for process in identity.read_identities(place / process_group.PROCESSES_FILE).values():
+                identity.terminate(process)
         case ["create", "cluster"] if re.fullmatch(r"[a-z0-9.-]{1,50}", given.name):
             minor = ".".join(given.image.removeprefix("kindest/node:v").split(".")[:2])
             _create(place, minor, Path(given.kubeconfig), ready=ready)
@@ -60,7 +60,7 @@ def kind(folder: str, *, ready: bool) -> None:
 
 
 def _create(place: Path, minor: str, kubeconfig: Path, *, ready: bool) -> None:
-    plain, clients = control_plane.apiserver, trustme.CA()
+    plain, clients = control_plane.apiserver_command, trustme.CA()
 
     def apiserver(binary: Path, layout: control_plane.Layout, *, port: int) -> list[str]:
         clients.cert_pem.write_to_path(place / "clients.crt")

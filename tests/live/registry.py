@@ -16,8 +16,8 @@ from types import TracebackType
 from typing import Any, Self
 
 from recorder import tools
-from recorder.clusters.held import Held
-from recorder.services.proxy import Forwarding, listening
+from recorder.clusters.process_group import ProcessGroup
+from recorder.services.proxy import ForwardingHandler, serve_on_loopback
 from recorder.services.starting import start_process
 from tests.live.repo import CANARY
 
@@ -50,8 +50,10 @@ class Charts:
         tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
         tls.load_cert_chain(certificate, certificate.with_suffix(".key"))
         with ExitStack() as stack:
-            crane = start_process("registry", stack.enter_context(closing(Held())))
-            port = stack.enter_context(listening(partial(_Handler, directory=str(self.files), crane=crane, tls=tls)))
+            crane = start_process("registry", stack.enter_context(closing(ProcessGroup())))
+            port = stack.enter_context(
+                serve_on_loopback(partial(_Handler, directory=str(self.files), crane=crane, tls=tls))
+            )
             self._held = stack.pop_all()
         self.host = f"127.0.0.1:{port}"
         self.address = f"https://{self.host}"
@@ -102,10 +104,10 @@ class Charts:
 def missing() -> str:
     """Return where crane was looked for in vain; empty when it is there."""
     found = tools.find("crane")
-    return "" if isinstance(found, tools.Found) else f"an OCI registry: {found}"
+    return "" if isinstance(found, tools.FoundTool) else f"an OCI registry: {found}"
 
 
-class _Handler(Forwarding, SimpleHTTPRequestHandler):
+class _Handler(ForwardingHandler, SimpleHTTPRequestHandler):
     """Answers with files, and below ``/v2/`` with what crane answers."""
 
     def __init__(self, client: Any, *arguments: Any, directory: str, crane: int, tls: ssl.SSLContext) -> None:

@@ -16,9 +16,9 @@ from recorder import tools
 from recorder.clusters import identity
 from recorder.clusters.api import Api
 from recorder.clusters.base import ClusterError
-from recorder.clusters.held import PROCESSES
 from recorder.clusters.kind import KindCluster, need_docker
 from recorder.clusters.local import APISERVER, CONTROLLER_MANAGER, LocalCluster
+from recorder.clusters.process_group import PROCESSES_FILE
 from recorder.clusters.start import open_clusters
 from recorder.tools import MissingToolError
 from tests.recorded import MINORS
@@ -202,7 +202,7 @@ def test_nothing_outlives_a_killed_holder(tmp_path: Path, number: signal.Signals
     with subprocess.Popen([sys.executable, "-c", script], cwd=ROOT, stdout=subprocess.PIPE) as holder:
         assert holder.stdout is not None
         assert holder.stdout.readline() == b"ready\n"
-        processes = identity.read(directory / PROCESSES)
+        processes = identity.read_identities(directory / PROCESSES_FILE)
         assert APISERVER in processes
         holder.send_signal(number)
         assert holder.wait(10) == -number
@@ -228,7 +228,7 @@ def test_the_command_line_keeps_a_cluster_between_commands(tmp_path: Path) -> No
     place = cache / "sluiceway" / "clusters" / f"local-{MINORS[0]}"
     try:
         made = recorder("up", "--minor", MINORS[0])
-        processes = identity.read(place / PROCESSES)
+        processes = identity.read_identities(place / PROCESSES_FILE)
         kubeconfig = Path(made.splitlines()[1].removeprefix("export KUBECONFIG="))
         assert kubectl(MINORS[0], kubeconfig, "get", "namespaces").returncode == 0
         assert recorder("status").split()[2] == "running"

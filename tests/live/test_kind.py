@@ -14,10 +14,10 @@ from recorder.record.pace import Pace, Timeline
 from recorder.record.resources import Resources
 from recorder.record.takes import Setup, record
 from recorder.scenarios.model import Scenario
-from recorder.versions import OURS, newest
+from recorder.versions import BUILTIN_DIRECTORY, newest
 from tests.live.kind import install
 
-VERSION = newest(OURS, "kubectl")
+VERSION = newest(BUILTIN_DIRECTORY, "kubectl")
 MINOR = VERSION.removeprefix("v").rpartition(".")[0]
 
 pytestmark = pytest.mark.live
@@ -29,7 +29,7 @@ def stage(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Resources]:
         patch.setenv("PATH", install(tmp_path_factory.mktemp("kind")))
         with Resources() as made:
             yield made
-        assert kind.names() == []
+        assert kind.list_clusters() == []
 
 
 @pytest.fixture
@@ -41,7 +41,9 @@ def admin(stage: Resources) -> Admin:
 
 @pytest.mark.parametrize("name", ["update", "immutable-template"])
 def test_a_recording_on_kind_is_the_one_that_is_kept(stage: Resources, name: str) -> None:
-    made = record(Setup(Scenario.load(OURS / "kubectl" / f"{name}.yaml"), VERSION, stage, "kind")).recording
+    made = record(
+        Setup(Scenario.load(BUILTIN_DIRECTORY / "kubectl" / f"{name}.yaml"), VERSION, stage, "kind")
+    ).recording
     assert made.cluster == "kind"
     assert store.holds(made)
 
@@ -82,4 +84,4 @@ def test_a_cluster_whose_node_is_not_ready_is_refused_and_deleted(
     monkeypatch.setattr(kind, "READY_SECONDS", 1)
     with Resources() as stage, pytest.raises(ClusterError, match="but its node is not ready"):
         stage.standing("kind", MINOR)
-    assert kind.names() == []
+    assert kind.list_clusters() == []

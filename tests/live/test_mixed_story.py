@@ -47,7 +47,7 @@ def set_up_pulumi(repo: Repo) -> None:
     """Install Pulumi, and make the stack with its secret."""
     program, python = pulumi.need()
     install(repo, "pulumi", program)
-    repo.environment |= pulumi_home.variables(repo.machine, python)
+    repo.environment |= pulumi_home.set_up(repo.machine, python)
     for words in (["stack", "init", "dev"], ["config", "set", "--secret", "password", SECRET]):
         subprocess.run([program, *words], cwd=repo.root / "queue", env=repo.environment, timeout=SECONDS, check=True)
 
@@ -56,7 +56,7 @@ def set_up_pulumi(repo: Repo) -> None:
 def test_four_tools_on_one_dashboard(repo: Repo, capsys: pytest.CaptureFixture[str]) -> None:
     stacks = ["store", "queue:dev", "net", "site"]
     install(repo, "tofu", need("opentofu"))
-    repo.environment |= mirror.variables(repo.machine)
+    repo.environment |= mirror.set_up(repo.machine)
     install(repo, "helm", tools.need("helm", HELMS[repo.minor]).path)
     drifting = stacks
     if plugins := helm_repo.plugin_directory():
@@ -92,8 +92,8 @@ def test_four_tools_on_one_dashboard(repo: Repo, capsys: pytest.CaptureFixture[s
         assert (json.loads(database.read_bytes())["password"], json.loads(jobs.read_bytes())["token"]) == (SECRET,) * 2
 
         # Someone changes an object of each tool. The scheduled scan shows it, and that two of the repairs replace.
-        shelf.by_hand(database.parent, ["set", "db", '{"zone": "south", "revision": 7}'])
-        shelf.by_hand(jobs.parent, ["set", jobs.stem, '{"shelf": "south"}'])
+        shelf.change_item(database.parent, ["set", "db", '{"zone": "south", "revision": 7}'])
+        shelf.change_item(jobs.parent, ["set", jobs.stem, '{"shelf": "south"}'])
         for name in drifting[2:]:
             repo.by_hand("delete", "configmap", name)
         assert runner.job("schedule").code == 0

@@ -18,12 +18,12 @@ def up(name: str, file: Path, project: Path) -> None:
     import yaml  # noqa: PLC0415
 
     from recorder import tools  # noqa: PLC0415
-    from recorder.clusters.local import free_port  # noqa: PLC0415
+    from recorder.clusters.local import find_free_port  # noqa: PLC0415
 
     service = yaml.safe_load(file.read_bytes())["services"][name]
     host, published, inner = service["ports"][0].split(":")
     assert (host, published) == ("127.0.0.1", "")
-    port = str(free_port())
+    port = str(find_free_port())
     mapped = {"0.0.0.0": host, inner: port}  # noqa: S104 # inside of the container
     for source, target, _ in (volume.split(":") for volume in service.get("volumes", ())):
         mapped[target] = str((file.parent / source).resolve(strict=True))
@@ -35,7 +35,9 @@ def up(name: str, file: Path, project: Path) -> None:
     argv = [tools.need("crane").path, *words] if words[0] == "registry" else [sys.executable, *words[1:]]
     process = subprocess.Popen(argv, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL, start_new_session=True)
     project.mkdir(exist_ok=True)
-    identity.write(project / "running", {**identity.read(project / "running"), name: identity.identify(process.pid)})
+    identity.write_identities(
+        project / "running", {**identity.read_identities(project / "running"), name: identity.identify(process.pid)}
+    )
     (project / f"{name}-{inner}").write_text(f"{host}:{port}\n")
 
 
@@ -62,7 +64,7 @@ def main() -> None:
     elif asked.verb == "port":
         sys.stdout.write((project / "-".join(names)).read_text())
     elif asked.verb == "down":
-        assert all(identity.end(process) for process in identity.read(project / "running").values())
+        assert all(identity.terminate(process) for process in identity.read_identities(project / "running").values())
         shutil.rmtree(project, ignore_errors=True)
 
 

@@ -6,7 +6,7 @@ from pathlib import Path
 from typing import Any, Literal
 
 from recorder import tools
-from recorder.clusters.admin import Admin, Requests
+from recorder.clusters.admin import Admin, ApiClient
 from recorder.clusters.base import ClusterError
 from recorder.record.pace import Timeline
 from recorder.record.resources import Resources, Standing
@@ -62,15 +62,15 @@ class Nobody:
     def get(self, path: str) -> Any:
         raise AssertionError(path)
 
-    def send(self, method: str, path: str, body: object = None, *, form: str = "") -> int:
-        raise AssertionError(method, path, body, form)
+    def send(self, method: str, path: str, body: object = None, *, content_type: str = "") -> int:
+        raise AssertionError(method, path, body, content_type)
 
 
 @dataclass
 class SaidAdmin(Admin):
     """Does nothing, and keeps an account of it."""
 
-    kube: Requests = field(default_factory=Nobody)
+    kube: ApiClient = field(default_factory=Nobody)
     account: list[str] = field(default_factory=list)
     pods: bool | None = None
 
@@ -80,7 +80,7 @@ class SaidAdmin(Admin):
     def allow_pods(self, *, allowed: bool) -> None:
         self.pods = allowed
 
-    def objects(self) -> dict[str, dict[str, Any]]:
+    def read_objects(self) -> dict[str, dict[str, Any]]:
         self.account.append("look")
         return {}
 

@@ -8,7 +8,7 @@ import pytest
 
 from recorder.clusters import admin as admin_module
 from recorder.clusters import api
-from recorder.clusters.admin import Admin, Kind
+from recorder.clusters.admin import Admin, ResourceKind
 from recorder.clusters.base import ClusterError
 from recorder.clusters.client import AdminError
 from sluiceway.processes.signals import forget_interrupt, interrupt_all
@@ -50,7 +50,7 @@ class Tiny:
             return {"resources": [self._resource(*resource) for resource in RESOURCES[path]]}
         return {"items": self._items(path)}
 
-    def send(self, method: str, path: str, body: Any = None, *, form: str = "application/json") -> int:
+    def send(self, method: str, path: str, body: Any = None, *, content_type: str = "application/json") -> int:
         self.asked.append(f"{method} {path}")
         if method == "POST":
             self.namespaces[body["metadata"]["name"]] = dict(GIVEN)
@@ -60,7 +60,7 @@ class Tiny:
         elif path.rpartition("/")[0] == NAMESPACES:
             del self.namespaces[path.rpartition("/")[2]]
         elif method == "PATCH":
-            assert (body, form) == ({"metadata": {"finalizers": None}}, "application/merge-patch+json")
+            assert (body, content_type) == ({"metadata": {"finalizers": None}}, "application/merge-patch+json")
             self._drop(path)
         elif not self._found(path)[0][self._found(path)[1]].get("finalizers"):
             self._drop(path)
@@ -173,13 +173,13 @@ def test_the_systems_own_namespaces_are_never_touched() -> None:
 
 def test_objects_are_all_but_those_that_only_tell_what_happened() -> None:
     admin = Admin(Tiny({"shop": {**GIVEN, "events/web.1": {}, "deployments/web": {}}}))
-    assert [(item["kind"], item["metadata"]["name"]) for item in admin.objects().values()] == [
+    assert [(item["kind"], item["metadata"]["name"]) for item in admin.read_objects().values()] == [
         ("Namespace", "shop"),
         ("ConfigMap", "kube-root-ca.crt"),
         ("ServiceAccount", "default"),
         ("Deployment", "web"),
     ]
-    assert admin.kinds[-1] == Kind("/apis/apps/v1", "deployments", "Deployment")
+    assert admin.kinds[-1] == ResourceKind("/apis/apps/v1", "deployments", "Deployment")
 
 
 def test_a_namespace_that_can_not_be_made_is_an_error() -> None:
@@ -190,6 +190,6 @@ def test_a_namespace_that_can_not_be_made_is_an_error() -> None:
 
 
 def test_an_object_that_will_not_go_is_an_error_in_time(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(admin_module, "LIMIT_SECONDS", 0)
+    monkeypatch.setattr(admin_module, "TIMEOUT_SECONDS", 0)
     with pytest.raises(AdminError, match="namespace shop is empty: not within 0 seconds"):
         Admin(Tiny({"shop": {"configmaps/a": {}}}, stuck=True)).reset(["shop"])

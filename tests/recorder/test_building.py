@@ -9,7 +9,7 @@ from typer.testing import CliRunner
 
 from recorder import building, cli, required_tools, tools
 from recorder.building import BuildError, Recipe
-from recorder.tools import Found
+from recorder.tools import FoundTool
 from tests.recorder.programs import Machine, until, write_program
 
 ROOT = Path(__file__).parents[2]
@@ -53,14 +53,16 @@ def recipe(tool: str, wanted: str = "") -> Recipe:
 UNBUILT = ("docker", "terraform", tools.PLUGIN, tools.PULUMI_SDK)
 
 
-@pytest.mark.parametrize(("tool", "wanted"), [it for it in required_tools.everything(ROOT) if it[0] not in UNBUILT])
+@pytest.mark.parametrize(
+    ("tool", "wanted"), [it for it in required_tools.for_all_versions(ROOT) if it[0] not in UNBUILT]
+)
 def test_every_program_can_be_built(tool: str, wanted: str) -> None:
     assert tools.satisfies(recipe(tool, wanted).version, wanted)
 
 
 def test_a_provider_is_built_from_our_source_into_the_mirror(machine: Machine, calls: Path) -> None:
     program(machine, "a plugin says no version")
-    assert not isinstance(tools.find("provider-shelf"), Found)
+    assert not isinstance(tools.find("provider-shelf"), FoundTool)
 
     built = building.build(recipe("provider-shelf"))
 
@@ -101,7 +103,7 @@ def test_a_tool_is_built_in_a_module_of_its_own_and_found_afterwards(machine: Ma
     built = building.build(recipe("kwok"))
 
     target = machine.assets / "kwok" / "v0.7.0" / "kwok"
-    assert built == tools.find("kwok") == Found("kwok", "v0.7.0", target, str(machine.assets / "kwok"))
+    assert built == tools.find("kwok") == FoundTool("kwok", "v0.7.0", target, str(machine.assets / "kwok"))
     lines = calls.read_text(encoding="utf-8").splitlines()
     assert lines[:3:2] == ["off mod init build.invalid/build", "off get sigs.k8s.io/kwok/cmd/kwok@v0.7.0"]
     assert lines[3].startswith("off build -trimpath -ldflags=-s -w -X sigs.k8s.io/kwok/pkg/consts.Version=v0.7.0 -o ")

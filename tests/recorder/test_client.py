@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 from recorder.clusters import client as kube_module
-from recorder.clusters.client import AdminError, Kube
+from recorder.clusters.client import AdminError, KubeClient
 
 
 class Server(BaseHTTPRequestHandler):
@@ -73,26 +73,26 @@ def kubeconfig(directory: Path, address: str, user: dict[str, str] | None = None
 
 
 @pytest.fixture
-def kube(server: ThreadingHTTPServer, tmp_path: Path) -> Iterator[Kube]:
-    made = Kube(kubeconfig(tmp_path, f"http://127.0.0.1:{server.server_port}", {"token": "t0ken"}), tmp_path)
+def kube(server: ThreadingHTTPServer, tmp_path: Path) -> Iterator[KubeClient]:
+    made = KubeClient(kubeconfig(tmp_path, f"http://127.0.0.1:{server.server_port}", {"token": "t0ken"}), tmp_path)
     yield made
     made.close()
 
 
-def test_requests_go_to_the_current_context_as_its_user_over_one_connection(kube: Kube) -> None:
+def test_requests_go_to_the_current_context_as_its_user_over_one_connection(kube: KubeClient) -> None:
     assert kube.get("/api") == {"path": "/api"}
-    assert kube.send("PATCH", "/api/a", {"a": 1}, form="application/merge-patch+json") == 200
+    assert kube.send("PATCH", "/api/a", {"a": 1}, content_type="application/merge-patch+json") == 200
     assert Server.account == [("GET", "/api", "Bearer t0ken", ""), ("PATCH", "/api/a", "Bearer t0ken", '{"a": 1}')]
     assert len(Server.connections) == 1
 
 
-def test_a_connection_that_the_server_closed_is_opened_again(kube: Kube) -> None:
+def test_a_connection_that_the_server_closed_is_opened_again(kube: KubeClient) -> None:
     kube.get("/once")
     assert kube.get("/again") == {"path": "/again"}
     assert len(Server.connections) == 2
 
 
-def test_an_answer_that_is_no_success_names_the_request_only(kube: Kube) -> None:
+def test_an_answer_that_is_no_success_names_the_request_only(kube: KubeClient) -> None:
     with pytest.raises(AdminError, match="the API server answered 404 to a GET of /404"):
         kube.get("/404")
     assert kube.send("PATCH", "/404") == 404
@@ -100,14 +100,14 @@ def test_an_answer_that_is_no_success_names_the_request_only(kube: Kube) -> None
         kube.send("PATCH", "/500")
 
 
-def test_an_answer_that_is_no_json_quotes_nothing(kube: Kube) -> None:
+def test_an_answer_that_is_no_json_quotes_nothing(kube: KubeClient) -> None:
     with pytest.raises(AdminError) as error:
         kube.get("/rubbish")
     assert str(error.value) == "no answer to a GET of /rubbish (JSONDecodeError)"
 
 
 def test_a_server_that_is_not_there_is_an_error(tmp_path: Path) -> None:
-    kube = Kube(kubeconfig(tmp_path, "http://127.0.0.1:1"), tmp_path)
+    kube = KubeClient(kubeconfig(tmp_path, "http://127.0.0.1:1"), tmp_path)
     with pytest.raises(AdminError, match=r"no answer to a GET of /api \(ConnectionRefusedError\)"):
         kube.get("/api")
 
@@ -117,7 +117,7 @@ def test_a_server_that_does_not_answer_is_an_error_in_time(
 ) -> None:
     monkeypatch.setattr(kube_module, "REQUEST_SECONDS", 0.2)
     server.shutdown()
-    kube = Kube(kubeconfig(tmp_path, f"http://127.0.0.1:{server.server_port}"), tmp_path)
+    kube = KubeClient(kubeconfig(tmp_path, f"http://127.0.0.1:{server.server_port}"), tmp_path)
     with pytest.raises(AdminError, match=r"no answer to a GET of /api \(TimeoutError\)"):
         kube.get("/api")
 
@@ -130,7 +130,9 @@ def test_a_client_certificate_of_a_kubeconfig_is_a_private_file(tmp_path: Path) 
     assert kube_module._file({"client-key": "/elsewhere"}, "client-key", tmp_path) == "/elsewhere"
 
 
-def test_a_get_is_repeated_a_few_times_while_the_server_is_busy(kube: Kube, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_get_is_repeated_a_few_times_while_the_server_is_busy(
+    kube: KubeClient, monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setattr(kube_module, "BUSY_PAUSES", (0, 0))
     with pytest.raises(AdminError, match="answered 429"):
         kube.get("/429")

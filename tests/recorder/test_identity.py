@@ -41,7 +41,7 @@ def test_a_process_is_alive_until_it_ends(sleeper: "subprocess.Popen[bytes]") ->
 def test_a_process_that_only_waits_for_its_parent_is_gone(sleeper: "subprocess.Popen[bytes]") -> None:
     who = identify(sleeper)
 
-    assert identity.end(who)
+    assert identity.terminate(who)
 
     assert sleeper.returncode is None
     assert not who.alive
@@ -51,7 +51,7 @@ def test_another_process_with_the_same_id_is_not_touched(sleeper: "subprocess.Po
     who = replace(identify(sleeper), started="at another time")
 
     assert not who.alive
-    assert identity.end(who)
+    assert identity.terminate(who)
     assert sleeper.poll() is None
 
 
@@ -60,7 +60,7 @@ def test_a_process_that_does_not_listen_is_killed() -> None:
         assert process.stdout is not None
         process.stdout.readline()
 
-        assert identity.end(identify(process), seconds=0.2)
+        assert identity.terminate(identify(process), seconds=0.2)
 
         assert process.wait() == -9
 
@@ -88,8 +88,8 @@ def test_identities_are_read_as_they_were_written(tmp_path: Path) -> None:
     processes = {"keeper": Identity(7, "then"), "etcd": Identity(8, "now")}
     file = tmp_path / "processes.json"
 
-    identity.write(file, processes)
+    identity.write_identities(file, processes)
 
-    assert list(identity.read(file).items()) == list(processes.items())
+    assert list(identity.read_identities(file).items()) == list(processes.items())
     assert file.stat().st_mode & 0o777 == 0o600
-    assert identity.read(tmp_path / "none") == {}
+    assert identity.read_identities(tmp_path / "none") == {}

@@ -40,7 +40,7 @@ def test_without_scenarios_the_versions_are_our_own() -> None:
 
 def test_a_new_minor_calls_for_its_control_plane() -> None:
     lists("kubectl: [v1.99.1]")
-    assert required_tools.everything(Path())[:2] == [("kubectl", "1.99.1"), ("kube-apiserver", "1.99")]
+    assert required_tools.for_all_versions(Path())[:2] == [("kubectl", "1.99.1"), ("kube-apiserver", "1.99")]
 
 
 @pytest.mark.parametrize(

@@ -11,7 +11,7 @@ from recorder.clusters import kind
 from recorder.clusters.base import ClusterError
 from recorder.clusters.kind import KindCluster
 from recorder.clusters.start import open_cluster
-from recorder.versions import OURS, images
+from recorder.versions import BUILTIN_DIRECTORY, images
 from tests.recorder.programs import Machine, until, write_program
 
 ROOT = Path(__file__).parents[2]
@@ -44,7 +44,7 @@ def test_a_cluster_is_created_used_and_deleted(machine: Machine) -> None:
 
     kubeconfig = f"--kubeconfig={cluster.kubeconfig}"
     assert machine.calls() == [
-        f"create cluster --name={name} --image={images(OURS)['1.34']} {kubeconfig} --wait=120s KUBECONFIG=",
+        f"create cluster --name={name} --image={images(BUILTIN_DIRECTORY)['1.34']} {kubeconfig} --wait=120s KUBECONFIG=",
         f"delete cluster --name={name} {kubeconfig} KUBECONFIG=",
     ]
     assert machine.left_in_temporary() == []

@@ -4,7 +4,7 @@ from pathlib import Path
 import pytest
 
 from recorder.clusters.base import ClusterError
-from recorder.clusters.kubeconfig import refuse_foreign, server_of, write, write_impersonating
+from recorder.clusters.kubeconfig import check_server, read_server, write, write_impersonating
 from tests.recorder.programs import KUBECONFIG
 
 SERVER = "https://127.0.0.1:6443"
@@ -18,18 +18,18 @@ def kubeconfig(tmp_path: Path) -> Path:
 
 
 def test_a_kubeconfig_that_leads_to_the_server_is_let_through(kubeconfig: Path) -> None:
-    assert server_of(kubeconfig, context="ours") == SERVER
-    refuse_foreign(kubeconfig, context="ours", server=SERVER)
+    assert read_server(kubeconfig, context="ours") == SERVER
+    check_server(kubeconfig, context="ours", server=SERVER)
 
 
 def test_another_current_context_is_refused(kubeconfig: Path) -> None:
     with pytest.raises(ClusterError, match="refused: the current context of kubeconfig is not theirs, which was made"):
-        server_of(kubeconfig, context="theirs")
+        read_server(kubeconfig, context="theirs")
 
 
 def test_another_server_is_refused_without_naming_it(kubeconfig: Path) -> None:
     with pytest.raises(ClusterError) as caught:
-        refuse_foreign(kubeconfig, context="ours", server="https://127.0.0.1:1")
+        check_server(kubeconfig, context="ours", server="https://127.0.0.1:1")
 
     assert str(caught.value) == "refused: kubeconfig leads ours to a server that was not made here"
 
@@ -48,7 +48,7 @@ def test_a_context_without_a_server_is_refused(kubeconfig: Path, before: str, af
     kubeconfig.write_text(content.replace(before, after), encoding="utf-8")
 
     with pytest.raises(ClusterError, match="refused: kubeconfig names no server for ours"):
-        server_of(kubeconfig, context="ours")
+        read_server(kubeconfig, context="ours")
 
 
 @pytest.mark.parametrize("content", ["", "[", "- a list"])
@@ -56,18 +56,18 @@ def test_what_is_no_kubeconfig_is_refused(kubeconfig: Path, content: str) -> Non
     kubeconfig.write_text(content, encoding="utf-8")
 
     with pytest.raises(ClusterError, match="refused: the current context"):
-        server_of(kubeconfig, context="ours")
+        read_server(kubeconfig, context="ours")
 
 
 def test_no_kubeconfig_is_refused(tmp_path: Path) -> None:
     with pytest.raises(ClusterError, match="refused: the current context"):
-        server_of(tmp_path / "none", context="ours")
+        read_server(tmp_path / "none", context="ours")
 
 
 def test_a_copy_impersonates_a_user_on_the_same_server(tmp_path: Path) -> None:
     source, copy = tmp_path / "admin", tmp_path / "copy"
     write(source, context="ours", server=SERVER, ca_file=tmp_path / "ca", token=tmp_path.name)
     write_impersonating(copy, source=source, user="ann")
-    assert server_of(copy, context="ours") == SERVER
+    assert read_server(copy, context="ours") == SERVER
     assert json.loads(copy.read_text())["users"][0]["user"] == {"token": tmp_path.name, "as": "ann"}
     assert copy.stat().st_mode & 0o777 == 0o600

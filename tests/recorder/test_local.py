@@ -7,9 +7,9 @@ import pytest
 from recorder.clusters import control_plane, local
 from recorder.clusters.base import ClusterError
 from recorder.clusters.control_plane import Layout
-from recorder.clusters.held import Held
 from recorder.clusters.identity import Identity
 from recorder.clusters.local import LocalCluster
+from recorder.clusters.process_group import ProcessGroup
 from recorder.clusters.start import open_cluster, open_clusters
 from tests.recorder.programs import Machine
 
@@ -20,13 +20,13 @@ STAY = "exec sleep 60"
 def started(monkeypatch: pytest.MonkeyPatch) -> list[Identity]:
     """Who every process is that is started through a keeper, so that a test can tell that none is left."""
     identities: list[Identity] = []
-    start = Held.start
+    start = ProcessGroup.start
 
-    def noted(self: Held, name: str, argv: list[str], env: dict[str, str]) -> None:
+    def noted(self: ProcessGroup, name: str, argv: list[str], env: dict[str, str]) -> None:
         start(self, name, argv, env)
         identities.extend(self.identities.values())
 
-    monkeypatch.setattr(Held, "start", noted)
+    monkeypatch.setattr(ProcessGroup, "start", noted)
     return identities
 
 
@@ -157,12 +157,12 @@ def test_the_control_plane_listens_on_loopback_only_and_gives_kinds_addresses(tm
     layout = Layout(tmp_path)
     binary = Path("/bin/tool")
 
-    apiserver = control_plane.apiserver(binary, layout, port=20001)
+    apiserver = control_plane.apiserver_command(binary, layout, port=20001)
     others = (
-        *control_plane.etcd(binary),
-        *control_plane.controller_manager(binary, layout),
-        *control_plane.scheduler(binary, layout),
-        *control_plane.kwok(binary, layout),
+        *control_plane.etcd_command(binary),
+        *control_plane.controller_manager_command(binary, layout),
+        *control_plane.scheduler_command(binary, layout),
+        *control_plane.kwok_command(binary, layout),
     )
 
     assert {"--bind-address=127.0.0.1", "--secure-port=20001"} <= set(apiserver)
@@ -188,7 +188,7 @@ def test_secrets_are_private_and_new_each_time(tmp_path: Path) -> None:
 
 
 def test_a_key_is_a_number_on_its_curve() -> None:
-    lines = control_plane.elliptic_curve_key().splitlines()
+    lines = control_plane.generate_ec_key().splitlines()
 
     assert (lines[0], lines[-1]) == ("-----BEGIN EC PRIVATE KEY-----", "-----END EC PRIVATE KEY-----")
     der = base64.b64decode("".join(lines[1:-1]))

@@ -18,7 +18,7 @@ SCENARIOS = Path(__file__).parents[2] / "scenarios"
     [("update", []), ("drift", ["provider-shelf"]), ("drift-gone", ["provider-time"]), ("remote-state", ["rclone"])],
 )
 def test_a_scenario_needs_only_what_it_names_and_no_cluster(name: str, helpers: list[str]) -> None:
-    needed = required_tools.to_record(Scenario.load(SCENARIOS / "terraform" / f"{name}.yaml"), "v1.0.0", "kind")
+    needed = required_tools.for_recording(Scenario.load(SCENARIOS / "terraform" / f"{name}.yaml"), "v1.0.0", "kind")
     assert [tool for tool, _ in needed] == ["terraform", *helpers]
 
 
@@ -27,14 +27,14 @@ def test_the_tools_get_a_mirror_and_no_registry(tmp_path: Path, installed: bool)
     if installed:
         (tmp_path / "sluiceway/assets/terraform-providers/example.test").mkdir(parents=True)
     for _ in range(2):  # once for each step
-        variables = mirror.variables(tmp_path, {"XDG_CACHE_HOME": str(tmp_path)})
+        variables = mirror.set_up(tmp_path, {"XDG_CACHE_HOME": str(tmp_path)})
     config = "".join(Path(variables["TF_CLI_CONFIG_FILE"]).read_text().split())
     assert config == f'provider_installation{{filesystem_mirror{{path="{tmp_path}/mirror"}}}}'
     assert [path.name for path in (tmp_path / "mirror").iterdir()] == ["example.test"] * installed
 
 
 def test_pulumi_needs_the_sdk_that_its_lock_file_holds() -> None:
-    needed = required_tools.to_record(Scenario.load(SCENARIOS / "pulumi" / "update.yaml"), "v1.0.0", "kind")
+    needed = required_tools.for_recording(Scenario.load(SCENARIOS / "pulumi" / "update.yaml"), "v1.0.0", "kind")
     assert [tool for tool, _ in needed] == ["pulumi", "pulumi-sdk"]
     assert f"\npulumi=={tools.FLOORS['pulumi-sdk']} " in (pulumi_home.SOURCE / "requirements.lock").read_text()
 
@@ -45,7 +45,7 @@ def test_the_lock_file_of_moto_has_the_version_that_is_wanted() -> None:
 
 
 def test_pulumi_gets_a_backend_of_files_and_its_plugins(tmp_path: Path) -> None:
-    variables = pulumi_home.variables(tmp_path, Path("/bin/echo"))
+    variables = pulumi_home.set_up(tmp_path, Path("/bin/echo"))
     assert variables["PULUMI_BACKEND_URL"] == f"file://{tmp_path}/backend"
     plugins = sorted(Path(variables["PULUMI_HOME"]).glob("plugins/*/pulumi-*"))
     started = [subprocess.check_output([plugin, "engine"], text=True).split()[-2:] for plugin in plugins]
@@ -54,9 +54,9 @@ def test_pulumi_gets_a_backend_of_files_and_its_plugins(tmp_path: Path) -> None:
 
 
 def test_an_item_is_made_changed_and_removed_by_hand(tmp_path: Path) -> None:
-    shelf.by_hand(tmp_path, ["set", "db", '{"size": 1, "zone": "north"}'])
-    shelf.by_hand(tmp_path, ["set", "db", '{"size": 2}'])
+    shelf.change_item(tmp_path, ["set", "db", '{"size": 1, "zone": "north"}'])
+    shelf.change_item(tmp_path, ["set", "db", '{"size": 2}'])
     assert json.loads((tmp_path / "db.json").read_bytes()) == {"revision": 1, "size": 2, "zone": "north"}
-    shelf.by_hand(tmp_path, ["remove", "db"])
+    shelf.change_item(tmp_path, ["remove", "db"])
     with pytest.raises(ScenarioError, match="shelf remove db: there is no such item"):
-        shelf.by_hand(tmp_path, ["remove", "db"])
+        shelf.change_item(tmp_path, ["remove", "db"])

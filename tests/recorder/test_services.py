@@ -15,7 +15,7 @@ import pytest
 from recorder.clusters import identity
 from recorder.clusters.base import ClusterError
 from recorder.services.charts import publish, remove_times
-from recorder.services.proxy import Forwarding, listening, open_proxy
+from recorder.services.proxy import ForwardingHandler, open_proxy, serve_on_loopback
 from recorder.services.starting import open_services
 from recorder.tools import MissingToolError
 from tests.recorder import compose
@@ -52,7 +52,7 @@ def test_a_service_answers_at_its_written_address_and_is_gone_afterwards(way, ca
         assert ask(variables, "https://charts.test:8080/index.yaml")[0] == 404
         (directory / "charts/index.yaml").write_text("entries")
         assert ask(variables, "http://charts.test:8080/index.yaml") == (200, b"entries")
-        process = identity.read(next(machine.root.glob("*/running"), directory / "processes.json"))["charts"]
+        process = identity.read_identities(next(machine.root.glob("*/running"), directory / "processes.json"))["charts"]
     assert (machine.calls(), process.alive, directory.exists()) == (calls, False, False)
 
 
@@ -95,7 +95,7 @@ def test_a_program_that_is_missing_or_ends_is_named(machine, tmp_path):
         pass
 
 
-class Echo(Forwarding):
+class Echo(ForwardingHandler):
     rbufsize = -1
 
     def do_PUT(self):  # noqa: N802 # the name that http.server calls
@@ -107,7 +107,7 @@ class Echo(Forwarding):
 
 def test_the_proxy_passes_everything_on_to_the_started_services_alone(tmp_path):
     body = bytes(range(256)) * 4000
-    with listening(Echo) as port, open_proxy({"registry": port}, tmp_path) as variables:
+    with serve_on_loopback(Echo) as port, open_proxy({"registry": port}, tmp_path) as variables:
         for url in ("http://registry.test:5000/a", "https://registry.test:5000/a"):
             assert ask(variables, url, "PUT", body) == (200, b"registry.test:5000/a" + body)
         assert ask(variables, f"http://127.0.0.1:{port}/")[0] == 502

@@ -4,9 +4,9 @@ from typing import Any
 import pytest
 
 from recorder.clusters import admin as admin_module
-from recorder.clusters.admin import Admin, Requests
+from recorder.clusters.admin import Admin, ApiClient
 from recorder.clusters.client import AdminError
-from recorder.clusters.settle import settle, unsettled
+from recorder.clusters.settle import find_unsettled, settle
 from tests.recorder.stand import Nobody
 
 
@@ -72,7 +72,7 @@ SEEN = {"observedGeneration": 2, "replicas": 2}
 def test_a_cluster_is_settled_when_its_controllers_have_done_their_work(
     objects: list[dict[str, Any]], settled: bool
 ) -> None:
-    assert (not unsettled(objects)) is settled
+    assert (not find_unsettled(objects)) is settled
 
 
 READY = {**SEEN, "updatedReplicas": 2, "readyReplicas": 2}
@@ -98,19 +98,19 @@ def ready_set(made: int, ready: int) -> dict[str, Any]:
     ],
 )
 def test_where_there_are_nodes_a_rollout_must_be_over(objects: list[dict[str, Any]], ready: bool) -> None:
-    assert (not unsettled(objects, ready=ready)) is True
-    assert (not unsettled(objects, ready=True)) is ready
+    assert (not find_unsettled(objects, ready=ready)) is True
+    assert (not find_unsettled(objects, ready=True)) is ready
 
 
 @dataclass
 class Readings(Admin):
     """An administrator who sees one reading after the other, the last one for ever."""
 
-    kube: Requests = field(default_factory=Nobody)
+    kube: ApiClient = field(default_factory=Nobody)
     readings: list[list[dict[str, Any]]] = field(default_factory=list)
     taken: int = 0
 
-    def objects(self) -> dict[str, dict[str, Any]]:
+    def read_objects(self) -> dict[str, dict[str, Any]]:
         self.taken += 1
         return {it["metadata"]["name"]: it for it in self.readings[min(self.taken, len(self.readings)) - 1]}
 
@@ -133,7 +133,7 @@ def test_an_object_that_comes_or_goes_starts_the_count_again() -> None:
 
 
 def test_a_cluster_that_never_comes_to_rest_is_an_error_in_time(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(admin_module, "LIMIT_SECONDS", 0)
+    monkeypatch.setattr(admin_module, "TIMEOUT_SECONDS", 0)
     with pytest.raises(AdminError, match="waiting for the controllers: not within 0 seconds\n  Deployment d"):
         settle(Readings(readings=[[deployment(2, {})]]))
 

@@ -23,7 +23,7 @@ def started(monkeypatch: pytest.MonkeyPatch) -> Iterator[list["subprocess.Popen[
             os.kill(os.getpid(), signal.SIGTERM)
 
     before = signal.getsignal(signal.SIGTERM)
-    sigterm.leave_on_sigterm()
+    sigterm.exit_on_sigterm()
     monkeypatch.setattr(subprocess, "Popen", Asked)
     yield started
     signal.signal(signal.SIGTERM, before)

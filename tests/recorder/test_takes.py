@@ -334,7 +334,7 @@ def test_the_kill_waits_for_the_object_that_the_step_names(repo: Repo, session: 
     hook = {"kind": "Secret", "metadata": {"name": "hook"}}
     made = tmp_path / "made"
     repo.kubectl(script=f"[ $1 = wait ] || exit 0; PATH=/usr/bin:/bin; sleep 1.3; touch {made}; exec sleep 30")
-    monkeypatch.setattr(SaidAdmin, "objects", lambda _self: {"secrets/hook": hook} if made.exists() else {})
+    monkeypatch.setattr(SaidAdmin, "read_objects", lambda _self: {"secrets/hook": hook} if made.exists() else {})
     take(
         session(
             "  - outside: [kubectl, wait]\n    killed_after: 1\n    not_before: Secret/hook\n  - preview: recorded\n"

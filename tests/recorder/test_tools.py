@@ -4,12 +4,12 @@ from pathlib import Path
 import pytest
 
 from recorder import tools
-from recorder.tools import Found, Missing, MissingToolError
+from recorder.tools import FoundTool, MissingTool, MissingToolError
 from tests.recorder.programs import Machine, write_program
 
 
-def path_of(result: Found | Missing) -> Path:
-    assert isinstance(result, Found), result
+def path_of(result: FoundTool | MissingTool) -> Path:
+    assert isinstance(result, FoundTool), result
     return result.path
 
 
@@ -48,13 +48,13 @@ def test_a_version_is_whole_a_start_or_a_floor(version: str, wanted: str, *, exp
 def test_a_version_is_what_the_tool_says(machine: Machine, tool: str, output: str, version: str) -> None:
     path = machine.says(tool, output)
 
-    assert tools.find(tool) == Found(tool, version, path, "PATH")
+    assert tools.find(tool) == FoundTool(tool, version, path, "PATH")
 
 
 def test_a_tool_of_another_package_says_its_version_as_most_do(machine: Machine) -> None:
     path = machine.says("filesync", "filesync 1.2.0")
 
-    assert tools.need("filesync", "1.2") == Found("filesync", "v1.2.0", path, "PATH")
+    assert tools.need("filesync", "1.2") == FoundTool("filesync", "v1.2.0", path, "PATH")
     with pytest.raises(MissingToolError, match=r"filesync 1\.3 was not found: looked in .*PATH \(v1\.2\.0\)"):
         tools.need("filesync", "1.3")
 
@@ -62,7 +62,7 @@ def test_a_tool_of_another_package_says_its_version_as_most_do(machine: Machine)
 def test_the_name_of_a_folder_is_not_believed(machine: Machine) -> None:
     machine.says("kubectl", "v1.37.1", folder="kubectl/v1.34.0")
 
-    assert isinstance(tools.find("kubectl", "1.34"), Missing)
+    assert isinstance(tools.find("kubectl", "1.34"), MissingTool)
     assert tools.need("kubectl", "1.37").version == "v1.37.1"
 
 
@@ -113,7 +113,7 @@ def test_a_tool_that_gives_no_version_is_not_one(
 
     result = tools.find("kwok")
 
-    assert isinstance(result, Missing)
+    assert isinstance(result, MissingTool)
     assert result.looked[-1] == "PATH (one that does not answer)"
 
 
@@ -123,7 +123,7 @@ def test_a_file_that_can_not_be_run_is_not_a_tool(machine: Machine) -> None:
     file.write_bytes(b"\x7fELF of another machine")
     file.chmod(0o755)
 
-    assert isinstance(tools.find("etcd"), Missing)
+    assert isinstance(tools.find("etcd"), MissingTool)
 
 
 def test_a_replaced_tool_is_asked_again(machine: Machine) -> None:
@@ -137,7 +137,7 @@ def test_a_replaced_tool_is_asked_again(machine: Machine) -> None:
 def test_a_docker_client_without_an_engine_is_not_docker(machine: Machine) -> None:
     engine = machine.root / "engine"
     write_program(machine.bin / "docker", f'[ "$1" = info ] && cat {engine} 2>/dev/null || exit 1')
-    assert isinstance(tools.find("docker"), Missing)
+    assert isinstance(tools.find("docker"), MissingTool)
 
     engine.write_text("29.0.1\n", encoding="utf-8")
 
@@ -154,7 +154,7 @@ def test_no_tool_is_handed_the_kubeconfig_of_the_person(machine: Machine) -> Non
 def test_the_plugin_of_helm_is_a_directory_of_helm_plugins_or_of_the_cache(
     machine: Machine, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, name: str
 ) -> None:
-    assert isinstance(tools.find("helm-diff"), Missing)
+    assert isinstance(tools.find("helm-diff"), MissingTool)
     cached = machine.assets / "helm-plugins" / "v3.15.12" / "diff"
     write_program(cached / "bin" / "diff", "echo 3.15.12")
     assert path_of(tools.find("helm-diff", ">=3.15.11")) == cached

@@ -60,7 +60,7 @@ def test_an_outside_step_runs_the_pinned_version_or_else_the_newest(written, tex
 
 def test_a_file_adds_its_images_to_ours_and_each_of_our_minors_has_one(written) -> None:
     images = versions.images(written(f"images: {{1.99: '{IMAGE}'}}"))
-    for minor in [*versions.minors(versions.OURS), "1.99"]:
+    for minor in [*versions.minors(versions.BUILTIN_DIRECTORY), "1.99"]:
         assert images.get(minor, "").startswith(f"kindest/node:v{minor}."), f"add {minor} to images in versions.yaml"
 
 

@@ -11,7 +11,7 @@ import typer
 from recorder.commands.review.changes import Change
 from recorder.commands.review.decisions import Review
 from recorder.commands.review.git import Index, ReviewError
-from recorder.commands.review.pairs import by_name
+from recorder.commands.review.pairs import group_by_recording
 from recorder.commands.review.showing import change_lines, rejection_lines
 from sluiceway.commands.output import wants_colours
 from sluiceway.job_log.escapes import make_encodable
@@ -35,7 +35,7 @@ def run(
     if unknown := {*accept, *reject} - {_ALL, *(change.id for change in review.changes)}:
         raise ReviewError(f"there is no change {min(unknown)}; --list shows those there are")
     _say(_opening(review))
-    if staged := by_name(review.index.staged()):
+    if staged := group_by_recording(review.index.staged()):
         _say(f"Staged, and so taken as accepted: {format_count(len(staged), 'recording')}.")
         _say("To review what is staged, unstage it: git reset -- recordings scenarios")
     if listing:

@@ -15,7 +15,7 @@ from recorder.replay import replay
 from recorder.scenarios.model import Scenario, ScenarioError
 from recorder.shown import Shown
 from recorder.store import WORDING, refuse_copied
-from recorder.tools import numbers
+from recorder.tools import version_numbers
 from sluiceway.processes.temp_dirs import private_directory
 from sluiceway.recordings import Recording, RecordingError, load_recording
 
@@ -28,7 +28,7 @@ _SNAPSHOT = re.compile(
 )
 
 
-class Name(NamedTuple):
+class RecordingName(NamedTuple):
     """Which recording is meant."""
 
     tool: str
@@ -53,10 +53,10 @@ class Name(NamedTuple):
 class Pair:
     """A recording in the index (``old``) and in the working tree (``new``); None where there is none to be read."""
 
-    name: Name
+    name: RecordingName
     paths: set[str]
     """Its files that differ, and always its snapshots."""
-    base: Name | None
+    base: RecordingName | None
     """What it is held against: itself, or the nearest version where it is new."""
     old: Recording | None = None
     new: Recording | None = None
@@ -98,19 +98,23 @@ def digest(*parts: object) -> str:
     return hashlib.sha256(ascii(parts).encode()).hexdigest()[:8]
 
 
-def by_name(paths: Iterable[str]) -> dict[Name, set[str]]:
+def group_by_recording(paths: Iterable[str]) -> dict[RecordingName, set[str]]:
     """Sort the files of recordings, in either format, and of snapshots by their recording; drop all others."""
-    named: dict[Name, set[str]] = defaultdict(set)
+    named: dict[RecordingName, set[str]] = defaultdict(set)
     for path in paths:
         if found := _RECORDING.fullmatch(path) or _SNAPSHOT.fullmatch(path):
-            named[Name(**found.groupdict())].add(path)
+            named[RecordingName(**found.groupdict())].add(path)
     return named
 
 
 def find(index: Index) -> list[Pair]:
     """Read and replay what differs from ``index``."""
-    kept = {name: paths for name, paths in by_name(index.files).items() if paths - name.snapshots}
-    changed = sorted(by_name(index.changed()).items())
+    kept = {
+        name: paths
+        for name, paths in group_by_recording(index.files).items()
+        if paths - name.snapshots
+    }
+    changed = sorted(group_by_recording(index.changed()).items())
     pairs = [Pair(name, paths | name.snapshots, _nearest(name, kept)) for name, paths in changed]
     with private_directory() as scratch:
         former = index.export(
@@ -123,12 +127,15 @@ def find(index: Index) -> list[Pair]:
     return pairs
 
 
-def _nearest(name: Name, kept: Iterable[Name]) -> Name | None:
+def _nearest(name: RecordingName, kept: Iterable[RecordingName]) -> RecordingName | None:
     """Return the scenario's recording whose version is closest: by major first, then by minor, then by patch."""
 
-    def distance(other: Name) -> list[int]:
+    def distance(other: RecordingName) -> list[int]:
         return [
-            abs(a - b) for a, b in zip(numbers(name.version), numbers(other.version), strict=False)
+            abs(a - b)
+            for a, b in zip(
+                version_numbers(name.version), version_numbers(other.version), strict=False
+            )
         ]
 
     same = [other for other in kept if (other.tool, other.scenario) == (name.tool, name.scenario)]
@@ -161,6 +168,6 @@ def _read_new(pair: Pair, home: Path) -> None:
         pair.problem = f"The adapter raised {type(error).__name__}; pytest shows where."
 
 
-def _load(home: Path, name: Name) -> Recording | None:
+def _load(home: Path, name: RecordingName) -> Recording | None:
     places = (home / f"recordings/{name}.yaml", home / f"recordings/{name}")
     return next((load_recording(place) for place in places if place.exists()), None)

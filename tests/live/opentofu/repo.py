@@ -54,7 +54,7 @@ class TofuRepo(Repo):
 
     def __post_init__(self) -> None:
         super().__post_init__()
-        self.environment |= mirror.variables(self.machine)
+        self.environment |= mirror.set_up(self.machine)
         self.only()
 
     def stack(self, path: str = "app", entry: Mapping[str, Any] | None = None, **options: Any) -> dict[str, Any]:
@@ -68,7 +68,7 @@ class TofuRepo(Repo):
         """Have the tool on PATH do something of ours first; the script (sh) may read ``$@`` and run ``$tool``."""
         calls = shlex.quote(str(self.machine / "calls"))
         self.program(
-            tools.described(self.tool).program,
+            tools.get_tool(self.tool).program,
             f"tool={shlex.quote(str(need(self.tool)))}\n"
             f'(IFS=\'\037\'; printf \'%s\\n\' "$*" >> {calls})\n{script}\nexec "$tool" "$@"',
         )
@@ -93,7 +93,7 @@ class TofuRepo(Repo):
 
     def on_shelf(self, verb: str, name: str, **fields: Any) -> None:
         """Change an item by hand."""
-        shelf.by_hand(self.machine / "shelf", [verb, name, *([json.dumps(fields)] if verb == "set" else [])])
+        shelf.change_item(self.machine / "shelf", [verb, name, *([json.dumps(fields)] if verb == "set" else [])])
 
     # What is true.
 

@@ -59,7 +59,7 @@ class PulumiRepo(Repo):
 
     def __post_init__(self) -> None:
         super().__post_init__()
-        self.environment |= pulumi_home.variables(self.machine, need()[1])
+        self.environment |= pulumi_home.set_up(self.machine, need()[1])
         self.project()
         self.pulumi("stack", "init", "dev")
 
@@ -126,7 +126,7 @@ class PulumiRepo(Repo):
 
     def on_shelf(self, verb: str, name: str, **fields: Any) -> None:
         """Change an item by hand."""
-        shelf.by_hand(self.machine / "shelf", [verb, name, *([json.dumps(fields)] if verb == "set" else [])])
+        shelf.change_item(self.machine / "shelf", [verb, name, *([json.dumps(fields)] if verb == "set" else [])])
 
     # What is true.
 

@@ -17,13 +17,13 @@ from recorder.clusters.base import ClusterError
 CLOSE_SECONDS = 2 * keeper.END_SECONDS + keeper.AFTERWARDS_SECONDS
 """How long the keeper may take to end everything it holds, in seconds."""
 
-PROCESSES = "processes.json"
+PROCESSES_FILE = "processes.json"
 """The file in the directory that says who the processes are."""
 
 _NO_KEEPER = "the process that keeps the cluster has ended"
 
 
-class Held:
+class ProcessGroup:
     """The processes of one cluster and its private directory, which go away together.
 
     ``directory`` is that directory, which must not exist yet; a temporary one when it is None. Every process is
@@ -58,16 +58,16 @@ class Held:
         self._ask({"stop": name})
         self.identities.pop(name, None)
 
-    def afterwards(self, argv: Sequence[str], env: Mapping[str, str]) -> None:
+    def run_on_close(self, argv: Sequence[str], env: Mapping[str, str]) -> None:
         """Have ``argv`` run when everything is ended, whatever ends it."""
         self._ask({"afterwards": list(argv), "env": dict(env)})
 
-    def ended(self) -> dict[str, int]:
+    def exit_codes(self) -> dict[str, int]:
         """Return the processes that ended by themselves, with their exit codes (minus a signal's number)."""
         codes: dict[str, int] = self._ask({"poll": True})["ended"]
         return codes
 
-    def log(self, name: str) -> str:
+    def read_log(self, name: str) -> str:
         """Return what the process ``name`` has printed so far."""
         return (self.directory / f"{name}.log").read_text(encoding="utf-8", errors="replace")
 
@@ -76,7 +76,7 @@ class Held:
         self._ask({"detach": True})
         self._let_go()
 
-    def leave(self) -> None:
+    def abandon(self) -> None:
         """Let the directory outlive this process, and what ``afterwards`` would do be done by somebody else."""
         self._ask({"leave": True})
         self._keeper.wait(keeper.END_SECONDS)
@@ -93,7 +93,7 @@ class Held:
         last = self._last_words()
         for process in self.identities.values():
             # Only found alive when the keeper itself was killed.
-            identity.end(process, seconds=1)
+            identity.terminate(process, seconds=1)
         shutil.rmtree(self.directory, ignore_errors=True)
         if last.get("afterwards"):
             raise ClusterError(f"what ends the cluster failed (exit code {last['afterwards']})")
@@ -113,7 +113,7 @@ class Held:
         process = identity.identify(pid)
         if process is not None:
             self.identities[name] = process
-        identity.write(self.directory / PROCESSES, self.identities)
+        identity.write_identities(self.directory / PROCESSES_FILE, self.identities)
 
     def _let_go(self) -> None:
         for stream in (self._keeper.stdin, self._keeper.stdout):

@@ -10,8 +10,8 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
-from recorder.clusters import held, identity, kind
-from recorder.clusters.base import ClusterError, StandingCluster
+from recorder.clusters import identity, kind, process_group
+from recorder.clusters.base import ClusterError, DetachableCluster
 from recorder.clusters.identity import Identity
 from recorder.clusters.kubeconfig import replace_private
 from recorder.clusters.start import open_clusters
@@ -21,7 +21,7 @@ STATE = "cluster.json"
 
 
 @dataclass(frozen=True, slots=True)
-class Standing:
+class DetachedCluster:
     """A cluster in its ``directory``. ``context`` and the rest are empty while it is not finished.
 
     ``processes`` are by name, the one that ends the others first; kind's run in Docker and are not among them.
@@ -44,15 +44,19 @@ class Standing:
         return self.directory / "kubeconfig"
 
 
-def folder(environment: Mapping[str, str] = os.environ) -> Path:
+def clusters_directory(environment: Mapping[str, str] = os.environ) -> Path:
     """Return the folder of all standing clusters: ``${XDG_CACHE_HOME:-~/.cache}/sluiceway/clusters``."""
     cache = environment.get("XDG_CACHE_HOME")
     return (Path(cache) if cache else Path.home() / ".cache") / "sluiceway" / "clusters"
 
 
-def up(cluster_kind: str, minors: Sequence[str], *, nodes: int) -> list[Standing]:
+def start_clusters(
+    cluster_kind: str, minors: Sequence[str], *, nodes: int
+) -> list[DetachedCluster]:
     """Make a cluster of each minor that stands until ``down``; all of them or none (``ClusterError``)."""
-    with open_clusters(cluster_kind, minors, nodes=nodes, directory=folder()) as clusters:
+    with open_clusters(
+        cluster_kind, minors, nodes=nodes, directory=clusters_directory()
+    ) as clusters:
         for cluster in clusters:
             _write(cluster)
         for cluster in clusters:
@@ -60,25 +64,25 @@ def up(cluster_kind: str, minors: Sequence[str], *, nodes: int) -> list[Standing
     return [_read(cluster.directory) for cluster in clusters]
 
 
-def all_standing() -> list[Standing]:
+def list_clusters() -> list[DetachedCluster]:
     """Return every cluster that stands, in order of name."""
-    places = folder().iterdir() if folder().exists() else ()
+    places = clusters_directory().iterdir() if clusters_directory().exists() else ()
     return [_read(place) for place in sorted(places)]
 
 
-def missing(standing: Standing) -> list[str]:
+def find_stopped(standing: DetachedCluster) -> list[str]:
     """Return the names of what no longer runs of ``standing``."""
     if standing.kind == "kind":
-        return [] if kind.name_of(standing.context) in kind.names() else [standing.context]
+        return [] if kind.name_of(standing.context) in kind.list_clusters() else [standing.context]
     return [name for name, process in standing.processes.items() if not process.alive]
 
 
-def down(standing: Standing) -> None:
+def stop_cluster(standing: DetachedCluster) -> None:
     """End ``standing`` and remove its directory. ``ClusterError`` when that fails."""
     left = [
         name
         for name, process in standing.processes.items()
-        if not identity.end(process, seconds=held.CLOSE_SECONDS)
+        if not identity.terminate(process, seconds=process_group.CLOSE_SECONDS)
     ]
     if left:
         raise ClusterError(f"could not end {', '.join(left)} of {standing.name}")
@@ -87,7 +91,7 @@ def down(standing: Standing) -> None:
     shutil.rmtree(standing.directory, ignore_errors=True)
 
 
-def _write(cluster: StandingCluster) -> None:
+def _write(cluster: DetachableCluster) -> None:
     state = {
         "kind": cluster.kind,
         "context": cluster.context,
@@ -96,7 +100,9 @@ def _write(cluster: StandingCluster) -> None:
     replace_private(cluster.directory / STATE, json.dumps(state, indent=2) + "\n")
 
 
-def _read(place: Path) -> Standing:
+def _read(place: Path) -> DetachedCluster:
     state = place / STATE
     content = json.loads(state.read_text(encoding="utf-8")) if state.exists() else {}
-    return Standing(place, identity.read(place / held.PROCESSES), **content)
+    return DetachedCluster(
+        place, identity.read_identities(place / process_group.PROCESSES_FILE), **content
+    )
