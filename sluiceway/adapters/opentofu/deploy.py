@@ -9,12 +9,12 @@ from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.input_files import FILES_CHANGED
 from sluiceway.adapters.opentofu.errors import failure, left_behind
-from sluiceway.adapters.opentofu.initialising import ReadyStack, initialised
-from sluiceway.adapters.opentofu.messages import Heard
-from sluiceway.adapters.opentofu.planning import planning
-from sluiceway.adapters.opentofu.reporting import report_diagnostics
+from sluiceway.adapters.opentofu.init.initialise import ReadyStack, initialised
+from sluiceway.adapters.opentofu.job_log.report import report_diagnostics
+from sluiceway.adapters.opentofu.output.messages import Heard
+from sluiceway.adapters.opentofu.plan.saved_plan import SavedPlan
+from sluiceway.adapters.opentofu.planner import planning
 from sluiceway.adapters.opentofu.row import preview_of
-from sluiceway.adapters.opentofu.saved_plan import SavedPlan
 from sluiceway.adapters.private_files import PLAN_CHANGED, file_sha256
 from sluiceway.model.changes import Change
 from sluiceway.model.order import sort_by_code_unit

@@ -6,7 +6,7 @@ from pathlib import Path
 
 from sluiceway.adapters.exits import abnormal_end_reason, exit_code_reason
 from sluiceway.adapters.known_errors import ErrorTables
-from sluiceway.adapters.opentofu.diagnostics import Diagnostic, plain_diagnostics
+from sluiceway.adapters.opentofu.output.diagnostics import Diagnostic, plain_diagnostics
 from sluiceway.model.notes import Note, get_note_id
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure

@@ -10,12 +10,12 @@ from dataclasses import dataclass, field, replace
 from sluiceway.adapters.base import Preview, Workplace
 from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.exits import succeeded
-from sluiceway.adapters.opentofu.drift import drifted, drifted_inputs, is_only_a_repair
 from sluiceway.adapters.opentofu.errors import failure
-from sluiceway.adapters.opentofu.plan.outline import DESTRUCTIVE
-from sluiceway.adapters.opentofu.planning import Planner, PlanRun, planning
+from sluiceway.adapters.opentofu.output.outline import DESTRUCTIVE
+from sluiceway.adapters.opentofu.plan.drift import drifted, drifted_inputs, is_only_a_repair
+from sluiceway.adapters.opentofu.plan.saved_plan import SavedPlan
+from sluiceway.adapters.opentofu.planner import Planner, PlanRun, planning
 from sluiceway.adapters.opentofu.row import preview_of
-from sluiceway.adapters.opentofu.saved_plan import SavedPlan
 from sluiceway.model.changes import Change, Diff
 from sluiceway.model.hashing import diff_hash
 from sluiceway.model.phrases import CHECK_DRIFT_AND_REPAIR

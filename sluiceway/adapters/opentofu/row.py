@@ -9,8 +9,8 @@ from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.opentofu.code.backends import get_workspace
 from sluiceway.adapters.opentofu.errors import failure
 from sluiceway.adapters.opentofu.plan import notes
-from sluiceway.adapters.opentofu.planning import PlanRun
-from sluiceway.adapters.opentofu.saved_plan import SavedPlan, lineage_in, lineage_of
+from sluiceway.adapters.opentofu.plan.saved_plan import SavedPlan, lineage_in, lineage_of
+from sluiceway.adapters.opentofu.planner import PlanRun
 from sluiceway.adapters.opentofu.seal.approval import Coverage, Sealer, target_of
 from sluiceway.adapters.opentofu.tools import json_of
 from sluiceway.model.changes import Diff

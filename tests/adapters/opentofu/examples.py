@@ -6,8 +6,8 @@ That is stdout for a command with ``-json``, and stderr for ``init``. ``CANARYâ€
 from pathlib import Path
 
 from sluiceway.adapters.opentofu.errors import failure
-from sluiceway.adapters.opentofu.log import Log
-from sluiceway.adapters.opentofu.messages import Heard
+from sluiceway.adapters.opentofu.job_log.writer import Log
+from sluiceway.adapters.opentofu.output.messages import Heard
 from sluiceway.model.results import Failure
 from sluiceway.processes import Command, Outcome
 

@@ -3,7 +3,7 @@
 import pytest
 
 from sluiceway.adapters.errors import StepFailed
-from sluiceway.adapters.opentofu.saved_plan import lineage_of
+from sluiceway.adapters.opentofu.plan.saved_plan import lineage_of
 from sluiceway.adapters.opentofu.tools import TOOLS, json_of
 from sluiceway.processes import Outcome
 

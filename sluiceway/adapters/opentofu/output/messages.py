@@ -8,9 +8,9 @@ import json
 from typing import Any
 
 from sluiceway.adapters.json_trees import as_mapping, as_string
-from sluiceway.adapters.opentofu.diagnostics import Diagnostic, json_diagnostic
-from sluiceway.adapters.opentofu.log import Log
-from sluiceway.adapters.opentofu.plan.outline import Outline
+from sluiceway.adapters.opentofu.job_log.writer import Log
+from sluiceway.adapters.opentofu.output.diagnostics import Diagnostic, json_diagnostic
+from sluiceway.adapters.opentofu.output.outline import Outline
 
 _DOING = {"create": "creating", "update": "updating", "delete": "deleting"}
 _DONE = {"create": "created", "update": "updated", "delete": "deleted"}

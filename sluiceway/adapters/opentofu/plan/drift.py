@@ -10,7 +10,7 @@ from sluiceway.adapters.json_trees import Tree, canonical_string, get_child
 from sluiceway.adapters.opentofu.plan.attributes import Changed, Sides, changed
 from sluiceway.adapters.opentofu.plan.changes import Planned, edit, managed, named, steps_of
 from sluiceway.adapters.opentofu.plan.unstated import node_of, unknown_arguments
-from sluiceway.adapters.opentofu.planning import PlanRun
+from sluiceway.adapters.opentofu.planner import PlanRun
 from sluiceway.model.changes import Change
 from sluiceway.model.order import natural_key, sorted_unique
 from sluiceway.model.paths import Path

@@ -16,13 +16,13 @@ from sluiceway.adapters.opentofu.code.shared_states import check_shared_state
 from sluiceway.adapters.opentofu.code.variables import collect_known_values, find_encrypted_settings
 from sluiceway.adapters.opentofu.commands import NO_SUCH_WORKSPACE, Commands
 from sluiceway.adapters.opentofu.errors import failure
-from sluiceway.adapters.opentofu.installation.lock_file import LockFile, selections_in
-from sluiceway.adapters.opentofu.installation.modules import (
+from sluiceway.adapters.opentofu.init.lock_file import LockFile, selections_in
+from sluiceway.adapters.opentofu.init.modules import (
     keep_fetched_modules,
     reuse_fetched_modules,
 )
-from sluiceway.adapters.opentofu.installation.providers import SharedProviders
-from sluiceway.adapters.opentofu.log import Log
+from sluiceway.adapters.opentofu.init.providers import SharedProviders
+from sluiceway.adapters.opentofu.job_log.writer import Log
 from sluiceway.adapters.opentofu.tools import LOCK_FILE
 from sluiceway.model.results import Failure
 from sluiceway.processes import Outcome

@@ -17,7 +17,7 @@ from sluiceway.adapters.opentofu.code.sensitivity import (
     dynamic_collections,
     provider_arguments,
 )
-from sluiceway.adapters.opentofu.diagnostics import Diagnostic
+from sluiceway.adapters.opentofu.output.diagnostics import Diagnostic
 
 _CONDITION = re.compile(
     r"(?:Resource (?:pre|post)condition|Module output value precondition) failed"

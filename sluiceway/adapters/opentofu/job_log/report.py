@@ -6,15 +6,15 @@ from dataclasses import dataclass
 
 from sluiceway.adapters.opentofu.code.modules import Module
 from sluiceway.adapters.opentofu.code.sensitivity import Sensitivity, Traits
-from sluiceway.adapters.opentofu.diagnostics import Diagnostic
-from sluiceway.adapters.opentofu.hindsight import Hindsight
-from sluiceway.adapters.opentofu.initialising import ReadyStack
-from sluiceway.adapters.opentofu.redaction import (
+from sluiceway.adapters.opentofu.init.initialise import ReadyStack
+from sluiceway.adapters.opentofu.job_log.redaction import (
     quotes_no_value,
     redacted,
     without_computed_strings,
 )
-from sluiceway.adapters.opentofu.subjects import Subject, Subjects
+from sluiceway.adapters.opentofu.job_log.secret_lookup import Hindsight
+from sluiceway.adapters.opentofu.job_log.subjects import Subject, Subjects
+from sluiceway.adapters.opentofu.output.diagnostics import Diagnostic
 
 _EVALUATION = re.compile(r"Invalid function argument|Error in function call|Duplicate object key")
 _ACCESS = re.compile(

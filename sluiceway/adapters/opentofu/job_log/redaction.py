@@ -7,7 +7,7 @@ import re
 from collections.abc import Container
 from dataclasses import replace
 
-from sluiceway.adapters.opentofu.diagnostics import Diagnostic
+from sluiceway.adapters.opentofu.output.diagnostics import Diagnostic
 
 LEFT_OUT = "(the rest is left out: it may quote a sensitive value)"
 

@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 from sluiceway.adapters.opentofu.code.modules import read_text
 from sluiceway.adapters.opentofu.commands import Commands
-from sluiceway.adapters.opentofu.installation.lock_file import Selection, selections_in
+from sluiceway.adapters.opentofu.init.lock_file import Selection, selections_in
 from sluiceway.repo_files import real_path
 
 

@@ -11,14 +11,14 @@ from sluiceway.adapters.json_trees import Tree, as_string, load_object
 from sluiceway.adapters.lazy import lazy
 from sluiceway.adapters.opentofu.code.configuration import Configuration
 from sluiceway.adapters.opentofu.errors import failure
-from sluiceway.adapters.opentofu.initialising import ReadyStack, initialised
-from sluiceway.adapters.opentofu.installation.modules import load_configuration
-from sluiceway.adapters.opentofu.messages import Heard
+from sluiceway.adapters.opentofu.init.initialise import ReadyStack, initialised
+from sluiceway.adapters.opentofu.init.modules import load_configuration
+from sluiceway.adapters.opentofu.job_log.report import report_diagnostics
+from sluiceway.adapters.opentofu.output.messages import Heard
 from sluiceway.adapters.opentofu.plan.changes import Planned, planned_changes
+from sluiceway.adapters.opentofu.plan.saved_plan import changes_a_provider
 from sluiceway.adapters.opentofu.plan.secrets import Secrets
 from sluiceway.adapters.opentofu.plan.unstated import configured_modules
-from sluiceway.adapters.opentofu.reporting import report_diagnostics
-from sluiceway.adapters.opentofu.saved_plan import changes_a_provider
 from sluiceway.adapters.opentofu.tools import json_of
 from sluiceway.adapters.private_files import create_plan_file, file_sha256
 from sluiceway.processes import Command, Outcome

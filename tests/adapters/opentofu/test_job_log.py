@@ -9,11 +9,11 @@ import pytest
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.json_trees import load_object
 from sluiceway.adapters.opentofu.commands import Commands
-from sluiceway.adapters.opentofu.diagnostics import Diagnostic
-from sluiceway.adapters.opentofu.initialising import ReadyStack
-from sluiceway.adapters.opentofu.log import Log
+from sluiceway.adapters.opentofu.init.initialise import ReadyStack
+from sluiceway.adapters.opentofu.job_log.report import report_diagnostics
+from sluiceway.adapters.opentofu.job_log.writer import Log
+from sluiceway.adapters.opentofu.output.diagnostics import Diagnostic
 from sluiceway.adapters.opentofu.plan.secrets import Secrets, state_secrets
-from sluiceway.adapters.opentofu.reporting import report_diagnostics
 from sluiceway.job_log.gaps import apply_gaps
 from sluiceway.job_log.masking import Masker, MaybeSecret
 from sluiceway.model.stacks import Stack
