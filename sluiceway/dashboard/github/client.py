@@ -75,7 +75,7 @@ class GitHub:
 
     def repository(self) -> Repository:
         """Return the repository."""
-        return self._get("", Repository.parse)
+        return self._get("", Repository.model_validate)
 
     def viewer(self) -> Actor:
         """Return who the token is: ``github-actions[bot]`` for a job's own, ``<slug>[bot]`` for an app's."""
@@ -89,7 +89,9 @@ class GitHub:
 
     def permission(self, login: str) -> Permission | None:
         """Return what an account may do here now; None where there is no such account."""
-        return self._get_or_none(f"/collaborators/{_part(login)}/permission", Permission.parse)
+        return self._get_or_none(
+            f"/collaborators/{_part(login)}/permission", Permission.model_validate
+        )
 
     def compare(self, base: str, head: str) -> Comparison | None:
         """Return what changed between two commits; None where one is gone, as after a force push.
@@ -114,13 +116,13 @@ class GitHub:
 
     def run(self, number: int, attempt: int) -> Run | None:
         """Return an attempt of a workflow run; None where GitHub no longer has it."""
-        return self._get_or_none(f"/actions/runs/{number}/attempts/{attempt}", Run.parse)
+        return self._get_or_none(f"/actions/runs/{number}/attempts/{attempt}", Run.model_validate)
 
     # Issues.
 
     def issue(self, number: int) -> Issue:
         """Return an issue."""
-        return self._get(f"/issues/{number}", Issue.parse)
+        return self._get(f"/issues/{number}", Issue.model_validate)
 
     def open_issues(self, creator: str, label: str | None = None) -> list[Issue]:
         """Return the open issues of an author, by number."""
@@ -161,7 +163,7 @@ class GitHub:
         return self._write(
             "POST /issues",
             {"title": title, "body": body, "labels": list(labels)},
-            Issue.parse,
+            Issue.model_validate,
             find,
         )
 
@@ -181,12 +183,12 @@ class GitHub:
 
         request = Request("PATCH", self._path(f"/issues/{number}"), body={"body": body})
         return self._api.call(
-            request, lambda response: Issue.parse(response.data), find, always_find=True
+            request, lambda response: Issue.model_validate(response.data), find, always_find=True
         )
 
     def update_issue(self, number: int, **fields: str) -> Issue:
         """Set an issue's ``title``, ``body``, ``state`` or ``state_reason``."""
-        return self._write(f"PATCH /issues/{number}", fields, Issue.parse)
+        return self._write(f"PATCH /issues/{number}", fields, Issue.model_validate)
 
     def add_label(self, number: int, name: str) -> None:
         """Give an issue one more label."""
@@ -245,7 +247,7 @@ class GitHub:
             edits = data["issue"]["userContentEdits"]
             if edits is None or edits["nodes"] is None or None in edits["nodes"]:
                 raise Denied("GitHub answers with null in its place.")
-            return text(data["issue"]["body"]), *_connection(edits, Revision.parse)
+            return text(data["issue"]["body"]), *_connection(edits, Revision.model_validate)
 
         def page(wanted: int, after: str | None) -> tuple[str, list[Revision], str | None]:
             first = min(wanted, page_size)
@@ -272,12 +274,12 @@ class GitHub:
 
     def pull_request(self, number: int) -> PullRequest:
         """Return a pull request."""
-        return self._get(f"/pulls/{number}", PullRequest.parse)
+        return self._get(f"/pulls/{number}", PullRequest.model_validate)
 
     def comments(self, number: int) -> list[Comment]:
         """Return all comments of a pull request or an issue, the oldest first."""
         return self._api.pages(
-            Request("GET", self._path(f"/issues/{number}/comments")), Comment.parse
+            Request("GET", self._path(f"/issues/{number}/comments")), Comment.model_validate
         )
 
     def add_comment(self, number: int, body: str) -> Comment:
@@ -286,7 +288,9 @@ class GitHub:
         def find() -> Comment | None:
             return next((one for one in self.comments(number) if _alike(one.body, body)), None)
 
-        return self._write(f"POST /issues/{number}/comments", {"body": body}, Comment.parse, find)
+        return self._write(
+            f"POST /issues/{number}/comments", {"body": body}, Comment.model_validate, find
+        )
 
     def edit_comment(self, comment: int, body: str) -> None:
         """Give a comment another body, unless it is gone."""
@@ -307,7 +311,9 @@ class GitHub:
                 if one["fullDatabaseId"] == str(comment)
             )
             return [
-                Revision.parse(edit) for one in found for edit in one["userContentEdits"]["nodes"]
+                Revision.model_validate(edit)
+                for one in found
+                for edit in one["userContentEdits"]["nodes"]
             ]
 
         return self._query(
@@ -318,12 +324,12 @@ class GitHub:
 
     def deployment(self, number: int) -> Deployment | None:
         """Return a deployment; None where there is none."""
-        return self._get_or_none(f"/deployments/{number}", Deployment.parse)
+        return self._get_or_none(f"/deployments/{number}", Deployment.model_validate)
 
     def deployments(self, most: int, **filters: str) -> list[Deployment]:
         """Return the newest deployments of a ``task``, ``environment`` or ``sha``, newest first."""
         found = self._api.pages(
-            Request("GET", self._path("/deployments"), filters), Deployment.parse, most
+            Request("GET", self._path("/deployments"), filters), Deployment.model_validate, most
         )
         return sorted(found, key=lambda deployment: deployment.id, reverse=True)
 
@@ -333,9 +339,9 @@ class GitHub:
         """Return an environment's newest deployments, each with its newest status: a hundred in one request."""
 
         def pair(data: Json) -> tuple[Deployment, Status | None]:
-            return Deployment.parse(data), None if data["latestStatus"] is None else Status.parse(
-                data["latestStatus"]
-            )
+            return Deployment.model_validate(data), None if data[
+                "latestStatus"
+            ] is None else Status.model_validate(data["latestStatus"])
 
         found: list[tuple[Deployment, Status | None]] = []
         after = None
@@ -377,7 +383,7 @@ class GitHub:
                 (deployment for deployment in similar if deployment.payload == payload), None
             )
 
-        return self._write("POST /deployments", body, Deployment.parse, find)
+        return self._write("POST /deployments", body, Deployment.model_validate, find)
 
     def delete_deployment(self, number: int) -> None:
         """Delete a deployment, unless it is gone. Raises :class:`Invalid` for one that is active."""
@@ -386,7 +392,7 @@ class GitHub:
     def statuses(self, deployment: int) -> list[Status]:
         """Return the statuses of a deployment, newest first."""
         return self._api.pages(
-            Request("GET", self._path(f"/deployments/{deployment}/statuses")), Status.parse
+            Request("GET", self._path(f"/deployments/{deployment}/statuses")), Status.model_validate
         )
 
     def create_status(
@@ -407,7 +413,9 @@ class GitHub:
                 (one for one in found if (one.state, one.description, one.log_url) == wanted), None
             )
 
-        return self._write(f"POST /deployments/{deployment}/statuses", body, Status.parse, find)
+        return self._write(
+            f"POST /deployments/{deployment}/statuses", body, Status.model_validate, find
+        )
 
     def _path(self, path: str) -> str:
         return f"/repos/{self._name}{path}"
@@ -448,7 +456,9 @@ class GitHub:
         """Return issues without the pull requests, which GitHub lists among them."""
         request = Request("GET", self._path("/issues"), parameters)
         found = self._api.pages(
-            request, lambda data: None if "pull_request" in data else Issue.parse(data), most
+            request,
+            lambda data: None if "pull_request" in data else Issue.model_validate(data),
+            most,
         )
         return [issue for issue in found if issue is not None]
 

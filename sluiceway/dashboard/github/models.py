@@ -1,7 +1,8 @@
-"""GitHub's objects as frozen values, each parsed from its JSON.
+"""The objects of GitHub's API, as frozen models that validate its JSON.
 
-A parser raises ``KeyError``, ``TypeError`` or ``ValueError`` for a field that is missing or of another type: the whole
-response then counts as unreadable.
+Validation is strict. If a field is missing or has another type, the whole response counts as
+unreadable, because a guess could attribute a tick to the wrong user. Fields that no model declares
+are ignored. Our GraphQL queries give their fields REST's names, so one model reads both.
 """
 
 import json
@@ -10,43 +11,77 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import datetime
 from enum import IntEnum, StrEnum
-from typing import Any, Self
+from typing import Annotated, Any, Self
+
+from pydantic import (
+    AliasChoices,
+    AliasPath,
+    BaseModel,
+    BeforeValidator,
+    ConfigDict,
+    Field,
+    PlainValidator,
+    field_validator,
+    model_validator,
+)
 
 Json = Mapping[str, Any]
 
-MOST_FILES = 300
-"""A comparison names this many files at most, and doesn't say that there are more."""
+MAX_COMPARED_FILES = 300
+"""A comparison lists at most this many files, and does not say whether there are more."""
+
+# GraphQL sends large ids as strings.
+_Integer = Annotated[int, BeforeValidator(int)]
+_Time = Annotated[datetime, PlainValidator(datetime.fromisoformat)]
+_NullAsEmpty = Annotated[str, BeforeValidator(lambda value: "" if value is None else value)]
+
+
+class _Model(BaseModel):
+    model_config = ConfigDict(strict=True, frozen=True, hide_input_in_errors=True, defer_build=True)
 
 
 class Kind(StrEnum):
-    """What an account is. ``OTHER`` is an organization, a mannequin or the like: nobody who could approve."""
+    """The type of an account. Only a ``PERSON`` can approve a deploy."""
 
     PERSON = "person"
     BOT = "bot"
     DELETED = "deleted"
     OTHER = "other"
+    """An organization, a mannequin, or a type that we don't know."""
+
+
+class _AccountJson(_Model):
+    login: str
+    type: Any = Field(validation_alias=AliasChoices("type", "__typename"))
 
 
 @dataclass(frozen=True, slots=True)
 class Actor:
-    """An account. A bot's login ends with ``[bot]``; a deleted account's is ``ghost``."""
+    """An account. A bot's login ends with ``[bot]``, and a deleted account's login is ``ghost``."""
 
     login: str
     kind: Kind
 
     @classmethod
     def parse(cls, data: Json | None) -> Self:
-        """Parse an account of REST (``type``) or GraphQL (``__typename``); null is a deleted one."""
+        """Parse an account of REST or GraphQL. GraphQL sends null for a deleted account."""
         if data is None or data["login"] == "ghost":
             return cls("ghost", Kind.DELETED)
-        login, kind = text(data["login"]), data["type"] if "type" in data else data["__typename"]
-        if kind == "Bot":
-            return cls(f"{login.removesuffix('[bot]')}[bot]", Kind.BOT)
-        return cls(login, Kind.PERSON if kind == "User" else Kind.OTHER)
+
+        account = _AccountJson.model_validate(data)
+        if account.type == "Bot":
+            # Only REST adds the suffix.
+            return cls(f"{account.login.removesuffix('[bot]')}[bot]", Kind.BOT)
+        if account.type == "User":
+            return cls(account.login, Kind.PERSON)
+        return cls(account.login, Kind.OTHER)
+
+
+_Actor = Annotated[Actor, PlainValidator(Actor.parse)]
 
 
 class Role(IntEnum):
-    """A role in a repository; each may do all that the lower ones may."""
+    """A role in a repository. Each role includes the permissions of the lower ones."""
 
     NONE = 0
     READ = 1
@@ -56,143 +91,98 @@ class Role(IntEnum):
     ADMIN = 5
 
 
-_ROLES = {**{role.name.lower(): role for role in Role}, "pull": Role.READ, "push": Role.WRITE}
+_ROLES = {role.name.lower(): role for role in Role} | {"pull": Role.READ, "push": Role.WRITE}
 
 
-@dataclass(frozen=True, slots=True)
-class Permission:
+class Permission(_Model):
     """An account's role in the repository."""
 
     role: Role
-    user: Actor
+    user: _Actor
 
+    @model_validator(mode="before")
     @classmethod
-    def parse(cls, data: Json) -> Self:
-        """Parse the role from the flags where there are any: they also tell what a custom role may do."""
+    def _find_role(cls, data: Json) -> Json:
+        """Prefer the flags to the role's name, because they also describe a custom role."""
         flags = (data["user"] or {}).get("permissions")
-        names = (
-            [data["role_name"]]
-            if flags is None
-            else [name for name, may in flags.items() if may is True]
-        )
-        return cls(
-            max((_ROLES.get(name, Role.NONE) for name in names), default=Role.NONE),
-            Actor.parse(data["user"]),
-        )
+        if flags is None:
+            names = [data["role_name"]]
+        else:
+            names = [name for name, granted in flags.items() if granted is True]
+        role = max((_ROLES.get(name, Role.NONE) for name in names), default=Role.NONE)
+        return {**data, "role": role}
 
 
-@dataclass(frozen=True, slots=True)
-class Repository:
-    """Whether the repository is a fork, and its default branch."""
+class Repository(_Model):
+    """The facts that decide whether a run may work on the dashboard."""
 
     fork: bool
     default_branch: str
 
-    @classmethod
-    def parse(cls, data: Json) -> Self:
-        """Parse a repository."""
-        return cls(_flag(data["fork"]), text(data["default_branch"]))
 
+class Issue(_Model):
+    """An issue at the moment when it was read."""
 
-@dataclass(frozen=True, slots=True)
-class Issue:
-    """An issue as it was when it was read. ``body`` is empty where there is none."""
-
-    number: int
+    number: _Integer
     node_id: str
     title: str
-    body: str
+    body: _NullAsEmpty
     locked: bool
     labels: tuple[str, ...]
-    url: str
-    updated_at: datetime
-    closed_at: datetime | None
+    url: str = Field(validation_alias="html_url")
+    updated_at: _Time
+    closed_at: _Time | None
 
+    @field_validator("labels", mode="before")
     @classmethod
-    def parse(cls, data: Json) -> Self:
-        """Parse an issue."""
-        return cls(
-            number=int(data["number"]),
-            node_id=text(data["node_id"]),
-            title=text(data["title"]),
-            body=_optional(data["body"]),
-            locked=_flag(data["locked"]),
-            labels=tuple(
-                label if isinstance(label, str) else text(label["name"]) for label in data["labels"]
-            ),
-            url=text(data["html_url"]),
-            updated_at=_time(data["updated_at"]),
-            closed_at=None if data["closed_at"] is None else _time(data["closed_at"]),
-        )
+    def _get_label_names(cls, labels: Any) -> tuple[Any, ...]:
+        return tuple(label if isinstance(label, str) else label["name"] for label in labels)
 
     def has_label(self, name: str) -> bool:
-        """Tell whether it has a label; GitHub ignores case."""
+        """Check for a label, ignoring case as GitHub does."""
         return name.lower() in {label.lower() for label in self.labels}
 
 
-@dataclass(frozen=True, slots=True)
-class PullRequest:
-    """A pull request as it is now: the last commit of its branch, and the branch that it would be merged into."""
+class PullRequest(_Model):
+    """The current state of a pull request."""
 
-    head: str
-    base: str
-
-    @classmethod
-    def parse(cls, data: Json) -> Self:
-        """Parse a pull request."""
-        return cls(text(data["head"]["sha"]), text(data["base"]["ref"]))
+    head: str = Field(validation_alias=AliasPath("head", "sha"))
+    """The last commit of its branch."""
+    base: str = Field(validation_alias=AliasPath("base", "ref"))
+    """The branch that it would be merged into."""
 
 
-@dataclass(frozen=True, slots=True)
-class Comment:
+class Comment(_Model):
     """A comment on an issue or a pull request."""
 
-    id: int
-    author: Actor
-    body: str
-    url: str
-
-    @classmethod
-    def parse(cls, data: Json) -> Self:
-        """Parse a comment."""
-        return cls(
-            int(data["id"]),
-            Actor.parse(data["user"]),
-            _optional(data.get("body")),
-            text(data["html_url"]),
-        )
+    id: _Integer
+    author: _Actor = Field(validation_alias="user")
+    body: _NullAsEmpty = ""
+    url: str = Field(validation_alias="html_url")
 
 
-@dataclass(frozen=True, slots=True)
-class Revision:
-    """One version of an issue's body: who wrote it, and when. ``body`` is None where somebody removed that version."""
+class Revision(_Model):
+    """One version of the body of an issue or a comment, which GraphQL calls ``UserContentEdit``."""
 
-    editor: Actor
-    at: datetime
-    body: str | None
-
-    @classmethod
-    def parse(cls, data: Json) -> Self:
-        """Parse a ``UserContentEdit``. What GitHub calls its ``diff`` is the whole body after it."""
-        body = None if data["diff"] is None else text(data["diff"])
-        return cls(Actor.parse(data["editor"]), _time(data["editedAt"]), body)
+    editor: _Actor
+    at: _Time = Field(validation_alias="editedAt")
+    body: str | None = Field(validation_alias="diff")
+    """The whole body after the edit, despite GitHub's name. None if a user removed the revision."""
 
 
 @dataclass(frozen=True, slots=True)
 class History:
-    """An issue's body and its revisions, newest first; the last is the body as it was created.
-
-    An issue that was never edited has none. ``whole`` is False where there are older ones than were asked for, or than
-    GitHub keeps.
-    """
+    """An issue's body and its revisions."""
 
     body: str
     edits: tuple[Revision, ...]
+    """Newest first, ending with the body as it was created. Empty if it was never edited."""
     whole: bool
+    """False if there are older revisions than were requested, or than GitHub keeps."""
 
 
 class State(StrEnum):
-    """What a deployment status says."""
+    """The state of a deployment status."""
 
     QUEUED = "queued"
     WAITING = "waiting"
@@ -205,88 +195,97 @@ class State(StrEnum):
 
     @property
     def open(self) -> bool:
-        """Whether a deployment in this state still waits for its result."""
+        """Whether a deployment in this state has no result yet."""
         return self in {State.QUEUED, State.WAITING, State.PENDING, State.IN_PROGRESS}
 
 
-@dataclass(frozen=True, slots=True)
-class Status:
-    """One status of a deployment. ``description`` and ``log_url`` are empty where there is none."""
+class Status(_Model):
+    """One status of a deployment."""
 
-    id: str
+    id: str = Field(validation_alias="node_id")
     state: State
-    description: str
-    log_url: str
-    creator: Actor
-    created_at: datetime
+    description: _NullAsEmpty
+    log_url: _NullAsEmpty
+    creator: _Actor
+    created_at: _Time
 
+    @model_validator(mode="before")
     @classmethod
-    def parse(cls, data: Json) -> Self:
-        """Parse a status of REST, or of GraphQL: our query gives its fields REST's names."""
-        return cls(
-            id=text(data["node_id"]),
-            state=State(text(data["state"]).lower()),
-            description=_optional(data["description"]),
-            log_url=_optional(data.get("log_url") or data.get("target_url")),
-            creator=Actor.parse(data["creator"]),
-            created_at=_time(data["created_at"]),
-        )
+    def _fall_back_to_target_url(cls, data: Json) -> Json:
+        return {**data, "log_url": data.get("log_url") or data.get("target_url")}
+
+    @field_validator("state", mode="before")
+    @classmethod
+    def _parse_state(cls, name: str) -> State:
+        # GraphQL writes states in upper case.
+        return State(name.lower())
 
 
-@dataclass(frozen=True, slots=True)
-class Deployment:
-    """A deployment. ``payload`` is empty where it is no object."""
+class Deployment(_Model):
+    """A deployment, which may be one of our records or belong to another workflow."""
 
-    id: int
-    task: str
+    id: _Integer
+    task: _NullAsEmpty
     sha: str
     payload: Json
-    creator: Actor
-    created_at: datetime
+    """Empty if the payload is not a JSON object."""
+    creator: _Actor
+    created_at: _Time
 
+    @field_validator("payload", mode="plain")
     @classmethod
-    def parse(cls, data: Json) -> Self:
-        """Parse a deployment of REST, or of GraphQL: our query gives its fields REST's names."""
-        return cls(
-            id=int(data["id"]),
-            task=_optional(data["task"]),
-            sha=text(data["sha"]),
-            payload=_payload(data["payload"]),
-            creator=Actor.parse(data["creator"]),
-            created_at=_time(data["created_at"]),
-        )
+    def _parse_payload(cls, payload: Any) -> Json:
+        # GraphQL encodes the payload as a JSON string, and the payload may itself be such a string.
+        for _ in range(2):
+            if isinstance(payload, str):
+                try:
+                    payload = json.loads(payload)
+                except ValueError:
+                    return {}
+        return payload if isinstance(payload, dict) else {}
+
+
+class _ChangedFile(_Model):
+    filename: str
+    previous_filename: str = Field(validation_alias=AliasChoices("previous_filename", "filename"))
 
 
 @dataclass(frozen=True, slots=True)
 class Comparison:
-    """What lies between two commits. ``ahead``: the second is the first, or comes after it; None: not known.
-
-    ``files`` is None where any file may have changed: there are 300 or more, or the second commit is not ahead.
-    """
+    """The difference between a base commit and a head commit."""
 
     files: frozenset[str] | None
+    """None if any file may have changed: GitHub's list is full, or the head is not ahead."""
     ahead: bool | None
+    """Whether the head is the base or descends from it. None if that is unknown."""
 
     @classmethod
     def parse(cls, data: Json) -> Self:
-        """Parse a comparison; a renamed file counts by both names."""
-        ahead, files = data["status"] in {"ahead", "identical"}, data.get("files")
-        if not ahead or files is None or len(files) >= MOST_FILES:
+        """Parse a comparison. A renamed file counts under both of its names."""
+        ahead = data["status"] in {"ahead", "identical"}
+        files = data.get("files")
+        if not ahead or files is None or len(files) >= MAX_COMPARED_FILES:
             return cls(None, ahead)
-        before = (file["previous_filename"] for file in files if "previous_filename" in file)
-        return cls(frozenset(map(text, (*(file["filename"] for file in files), *before))), ahead)
+
+        names: set[str] = set()
+        for file in map(_ChangedFile.model_validate, files):
+            names |= {file.filename, file.previous_filename}
+        return cls(frozenset(names), ahead)
 
 
-@dataclass(frozen=True, slots=True)
-class Run:
-    """One attempt of a workflow run. ``ended`` is when it ended, or later; None while it goes on."""
+class Run(_Model):
+    """One attempt of a workflow run."""
 
-    ended: datetime | None
+    status: str
+    ended: Annotated[datetime | None, PlainValidator(datetime.fromisoformat)] = None
+    """When the attempt ended, or a later time. None while it is running."""
 
+    @model_validator(mode="before")
     @classmethod
-    def parse(cls, data: Json) -> Self:
-        """Parse an attempt."""
-        return cls(_time(data["updated_at"]) if text(data["status"]) == "completed" else None)
+    def _find_end(cls, data: Json) -> Json:
+        if data["status"] == "completed":
+            return {"status": data["status"], "ended": data["updated_at"]}
+        return {"status": data["status"]}
 
 
 def content(data: Any) -> bytes:
@@ -318,28 +317,3 @@ def listed(given: Any) -> list[Any]:
     if not isinstance(given, list):
         raise TypeError
     return given
-
-
-def _optional(given: Any) -> str:
-    return "" if given is None else text(given)
-
-
-def _flag(given: Any) -> bool:
-    if not isinstance(given, bool):
-        raise TypeError
-    return given
-
-
-def _time(given: Any) -> datetime:
-    return datetime.fromisoformat(text(given))
-
-
-def _payload(given: Any) -> Json:
-    """Return a payload's object. GraphQL gives its JSON as text, of which the object may be text once more."""
-    for _ in range(2):
-        if isinstance(given, str):
-            try:
-                given = json.loads(given)
-            except ValueError:
-                return {}
-    return given if isinstance(given, dict) else {}

@@ -2,11 +2,12 @@
 
 import re
 from dataclasses import dataclass
-from typing import Literal
+from typing import ClassVar, Literal
 
 from sluiceway.commands.github_run import WorkflowRun
 from sluiceway.dashboard.errors import DashboardError
-from sluiceway.dashboard.scan.shard_file import ShardFile
+from sluiceway.dashboard.scan.shard_file import ShardFile, StoredShardFile
+from sluiceway.dashboard.scan.stored_rows import Stored, StoredRow
 from sluiceway.dashboard.workflow.events import Skip, why_unsafe
 from sluiceway.model.rows import Row
 from sluiceway.model.text import make_visible
@@ -38,6 +39,22 @@ class Unseen:
     why: Literal["tool", "skip", "set-up"]
 
 
+class _StoredUnseen(Stored):
+    target = Unseen
+
+    stack: str
+    tool: str
+    why: Literal["tool", "skip", "set-up"]
+
+
+class _StoredForecast(StoredShardFile):
+    anyway: list[StoredRow]
+    added: list[str]
+    removed: list[str]
+    unseen: list[_StoredUnseen]
+    shared: str
+
+
 @dataclass(frozen=True, slots=True)
 class Forecast(ShardFile):
     """What merging would deploy. No row has a hash: nothing here can be approved.
@@ -45,6 +62,8 @@ class Forecast(ShardFile):
     ``rows`` hold what is the pull request's own, ``anyway`` what the default branch would deploy without it. ``added``
     and ``removed`` are ids of stacks. ``shared`` is the file that made every stack count as touched, if one did.
     """
+
+    stored_form: ClassVar[type[Stored]] = _StoredForecast
 
     anyway: tuple[Row, ...] = ()
     added: tuple[str, ...] = ()

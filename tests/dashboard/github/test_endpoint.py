@@ -80,7 +80,7 @@ def test_a_missing_library_is_said_and_how_to_install_it(monkeypatch: pytest.Mon
 
 
 def test_the_library_is_loaded_by_connect_alone() -> None:
-    heavy = {"github", "requests", "pydantic", "yaml"}
+    heavy = {"github", "requests", "yaml"}
     code = f"import sys, sluiceway.dashboard.github; print(sorted({heavy} & set(sys.modules)))"
     result = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, timeout=60, check=True)
 

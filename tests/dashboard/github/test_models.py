@@ -105,14 +105,14 @@ def test_a_field_of_another_kind_makes_the_answer_unreadable(name: str) -> None:
 
 @pytest.mark.parametrize("payload", ['{"v": 1}', json.dumps('{"v": 1}')])
 def test_a_payload_of_graphql_is_text_once_or_twice(payload: str) -> None:
-    found = Deployment.parse({**IN_GRAPHQL, "payload": payload})
+    found = Deployment.model_validate({**IN_GRAPHQL, "payload": payload})
 
-    assert found == Deployment.parse(DEPLOYMENT)
+    assert found == Deployment.model_validate(DEPLOYMENT)
 
 
 @pytest.mark.parametrize("payload", [None, "", "words", "[1]", 7, [1], '"words"'])
 def test_a_payload_that_is_no_object_is_empty(payload: Any) -> None:
-    found = Deployment.parse({**DEPLOYMENT, "payload": payload})
+    found = Deployment.model_validate({**DEPLOYMENT, "payload": payload})
 
     assert found.payload == {}
 
@@ -144,7 +144,7 @@ def test_who_is_no_person_is_never_read_as_one(tree: dict[str, str] | None, expe
     ],
 )
 def test_flags_say_more_than_a_name(user: dict[str, Any] | None, name: str, role: Role) -> None:
-    found = Permission.parse({"permission": "admin", "role_name": name, "user": user})
+    found = Permission.model_validate({"permission": "admin", "role_name": name, "user": user})
 
     assert found.role is role
 

@@ -3,14 +3,14 @@
 import pytest
 
 from sluiceway.dashboard.github import Actor, GitHub, Kind, Role
-from sluiceway.dashboard.github.models import Comparison, Permission, Repository, Run
+from sluiceway.dashboard.github.models import Comparison, Repository
 from tests.dashboard.github.standin import GitHubServer, InProcess, StandInClock
 
 
 @pytest.mark.parametrize("fork", [True, False])
 def test_the_repository_says_what_it_is(server: GitHubServer, github: GitHub, fork: bool) -> None:
     server.state.fork = fork
-    assert github.repository() == Repository(fork, "main")
+    assert github.repository() == Repository(fork=fork, default_branch="main")
 
 
 def test_the_token_says_who_it_is(server: GitHubServer, clock: StandInClock, github: GitHub) -> None:
@@ -28,7 +28,7 @@ def test_a_role_is_told_from_what_a_person_may(server: GitHubServer, github: Git
 
     plain, custom = github.permission("ada"), github.permission("eve")
 
-    assert plain == Permission(role, Actor("ada", Kind.PERSON))
+    assert (plain.role, plain.user) == (role, Actor("ada", Kind.PERSON))
     assert custom.role == role
 
 
@@ -95,9 +95,9 @@ def test_a_ref_stands_for_a_commit(server: GitHubServer, github: GitHub) -> None
 
 def test_a_run_tells_when_it_ended(server: GitHubServer, github: GitHub) -> None:
     run = server.state.start_run("schedule")
-    assert github.run(run.id, 1) == Run(ended=None)
+    assert github.run(run.id, 1).ended is None
     server.state.end_run(run, "cancelled")
-    assert github.run(run.id, 1) == Run(ended=run.ended.replace(microsecond=0))
+    assert github.run(run.id, 1).ended == run.ended.replace(microsecond=0)
 
 
 def test_an_earlier_attempt_has_ended_while_the_next_one_runs(server: GitHubServer, github: GitHub) -> None:
