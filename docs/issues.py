@@ -24,18 +24,18 @@ from sluiceway.dashboard.body import (
     DashboardRow,
     Deployment,
     FailedDeploy,
-    Recent,
+    RecentDeploy,
     Root,
-    build,
-    cleared,
-    deploying,
-    draw,
-    failed_why,
-    queued,
-    replaced,
-    with_recent,
+    add_recent_deploys,
+    build_body,
+    clear_tick,
+    describe_failure,
+    draw_deploying_row,
+    draw_queued_row,
+    draw_row,
+    replace_rows,
 )
-from sluiceway.dashboard.issue.writing import STALE, signed
+from sluiceway.dashboard.issue.writing import STALE_TICK, sign_note
 from sluiceway.model.rows import Row
 from sluiceway.runs.deploy import Approved, deploy_stack
 from sluiceway.runs.preview import preview_stack
@@ -93,7 +93,7 @@ def _held() -> str:
 
 def _read_only() -> str:
     settings = replace(SETTINGS, read_only=True)
-    return _body(settings, draw(_row("kubectl/mixed:preview", "tools"), settings, preview_url=RUN_PAGE))
+    return _body(settings, draw_row(_row("kubectl/mixed:preview", "tools"), settings, preview_url=RUN_PAGE))
 
 
 def _drifted() -> str:
@@ -101,11 +101,11 @@ def _drifted() -> str:
 
 
 def _deploying() -> str:
-    return deploying("charts/web", DEPLOYMENT, SETTINGS).text()
+    return draw_deploying_row("charts/web", DEPLOYMENT, SETTINGS).text()
 
 
 def _queued() -> str:
-    return queued("charts/worker", replace(DEPLOYMENT, behind=("charts/web",)), SETTINGS).text()
+    return draw_queued_row("charts/worker", replace(DEPLOYMENT, behind=("charts/web",)), SETTINGS).text()
 
 
 def _failed() -> str:
@@ -129,13 +129,13 @@ def _last_failed() -> str:
     reason = _deployed(recording, "charts/web").reason
     if reason is None:
         raise LookupError(f"{recording} is of a deploy that did not fail")
-    failed = FailedDeploy(EARLIER, EARLIER_RUN, failed_why(reason, SETTINGS))
+    failed = FailedDeploy(EARLIER, EARLIER_RUN, describe_failure(reason, SETTINGS))
     # What helm could not put out it rolled back: a preview shows the same as before.
     return _drawn(_row(recording, "charts/web"), failed).text()
 
 
 def _noted(row: DashboardRow) -> DashboardRow:
-    return cleared(row, signed(STALE, RUN))
+    return clear_tick(row, sign_note(STALE_TICK, RUN))
 
 
 def _cleared() -> str:
@@ -144,8 +144,8 @@ def _cleared() -> str:
 
 def _whole() -> str:
     rows = (
-        deploying("network", DEPLOYMENT, SETTINGS),
-        queued("ingress", replace(DEPLOYMENT, behind=("network",)), SETTINGS),
+        draw_deploying_row("network", DEPLOYMENT, SETTINGS),
+        draw_queued_row("ingress", replace(DEPLOYMENT, behind=("network",)), SETTINGS),
         _drawn(_row("helm/mixed:preview", "charts/web", "shop")),
         _drawn(_row("kubectl/drift-and-change:drift", "app", "stock", drift=True)).with_tick(True),
         _drawn(_row("helm/drift:drift", "charts/web", "mail", drift=True)),
@@ -236,14 +236,14 @@ ISSUES = {
 
 
 def _drawn(row: Row, failed: FailedDeploy | None = None) -> DashboardRow:
-    return draw(row, SETTINGS, preview_url=RUN_PAGE, failed=failed)
+    return draw_row(row, SETTINGS, preview_url=RUN_PAGE, failed=failed)
 
 
 def _body(settings: BodySettings, *rows: DashboardRow) -> str:
-    board = replaced(Board(root=ROOT), *rows)
+    board = replace_rows(Board(root=ROOT), *rows)
     if not settings.read_only:
-        board = with_recent(board, Recent("billing", EARLIER, TICKER, EARLIER_RUN))
-    built = build(board, settings)
+        board = add_recent_deploys(board, RecentDeploy("billing", EARLIER, TICKER, EARLIER_RUN))
+    built = build_body(board, settings)
     if not isinstance(built, str):
         raise TypeError("a board of a few rows is never too large")
     return built

@@ -1,10 +1,11 @@
-"""``sluiceway auto``: settles, resolves, applies and scans in one job, as the event asks."""
+"""``sluiceway auto``: settles, resolves, applies and scans in one job, as the event requires."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
 
 from sluiceway.commands.arguments import Exit
 from sluiceway.dashboard.apply.command import apply
+from sluiceway.dashboard.body import Board
 from sluiceway.dashboard.errors import DashboardError
 from sluiceway.dashboard.resolve.command import resolve
 from sluiceway.dashboard.scan.command import scan
@@ -12,59 +13,72 @@ from sluiceway.dashboard.settle import settle
 from sluiceway.dashboard.workflow.events import Work
 from sluiceway.dashboard.workflow.step import Step
 
-AT_ONCE = 20
-"""How many ticks get a record at a time: where GitHub stops answering, the others stay ticked."""
+BATCH_SIZE = 20
+"""How many ticks get a record at a time. If GitHub stops responding, the others stay ticked."""
 
 
 def auto(step: Step, work: Work) -> int:
-    """Do ``work`` and return the exit code. A part that fails does not keep the rest from being done."""
-    code = Exit.DONE if work == "scan" else _deploy_ticks(step)
-    was_behind = step.result.rescan
-    if not step.time_limit.reached and (
-        work != "ticks" or (was_behind and not step.job.is_interrupted())
-    ):
-        with _going_on(step):
-            scanned = scan(step, only_due=work == "ticks")
-            code = max(code, scanned.code)
-            # A tick that was set while the issue was written has lost its own wake-up, and one that waited may go on.
-            rows = scanned.board.rows.values() if scanned.board else ()
-            is_due = was_behind or work == "scan"
-            if any(
-                (row.deployable and row.ticked) or (row.state == "queued" and is_due)
-                for row in rows
-            ):
-                code = max(code, _deploy_ticks(step))
+    """Do the work and return the exit code. A part that fails does not stop the other parts."""
+    exit_code = Exit.DONE if work == "scan" else _deploy_ticks(step)
+
+    rescan_requested = step.result.rescan
+    needs_scan = work != "ticks" or (rescan_requested and not step.job.is_interrupted())
+    if needs_scan and not step.time_limit.reached:
+        with _continue_after_error(step):
+            scanned = scan(step, only_urgent=work == "ticks")
+            exit_code = max(exit_code, scanned.exit_code)
+
+            # A tick that was set while the scan wrote the issue has lost its own run. And a queued
+            # record may have been waiting for this scan.
+            include_queued = rescan_requested or work == "scan"
+            if scanned.board and _has_work_to_deploy(scanned.board, include_queued=include_queued):
+                exit_code = max(exit_code, _deploy_ticks(step))
+
     step.result.rescan = False
-    return code
+    return exit_code
+
+
+def _has_work_to_deploy(board: Board, *, include_queued: bool) -> bool:
+    if board.ticked_rows:
+        return True
+    return include_queued and any(row.state == "queued" for row in board.rows.values())
 
 
 def _deploy_ticks(step: Step) -> int:
-    """Settle, resolve and apply, until nothing is left that can be deployed now."""
-    code, has_ticks = int(Exit.DONE), True
-    while not step.job.is_interrupted():  # a run that is cancelled takes up no more ticks
-        with _going_on(step):
+    """Settle, resolve and apply, until nothing more can be deployed or the run is cancelled."""
+    exit_code: int = Exit.DONE
+    has_ticks = True
+    while not step.job.is_interrupted():
+        with _continue_after_error(step):
             settle(step)
         if has_ticks:
-            has_ticks = False
-            with _going_on(step):
-                left = resolve(step, AT_ONCE, deploys_here=True)
-                # all that got a record wait: there is room again
-                while left.no_room and not step.result.matrix:
-                    left = resolve(step, AT_ONCE, deploys_here=True)
-                has_ticks = bool(left.waiting or left.no_room)
-        jobs, step.result.matrix = step.result.matrix, []  # this job does them, so no other is to
-        if not jobs:
-            return code
-        for job in jobs:
-            with _going_on(step, f"{job['stack']}: "):
-                code = max(code, apply(step, job["deployment"]))
-    return code
+            has_ticks = _resolve_batch(step)
+
+        # This job deploys the records itself, so it must not pass them on to other jobs.
+        matrix = step.result.matrix
+        step.result.matrix = []
+        if not matrix:
+            break
+        for entry in matrix:
+            with _continue_after_error(step, prefix=f"{entry['stack']}: "):
+                exit_code = max(exit_code, apply(step, entry["deployment"]))
+    return exit_code
+
+
+def _resolve_batch(step: Step) -> bool:
+    """Open the records of the next batch of ticks. Return whether more ticks remain."""
+    with _continue_after_error(step):
+        remaining = resolve(step, BATCH_SIZE, deploys_here=True)
+        # If the whole batch waits for other stacks, the next one may have something to deploy.
+        while remaining.over_limit and not step.result.matrix:
+            remaining = resolve(step, BATCH_SIZE, deploys_here=True)
+        return bool(remaining.waiting or remaining.over_limit)
+    return False
 
 
 @contextmanager
-def _going_on(step: Step, prefix: str = "") -> Iterator[None]:
-    """Report an error of the block, and go on after it."""
+def _continue_after_error(step: Step, prefix: str = "") -> Iterator[None]:
     try:
         yield
     except DashboardError as error:
-        step.fail(f"{prefix}{error}")
+        step.report_error(f"{prefix}{error}")

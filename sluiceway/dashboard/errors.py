@@ -1,18 +1,8 @@
-"""The errors that stop a dashboard command: the job ends red with one sentence, and nothing is done on a guess.
-
-* DashboardError
-    * GitHubError
-        * NotFound
-        * Denied
-            * NoHistory
-        * Invalid
-        * Unreachable
-        * Outdated
-"""
+"""The errors that stop a dashboard command. The job fails with their message, and never guesses."""
 
 
 class DashboardError(Exception):
-    """The command can't go on. The text is a sentence for a person, and never holds the token."""
+    """The command can't continue. The message is for the user, and never contains the token."""
 
 
 class GitHubError(DashboardError):
@@ -20,24 +10,24 @@ class GitHubError(DashboardError):
 
 
 class NotFound(GitHubError):
-    """GitHub has no such thing, or this token may not see it (404, 410)."""
+    """The object does not exist, or this token may not see it (404, 410)."""
 
 
 class Denied(GitHubError):
-    """The token is not valid, or may not do this (401, 403)."""
+    """The token is invalid, or lacks the permission (401, 403)."""
 
 
 class NoHistory(Denied):
-    """The token may not read an issue's edit history, the only place that tells who ticked."""
+    """The token may not read an issue's edit history, which is the only record of who ticked."""
 
 
 class Invalid(GitHubError):
-    """GitHub refuses what the request holds (409, 422 and the like), and would refuse it again."""
+    """GitHub rejects the request's content, and would reject it again (409, 422 and similar)."""
 
 
 class Unreachable(GitHubError):
-    """No try brought a usable answer. Where a write may have been made all the same, the text says so."""
+    """No try got a usable response. The message says if a write may have taken effect anyway."""
 
 
 class Outdated(GitHubError):
-    """Somebody edited the issue between two tries to write its body. Their edit was not overwritten."""
+    """Somebody edited the issue between two tries to write it. Their edit was not overwritten."""

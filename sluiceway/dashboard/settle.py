@@ -1,4 +1,9 @@
-"""``sluiceway settle``: ends the records of runs that died, and starts those that waited for other stacks."""
+"""``sluiceway settle``: ends the records of dead runs, and starts records that were waiting.
+
+A run can die at any moment and leave its record open, which locks the stack. A queued record has no
+run at all until its dependencies are deployed. This command moves both on, and then updates their
+rows. It runs no tool, so it can't preview: a row that needs a preview waits for the next scan.
+"""
 
 from collections.abc import Mapping
 from dataclasses import replace
@@ -7,189 +12,238 @@ from functools import cache, partial
 
 from sluiceway.commands.github_run import Attempt
 from sluiceway.dashboard.body import (
-    WORKING,
+    WORKING_STATES,
     Board,
     DashboardRow,
     FailedDeploy,
-    Recent,
-    draw,
-    replaced,
-    with_recent,
+    RecentDeploy,
+    add_recent_deploys,
+    draw_row,
+    replace_rows,
 )
 from sluiceway.dashboard.commits.freshness import (
     OUTDATED,
     SUPERSEDED,
     TICK_AGAIN,
+    find_outdated_stacks,
+    find_stacks_without_preview,
+    find_unscanned_stacks,
     is_superseded,
-    outdated_stacks,
-    unknown_row,
-    unscanned_stacks,
-    unseen_stacks,
+    make_unknown_row,
 )
-from sluiceway.dashboard.deployments.approvals import Tickers
 from sluiceway.dashboard.deployments.records import (
     Record,
-    affordable,
-    matrix_entry,
-    open_by_stack,
+    count_affordable_deploys,
+    draw_record_row,
+    get_open_records,
+    get_shown_record_ids,
+    make_matrix_entry,
     read_record,
     read_records,
     set_status,
-    shown_records,
-    working_row,
 )
-from sluiceway.dashboard.deployments.rules import checkout_rules
+from sluiceway.dashboard.deployments.rules import TickerCheck, get_checkout_rules
 from sluiceway.dashboard.github import State
-from sluiceway.dashboard.issue.lookup import board_of, find_dashboard
-from sluiceway.dashboard.issue.writing import write
+from sluiceway.dashboard.issue.lookup import find_dashboard, parse_issue
+from sluiceway.dashboard.issue.writing import update_board
 from sluiceway.dashboard.workflow.step import Step
 from sluiceway.model.rows import Row
 
-DIED = "The run ended without a result: how far the deploy came can't be told."
-NEVER = "The run ended before the deploy began. Nothing was deployed."
+DIED_DURING_DEPLOY = "The run ended without a result: how far the deploy came can't be told."
+DIED_BEFORE_DEPLOY = "The run ended before the deploy began. Nothing was deployed."
 
 
-def settle(step: Step, most: int | None = None) -> None:
-    """End dead records, add up to ``most`` whose turn has come to the result's matrix, and redraw their rows."""
+def settle(step: Step, limit: int | None = None) -> None:
+    """Settle all records, and add up to ``limit`` started ones to the result's matrix."""
     step.run.require_attempt()
     issue = find_dashboard(step)
-    before = board_of(issue)
-    records, tickers = read_records(step, before), Tickers(step, checkout_rules(step))
-    end_dead(step, records)
-    waiting = [
-        record for record in records.values() if record.waiting and record.id not in step.postponed
-    ]
-    outdated = outdated_stacks(step, {record.stack: record.approval.ticked for record in waiting})
-    for record in waiting:
-        if len(step.result.matrix) == most or is_superseded(step, before, record.stack):
-            continue
-        if record.stack in outdated:
-            step.notice(f"{record.stack} stays queued. {OUTDATED}")
-        elif record.stack in unscanned_stacks(step, before):
-            step.result.rescan = True
-            step.notice(
-                f"{record.stack} stays queued: the branch has changes of it that no scan has seen."
-            )
-        elif affordable(step, len(step.result.matrix)) == 0:
-            step.notice(
-                "Queued stacks wait for a later run: GitHub's hourly limit of requests is nearly used up."
-            )
-        else:
-            records[record.id] = _move_on(step, tickers, records, record)
-    if issue is not None:
-        step.result.url = issue.url
-        have_all_ended = bool(records) and not any(record.open for record in records.values())
-        redraw = partial(_redrawn, step, records=records, before=before)
-        written = write(step, issue.number, redraw, known=issue if have_all_ended else None)
-        step.result.rescan |= bool(unseen_stacks(step, written.board))
+    board = parse_issue(issue)
+    records = read_records(step, board)
+
+    end_dead_records(step, records)
+    _start_waiting_records(step, records, board, limit)
+    if issue is None:
+        return
+
+    step.result.url = issue.url
+    all_ended = bool(records) and not any(record.is_open for record in records.values())
+    redraw = partial(_redraw_rows, step, records=records, initial_board=board)
+    written = update_board(step, issue.number, redraw, cached_issue=issue if all_ended else None)
+    if find_stacks_without_preview(step, written.board):
+        step.result.rescan = True
 
 
-def end_dead(step: Step, records: dict[int, Record]) -> None:
-    """End the open records whose run is over, and bring ``records`` up to date."""
+def end_dead_records(step: Step, records: dict[int, Record]) -> None:
+    """End the open records whose run is over, and update ``records`` in place."""
 
     @cache
-    def ended(attempt: Attempt | None) -> datetime | None:
+    def get_end_time(attempt: Attempt | None) -> datetime | None:
         if attempt is None or attempt == step.run.attempt:
             return None
-        run = step.github.run(attempt.run, attempt.number)
-        return step.now() if run is None else run.ended  # one that GitHub no longer has is over
+        run = step.github.get_run(attempt.run, attempt.number)
+        # A run that GitHub no longer has is over.
+        return step.now() if run is None else run.ended
 
-    for number in [record.id for record in records.values() if record.open and ended(record.owner)]:
-        # It may have got its result since it was read. Now that its run is over, nobody gives it one any more.
-        record = read_record(step, number)
+    dead = [record for record in records.values() if record.is_open and get_end_time(record.owner)]
+    for dead_record in dead:
+        # The run may have set a result since the record was read. Now it can't set one any more.
+        record = read_record(step, dead_record.id)
         if record is None:
             continue
-        # a claim that came too late is listed over its result
-        if record.state is not None and not record.open:
-            step.github.create_status(number, record.state, record.description, record.log_url)
-        elif at := ended(record.owner):
-            has_begun = record.state is State.IN_PROGRESS
-            record = (
-                _end(step, replace(record, since=at), DIED)
-                if has_begun
-                else _end(step, record, NEVER)
+
+        if not record.is_open:
+            _repeat_result(step, record)
+        elif end_time := get_end_time(record.owner):
+            if record.state is State.IN_PROGRESS:
+                record = _end_record(step, replace(record, since=end_time), DIED_DURING_DEPLOY)
+            else:
+                record = _end_record(step, record, DIED_BEFORE_DEPLOY)
+        records[record.id] = record
+
+
+def _start_waiting_records(
+    step: Step, records: dict[int, Record], board: Board, limit: int | None
+) -> None:
+    tickers = TickerCheck(step, get_checkout_rules(step))
+    waiting = [
+        record
+        for record in records.values()
+        if record.is_waiting and record.id not in step.postponed
+    ]
+    tick_times = {record.stack: record.approval.ticked_at for record in waiting}
+    outdated = find_outdated_stacks(step, tick_times)
+
+    for record in waiting:
+        stack = record.stack
+        if len(step.result.matrix) == limit or is_superseded(step, board, stack):
+            continue
+        if stack in outdated:
+            step.notice(f"{stack} stays queued. {OUTDATED}")
+        elif stack in find_unscanned_stacks(step, board):
+            step.result.rescan = True
+            step.notice(
+                f"{stack} stays queued: the branch has changes of it that no scan has seen."
             )
-        records[number] = record
+        elif count_affordable_deploys(step, running=len(step.result.matrix)) == 0:
+            step.notice(
+                "Queued stacks wait for a later run: GitHub's hourly limit of requests is nearly "
+                "used up."
+            )
+        else:
+            records[record.id] = _advance_record(step, record, records, tickers)
 
 
-def _move_on(step: Step, tickers: Tickers, records: Mapping[int, Record], record: Record) -> Record:
-    """End a waiting record where a stack before it failed, start it where all were deployed; return it."""
+def _advance_record(
+    step: Step, record: Record, records: Mapping[int, Record], tickers: TickerCheck
+) -> Record:
+    """Start a waiting record if all its dependencies are deployed, or end it if one has failed."""
     if record.stack not in step.stacks:
-        return _end(step, record, "There is no such stack any more. Nothing was deployed.")
-    before = {
-        stack: records.get(one) or read_record(step, one)
-        for stack, one in record.approval.behind.items()
-    }
-    if failed := sorted(stack for stack, other in before.items() if other is None or other.failed):
-        why = f"{', '.join(failed)}, which it depends on, was not deployed. Nothing was deployed."
-        return _end(step, record, why, State.FAILURE)
-    if not all(other and other.succeeded for other in before.values()):
+        return _end_record(step, record, "There is no such stack any more. Nothing was deployed.")
+
+    failed_stacks = []
+    must_wait = False
+    for stack, record_id in record.approval.behind.items():
+        dependency = records.get(record_id) or read_record(step, record_id)
+        if dependency is None or dependency.failed:
+            failed_stacks.append(stack)
+        elif dependency.is_open:
+            must_wait = True
+
+    if failed_stacks:
+        names = ", ".join(sorted(failed_stacks))
+        description = f"{names}, which it depends on, was not deployed. Nothing was deployed."
+        return _end_record(step, record, description, State.FAILURE)
+    if must_wait:
         return record
-    # who ticked may have lost the right since
-    if refusal := tickers.why_not(record.approval.ticker, record.stack):
-        return _end(step, record, f"{refusal} Nothing was deployed.")
-    # Several runs may start it at once: the first start decides whose it is.
-    now = read_record(step, record.id)
-    # a queued status is listed over its result
-    if now is not None and now.state is not None and not now.open:
-        step.github.create_status(now.id, now.state, now.description, now.log_url)
-    elif now is not None and now.waiting:
+
+    # The ticker may have lost the permission while the record waited.
+    if refusal := tickers.check(record.approval.ticker, record.stack):
+        return _end_record(step, record, f"{refusal} Nothing was deployed.")
+    return _start_record(step, record) or record
+
+
+def _start_record(step: Step, record: Record) -> Record | None:
+    """Try to make this attempt the record's owner. If several runs try, the first status wins."""
+    current = read_record(step, record.id)
+    if current is None:
+        return None
+
+    if not current.is_open:
+        _repeat_result(step, current)
+    elif current.is_waiting:
         set_status(step, record, State.QUEUED, "Its deploy follows.")
-        now = read_record(step, record.id)
-    if now is not None and now.state is State.QUEUED and now.owner == step.run.attempt:
-        step.result.matrix.append(matrix_entry(step, now))
-        step.result.deployments.append(now.document("queued", now.description))
-        step.say(f"{now.stack}: record {now.id} waits no longer. {now.description}")
-    return now or record
+        current = read_record(step, record.id)
+
+    if current and current.state is State.QUEUED and current.owner == step.run.attempt:
+        step.result.matrix.append(make_matrix_entry(step, current))
+        step.result.deployments.append(current.to_document("queued", current.description))
+        step.log(f"{current.stack}: record {current.id} waits no longer. {current.description}")
+    return current
 
 
-def _end(step: Step, record: Record, why: str, state: State = State.ERROR) -> Record:
-    set_status(step, record, state, why)
-    step.result.deployments.append(
-        record.document("failed" if state is State.FAILURE else "error", why)
-    )
-    step.notice(f"{record.stack}: record {record.id} ended. {why}")
-    return replace(record, state=state, description=why)
+def _repeat_result(step: Step, record: Record) -> None:
+    """Set a record's result again, because a late status of another run made it look open."""
+    if record.state is not None:
+        step.github.create_status(record.id, record.state, record.description, record.log_url)
 
 
-def _redrawn(step: Step, board: Board, records: Mapping[int, Record], before: Board) -> Board:
-    """Return ``board`` with the rows of open records drawn, and those redrawn whose record is no longer open.
+def _end_record(step: Step, record: Record, description: str, state: State = State.ERROR) -> Record:
+    set_status(step, record, state, description)
+    document = record.to_document("failed" if state is State.FAILURE else "error", description)
+    step.result.deployments.append(document)
+    step.notice(f"{record.stack}: record {record.id} ended. {description}")
+    return replace(record, state=state, description=description)
 
-    ``before`` is the board when ``records`` were read. A row that another run drew since stays as it is.
+
+def _redraw_rows(
+    step: Step, board: Board, records: Mapping[int, Record], initial_board: Board
+) -> Board:
+    """Draw the rows of open records, and redraw the rows whose record has ended.
+
+    ``initial_board`` is from when ``records`` were read. A row that another run has drawn since
+    then is newer than what we know, and stays.
     """
-    under_way, asked = open_by_stack(records.values()), {None, *records, *shown_records(before)}
-    for stack, record in under_way.items():
-        old, then = board.rows.get(stack), before.rows.get(stack)
-        row = working_row(step, record, old)
-        is_newer = (
-            old is not None
-            and old.state not in WORKING
-            and (then is None or then.marker != old.marker)
-        )
-        if not is_newer and (
-            old is None or (old.state, old.deployment) != (row.state, row.deployment)
-        ):
-            board = replaced(board, row)
+    open_records = get_open_records(records.values())
+    for stack, record in open_records.items():
+        current_row = board.rows.get(stack)
+        new_row = draw_record_row(step, record, current_row)
+        if _needs_record_row(current_row, new_row, initial_board.rows.get(stack)):
+            board = replace_rows(board, new_row)
+
+    checked_ids = {None, *records, *get_shown_record_ids(initial_board)}
     for row in board.rows.values():
-        if row.state in WORKING and row.stack not in under_way and row.deployment in asked:
-            board = _with_ended(step, board, row, records.get(row.deployment or 0))
+        has_ended = row.stack not in open_records and row.deployment in checked_ids
+        if row.state in WORKING_STATES and has_ended:
+            board = _redraw_ended_row(step, board, row, records.get(row.deployment or 0))
     return board
 
 
-def _with_ended(step: Step, board: Board, row: DashboardRow, record: Record | None) -> Board:
-    """Return ``board`` with the row of a stack that nobody deploys any more, without a preview (decision 0112)."""
+def _needs_record_row(
+    current_row: DashboardRow | None, new_row: DashboardRow, initial_row: DashboardRow | None
+) -> bool:
+    if current_row is None:
+        return True
+    was_redrawn = initial_row is None or initial_row.marker != current_row.marker
+    if was_redrawn and current_row.state not in WORKING_STATES:
+        return False
+    return (current_row.state, current_row.deployment) != (new_row.state, new_row.deployment)
+
+
+def _redraw_ended_row(step: Step, board: Board, row: DashboardRow, record: Record | None) -> Board:
+    """Redraw a row from the result of its record alone, without a preview."""
     stack = row.stack
     tool = step.stacks[stack].tool if stack in step.stacks else ""
+
     if record is not None and record.succeeded:
-        board = with_recent(board, Recent(stack, record.since, record.approval.ticker, record.run))
-        is_old = is_superseded(step, board, stack, record.sha)
-        fresh = (
-            unknown_row(stack, tool, SUPERSEDED)
-            if is_old
-            else Row(stack, tool, "in-sync", outcome="deployed")
-        )
-        return replaced(board, draw(fresh, step.settings))
-    why = record.description if record else "Its deployment record is gone."
-    failed = FailedDeploy(record.since, record.run, why) if record else row.failed
-    fresh = unknown_row(stack, tool, why.rstrip("."), TICK_AGAIN)
-    return replaced(board, draw(fresh, step.settings, failed=failed))
+        deploy = RecentDeploy(stack, record.since, record.approval.ticker, record.run)
+        board = add_recent_deploys(board, deploy)
+        if is_superseded(step, board, stack, record.sha):
+            result = make_unknown_row(stack, tool, SUPERSEDED)
+        else:
+            result = Row(stack, tool, "in-sync", outcome="deployed")
+        return replace_rows(board, draw_row(result, step.settings))
+
+    reason = record.description if record else "Its deployment record is gone."
+    failed = FailedDeploy(record.since, record.run, reason) if record else row.failed
+    result = make_unknown_row(stack, tool, reason.rstrip("."), TICK_AGAIN)
+    return replace_rows(board, draw_row(result, step.settings, failed=failed))

@@ -9,21 +9,21 @@ import pytest
 from selenium.webdriver.common.keys import Keys
 
 from sluiceway.dashboard.body import (
-    AIM,
+    TARGET_BODY_SIZE,
     Deployment,
     FailedDeploy,
     IssueEdit,
-    Recent,
-    cleared,
-    deploying,
-    draw,
-    parse,
-    queued,
-    ticks,
-    with_recent,
+    RecentDeploy,
+    add_recent_deploys,
+    clear_tick,
+    draw_deploying_row,
+    draw_queued_row,
+    draw_row,
+    find_ticks,
+    parse_body,
 )
 from sluiceway.dashboard.body.formatting import code_span
-from sluiceway.dashboard.body.rows import DashboardRow, units
+from sluiceway.dashboard.body.rows import DashboardRow, utf16_length
 from sluiceway.model.changes import Change, Holder, ShownValue
 from sluiceway.model.reasons import Reason
 from sluiceway.model.rows import Row
@@ -44,22 +44,22 @@ REPLACE = Change("Job.batch/shop/migrate", "Job", "shop/migrate", "replace", ("s
 
 def pending(stack: str, *changes: Change, failed: FailedDeploy | None = None, **facts: Any) -> DashboardRow:
     row = Row(stack, "kubectl", "pending", OTHER_HASH, changes=changes or (UPDATE,), **facts)
-    return draw(row, SETTINGS, preview_url=PREVIEW, failed=failed)
+    return draw_row(row, SETTINGS, preview_url=PREVIEW, failed=failed)
 
 
 def of_all_states() -> str:
     rows = [
         pending("web", DELETE, CREATE, UPDATE, REPLACE, drift=(DRIFT,), notes=("Mind this.",)),
         pending("envs/prod", CREATE, failed=FAILED).with_tick(True),
-        cleared(pending("api"), "octocat has no write access to this repository."),
-        draw(Row("odd", "kubectl", "drift", OTHER_HASH, drift=(DRIFT,)), SETTINGS, preview_url=PREVIEW),
-        draw(Row("net", "helm", "preview-failed", reason=CONFLICT.reason), SETTINGS, preview_url=PREVIEW),
-        draw(in_sync("db"), SETTINGS),
-        draw(in_sync("cache"), SETTINGS),
-        deploying("shop", RECORD, SETTINGS),
-        queued("mail", Deployment(8, AT, "octocat", "12", ("shop",)), SETTINGS),
+        clear_tick(pending("api"), "octocat has no write access to this repository."),
+        draw_row(Row("odd", "kubectl", "drift", OTHER_HASH, drift=(DRIFT,)), SETTINGS, preview_url=PREVIEW),
+        draw_row(Row("net", "helm", "preview-failed", reason=CONFLICT.reason), SETTINGS, preview_url=PREVIEW),
+        draw_row(in_sync("db"), SETTINGS),
+        draw_row(in_sync("cache"), SETTINGS),
+        draw_deploying_row("shop", RECORD, SETTINGS),
+        draw_queued_row("mail", Deployment(8, AT, "octocat", "12", ("shop",)), SETTINGS),
     ]
-    return body(with_recent(board(*rows), Recent("db", AT, "octocat", "10")))
+    return body(add_recent_deploys(board(*rows), RecentDeploy("db", AT, "octocat", "10")))
 
 
 def hostile(name: str) -> Iterator[DashboardRow]:
@@ -68,14 +68,14 @@ def hostile(name: str) -> Iterator[DashboardRow]:
     drifted = Change(name, name, name, "update", (name, "k"), holders=(Holder(name, name, name, name, (name,)),))
     failed = FailedDeploy(AT, name, name)
     row = pending(name, changed, UPDATE, drift=(drifted,), notes=(name,), drift_reason=None, failed=failed)
-    yield cleared(row, name)
-    yield draw(Row(f"{name}2", name, "preview-failed", reason=reason), SETTINGS, preview_url=PREVIEW)
-    yield queued(f"{name}3", Deployment(7, AT, name, name, (name,)), SETTINGS)
+    yield clear_tick(row, name)
+    yield draw_row(Row(f"{name}2", name, "preview-failed", reason=reason), SETTINGS, preview_url=PREVIEW)
+    yield draw_queued_row(f"{name}3", Deployment(7, AT, name, name, (name,)), SETTINGS)
 
 
 def of_hostile_names() -> str:
     rows = [row for name in (*HOSTILE, *MORE) for row in hostile(name)]
-    return body(with_recent(board(*rows), *(Recent(name, AT, name, name) for name in HOSTILE)))
+    return body(add_recent_deploys(board(*rows), *(RecentDeploy(name, AT, name, name) for name in HOSTILE)))
 
 
 def of_300_stacks() -> str:
@@ -88,7 +88,7 @@ def of_long_rows() -> str:
     changes = tuple(Change(f"ConfigMap/shop/{name}{n}", "ConfigMap", "shop", "update", (name,)) for n in range(180))
     deletes = tuple(Change(f"Secret/shop/{name}{n}", "Secret", "shop", "delete") for n in range(20))
     rows = [pending(stack, *deletes, *changes, notes=(name,)) for stack in ("a", name.replace("_", "-"))]
-    assert all(units(row.text()) > 70_000 for row in rows)
+    assert all(utf16_length(row.text()) > 70_000 for row in rows)
     return body(board(*rows))
 
 
@@ -111,7 +111,7 @@ def show(page: Page, text: str, *, raw: bool = False) -> None:
 
 def stacks(text: str) -> list[str]:
     """Return the ids of the rows with a box in the order of the body."""
-    rows = parse(text).rows.values()
+    rows = parse_body(text).rows.values()
     return [row.stack for row in rows if row.ticked is not None]
 
 
@@ -350,7 +350,7 @@ def flipped(text: str, number: int) -> str:
 @every
 def test_a_click_ticks_the_row_that_it_was_made_on_and_no_other(page: Page, text: str) -> None:
     show(page, text)
-    names, before = stacks(text), parse(text)
+    names, before = stacks(text), parse_body(text)
     boxes = page.browser.find_elements("css selector", "input")
     assert len(boxes) == len(MARK.findall(text)) == len(names) + 1
     states = "return [...document.querySelectorAll('input')].map((box) => box.checked)"
@@ -361,7 +361,7 @@ def test_a_click_ticks_the_row_that_it_was_made_on_and_no_other(page: Page, text
         are = page.run(states)
         [changed] = [index for index, both in enumerate(zip(were, are, strict=True)) if both[0] != both[1]]
         boxes[number].click()
-        after = parse(flipped(text, changed))
+        after = parse_body(flipped(text, changed))
         rows = {stack: row for stack, row in after.rows.items() if row != before.rows[stack]}
         assert after.damaged == ()
         assert after.rescan == (number == 0)
@@ -373,19 +373,19 @@ def test_a_click_ticks_the_row_that_it_was_made_on_and_no_other(page: Page, text
 def test_a_click_is_the_tick_of_its_row_by_whom_made_it(page: Page, text: str) -> None:
     show(page, text)
     assert page.run("return document.querySelectorAll('input').length") == len(stacks(text)) + 1
-    ours = IssueEdit(text, AT, "bot", bot=True, ours=True)
+    ours = IssueEdit(text, AT, "bot", by_bot=True, by_us=True)
     for number, stack in list(enumerate(stacks(text), 1))[::41]:
-        if parse(text).rows[stack].ticked:
+        if parse_body(text).rows[stack].ticked:
             continue
         new = flipped(text, number)
-        found = ticks(new, [IssueEdit(new, AT, "mona"), ours], complete=True)
-        taken = [(tick.stack, tick.by and tick.by.editor) for tick in found.ticks if not tick.why]
+        found = find_ticks(new, [IssueEdit(new, AT, "mona"), ours], complete=True)
+        taken = [(tick.stack, tick.edit and tick.edit.editor) for tick in found.ticks if not tick.problem]
         assert taken == [(stack, "mona")]
 
 
 def test_long_rows_are_shortened_and_the_page_says_so(page: Page) -> None:
     text = BODIES["of_long_rows"]
-    assert units(text) <= AIM
+    assert utf16_length(text) <= TARGET_BODY_SIZE
     show(page, text)
     assert "2 rows are shortened to fit here; the run of the scan shows all." in page.shown("p")
     assert len(page.shown("li")) > 3

@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Any
 
-from sluiceway.dashboard.body import DashboardRow, parse
+from sluiceway.dashboard.body import DashboardRow, parse_body
 from tests.dashboard.github.standin.state import Deployment, Issue, Run, Status, Version
 from tests.dashboard.world import World
 
@@ -172,7 +172,7 @@ class Attacker(Forger):
 
     def _pick(self) -> tuple[Issue | None, DashboardRow | None]:
         issue = self.issue()
-        rows = [row for row in parse(issue.body).rows.values() if row.deployable] if issue else []
+        rows = [row for row in parse_body(issue.body).rows.values() if row.deployable] if issue else []
         row = self.dice.choice(rows) if rows else None
         self.target = row.stack if row else ""
         return issue, row

@@ -7,10 +7,10 @@ from dataclasses import dataclass
 from datetime import datetime
 from itertools import pairwise
 
-from sluiceway.dashboard.body import DashboardRow, parse
-from sluiceway.dashboard.body.rows import WORKING
-from sluiceway.dashboard.issue.writing import GONE
-from sluiceway.dashboard.settle import DIED, NEVER
+from sluiceway.dashboard.body import DashboardRow, parse_body
+from sluiceway.dashboard.body.rows import WORKING_STATES
+from sluiceway.dashboard.issue.writing import BOX_GONE
+from sluiceway.dashboard.settle import DIED_BEFORE_DEPLOY, DIED_DURING_DEPLOY
 from tests.dashboard.attacker import Attacker
 from tests.dashboard.github.standin.state import Deployment, Issue, State, Status, Version
 from tests.dashboard.world import Deploy
@@ -103,7 +103,7 @@ class Ledger:
         if not was_put and words == "Deployed.":
             yield f"record {one.id} of {one.task} says that it was deployed"
         runs = {int(one.payload["run"]), *(int(at.log_url.split("/runs/")[1].split("/")[0]) for at in _paged(one))}
-        if words in {DIED, NEVER} and runs.isdisjoint(self.cut):
+        if words in {DIED_DURING_DEPLOY, DIED_BEFORE_DEPLOY} and runs.isdisjoint(self.cut):
             yield f"record {one.id} of {one.task} got no result from its run, which did not die: {words}"
 
     def _is_dealt_with(self, tick: Ticked) -> bool:
@@ -126,10 +126,12 @@ class Ledger:
 
     def _is_commented(self, issue: Issue, tick: Ticked) -> bool:
         """Tell whether our bot said since that the tick was cleared, as it does where the row has no box for a note."""
-        said = f"- `{tick.stack}`: {GONE}"
+        said = f"- `{tick.stack}`: {BOX_GONE}"
         later = (one for one in issue.comments if one.at > tick.at and one.author is self.state.bot)
         logs = (log for at, log in self.unsaid if at > tick.at)
-        return any(said in one.body.split("\n") for one in later) or any(f"{tick.stack}: {GONE}" in log for log in logs)
+        return any(said in one.body.split("\n") for one in later) or any(
+            f"{tick.stack}: {BOX_GONE}" in log for log in logs
+        )
 
     def _past(self, tick: Ticked) -> str:
         """Say how the row stood in each version of the body from right before the tick on."""
@@ -172,7 +174,7 @@ def _paged(one: Deployment) -> list[Status]:
 
 
 def _row(version: Version, tick: Ticked) -> DashboardRow | None:
-    return parse(version.body or "").rows.get(tick.stack)
+    return parse_body(version.body or "").rows.get(tick.stack)
 
 
 def _stands(version: Version, tick: Ticked) -> bool:
@@ -186,7 +188,7 @@ def _is_answered(before: Version, after: Version, tick: Ticked) -> bool:
     if now is None:
         return False
     is_noted = "note" in now.marker.keys and not now.ticked and (then is None or then.texts != now.texts)
-    return is_noted or now.state in WORKING
+    return is_noted or now.state in WORKING_STATES
 
 
 def _is_changed(before: Version, after: Version, tick: Ticked) -> bool:

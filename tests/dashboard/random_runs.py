@@ -10,7 +10,7 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from pathlib import Path
 
-from sluiceway.dashboard.body import is_dashboard, parse
+from sluiceway.dashboard.body import is_dashboard, parse_body
 from tests.dashboard.attacker import Attacker
 from tests.dashboard.github.standin import Died, GitHubServer, InProcess, Person
 from tests.dashboard.github.standin.state import Issue, Run, Status
@@ -116,13 +116,13 @@ class RandomRun:
         issue = self._issue()
         if issue is None or who.account.deleted:
             return
-        then, before = issue.body, parse(issue.body).rows
+        then, before = issue.body, parse_body(issue.body).rows
         who.edit(issue.number, body, from_form=from_form)
         self.touched += set(_unticked(body)) != set(_unticked(then))
         version = issue.versions[-1]
         if version.editor is not who.account:
             return
-        for stack, row in parse(issue.body).rows.items():
+        for stack, row in parse_body(issue.body).rows.items():
             old = before.get(stack)
             if row.deployable and row.ticked and not (old and old.hash == row.hash and old.ticked):
                 login = f"{who.login}[bot]" if who.account.kind == "Bot" else who.login
@@ -166,7 +166,7 @@ class RandomRun:
     def _forge(self) -> None:
         """Somebody gives a row another hash, one that a deploy may have, or other words; and may tick it at once."""
         issue = self._issue()
-        rows = [row for row in parse(issue.body).rows.values() if row.deployable and row.hash] if issue else []
+        rows = [row for row in parse_body(issue.body).rows.values() if row.deployable and row.hash] if issue else []
         if not rows or issue is None:
             return
         row = self.dice.choice(rows)
@@ -287,7 +287,7 @@ class RandomRun:
     def _tick_target(self) -> None:
         """Let somebody who may tick the row that the attacker has worked on."""
         issue = self._issue()
-        row = parse(issue.body).rows.get(self.attacker.target) if issue else None
+        row = parse_body(issue.body).rows.get(self.attacker.target) if issue else None
         if issue and row and row.deployable and not row.ticked:
             ticked = issue.body.replace("\r\n", "\n").replace(row.text(), row.with_tick(True).text())
             self._write(self.people[self.dice.choice(["ada", "bob"])], ticked)
@@ -517,7 +517,7 @@ class RandomRun:
         What drifts is seen by the next scan.
         """
         issue = self._issue()
-        board = parse(issue.body) if issue else None
+        board = parse_body(issue.body) if issue else None
         if board is None or board.root is None or board.root.scan_sha not in self.world.codes:
             return
         shas = list(self.world.codes)
@@ -542,7 +542,7 @@ class RandomRun:
         """Yield rows that don't show what is. The attacker may have opened an issue that never was a dashboard."""
         state = self.server.state
         bodies = (issue.body for issue in state.issues if issue.author is state.bot and issue.closed is None)
-        board = parse(next(filter(is_dashboard, bodies), ""))
+        board = parse_body(next(filter(is_dashboard, bodies), ""))
         if set(board.rows) != set(STACKS) or board.damaged:
             yield f"rows of {sorted(board.rows)}, damaged {board.damaged}"
         for stack, row in board.rows.items():
@@ -558,7 +558,7 @@ def _drawn(issue: Issue, stack: str) -> set[str]:
     found: set[str] = set()
     before = None
     for version in issue.versions:
-        row = parse(version.body or "").rows.get(stack)
+        row = parse_body(version.body or "").rows.get(stack)
         text = row.with_tick(False).text() if row and row.deployable else None
         if text is not None and version.editor is issue.author and text != before:
             found.add(text)

@@ -3,7 +3,7 @@
 import pytest
 
 from sluiceway.dashboard.check_github import probe
-from sluiceway.dashboard.github import client
+from sluiceway.dashboard.github import issues
 from sluiceway.workflows.checks import NEEDS
 from tests.dashboard.github.standin import TOKEN, Fault, graph, state
 
@@ -11,7 +11,11 @@ from tests.dashboard.github.standin import TOKEN, Fault, graph, state
 @pytest.fixture
 def check(world, ada, monkeypatch):
     """Run the check with the dashboard's rights, on a GitHub that keeps few edits: each costs time."""
-    for module, name, value in ((probe, "_EDITS", 8), (client, "REVISIONS_KEPT", 8), (client, "REVISIONS_A_PAGE", 3)):
+    for module, name, value in (
+        (probe, "_EDITS_TO_OVERFLOW", 8),
+        (issues, "REVISIONS_KEPT", 8),
+        (issues, "REVISIONS_PER_PAGE", 3),
+    ):
         monkeypatch.setattr(module, name, value)
     for module in (state, graph):
         monkeypatch.setattr(module, "VERSIONS_KEPT", 8)
@@ -27,7 +31,7 @@ def listed(outcome, title):
 
 def test_all_works_and_nothing_stays_that_misleads(world, ada, check, tmp_path, snapshot):
     held = world.server.state
-    killed = held.open_issue(held.bot, probe.TITLE, probe._ABOUT)
+    killed = held.open_issue(held.bot, probe.TITLE, probe._INTRODUCTION)
     world.server.faults.before("issues/get", lambda: ada.tick(2, "Click this box"))
 
     outcome = check(wait=5, GITHUB_STEP_SUMMARY=str(tmp_path / "summary.md"))

@@ -31,5 +31,5 @@ def test_a_client_without_sockets_asks_alike(world: World) -> None:
     with world.server:
         for client in (InProcess(world.server).client(), over_http(world.server)):
             before = len(world.server.exchanges)
-            assert client.issue(1) == client.issue(1)
+            assert client.get_issue(1) == client.get_issue(1)
             assert [one.status for one in world.server.exchanges[before:]] == [200, 304]

@@ -2,7 +2,7 @@
 
 import pytest
 
-from sluiceway.dashboard.commits.freshness import MOST_SKIPPED
+from sluiceway.dashboard.commits.freshness import MAX_SKIPPED_ROWS
 from sluiceway.model.reasons import Reason
 from tests.fakes import FindingAdapter, lay_out, pulumi_project
 
@@ -27,9 +27,9 @@ def test_stacks_that_nobody_asked_for_leave_all_as_it_was(world, pulumi):
 
 def test_only_some_of_many_skipped_stacks_get_a_row(world, pulumi):
     pulumi.version = MISSING
-    lay_out(world.root, pulumi_project("samples", *map(str, range(MOST_SKIPPED))))
+    lay_out(world.root, pulumi_project("samples", *map(str, range(MAX_SKIPPED_ROWS))))
     assert world.job("schedule").code == 0
-    assert len(world.states) == 3 + MOST_SKIPPED
+    assert len(world.states) == 3 + MAX_SKIPPED_ROWS
     with world.workflow("workflow_dispatch"):
         assert world.command("resolve").outputs["rescan"] == ""
 

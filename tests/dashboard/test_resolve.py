@@ -5,7 +5,7 @@ import pytest
 from sluiceway.commands.github_run import Attempt, WorkflowRun
 from sluiceway.dashboard import entry
 from sluiceway.dashboard.github import GitHub
-from sluiceway.dashboard.issue.writing import comment_on_stacks
+from sluiceway.dashboard.issue.comments import comment_on_stacks
 from tests.dashboard.github.standin import Died, Fault, GitHubServer, Person
 from tests.dashboard.github.standin.state import START, Comment
 from tests.dashboard.test_settle import die
@@ -116,12 +116,12 @@ def test_a_record_that_was_made_twice_is_deployed_once(
 ) -> None:
     """The answer was lost, and GitHub's list did not hold the record yet when it was looked for."""
     ada.tick(1, "**`web`**")
-    looked, hidden = GitHub.deployments, [True]
+    looked, hidden = GitHub.list_deployments, [True]
 
     def late(self, most, **wanted):
         return () if hidden and hidden.pop() else looked(self, most, **wanted)
 
-    monkeypatch.setattr(GitHub, "deployments", late)
+    monkeypatch.setattr(GitHub, "list_deployments", late)
     world.server.faults.plan(Fault.LOST, "repos/create-deployment")
     assert world.after_edit().code == 0
     assert (sorted(world.records("web")), len(world.cluster.deploys)) == (["error", "success"], 1)
@@ -180,7 +180,7 @@ def test_a_tick_of_somebody_who_changed_their_name_since_is_the_same_tick(world:
 def test_a_run_opens_no_more_records_than_github_takes_jobs(
     world: World, ada: Person, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(entry, "LARGEST_MATRIX", 1)
+    monkeypatch.setattr(entry, "MAX_MATRIX_SIZE", 1)
     ada.tick(1, "**`web`**")
     ada.tick(1, "**`db`**")
     with world.workflow("issues"):

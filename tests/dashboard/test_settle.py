@@ -1,6 +1,6 @@
 import pytest
 
-from sluiceway.dashboard.settle import DIED
+from sluiceway.dashboard.settle import DIED_DURING_DEPLOY
 from tests.dashboard.github.standin import Died, Fault, Person
 from tests.dashboard.world import World
 
@@ -62,7 +62,7 @@ def test_a_row_whose_record_succeeded_is_drawn_from_it(world: World) -> None:
         world.issue().write(world.server.state.bot, before, world.server.state.clock.advance(seconds=1))
         assert world.states["web"] == "deploying"
         world.command("settle")
-    assert (world.states["web"], [one.by for one in world.board.recent]) == ("in-sync", ["ada"])
+    assert (world.states["web"], [one.ticker for one in world.board.recent]) == ("in-sync", ["ada"])
 
 
 def test_the_row_of_a_killed_deploy_keeps_saying_why(world: World) -> None:
@@ -74,4 +74,4 @@ def test_the_row_of_a_killed_deploy_keeps_saying_why(world: World) -> None:
         world.after_edit()
     for _ in range(2):
         world.job("schedule")
-        assert (world.states["web"], DIED in world.row("web").text()) == ("pending", True)
+        assert (world.states["web"], DIED_DURING_DEPLOY in world.row("web").text()) == ("pending", True)

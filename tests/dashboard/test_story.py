@@ -35,7 +35,7 @@ def test_from_the_first_scan_to_the_last_deploy(world: World, ada: Person) -> No
     assert world.states == {"db": "in-sync", "net": "in-sync", "web": "pending"}
     assert world.records("db") == ["success"]
     assert world.board.recent[0].stack == "db"
-    assert world.board.recent[0].by == "ada"
+    assert world.board.recent[0].ticker == "ada"
 
     # A moved change is refused, and its row shows what a deploy would do now.
     ada.tick(1, "**`web`**")

@@ -60,13 +60,13 @@ def test_a_failed_wait_keeps_its_box_and_holds_dependents_back_until_a_wait_succ
     ada.tick(1, "**`net`**")
     assert world.after_edit().code == 0
     assert [deploy.stack for deploy in world.cluster.deploys] == ["net", "web"]
-    assert (world.row("net").done, world.row("net").failed) == (True, None)
+    assert (world.row("net").unblocks_dependents, world.row("net").failed) == (True, None)
     assert pods.shown == ["deploying", "deploying"]
 
 
 def test_a_scan_sees_workloads_that_dont_run(world: World, pods: Pods) -> None:
     world.job("schedule")
-    assert (world.row("net").done, world.row("net").deployable) == (False, True)
+    assert (world.row("net").unblocks_dependents, world.row("net").deployable) == (False, True)
     pods.run = True
     world.job("schedule")
-    assert (world.row("net").done, world.row("net").deployable) == (True, False)
+    assert (world.row("net").unblocks_dependents, world.row("net").deployable) == (True, False)

@@ -14,7 +14,7 @@ from sluiceway.adapters import registry
 from sluiceway.adapters.base import Workplace
 from sluiceway.commands.arguments import Arguments
 from sluiceway.commands.errors import run_command
-from sluiceway.dashboard.body import Board, DashboardRow, parse
+from sluiceway.dashboard.body import Board, DashboardRow, parse_body
 from sluiceway.dashboard.entry import Invocation
 from sluiceway.dashboard.github import GitHub
 from sluiceway.model.changes import Change, Diff, Holder
@@ -357,7 +357,7 @@ class World:
 
     @property
     def board(self) -> Board:
-        return parse(self.dashboard.body)
+        return parse_body(self.dashboard.body)
 
     def row(self, stack: str) -> DashboardRow:
         return self.board.rows[stack]

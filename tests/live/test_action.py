@@ -10,7 +10,7 @@ from typing import Any
 
 import pytest
 
-from sluiceway.dashboard.body import parse
+from sluiceway.dashboard.body import parse_body
 from tests.dashboard.github.standin import GitHubServer
 from tests.github_actions.action import ROOT, Answer, Job, bare
 from tests.live.repo import Repo, config_map, documents
@@ -163,7 +163,7 @@ def test_from_the_first_scan_to_a_deploy(uses: Uses) -> None:
     assert scanned.well, scanned.log
     (issue,) = server.state.issues
     assert [label.name for label in issue.labels] == ["sluiceway"]
-    assert parse(issue.body).rows["net"].state == "pending"
+    assert parse_body(issue.body).rows["net"].state == "pending"
     counts = {"pending": "1", "preview-failed": "0", "in-sync": "0"}
     assert {name: scanned.outputs[name] for name in counts} == counts
     assert (scanned.outputs["outcome"], scanned.outputs["matrix"], scanned.outputs["rescan"]) == ("ok", "", "")
@@ -178,7 +178,7 @@ def test_from_the_first_scan_to_a_deploy(uses: Uses) -> None:
     edit = server.events.issue_edited(1, ada, "-")
     deployed = uses.on("issues", edit)
     assert deployed.well, deployed.log
-    assert (repo.config_maps(), parse(issue.body).rows["net"].state) == ({"net"}, "in-sync")
+    assert (repo.config_maps(), parse_body(issue.body).rows["net"].state) == ({"net"}, "in-sync")
     assert json.loads(Path(deployed.outputs["result-file"]).read_text())["deployments"][-1]["outcome"] == "deployed"
     assert json.loads(file.read_text())["deployments"] == []  # of the first use, as it was
 

@@ -10,7 +10,7 @@ from typing import Any
 
 import pytest
 
-from sluiceway.dashboard.body import Board, DashboardRow, parse
+from sluiceway.dashboard.body import Board, DashboardRow, parse_body
 from tests.dashboard.github.standin import GitHubServer, Person
 from tests.live.helm_repo import HelmRepo
 from tests.live.repo import SECRET, Answer, Repo, config_map, deployment, documents, secret
@@ -70,7 +70,7 @@ class Runner:
 
     @property
     def board(self) -> Board:
-        return parse(self.body)
+        return parse_body(self.body)
 
     @property
     def states(self) -> dict[str, str]:

@@ -6,7 +6,7 @@ from pathlib import Path
 from types import SimpleNamespace
 
 from sluiceway.cli import run
-from sluiceway.dashboard.body import BodySettings, build, parse
+from sluiceway.dashboard.body import BodySettings, build_body, parse_body
 from sluiceway.dashboard.deployments.records import Approval
 
 HERE = Path(__file__).parent
@@ -30,9 +30,9 @@ def test_an_inventory_that_lists_the_set_is_in_sync(capsys):
 
 
 def test_a_dashboard_keeps_its_rows_its_tick_and_its_history():
-    board = parse((HERE / "dashboard.md").read_text(encoding="utf-8"))
+    board = parse_body((HERE / "dashboard.md").read_text(encoding="utf-8"))
 
-    for read in (board, parse(build(board, BodySettings("https://github.com/octo-org/shop")))):
+    for read in (board, parse_body(build_body(board, BodySettings("https://github.com/octo-org/shop")))):
         assert {name: (row.state, row.hash, row.ticked) for name, row in read.rows.items()} == {
             "network": ("deploying", None, None),
             "ingress": ("queued", None, None),
@@ -44,7 +44,7 @@ def test_a_dashboard_keeps_its_rows_its_tick_and_its_history():
             "billing": ("in-sync", None, None),
         }
         assert (read.damaged, read.rows["shop"].deletes, read.root.scan_run) == ((), 1, "1846")
-        assert [(each.stack, each.at, each.by) for each in read.recent] == [
+        assert [(each.stack, each.at, each.ticker) for each in read.recent] == [
             ("billing", datetime(2026, 11, 30, 11, 5, tzinfo=UTC), "mona")
         ]
 
@@ -52,7 +52,7 @@ def test_a_dashboard_keeps_its_rows_its_tick_and_its_history():
 def test_a_deployment_payload_is_read_and_written_as_it_was():
     payload = json.loads((HERE / "payload.json").read_text())
 
-    read = Approval.of(SimpleNamespace(task="sluiceway:ingress", payload=payload))
+    read = Approval.from_deployment(SimpleNamespace(task="sluiceway:ingress", payload=payload))
 
     assert (read.stack, read.hash, read.drift, read.behind) == ("ingress", "0123456789abcdef", True, {"network": 311})
     assert read.payload == payload

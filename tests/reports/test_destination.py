@@ -1,6 +1,6 @@
 from dataclasses import replace
 
-from sluiceway.dashboard.body import draw
+from sluiceway.dashboard.body import draw_row
 from sluiceway.model.rows import Row
 from sluiceway.model.stacks import Destination
 from sluiceway.reports.html import rows_html
@@ -18,8 +18,8 @@ def test_every_format_names_the_context_as_text() -> None:
     assert row_document(ROW)["context"] == "<b>*prod*\n"
     assert "1 update, context `<b>*prod*\\n`" in rows_markdown([ROW])
     assert "&lt;b&gt;*prod*" in rows_html([ROW], [])
-    assert "1 update, context `" in draw(ROW, SETTINGS).text()
+    assert "1 update, context `" in draw_row(ROW, SETTINGS).text()
 
 
 def test_redacted_dashboard_hides_the_context() -> None:
-    assert "prod" not in draw(ROW, replace(SETTINGS, redact=True)).text()
+    assert "prod" not in draw_row(ROW, replace(SETTINGS, redact=True)).text()

@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 
 from sluiceway.adapters.kubernetes.wording import describe_fields
-from sluiceway.dashboard.body import draw
+from sluiceway.dashboard.body import draw_row
 from sluiceway.job_log.masking import Masker, MaybeSecret
 from sluiceway.model.changes import Change, Diff, Edit, Holder, ShownValue
 from sluiceway.model.hashing import diff_hash
@@ -55,7 +55,7 @@ def test_owner_of_drift_is_named_once(render: Callable[[Row], str]) -> None:
 
 def test_redacted_dashboard_names_no_item_and_no_owner() -> None:
     row = replace(pending("web", HASH, replace(CHANGE, unchecked=True)), drift=(CHANGE,), drift_checked=True)
-    text = draw(row, replace(SETTINGS, redact=True)).text()
+    text = draw_row(row, replace(SETTINGS, redact=True)).text()
     assert "1 of them not checked yet" in text
     assert not re.search("LOG_LEVEL|kubectl-edit", text)
 

@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from sluiceway.dashboard.body import draw
+from sluiceway.dashboard.body import draw_row
 from sluiceway.model.changes import Change, ShownValue
 from sluiceway.model.rows import Row
 from sluiceway.reports.field_lines import format_value
@@ -84,7 +84,7 @@ ROW = pending("web", HASH, *RELABELLED, update("zzz", CHART, "spec.type"))
 TEXT_FORMATS: list[Callable[[Row], str]] = [
     lambda row: as_text(row_lines(row)),
     lambda row: rows_markdown([row]),
-    lambda row: body(board(draw(row, SETTINGS))),
+    lambda row: body(board(draw_row(row, SETTINGS))),
 ]
 
 

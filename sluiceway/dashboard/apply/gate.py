@@ -1,80 +1,91 @@
-"""The last checks of a deploy, between its fresh preview and the first command that changes something."""
+"""Makes the last checks of a deploy, between its fresh preview and the first change.
 
-from dataclasses import dataclass
+A preview can take minutes, during which the rules may change. So they are read only now. The claim
+on the record comes last, because a claimed record can't go back to waiting.
+"""
+
 from secrets import token_hex
 
 from sluiceway.dashboard.apply.tracing import TickedRow
-from sluiceway.dashboard.body.comparing import misstatement
+from sluiceway.dashboard.body.comparing import check_ticked_text
 from sluiceway.dashboard.commits.freshness import OUTDATED
-from sluiceway.dashboard.deployments.approvals import Tickers
-from sluiceway.dashboard.deployments.records import Record, own_statuses, set_status
-from sluiceway.dashboard.deployments.rules import current_rules
+from sluiceway.dashboard.deployments.records import Record, read_own_statuses, set_status
+from sluiceway.dashboard.deployments.rules import TickerCheck, read_current_rules
 from sluiceway.dashboard.errors import DashboardError
 from sluiceway.dashboard.github import State
 from sluiceway.dashboard.workflow.step import Step
 from sluiceway.model.rows import Row
 
 
-@dataclass
 class Gate:
-    """Decides on one record. ``refusal`` says why its tick deploys nothing, ``postponed`` why it is left for later.
+    """Decides whether one record may be deployed, and remembers why not."""
 
-    ``error`` is what kept the record from being claimed.
-    """
+    def __init__(self, step: Step, record: Record, ticked: TickedRow) -> None:
+        self.record = record
+        self.refusal = ""
+        """Why the tick deploys nothing."""
+        self.reason_to_wait = ""
+        """Why the record is left for a later run."""
 
-    step: Step
-    record: Record
-    ticked: TickedRow
-    refusal: str = ""
-    postponed: str = ""
-    error: DashboardError | None = None
-    _claimed: bool = False
+        self._step = step
+        self._ticked = ticked
+        self._is_claimed = False
+        self._claim_error: DashboardError | None = None
 
     def confirm(self, fresh: Row) -> str | None:
-        """Return why ``fresh`` must not be deployed. If it may be, the record is this job's from here on."""
-        step, ticked = self.step, self.ticked
+        """Return why the previewed row must not be deployed. Otherwise claim the record."""
         try:
-            self.refusal = (
-                misstatement(ticked.row, fresh, step.settings, ticked.body_size)
-                or self._forbidden()
-                or ""
-            )
+            self.refusal = self._check_text(fresh) or self._check_rules() or ""
         except DashboardError as error:
-            self.postponed = str(error)
-        if self.refusal or self.postponed:
-            return f"Nothing was deployed. {self.refusal or self.postponed}"
+            self.reason_to_wait = str(error)
+        if self.refusal or self.reason_to_wait:
+            return f"Nothing was deployed. {self.refusal or self.reason_to_wait}"
+
         try:
             self.claim()
         except DashboardError as error:
-            self.error = error
+            self._claim_error = error
             return str(error)
         return None
 
     def claim(self) -> None:
-        """Take the record, once: of several jobs that try, the one whose status is the oldest has it."""
-        if self.error is not None:
-            raise self.error
-        if self._claimed:
+        """Claim the record, or raise ``DashboardError``. Of several jobs, the oldest claim wins."""
+        if self._claim_error is not None:
+            raise self._claim_error
+        if self._is_claimed:
             return
-        step, record = self.step, self.record
-        # Words of its own, so that a claim whose answer was lost is not taken for that of another job.
-        own = set_status(step, record, State.IN_PROGRESS, f"Deploying ({token_hex(4)}).")
-        statuses = own_statuses(step, record.id)
-        result = next((status for status in statuses if not status.state.open), None)
-        if result is not None:  # ours came after it, and must not be the last word
+
+        step, record = self._step, self.record
+        # If the response is lost, the random word identifies our claim among those of other jobs.
+        our_claim = set_status(step, record, State.IN_PROGRESS, f"Deploying ({token_hex(4)}).")
+        statuses = read_own_statuses(step, record.id)
+
+        results = [status for status in statuses if not status.state.is_open]
+        if results:
+            # Our claim came after the result, and must not remain the latest status.
+            result = results[0]
             step.github.create_status(record.id, result.state, result.description, result.log_url)
-        claims = [status.id for status in statuses if status.state is State.IN_PROGRESS]
-        if result is not None or claims[-1:] != [own.id]:
+
+        claims = [status for status in statuses if status.state is State.IN_PROGRESS]
+        is_first_claim = bool(claims) and claims[-1].id == our_claim.id
+        if results or not is_first_claim:
             raise DashboardError(
                 f"Another job deploys record {record.id}: nothing was deployed here."
             )
-        self._claimed = True
+        self._is_claimed = True
 
-    def _forbidden(self) -> str | None:
-        rules, stack = current_rules(self.step), self.record.stack
-        why = rules.why_closed(stack) or Tickers(self.step, rules).why_not(
-            self.record.approval.ticker, stack
-        )
-        if why is None and stack in rules.outdated:
+    def _check_text(self, fresh: Row) -> str | None:
+        ticked = self._ticked
+        return check_ticked_text(ticked.row, fresh, self._step.settings, ticked.body_size)
+
+    def _check_rules(self) -> str | None:
+        """Return why the default branch forbids the deploy. Raise if a newer run has to decide."""
+        rules = read_current_rules(self._step)
+        stack = self.record.stack
+        if refusal := rules.check_stack(stack):
+            return refusal
+        if refusal := TickerCheck(self._step, rules).check(self.record.approval.ticker, stack):
+            return refusal
+        if stack in rules.outdated:
             raise DashboardError(OUTDATED)
-        return why
+        return None

@@ -1,148 +1,188 @@
-"""Traces a deployment record to a person's tick in the issue's edit history (docs/threat-model.md).
+"""Traces a deployment record back to a user's tick in the issue's edit history.
 
-Any job of the repo can write a record, so its payload is only a claim. Who made an edit, and when, can't be forged.
+Any job of the repo can create a record, so its payload proves nothing. The editor and time of an
+edit can't be forged, though. A tick belongs to the first record that its row names afterwards.
+Records can be deleted but edits can't, so each tick counts only once.
+
+In the lists of edits, the newest comes first.
 """
 
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from sluiceway.dashboard.body import WORKING, Board, DashboardRow, IssueEdit, parse, replaced
-from sluiceway.dashboard.body.comparing import HIDDEN, is_hidden
-from sluiceway.dashboard.body.rows import units
-from sluiceway.dashboard.body.ticks import find_tick, repairs
-from sluiceway.dashboard.deployments.records import Record, working_row
+from sluiceway.dashboard.body import (
+    WORKING_STATES,
+    Board,
+    DashboardRow,
+    IssueEdit,
+    parse_body,
+    replace_rows,
+)
+from sluiceway.dashboard.body.authorship import SCAN_AND_TICK
+from sluiceway.dashboard.body.comparing import HIDDEN, may_be_hidden
+from sluiceway.dashboard.body.rows import utf16_length
+from sluiceway.dashboard.body.ticks import find_open_tick
+from sluiceway.dashboard.deployments.records import Record, draw_record_row
 from sluiceway.dashboard.errors import DashboardError
 from sluiceway.dashboard.github import Issue
-from sluiceway.dashboard.issue.edit_history import MOST, known_edits, read_edits
-from sluiceway.dashboard.issue.writing import write
+from sluiceway.dashboard.issue.edit_history import MAX_EDITS, get_cached_edits, read_edits
+from sluiceway.dashboard.issue.writing import update_board
 from sluiceway.dashboard.workflow.step import Step
-from sluiceway.runs.dependencies import transitive_dependencies
 
 NO_TICK = "This record can't be traced to a tick."
 
 
 class Untraced(DashboardError):
-    """The history shows no tick that the record may deploy. The text says so, and ``detail`` what was found."""
+    """The history has no tick that the record may deploy. ``detail`` says what it has instead."""
 
-    def __init__(self, why: str, detail: str = "") -> None:
-        super().__init__(why)
+    def __init__(self, message: str, detail: str = "") -> None:
+        super().__init__(message)
         self.detail = detail
 
 
 @dataclass(frozen=True, slots=True)
 class TickedRow:
-    """A row as its ticker saw it, and the size of the largest body that held it like that."""
+    """A row as its ticker saw it."""
 
     row: DashboardRow
     body_size: int
+    """The size of the largest body that contained the row in this form."""
 
 
-def trace(step: Step, issue: Issue, record: Record) -> TickedRow:
-    """Return the row whose tick ``record`` deploys. Raises :class:`Untraced`, or another error if GitHub can't tell.
+def trace_to_tick(step: Step, issue: Issue, record: Record) -> TickedRow:
+    """Return the row whose tick the record deploys.
 
-    A tick belongs to the first record that its row names afterwards. Records can be deleted, but edits can't: so a
-    tick counts once.
+    Raises ``Untraced`` if there is none, and another ``DashboardError`` if GitHub can't tell.
     """
-    edits: Sequence[IssueEdit] = known_edits(step, issue)
-    if _naming_edit(edits, record) is None or not _reach_tick(edits, record):
-        edits = _read(step, issue, record)
-    if _naming_edit(edits, record) is None:  # the run that opened it could not write the issue
-        _tick_of(record, edits)
-        write(step, issue.number, lambda board: _with_record(step, board, record))
-        edits = _read(step, issue, record)
-    naming = _naming_edit(edits, record)
-    if naming is None:
+    edits = _load_edits(step, issue, record)
+    naming_index = _find_naming_edit(edits, record)
+    if naming_index is None:
         raise Untraced(NO_TICK, "The dashboard does not name it.")
-    earlier = edits[naming + 1 :]
-    tick, row = _tick_of(record, earlier)
-    if why := _why_void(record, edits, naming, edits.index(tick, naming)):
-        raise Untraced(NO_TICK, why)
-    if is_hidden(tick.body or "", row):
-        raise Untraced(HIDDEN, "Scan all stacks, then tick it.")
-    _require_order(step, record, parse(edits[naming].body or ""))
-    sizes = (units(edit.body or "") for edit in earlier if _has_text(edit, row))
-    return TickedRow(row, max(sizes))
+
+    earlier_edits = edits[naming_index + 1 :]
+    tick, row = _require_matching_tick(record, earlier_edits)
+    tick_index = edits.index(tick, naming_index)
+    _require_still_valid(record, edits, naming_index=naming_index, tick_index=tick_index)
+    if may_be_hidden(tick.body or "", row):
+        raise Untraced(HIDDEN, SCAN_AND_TICK)
+    _require_dependencies(step, record, parse_body(edits[naming_index].body or ""))
+
+    bodies = [edit.body or "" for edit in earlier_edits if _contains_row(edit, row)]
+    return TickedRow(row, body_size=max(map(utf16_length, bodies)))
 
 
-def _read(step: Step, issue: Issue, record: Record) -> Sequence[IssueEdit]:
-    """Read the edits, back to the one before the record's tick if GitHub still has that."""
-    edits, whole = read_edits(step, issue)
-    if not whole and not _reach_tick(edits, record):
-        edits, _ = read_edits(step, issue, MOST)
+def _load_edits(step: Step, issue: Issue, record: Record) -> list[IssueEdit]:
+    """Return the edits back to the record's tick, after making sure that a row names the record."""
+    edits = get_cached_edits(step, issue)
+    if _find_naming_edit(edits, record) is None or not _includes_tick(edits, record):
+        edits = _read_back_to_tick(step, issue, record)
+    if _find_naming_edit(edits, record) is not None:
+        return edits
+
+    # The run that opened the record could not write the issue, so that is done now.
+    def name_record(board: Board) -> Board:
+        return replace_rows(board, draw_record_row(step, record, board.rows.get(record.stack)))
+
+    _require_matching_tick(record, edits)
+    update_board(step, issue.number, name_record)
+    return _read_back_to_tick(step, issue, record)
+
+
+def _read_back_to_tick(step: Step, issue: Issue, record: Record) -> list[IssueEdit]:
+    edits, complete = read_edits(step, issue)
+    if not complete and not _includes_tick(edits, record):
+        edits, _ = read_edits(step, issue, MAX_EDITS)
     return edits
 
 
-def _reach_tick(edits: Sequence[IssueEdit], record: Record) -> bool:
-    naming = _naming_edit(edits, record)
-    earlier = edits if naming is None else edits[naming + 1 :]
-    return find_tick(earlier, record.stack, record.approval.hash)[0] is not None
+def _includes_tick(edits: Sequence[IssueEdit], record: Record) -> bool:
+    naming_index = _find_naming_edit(edits, record)
+    earlier_edits = edits if naming_index is None else edits[naming_index + 1 :]
+    tick, _ = find_open_tick(earlier_edits, record.stack, record.approval.hash)
+    return tick is not None
 
 
-def _naming_edit(edits: Sequence[IssueEdit], record: Record) -> int | None:
+def _find_naming_edit(edits: Sequence[IssueEdit], record: Record) -> int | None:
     """Return the index of the oldest edit after which the stack's row names the record."""
     for index in reversed(range(len(edits))):
-        body = edits[index].body or ""
-        row = parse(body).rows.get(record.stack) if str(record.id) in body else None
-        if row is not None and row.state in WORKING and row.deployment == record.id:
+        # This only saves parsing the body.
+        if str(record.id) not in (edits[index].body or ""):
+            continue
+        row = _get_row(edits[index], record.stack)
+        if row is not None and row.state in WORKING_STATES and row.deployment == record.id:
             return index
     return None
 
 
-def _tick_of(record: Record, edits: Sequence[IssueEdit]) -> tuple[IssueEdit, DashboardRow]:
-    """Return the edit and the row of the tick that is open after ``edits``, if ``record`` claims that one."""
+def _require_matching_tick(
+    record: Record, edits: Sequence[IssueEdit]
+) -> tuple[IssueEdit, DashboardRow]:
+    """Return the edit and row of the tick that is open after ``edits``, if the payload matches."""
     approval = record.approval
-    edit, why = find_tick(edits, record.stack, approval.hash)
+    edit, problem = find_open_tick(edits, record.stack, approval.hash)
     if edit is None or edit.body is None:
-        raise Untraced(NO_TICK, why)
-    row = parse(edit.body).rows[record.stack]
-    claimed = (approval.ticker.lower(), approval.ticked, approval.drift)
-    if edit.bot or ((edit.editor or "").lower(), edit.at.isoformat(), repairs(row)) != claimed:
+        raise Untraced(NO_TICK, problem)
+
+    row = parse_body(edit.body).rows[record.stack]
+    matches_payload = (
+        (edit.editor or "").lower() == approval.ticker.lower()
+        and edit.at.isoformat() == approval.ticked_at
+        and row.repairs_drift == approval.drift
+    )
+    if edit.by_bot or not matches_payload:
         raise Untraced(NO_TICK, "The tick in the issue's edit history is another one.")
     return edit, row
 
 
-def _why_void(record: Record, edits: Sequence[IssueEdit], naming: int, tick: int) -> str | None:
-    """Return why the tick of edit ``tick`` no longer counts, although edit ``naming`` gave it to the record.
+def _require_still_valid(
+    record: Record, edits: Sequence[IssueEdit], *, naming_index: int, tick_index: int
+) -> None:
+    """Check that no edit since the tick has voided it.
 
-    A job can hide a tick or its record from our runs, and bring it out when the same hash comes round again.
+    Otherwise a job could hide a tick or its record from our runs, and bring it back when the stack
+    has the same hash again.
     """
-    if any(edit.body is None for edit in edits[:tick]):
-        return "A later edit was removed from the history."
-    rows = [parse(edit.body or "").rows.get(record.stack) for edit in edits]
-    known_records = {row.deployment for row in rows[naming:] if row is not None}
-    for index, (edit, row, before) in enumerate(zip(edits[:tick], rows, rows[1:], strict=False)):
+    later_edits = edits[:tick_index]
+    if any(edit.body is None for edit in later_edits):
+        raise Untraced(NO_TICK, "A later edit was removed from the history.")
+
+    ticker = edits[tick_index].editor
+    rows = [_get_row(edit, record.stack) for edit in edits]
+    known_record_ids = {row.deployment for row in rows[naming_index:] if row is not None}
+    for index, edit in enumerate(later_edits):
+        row, previous_row = rows[index], rows[index + 1]
         if row is None:
             continue
-        if row.state in WORKING and row.deployment not in known_records:
-            return "A later record has taken its row."
-        if edit.ours and row.state not in WORKING and row.hash != record.approval.hash:
-            return "Its row has shown something else since."
-        # Anybody but the ticker may only have saved a page from before the tick.
-        saw_tick = edit.editor == edits[tick].editor or (before is not None and before.ticked)
-        if index < naming and not edit.bot and saw_tick and row.deployable and not row.ticked:
-            return "The tick was taken back."
-    return None
+
+        is_working = row.state in WORKING_STATES
+        if is_working and row.deployment not in known_record_ids:
+            raise Untraced(NO_TICK, "A later record has taken its row.")
+        if edit.by_us and not is_working and row.hash != record.approval.hash:
+            raise Untraced(NO_TICK, "Its row has shown something else since.")
+
+        # A user other than the ticker may just have saved a page from before the tick.
+        saw_tick = edit.editor == ticker or (previous_row is not None and previous_row.ticked)
+        left_unticked = row.deployable and not row.ticked
+        if index < naming_index and not edit.by_bot and saw_tick and left_unticked:
+            raise Untraced(NO_TICK, "The tick was taken back.")
 
 
-def _with_record(step: Step, board: Board, record: Record) -> Board:
-    return replaced(board, working_row(step, record, board.rows.get(record.stack)))
-
-
-def _require_order(step: Step, record: Record, board: Board) -> None:
-    """Refuse a record that was opened although a stack that it depends on was neither deployed nor on its way."""
-    for stack in sorted(
-        transitive_dependencies(step.stacks[record.stack], list(step.stacks.values()))
-    ):
+def _require_dependencies(step: Step, record: Record, board: Board) -> None:
+    """Check that each dependency was deployed, or about to be, when the record was opened."""
+    for stack in step.get_dependencies(record.stack):
         row = board.rows.get(stack)
-        is_on_its_way = (
-            row is not None
-            and stack in record.approval.behind
-            and (row.state in WORKING or row.ticked)
-        )
-        if not (is_on_its_way or (row is not None and row.done)):
-            raise Untraced(f"It depends on {stack}, which must be deployed first.")
+        if row is not None:
+            is_awaited = stack in record.approval.behind
+            is_under_way = row.state in WORKING_STATES or row.ticked
+            if row.unblocks_dependents or (is_awaited and is_under_way):
+                continue
+        raise Untraced(f"It depends on {stack}, which must be deployed first.")
 
 
-def _has_text(edit: IssueEdit, row: DashboardRow) -> bool:
-    other = parse(edit.body or "").rows.get(row.stack)
+def _contains_row(edit: IssueEdit, row: DashboardRow) -> bool:
+    other = _get_row(edit, row.stack)
     return other is not None and other.hash == row.hash and other.short == row.short
+
+
+def _get_row(edit: IssueEdit, stack: str) -> DashboardRow | None:
+    return parse_body(edit.body or "").rows.get(stack)

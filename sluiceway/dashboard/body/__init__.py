@@ -1,68 +1,80 @@
-"""The body of the dashboard issue: Markdown with a row for each stack. Pure: no network, clock, environment or file.
+"""The body of the dashboard issue: Markdown with one row for each stack.
 
-``drawing`` makes rows, ``building`` a body of them, and ``parsing`` reads one back as a ``board``. ``ticks`` tells who
-ticked a box, and ``rebasing`` merges edits that crossed. See decisions 0100 to 0103 and 0116.
+This package is pure. It uses no network, clock, environment or file.
+
+- ``markers``, ``rows`` and ``board`` define the data that a body stores.
+- ``drawing`` turns a preview into a row, and ``building`` turns a board into a body.
+- ``parsing`` reads a body back, and ``merging`` combines concurrent edits of it.
+- ``ticks`` finds out who ticked a box, and ``authorship`` whether our bot drew that row.
+- ``comparing`` checks that the ticked row showed what a deploy would really do.
 """
 
 from sluiceway.dashboard.body.board import (
     Board,
-    Recent,
+    BoardAfterScan,
+    RecentDeploy,
     Root,
-    Scanned,
-    missing,
-    replaced,
-    scanned,
-    with_recent,
+    add_recent_deploys,
+    apply_scan,
+    find_missing_stacks,
+    replace_rows,
 )
-from sluiceway.dashboard.body.building import TooLarge, build
-from sluiceway.dashboard.body.drawing import OpenReason, deploying, draw, failed_why, queued
+from sluiceway.dashboard.body.building import TooLarge, build_body
+from sluiceway.dashboard.body.drawing import (
+    PublicReason,
+    describe_failure,
+    draw_deploying_row,
+    draw_queued_row,
+    draw_row,
+)
 from sluiceway.dashboard.body.formatting import BodySettings
-from sluiceway.dashboard.body.merging import Rebased, rebased
-from sluiceway.dashboard.body.parsing import is_dashboard, parse, same
+from sluiceway.dashboard.body.history import IssueEdit
+from sluiceway.dashboard.body.merging import MergedBody, merge_bodies
+from sluiceway.dashboard.body.parsing import is_dashboard, is_same_body, parse_body
 from sluiceway.dashboard.body.rows import (
-    AIM,
     KNOWN_STATES,
-    LIMIT,
-    WORKING,
+    MAX_BODY_SIZE,
+    TARGET_BODY_SIZE,
+    WORKING_STATES,
     DashboardRow,
     Deployment,
     FailedDeploy,
-    cleared,
+    clear_tick,
 )
-from sluiceway.dashboard.body.ticks import IssueEdit, Tick, Ticks, ticks
+from sluiceway.dashboard.body.ticks import Tick, Ticks, find_ticks
 
 __all__ = [
-    "AIM",
     "KNOWN_STATES",
-    "LIMIT",
-    "WORKING",
+    "MAX_BODY_SIZE",
+    "TARGET_BODY_SIZE",
+    "WORKING_STATES",
     "Board",
+    "BoardAfterScan",
     "BodySettings",
     "DashboardRow",
     "Deployment",
     "FailedDeploy",
     "IssueEdit",
-    "OpenReason",
-    "Rebased",
-    "Recent",
+    "MergedBody",
+    "PublicReason",
+    "RecentDeploy",
     "Root",
-    "Scanned",
     "Tick",
     "Ticks",
     "TooLarge",
-    "build",
-    "cleared",
-    "deploying",
-    "draw",
-    "failed_why",
+    "add_recent_deploys",
+    "apply_scan",
+    "build_body",
+    "clear_tick",
+    "describe_failure",
+    "draw_deploying_row",
+    "draw_queued_row",
+    "draw_row",
+    "find_missing_stacks",
+    "find_ticks",
     "is_dashboard",
-    "missing",
-    "parse",
-    "queued",
-    "rebased",
-    "replaced",
-    "same",
-    "scanned",
-    "ticks",
-    "with_recent",
+    "is_same_body",
+    "merge_bodies",
+    "parse_body",
+    "replace_rows",
 ]

@@ -1,156 +1,151 @@
-"""The board: all that the issue's body holds, as data, and the steps from one board to the next."""
+"""Defines the board, which is the content of the issue's body as data, and the ways to update it.
+
+A command parses the body into a board, derives a new board from it, and builds the new body.
+"""
 
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import datetime
 
-from sluiceway.dashboard.body.markers import stamp
-from sluiceway.dashboard.body.rows import WORKING, DashboardRow
+from sluiceway.dashboard.body.markers import format_timestamp
+from sluiceway.dashboard.body.rows import WORKING_STATES, DashboardRow, is_ticked
 from sluiceway.model.order import code_unit_key, sorted_unique
 
 VERSION = "1"
-"""Of the body's form. A body of another version is left alone."""
+"""The version of the body's format. No tick counts in a body of another version."""
 
 
 @dataclass(frozen=True, slots=True)
 class Root:
-    """The facts of the root marker: the last scan's commit, run id and time; when all stacks were last scanned.
-
-    ``project`` is the directory of the project that it shows, empty for the repo's top; ``unconfigured`` says that it
-    had no ``sluiceway.yaml``.
-    """
+    """The root marker, which is the first line of the body and describes the last scan."""
 
     scan_sha: str = ""
     scan_run: str = ""
     scan_at: datetime | None = None
     full_scan_at: datetime | None = None
+    """When all stacks were last scanned."""
     project: str = ""
+    """The project's directory in the repo. Empty for the top directory."""
     unconfigured: bool = False
+    """True if the project had no ``sluiceway.yaml``."""
 
 
 @dataclass(frozen=True, slots=True)
-class Recent:
-    """One deploy that went through: the stack, when, the login of who ticked, the run's id."""
+class RecentDeploy:
+    """A successful deploy, as listed under "Recently deployed"."""
 
     stack: str
     at: datetime
-    by: str
+    ticker: str
     run: str
 
 
 @dataclass(frozen=True, slots=True)
 class Board:
-    """A body, read or to be written.
-
-    ``root`` is None where the first line holds no root marker of this version, ``version`` is what it says.
-    ``rows`` are the whole ones by stack id; ``damaged`` the ids of those that were not whole: twice, cut, out of place.
-    ``rescan`` tells whether the box for a new scan is ticked. ``recent`` has the newest deploy first.
-    """
+    """A body that was parsed, or that is to be built."""
 
     root: Root | None = None
+    """None if the first line is not a root marker of this version."""
     rows: Mapping[str, DashboardRow] = field(default_factory=dict)
+    """The intact rows, by stack id."""
     rescan: bool = False
-    recent: tuple[Recent, ...] = ()
+    """Whether the box that asks for a scan is ticked."""
+    recent: tuple[RecentDeploy, ...] = ()
+    """Newest first."""
     damaged: tuple[str, ...] = ()
+    """The stacks whose rows were duplicated, cut off or out of place."""
     version: str | None = VERSION
+    """The version that the root marker names. None if there is no root marker."""
+
+    @property
+    def ticked_rows(self) -> list[DashboardRow]:
+        """The rows whose box is ticked, and that a tick can deploy."""
+        return [row for row in self.rows.values() if row.has_tick]
 
 
 @dataclass(frozen=True, slots=True)
-class Scanned:
-    """A board after a scan. ``stale`` are stacks whose tick was on a hash that the scan no longer found."""
+class BoardAfterScan:
+    """The result of ``apply_scan``."""
 
     board: Board
     stale: tuple[str, ...] = ()
+    """The stacks that lost their tick, because the scan no longer found the ticked hash."""
 
 
-def replaced(board: Board, *rows: DashboardRow) -> Board:
-    """Return ``board`` with ``rows`` in place of those of the same stacks."""
-    own = {row.stack: row for row in rows}
-    damaged = tuple(stack for stack in board.damaged if stack not in own)
-    return replace(board, rows={**board.rows, **own}, damaged=damaged)
+def replace_rows(board: Board, *rows: DashboardRow) -> Board:
+    """Add rows to a board, replacing the existing or damaged rows of the same stacks."""
+    new_rows = {row.stack: row for row in rows}
+    damaged = tuple(stack for stack in board.damaged if stack not in new_rows)
+    return replace(board, rows={**board.rows, **new_rows}, damaged=damaged)
 
 
-def with_recent(board: Board, *recent: Recent) -> Board:
-    """Return ``board`` with more deploys that went through, the newest first, each once."""
-    return replace(board, recent=newest_first((*recent, *board.recent)))
+def add_recent_deploys(board: Board, *deploys: RecentDeploy) -> Board:
+    return replace(board, recent=sort_recent_deploys((*deploys, *board.recent)))
 
 
-def newest_first(recent: Iterable[Recent]) -> tuple[Recent, ...]:
-    """Return deploys in the order they are listed in, each once; of the same minute by stack."""
-    once = {(found.stack, stamp(found.at), found.run): found for found in recent}
-    by_stack = sorted(once.values(), key=lambda found: (code_unit_key(found.stack), found.run))
-    return tuple(sorted(by_stack, key=lambda found: stamp(found.at), reverse=True))
+def sort_recent_deploys(deploys: Iterable[RecentDeploy]) -> tuple[RecentDeploy, ...]:
+    """Drop duplicates and sort newest first. Deploys of the same minute are sorted by stack."""
+    unique = {(deploy.stack, format_timestamp(deploy.at), deploy.run): deploy for deploy in deploys}
+    ordered = sorted(unique.values(), key=lambda deploy: (code_unit_key(deploy.stack), deploy.run))
+    ordered.sort(key=lambda deploy: format_timestamp(deploy.at), reverse=True)
+    return tuple(ordered)
 
 
-def missing(board: Board, known: Iterable[str]) -> tuple[str, ...]:
-    """Return the known stacks that have no whole row: a scan that a push narrowed has to preview them too."""
-    return sorted_unique(stack for stack in known if stack not in board.rows)
+def find_missing_stacks(board: Board, stacks: Iterable[str]) -> tuple[str, ...]:
+    """Return the stacks that have no intact row. Even a partial scan has to preview them."""
+    return sorted_unique(stack for stack in stacks if stack not in board.rows)
 
 
-def scanned(  # noqa: PLR0913 - the facts of one scan, each named
+def apply_scan(  # noqa: PLR0913 - the facts of one scan, passed by keyword
     board: Board,
-    drawn: Iterable[DashboardRow],
+    fresh_rows: Iterable[DashboardRow],
     root: Root,
     *,
     known: Iterable[str],
     full: bool,
     open_rows: Iterable[DashboardRow] = (),
     rescan: bool = False,
-) -> Scanned:
-    """Return ``board`` after a scan that gave the rows ``drawn``.
+) -> BoardAfterScan:
+    """Update a board with the rows of the scan that ``root`` describes.
 
-    After a ``full`` scan there is one row for each stack that was drawn or is open, and no other. After one that a push
-    narrowed, the rows of other ``known`` stacks stay byte for byte. ``open_rows`` are the rows of stacks whose
-    deployment record is open: they win over drawn ones, and one that stands there already with the same record stays. A
-    tick stays where the fresh row has the same hash. ``root`` holds the scan's own facts. ``rescan`` tells whether
-    another scan is still asked for.
+    A ``full`` scan replaces all rows. A partial scan keeps the rows of the other ``known`` stacks
+    byte for byte. A tick survives if the fresh row has the same hash. ``open_rows`` belong to
+    stacks with an open deployment record, and take precedence over fresh rows. ``rescan`` is the
+    new state of the box that asks for a scan.
     """
-    wanted = set(known)
-    kept = {} if full else {stack: row for stack, row in board.rows.items() if stack in wanted}
-    fresh = {row.stack: _with_old_tick(row, board.rows.get(row.stack)) for row in drawn}
-    working = {row.stack: _standing(row, board.rows.get(row.stack)) for row in open_rows}
-    rows = {**kept, **fresh, **working}
-    full_at = root.scan_at if full else board.root.full_scan_at if board.root else None
-    damaged = (
-        ()
-        if full
-        else tuple(stack for stack in board.damaged if stack in wanted and stack not in rows)
-    )
-    after = Board(
-        replace(root, full_scan_at=full_at),
-        rows,
+    known_stacks = set(known)
+    rows: dict[str, DashboardRow] = {}
+    if not full:
+        rows = {stack: row for stack, row in board.rows.items() if stack in known_stacks}
+
+    for row in fresh_rows:
+        old_row = board.rows.get(row.stack)
+        rows[row.stack] = row.with_tick(True) if is_ticked(old_row, row.hash) else row
+    for row in open_rows:
+        old_row = board.rows.get(row.stack)
+        rows[row.stack] = old_row if old_row and _shows_same_record(old_row, row) else row
+
+    if full:
+        full_scan_at = root.scan_at
+        damaged = []
+    else:
+        full_scan_at = board.root.full_scan_at if board.root else None
+        damaged = [stack for stack in board.damaged if stack in known_stacks and stack not in rows]
+
+    new_board = Board(
+        root=replace(root, full_scan_at=full_scan_at),
+        rows=rows,
         rescan=rescan,
         recent=board.recent,
-        damaged=damaged,
+        damaged=tuple(damaged),
     )
-    return Scanned(after, _stale(board, rows))
+    stale = [row.stack for row in board.ticked_rows if not is_ticked(rows.get(row.stack), row.hash)]
+    return BoardAfterScan(new_board, sorted_unique(stale))
 
 
-def _with_old_tick(row: DashboardRow, old: DashboardRow | None) -> DashboardRow:
+def _shows_same_record(old_row: DashboardRow, new_row: DashboardRow) -> bool:
     return (
-        row.with_tick(True)
-        if old and old.deployable and old.ticked and old.hash == row.hash
-        else row
+        old_row.state in WORKING_STATES
+        and old_row.state == new_row.state
+        and old_row.deployment == new_row.deployment
     )
-
-
-def _standing(row: DashboardRow, old: DashboardRow | None) -> DashboardRow:
-    same = (
-        old is not None
-        and old.state in WORKING
-        and old.state == row.state
-        and old.deployment == row.deployment
-    )
-    return old if old is not None and same else row
-
-
-def _stale(board: Board, rows: Mapping[str, DashboardRow]) -> tuple[str, ...]:
-    ticked = (row for row in board.rows.values() if row.deployable and row.ticked)
-    return sorted_unique(
-        row.stack for row in ticked if not is_ticked(rows.get(row.stack), row.hash)
-    )
-
-
-def is_ticked(row: DashboardRow | None, diff_hash: str | None) -> bool:
-    """Tell whether ``row`` is one that a tick deploys, with this hash, and is ticked."""
-    return row is not None and row.deployable and row.hash == diff_hash and row.ticked is True

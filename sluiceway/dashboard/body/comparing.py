@@ -1,7 +1,9 @@
-"""Compares the text that a person ticked with a fresh preview. Any job of the repo can rewrite a row as our bot.
+"""Checks that the row which a user ticked showed what a deploy would really do.
 
-Counts, objects and fields must be those of one of the row's forms. Times, links, notes and field managers may differ,
-but may hold no markup that could hide the rest.
+Every workflow of the repo acts as the same bot as we do, so an attacker with write access can put a
+harmless text above the hash of a harmful change. Before a deploy, the ticked text is therefore
+compared with a fresh preview. Its counts, objects and fields must match one of the row's forms.
+Times, links, notes and field managers may differ, but must not contain markup that hides the rest.
 """
 
 import glob
@@ -9,202 +11,261 @@ import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from fnmatch import fnmatchcase
-from itertools import takewhile
 
-from sluiceway.dashboard.body.drawing import forms
+from sluiceway.dashboard.body.drawing import draw_all_forms
 from sluiceway.dashboard.body.formatting import BodySettings, code_span
-from sluiceway.dashboard.body.markers import ending
-from sluiceway.dashboard.body.parsing import plain_lines
-from sluiceway.dashboard.body.rows import AIM, UNTICKED, DashboardRow, units
+from sluiceway.dashboard.body.markers import split_marker, strip_marker
+from sluiceway.dashboard.body.parsing import split_lines
+from sluiceway.dashboard.body.rows import TARGET_BODY_SIZE, UNTICKED, DashboardRow, utf16_length
 from sluiceway.model.rows import Row
 
 DIFFERS = "The row that was ticked did not show what a deploy would do."
 HIDES_DELETES = "The row that was ticked did not name what a deploy would delete or replace."
 HIDDEN = "HTML or a code block in the issue may have hidden the row that was ticked."
 
-_SLACK = 2_000
-"""Characters by which a row's notes and the issue's head may have been longer when the row was shortened."""
-_TOKEN = re.compile(
-    r"\\[!-/:-@\[-`{-~]|&(?:lt|gt|amp);|(?P<fence>`+)|\[(?P<link>[\w ]+)\]\(https?://[^\s()<>`\\]+\)|[^\\&`\[]+|."
+_SIZE_TOLERANCE = 2_000
+"""The row's notes and the body's header may have been this much longer when it was shortened."""
+_MASK = "***"
+
+# Patterns for the Markdown within a line.
+_INLINE_TOKEN = re.compile(
+    r"""
+    (?P<escape> \\[!-/:-@\[-`{-~] | &(?:lt|gt|amp); )
+    | (?P<backticks> `+ )
+    | \[ (?P<link_label> [\w ]+ ) \] \( https?://[^\s()<>`\\]+ \)
+    | [^\\&`\[]+
+    | .
+    """,
+    re.VERBOSE,
 )
-_MARKUP = re.compile(r"[<\[\]~$&!`]")
-_OUR_INVISIBLES = str.maketrans("", "", "\u200b\u200e")
+_ACTIVE_MARKUP = re.compile(r"[<\[\]~$&!`]")
+_REMOVE_OUR_INVISIBLES = str.maketrans("", "", "\u200b\u200e")
+
+# Patterns for the lines of a row.
 _COUNT = re.compile(r"(?:\*\*)?\d+ [a-z]+(?:\*\*)?")
-_NAMES_A_CHANGE = re.compile(
-    r"- \W*(?:\d+ \w+ )?(?:will be|create|update|delete|replace|take over|forget|move|gone|changed)\b",
+_CHANGE_LINE = re.compile(
+    r"- \W*(?:\d+ \w+ )?"
+    r"(?:will be|create|update|delete|replace|take over|forget|move|gone|changed)\b",
     re.IGNORECASE,
 )
 _MANAGER_REMARK = re.compile(r" \((?:owned by|from) `[^`]*`\)$")
-_MANAGER_LINE = re.compile(r"(?<=- by )`[^`]*`$")
-_FORMER_MANAGER_LINE = re.compile(r"  - by `[^`]+`: (?P<fields>`[^`]+`(?:, `[^`]+`)*+)")
-_MASK = "***"
-_FOLD = re.compile(r"<details(?: open)?>\??")
+_MANAGER_NAME = re.compile(r"(?<=- by )`[^`]*`$")
+_LEGACY_MANAGER_LINE = re.compile(r"  - by `[^`]+`: (?P<fields>`[^`]+`(?:, `[^`]+`)*+)")
+
+# Patterns for the text above a row.
+_FOLD_START = re.compile(r"<details(?: open)?>\??")
+"""The question mark is what remains of a ``<summary>`` element."""
+_FOLD_ENDS = ("</details>", "  </details>")
 _FENCE = re.compile(r"(```++(?=[^`]*$)|~~~+)")
-_BULLETS = r"[\s>*+\d.)-]*+"
-_CODE_BLOCK = re.compile(_BULLETS + _FENCE.pattern)
-_HTML_BLOCK = re.compile(f"{_BULLETS}<")
+_LIST_OR_QUOTE_PREFIX = r"[\s>*+\d.)-]*+"
+_CODE_BLOCK_START = re.compile(_LIST_OR_QUOTE_PREFIX + _FENCE.pattern)
+_HTML_BLOCK_START = re.compile(f"{_LIST_OR_QUOTE_PREFIX}<")
 _BOX = re.compile(r"\[[ xX]\]")
-_HTML = re.compile(r"<[A-Za-z/?!]")
+_HTML_TAG_START = re.compile(r"<[A-Za-z/?!]")
 _CLOSED_COMMENT = re.compile(r"^<!--[^<>`~\[]*-->|<!--[^<>`~\[\n]*-->", re.MULTILINE)
+"""Only a comment at the start of a line can span several lines."""
 _ATTRIBUTES = r"""(?: [a-z-]+="[^"<>`\\\[\]]*")*+"""
 _CLOSED_HTML = re.compile(
-    rf"<(?:br|hr|img){_ATTRIBUTES} ?/?>|<https?://[^\s<>`]*>"
-    rf"|<(?P<tag>[abip]|code|del|em|kbd|strong|sub|summary|sup){_ATTRIBUTES}>[^<>`\\\[\]]*</(?P=tag)>"
+    # An element without content, an autolink, or an inline element around plain text.
+    rf"<(?:br|hr|img){_ATTRIBUTES} ?/?>"
+    r"|<https?://[^\s<>`]*>"
+    rf"|<(?P<tag>[abip]|code|del|em|kbd|strong|sub|summary|sup){_ATTRIBUTES}>"
+    r"[^<>`\\\[\]]*</(?P=tag)>"
 )
-_MOST_NESTED = 3
+_MAX_HTML_NESTING = 3
 
 
 @dataclass(frozen=True, slots=True)
-class _Shown:
-    """What a row's text tells a reader: the ``counts`` of its first line, and its lines about ``changes``."""
+class _RowContent:
+    """The parts of a row's text that must match the preview."""
 
     counts: tuple[str, ...]
-    changes: tuple[str, ...]
+    change_lines: tuple[str, ...]
 
-    def matches(self, other: "_Shown") -> bool:
-        if (self.counts, len(self.changes)) != (other.counts, len(other.changes)):
-            return False
-        return all(map(_same_line, self.changes, other.changes))
+    def matches(self, fresh: "_RowContent") -> bool:
+        return (
+            self.counts == fresh.counts
+            and len(self.change_lines) == len(fresh.change_lines)
+            and all(map(_is_same_line, self.change_lines, fresh.change_lines))
+        )
 
 
-def misstatement(
+def check_ticked_text(
     ticked: DashboardRow, fresh: Row, settings: BodySettings, body_size: int
 ) -> str | None:
     """Return why ``ticked`` does not show what ``fresh`` would deploy, or None if it does.
 
-    ``body_size`` is the size of the largest body that held the row: only a full one has rows of one line.
+    ``body_size`` is the size of the largest body that contained the row. A row of one line may only
+    omit its deletes if that body was full.
     """
-    shown = _shown(ticked.texts[0], fresh.stack)
-    if shown is None:
+    content = _extract_content(ticked.texts[0], fresh.stack)
+    if content is None:
         return DIFFERS
-    destroys = any(change.op in ("delete", "replace") for change in fresh.changes)
-    # A row that was drawn before `redact` was turned on says more, and that is no harm.
+
+    is_destructive = any(change.op in ("delete", "replace") for change in fresh.changes)
+    # A row from before `redact` was turned on shows more than necessary, which does no harm.
     for redact in {settings.redact, False}:
-        whole, summary, *single_lines = forms(fresh, replace(settings, redact=redact))
-        if _is_among(shown, (whole, summary), fresh.stack):
+        forms = draw_all_forms(fresh, replace(settings, redact=redact))
+        if _matches_any(content, (forms.full, forms.summary), fresh.stack):
             return None
-        if _is_among(shown, single_lines, fresh.stack):
-            had_no_room = body_size + units(summary) + _SLACK > AIM
-            return HIDES_DELETES if destroys and not had_no_room else None
+        if _matches_any(content, (forms.one_line, forms.minimal), fresh.stack):
+            size_with_summary = body_size + utf16_length(forms.summary) + _SIZE_TOLERANCE
+            had_room = size_with_summary <= TARGET_BODY_SIZE
+            return HIDES_DELETES if is_destructive and had_room else None
     return DIFFERS
 
 
-def is_hidden(body: str, ticked: DashboardRow) -> bool:
-    """Tell whether a comment, a fold, other HTML or a code block above a row may still be open there.
-
-    A person's note may have simple markup that is plainly closed. Any other counts as open.
-    """
-    above = takewhile(lambda line: not _is_row_of(line, ticked.stack), plain_lines(body))
-    open_folds, fence, is_raw = 0, "", False
-    for line in _CLOSED_COMMENT.sub("<br>", "\n".join(map(_without_marker, above))).split("\n"):
-        text = _without_closed_html(line.rstrip())
-        prose = "".join(_prose(text))
-        # GitHub may count it when it looks for the box that was clicked
-        has_decoy = fence and _BOX.search(text)
-        # From a line of HTML to the next blank one, backticks make no code.
-        is_raw = bool(text) and (is_raw or _HTML_BLOCK.match(line) is not None)
-        if fence and text.startswith(fence) and not text.strip(fence[0]):
-            fence = ""
-        elif not (fence or is_raw) and (opening := _FENCE.match(text)):
-            fence = opening[1]
-        elif not fence and _FOLD.fullmatch(text.lstrip()):
-            open_folds += 1
-        elif not fence and text in ("</details>", "  </details>"):
-            open_folds = max(0, open_folds - 1)
-        elif (
-            "<!--" in text
-            or _CODE_BLOCK.match(text)
-            or _HTML.search(text if is_raw else prose)
-            or has_decoy
-        ):
+def _matches_any(content: _RowContent, fresh_texts: Sequence[str], stack: str) -> bool:
+    for text in fresh_texts:
+        fresh_content = _extract_content(text, stack)
+        if fresh_content is not None and content.matches(fresh_content):
             return True
-        else:  # a code span that is left open may end at any backtick of the next lines
-            is_raw = is_raw or "`" in prose
-    return open_folds > 0 or bool(fence)
+    return False
 
 
-def _is_row_of(line: str, stack: str) -> bool:
-    parts = ending(line)
-    return parts is not None and parts[1].kind == "row" and parts[1].keys.get("stack") == stack
-
-
-def _without_closed_html(line: str) -> str:
-    for _ in range(_MOST_NESTED):
-        line = _CLOSED_HTML.sub("?", line)
-    return line
-
-
-def _is_among(shown: _Shown, texts: Sequence[str], stack: str) -> bool:
-    candidates = (_shown(text, stack) for text in texts)
-    return any(candidate is not None and shown.matches(candidate) for candidate in candidates)
-
-
-def _shown(text: str, stack: str) -> _Shown | None:
-    """Return what a row's text shows; None if it names another stack, or has markup that we don't write."""
-    first, *below = text.split("\n")
+def _extract_content(text: str, stack: str) -> _RowContent | None:
+    """Return None if the text names another stack, or has markup that we never write."""
+    first_line, *other_lines = text.split("\n")
     title = f"{UNTICKED}**{code_span(stack)}"
-    facts = _without_marker(first).removeprefix(title)
-    if not first.startswith(title) or facts.startswith("`") or not _is_inert(facts):
+    description = strip_marker(first_line).removeprefix(title)
+    # A backtick would extend the code span of the stack's name.
+    if not first_line.startswith(title) or description.startswith("`"):
         return None
-    changes, in_folds = [], False
-    for line in (line.removeprefix("  ").rstrip() for line in below[:-1]):
+    if not _is_inert(description):
+        return None
+
+    change_lines = []
+    in_folds = False
+    # The last line is the `end` marker, and the folds start at the first blank line.
+    for indented_line in other_lines[:-1]:
+        line = indented_line.removeprefix("  ").rstrip()
         in_folds = in_folds or not line
-        if in_folds or not line.startswith("- ") or _NAMES_A_CHANGE.match(line):
-            changes += _without_managers(line)
-        elif not _is_inert(_without_marker(line)):
+        is_note = not in_folds and line.startswith("- ") and not _CHANGE_LINE.match(line)
+        if not is_note:
+            change_lines += _remove_managers(line)
+        elif not _is_inert(strip_marker(line)):
             return None
-    return _Shown(tuple(_COUNT.findall("".join(_prose(facts)))), tuple(changes))
+
+    counts = _COUNT.findall("".join(_split_prose(description)))
+    return _RowContent(tuple(counts), tuple(change_lines))
 
 
-def _without_managers(line: str) -> list[str]:
-    """Return a line without its field managers; of the first release's line of one, the lines that it is now."""
-    # Rows that earlier versions wrote use another word.
+def _remove_managers(line: str) -> list[str]:
+    """Remove the names of field managers from a line, and convert the forms of earlier versions."""
     line = line.replace(" (held by `", " (owned by `")
-    if former := _FORMER_MANAGER_LINE.fullmatch(line):
-        return ["  - by ", *(f"    - {field}" for field in re.findall("`[^`]+`", former["fields"]))]
-    return [_MANAGER_LINE.sub("", _MANAGER_REMARK.sub("", line))]
+
+    # The first release listed a manager's fields on the manager's own line.
+    if legacy := _LEGACY_MANAGER_LINE.fullmatch(line):
+        fields = re.findall("`[^`]+`", legacy["fields"])
+        return ["  - by ", *(f"    - {field}" for field in fields)]
+    return [_MANAGER_NAME.sub("", _MANAGER_REMARK.sub("", line))]
 
 
-def _same_line(ticked: str, fresh: str) -> bool:
-    """Compare two lines. Jobs know different secrets, so either may have masked a value or the name of a list item.
+def _is_same_line(ticked: str, fresh: str) -> bool:
+    """Compare two lines, allowing for masks in the indented lines of fields.
 
-    That is only so in the indented lines of fields: an object's address is never masked.
+    Jobs know different secrets, so either job may have masked a value or the name of a list item.
+    The address of an object is never masked.
     """
     if ticked == fresh:
         return True
     is_field = ticked.startswith(" ") and fresh.startswith(" ")
-    return is_field and _is_inert(ticked) and (_masks(ticked, fresh) or _masks(fresh, ticked))
+    if not is_field or not _is_inert(ticked):
+        return False
+    return _is_masked_form(ticked, fresh) or _is_masked_form(fresh, ticked)
 
 
-def _masks(masked: str, line: str) -> bool:
-    """Tell whether ``masked`` is ``line`` with parts of it masked."""
-    return _MASK in masked and fnmatchcase(line, "*".join(map(glob.escape, masked.split(_MASK))))
-
-
-def _without_marker(line: str) -> str:
-    parts = ending(line)
-    return parts[0] if parts else line
+def _is_masked_form(masked_line: str, line: str) -> bool:
+    if _MASK not in masked_line:
+        return False
+    pattern = "*".join(map(glob.escape, masked_line.split(_MASK)))
+    return fnmatchcase(line, pattern)
 
 
 def _is_inert(text: str) -> bool:
-    """Tell whether all of ``text`` is shown as it reads, and nothing in it reaches into later lines."""
-    is_printable = text.translate(_OUR_INVISIBLES).isprintable()
-    return is_printable and "<!--" not in text and not any(map(_MARKUP.search, _prose(text)))
+    """Check that GitHub displays all of ``text``, and that none of it affects later lines."""
+    if not text.translate(_REMOVE_OUR_INVISIBLES).isprintable() or "<!--" in text:
+        return False
+    return not any(map(_ACTIVE_MARKUP.search, _split_prose(text)))
 
 
-def _prose(text: str) -> Iterator[str]:
-    """Yield the parts of a line that Markdown interprets: not code spans, escaped characters or addresses of links."""
+def _split_prose(text: str) -> Iterator[str]:
+    """Yield the parts of a line in which Markdown is active.
+
+    Code spans and escaped characters become ``?``, and links become their label.
+    """
     position = 0
-    while token := _TOKEN.match(text, position):
+    while token := _INLINE_TOKEN.match(text, position):
         position = token.end()
-        if fence := token["fence"]:
-            closing = re.compile(f"(?<!`){fence}(?!`)").search(text, position)
+        if backticks := token["backticks"]:
+            closing = re.compile(f"(?<!`){backticks}(?!`)").search(text, position)
             if closing is None:
                 yield text[token.start() :]
                 return
             position = closing.end()
             yield "?"
-        elif token["link"]:
-            yield f" {token['link']} "
+        elif token["link_label"]:
+            yield f" {token['link_label']} "
+        elif token["escape"]:
+            yield "?"
         else:
-            yield "?" if token[0][0] in "\\&" and token[0][1:] else token[0]
+            yield token[0]
+
+
+def may_be_hidden(body: str, row: DashboardRow) -> bool:
+    """Check whether a comment, fold, other HTML or code block above a row may still be open.
+
+    Users may add notes to the body, with simple markup that is clearly closed. Any other markup
+    counts as open, because we can't predict how GitHub renders it.
+    """
+    open_folds = 0
+    fence = ""
+    # While this is set, backticks can't be trusted to make a code span.
+    is_raw = False
+
+    for line in _get_lines_above(body, row.stack):
+        text = _remove_closed_html(line.rstrip())
+        prose = "".join(_split_prose(text))
+        # An HTML block lasts until the next blank line.
+        is_raw = bool(text) and (is_raw or _HTML_BLOCK_START.match(line) is not None)
+
+        if fence and text.startswith(fence) and not text.strip(fence[0]):
+            fence = ""
+        elif not (fence or is_raw) and (opening := _FENCE.match(text)):
+            fence = opening[1]
+        elif not fence and _FOLD_START.fullmatch(text.lstrip()):
+            open_folds += 1
+        elif not fence and text in _FOLD_ENDS:
+            open_folds = max(0, open_folds - 1)
+        elif _has_unsafe_markup(text, text if is_raw else prose, in_code_block=bool(fence)):
+            return True
+        elif "`" in prose:
+            # A code span that is left open can end at any backtick of the following lines.
+            is_raw = True
+    return open_folds > 0 or bool(fence)
+
+
+def _get_lines_above(body: str, stack: str) -> list[str]:
+    """Return the lines above a stack's row, without markers and closed comments."""
+    lines = []
+    for line in split_lines(body):
+        marked = split_marker(line)
+        if marked and marked.marker.kind == "row" and marked.marker.keys.get("stack") == stack:
+            break
+        lines.append(marked.text if marked else line)
+    # A comment can start an HTML block, so it is replaced by a harmless tag that does the same.
+    return _CLOSED_COMMENT.sub("<br>", "\n".join(lines)).split("\n")
+
+
+def _remove_closed_html(line: str) -> str:
+    for _ in range(_MAX_HTML_NESTING):
+        line = _CLOSED_HTML.sub("?", line)
+    return line
+
+
+def _has_unsafe_markup(line: str, active_text: str, *, in_code_block: bool) -> bool:
+    """Check a line for markup that we don't track. ``active_text`` is where HTML takes effect."""
+    if "<!--" in line or _CODE_BLOCK_START.match(line) or _HTML_TAG_START.search(active_text):
+        return True
+    # GitHub may count a box in a code block when it looks for the box that was clicked.
+    return in_code_block and _BOX.search(line) is not None

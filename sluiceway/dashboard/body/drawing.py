@@ -1,33 +1,41 @@
-"""Drawing one row of the issue, from a preview or from an open deployment record, in full and in its shorter forms."""
+"""Draws one row of the issue, from a preview or from an open deployment record.
+
+A row is drawn in several forms, so that ``building`` can pick those that fit: in full, as a summary
+that names only deletes and replaces, and as a single line.
+
+``comparing`` checks a ticked row against these forms. So if the wording of counts, objects, fields
+or folds changes, ticks on rows that an earlier version drew are refused.
+"""
 
 import re
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
+from typing import NamedTuple
 
 from sluiceway.dashboard.body.formatting import (
-    AFTER_A_DEPLOY,
+    RETRY_DEPLOY,
     BodySettings,
     code_span,
-    cut,
-    for_the_dashboard,
-    link,
-    prose,
+    format_link,
+    format_message,
+    translate_advice,
+    truncate,
 )
-from sluiceway.dashboard.body.markers import Marker, stamp
+from sluiceway.dashboard.body.markers import Marker, format_timestamp
 from sluiceway.dashboard.body.rows import (
-    AIM,
-    DEPLOYABLE,
-    FAILED,
-    PLAIN,
-    SYNCED,
+    BULLET,
+    DEPLOYABLE_STATES,
+    FAILED_LABEL,
+    SYNCED_STATES,
+    TARGET_BODY_SIZE,
     UNTICKED,
     DashboardRow,
     Deployment,
     FailedDeploy,
-    failure_keys,
-    row_text,
-    units,
+    format_row,
+    get_failure_keys,
+    utf16_length,
 )
 from sluiceway.model.notes import CLUSTER_NOT_TIED, VALUES_NOT_COVERED, get_note_id
 from sluiceway.model.order import code_unit_key
@@ -43,9 +51,10 @@ from sluiceway.reports.markdown import (
 )
 from sluiceway.reports.view import ObjectView, RowView
 
-_MOST_AWAITED = 3
-"""Stacks that a queued row names; of more it says how many."""
-_REDACTED: dict[Kind, str] = {
+_MAX_NAMED_DEPENDENCIES = 3
+"""A queued row that waits for more stacks only counts them."""
+
+_REDACTED_REASONS: dict[Kind, str] = {
     "tool-error": "The tool ended with an error",
     "timed-out": "The time limit ran out",
     "unreadable-output": "The tool's output can't be read",
@@ -56,99 +65,117 @@ _REDACTED: dict[Kind, str] = {
     "preparation-failed": "The preparation failed",
     "internal-error": "Sluiceway itself failed",
 }
-_IS_REDACTED = re.compile(
-    rf"(?:{'|'.join(map(re.escape, _REDACTED.values()))})(?: \([a-z-]*(?:, )?(?:exit code -?\d+)?\))?\."
+"""These sentences are stored in markers and recognised later, so they must not change."""
+_REDACTED_REASON = re.compile(
+    rf"(?:{'|'.join(map(re.escape, _REDACTED_REASONS.values()))})"
+    # The optional detail and exit code, as in " (conflict, exit code 1)".
+    r"(?: \([a-z-]*(?:, )?(?:exit code -?\d+)?\))?\."
 )
 
 
 @dataclass(frozen=True, slots=True)
-class OpenReason(Reason):
-    """A reason that names nothing but stacks, so that a redacted dashboard says it too (decision 0103)."""
+class PublicReason(Reason):
+    """A reason that names nothing but stacks, so that even a redacted dashboard shows it."""
 
 
-def draw(
+class RowForms(NamedTuple):
+    """Every text that the row of a preview can have, without its notes and links."""
+
+    full: str
+    summary: str
+    one_line: str
+    minimal: str
+
+
+def draw_row(
     row: Row, settings: BodySettings, *, preview_url: str = "", failed: FailedDeploy | None = None
 ) -> DashboardRow:
-    """Return the dashboard's row of a preview or of what a deploy made of one.
+    """Draw the result of a preview or a deploy.
 
-    ``preview_url`` is where the whole preview stands; ``failed`` the last deploy if that failed. A deploy that went
-    through, or had nothing to do, gives a row that is in sync; one that failed a row without a hash, since what it
-    showed no longer holds. A row has two shorter forms: a summary, and its first line alone (decision 0101).
+    ``preview_url`` is the page with the full preview. ``failed`` is the last deploy, if it failed.
     """
-    drawing = _Drawing(
-        RowView(_after_deploy(row)), settings, preview_url, _redacted(failed, settings)
+    drawer = _RowDrawer(
+        _apply_outcome(row),
+        settings,
+        preview_url=preview_url,
+        failed=_redact_failure(failed, settings),
     )
-    texts = drawing.texts()
-    return DashboardRow(
-        drawing.marker(why=True), texts, False if drawing.has_box else None, least=drawing.least()
-    )
+    return drawer.draw()
 
 
-def forms(row: Row, settings: BodySettings) -> tuple[str, ...]:
-    """Return every text that a preview's row can have: in full, its summary, and then those of one line."""
-    return _Drawing(RowView(row), settings, "", None).forms()
+def draw_all_forms(row: Row, settings: BodySettings) -> RowForms:
+    return _RowDrawer(row, settings).draw_all_forms()
 
 
-def deploying(
+def draw_deploying_row(
     stack: str,
     deployment: Deployment,
     settings: BodySettings,
     *,
     failed: FailedDeploy | None = None,
 ) -> DashboardRow:
-    """Return the row of a stack that is being deployed, as its record says."""
-    run = f", {settings.run(deployment.run)}" if deployment.run else ""
-    return _open_record("deploying", stack, deployment, run, settings, failed)
+    suffix = f", {settings.link_to_run(deployment.run)}" if deployment.run else ""
+    return _draw_working_row(
+        stack, deployment, settings, state="deploying", suffix=suffix, failed=failed
+    )
 
 
-def queued(
+def draw_queued_row(
     stack: str,
     deployment: Deployment,
     settings: BodySettings,
     *,
     failed: FailedDeploy | None = None,
 ) -> DashboardRow:
-    """Return the row of a stack that waits for others to be deployed, as its record says."""
-    behind = deployment.behind
-    awaited = (
-        ", ".join(map(code_span, behind))
-        if len(behind) <= _MOST_AWAITED
-        else format_count(len(behind), "stack")
-    )
-    return _open_record(
-        "queued", stack, deployment, f", waits for {awaited or 'its turn'}", settings, failed
+    if len(deployment.behind) > _MAX_NAMED_DEPENDENCIES:
+        awaited = format_count(len(deployment.behind), "stack")
+    else:
+        awaited = ", ".join(map(code_span, deployment.behind)) or "its turn"
+    return _draw_working_row(
+        stack, deployment, settings, state="queued", suffix=f", waits for {awaited}", failed=failed
     )
 
 
-def failed_why(reason: Reason, settings: BodySettings) -> str:
-    """Return why a deploy failed, for :class:`FailedDeploy`: without names on a redacted dashboard."""
-    return cut(for_the_dashboard(_sentence(reason, settings), settings, again=AFTER_A_DEPLOY))
+def describe_failure(reason: Reason, settings: BodySettings) -> str:
+    """Return the ``reason`` of a ``FailedDeploy``. It has no names if the dashboard is redacted."""
+    sentence = _redact_reason(reason, settings)
+    return truncate(translate_advice(sentence, settings, again=RETRY_DEPLOY))
 
 
-def _open_record(  # noqa: PLR0913, PLR0917 - those of its two callers
+def _draw_working_row(  # noqa: PLR0913 - the arguments of its two callers, and how they differ
+    stack: str,
+    deployment: Deployment,
+    settings: BodySettings,
+    *,
     state: str,
-    stack: str,
-    deployment: Deployment,
-    more: str,
-    settings: BodySettings,
+    suffix: str,
     failed: FailedDeploy | None,
 ) -> DashboardRow:
-    """Return a row whose shorter forms say no more than the state: whatever the record holds is asked from GitHub."""
-    own = {"stack": stack, "state": state, "deployment": str(deployment.id)}
-    facts = {"at": stamp(deployment.at), "by": deployment.by, "run": deployment.run}
-    known = {key: value for key, value in facts.items() if value}
-    marker = Marker("row", {**own, **known, **failure_keys(_redacted(failed, settings))})
-    start = f"{PLAIN}**{code_span(stack)}**: {state}"
-    whole = row_text(
-        f"{start} since {settings.when(deployment.at)}, ticked by {code_span(deployment.by)}{more}",
+    """Draw the row of an open record. Its shorter forms omit what the record itself stores."""
+    required_keys = {"stack": stack, "state": state, "deployment": str(deployment.id)}
+    keys = {**required_keys, "at": format_timestamp(deployment.at)}
+    if deployment.ticker:
+        keys["by"] = deployment.ticker
+    if deployment.run:
+        keys["run"] = deployment.run
+    marker = Marker("row", keys | get_failure_keys(_redact_failure(failed, settings)))
+
+    short_headline = f"{BULLET}**{code_span(stack)}**: {state}"
+    since = settings.format_time(deployment.at)
+    headline = f"{short_headline} since {since}, ticked by {code_span(deployment.ticker)}{suffix}"
+
+    brief_marker = Marker("row", required_keys | get_failure_keys(failed, with_reason=False))
+    minimal_marker = Marker("row", required_keys)
+    return DashboardRow(
         marker,
+        texts=(format_row(headline, marker),),
+        brief_text=format_row(short_headline, brief_marker, short=True),
+        minimal_text=format_row(short_headline, minimal_marker, short=True) if failed else "",
     )
-    brief = row_text(start, Marker("row", {**own, **failure_keys(failed, why=False)}), short=True)
-    least = row_text(start, Marker("row", own), short=True) if failed else ""
-    return DashboardRow(marker, (whole,), brief=brief, least=least)
 
 
-def _after_deploy(row: Row) -> Row:
+def _apply_outcome(row: Row) -> Row:
+    """Return the state in which a deploy left its stack. A failure leaves nothing to approve."""
     if row.outcome in {"deployed", "in-sync"}:
         about_approval = (VALUES_NOT_COVERED, CLUSTER_NOT_TIED)
         notes = tuple(note for note in row.notes if get_note_id(note) not in about_approval)
@@ -162,206 +189,254 @@ def _after_deploy(row: Row) -> Row:
             notes=notes,
             upkeep=False,
         )
-    return replace(row, hash=None) if row.outcome == "failed" or row.reason else row
+    if row.outcome == "failed" or row.reason:
+        return replace(row, hash=None)
+    return row
 
 
-def _sentence(reason: Reason, settings: BodySettings) -> str:
-    if not settings.redact or isinstance(reason, OpenReason):
+def _redact_reason(reason: Reason, settings: BodySettings) -> str:
+    """Return the text of a reason, or a fixed sentence for its kind on a redacted dashboard."""
+    if not settings.redact or isinstance(reason, PublicReason):
         return reason.text
-    exit_code = "" if reason.exit_code is None else f"exit code {reason.exit_code}"
-    known = ", ".join(filter(None, (reason.detail, exit_code)))
-    return f"{_REDACTED[reason.kind]}{f' ({known})' if known else ''}."
+
+    details: list[str] = []
+    if reason.detail:
+        details.append(reason.detail)
+    if reason.exit_code is not None:
+        details.append(f"exit code {reason.exit_code}")
+    sentence = _REDACTED_REASONS[reason.kind]
+    return f"{sentence} ({', '.join(details)})." if details else f"{sentence}."
 
 
-def _redacted(failed: FailedDeploy | None, settings: BodySettings) -> FailedDeploy | None:
-    """Why a deploy failed is carried from row to row, and may have been written before ``redact`` was turned on."""
-    if failed and settings.redact and not _IS_REDACTED.fullmatch(failed.why):
-        return replace(failed, why="The log of the run says why.")
+def _redact_failure(failed: FailedDeploy | None, settings: BodySettings) -> FailedDeploy | None:
+    """Redact a reason that was carried over from before ``redact`` was turned on."""
+    if failed and settings.redact and not _REDACTED_REASON.fullmatch(failed.reason):
+        return replace(failed, reason="The log of the run says why.")
     return failed
 
 
-class _Drawing:
-    """The texts of one previewed stack. A method with ``whole`` gives the row in full, else its summary."""
+class _RowDrawer:
+    """Draws the forms of one previewed stack. With ``full`` false, a method draws the summary."""
 
     def __init__(
-        self, view: RowView, settings: BodySettings, preview_url: str, failed: FailedDeploy | None
+        self,
+        row: Row,
+        settings: BodySettings,
+        *,
+        preview_url: str = "",
+        failed: FailedDeploy | None = None,
     ) -> None:
-        self._view, self._settings, self._preview_url, self._failed = (
-            view,
-            settings,
-            preview_url,
-            failed,
-        )
-        self._row = row = view.row
-        # Only a deploy's own wait makes up for one that failed: a preview does not see all that it waits for.
-        self._unready = row.state in SYNCED and (
-            row.running is False or (bool(row.running) and failed is not None)
-        )
+        self._row = row
+        self._view = RowView(row)
+        self._settings = settings
+        self._preview_url = preview_url
+        self._failed = failed
+
+        # After a failed deploy, only another deploy can confirm that the workloads run, because a
+        # preview does not see everything that a deploy waits for.
+        may_not_run = row.running is False or (row.running is True and failed is not None)
+        self._unready = row.state in SYNCED_STATES and may_not_run
         self._upkeep = row.state == "in-sync" and (row.upkeep or self._unready)
-        self._unlisted = row.state == "in-sync" and not (settings.in_sync_section or self._upkeep)
-        self.has_box = (
-            settings.boxes and row.hash is not None and (row.state in DEPLOYABLE or self._upkeep)
+        self._is_idle = row.state == "in-sync" and not self._upkeep
+        self._is_unlisted = self._is_idle and not settings.in_sync_section
+
+        has_work = row.state in DEPLOYABLE_STATES or self._upkeep
+        self._has_box = settings.has_boxes and row.hash is not None and has_work
+
+    def draw(self) -> DashboardRow:
+        return DashboardRow(
+            self._make_marker(with_reason=True),
+            texts=self._draw_texts(),
+            ticked=False if self._has_box else None,
+            minimal_text=self._draw_minimal_text(),
         )
 
-    def marker(self, *, why: bool, failure: bool = True) -> Marker:
-        """Return the row's facts, with the ``failure`` of the last deploy and ``why`` it failed, or without."""
-        destroys, deletes = (
-            len(self._view.destructive),
-            sum(it.op == "delete" for it in self._row.changes),
+    def draw_all_forms(self) -> RowForms:
+        marker = self._make_marker()
+        headline = self._draw_headline(*format_counts(self._view.counts))
+        return RowForms(
+            full=format_row(headline, marker, self._draw_details(full=True, list_notes=False)),
+            summary=format_row(headline, marker, self._draw_details(full=False, list_notes=False)),
+            one_line=format_row(headline, marker),
+            minimal=self._draw_minimal_text(),
         )
-        found = {
-            "hash": self._row.hash if self.has_box else None,
-            "destroys": destroys if destroys != deletes else None,
-            "deletes": deletes,
-            "drift": len(self._view.drift),
-            "upkeep": int(self._upkeep),
-            "unseen": int(isinstance(self._row.reason, OpenReason)),
-            "unready": int(self._unready),
-            "repair": int(self.has_box and self._row.refreshed and not self._view.drift),
-        }
-        known = {key: str(value) for key, value in found.items() if value}
-        failed = failure_keys(self._failed if failure else None, why=why)
-        state = "skipped" if self._row.skipped else self._row.state
-        return Marker("row", {"stack": self._row.stack, "state": state, **known, **failed})
 
-    def texts(self) -> tuple[str, ...]:
-        """Return the row in full, its summary and its first line alone, each only if it is shorter than the last."""
-        marker, counts = self.marker(why=False), format_counts(self._view.counts)
-        if self._unlisted and not self._failed:
-            return (row_text("", marker),)
+    def _draw_texts(self) -> tuple[str, ...]:
+        """Return the full row, followed by each form that is shorter than the one before it."""
+        marker = self._make_marker()
+        if self._is_unlisted and not self._failed:
+            return (format_row("", marker),)
+
+        counts = format_counts(self._view.counts)
         destination = "" if self._settings.redact else format_destination(self._row, code_span)
-        line = self._line(*counts, destination, self._link())
-        texts = [row_text(line, self.marker(why=True), list(self._below(whole=True, notes=True)))]
-        # A summary gives up its notes before its deletes.
-        shorter = [
-            row_text(line, marker, list(self._below(whole=False, notes=it)), short=True)
-            for it in (True, False)
-        ]
+        headline = self._draw_headline(*counts, destination, self._link_to_preview())
+        details = self._draw_details(full=True, list_notes=True)
+        texts = [format_row(headline, self._make_marker(with_reason=True), details)]
+
+        # A summary loses its notes before it loses its deletes.
+        summary = self._draw_details(full=False, list_notes=True)
+        summary_without_notes = self._draw_details(full=False, list_notes=False)
+        short_headline = self._draw_headline(*counts, FAILED_LABEL if self._failed else "")
         for text in (
-            *shorter,
-            row_text(self._line(*counts, FAILED if self._failed else ""), marker, short=True),
+            format_row(headline, marker, summary, short=True),
+            format_row(headline, marker, summary_without_notes, short=True),
+            format_row(short_headline, marker, short=True),
         ):
-            if units(text) < units(texts[-1]):
+            if utf16_length(text) < utf16_length(texts[-1]):
                 texts.append(text)
         return tuple(texts)
 
-    def forms(self) -> tuple[str, ...]:
-        """Return the forms of :meth:`texts` and :meth:`least` without notes, also those that would save nothing."""
-        marker, line = self.marker(why=False), self._line(*format_counts(self._view.counts))
-        longer = (
-            row_text(line, marker, list(self._below(whole=whole, notes=False)))
-            for whole in (True, False)
-        )
-        return *longer, row_text(line, marker), self.least()
-
-    def least(self) -> str:
-        """Return the last resort of a full issue: the first line in fewer words, and without the last deploy."""
+    def _draw_minimal_text(self) -> str:
+        """Return one line without the failed deploy and with a shorter count of drift, or ""."""
         if not (self._failed or self._view.drift):
             return ""
         counts = format_counts(self._view.counts)
         if self._view.drift:
             counts[-1] = f"{len(self._view.drift)} drifted"
-        return row_text(
-            "" if self._unlisted else self._line(*counts),
-            self.marker(why=False, failure=False),
-            short=True,
-        )
+        headline = "" if self._is_unlisted else self._draw_headline(*counts)
+        return format_row(headline, Marker("row", self._get_stack_keys()), short=True)
 
-    def _line(self, *facts: str) -> str:
-        words = ", ".join(filter(None, facts))
-        return f"{UNTICKED if self.has_box else PLAIN}**{code_span(self._row.stack)}**{words and f': {words}'}"
+    def _make_marker(self, *, with_reason: bool = False) -> Marker:
+        failure_keys = get_failure_keys(self._failed, with_reason=with_reason)
+        return Marker("row", self._get_stack_keys() | failure_keys)
 
-    def _link(self) -> str:
-        if not self._preview_url or (self._row.state == "in-sync" and not self._upkeep):
+    def _get_stack_keys(self) -> dict[str, str]:
+        """Return the keys that describe the stack. Those that are 0 or empty are omitted."""
+        row, view = self._row, self._view
+        destroys = len(view.destructive)
+        deletes = sum(change.op == "delete" for change in row.changes)
+        optional = {
+            "hash": row.hash if self._has_box else None,
+            "destroys": destroys if destroys != deletes else None,
+            "deletes": deletes,
+            "drift": len(view.drift),
+            "upkeep": int(self._upkeep),
+            "unseen": int(isinstance(row.reason, PublicReason)),
+            "unready": int(self._unready),
+            "repair": int(self._has_box and row.refreshed and not view.drift),
+        }
+        keys = {"stack": row.stack, "state": "skipped" if row.skipped else row.state}
+        return keys | {key: str(value) for key, value in optional.items() if value}
+
+    def _draw_headline(self, *parts: str) -> str:
+        bullet = UNTICKED if self._has_box else BULLET
+        title = f"{bullet}**{code_span(self._row.stack)}**"
+        description = ", ".join(part for part in parts if part)
+        return f"{title}: {description}" if description else title
+
+    def _link_to_preview(self) -> str:
+        if not self._preview_url or self._is_idle:
             return ""
-        return link(
-            "log of the run" if self._row.state == "preview-failed" else "full preview",
-            self._preview_url,
-        )
+        label = "log of the run" if self._row.state == "preview-failed" else "full preview"
+        return format_link(label, self._preview_url)
 
-    def _below(self, *, whole: bool, notes: bool) -> Iterator[str]:
-        view, row = self._view, self._row
-        yield from self._warnings(whole=whole)
-        for label, reason in view.reasons:
-            sentence = for_the_dashboard(_sentence(reason, self._settings), self._settings)
-            yield f"- {label}: {prose(sentence if whole else cut(sentence))}"
-        if self._failed:
-            yield f"- **The last deploy failed**{self._failure(self._failed, whole=whole)}"
-        if self._unready and self._upkeep and self.has_box:
-            yield "- A tick waits until its workloads run. Stacks that depend on it wait for that."
-        if row.hash is None and row.state in DEPLOYABLE and self._settings.boxes:
-            checked = (
-                row.state == "drift" and row.drift_checked and row.outcome in (None, "refused")
-            )
-            why = "no deploy repairs this" if checked else "there is no whole preview to approve"
-            yield f"- No box: {why}. The next scan draws this row anew."
-        yield from self._notes(listed=notes and not self._settings.redact)
-        if others := len(row.changes) - len(view.destructive):
-            title = format_count(others, "other change" if view.destructive else "change")
-            yield from _fold(title, self._others() if whole else None)
-        if view.drift:
-            yield from _fold(view.drift_summary, self._objects(view.drift) if whole else None)
-
-    def _warnings(self, *, whole: bool) -> list[str]:
-        """Return all deletes and replaces, or how many there are if no issue could hold them: never some of them."""
-        lines = list(self._objects(self._view.destructive, _warning, fields=whole))
-        if whole or units("\n  ".join(lines)) <= AIM:
-            return lines
-        return [
-            f"- **{format_count(len(self._view.destructive), 'object')} will be deleted or replaced**, not listed here."
+    def _draw_details(self, *, full: bool, list_notes: bool) -> list[str]:
+        """Return the lines below the headline."""
+        view = self._view
+        lines = [
+            *self._list_destructive_changes(full=full),
+            *self._list_failures(full=full),
+            *self._explain_box(),
+            *self._list_notes(only_count=self._settings.redact or not list_notes),
         ]
 
-    def _failure(self, failed: FailedDeploy, *, whole: bool) -> str:
-        when, run = (
-            f", {self._settings.when(failed.at)}",
-            failed.run and f", {self._settings.run(failed.run)}",
-        )
-        if not whole:
-            return f"{run or when}."
-        return f"{when}{run}: {prose(failed.why)}" if failed.why else f"{when}{run}."
+        other_count = len(self._row.changes) - len(view.destructive)
+        if other_count:
+            title = format_count(other_count, "other change" if view.destructive else "change")
+            lines += _format_fold(title, self._list_other_changes() if full else None)
+        if view.drift:
+            drifted = self._list_objects(view.drift) if full else None
+            lines += _format_fold(view.drift_summary, drifted)
+        return lines
 
-    def _notes(self, *, listed: bool) -> Iterator[str]:
+    def _list_destructive_changes(self, *, full: bool) -> list[str]:
+        """List all deletes and replaces, or only count them. A partial list would read as all."""
+        destructive = self._view.destructive
+        lines = list(self._list_objects(destructive, _format_destructive_verb, fields=full))
+        if full or utf16_length("\n  ".join(lines)) <= TARGET_BODY_SIZE:
+            return lines
+        objects = format_count(len(destructive), "object")
+        return [f"- **{objects} will be deleted or replaced**, not listed here."]
+
+    def _list_failures(self, *, full: bool) -> Iterator[str]:
+        for label, reason in self._view.reasons:
+            sentence = translate_advice(_redact_reason(reason, self._settings), self._settings)
+            yield f"- {label}: {format_message(sentence if full else truncate(sentence))}"
+        if self._failed:
+            yield self._format_failed_deploy(self._failed, full=full)
+
+    def _format_failed_deploy(self, failed: FailedDeploy, *, full: bool) -> str:
+        label = "- **The last deploy failed**"
+        time = f", {self._settings.format_time(failed.at)}"
+        run = f", {self._settings.link_to_run(failed.run)}" if failed.run else ""
+        if not full:
+            return f"{label}{run or time}."
+        if not failed.reason:
+            return f"{label}{time}{run}."
+        return f"{label}{time}{run}: {format_message(failed.reason)}"
+
+    def _explain_box(self) -> Iterator[str]:
+        """Explain a box on a row without changes, or why a row with changes has no box."""
+        row = self._row
+        if self._unready and self._upkeep and self._has_box:
+            yield "- A tick waits until its workloads run. Stacks that depend on it wait for that."
+
+        if row.hash is None and row.state in DEPLOYABLE_STATES and self._settings.has_boxes:
+            if row.state == "drift" and row.drift_checked and row.outcome in (None, "refused"):
+                cause = "no deploy repairs this"
+            else:
+                cause = "there is no whole preview to approve"
+            yield f"- No box: {cause}. The next scan draws this row anew."
+
+    def _list_notes(self, *, only_count: bool) -> list[str]:
         notes = self._row.notes
-        if listed:
-            yield from (
-                f"- Note: {prose(for_the_dashboard(note, self._settings))}" for note in notes
-            )
-        elif notes:
-            note_ids = set(map(get_note_id, notes))
-            unsealed = " A tick does not cover values." if VALUES_NOT_COVERED in note_ids else ""
-            untied = " A tick is tied to no cluster." if CLUSTER_NOT_TIED in note_ids else ""
-            yield f"- {format_count(len(notes), 'note')}, not listed here.{unsealed}{untied}"
+        if not notes:
+            return []
+        if not only_count:
+            sentences = [translate_advice(note, self._settings) for note in notes]
+            return [f"- Note: {format_message(sentence)}" for sentence in sentences]
 
-    def _others(self) -> Iterator[str]:
+        # These two notes limit what a tick guarantees, so their gist always stays.
+        line = f"- {format_count(len(notes), 'note')}, not listed here."
+        note_ids = set(map(get_note_id, notes))
+        if VALUES_NOT_COVERED in note_ids:
+            line += " A tick does not cover values."
+        if CLUSTER_NOT_TIED in note_ids:
+            line += " A tick is tied to no cluster."
+        return [line]
+
+    def _list_other_changes(self) -> Iterator[str]:
         view, redact = self._view, self._settings.redact
-        yield from self._objects(view.others)
+        yield from self._list_objects(view.others)
         yield from list_relabelled(view.relabelled, code_span, values=not redact)
-        if redact and (unchecked := sum(it.change.unchecked for it in view.others)):
+
+        unchecked = sum(obj.change.unchecked for obj in view.others)
+        if redact and unchecked:
             yield f"- {unchecked} of them not checked yet"
 
-    def _objects(
+    def _list_objects(
         self,
         objects: Sequence[ObjectView],
-        verb: Callable[[ObjectView], str] = format_verb,
+        get_verb: Callable[[ObjectView], str] = format_verb,
         *,
         fields: bool = True,
     ) -> Iterable[str]:
-        """Return a line for each object; on a redacted dashboard one for each type, with how many there are."""
+        """Return a line for each object. A redacted dashboard only counts them by type."""
         if not self._settings.redact:
-            return list_objects(objects, code_span, fields=fields, verb=verb)
-        found = Counter((verb(it), it.change.type) for it in objects)
-        ordered = sorted(found, key=lambda pair: (pair[0], code_unit_key(pair[1])))
-        return [
-            f"- {words} {found[words, kind]} of type {code_span(kind)}" for words, kind in ordered
-        ]
+            return list_objects(objects, code_span, fields=fields, verb=get_verb)
+
+        counts = Counter((get_verb(obj), obj.change.type) for obj in objects)
+        groups = sorted(counts, key=lambda group: (group[0], code_unit_key(group[1])))
+        return [f"- {verb} {counts[verb, kind]} of type {code_span(kind)}" for verb, kind in groups]
 
 
-def _warning(it: ObjectView) -> str:
-    return f"**Will be {'deleted' if it.change.op == 'delete' else 'replaced'}:**"
+def _format_destructive_verb(obj: ObjectView) -> str:
+    return "**Will be deleted:**" if obj.change.op == "delete" else "**Will be replaced:**"
 
 
-def _fold(title: str, lines: Iterable[str] | None) -> list[str]:
-    """Return a fold, or without ``lines`` its title alone. The blank lines make GitHub read Markdown inside it."""
+def _format_fold(title: str, lines: Iterable[str] | None) -> list[str]:
+    """Return a ``<details>`` block, or only its title if ``lines`` is None."""
     if lines is None:
         return ["", f"{title}, not listed here."]
+    # GitHub only renders Markdown inside the block if blank lines surround it.
     return ["", f"<details><summary>{title}</summary>", "", *lines, "", "</details>"]

@@ -1,4 +1,4 @@
-"""How names, links and times are written in the issue, and the settings of ``sluiceway.yaml`` that bear on its body."""
+"""Formats names, links, times and messages for the issue, according to the project's settings."""
 
 import re
 from dataclasses import dataclass
@@ -9,26 +9,24 @@ from unicodedata import bidirectional
 from sluiceway.model.phrases import PHRASES, Phrase
 from sluiceway.model.text import escape_markdown, message_to_markdown, to_code_span
 
-_UNSAFE = re.compile(r"[^A-Za-z0-9:/?#@!$&'*+,;=._~%-]")
-_UNREAD = {"<": r"\x3c", "[": r"\x5b"}
-_READ = re.compile(r"<(?=!--)|\[(?=[xX]\])")
-_LEFT_TO_RIGHT = "\u200e"
-_RIGHT_TO_LEFT = {"R", "AL", "AN"}
-_CUT = 300
-"""Characters of a sentence that goes into a marker, or stands on a row that is shortened."""
-AFTER_A_DEPLOY = "tick it again"
+RETRY_DEPLOY = "tick it again"
+"""How a user of the dashboard repeats a deploy."""
+
+_MAX_SENTENCE_LENGTH = 300
+"""The limit for a sentence in a marker or on a shortened row."""
+_UNSAFE_IN_URL = re.compile(r"[^A-Za-z0-9:/?#@!$&'*+,;=._~%-]")
+_COMMENT_OR_TICK_START = re.compile(r"<(?=!--)|\[(?=[xX]\])")
+_ESCAPES = {"<": r"\x3c", "[": r"\x5b"}
+_LEFT_TO_RIGHT_MARK = "\u200e"
+_RIGHT_TO_LEFT_CLASSES = {"R", "AL", "AN"}
 
 
 @dataclass(frozen=True, slots=True)
 class BodySettings:
-    """Settings of the body (``dashboard.*`` and ``deploys``).
-
-    ``repository_url`` is the repository's page without a slash at its end; ``zone`` the time zone in which times are
-    written; ``file`` the path of ``sluiceway.yaml``, if any; ``tickers`` the rule of all stacks, None where theirs
-    differ. Title, label and pin are the issue's, not the body's.
-    """
+    """The settings that affect the body, most of them from ``dashboard`` in ``sluiceway.yaml``."""
 
     repository_url: str
+    """The repository's web page, without a trailing slash."""
     zone: tzinfo = UTC
     redact: bool = False
     read_only: bool = False
@@ -36,88 +34,98 @@ class BodySettings:
     recently_deployed: int = 10
     in_sync_section: bool = True
     file: str = "sluiceway.yaml"
+    """The path of ``sluiceway.yaml`` in the repo. Empty if the project has none."""
     tickers: str | tuple[str, ...] | None = "write"
+    """The lowest role that may tick, or a list of logins. None if it differs between stacks."""
 
     @property
-    def boxes(self) -> bool:
-        """Whether rows have boxes to tick."""
+    def has_boxes(self) -> bool:
         return self.deploys and not self.read_only
 
-    def when(self, at: datetime) -> str:
-        """Return a time as a person reads it: absolute, to the minute, with its zone."""
-        local = at.astimezone(self.zone)
+    def format_time(self, time: datetime) -> str:
+        """Format an absolute time to the minute, with the name of the configured zone."""
+        local = time.astimezone(self.zone)
         return escape_markdown(f"{local:%Y-%m-%d %H:%M} {local.tzname() or ''}".rstrip())
 
-    def run(self, run: str, words: str = "") -> str:
-        """Return a link to the workflow run of this id, or its words alone where there is none.
+    def link_to_run(self, run_id: str, label: str = "") -> str:
+        """Return a link to a workflow run, or only the label if the id is not valid.
 
-        Without ``words`` it has the id: a person who goes from link to link has to tell one run from another.
+        The default label has the id, so that users who jump from link to link can tell runs apart.
         """
-        if not re.fullmatch("[0-9]+", run):
-            return words or "run"
-        return link(words or f"run {run}", f"{self.repository_url}/actions/runs/{run}")
+        if not re.fullmatch("[0-9]+", run_id):
+            return label or "run"
+        return format_link(label or f"run {run_id}", f"{self.repository_url}/actions/runs/{run_id}")
 
-    def commit(self, sha: str) -> str:
-        """Return a link to a commit, by its short name."""
+    def link_to_commit(self, sha: str) -> str:
         if not re.fullmatch("[0-9a-f]+", sha):
             return "an unknown commit"
-        return link(f"`{sha[:7]}`", f"{self.repository_url}/commit/{sha}")
+        return format_link(f"`{sha[:7]}`", f"{self.repository_url}/commit/{sha}")
 
 
 def code_span(name: str) -> str:
-    """Return a name as a code span that holds nothing of a comment and no ticked box.
+    """Return a name as a code span that can't be mistaken for a marker or a ticked box.
 
-    Markers are looked for as they are written, and GitHub ticks the box of a line that has ``[x]`` anywhere in it. A
-    name that is read from right to left does not turn the line around that it stands in, nor move the number behind it.
+    A code span alone is not enough: our parser finds markers in the raw text, and GitHub ticks the
+    box of a line that has ``[x]`` anywhere in it.
     """
-    shown = to_code_span(_READ.sub(lambda found: _UNREAD[found[0]], name))
-    turns = not shown.isascii() and any(bidirectional(char) in _RIGHT_TO_LEFT for char in shown)
-    return f"{_LEFT_TO_RIGHT}{shown}{_LEFT_TO_RIGHT}" if turns else shown
+    escaped = _COMMENT_OR_TICK_START.sub(lambda match: _ESCAPES[match[0]], name)
+    span = to_code_span(escaped)
+    if span.isascii() or not any(bidirectional(char) in _RIGHT_TO_LEFT_CLASSES for char in span):
+        return span
+    # Without the marks, a right-to-left name would reverse its line or move the count after it.
+    return f"{_LEFT_TO_RIGHT_MARK}{span}{_LEFT_TO_RIGHT_MARK}"
 
 
-def prose(text: str) -> str:
-    """Return a note or a reason, with its commands and URNs as code spans that can be copied."""
+def format_message(text: str) -> str:
+    """Return a note or a reason as Markdown, with its commands and URNs as code spans."""
     return message_to_markdown(text, code_span)
 
 
-def link(words: str, url: str) -> str:
-    """Return a link of ``words`` of ours, or the words alone where ``url`` is no web address."""
+def format_link(label: str, url: str) -> str:
+    """Return a link, or only the label if ``url`` is no web address. The label is not escaped."""
     if not url.startswith(("https://", "http://")):
-        return words
-    plain = _UNSAFE.sub(
-        lambda found: "".join(f"%{byte:02X}" for byte in found[0].encode("utf-8", "replace")), url
-    )
-    return f"[{words}]({plain})"
+        return label
+    return f"[{label}]({_UNSAFE_IN_URL.sub(_percent_encode, url)})"
 
 
-def for_the_dashboard(sentence: str, settings: BodySettings, *, again: str = "scan again") -> str:
-    """Return a reason or a note with what a person does here, in place of what they would type into a terminal.
+def _percent_encode(match: re.Match[str]) -> str:
+    return "".join(f"%{byte:02X}" for byte in match[0].encode("utf-8", "replace"))
 
-    ``again`` is how they try once more what it is about.
+
+def translate_advice(message: str, settings: BodySettings, *, again: str = "scan again") -> str:
+    """Replace advice for the terminal with its equivalent on the dashboard.
+
+    ``again`` is how the user repeats the action that the message is about.
     """
-    if not settings.boxes:  # then a terminal is how they deploy
-        return sentence
+    # Without boxes, users do deploy from a terminal.
+    if not settings.has_boxes:
+        return message
+
     for phrase in PHRASES:
         translation = phrase.dashboard.format(again=again)
-        sentence = _compile_phrase(phrase).sub(partial(_said, translation), sentence)
-    return sentence
+        capitalise = partial(_capitalise_at_sentence_start, translation)
+        message = _compile_phrase(phrase).sub(capitalise, message)
+    return message
 
 
 @cache
 def _compile_phrase(phrase: Phrase) -> re.Pattern[str]:
     """Return a pattern for a phrase as whole words, with any stack, capitalised or not."""
-    first, rest = phrase.terminal[0], phrase.terminal[1:]
-    pattern = "[^`]{1,300}".join(map(re.escape, rest.split("{stack}")))
+    first, remainder = phrase.terminal[0], phrase.terminal[1:]
+    pattern = "[^`]{1,300}".join(map(re.escape, remainder.split("{stack}")))
     return re.compile(rf"(?<!\w)(?i:{re.escape(first)}){pattern}(?!\w)")
 
 
-def _said(words: str, found: re.Match[str]) -> str:
-    begins = found.start() == 0 or found.string.endswith(". ", 0, found.start())
-    return words[0].upper() + words[1:] if begins else words
+def _capitalise_at_sentence_start(replacement: str, match: re.Match[str]) -> str:
+    if match.start() == 0 or match.string.endswith(". ", 0, match.start()):
+        return replacement[0].upper() + replacement[1:]
+    return replacement
 
 
-def cut(sentence: str, *, end: int = 0) -> str:
-    """Return a sentence short enough for a marker, with its last ``end`` characters; an ellipsis says that."""
-    if len(sentence) <= _CUT:
+def truncate(sentence: str, *, keep_last: int = 0) -> str:
+    """Shorten a long sentence with an ellipsis, keeping its ``keep_last`` final characters."""
+    if len(sentence) <= _MAX_SENTENCE_LENGTH:
         return sentence
-    return f"{sentence[: _CUT - 1 - end]}…{sentence[-end:] if end else ''}"
+    start = sentence[: _MAX_SENTENCE_LENGTH - 1 - keep_last]
+    end = sentence[len(sentence) - keep_last :]
+    return f"{start}…{end}"

@@ -1,101 +1,127 @@
-"""Markers: the HTML comments that hold what a machine reads of the body."""
+"""Reads and writes markers, the HTML comments that store the body's data.
+
+A marker looks like ``<!-- sluiceway:row stack="web" state="pending" -->``. GitHub does not display
+it, and programs read nothing else of the body. Earlier versions wrote markers into issues that
+still exist, so the format must not change.
+"""
 
 import re
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
+from typing import NamedTuple
 
-OPENS = "<!-- sluiceway:"
-"""How every marker begins. No text that is shown holds it: :func:`sluiceway.dashboard.body.formatting.code_span`."""
+MARKER_PREFIX = "<!-- sluiceway:"
+"""No visible text contains this, because ``formatting.code_span`` escapes it in names."""
 
-_WORD = "[a-z]+(?:-[a-z]+)*"
-_PAIR = re.compile(rf'({_WORD})="([^"<>]*)"')
-_MARKER = re.compile(rf"{OPENS}(?P<kind>{_WORD})(?P<keys>(?: {_PAIR.pattern})*) -->")
-_AT_END = re.compile(rf"{_MARKER.pattern}[ \t]*\Z")
-_NOT_PLAIN = re.compile(r'[%"<>\x00-\x20\x7f]|(?<=-)-|\[(?=[xX]\])')
+_NAME = "[a-z]+(?:-[a-z]+)*"
+_KEY_AND_VALUE = re.compile(rf'({_NAME})="([^"<>]*)"')
+_MARKER = re.compile(
+    rf"{MARKER_PREFIX}(?P<kind>{_NAME})(?P<keys>(?: {_KEY_AND_VALUE.pattern})*) -->"
+)
+_MARKER_AT_END = re.compile(rf"{_MARKER.pattern}[ \t]*\Z")
+_NEEDS_ESCAPE = re.compile(
+    r"""
+    [%"<>\x00-\x20\x7f]
+    | (?<=-)-         # GitHub takes two hyphens for the end of a comment within a line.
+    | \[(?=[xX]\])    # GitHub ticks the box of a line that has [x] anywhere in it.
+    """,
+    re.VERBOSE,
+)
 _ESCAPE = re.compile(rb"%([0-9A-Fa-f]{2})")
+_TIMESTAMP_FORMAT = "%Y-%m-%dT%H:%MZ"
 
 
 @dataclass(frozen=True, slots=True)
 class Marker:
-    """One marker: its kind and its keys, decoded. A reader ignores the kinds and keys that it doesn't know."""
+    """A marker with decoded values. Readers ignore the kinds and keys that they don't know."""
 
     kind: str
     keys: Mapping[str, str] = field(default_factory=dict)
 
     def __str__(self) -> str:
-        """Return the marker as it stands in a body."""
-        keys = "".join(f' {key}="{encoded(value)}"' for key, value in self.keys.items())
-        return f"{OPENS}{self.kind}{keys} -->"
+        keys = "".join(f' {key}="{encode_value(value)}"' for key, value in self.keys.items())
+        return f"{MARKER_PREFIX}{self.kind}{keys} -->"
 
 
-def encoded(value: str) -> str:
-    """Return ``value`` as it stands between the quotes: any text, on one line, unable to end the comment.
+class MarkedLine(NamedTuple):
+    """A line, split into the marker at its end and the text before that."""
 
-    Percent-encoded are ``%``, ``"``, ``<``, ``>``, all that can't be printed, a second hyphen in a row, which GitHub's
-    Markdown takes for the end of a comment within a line, and the bracket of ``[x]``, which ticks the box of the line
-    that it stands in, wherever that is (decision 0100).
+    text: str
+    marker: Marker
+
+
+def split_marker(line: str) -> MarkedLine | None:
+    """Split off the marker that ends a line, or return None if no valid marker ends it.
+
+    Trailing blanks are ignored. The text of a damaged line may contain more markers.
     """
-    if value.isprintable() and not _NOT_PLAIN.search(value):
+    match = _MARKER_AT_END.search(line)
+    if match is None:
+        return None
+    marker = _parse_marker(match)
+    if marker is None:
+        return None
+    return MarkedLine(line[: match.start()], marker)
+
+
+def strip_marker(line: str) -> str:
+    """Return a line without the marker at its end, if it has one."""
+    marked = split_marker(line)
+    return marked.text if marked else line
+
+
+def find_markers(line: str) -> Iterator[Marker]:
+    """Yield all valid markers anywhere in a line."""
+    for match in _MARKER.finditer(line):
+        if marker := _parse_marker(match):
+            yield marker
+
+
+def _parse_marker(match: re.Match[str]) -> Marker | None:
+    keys: dict[str, str] = {}
+    for key, encoded in _KEY_AND_VALUE.findall(match["keys"]):
+        value = decode_value(encoded)
+        if value is None or key in keys:
+            return None
+        keys[key] = value
+    return Marker(match["kind"], keys)
+
+
+def encode_value(value: str) -> str:
+    """Percent-encode any string so that it stays on one line and can't end the comment."""
+    if value.isprintable() and not _NEEDS_ESCAPE.search(value):
         return value
-    escaped = _NOT_PLAIN.sub(lambda found: _percent(found[0]), value)
-    return "".join(char if char.isprintable() else _percent(char) for char in escaped)
+    escaped = _NEEDS_ESCAPE.sub(lambda match: _percent_encode(match[0]), value)
+    return "".join(char if char.isprintable() else _percent_encode(char) for char in escaped)
 
 
-def _percent(char: str) -> str:
+def _percent_encode(char: str) -> str:
     return "".join(f"%{byte:02X}" for byte in char.encode("utf-8", "surrogatepass"))
 
 
-def decoded(value: str) -> str | None:
-    """Return the text that :func:`encoded` wrote, or None where it can't have: a damaged marker."""
+def decode_value(value: str) -> str | None:
+    """Reverse ``encode_value``. Return None if the escapes are invalid."""
     if "%" not in value:
         return value
-    written = value.encode("utf-8", "surrogatepass")
-    if b"%" in _ESCAPE.sub(b"", written):
+
+    encoded = value.encode("utf-8", "surrogatepass")
+    if b"%" in _ESCAPE.sub(b"", encoded):
         return None
+    decoded = _ESCAPE.sub(lambda match: bytes([int(match[1], 16)]), encoded)
     try:
-        return _ESCAPE.sub(lambda found: bytes([int(found[1], 16)]), written).decode(
-            "utf-8", "surrogatepass"
-        )
+        return decoded.decode("utf-8", "surrogatepass")
     except UnicodeDecodeError:
         return None
 
 
-def ending(line: str) -> tuple[str, Marker] | None:
-    """Return what stands before the marker at the end of ``line``, and the marker; None where no whole one ends it.
-
-    Blanks after the marker don't count. What stands before may hold markers too: then the line is out of order.
-    """
-    found = _AT_END.search(line)
-    marker = _marker(found) if found else None
-    return (line[: found.start()], marker) if found and marker else None
+def format_timestamp(time: datetime) -> str:
+    """Format a time for a marker, in UTC and to the minute: ``2026-11-30T12:30Z``."""
+    return time.astimezone(UTC).strftime(_TIMESTAMP_FORMAT)
 
 
-def within(line: str) -> Iterator[Marker]:
-    """Yield all whole markers of ``line``, wherever they stand."""
-    for found in _MARKER.finditer(line):
-        if marker := _marker(found):
-            yield marker
-
-
-def _marker(found: re.Match[str]) -> Marker | None:
-    keys: dict[str, str] = {}
-    for key, written in _PAIR.findall(found["keys"]):
-        value = decoded(written)
-        if value is None or key in keys:
-            return None
-        keys[key] = value
-    return Marker(found["kind"], keys)
-
-
-def stamp(at: datetime) -> str:
-    """Return a time as markers hold it: UTC, to the minute (``2026-11-30T12:30Z``)."""
-    return f"{at.astimezone(UTC):%Y-%m-%dT%H:%MZ}"
-
-
-def stamped(text: str) -> datetime | None:
-    """Return the time that a marker holds, or None where it is none."""
+def parse_timestamp(text: str) -> datetime | None:
     try:
-        return datetime.strptime(text, "%Y-%m-%dT%H:%MZ").replace(tzinfo=UTC)
+        return datetime.strptime(text, _TIMESTAMP_FORMAT).replace(tzinfo=UTC)
     except ValueError:
         return None

@@ -1,123 +1,143 @@
-"""Three-way merge of bodies: a write of ours may have covered somebody's edit, which must not be lost."""
+"""Merges two concurrent edits of the body.
 
+GitHub has no conditional write, so our write can overwrite a user's tick or another run's rows. The
+edit history shows afterwards what was overwritten, and a three-way merge restores it. As in git,
+*base* is the body that both sides started from, *ours* is what we wrote, and *theirs* is the other
+edit.
+"""
+
+from collections.abc import Mapping
 from dataclasses import dataclass, replace
 
-from sluiceway.dashboard.body.board import Board, Root, is_ticked, newest_first
-from sluiceway.dashboard.body.building import TooLarge, build
+from sluiceway.dashboard.body.board import Board, Root, sort_recent_deploys
+from sluiceway.dashboard.body.building import TooLarge, build_body
 from sluiceway.dashboard.body.formatting import BodySettings
-from sluiceway.dashboard.body.parsing import parse, same
-from sluiceway.dashboard.body.rows import WORKING, DashboardRow
+from sluiceway.dashboard.body.markers import Marker
+from sluiceway.dashboard.body.parsing import is_same_body, parse_body
+from sluiceway.dashboard.body.rows import WORKING_STATES, DashboardRow, is_ticked, omit_keys
 from sluiceway.model.order import sorted_unique
 
 
 @dataclass(frozen=True, slots=True)
-class Rebased:
-    """The body that holds our changes and those made in between; the same as ours where there were none.
-
-    ``stale`` are stacks whose tick in between was on a hash that our row no longer has; ``taken`` those whose row is
-    another writer's.
-    """
+class MergedBody:
+    """A body with the changes of both sides."""
 
     body: str
     stale: tuple[str, ...] = ()
-    taken: tuple[str, ...] = ()
+    """The stacks that a user ticked meanwhile, on a hash that the merged row no longer has."""
+    redrawn: tuple[str, ...] = ()
+    """The stacks for which the other side's row won."""
 
 
-def rebased(base: str, between: str, written: str, settings: BodySettings) -> Rebased | TooLarge:
-    """Return ``written`` with what ``between`` has that ``base`` had not.
+def merge_bodies(
+    base_body: str, their_body: str, our_body: str, settings: BodySettings
+) -> MergedBody | TooLarge:
+    """Apply the changes between ``base_body`` and ``their_body`` to ``our_body``."""
+    if is_same_body(base_body, their_body):
+        return MergedBody(our_body)
 
-    ``base`` is the body that ours was built from, ``between`` the one just before our write. Rows that another writer
-    changed in between are newer than what we read, so they are taken, unless ours says that a deploy is under way. A
-    person's edit changes boxes and nothing else: whether a row was changed is told by its marker.
-    """
-    if same(base, between):
-        return Rebased(written)
-    merge = _Merge(parse(base), parse(between), parse(written))
-    board = merge.board()
-    built = build(board, settings)
-    if isinstance(built, TooLarge):
-        return built
-    return Rebased(built, merge.stale(board), merge.taken(board))
+    base, their_board, our_board = map(parse_body, (base_body, their_body, our_body))
+    merged = _merge_boards(base, their_board, our_board)
+    body = build_body(merged, settings)
+    if isinstance(body, TooLarge):
+        return body
+
+    return MergedBody(
+        body,
+        stale=_find_stale_ticks(base, their_board, merged),
+        redrawn=_find_redrawn_rows(our_board, merged),
+    )
 
 
-@dataclass(frozen=True, slots=True)
-class _Merge:
-    base: Board
-    theirs: Board
-    ours: Board
-
-    def board(self) -> Board:
-        stacks = {*self.ours.rows, *self.theirs.rows}
-        merged = {stack: self._row(stack) for stack in stacks}
-        return replace(
-            self.ours,
-            root=self._root(),
-            rows={stack: row for stack, row in merged.items() if row},
-            rescan=self.ours.rescan
-            if self.theirs.rescan == self.base.rescan
-            else self.theirs.rescan,
-            recent=newest_first((*self.ours.recent, *self.theirs.recent)),
+def _merge_boards(base: Board, their_board: Board, our_board: Board) -> Board:
+    rows = {}
+    for stack in {*our_board.rows, *their_board.rows}:
+        row = _merge_rows(
+            base.rows.get(stack), their_board.rows.get(stack), our_board.rows.get(stack)
         )
+        if row:
+            rows[stack] = row
 
-    def stale(self, board: Board) -> tuple[str, ...]:
-        ticked = [row for row in self.theirs.rows.values() if is_ticked(row, row.hash)]
-        new = [row for row in ticked if not is_ticked(self.base.rows.get(row.stack), row.hash)]
-        return sorted_unique(
-            row.stack for row in new if _hash(board.rows.get(row.stack)) != row.hash
-        )
-
-    def taken(self, board: Board) -> tuple[str, ...]:
-        return sorted_unique(
-            stack
-            for stack, row in board.rows.items()
-            if _facts(row) != _facts(self.ours.rows.get(stack))
-        )
-
-    def _row(self, stack: str) -> DashboardRow | None:
-        base, theirs, ours = (side.rows.get(stack) for side in (self.base, self.theirs, self.ours))
-        if theirs is None:
-            return ours
-        if ours is None:
-            return theirs if base is None else None
-        changed = base is None or _facts(theirs) != _facts(base)
-        own_work = (
-            ours.state in WORKING and theirs.state not in WORKING and _facts(ours) != _facts(base)
-        )
-        # A note that another writer put on the old row says nothing newer than what we drew.
-        own_facts = (
-            _facts_without_note(theirs) == _facts_without_note(base) != _facts_without_note(ours)
-        )
-        row = theirs if changed and not own_work and not own_facts else ours
-        return self._with_box(row, base, theirs, ours)
-
-    def _with_box(
-        self, row: DashboardRow, base: DashboardRow | None, theirs: DashboardRow, ours: DashboardRow
-    ) -> DashboardRow:
-        was, now = is_ticked(base, row.hash), is_ticked(theirs, row.hash)
-        known = _hash(theirs) == row.hash
-        own = is_ticked(ours, row.hash) if _hash(ours) == row.hash else False
-        return row.with_tick(now if known and was != now else own)
-
-    def _root(self) -> Root | None:
-        base, theirs, ours = (side.root for side in (self.base, self.theirs, self.ours))
-        if theirs is None or ours is None or theirs == base:
-            return ours or theirs
-        later = ours == base or _scanned_at(theirs) > _scanned_at(ours)
-        return theirs if later else ours
+    return replace(
+        our_board,
+        root=_merge_roots(base.root, their_board.root, our_board.root),
+        rows=rows,
+        rescan=our_board.rescan if their_board.rescan == base.rescan else their_board.rescan,
+        recent=sort_recent_deploys((*our_board.recent, *their_board.recent)),
+    )
 
 
-def _facts(row: DashboardRow | None) -> object:
-    return row and row.marker
+def _merge_rows(
+    base_row: DashboardRow | None, their_row: DashboardRow | None, our_row: DashboardRow | None
+) -> DashboardRow | None:
+    if their_row is None:
+        return our_row
+    if our_row is None:
+        # Keep a row that they added, but not one that we removed.
+        return their_row if base_row is None else None
+
+    row = their_row if _is_their_row_newer(base_row, their_row, our_row) else our_row
+
+    # The box follows a user who changed it, as long as that user saw the same hash.
+    their_tick = is_ticked(their_row, row.hash)
+    if their_row.hash == row.hash and their_tick != is_ticked(base_row, row.hash):
+        return row.with_tick(their_tick)
+    return row.with_tick(is_ticked(our_row, row.hash))
 
 
-def _facts_without_note(row: DashboardRow | None) -> object:
-    """Return what a row's marker holds but for a note."""
-    return row and {key: value for key, value in row.marker.keys.items() if key != "note"}
+def _is_their_row_newer(
+    base_row: DashboardRow | None, their_row: DashboardRow, our_row: DashboardRow
+) -> bool:
+    """Decide by the markers, which other runs change but a user's click does not."""
+    base_marker = _get_marker(base_row)
+    if their_row.marker == base_marker:
+        return False
+
+    only_we_deploy = our_row.state in WORKING_STATES and their_row.state not in WORKING_STATES
+    if only_we_deploy and our_row.marker != base_marker:
+        return False
+
+    # If they only added a note to the old row, a row that we redrew is newer.
+    base_keys = _get_keys_without_note(base_row)
+    they_only_added_note = _get_keys_without_note(their_row) == base_keys
+    we_redrew = _get_keys_without_note(our_row) != base_keys
+    return not (they_only_added_note and we_redrew)
 
 
-def _hash(row: DashboardRow | None) -> str | None:
-    return row.hash if row else None
+def _merge_roots(
+    base_root: Root | None, their_root: Root | None, our_root: Root | None
+) -> Root | None:
+    if their_root is None or our_root is None or their_root == base_root:
+        return our_root or their_root
+    if our_root == base_root:
+        return their_root
+
+    # Both sides have scanned, so the later scan wins. A missing time sorts first.
+    is_theirs_later = str(their_root.scan_at or "") > str(our_root.scan_at or "")
+    return their_root if is_theirs_later else our_root
 
 
-def _scanned_at(root: Root) -> str:
-    return f"{root.scan_at or ''}"
+def _find_stale_ticks(base: Board, their_board: Board, merged: Board) -> tuple[str, ...]:
+    stale = []
+    for row in their_board.ticked_rows:
+        is_new_tick = not is_ticked(base.rows.get(row.stack), row.hash)
+        merged_row = merged.rows.get(row.stack)
+        if is_new_tick and (merged_row is None or merged_row.hash != row.hash):
+            stale.append(row.stack)
+    return sorted_unique(stale)
+
+
+def _find_redrawn_rows(our_board: Board, merged: Board) -> tuple[str, ...]:
+    return sorted_unique(
+        stack
+        for stack, row in merged.rows.items()
+        if row.marker != _get_marker(our_board.rows.get(stack))
+    )
+
+
+def _get_marker(row: DashboardRow | None) -> Marker | None:
+    return row.marker if row else None
+
+
+def _get_keys_without_note(row: DashboardRow | None) -> Mapping[str, str] | None:
+    return omit_keys(row.marker, "note") if row else None

@@ -1,207 +1,251 @@
-"""Parsing the issue's body, whatever people made of it: by its markers alone, line by line."""
+"""Parses the issue's body into a board, line by line and only by its markers.
+
+Anyone with write access can edit the body, so parsing never fails. A row that is not exactly in our
+format counts as damaged. It is left out of the board, so its box deploys nothing.
+"""
 
 import re
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from functools import lru_cache
 
-from sluiceway.dashboard.body.board import VERSION, Board, Recent, Root, newest_first
-from sluiceway.dashboard.body.markers import OPENS, Marker, ending, stamped, within
+from sluiceway.dashboard.body.board import VERSION, Board, RecentDeploy, Root, sort_recent_deploys
+from sluiceway.dashboard.body.markers import (
+    MARKER_PREFIX,
+    MarkedLine,
+    Marker,
+    find_markers,
+    parse_timestamp,
+    split_marker,
+)
 from sluiceway.dashboard.body.rows import (
-    PLAIN,
+    BULLET,
+    FORM_KEYS,
     TICKED,
     UNTICKED,
     DashboardRow,
-    is_sound,
-    row_text,
-    without_failure,
+    format_row,
+    has_valid_keys,
+    omit_keys,
+    remove_failure,
+    split_row,
 )
 from sluiceway.model.order import sorted_unique
 
-_BOXES = {UNTICKED: False, TICKED: True, "- [X] ": True}
-"""How a line with a box begins, as we and GitHub write it. Another bullet, or an indented one, is not ours."""
-_OUTSIDE = re.compile(r"\S|\s\S")
-"""How a line begins that is no part of a row: those are blank or stand two columns to the right."""
-_BELOW = re.compile(r" ?\t|\s\s")
-"""How a line begins that GitHub shows as part of the row above: a tab takes it four columns to the right."""
+_TICKED_BOXES = (TICKED, "- [X] ")
+"""How we and GitHub write a ticked box. A box with another bullet or an indent is not ours."""
+_UNINDENTED = re.compile(r"\S|\s\S")
+"""Starts a line that can't be inside a row, whose lines are blank or indented by two columns."""
+_INDENTED = re.compile(r" ?\t|\s\s")
+"""Starts a line that GitHub shows as part of the row above. A tab counts as four columns."""
 
 
-def plain_lines(body: str) -> list[str]:
-    """Return the lines of a body, whichever line ends it has: a person's browser sends CRLF."""
-    return body.replace("\r\n", "\n").replace("\r", "\n").split("\n")
+@lru_cache(maxsize=100)  # A job reads the same fifty revisions of the issue several times.
+def parse_body(body: str) -> Board:
+    lines = split_lines(body)
+    root_marker = _parse_root_marker(lines[0])
+    version = root_marker.keys.get("v", "") if root_marker else None
 
+    parser = _Parser()
+    for line in lines[1:] if root_marker else lines:
+        parser.read_line(line)
+    parser.finish()
 
-def same(one: str, other: str) -> bool:
-    """Tell whether two bodies are the same but for their line ends and blank lines at their ends."""
-    return "\n".join(plain_lines(one)).rstrip("\n") == "\n".join(plain_lines(other)).rstrip("\n")
-
-
-def is_dashboard(body: str) -> bool:
-    """Tell whether the first line is a root marker, of whatever version."""
-    return _root_marker(plain_lines(body)[0]) is not None
-
-
-@lru_cache(maxsize=100)  # a job reads the same fifty edits of an issue several times
-def parse(body: str) -> Board:
-    """Return what ``body`` holds. Never fails: what is damaged is left out, and named where its stack is known."""
-    lines = plain_lines(body)
-    marker = _root_marker(lines[0])
-    version = marker.keys.get("v", "") if marker else None
-    reader = _Reader()
-    for line in lines[1:] if marker else lines:
-        reader.read(line)
-    reader.finish()
     return Board(
-        root=_root(marker) if marker and version == VERSION else None,
-        rows={stack: row for stack, row in reader.rows.items() if stack not in reader.damaged},
-        rescan=reader.rescan,
-        recent=newest_first(reader.recent),
-        damaged=sorted_unique(reader.damaged),
+        root=_parse_root(root_marker) if root_marker and version == VERSION else None,
+        rows={stack: row for stack, row in parser.rows.items() if stack not in parser.damaged},
+        rescan=parser.rescan,
+        recent=sort_recent_deploys(parser.recent),
+        damaged=sorted_unique(parser.damaged),
         version=version,
     )
 
 
-def _root_marker(line: str) -> Marker | None:
-    found = ending(line)
-    return found[1] if found and not found[0] and found[1].kind == "dashboard" else None
+def is_dashboard(body: str) -> bool:
+    """Check whether the first line is a root marker of any version."""
+    return _parse_root_marker(split_lines(body)[0]) is not None
 
 
-def _root(marker: Marker) -> Root:
+def is_same_body(first: str, second: str) -> bool:
+    """Compare two bodies, ignoring their line endings and trailing blank lines."""
+    return _normalise_newlines(first).rstrip("\n") == _normalise_newlines(second).rstrip("\n")
+
+
+def split_lines(body: str) -> list[str]:
+    return _normalise_newlines(body).split("\n")
+
+
+def _normalise_newlines(body: str) -> str:
+    # A browser sends CRLF.
+    return body.replace("\r\n", "\n").replace("\r", "\n")
+
+
+def _parse_root_marker(line: str) -> Marker | None:
+    marked = split_marker(line)
+    if marked is None or marked.text or marked.marker.kind != "dashboard":
+        return None
+    return marked.marker
+
+
+def _parse_root(marker: Marker) -> Root:
     keys = marker.keys
     return Root(
-        keys.get("scan-sha", ""),
-        keys.get("scan-run", ""),
-        stamped(keys.get("scan-at", "")),
-        stamped(keys.get("full-scan-at", "")),
-        keys.get("project", ""),
-        "unconfigured" in keys,
+        scan_sha=keys.get("scan-sha", ""),
+        scan_run=keys.get("scan-run", ""),
+        scan_at=parse_timestamp(keys.get("scan-at", "")),
+        full_scan_at=parse_timestamp(keys.get("full-scan-at", "")),
+        project=keys.get("project", ""),
+        unconfigured="unconfigured" in keys,
     )
 
 
-class _Reader:
-    """Reads one line after the other. A row is open from its line to the marker that closes it.
+@dataclass
+class _OpenRow:
+    """A row whose ``end`` marker has not been read yet."""
 
-    What somebody wrote below a row with a box so that GitHub shows it as part of the row is taken into it: else words
-    could stand there that are compared with nothing (decision 0102).
+    marker: Marker
+    lines: list[str]
+
+
+class _Parser:
+    """Collects rows and other markers from the lines of a body.
+
+    A user can add lines after the end of a row, which GitHub still shows as part of that row. If
+    the row has a box, these trailing lines are added to its text. Otherwise a reviewer could read
+    words there that are never compared with the preview.
     """
 
     def __init__(self) -> None:
         self.rows: dict[str, DashboardRow] = {}
         self.damaged: set[str] = set()
-        self.recent: list[Recent] = []
+        self.recent: list[RecentDeploy] = []
         self.rescan = False
-        self._open: tuple[Marker, list[str]] | None = None
-        self._below: dict[str, list[str]] = {}
-        self._last: str | None = None
-        """The row with a box that a line would still be part of."""
-        self._lazy = False
-        """Whether that holds of a line that is not indented too: GitHub reads on a paragraph until a blank line."""
 
-    def read(self, line: str) -> None:
-        """Take in the next line."""
-        found = ending(line)
-        if self._last is not None and self._is_of_last(line, found):
-            if OPENS not in line:
-                self._below.setdefault(self._last, []).append(line.strip())
+        self._open_row: _OpenRow | None = None
+        self._trailing_lines: dict[str, list[str]] = {}
+        # The stack of the last row with a box, as long as more lines can trail that row.
+        self._last_stack: str | None = None
+        # Until the next blank line, Markdown continues a paragraph even without an indent.
+        self._in_paragraph = False
+
+    def read_line(self, line: str) -> None:
+        marked = split_marker(line)
+        if self._last_stack is not None and self._continue_last_row(line, marked):
+            if MARKER_PREFIX not in line:
+                self._trailing_lines.setdefault(self._last_stack, []).append(line.strip())
                 return
-            self.damaged.add(self._last)
-        if found is None or OPENS in found[0]:
-            self._no_marker(line)
-        elif found[1].kind == "row":
-            self._row(line.rstrip(" \t"), *found)
-        elif found[1].kind == "end":
-            self._end(line, *found)
-        elif found[1].kind in {"dashboard", "rescan", "deployed"}:
-            self.drop_open()
-            self._listed(*found)
+            self.damaged.add(self._last_stack)
+
+        if MARKER_PREFIX not in line:
+            self._read_text(line)
+        elif marked is None or MARKER_PREFIX in marked.text:
+            self._read_misplaced_markers(line)
+        elif marked.marker.kind == "row":
+            self._read_row_start(line.rstrip(" \t"), marked)
+        elif marked.marker.kind == "end":
+            self._read_row_end(line.rstrip(" \t"), marked)
+        elif marked.marker.kind in {"dashboard", "rescan", "deployed"}:
+            self._abandon_open_row()
+            self._read_other_marker(marked)
         else:
-            self._more(line)
+            self._read_text(line)
 
     def finish(self) -> None:
-        """Take in that no line follows any more."""
-        self.drop_open()
-        for stack, lines in self._below.items():
-            self._take_in(self.rows[stack], lines)
+        self._abandon_open_row()
+        for stack, trailing_lines in self._trailing_lines.items():
+            row = self.rows[stack]
+            headline, details = split_row(row.texts[0], keep_notes=True)
+            text = format_row(headline, row.marker, details + trailing_lines, short=row.short)
+            self.rows[stack] = replace(row, texts=(text,))
 
-    def _is_of_last(self, line: str, found: tuple[str, Marker] | None) -> bool:
-        is_below, shows_nothing = (
-            _BELOW.match(line) is not None,
-            bool(found and not found[0].strip()),
-        )
-        if not line.strip() or (shows_nothing and is_below):
-            self._lazy = False
+    def _continue_last_row(self, line: str, marked: MarkedLine | None) -> bool:
+        """Return whether GitHub shows a line as part of the last row, and note where that ends."""
+        is_indented = _INDENTED.match(line) is not None
+        is_only_marker = marked is not None and not marked.text.strip()
+        if not line.strip() or (is_only_marker and is_indented):
+            self._in_paragraph = False
             return False
-        is_row = found is not None and found[1].kind == "row" and found[0].startswith(PLAIN)
-        goes_on = self._lazy and not shows_nothing and not is_row
-        if not (is_below or goes_on):
-            self._last = None
-        return is_below or goes_on
 
-    def _take_in(self, row: DashboardRow, lines: list[str]) -> None:
-        first, *below = row.texts[0].split("\n")
-        found = ending(first)
-        body = [*(text.removeprefix("  ") for text in below[:-1]), *lines]
-        text = row_text(
-            (found[0] if found else first).removesuffix(" "), row.marker, body, short=row.short
+        starts_row = (
+            marked is not None and marked.marker.kind == "row" and marked.text.startswith(BULLET)
         )
-        self.rows[row.stack] = replace(row, texts=(text,))
+        if is_indented or (self._in_paragraph and not is_only_marker and not starts_row):
+            return True
+        self._last_stack = None
+        return False
 
-    def drop_open(self) -> None:
-        """Give up the row that is open: it was never closed."""
-        if self._open:
-            self.damaged.add(self._open[0].keys["stack"])
-        self._open = None
-
-    def _no_marker(self, line: str) -> None:
-        if OPENS not in line:
-            return self._more(line)
-        self.drop_open()
-        self.damaged |= {marker.keys["stack"] for marker in within(line) if "stack" in marker.keys}
-        return None
-
-    def _more(self, line: str) -> None:
-        if self._open and _OUTSIDE.match(line):
-            self.drop_open()
-        elif self._open:
-            self._open[1].append(line)
-
-    def _row(self, line: str, before: str, marker: Marker) -> None:
-        self.drop_open()
-        if not is_sound(marker.keys) or (before and not before.startswith(PLAIN)):
-            self.damaged |= {marker.keys["stack"]} if "stack" in marker.keys else set()
-        elif "lines" in marker.keys or marker.keys.get("short") == "line":
-            self._keep(marker, [line])
+    def _read_text(self, line: str) -> None:
+        if self._open_row is None:
+            return
+        if _UNINDENTED.match(line):
+            self._abandon_open_row()
         else:
-            self._open = (marker, [line])
+            self._open_row.lines.append(line)
 
-    def _end(self, line: str, before: str, marker: Marker) -> None:
-        if self._open and (
-            before != "  " or marker.keys.get("stack") != self._open[0].keys["stack"]
-        ):
-            self.drop_open()
-        elif self._open:
-            self._keep(self._open[0], [*self._open[1], line.rstrip(" \t")])
-            self._open = None
+    def _read_misplaced_markers(self, line: str) -> None:
+        self._abandon_open_row()
+        for marker in find_markers(line):
+            self._mark_damaged(marker)
 
-    def _keep(self, marker: Marker, lines: list[str]) -> None:
+    def _read_row_start(self, line: str, marked: MarkedLine) -> None:
+        self._abandon_open_row()
+        text, marker = marked
+        # A row that is in sync and not listed has no text before its marker.
+        if not has_valid_keys(marker) or (text and not text.startswith(BULLET)):
+            self._mark_damaged(marker)
+        elif "lines" in marker.keys or marker.keys.get("short") == "line":
+            self._add_row(marker, [line])
+        else:
+            self._open_row = _OpenRow(marker, [line])
+
+    def _read_row_end(self, line: str, marked: MarkedLine) -> None:
+        row = self._open_row
+        if row is None:
+            return
+        if marked.text != "  " or marked.marker.keys.get("stack") != row.marker.keys["stack"]:
+            self._abandon_open_row()
+            return
+        self._add_row(row.marker, [*row.lines, line])
+        self._open_row = None
+
+    def _read_other_marker(self, marked: MarkedLine) -> None:
+        kind, keys = marked.marker.kind, marked.marker.keys
+        if kind == "rescan" and marked.text.startswith(_TICKED_BOXES):
+            self.rescan = True
+
+        if kind == "deployed" and "stack" in keys:
+            deployed_at = parse_timestamp(keys.get("at", ""))
+            if deployed_at:
+                ticker, run = keys.get("by", ""), keys.get("run", "")
+                self.recent.append(RecentDeploy(keys["stack"], deployed_at, ticker, run))
+
+    def _add_row(self, marker: Marker, lines: list[str]) -> None:
         stack = marker.keys["stack"]
         if stack in self.rows:
             self.damaged.add(stack)
-        start = next((start for start in _BOXES if lines[0].startswith(start)), None)
-        if start:
-            lines[0] = UNTICKED + lines[0].removeprefix(start)
-        facts = Marker(
-            "row",
-            {key: value for key, value in marker.keys.items() if key not in {"lines", "short"}},
-        )
-        text = "\n".join(lines)
-        ticked, short = _BOXES[start] if start else None, "short" in marker.keys
-        self.rows[stack] = DashboardRow(facts, (text,), ticked, short, least=without_failure(text))
-        self._last, self._lazy = stack if start else None, len(lines) == 1
 
-    def _listed(self, before: str, marker: Marker) -> None:
-        if marker.kind == "rescan":
-            self.rescan = self.rescan or before.startswith((TICKED, "- [X] "))
-        at = stamped(marker.keys.get("at", ""))
-        if marker.kind == "deployed" and at and "stack" in marker.keys:
-            keys = marker.keys
-            self.recent.append(Recent(keys["stack"], at, keys.get("by", ""), keys.get("run", "")))
+        text = "\n".join(lines)
+        ticked = None
+        if text.startswith(_TICKED_BOXES):
+            ticked = True
+            text = UNTICKED + text[len(TICKED) :]
+        elif text.startswith(UNTICKED):
+            ticked = False
+
+        self.rows[stack] = DashboardRow(
+            Marker("row", omit_keys(marker, *FORM_KEYS)),
+            texts=(text,),
+            ticked=ticked,
+            short="short" in marker.keys,
+            minimal_text=remove_failure(text),
+        )
+        self._last_stack = None if ticked is None else stack
+        self._in_paragraph = len(lines) == 1
+
+    def _abandon_open_row(self) -> None:
+        if self._open_row:
+            self._mark_damaged(self._open_row.marker)
+        self._open_row = None
+
+    def _mark_damaged(self, marker: Marker) -> None:
+        if "stack" in marker.keys:
+            self.damaged.add(marker.keys["stack"])

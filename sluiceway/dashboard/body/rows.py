@@ -1,317 +1,358 @@
-"""A row of the issue: the facts in its marker, its box and its texts; and clearing a box, with a note or without."""
+"""Defines a row of the issue, and the edits that can be made to it without a new preview.
+
+A row is a list item whose first line ends in a ``row`` marker. If it has more lines, they are
+indented by two spaces, and an ``end`` marker closes them::
+
+    - [ ] **`web`**: 1 delete <!-- sluiceway:row stack="web" state="pending" hash="…" -->
+      - **Will be deleted:** `Service/shop/web`
+      <!-- sluiceway:end stack="web" -->
+
+A run can only draw a row if it has previewed the stack. It carries all other rows over as text.
+"""
 
 import re
 import zlib
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
 
-from sluiceway.dashboard.body.formatting import cut, prose
-from sluiceway.dashboard.body.markers import Marker, ending, stamp, stamped
+from sluiceway.dashboard.body.formatting import format_message, truncate
+from sluiceway.dashboard.body.markers import (
+    Marker,
+    format_timestamp,
+    parse_timestamp,
+    split_marker,
+    strip_marker,
+)
 
-LIMIT = 65_536
-"""The longest body that GitHub takes, in UTF-16 units."""
-AIM = 58_000
-"""What a body is shortened to, so that later notes and rows still fit."""
+MAX_BODY_SIZE = 65_536
+"""The longest body that GitHub accepts, in UTF-16 units."""
+TARGET_BODY_SIZE = 58_000
+"""A body is shortened to this size, so that later notes and rows still fit."""
 
 KNOWN_STATES = ("deploying", "queued", "pending", "drift", "preview-failed", "in-sync", "skipped")
-"""The states that are acted on. A row of another is carried as it is."""
-WORKING = ("deploying", "queued")
-"""The states of a stack whose deployment record is open."""
-DEPLOYABLE = ("pending", "drift")
-"""The states in which a tick deploys."""
+"""A row in another state was written by a later version, and is carried over unchanged."""
+WORKING_STATES = ("deploying", "queued")
+"""The stack has an open deployment record."""
+DEPLOYABLE_STATES = ("pending", "drift")
+"""A tick deploys the stack."""
+SYNCED_STATES = ("in-sync", "drift")
+"""Everything in the stack's code is deployed."""
 
-SYNCED = ("in-sync", "drift")
-"""The states in which all that a stack's code says is deployed."""
-UNTICKED, TICKED, PLAIN = "- [ ] ", "- [x] ", "- "
-"""How the line of a row begins: with a box, with a ticked one, without one."""
-FAILED = "**last deploy failed**"
-"""What a row of one line says of a deploy that failed."""
-NOTE = str(Marker("note"))
-"""What ends the line of a note that was put on a row after it was drawn."""
-_SIGNED = 40
-"""Characters at the end of a note that are never cut off: they name the run."""
-_MARK = 6
-"""Characters in which a marker tells one note from another that it has no room for."""
+BULLET = "- "
+UNTICKED = "- [ ] "
+TICKED = "- [x] "
+FAILED_LABEL = "**last deploy failed**"
+"""How a row of one line shows a failed deploy."""
 
-_SHOWN = ("1", "2")
-"""The values that the ``note`` key takes in turn while the note is shown."""
+FAILURE_KEYS = ("failed", "failed-run", "failed-why")
+FORM_KEYS = ("lines", "short")
+"""These keys of a marker describe the row's text, and not its stack."""
+_NUMBER_KEYS = ("destroys", "deletes", "drift", "deployment")
+_TIME_KEYS = ("failed", "at")
+_HASH = re.compile("[0-9a-f]{16}")
+_NUMBER = re.compile("[0-9]{1,18}")
 
-_HASH = re.compile(r"[0-9a-f]{16}")
-_COUNTS = ("destroys", "deletes", "drift", "deployment")
-_TIMES = ("failed", "at")
-_FAILURE = ("failed", "failed-run", "failed-why")
-_FORM = ("lines", "short")
-"""The keys that say how a row stands in the body, and are no facts of its stack."""
+_NOTE_MARKER = str(Marker("note"))
+"""Ends the line of a note that was added after the row was drawn."""
+_NOTE_SIGNATURE_LENGTH = 40
+"""The end of a note names the run, so it is never cut off."""
+_NOTE_CHECKSUM_LENGTH = 6
+_VISIBLE_NOTE_KEYS = ("1", "2")
+"""The marker's ``note`` key alternates between these values while the note is visible."""
 
 
 @dataclass(frozen=True, slots=True)
 class FailedDeploy:
-    """The last deploy of a stack, which failed. ``run`` is the id of the workflow run.
-
-    ``why`` is one sentence of ours, and empty where the body had no room for it.
-    """
+    """The last deploy of a stack, if it failed."""
 
     at: datetime
     run: str
-    why: str
+    """The id of the workflow run."""
+    reason: str
+    """One sentence of ours. It is empty if the body had no room for it."""
 
-    def unexplained(self) -> "FailedDeploy":
-        """Return it without why: a person may have written the row. The next scan reads that of the record."""
-        return replace(self, why="")
+    def without_reason(self) -> "FailedDeploy":
+        """Drop the reason, which a user may have edited. A scan restores it from the record."""
+        return replace(self, reason="")
 
 
 @dataclass(frozen=True, slots=True)
 class Deployment:
-    """An open deployment record: its id, since when, who ticked, the run; of a queued one the stacks it is behind."""
+    """What a row shows of an open deployment record."""
 
     id: int
     at: datetime
-    by: str
+    ticker: str
     run: str
     behind: tuple[str, ...] = ()
+    """The stacks that a queued record waits for."""
 
 
 @dataclass(frozen=True, slots=True)
 class DashboardRow:
-    """One stack's row: its facts, which are the marker's; its box; its text from the most to the least detailed.
-
-    A row that was read from a body has one text. ``ticked`` is None where there is no box. Texts are kept unticked.
-    ``short`` says that the text was shortened before. Two more texts are for a body that is full, and may be empty:
-    ``brief`` lacks what was added to the row after the last scan, ``least`` the failed deploy too (decision 0116).
-    """
+    """The row of one stack. Its facts are stored in its marker."""
 
     marker: Marker
     texts: tuple[str, ...]
+    """The row's forms, longest first and always unticked. A parsed row has only one."""
     ticked: bool | None = None
+    """None if the row has no box."""
     short: bool = False
-    brief: str = ""
-    least: str = ""
+    """True if the row was already shortened when it was parsed."""
+    brief_text: str = ""
+    """For a nearly full body: the row without what was added after the scan. May be empty."""
+    minimal_text: str = ""
+    """For a full body: the row without its failed deploy either. May be empty."""
 
     @property
     def stack(self) -> str:
-        """The id of the stack."""
         return self.marker.keys["stack"]
 
     @property
     def state(self) -> str:
-        """One of :data:`KNOWN_STATES`, or a text of a later version."""
         return self.marker.keys["state"]
 
     @property
     def hash(self) -> str | None:
-        """What a tick approves; only of a row that was drawn from a fresh diff."""
+        """What a tick approves. Only a row that was drawn from a fresh diff has a hash."""
         return self.marker.keys.get("hash")
 
     @property
     def deletes(self) -> int:
         """How many objects a deploy would delete."""
-        return self._count("deletes")
+        return self._get_number("deletes")
 
     @property
     def destroys(self) -> int:
         """How many objects a deploy would delete or replace."""
-        return self._count("destroys") or self.deletes
+        return self._get_number("destroys") or self.deletes
 
     @property
     def drift(self) -> int:
-        """How many objects changed outside the code. With any, a tick repairs them too."""
-        return self._count("drift")
+        """How many objects changed outside the code."""
+        return self._get_number("drift")
+
+    @property
+    def repairs_drift(self) -> bool:
+        """Whether a tick deploys with the drift check, and so repairs drift."""
+        return self.drift > 0 or "repair" in self.marker.keys
 
     @property
     def deployment(self) -> int | None:
-        """The id of the open deployment record; only of a deploying or queued row."""
-        return self._count("deployment") or None
+        """The id of the open record of a deploying or queued row."""
+        return self._get_number("deployment") or None
 
     @property
     def failed(self) -> FailedDeploy | None:
-        """The last deploy, if it failed."""
         keys = self.marker.keys
-        at = stamped(keys["failed"]) if "failed" in keys else None
-        return (
-            FailedDeploy(at, keys.get("failed-run", ""), keys.get("failed-why", "")) if at else None
-        )
+        failed_at = parse_timestamp(keys["failed"]) if "failed" in keys else None
+        if failed_at is None:
+            return None
+        return FailedDeploy(failed_at, keys.get("failed-run", ""), keys.get("failed-why", ""))
 
     @property
     def unready(self) -> bool:
-        """Whether the stack waits, and its workloads are not known to run although its code is deployed."""
-        return self.state in SYNCED and "unready" in self.marker.keys
+        """Whether the stack is deployed, but the workloads that it waits for may not be running."""
+        return self.state in SYNCED_STATES and "unready" in self.marker.keys
 
     @property
-    def done(self) -> bool:
-        """Whether the stack holds back none that depend on it (decision 0110)."""
-        return self.state in SYNCED and not self.unready
+    def unblocks_dependents(self) -> bool:
+        """Whether dependents may be deployed. Drift blocks nobody, as the code is deployed."""
+        return self.state in SYNCED_STATES and not self.unready
 
     @property
     def upkeep(self) -> bool:
-        """Whether the stack is in sync, and a deploy has something to put in order all the same."""
+        """Whether the stack is in sync, but a deploy still has something to do."""
         return self.state == "in-sync" and "upkeep" in self.marker.keys
 
     @property
     def unseen(self) -> bool:
-        """Whether it stands in the place of a preview that nobody could make: the next run makes one."""
+        """Whether the row replaces a preview that no run could make, and so asks for a scan."""
         return "unseen" in self.marker.keys
 
     @property
     def deployable(self) -> bool:
-        """Whether a tick of this row is one: it has a box, a hash, and a state with something to deploy."""
-        return (
-            self.ticked is not None
-            and self.hash is not None
-            and (self.state in DEPLOYABLE or self.upkeep)
-        )
+        """Whether the row has a box, a hash, and something to deploy."""
+        has_work = self.state in DEPLOYABLE_STATES or self.upkeep
+        return self.ticked is not None and self.hash is not None and has_work
+
+    @property
+    def has_tick(self) -> bool:
+        """Whether the box is ticked, and that tick can deploy the row."""
+        return self.ticked is True and self.deployable
 
     def text(self) -> str:
-        """Return the row in full, as it stands in the body."""
-        return self.with_box(self.texts[0])
+        """Return the longest form, as it appears in the body."""
+        return self.apply_tick(self.texts[0])
 
-    def with_box(self, text: str) -> str:
-        """Return one of the row's texts with its box ticked where the row is."""
+    def apply_tick(self, text: str) -> str:
+        """Tick the box in one of the row's forms, if the row is ticked."""
         return TICKED + text.removeprefix(UNTICKED) if self.ticked else text
 
     def with_tick(self, ticked: bool) -> "DashboardRow":
-        """Return the row with its box ticked or not; a row without a box stays as it is."""
+        """Return the row with its box ticked or unticked. A row without a box is unchanged."""
         return self if self.ticked is None else replace(self, ticked=ticked)
 
-    def _count(self, key: str) -> int:
+    def _get_number(self, key: str) -> int:
         return int(self.marker.keys.get(key, "0"))
 
 
-def units(text: str) -> int:
-    """Return the length of ``text`` as GitHub counts it, in UTF-16 units."""
+def is_ticked(row: DashboardRow | None, diff_hash: str | None) -> bool:
+    """Check that a row exists and has a tick that approves ``diff_hash``."""
+    return row is not None and row.has_tick and row.hash == diff_hash
+
+
+def utf16_length(text: str) -> int:
+    """Return the length of a string as GitHub counts it."""
     return len(text.encode("utf-16-le", "surrogatepass")) // 2
 
 
-def is_sound(keys: Mapping[str, str]) -> bool:
-    """Tell whether the keys of a row's marker can be ours: what is there is well-formed, what must be is there."""
+def is_valid_hash(text: str) -> bool:
+    return _HASH.fullmatch(text) is not None
+
+
+def has_valid_keys(marker: Marker) -> bool:
+    """Check that a row's marker has the required keys, and that all known keys are well-formed."""
+    keys = marker.keys
     return (
         {"stack", "state"} <= keys.keys()
-        and bool(_HASH.fullmatch(keys.get("hash", "0" * 16)))
-        and all(re.fullmatch("[0-9]{1,18}", keys.get(key, "0")) for key in _COUNTS)
-        and all(key not in keys or stamped(keys[key]) for key in _TIMES)
+        and ("hash" not in keys or is_valid_hash(keys["hash"]))
+        and all(_NUMBER.fullmatch(keys[key]) for key in _NUMBER_KEYS if key in keys)
+        and all(parse_timestamp(keys[key]) for key in _TIME_KEYS if key in keys)
     )
 
 
-def failure_keys(failed: FailedDeploy | None, *, why: bool = True) -> dict[str, str]:
-    """Return the keys of a marker that hold a failed deploy, with ``why`` it failed or without."""
+def omit_keys(marker: Marker, *names: str) -> dict[str, str]:
+    return {key: value for key, value in marker.keys.items() if key not in names}
+
+
+def get_failure_keys(failed: FailedDeploy | None, *, with_reason: bool = True) -> dict[str, str]:
+    """Return the keys that store a failed deploy in a marker."""
     if failed is None:
         return {}
-    reason = {"failed-why": failed.why} if why and failed.why else {}
-    return {"failed": stamp(failed.at), "failed-run": failed.run, **reason}
+    keys = {"failed": format_timestamp(failed.at), "failed-run": failed.run}
+    if with_reason and failed.reason:
+        keys["failed-why"] = failed.reason
+    return keys
 
 
-def row_text(line: str, marker: Marker, body: Sequence[str] = (), *, short: bool = False) -> str:
-    """Return the text of a row: its line, which the marker ends, and the lines below it, which a marker closes.
+def format_row(
+    headline: str, marker: Marker, details: Sequence[str] = (), *, short: bool = False
+) -> str:
+    """Return the text of a row from its first line, its marker and the lines below.
 
-    A row of one line has no closing marker and says so: of 300 rows each character counts. ``short`` rows say that too.
+    A row without details has no ``end`` marker, because each character counts in a body of 300
+    rows. Its marker says so instead.
     """
-    form = {"short": "1" if body else "line"} if short else {} if body else {"lines": "1"}
-    keys = {**marker.keys, **form}
-    indented = [f"  {text}" if text else "" for text in body]
-    end = [f"  {Marker('end', {'stack': keys['stack']})}"] if body else []
-    return "\n".join([f"{line} {Marker('row', keys)}".lstrip(), *indented, *end])
+    keys = dict(marker.keys)
+    if short:
+        keys["short"] = "1" if details else "line"
+    elif not details:
+        keys["lines"] = "1"
+
+    lines = [f"{headline} {Marker('row', keys)}".lstrip()]
+    if details:
+        lines += [f"  {line}" if line else "" for line in details]
+        lines.append(f"  {Marker('end', {'stack': keys['stack']})}")
+    return "\n".join(lines)
 
 
-def without_failure(text: str) -> str:
-    """Return the text of a row of one line without the deploy that failed; empty where it has none, or more lines."""
-    found = ending(text) if "\n" not in text and " failed=" in text else None
-    if found is None or "failed" not in found[1].keys:
+def split_row(text: str, *, keep_notes: bool = False) -> tuple[str, list[str]]:
+    """Reverse ``format_row``: return the headline and the details of a row's text.
+
+    Notes that were added after the row was drawn are left out, unless ``keep_notes`` is set.
+    """
+    first_line, *other_lines = text.split("\n")
+    headline = strip_marker(first_line).removesuffix(" ")
+    # The last line is the `end` marker.
+    details = [line for line in other_lines[:-1] if keep_notes or not _is_added_note(line)]
+    return headline, [line.removeprefix("  ") for line in details]
+
+
+def _is_added_note(line: str) -> bool:
+    marked = split_marker(line)
+    return marked is not None and marked.marker.kind == "note"
+
+
+def remove_failure(text: str) -> str:
+    """Remove the failed deploy from a row of one line. Return "" for any other row."""
+    if "\n" in text or " failed=" not in text:
         return ""
-    line = re.sub(f"[,:] {re.escape(FAILED)} $", "", found[0]).removesuffix(" ")
-    keys = {key: value for key, value in _keys(text).items() if key not in _FAILURE}
-    return row_text(line, Marker("row", keys), short=True)
+    marked = split_marker(text)
+    if marked is None or "failed" not in marked.marker.keys:
+        return ""
+
+    headline = re.sub(f"[,:] {re.escape(FAILED_LABEL)} $", "", marked.text).removesuffix(" ")
+    keys = omit_keys(marked.marker, *FORM_KEYS, *FAILURE_KEYS)
+    return format_row(headline, Marker("row", keys), short=True)
 
 
-def cleared(row: DashboardRow, note: str = "") -> DashboardRow:
-    """Return ``row`` with its box unticked and, until it is drawn anew, a note; everything else byte for byte.
+def clear_tick(row: DashboardRow, note: str = "") -> DashboardRow:
+    """Untick a row and add a note, which lasts until the row is redrawn.
 
-    ``note`` is a sentence of ours, in which names need no escaping; what is too much of it is cut off. A note of an
-    earlier call goes. Where the body has no room for the note, the row's marker says that there was one. A box that
-    somebody made on a row that has none goes too.
+    The note is plain text, and replaces any earlier one. If the body has no room for it, only the
+    marker records that there was a note. If a user added a box to a row that can't be deployed,
+    the box is removed. The rest of the row stays the same, byte for byte.
     """
     if not row.deployable:
-        texts = tuple(_without_box(text) for text in row.texts)
         return replace(
             row,
             ticked=None,
-            texts=texts,
-            brief=_without_box(row.brief),
-            least=_without_box(row.least),
+            texts=tuple(map(_remove_box, row.texts)),
+            brief_text=_remove_box(row.brief_text),
+            minimal_text=_remove_box(row.minimal_text),
         )
     if not note:
         return row.with_tick(False)
-    mark, brief = _marks(row, note)
-    noted = (
-        _with_note(text, mark, note, short=row.short or level > 0)
-        for level, text in enumerate(row.texts)
-    )
+
+    visible_key, hidden_key = _choose_note_keys(row, note)
+    texts = [
+        _add_note(text, visible_key, note, short=row.short or index > 0)
+        for index, text in enumerate(row.texts)
+    ]
     return replace(
         row,
-        marker=Marker("row", {**row.marker.keys, "note": mark}),
-        texts=tuple(noted),
+        marker=Marker("row", {**row.marker.keys, "note": visible_key}),
+        texts=tuple(texts),
         ticked=False,
-        brief=_with_note(row.texts[-1], brief),
-        least=row.least and _with_note(row.least, brief),
+        brief_text=_add_note(row.texts[-1], hidden_key),
+        minimal_text=_add_note(row.minimal_text, hidden_key) if row.minimal_text else "",
     )
 
 
-def _marks(row: DashboardRow, note: str) -> tuple[str, str]:
-    """Return the marker's ``note`` key for a note that is shown, and for one that there is no room for.
+def _remove_box(text: str) -> str:
+    return BULLET + text.removeprefix(UNTICKED) if text.startswith(UNTICKED) else text
 
-    Each cleared tick changes the key, even if the note reads the same: that shows in the issue's history that the tick
-    was answered (decision 0108). Without a tick the key stays.
+
+def _choose_note_keys(row: DashboardRow, note: str) -> tuple[str, str]:
+    """Return the marker's ``note`` key for when the note is visible, and for when it has no room.
+
+    Clearing a tick always changes the key, even if the note reads the same as before. That is how
+    the edit history shows that the tick was handled. If there was no tick, the key stays.
     """
-    old = row.marker.keys.get("note", "")
-    if not row.ticked and old:
-        return (old, _checksum(note)) if old in _SHOWN else (_SHOWN[0], old)
-    return _SHOWN[old == _SHOWN[0]], _checksum(old + note)
+    first, second = _VISIBLE_NOTE_KEYS
+    old_key = row.marker.keys.get("note", "")
+    if row.ticked or not old_key:
+        return (second if old_key == first else first), _checksum(old_key + note)
+    if old_key in _VISIBLE_NOTE_KEYS:
+        return old_key, _checksum(note)
+    return first, old_key
 
 
 def _checksum(text: str) -> str:
-    return f"{zlib.crc32(text.encode('utf-8', 'surrogatepass')):08x}"[-_MARK:]
+    crc = zlib.crc32(text.encode("utf-8", "surrogatepass"))
+    return f"{crc:08x}"[-_NOTE_CHECKSUM_LENGTH:]
 
 
-def as_drawn(row: DashboardRow) -> object:
-    """Return what a row shows and holds, to be compared: without its box, and without all that a note of ours drops.
+def _add_note(text: str, note_key: str, note: str = "", *, short: bool = True) -> str:
+    """Set the ``note`` key in a row's text, and show ``note`` below the headline if it is given."""
+    headline, details = split_row(text)
+    if note:
+        sentence = format_message(truncate(note, keep_last=_NOTE_SIGNATURE_LENGTH))
+        details.insert(0, f"- Note: {sentence} {_NOTE_MARKER}")
 
-    Two rows that are the same here are, with the same note on them, the same in all that is shown.
-    """
-    keys = {key: value for key, value in row.marker.keys.items() if key != "note"}
-    return keys, _parts(row.texts[0])
-
-
-def at_least(row: DashboardRow) -> object:
-    """Return what is left of a row to be compared where a full body also takes its failed deploy (decision 0116)."""
-    keys = {key: value for key, value in row.marker.keys.items() if key not in {"note", *_FAILURE}}
-    return keys, _parts(row.least or row.texts[0])
-
-
-def _parts(text: str) -> tuple[str, list[str]]:
-    """Return a row's line without its marker, and what stands below it, without notes that were put on it later."""
-    first, *rest = text.split("\n")
-    body = [part.removeprefix("  ") for part in rest[:-1] if not _is_note(part)]
-    found = ending(first)
-    return (found[0] if found else first).removesuffix(" "), body
-
-
-def _is_note(line: str) -> bool:
-    found = ending(line)
-    return found is not None and found[1].kind == "note"
-
-
-def _without_box(text: str) -> str:
-    return PLAIN + text.removeprefix(UNTICKED) if text.startswith(UNTICKED) else text
-
-
-def _with_note(text: str, mark: str, note: str = "", *, short: bool = True) -> str:
-    """Return a row's text with ``mark`` in its marker, and with the words of the ``note`` where they are given."""
-    line, body = _parts(text)
-    shown = [f"- Note: {prose(cut(note, end=_SIGNED))} {NOTE}"] if note else []
-    return row_text(
-        line, Marker("row", {**_keys(text), "note": mark}), [*shown, *body], short=short
-    )
-
-
-def _keys(text: str) -> dict[str, str]:
-    found = ending(text.split("\n", maxsplit=1)[0])
-    return {key: value for key, value in found[1].keys.items() if key not in _FORM} if found else {}
+    marked = split_marker(text.partition("\n")[0])
+    keys = omit_keys(marked.marker, *FORM_KEYS) if marked else {}
+    keys["note"] = note_key
+    return format_row(headline, Marker("row", keys), details, short=short)

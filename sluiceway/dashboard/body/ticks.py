@@ -1,342 +1,235 @@
-"""Which boxes are ticked and by whom, from the issue's edit history; and whether the ticked row is one that we drew."""
+"""Finds out from the edit history who ticked each box.
 
-from collections.abc import Callable, Sequence
+GitHub says who edited an issue, but not who clicked a box. A tick therefore belongs to the newest
+edit that changed its row from unticked to ticked, and changed nothing else in that row. Edits of
+our own bot are skipped, because they only carry ticks over. If the history leaves any doubt, the
+tick belongs to nobody and deploys nothing.
+"""
+
+from collections.abc import Sequence
 from dataclasses import dataclass
-from datetime import datetime, timedelta
+from datetime import timedelta
 from itertools import takewhile
 from typing import Literal
 
-from sluiceway.dashboard.body.board import Board
-from sluiceway.dashboard.body.parsing import parse, plain_lines, same
-from sluiceway.dashboard.body.rows import TICKED, DashboardRow, as_drawn, at_least
+from sluiceway.dashboard.body.authorship import check_drawn_by_us, get_exact_content
+from sluiceway.dashboard.body.history import EditHistory, IssueEdit
+from sluiceway.dashboard.body.parsing import is_same_body, parse_body, split_lines
+from sluiceway.dashboard.body.rows import TICKED, DashboardRow
 from sluiceway.model.order import sort_by_code_unit
 
-_BEHIND = "The issue's edit history does not hold the newest edit yet"
-_CUT_OFF = "The issue's edit history does not reach back to who ticked this"
-_REMOVED = "An edit of the issue that may have ticked this was removed from its history"
-_ANSWER_REMOVED = "An edit of the issue that may have used it up was removed from its history"
-_NOBODY = "No person's edit of the issue ticked this"
-_NOT_SHOWN = "The issue's edit history shows none"
-_TAKEN_BACK = "The tick was taken back"
-_DEALT_WITH = "This tick was dealt with before, and an edit of the issue brought it back. Tick again to try again"
-_NOT_ONLY = "The edit that ticked this changed more of the row than its box"
-_BROUGHT_BACK = "The edit that ticked this may have come from a page on which somebody else had ticked it. Tick again"
-_SCAN = "Scan all stacks, then tick it"
-_BY_HAND = (
-    f"Somebody edited this row by hand, so what it showed need not be what it deploys. {_SCAN}"
+_HISTORY_LAGS = "The issue's edit history does not hold the newest edit yet."
+_HISTORY_TOO_SHORT = "The issue's edit history does not reach back to who ticked this."
+_TICK_REMOVED = "An edit of the issue that may have ticked this was removed from its history."
+_HANDLING_REMOVED = "An edit of the issue that may have used it up was removed from its history."
+_NOBODY_TICKED = "No person's edit of the issue ticked this."
+_NO_TICK_IN_HISTORY = "The issue's edit history shows none."
+_TAKEN_BACK = "The tick was taken back."
+_ALREADY_HANDLED = (
+    "This tick was dealt with before, and an edit of the issue brought it back. "
+    "Tick again to try again."
 )
-_UNSEEN = (
-    f"An edit of the issue that may have changed this row was removed from its history. {_SCAN}"
+_MORE_THAN_BOX = "The edit that ticked this changed more of the row than its box."
+_FROM_OLD_PAGE = (
+    "The edit that ticked this may have come from a page on which somebody else had ticked it. "
+    "Tick again."
 )
-_TOO_LONG = f"The issue was edited so often that it can't be told whether somebody changed this row by hand. {_SCAN}"
 
-_LONGEST_RUN = timedelta(days=1)
-"""No run takes longer from its first look at the issue to its write."""
-_LONGEST_RETRY = timedelta(hours=1)
-"""No run takes longer from a write to the next one, which brings back what the first overwrote."""
+_MAX_PAGE_AGE = timedelta(days=1)
+"""An edit may come from a page that the user's browser loaded this long ago."""
 
-Box = Literal["ticked", "unticked", "absent"]
-"""How a body has a row with one hash: with its box ticked, unticked, or not at all."""
-
-
-@dataclass(frozen=True, slots=True)
-class IssueEdit:
-    """One edit of the issue's body. ``body`` is the whole text after it, None where GitHub no longer has it.
-
-    ``editor`` is a login, None of a deleted account. ``bot``: no person made it. ``ours``: our own bot did.
-    """
-
-    body: str | None
-    at: datetime
-    editor: str | None = None
-    bot: bool = False
-    ours: bool = False
+_BoxState = Literal["ticked", "unticked", "absent"]
 
 
 @dataclass(frozen=True, slots=True)
 class Tick:
-    """A ticked box of a row that can be deployed, and the edit that set it.
-
-    ``by`` is None where that can't be told, and ``why`` then says so. The edit may be another bot's or a deleted
-    account's: whether its editor may deploy is for the caller to ask.
-    """
+    """A ticked box on a deployable row."""
 
     stack: str
     hash: str
     drift: bool
-    by: IssueEdit | None = None
-    why: str = ""
+    """Whether the tick asks for a repair of drift."""
+    edit: IssueEdit | None = None
+    """The edit that ticked the box. The caller must still check that its editor may deploy."""
+    problem: str = ""
+    """Why the tick belongs to nobody, if ``edit`` is None."""
 
 
 @dataclass(frozen=True, slots=True)
 class Ticks:
-    """What is ticked, by stack id; ``stray`` are ticked rows that no tick deploys.
-
-    ``behind``: the newest edit was not there yet, so nothing could be told. Ask for the edits again.
-    """
+    """All ticked boxes of a body, sorted by stack."""
 
     ticks: tuple[Tick, ...] = ()
     stray: tuple[str, ...] = ()
-    behind: bool = False
+    """The stacks with a ticked box on a row that can't be deployed."""
+    history_lags: bool = False
+    """True if the history lacks the newest edit. The caller should read it again."""
 
 
-def ticks(body: str, edits: Sequence[IssueEdit], *, complete: bool) -> Ticks:
-    """Return the ticks of ``body``, each with the edit that set it, from the issue's ``edits``, the newest first.
+def find_ticks(body: str, edits: Sequence[IssueEdit], *, complete: bool) -> Ticks:
+    """Return the ticks of ``body``, each with the edit that set it.
 
-    Our own bot's edits are looked through: they carry ticks over. ``complete`` says that the edits reach back to the
-    issue's first text. Of a body that is no dashboard of this version nothing is a tick.
+    ``edits`` are sorted newest first, and ``complete`` says whether they reach back to the creation
+    of the issue. A body that is not a dashboard of this version has no ticks.
     """
-    board = parse(body)
+    board = parse_body(body)
     if board.root is None:
         return Ticks()
-    ticked = [
-        row
-        for row in sort_by_code_unit(board.rows.values(), key=lambda row: row.stack)
-        if row.ticked
-    ]
-    behind = not edits or edits[0].body is None or not same(edits[0].body, body)
-    history = _History(edits, complete=complete)
-    found = tuple(
-        _tick(row, None, f"{_BEHIND}.")
-        if behind
-        else _tick(row, *history.ticked_by(row.stack, row.hash or ""))
-        for row in ticked
-        if row.deployable
-    )
-    return Ticks(
-        found, tuple(row.stack for row in ticked if not row.deployable), behind and bool(found)
-    )
+
+    newest_body = edits[0].body if edits else None
+    lags = newest_body is None or not is_same_body(newest_body, body)
+    history = EditHistory(edits, complete=complete)
+
+    ticks, stray = [], []
+    for row in sort_by_code_unit(board.rows.values(), key=lambda row: row.stack):
+        if row.has_tick:
+            edit, problem = (None, _HISTORY_LAGS) if lags else _attribute_tick(history, row)
+            ticks.append(Tick(row.stack, row.hash or "", row.repairs_drift, edit, problem))
+        elif row.ticked:
+            stray.append(row.stack)
+    return Ticks(tuple(ticks), tuple(stray), history_lags=lags and bool(ticks))
 
 
-def _tick(row: DashboardRow, by: IssueEdit | None, why: str) -> Tick:
-    return Tick(row.stack, row.hash or "", repairs(row), by, why)
-
-
-def repairs(row: DashboardRow) -> bool:
-    """Tell whether a tick of the row asks for a repair of drift."""
-    return row.drift > 0 or "repair" in row.marker.keys
-
-
-def find_tick(
+def find_open_tick(
     edits: Sequence[IssueEdit], stack: str, diff_hash: str
 ) -> tuple[IssueEdit | None, str]:
-    """Return the edit whose tick of this row is still unanswered after ``edits``, or None and why there is none.
+    """Return the edit whose tick no run has handled after ``edits``, or None and the problem.
 
-    Who drew the row is not looked at: the caller compares its text with a fresh preview.
+    This does not check who drew the row. The caller compares its text with a fresh preview instead.
     """
-    index, why = _History(edits, complete=None).tick_index(stack, diff_hash)
-    if index is not None and any(edit.body is None for edit in edits[:index]):
-        return None, f"{_ANSWER_REMOVED}."
-    return (None if index is None else edits[index]), why
+    index, problem = _find_ticking_edit(EditHistory(edits, complete=None), stack, diff_hash)
+    if index is None:
+        return None, problem
+    if any(edit.body is None for edit in edits[:index]):
+        return None, _HANDLING_REMOVED
+    return edits[index], ""
 
 
-def is_answered(row: DashboardRow, before: DashboardRow | None) -> bool:
-    """Tell whether an edit dealt with a tick on ``before``: it left no box, or a new note (decision 0108)."""
-    return not row.deployable or (
-        "note" in row.marker.keys and (before is None or row.texts != before.texts)
+def is_tick_handled(row: DashboardRow, previous_row: DashboardRow | None) -> bool:
+    """Check whether an edit handled a tick on ``previous_row``, by removing the box or by a note.
+
+    A run never clears a box without doing one of the two, except by overwriting it accidentally.
+    """
+    if not row.deployable:
+        return True
+    has_changed = previous_row is None or row.texts != previous_row.texts
+    return "note" in row.marker.keys and has_changed
+
+
+def _attribute_tick(history: EditHistory, row: DashboardRow) -> tuple[IssueEdit | None, str]:
+    """Return the edit that ticked a row which our bot drew, or None and the problem."""
+    index, problem = _find_ticking_edit(history, row.stack, row.hash or "")
+    if index is None:
+        return None, problem
+    if forgery := check_drawn_by_us(history, index, row.stack):
+        return None, forgery
+    return history.edits[index], ""
+
+
+def _find_ticking_edit(history: EditHistory, stack: str, diff_hash: str) -> tuple[int | None, str]:
+    """Return the index of the edit that ticked the row with this hash, or None and the problem."""
+    for index, edit in enumerate(history.edits):
+        if edit.by_us:
+            if _has_handled_tick(history, index, stack, diff_hash):
+                return None, _ALREADY_HANDLED
+            continue
+
+        if history.is_removed(index) or history.is_removed(index + 1):
+            return None, _TICK_REMOVED
+        if index + 1 == len(history.edits):
+            break
+
+        before = _get_box_state(history.get_row(index + 1, stack), diff_hash)
+        after = _get_box_state(history.get_row(index, stack), diff_hash)
+        if before == after:
+            continue
+        problem = _check_is_click(history, index, stack) if after == "ticked" else _TAKEN_BACK
+        return (None, problem) if problem else (index, "")
+
+    if history.complete is None:
+        return None, _NO_TICK_IN_HISTORY
+    return None, _NOBODY_TICKED if history.complete else _HISTORY_TOO_SHORT
+
+
+def _get_box_state(row: DashboardRow | None, diff_hash: str) -> _BoxState:
+    if row is None or not row.deployable or row.hash != diff_hash:
+        return "absent"
+    return "ticked" if row.ticked else "unticked"
+
+
+def _has_handled_tick(history: EditHistory, index: int, stack: str, diff_hash: str) -> bool:
+    """Check whether our edit at ``index`` used up all earlier ticks of the row.
+
+    An edit that only unticked the box did not. It overwrote the tick, and a later edit of ours
+    may restore it.
+    """
+    if history.is_removed(index):
+        return False
+    row = history.get_row(index, stack)
+    if row is None:
+        return True
+    if row.has_tick:
+        return row.hash != diff_hash
+    return is_tick_handled(row, history.get_row(index + 1, stack))
+
+
+def _check_is_click(history: EditHistory, index: int, stack: str) -> str | None:
+    """Return why an edit that left the box ticked was not its editor's click on it, or None."""
+    before = history.get_row(index + 1, stack)
+    after = history.get_row(index, stack)
+    if before is None or after is None or get_exact_content(before) != get_exact_content(after):
+        return _MORE_THAN_BOX
+    if _may_come_from_old_page(history, index, stack):
+        return _FROM_OLD_PAGE
+    return None
+
+
+def _may_come_from_old_page(history: EditHistory, index: int, stack: str) -> bool:
+    """Check whether an edit may have saved somebody else's tick along with another change.
+
+    A browser saves the whole body as it was loaded. So an attacker can tick a box, wait until the
+    victim has loaded the page, and untick it. The victim's next edit then ticks the box again.
+    """
+    if _differ_in_one_line(history, index, index + 1):
+        return _may_be_click_on_other_box(history, index, stack)
+
+    editor = history.edits[index].editor
+    row = history.get_row(index, stack)
+    for earlier in history.find_edits_before(index, _MAX_PAGE_AGE):
+        if history.is_removed(earlier):
+            return True
+        introduced_tick = (
+            history.get_row(earlier, stack) == row and history.get_row(earlier + 1, stack) != row
+        )
+        if introduced_tick and history.edits[earlier].editor != editor:
+            return True
+    return False
+
+
+def _may_be_click_on_other_box(history: EditHistory, index: int, stack: str) -> bool:
+    """Check whether an edit of a single line may have been a click on another box of an old page.
+
+    If the attacker also ticks the box that the victim is about to click, the victim's edit changes
+    only the attacker's box, and so looks like a click on that one.
+    """
+    edit = history.edits[index]
+    row = history.get_row(index, stack)
+    # The editor's page can't be older than their own previous edit.
+    recent = history.find_edits_before(index, _MAX_PAGE_AGE)
+    pages = list(takewhile(lambda page: history.edits[page].editor != edit.editor, recent))
+
+    has_other_tick = (edit.body or "").lower().count(TICKED) > 1
+    if has_other_tick and any(map(history.is_removed, pages)):
+        return True
+    return any(
+        history.get_row(page, stack) == row and _differ_in_one_line(history, index, page)
+        for page in pages
     )
 
 
-class _History:
-    """The edits of an issue, each body read once. ``complete`` is None if it is not known how far they reach."""
-
-    def __init__(self, edits: Sequence[IssueEdit], *, complete: bool | None) -> None:
-        self._edits = edits
-        self._complete = complete
-        self._end = {True: _NOBODY, False: _CUT_OFF, None: _NOT_SHOWN}[complete]
-        self._boards: list[Board | None] = [
-            None if edit.body is None else parse(edit.body) for edit in edits
-        ]
-
-    def ticked_by(self, stack: str, diff_hash: str) -> tuple[IssueEdit | None, str]:
-        """Return the edit that ticked the row with this hash, or None and why it can't be told.
-
-        The ticked row has to be one that our bot drew: a row edited by hand may show one thing and approve another.
-        """
-        index, why = self.tick_index(stack, diff_hash)
-        if index is None:
-            return None, why
-        forged = self._forged(index, stack)
-        return (None, f"{forged}.") if forged else (self._edits[index], "")
-
-    def tick_index(self, stack: str, diff_hash: str) -> tuple[int | None, str]:
-        """Return the index of the edit that ticked the row with this hash, or None and why it can't be told.
-
-        It is the newest edit by anybody but our bot before which the row stood there unticked, and after which ticked.
-        """
-        for index, edit in enumerate(self._edits):
-            if edit.ours:
-                if self._dealt_with(index, stack, diff_hash):
-                    return None, f"{_DEALT_WITH}."
-                continue
-            before, after = (
-                self._box(index + 1, stack, diff_hash),
-                self._box(index, stack, diff_hash),
-            )
-            if after is None or before is None:
-                return (
-                    None,
-                    f"{_REMOVED if after is None or index + 1 < len(self._edits) else self._end}.",
-                )
-            if before != after:
-                why = self._why_no_tick(index, stack) if after == "ticked" else _TAKEN_BACK
-                return (None, f"{why}.") if why else (index, "")
-        return None, f"{self._end}."
-
-    def _why_no_tick(self, index: int, stack: str) -> str | None:
-        """Return why an edit after which a box is ticked is not its editor's tick."""
-        if _marker_and_text(self._row(index + 1, stack)) != _marker_and_text(
-            self._row(index, stack)
-        ):
-            return _NOT_ONLY
-        return _BROUGHT_BACK if self._may_be_from_old_page(index, stack) else None
-
-    def _may_be_from_old_page(self, index: int, stack: str) -> bool:
-        """Tell whether an edit may have saved somebody else's tick along with a change of something else.
-
-        That one ticks, waits until the editor has loaded the page, and unticks. By also setting the box that the editor
-        is about to click, they can make the edit look like a click on theirs.
-        """
-        edit, row = self._edits[index], self._row(index, stack)
-        recent = [
-            at
-            for at in range(index + 1, len(self._edits))
-            if edit.at - self._edits[at].at < _LONGEST_RUN
-        ]
-        if self._differ_in_one_line(index, index + 1):
-            pages = list(takewhile(lambda at: self._edits[at].editor != edit.editor, recent))
-            if (
-                any(self._boards[at] is None for at in pages)
-                and (edit.body or "").lower().count(TICKED) > 1
-            ):
-                return True
-            return any(
-                self._row(at, stack) == row and self._differ_in_one_line(index, at) for at in pages
-            )
-        return any(
-            self._boards[at] is None
-            or (
-                self._edits[at].editor != edit.editor
-                and self._row(at, stack) == row != self._row(at + 1, stack)
-            )
-            for at in recent
-        )
-
-    def _differ_in_one_line(self, index: int, other: int) -> bool:
-        lines, other_lines = (
-            plain_lines((self._edits[at].body or "").rstrip()) for at in (index, other)
-        )
-        return len(lines) == len(other_lines) and sum(map(str.__ne__, lines, other_lines)) == 1
-
-    def _dealt_with(self, index: int, stack: str, diff_hash: str) -> bool:
-        """Tell whether our edit ``index`` dealt with an earlier tick of the row, so that it can't be set again by it.
-
-        Our bot sets a tick again only where an edit of its own took it away without a word (decision 0108).
-        """
-        board = self._boards[index]
-        if board is None:
-            return False
-        row = board.rows.get(stack)
-        if row is None:
-            return True
-        if row.deployable and row.ticked:
-            return row.hash != diff_hash
-        return is_answered(row, self._row(index + 1, stack))
-
-    def _forged(self, index: int, stack: str) -> str | None:
-        """Return why the row as it stood after edit ``index`` is not one that our bot drew, or None where it is.
-
-        Our bot drew it where the edit that first had it is ours. We change rows that we carry, also forged ones: notes
-        come and go, and a full body takes a failed deploy. So it has to hold for the row with and without these.
-        """
-        return next(
-            filter(
-                None,
-                (
-                    self._not_ours(index, stack, form)
-                    for form in (_marker_and_text, as_drawn, at_least)
-                ),
-            ),
-            None,
-        )
-
-    def _not_ours(
-        self, index: int, stack: str, form: Callable[[DashboardRow], object]
-    ) -> str | None:
-        forms = [
-            row and form(row) for row in (self._row(at, stack) for at in range(len(self._edits)))
-        ]
-        having = [found is not None and found == forms[index] for found in forms]
-        first = max(at for at, has in enumerate(having) if has)
-        if not self._edits[first].ours and (self._complete or first + 1 < len(having)):
-            return _BY_HAND
-        sources = self._sources(first)
-        if len(having) in sources and not self._complete:
-            return None if self._is_drawn_anew(having) else _TOO_LONG
-        return (
-            _UNSEEN if any(self._boards[at] is None for at in sources if at < len(having)) else None
-        )
-
-    def _sources(self, index: int) -> list[int]:
-        """Return the edits that a write of ours may have copied a row from: the last one, and any we just overwrote."""
-        since = self._edits[index].at - _LONGEST_RETRY
-        ours = [
-            at
-            for at, edit in enumerate(self._edits)
-            if at > index and edit.ours and edit.at > since
-        ]
-        return [at + 1 for at in (index, *ours)]
-
-    def _is_drawn_anew(self, having: Sequence[bool]) -> bool:
-        """Tell whether a scan of all stacks drew a row, whoever made it before.
-
-        Such a scan carries a row only where it was changed while the scan ran.
-        """
-        return any(
-            has and self._is_scan_of_all(at) and self._is_settled(at, having)
-            for at, has in enumerate(having)
-        )
-
-    def _is_scan_of_all(self, index: int) -> bool:
-        """Tell whether an edit is the first of ours that a scan of all stacks made."""
-        board = self._boards[index]
-        root = board.root if board else None
-        if (
-            not self._edits[index].ours
-            or root is None
-            or not root.scan_run
-            or root.full_scan_at != root.scan_at
-        ):
-            return False
-        older = (board.root for board in self._boards[index + 1 :] if board)
-        return all(root.scan_run != found.scan_run for found in older if found)
-
-    def _is_settled(self, index: int, having: Sequence[bool]) -> bool:
-        """Tell whether it is known that nobody but us changed a row while the run behind edit ``index`` was running.
-
-        ``having`` tells after which edits the row stood there as it is.
-        """
-        since = self._edits[index].at - _LONGEST_RUN
-        within = [at for at in range(index, len(having)) if self._edits[at].at >= since]
-        if within[-1] + 1 == len(having) or any(
-            self._boards[at] is None for at in (*within, within[-1] + 1)
-        ):
-            return False
-        return all(self._edits[at].ours or having[at] == having[at + 1] for at in within)
-
-    def _row(self, index: int, stack: str) -> DashboardRow | None:
-        board = self._boards[index] if index < len(self._boards) else None
-        return board.rows.get(stack) if board else None
-
-    def _box(self, index: int, stack: str, diff_hash: str) -> Box | None:
-        board = self._boards[index] if index < len(self._boards) else None
-        row = board.rows.get(stack) if board else None
-        if board is None:
-            return None
-        if row is None or not row.deployable or row.hash != diff_hash:
-            return "absent"
-        return "ticked" if row.ticked else "unticked"
-
-
-def _marker_and_text(row: DashboardRow | None) -> object:
-    return row and (row.marker, row.texts)
+def _differ_in_one_line(history: EditHistory, index: int, other_index: int) -> bool:
+    lines = split_lines((history.edits[index].body or "").rstrip())
+    other_lines = split_lines((history.edits[other_index].body or "").rstrip())
+    if len(lines) != len(other_lines):
+        return False
+    return sum(line != other for line, other in zip(lines, other_lines, strict=True)) == 1

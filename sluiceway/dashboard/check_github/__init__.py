@@ -1,1 +1,4 @@
-"""``sluiceway check-github``: tests the dashboard's assumptions about GitHub."""
+"""``sluiceway check-github``: tests the dashboard's assumptions against a real GitHub.
+
+``probe`` runs the checks, and ``command`` reports them.
+"""

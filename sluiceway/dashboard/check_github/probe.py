@@ -1,347 +1,259 @@
-"""``sluiceway check-github``: asks a real GitHub, with a job's token, what the dashboard assumes of it.
+"""Tries out, on a real GitHub, everything that the dashboard relies on.
 
-It writes an issue that is no dashboard, and closes it; and a deployment that is no record, and deletes it.
+Much of that is not documented, such as the order and the length of an issue's edit history. The
+probe creates an issue that is not a dashboard and closes it again. It also creates a deployment
+that is not a record, and deletes it again.
 """
 
-from collections.abc import Callable, Iterator, Sequence
-from contextlib import suppress
+from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
-from pathlib import Path
-from typing import Literal
+from enum import StrEnum
+from typing import NamedTuple
 
-from sluiceway import __version__
-from sluiceway.commands.arguments import Arguments
 from sluiceway.commands.github_run import WorkflowRun
-from sluiceway.commands.output import Output
-from sluiceway.dashboard.body import LIMIT
-from sluiceway.dashboard.deployments.records import ENVIRONMENT
+from sluiceway.dashboard.body import MAX_BODY_SIZE
+from sluiceway.dashboard.deployments.records import DEFAULT_ENVIRONMENT
 from sluiceway.dashboard.errors import DashboardError, NoHistory, Unreachable
-from sluiceway.dashboard.github import Actor, GitHub, History, Issue, Kind, Role, State
-from sluiceway.dashboard.github.client import REVISIONS_A_PAGE, REVISIONS_KEPT
-from sluiceway.dashboard.issue.edit_history import MOST
-from sluiceway.dashboard.workflow import events
-from sluiceway.dashboard.workflow.result import Result
-from sluiceway.dashboard.workflow.step import bot_of
+from sluiceway.dashboard.github import AccountKind, Actor, GitHub, History, Issue, Role, State
+from sluiceway.dashboard.github.issues import REVISIONS_KEPT, REVISIONS_PER_PAGE
+from sluiceway.dashboard.issue.edit_history import MAX_EDITS, MAX_HISTORY_READS
+from sluiceway.dashboard.workflow.step import get_bot
 from sluiceway.job_log.log import JobLog
-from sluiceway.model.text import escape_markdown, format_count, make_visible
-from sluiceway.processes.signals import handle_signals
+from sluiceway.model.text import format_count
 
+# The title and the introduction identify the issues of earlier checks, so they must not change.
 TITLE = "Sluiceway's check of GitHub (no dashboard)"
+_INTRODUCTION = (
+    "`sluiceway check-github` made this issue to try what a job's token can do. "
+    "Nothing here deploys anything."
+)
 TASK = "sluiceway-check"
-_ABOUT = "`sluiceway check-github` made this issue to try what a job's token can do. Nothing here deploys anything."
-_BOX = "- [ ] Click this box while the job waits"
-_EDITS = REVISIONS_KEPT + 5
-_TRIES = 4
-"""How often the history is asked for until it has the newest edit: as often as a tick's run does."""
-_WHO_TICKED = "Nobody can be told to have ticked, so no tick deploys anything."
 
-Verdict = Literal["Works", "Does not work", "Could not be asked"]
-_WORKS: Verdict = "Works"
-_FAILS: Verdict = "Does not work"
-_UNASKED: Verdict = "Could not be asked"
+_EDITS_TO_OVERFLOW = REVISIONS_KEPT + 5
+_MAX_LIST_READS = 4
+_DEPLOYMENTS_TO_READ = 20
+_TICKER_UNKNOWN = "Nobody can be told to have ticked, so no tick deploys anything."
+
+
+class Verdict(StrEnum):
+    """The outcome of a check. The report lists them in this order."""
+
+    FAILS = "Does not work"
+    WORKS = "Works"
+    UNCHECKED = "Could not be asked"
 
 
 @dataclass(frozen=True, slots=True)
-class Answer:
-    """What came of one assumption, the ``claim``. ``words`` say what was seen, and what follows from it."""
+class Finding:
+    """The result of one check. ``detail`` says what was observed, and what follows from it."""
 
     verdict: Verdict
-    claim: str
-    words: str = ""
+    subject: str
+    detail: str = ""
 
 
-class _Unasked(Exception):
-    """A question can't be put; the text says why."""
+class _Check(NamedTuple):
+    subject: str
+    run: Callable[[], str]
+    """Returns what it observed, or raises ``DashboardError`` if GitHub is not as we assume."""
+    consequence: str
+    """What a failure means for the user."""
 
 
-_OUT_OF_REACH = (
-    Answer(
-        _UNASKED,
-        "Whether a click from an old browser tab changes only the box",
-        "No job can make one. Sluiceway deploys nothing from a row that an edit changed.",
-    ),
-    Answer(
-        _UNASKED,
-        "Keeping a comment on a pull request",
-        "Only a pull request's own run has that token: the first one with `pr-comment` shows it.",
-    ),
-)
-
-
-def check_github(args: Arguments, output: Output, probe: "Probe", result: Result) -> None:
-    """Ask everything and report it. What does not work is a problem of ``result``, and so is a doubt about ticks."""
-    run = probe.run
-    if why := events.why_unsafe(run):
-        raise DashboardError(why)
-    run.require_attempt()
-    with handle_signals():  # a job that is cancelled tidies up too
-        try:
-            for answer in probe.answers():
-                probe.log.write(make_visible(f"{answer.verdict}: {answer.claim}"))
-                probe.found.append(answer)
-        finally:
-            left = list(probe.tidy_up())
-    answers = [*probe.found, *_OUT_OF_REACH]
-    failed = [it for it in answers if it.verdict == _FAILS]
-    result.problems += [make_visible(f"Does not work: {it.claim}. {it.words}") for it in failed]
-    if failed:
-        verdict = f"{format_count(len(failed), 'thing')} that Sluiceway needs {'does' if len(failed) == 1 else 'do'} not work"  # noqa: E501
-    elif probe.lost:
-        verdict = "GitHub did not answer everything: run this again"
-        result.problems.append(f"{verdict}.")
-    else:
-        verdict = "All that could be asked works"
-    head = f"Sluiceway {__version__} on {run.server}: {verdict}."
-    output.text(_report(head, answers, left, make_visible))
-    for problem in result.problems:
-        probe.log.annotate("error", problem)
-    if summary := args.environ.get("GITHUB_STEP_SUMMARY"):
-        # stdout has the same
-        with suppress(OSError), Path(summary).open("a", encoding="utf-8") as file:
-            file.write(_report(head, answers, left, _as_markdown))
-
-
-def _report(
-    head: str, answers: Sequence[Answer], left: Sequence[str], inert: Callable[[str], str]
-) -> str:
-    parts = {
-        verdict: [f"{it.claim}. {it.words}".strip() for it in answers if it.verdict == verdict]
-        for verdict in (_FAILS, _WORKS, _UNASKED)
-    }
-    lists = [*parts.items(), ("Left behind", left)]
-    blocks = (
-        f"{title}:\n" + "".join(f"- {inert(it)}\n" for it in lines)
-        for title, lines in lists
-        if lines
-    )
-    return "\n".join([f"{inert(head)}\n", *blocks])
-
-
-def _as_markdown(text: str) -> str:
-    """Return a sentence in which GitHub's own words do nothing. Backticks of ours would only stand there escaped."""
-    return escape_markdown(text.replace("`", ""))
+class _Unchecked(Exception):
+    """A check can't be run. The message says why."""
 
 
 @dataclass
 class Probe:
-    """The questions. Each method that puts one returns what was seen, and raises where that is not as assumed.
-
-    ``actor`` started the run. ``minutes`` is how long to wait for a person's click.
-    """
+    """Runs the checks, and tracks what they have created."""
 
     github: GitHub
     run: WorkflowRun
     log: JobLog
     actor: str
-    minutes: int
+    """The login of whoever started the run."""
+    wait_minutes: int
+    """How long to wait for a user's click."""
     now: Callable[[], datetime]
-    found: list[Answer] = field(default_factory=list)
-    lost: bool = False
-    """Whether a question went without an answer from GitHub."""
+
+    missed_response: bool = False
+    """True if GitHub did not respond during a check."""
     _bot: Actor | None = None
     _issue: Issue | None = None
     _bodies: list[str] = field(default_factory=list)
-    _readable: bool = False
-    _deployment: int | None = None
+    """Every version of the issue's body, oldest first."""
+    _can_read_history: bool = False
+    _deployment_id: int | None = None
 
-    def answers(self) -> Iterator[Answer]:
-        """Put the questions, one after the other. One that fails keeps only those from being put that build on it."""
-        no_lock = "No tick gets a record, so none deploys. It takes `deployments: write`."
-        questions = (
-            ("Acting as a bot", self._who, "Sluiceway refuses to work with it."),
-            (
+    def run_checks(self) -> Iterator[Finding]:
+        """Run the checks in order. A failure only prevents the checks that build on it."""
+        for check in self._list_checks():
+            try:
+                yield Finding(Verdict.WORKS, check.subject, check.run())
+            except _Unchecked as error:
+                yield Finding(Verdict.UNCHECKED, check.subject, str(error))
+            except Unreachable as error:
+                self.missed_response = True
+                yield Finding(Verdict.UNCHECKED, check.subject, str(error))
+            except NoHistory as error:
+                # This message already states the consequence.
+                yield Finding(Verdict.FAILS, check.subject, str(error))
+            except DashboardError as error:
+                yield Finding(Verdict.FAILS, check.subject, f"{error} {check.consequence}")
+
+    def _list_checks(self) -> list[_Check]:
+        return [
+            _Check("Acting as a bot", self._check_bot, "Sluiceway refuses to work with it."),
+            _Check(
                 "Writing an issue and finding it again",
-                self._write,
+                self._check_issue,
                 "No dashboard: it takes `issues: write`.",
             ),
-            ("Reading an issue's edit history", self._history, _WHO_TICKED),
-            ("Telling who clicked a box", self._click, _WHO_TICKED),
-            (
-                f"Writing an issue of {LIMIT:,} characters",
-                self._largest,
+            _Check("Reading an issue's edit history", self._check_history, _TICKER_UNKNOWN),
+            _Check("Telling who clicked a box", self._check_click, _TICKER_UNKNOWN),
+            _Check(
+                f"Writing an issue of {MAX_BODY_SIZE:,} characters",
+                self._check_largest_body,
                 "A dashboard of many stacks can't be written.",
             ),
-            (
+            _Check(
                 "Reading the newest edits without a gap",
-                self._kept,
+                self._check_long_history,
                 "A tick may be put down to the wrong person.",
             ),
-            ("Commenting on an issue", self._comment, "Only the log says why a tick was refused."),
-            ("Asking for a person's role", self._role, "No tick deploys anything."),
-            ("Writing a deployment record and reading it back", self._record, no_lock),
-            (
+            _Check(
+                "Commenting on an issue",
+                self._check_comment,
+                "Only the log says why a tick was refused.",
+            ),
+            _Check("Asking for a person's role", self._check_role, "No tick deploys anything."),
+            _Check(
+                "Writing a deployment record and reading it back",
+                self._check_deployment,
+                "No tick gets a record, so none deploys. It takes `deployments: write`.",
+            ),
+            _Check(
                 "Comparing commits",
-                self._compare,
+                self._check_compare,
                 "Pushes are not scanned. It takes `contents: read`.",
             ),
-            (
+            _Check(
                 "Asking whether a run has ended",
-                self._run,
+                self._check_run,
                 "A dead run's record stays open. It takes `actions: read`.",
             ),
-        )
-        for claim, ask, otherwise in questions:
-            try:
-                yield Answer(_WORKS, claim, ask())
-            except (_Unasked, Unreachable) as error:
-                self.lost |= isinstance(error, Unreachable)
-                yield Answer(_UNASKED, claim, str(error))
-            except NoHistory as error:  # it says what follows
-                yield Answer(_FAILS, claim, str(error))
-            except DashboardError as error:
-                yield Answer(_FAILS, claim, f"{error} {otherwise}")
+        ]
 
-    def tidy_up(self) -> Iterator[str]:
-        """Close and delete what was made, also by an earlier check that was killed; yield what is left."""
-        if self._issue is not None:
-            yield self._closed(self._issue)
-        if self._deployment is not None:
-            try:
-                self.github.create_status(
-                    self._deployment, State.INACTIVE, "Only a check: nothing was deployed."
-                )
-                self.github.delete_deployment(self._deployment)
-            except DashboardError as error:
-                yield f"A deployment with the task {TASK}, which deployed nothing and which Sluiceway ignores. {error}"
-            yield f"The environment {ENVIRONMENT}, which the dashboard's records use too. No job can delete one."
-
-    def _closed(self, issue: Issue) -> str:
-        body = f"{_ABOUT} The check is over, and its run has the result: {self.run.url}"
-        try:
-            self.github.update_issue(
-                issue.number, body=body, state="closed", state_reason="not_planned"
-            )
-            for other in self.github.open_issues(self._token().login):
-                if (
-                    other.title == TITLE
-                    and other.body.startswith(_ABOUT)
-                    and other.number < issue.number
-                ):
-                    self.github.update_issue(
-                        other.number, body=_ABOUT, state="closed", state_reason="not_planned"
-                    )
-        except DashboardError as error:
-            return f"The issue {issue.url}, perhaps still open: close it. {error}"
-        return f"The closed issue {issue.url}. Only an admin can delete one."
-
-    def _token(self) -> Actor:
-        if self._bot is None:
-            raise _Unasked("That takes a bot's token.")
-        return self._bot
-
-    def _own_issue(self) -> Issue:
-        if self._issue is None:
-            raise _Unasked("That takes an issue of our own.")
-        return self._issue
-
-    def _who(self) -> str:
-        self._bot = bot_of(self.github)
+    def _check_bot(self) -> str:
+        self._bot = get_bot(self.github)
         return f"The token is that of {self._bot.login}."
 
-    def _write(self) -> str:
-        bot = self._token()
-        self._bodies.append(f"{_ABOUT}\n\nRun: {self.run.url}")
-        self._issue = issue = self.github.create_issue(title=TITLE, body=self._bodies[0], labels=[])
-        self._edit(
-            "<!-- a marker -->\n\n- A row, äß→😀\n  <details><summary>A fold</summary>\n\n  </details>"
+    def _check_issue(self) -> str:
+        bot = self._require_bot()
+        self._bodies.append(f"{_INTRODUCTION}\n\nRun: {self.run.url}")
+        issue = self._issue = self.github.create_issue(title=TITLE, body=self._bodies[0], labels=[])
+        self._edit_issue(
+            "<!-- a marker -->\n\n- A row, äß→😀\n"
+            "  <details><summary>A fold</summary>\n\n  </details>"
         )
-        self._edit("Another edit.")
-        for again in range(1, _TRIES + 1):
-            if any(it.number == issue.number for it in self.github.open_issues(bot.login)):
+        self._edit_issue("Another edit.")
+
+        for attempt in range(_MAX_LIST_READS):
+            if issue.number in {
+                listed.number for listed in self.github.list_open_issues(bot.login)
+            }:
                 return ""
-            self.github.pause(again)
+            self.github.pause(attempt + 1)
         raise DashboardError("The list of the bot's open issues lacks it.")
 
-    def _edit(self, words: str, *, size: int = 0) -> None:
-        body = f"{_ABOUT}\n\n{words}".ljust(size, ".")
-        written = self.github.write_body(self._own_issue().number, body, was=self._bodies[-1])
-        self._bodies.append(written.body)
-        if written.body != body:
-            raise DashboardError("GitHub keeps another text than was written.")
+    def _check_history(self) -> str:
+        if len(self._bodies) <= 1:
+            raise _Unchecked("That takes an issue that was edited.")
 
-    def _caught_up(self, most: int) -> History:
-        """Return the history once it has the newest edit."""
-        for again in range(_TRIES):
-            history = self.github.history(self._own_issue().number, most=most, again=again)
-            if history.edits and history.edits[0].body == self._bodies[-1]:
-                return history
-        raise DashboardError(
-            "Its first entry is not the whole text after the newest edit, also after some seconds."
-        )
-
-    def _history(self) -> str:
-        if len(self._bodies) < 2:  # noqa: PLR2004 - as it was created, and an edit
-            raise _Unasked("That takes an issue that was edited.")
-        history = self._caught_up(REVISIONS_A_PAGE)
-        if [edit.body for edit in history.edits] != self._bodies[::-1]:
+        edits = self._read_current_history(REVISIONS_PER_PAGE).edits
+        if [edit.body for edit in edits] != self._bodies[::-1]:
             raise DashboardError("It does not hold each version whole, the newest first.")
-        if any(edit.editor != self._bot for edit in history.edits):
+        if any(edit.editor != self._bot for edit in edits):
             raise DashboardError("It does not name the bot as the editor of the bot's edits.")
-        self._readable = True
+        self._can_read_history = True
         return "It holds each version whole, the newest first, with its editor."
 
-    def _need_history(self) -> None:
-        if not self._readable:
-            raise _Unasked("That takes the edit history.")
-
-    def _click(self) -> str:
-        self._need_history()
-        if not self.minutes:
-            raise _Unasked(
+    def _check_click(self) -> str:
+        self._require_history()
+        if not self.wait_minutes:
+            raise _Unchecked(
                 "That takes a person: give `--wait MINUTES`, and click the box that the log names."
             )
-        issue, until = self._own_issue(), self.now() + timedelta(minutes=self.minutes)
-        self._edit(_BOX)
-        self.log.annotate(
-            "notice", f"Click the box in {issue.url} within {format_count(self.minutes, 'minute')}."
-        )
-        while (body := self.github.issue(issue.number).body) == self._bodies[-1]:
-            if self.now() >= until:
-                raise _Unasked(
-                    f"Nobody clicked the box within {format_count(self.minutes, 'minute')}."
-                )
-            self.github.pause(3)
+
+        self._edit_issue("- [ ] Click this box while the job waits")
+        expected_body = self._bodies[-1].replace("[ ]", "[x]")
+        body = self._wait_for_edit()
         self._bodies.append(body)
-        editor = self._caught_up(1).edits[0].editor
-        if editor.kind is not Kind.PERSON:
+
+        editor = self._read_current_history(1).edits[0].editor
+        if editor.kind is not AccountKind.PERSON:
             raise DashboardError(f"The history names {editor.login} as the editor.")
-        if body.replace("\r\n", "\n").rstrip() != self._bodies[-2].replace("[ ]", "[x]"):
-            raise _Unasked(
+        if body.replace("\r\n", "\n").rstrip() != expected_body:
+            raise _Unchecked(
                 f"{editor.login} changed more than the box: run this again, and only click it."
             )
         return f"{editor.login} clicked, and only the box changed."
 
-    def _largest(self) -> str:
-        self._edit("As long as an issue may be", size=LIMIT)
-        if self._readable:
-            self._caught_up(1)
+    def _wait_for_edit(self) -> str:
+        issue = self._require_issue()
+        deadline = self.now() + timedelta(minutes=self.wait_minutes)
+        duration = format_count(self.wait_minutes, "minute")
+        self.log.annotate("notice", f"Click the box in {issue.url} within {duration}.")
+        while True:
+            body = self.github.get_issue(issue.number).body
+            if body != self._bodies[-1]:
+                return body
+            if self.now() >= deadline:
+                raise _Unchecked(f"Nobody clicked the box within {duration}.")
+            # This waits about eight seconds.
+            self.github.pause(3)
+
+    def _check_largest_body(self) -> str:
+        self._edit_issue("As long as an issue may be", pad_to=MAX_BODY_SIZE)
+        if self._can_read_history:
+            self._read_current_history(1)
         return ""
 
-    def _kept(self) -> str:
-        self._need_history()
-        self.log.write(f"The issue is edited {_EDITS} times, which takes about two minutes.")
-        for count in range(_EDITS):
-            self._edit(f"Edit {count + 1} of {_EDITS}.")
-        history, written = self._caught_up(MOST), self._bodies[::-1]
-        bodies = [edit.body for edit in history.edits]
+    def _check_long_history(self) -> str:
+        """Make more edits than GitHub keeps, and check that the client returns no hidden gap."""
+        self._require_history()
+        self.log.write(
+            f"The issue is edited {_EDITS_TO_OVERFLOW} times, which takes about two minutes."
+        )
+        for count in range(_EDITS_TO_OVERFLOW):
+            self._edit_issue(f"Edit {count + 1} of {_EDITS_TO_OVERFLOW}.")
+
+        history = self._read_current_history(MAX_EDITS)
+        written = self._bodies[::-1]
         if any(edit.editor != self._bot and edit.body not in written for edit in history.edits):
-            raise _Unasked("Somebody edited the issue meanwhile: run this again.")
-        if bodies != (written if history.whole else written[: len(bodies)]):
+            raise _Unchecked("Somebody edited the issue meanwhile: run this again.")
+
+        bodies = [edit.body for edit in history.edits]
+        expected = written if history.complete else written[: len(bodies)]
+        if bodies != expected:
             raise DashboardError(
                 f"Of {len(written)} versions GitHub gives {len(bodies)}, and Sluiceway sees no gap."
             )
         return f"Of {len(written)} versions, the newest {len(bodies)} can be relied on."
 
-    def _comment(self) -> str:
-        self.github.comment(self._own_issue().number, "A comment of `sluiceway check-github`.")
+    def _check_comment(self) -> str:
+        issue = self._require_issue()
+        self.github.comment_on_issue(issue.number, "A comment of `sluiceway check-github`.")
         return ""
 
-    def _role(self) -> str:
+    def _check_role(self) -> str:
         if not self.actor or self.actor.endswith("[bot]"):
-            raise _Unasked("That takes a run that a person started.")
-        permission = self.github.permission(self.actor)
-        if permission is None or permission.user.kind is not Kind.PERSON:
+            raise _Unchecked("That takes a run that a person started.")
+
+        permission = self.github.get_permission(self.actor)
+        if permission is None or permission.user.kind is not AccountKind.PERSON:
             raise DashboardError(f"GitHub knows no person {self.actor}, who started this run.")
         if self.run.event == "workflow_dispatch" and permission.role < Role.WRITE:
             raise DashboardError(
@@ -349,35 +261,115 @@ class Probe:
             )
         return f"That of {self.actor} is {permission.role.name.lower()}."
 
-    def _record(self) -> str:
-        github, bot, payload = self.github, self._token(), {"check": self.run.url}
-        about = "Only a check of Sluiceway: nothing is deployed."
-        made = github.create_deployment(
-            sha=self.run.sha, task=TASK, environment=ENVIRONMENT, payload=payload, description=about
+    def _check_deployment(self) -> str:
+        bot = self._require_bot()
+        payload = {"check": self.run.url}
+        description = "Only a check of Sluiceway: nothing is deployed."
+        created = self.github.create_deployment(
+            sha=self.run.sha,
+            task=TASK,
+            environment=DEFAULT_ENVIRONMENT,
+            payload=payload,
+            description=description,
         )
-        self._deployment = made.id
-        github.create_status(made.id, State.QUEUED, about, self.run.url)
-        wanted = (made.id, TASK, payload, bot, State.QUEUED, self.run.url)
-        for again in range(1, _TRIES + 1):
-            for it, status in github.latest_statuses(ENVIRONMENT, REVISIONS_A_PAGE):
-                if (
-                    status
-                    and (it.id, it.task, it.payload, it.creator, status.state, status.log_url)
-                    == wanted
-                ):
+        self._deployment_id = created.id
+        self.github.create_status(created.id, State.QUEUED, description, self.run.url)
+
+        for attempt in range(_MAX_LIST_READS):
+            listed = self.github.list_latest_statuses(DEFAULT_ENVIRONMENT, _DEPLOYMENTS_TO_READ)
+            for deployment, status in listed:
+                if deployment.id != created.id or status is None:
+                    continue
+                fields = (deployment.task, deployment.payload, deployment.creator)
+                is_queued = status.state is State.QUEUED and status.log_url == self.run.url
+                if fields == (TASK, payload, bot) and is_queued:
                     return ""
-            github.pause(again)
+            self.github.pause(attempt + 1)
         raise DashboardError("The list of deployments does not show it as it was written.")
 
-    def _compare(self) -> str:
-        found = self.github.compare(self.run.sha, self.run.sha)
-        if found is None or not found.ahead:
+    def _check_compare(self) -> str:
+        comparison = self.github.compare(self.run.sha, self.run.sha)
+        if comparison is None or not comparison.ahead:
             raise DashboardError("GitHub does not compare this run's commit with itself.")
         return ""
 
-    def _run(self) -> str:
+    def _check_run(self) -> str:
         attempt = self.run.require_attempt()
-        found = self.github.run(attempt.run, attempt.number)
-        if found is None or found.ended is not None:
+        run = self.github.get_run(attempt.run, attempt.number)
+        if run is None or run.ended is not None:
             raise DashboardError("GitHub does not show this run as one that goes on.")
         return ""
+
+    def _edit_issue(self, text: str, *, pad_to: int = 0) -> None:
+        body = f"{_INTRODUCTION}\n\n{text}".ljust(pad_to, ".")
+        written = self.github.write_body(self._require_issue().number, body, base=self._bodies[-1])
+        self._bodies.append(written.body)
+        if written.body != body:
+            raise DashboardError("GitHub keeps another text than was written.")
+
+    def _read_current_history(self, limit: int) -> History:
+        """Wait for the history to include the newest edit, as long as a tick's run would wait."""
+        issue = self._require_issue()
+        for attempt in range(MAX_HISTORY_READS):
+            history = self.github.read_history(issue.number, limit=limit, attempt=attempt)
+            if history.edits and history.edits[0].body == self._bodies[-1]:
+                return history
+        raise DashboardError(
+            "Its first entry is not the whole text after the newest edit, also after some seconds."
+        )
+
+    def _require_bot(self) -> Actor:
+        if self._bot is None:
+            raise _Unchecked("That takes a bot's token.")
+        return self._bot
+
+    def _require_issue(self) -> Issue:
+        if self._issue is None:
+            raise _Unchecked("That takes an issue of our own.")
+        return self._issue
+
+    def _require_history(self) -> None:
+        if not self._can_read_history:
+            raise _Unchecked("That takes the edit history.")
+
+    def clean_up(self) -> Iterator[str]:
+        """Close and delete what the checks created. Yield a sentence for each leftover."""
+        if self._issue is not None:
+            yield self._close_issues(self._issue)
+        if self._deployment_id is None:
+            return
+
+        try:
+            # GitHub only deletes an inactive deployment.
+            description = "Only a check: nothing was deployed."
+            self.github.create_status(self._deployment_id, State.INACTIVE, description)
+            self.github.delete_deployment(self._deployment_id)
+        except DashboardError as error:
+            yield (
+                f"A deployment with the task {TASK}, which deployed nothing and which Sluiceway "
+                f"ignores. {error}"
+            )
+        yield (
+            f"The environment {DEFAULT_ENVIRONMENT}, which the dashboard's records use too. "
+            "No job can delete one."
+        )
+
+    def _close_issues(self, issue: Issue) -> str:
+        """Close our issue, and those of earlier checks that were killed."""
+        try:
+            self._close(
+                issue,
+                f"{_INTRODUCTION} The check is over, and its run has the result: {self.run.url}",
+            )
+            for other in self.github.list_open_issues(self._require_bot().login):
+                is_from_check = other.title == TITLE and other.body.startswith(_INTRODUCTION)
+                if is_from_check and other.number < issue.number:
+                    self._close(other, _INTRODUCTION)
+        except DashboardError as error:
+            return f"The issue {issue.url}, perhaps still open: close it. {error}"
+        return f"The closed issue {issue.url}. Only an admin can delete one."
+
+    def _close(self, issue: Issue, body: str) -> None:
+        self.github.update_issue(
+            issue.number, body=body, state="closed", state_reason="not_planned"
+        )

@@ -1,1 +1,1 @@
-"""Works out which stacks the commits touch."""
+"""Works out which stacks a range of commits touches, and so whose rows or code are out of date."""

@@ -1,16 +1,21 @@
-"""Which stacks commits touch: what a scan previews, what no scan has seen, and what an old checkout may not speak for.
+"""Compares a run's checkout with the last scanned commit and with the default branch.
 
-Where GitHub can't tell which files changed, all stacks count as touched (decisions 0109 and 0113).
+Runs can wait, overtake each other and be re-run, so the three commits often differ. For one stack:
+
+- It is *unscanned* if the checkout has changes to it that the dashboard does not show yet.
+- It is *superseded* if the dashboard shows changes to it that the checkout lacks.
+- It is *outdated* if the default branch has changes to it that the checkout lacks.
+
+If GitHub can't list the changed files, all stacks count as changed.
 """
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Mapping
 from contextlib import suppress
-from dataclasses import dataclass
 
-from sluiceway.dashboard.body import Board, OpenReason, Root, missing
-from sluiceway.dashboard.commits.stack_files import touched_stacks
+from sluiceway.dashboard.body import Board, PublicReason, Root, find_missing_stacks
+from sluiceway.dashboard.commits.stack_files import TouchedStacks, find_touched_stacks
 from sluiceway.dashboard.errors import Unreachable
-from sluiceway.dashboard.workflow.events import began_after_tick
+from sluiceway.dashboard.workflow.events import was_triggered_after_tick
 from sluiceway.dashboard.workflow.step import Step
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.rows import Row
@@ -18,178 +23,163 @@ from sluiceway.model.text import make_visible
 
 SUPERSEDED = "A later commit, which touches this stack, was scanned while this run was at work"
 OUTDATED = (
-    "The default branch has changes of it that this run's commit lacks, or GitHub can't tell. A newer run takes it: "
-    "to start one, tick “Scan all stacks now”."
+    "The default branch has changes of it that this run's commit lacks, or GitHub can't tell. "
+    "A newer run takes it: to start one, tick “Scan all stacks now”."
 )
-TICK_AGAIN = "The next run, or “Scan all stacks now”, draws this row anew; if it has a box then, tick it again."
-MOST_SKIPPED = 20
-"""Skipped stacks that get a row: hundreds of samples must not take the room of the stacks that were asked for."""
-_NO_SCAN = "there was no scan to compare with"
+TICK_AGAIN = (
+    "The next run, or “Scan all stacks now”, draws this row anew; "
+    "if it has a box then, tick it again."
+)
+NO_PREVIOUS_SCAN = "there was no scan to compare with"
+
+MAX_SKIPPED_ROWS = 20
+"""Only this many skipped stacks get a row, so that a repo's samples don't crowd out real stacks."""
 
 
-@dataclass(frozen=True, slots=True)
-class Scope:
-    """The stacks to preview, and ``why`` in a sentence. A ``full`` scan drops the rows of all others.
-
-    ``outdated``: a later commit was scanned already, and nothing is to be written.
-    """
-
-    stacks: tuple[str, ...]
-    why: str
-    full: bool = True
-    outdated: bool = False
-
-
-def scan_scope(step: Step, board: Board, *, only_due: bool = False) -> Scope:
-    """Return what a scan has to preview; with ``only_due`` what can't wait for the next push, unless all is asked for.
-
-    A push is compared with the last commit that was scanned, since GitHub may drop the run of a push that waited.
-    """
-    run, everything, only_due = step.run, tuple(step.stacks), only_due and not board.rescan
-    untouched = untouched_stacks(step, board, run.sha)
-    if untouched is not None and board.root is not None:
-        wanted, later = (
-            unseen_stacks(step, board) if only_due else everything,
-            board.root.scan_sha[:7],
-        )
-        rest = tuple(stack for stack in wanted if stack in untouched)
-        if run.event == "push" or not rest:
-            return Scope((), f"A later commit ({later}) was scanned already.", outdated=True)
-        scanned = f"{len(rest)} of {len(everything)} stacks are scanned"
-        return Scope(
-            rest, f"{scanned}: a later commit ({later}) touches the others.", full=not only_due
-        )
-    if run.event != "push" and not only_due:
-        return Scope(everything, "All stacks are scanned.")
-    touched, why_all = _since_scan(step, board)
-    # what was scanned may be later than what the branch has now
-    if run.payload.get("forced") is True:
-        why_all = "the branch was moved by force"
-    if why_all or board.root is None or not board.root.full_scan_at:
-        return Scope(everything, f"All stacks are scanned: {why_all or _NO_SCAN}.")
-    more = {*unseen_stacks(step, board), *(() if only_due else _unreliable(board))}.intersection(
-        everything
-    ) - touched
-    why = f"The pushed files belong to {len(touched)} of {len(everything)} stacks; {len(more)} more need a look."
-    return Scope(sorted_unique(touched | more), why, full=False)
-
-
-def unseen_stacks(step: Step, board: Board) -> tuple[str, ...]:
-    """Return the stacks that this checkout can speak for and that have no row, or one that no preview drew."""
-    without = (row.stack for row in board.rows.values() if row.unseen and row.stack in step.stacks)
-    # Only some of the stacks that are skipped get a row, and no scan changes that.
-    skips = sum(row.state == "skipped" for row in board.rows.values()) >= MOST_SKIPPED
-    due = [stack.id for stack in step.stacks.values() if not skips or stack.origin == "entry"]
-    found = step.stacks if board.root is None else sorted_unique((*missing(board, due), *without))
-    return tuple(stack for stack in found if not is_superseded(step, board, stack))
-
-
-def unscanned_stacks(step: Step, board: Board) -> set[str]:
-    """Return the stacks that commits between the last scan and this checkout touch: their rows may be past."""
-    if not step.run.sha or untouched_stacks(step, board, step.run.sha) is not None:
+def find_unscanned_stacks(step: Step, board: Board) -> set[str]:
+    """Return the stacks that changed between the last scan and this checkout."""
+    if not step.run.sha or find_still_current_stacks(step, board, step.run.sha) is not None:
         return set()
-    return _since_scan(step, board)[0]
+    changed_stacks, _ = find_changes_since_scan(step, board)
+    return changed_stacks
 
 
-def outdated_stacks(step: Step, ticks: Mapping[str, str]) -> set[str]:
-    """Return those of the ticked stacks that the default branch has changed since this checkout.
-
-    ``ticks`` says when each was ticked. GitHub is asked, since any job can rewrite the issue's marker. It need not
-    be for the ticks that began this run: its commit was the newest then.
-    """
-    stacks = {
-        stack for stack, ticked_at in ticks.items() if not began_after_tick(step.run, ticked_at)
-    }
-    branch = f"heads/{step.run.default_branch}"
-    with suppress(Unreachable):  # the answer holds the commit's diff, which GitHub may give up on
-        if not stacks or not step.run.sha or step.github.commit(branch) == step.run.sha:
-            return set()
-    comparison = step.github.compare(step.run.sha, branch)
-    if comparison is None or comparison.files is None:
-        return stacks
-    return stacks & _touched_by(step, comparison.files)[0]
-
-
-def _since_scan(step: Step, board: Board) -> tuple[set[str], str]:
-    """Return the stacks that changed from the last scan to the checkout, and why where all count as changed."""
-    scanned = board.root.scan_sha if board.root else ""
-    if not (scanned and step.run.sha):
-        return set(step.stacks), _NO_SCAN
-    if scanned == step.run.sha:
+def find_changes_since_scan(step: Step, board: Board) -> tuple[set[str], str]:
+    """Return the stacks that changed since the last scan, and why, if that is all of them."""
+    scanned_sha = board.root.scan_sha if board.root else ""
+    if not scanned_sha or not step.run.sha:
+        return set(step.stacks), NO_PREVIOUS_SCAN
+    if scanned_sha == step.run.sha:
         return set(), ""
-    if scanned not in step.touched:
-        changed = step.github.compare(scanned, step.run.sha)
-        if changed is None or changed.files is None:
-            step.touched[scanned] = set(step.stacks), "GitHub can't tell what changed"
-        else:
-            touched, shared = _touched_by(step, changed.files)
-            step.touched[scanned] = (
-                touched,
-                "" if shared is None else f"{make_visible(shared)} belongs to none alone",
-            )
-    return step.touched[scanned]
+
+    if scanned_sha not in step.changed_stacks_cache:
+        step.changed_stacks_cache[scanned_sha] = _compare_with_checkout(step, scanned_sha)
+    return step.changed_stacks_cache[scanned_sha]
 
 
-def _unreliable(board: Board) -> Iterator[str]:
-    """Yield the stacks whose row is not from a good preview."""
-    for row in board.rows.values():
-        if row.state != "in-sync" and (row.state not in ("pending", "drift") or row.hash is None):
-            yield row.stack
+def _compare_with_checkout(step: Step, scanned_sha: str) -> tuple[set[str], str]:
+    comparison = step.github.compare(scanned_sha, step.run.sha)
+    if comparison is None or comparison.files is None:
+        return set(step.stacks), "GitHub can't tell what changed"
+
+    stacks, shared_file = _match_files(step, comparison.files)
+    if shared_file is None:
+        return stacks, ""
+    return stacks, f"{make_visible(shared_file)} belongs to none alone"
 
 
 def is_superseded(step: Step, board: Board, stack: str, sha: str | None = None) -> bool:
-    """Tell whether a commit later than ``sha``, by default the run's, was scanned and touches ``stack``."""
-    untouched = untouched_stacks(step, board, step.run.sha if sha is None else sha)
-    return untouched is not None and stack not in untouched
+    """Check whether a scanned commit after ``sha``, by default the run's, touches the stack."""
+    still_current = find_still_current_stacks(step, board, step.run.sha if sha is None else sha)
+    return still_current is not None and stack not in still_current
 
 
-def untouched_stacks(step: Step, board: Board, sha: str) -> frozenset[str] | None:
-    """Return the stacks that no commit between ``sha`` and the last scan touches; None unless ``sha`` is the older."""
+def find_still_current_stacks(step: Step, board: Board, sha: str) -> frozenset[str] | None:
+    """If a later commit than ``sha`` was scanned, return the stacks that are the same in both.
+
+    Return None if ``sha`` is not older than the scanned commit.
+    """
     root = board.root
     if root is None or not sha or root.scan_sha in ("", sha):
         return None
-    if (sha, root.scan_sha) not in step.untouched:
-        step.untouched[sha, root.scan_sha] = _compared(step, sha, root)
-    return step.untouched[sha, root.scan_sha]
+
+    key = (sha, root.scan_sha)
+    if key not in step.current_stacks_cache:
+        step.current_stacks_cache[key] = _compare_with_scan(step, sha, root)
+    return step.current_stacks_cache[key]
 
 
-def _compared(step: Step, sha: str, root: Root) -> frozenset[str] | None:
-    def leads(base: str, head: str) -> bool | None:
-        found = step.github.compare(base, head)
-        return found is not None and found.ahead
-
-    # The branch may have been moved by force. So its tip is never the older, nor is any commit on it older than one
-    # that is on it no more.
-    branch, scanned = f"heads/{step.run.default_branch}", root.scan_sha
-    with suppress(Unreachable):  # the answer holds the commit's diff, which GitHub may give up on
-        if step.github.commit(branch) == sha:
-            return None
-    if (since := step.github.compare(sha, scanned)) is None:
+def _compare_with_scan(step: Step, sha: str, root: Root) -> frozenset[str] | None:
+    # After a force push, ancestry alone does not say which commit is older. The branch's tip is
+    # never the older one, nor is a commit on the branch older than one that has left the branch.
+    if _is_branch_tip(step, sha):
         return None
-    if not since.ahead:
-        is_later = leads(scanned, sha)
-        if is_later or (
-            is_later is None and sha == step.run.sha and _began_after(step, root.scan_run)
-        ):
-            return None
-    if leads(sha, branch) and leads(scanned, branch) is False:
+
+    comparison = step.github.compare(sha, root.scan_sha)
+    if comparison is None:
         return None
-    return (
-        frozenset()
-        if since.files is None
-        else frozenset(step.stacks) - _touched_by(step, since.files)[0]
-    )
+    if not comparison.ahead and _is_after_scan(step, sha, root):
+        return None
+
+    branch = _get_branch_ref(step)
+    if _is_ancestor(step, sha, branch) and _is_ancestor(step, root.scan_sha, branch) is False:
+        return None
+
+    if comparison.files is None:
+        return frozenset()
+    return frozenset(step.stacks) - _match_files(step, comparison.files).stacks
 
 
-def _began_after(step: Step, run: str) -> bool:
-    """Tell whether this run got its id after another, so that its commit is the later where GitHub can't compare."""
-    return (len(step.run.id), step.run.id) > (len(run), run)
+def _is_after_scan(step: Step, sha: str, root: Root) -> bool:
+    is_descendant = _is_ancestor(step, root.scan_sha, sha)
+    if is_descendant is not None:
+        return is_descendant
+
+    # If GitHub can't compare the commits, the run with the higher id has the later one. The ids are
+    # compared as strings, because a user may have put anything into the marker.
+    is_later_run = (len(step.run.id), step.run.id) > (len(root.scan_run), root.scan_run)
+    return sha == step.run.sha and is_later_run
 
 
-def unknown_row(stack: str, tool: str, why: str, advice: str = "The next scan shows it.") -> Row:
-    """Return the row of a stack whose state nobody knows: it has no hash, so nothing can be approved."""
-    return Row(stack, tool, "preview-failed", reason=OpenReason("preparation-failed", why, advice))
+def find_outdated_stacks(step: Step, tick_times: Mapping[str, str]) -> set[str]:
+    """Return the ticked stacks that the default branch has changed since this checkout.
+
+    This asks GitHub, because any job can rewrite the scanned commit in the issue. A tick that
+    triggered this run needs no check, since the run's commit was the newest at that time.
+    """
+    stacks = {
+        stack
+        for stack, ticked_at in tick_times.items()
+        if not was_triggered_after_tick(step.run, ticked_at)
+    }
+    if not stacks or not step.run.sha or _is_branch_tip(step, step.run.sha):
+        return set()
+
+    comparison = step.github.compare(step.run.sha, _get_branch_ref(step))
+    if comparison is None or comparison.files is None:
+        return stacks
+    return stacks & _match_files(step, comparison.files).stacks
 
 
-def _touched_by(step: Step, files: Iterable[str]) -> tuple[set[str], str | None]:
-    return touched_stacks([step.context.project], step.directory, files)
+def find_stacks_without_preview(step: Step, board: Board) -> tuple[str, ...]:
+    """Return the stacks whose row is missing or not from a preview, unless they are superseded."""
+    if board.root is None:
+        return tuple(step.stacks)
+
+    # Once the rows of skipped stacks are at their limit, no scan would add the missing ones.
+    skipped_rows = sum(row.state == "skipped" for row in board.rows.values())
+    has_room = skipped_rows < MAX_SKIPPED_ROWS
+    expected = [stack.id for stack in step.stacks.values() if has_room or stack.origin == "entry"]
+
+    unseen = [row.stack for row in board.rows.values() if row.unseen and row.stack in step.stacks]
+    stacks = sorted_unique((*find_missing_stacks(board, expected), *unseen))
+    return tuple(stack for stack in stacks if not is_superseded(step, board, stack))
+
+
+def make_unknown_row(
+    stack: str, tool: str, reason: str, advice: str = "The next scan shows it."
+) -> Row:
+    """Return the row of a stack whose state is unknown. It has no hash, so it can't be ticked."""
+    public_reason = PublicReason("preparation-failed", reason, advice)
+    return Row(stack, tool, "preview-failed", reason=public_reason)
+
+
+def _get_branch_ref(step: Step) -> str:
+    return f"heads/{step.run.default_branch}"
+
+
+def _is_branch_tip(step: Step, sha: str) -> bool:
+    # The response includes the commit's diff, which GitHub may fail to produce.
+    with suppress(Unreachable):
+        return step.github.resolve_ref(_get_branch_ref(step)) == sha
+    return False
+
+
+def _is_ancestor(step: Step, base: str, head: str) -> bool | None:
+    """Return None if GitHub can't compare the commits, and False if one of them is gone."""
+    comparison = step.github.compare(base, head)
+    return False if comparison is None else comparison.ahead
+
+
+def _match_files(step: Step, files: Iterable[str]) -> TouchedStacks:
+    return find_touched_stacks([step.context.project], step.directory, files)

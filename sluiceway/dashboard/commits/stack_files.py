@@ -1,10 +1,17 @@
-"""Which stacks the files of a checkout belong to (decision 0109)."""
+"""Maps changed files to the stacks that they touch.
+
+A stack *claims* its path, its ``inputs`` and ``envFile``, the files that its adapter reads, and the
+targets of links among them. A changed file of the project that no stack claims is *shared*. Any
+stack might read it, so it touches all stacks unless ``scan.unrelated`` lists it.
+"""
 
 import os
 import posixpath
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import cache
+from itertools import takewhile
 from pathlib import Path
+from typing import NamedTuple
 
 from sluiceway.adapters.base import ReadsElsewhere
 from sluiceway.adapters.registry import find_adapter
@@ -13,112 +20,129 @@ from sluiceway.config.file import CONFIG_NAMES
 from sluiceway.model.globs import GuessedGlob, glob_matches
 from sluiceway.model.stacks import Stack
 
+_LinkFinder = Callable[[Path], list[Path]]
 
-def touched_stacks(
+
+class TouchedStacks(NamedTuple):
+    """The ids of the touched stacks. If a ``shared_file`` changed, those are all stacks."""
+
+    stacks: set[str]
+    shared_file: str | None = None
+
+
+class _Claim(NamedTuple):
+    stack: str
+    glob: str
+    """Relative to the top of the repo."""
+    is_loose: bool
+    """A loose claim touches its stack, but does not stop the file from being shared."""
+
+
+def find_touched_stacks(
     versions: Sequence[Project], directory: str, files: Iterable[str]
-) -> tuple[set[str], str | None]:
-    """Return the stacks that files of the repository belong to; all of them, and the file, if one is shared.
+) -> TouchedStacks:
+    """Return the stacks that ``files`` touch. The paths are relative to the top of the repo.
 
-    ``versions`` are those of the project in ``directory``, the newest last. A file that no stack of any claims is
-    shared, unless ``scan.unrelated`` names it or it lies outside of the project.
+    ``versions`` are checkouts of the project in ``directory``, with the newest last.
     """
-    claims: dict[str, dict[str, bool]] = {}
-    links_below = cache(_links_below)
+    find_links = cache(_find_links)
+    claims: set[_Claim] = set()
     for project in versions:
-        for stack in project.stacks:
-            own = claims.setdefault(stack.id, {})
-            for glob in _globs_of(stack, project.root, directory, links_below):
-                # A loose claim takes no file from the other stacks: one on a whole directory would leave none shared.
-                is_loose = (
-                    isinstance(glob, GuessedGlob)
-                    or glob.startswith("../")
-                    or stack.origin == "unasked"
-                )
-                from_top = posixpath.normpath(posixpath.join(directory, glob))
-                own[from_top] = own.get(from_top, False) or not is_loose
-    unrelated = versions[-1].config.scan.unrelated
+        claims.update(_list_claims(project, directory, find_links))
+    unrelated_globs = versions[-1].config.scan.unrelated
+
     touched: set[str] = set()
-    for file, from_root in sorted(
-        (file, os.path.relpath(file, directory or ".")) for file in files
-    ):
-        matches = [
-            (stack, owns)
-            for stack, own in claims.items()
-            for glob, owns in own.items()
-            if _covers(glob, file)
-        ]
-        is_owned = from_root.startswith("../") or any(owns for _, owns in matches)
-        if from_root in CONFIG_NAMES or not (
-            is_owned or any(glob_matches(glob, from_root) for glob in unrelated)
-        ):
-            return set(claims), from_root
-        touched.update(stack for stack, _ in matches)
-    return touched, None
+    for file in sorted(files):
+        project_path = os.path.relpath(file, directory or ".")
+        matching = [claim for claim in claims if _is_affected(claim.glob, file)]
+        is_accounted_for = (
+            project_path.startswith("../")
+            or any(not claim.is_loose for claim in matching)
+            or any(glob_matches(glob, project_path) for glob in unrelated_globs)
+        )
+        if project_path in CONFIG_NAMES or not is_accounted_for:
+            # Every stack claims at least its own path.
+            return TouchedStacks({claim.stack for claim in claims}, shared_file=project_path)
+        touched.update(claim.stack for claim in matching)
+    return TouchedStacks(touched)
 
 
-def _covers(glob: str, file: str) -> bool:
-    """Tell whether a changed file bears on a glob. A submodule, or a link to a directory, changes as one file."""
-    return glob.startswith(f"{file}/") or glob_matches(glob, file)
+def _is_affected(glob: str, changed_file: str) -> bool:
+    # A submodule, or a link to a directory, changes as a single file above the glob.
+    return glob.startswith(f"{changed_file}/") or glob_matches(glob, changed_file)
 
 
-def _globs_of(
-    stack: Stack, root: Path, directory: str, links_below: Callable[[Path], list[Path]]
-) -> Iterator[str]:
-    """Yield the globs of a stack's files: its path and inputs, what its adapter reads, and where links there lead."""
-    adapter, root = find_adapter(stack.tool), root.resolve()
-    top = Path(os.path.normpath(root / os.path.relpath(".", directory or ".")))
-    waiting = [*stack.inputs, *([stack.env_file] if stack.env_file else []), *_whole(stack.path)]
-    waiting += adapter.reads(stack, root) if isinstance(adapter, ReadsElsewhere) else ()
-    yield from waiting
-    seen = set(waiting)
-    while waiting:
-        glob = waiting.pop()
-        for target in _link_targets(glob, root, links_below):
-            linked = (
-                set(_whole(os.path.relpath(target, root))) - seen
-                if target.is_relative_to(top)
-                else set()
+def _list_claims(project: Project, directory: str, find_links: _LinkFinder) -> Iterator[_Claim]:
+    for stack in project.stacks:
+        for glob in _list_globs(stack, project.root.resolve(), directory, find_links):
+            # Such a claim can cover a whole directory, and would then leave no file shared.
+            is_loose = (
+                isinstance(glob, GuessedGlob) or glob.startswith("../") or stack.origin == "unasked"
             )
-            seen |= linked
-            globs = [*map(GuessedGlob, linked)] if isinstance(glob, GuessedGlob) else linked
-            waiting += globs
-            yield from globs
+            yield _Claim(stack.id, posixpath.normpath(posixpath.join(directory, glob)), is_loose)
 
 
-def _whole(path: str) -> list[str]:
-    """Return the globs of a path. Once a push took it away, nobody can tell whether it was a file or a directory."""
+def _list_globs(stack: Stack, root: Path, directory: str, find_links: _LinkFinder) -> Iterator[str]:
+    """Yield the globs of a stack's files relative to ``root``, following links within the repo."""
+    pending = list(stack.inputs)
+    if stack.env_file:
+        pending.append(stack.env_file)
+    pending += _get_path_globs(stack.path)
+    adapter = find_adapter(stack.tool)
+    if isinstance(adapter, ReadsElsewhere):
+        pending += adapter.reads(stack, root)
+    yield from pending
+
+    repo_top = Path(os.path.normpath(root / os.path.relpath(".", directory or ".")))
+    seen = set(pending)
+    while pending:
+        glob = pending.pop()
+        for target in _find_link_targets(glob, root, find_links):
+            if not target.is_relative_to(repo_top):
+                continue
+            for path_glob in set(_get_path_globs(os.path.relpath(target, root))) - seen:
+                seen.add(path_glob)
+                new_glob = GuessedGlob(path_glob) if isinstance(glob, GuessedGlob) else path_glob
+                pending.append(new_glob)
+                yield new_glob
+
+
+def _get_path_globs(path: str) -> list[str]:
+    """Match a path both as a file and as a directory. Once it is deleted, it could be either."""
     return ["**"] if path == "." else [path, f"{path}/**"]
 
 
-def _link_targets(
-    glob: str, root: Path, links_below: Callable[[Path], list[Path]]
-) -> Iterator[Path]:
-    """Yield where the links lead that ``glob`` matches, or that lie on the way to what it names."""
+def _find_link_targets(glob: str, root: Path, find_links: _LinkFinder) -> Iterator[Path]:
+    """Yield the targets of the links that a glob matches, or that its fixed prefix passes."""
     if "\0" in glob:
         return
-    names = glob.split("/")
-    plain = next(
-        (index for index, name in enumerate(names) if "*" in name or "?" in name), len(names)
-    )
-    place, pattern = Path(os.path.normpath(root.joinpath(*names[:plain]))), "/".join(names[plain:])
-    real = os.path.realpath(place)
-    if real != str(place) and real == os.path.realpath(real):  # not of links that lead in a circle
-        yield Path(real)
-        if os.path.islink(place):  # noqa: PTH114 - Path's own raises
-            yield _next_in_chain(place)
-    for link in links_below(place) if pattern else ():
-        if glob_matches(pattern, link.relative_to(place).as_posix()):
-            yield _next_in_chain(link)
+    segments = glob.split("/")
+    fixed = list(takewhile(lambda segment: "*" not in segment and "?" not in segment, segments))
+    prefix = Path(os.path.normpath(root.joinpath(*fixed)))
+    pattern = "/".join(segments[len(fixed) :])
+
+    # If links form a loop, resolving the result again gives yet another path.
+    resolved = os.path.realpath(prefix)
+    if resolved != str(prefix) and resolved == os.path.realpath(resolved):
+        yield Path(resolved)
+        if os.path.islink(prefix):  # noqa: PTH114 - Path.is_symlink can raise
+            yield _read_link(prefix)
+
+    if pattern:
+        for link in find_links(prefix):
+            if glob_matches(pattern, link.relative_to(prefix).as_posix()):
+                yield _read_link(link)
 
 
-def _next_in_chain(link: Path) -> Path:
-    """Return what a link names. If that is a link too, a push can change it as well."""
+def _read_link(link: Path) -> Path:
+    """Follow only one link. Its target may be another link, which a push can change as well."""
     return Path(os.path.normpath(Path(os.path.realpath(link.parent)) / link.readlink()))
 
 
-def _links_below(directory: Path) -> list[Path]:
+def _find_links(directory: Path) -> list[Path]:
     links: list[Path] = []
-    for parent, folders, names in os.walk(directory):
-        folders[:] = [name for name in folders if name != ".git"]
-        links += [path for name in (*folders, *names) if (path := Path(parent, name)).is_symlink()]
+    for parent, subdirectories, file_names in os.walk(directory):
+        subdirectories[:] = [name for name in subdirectories if name != ".git"]
+        paths = [Path(parent, name) for name in (*subdirectories, *file_names)]
+        links += [path for path in paths if path.is_symlink()]
     return links

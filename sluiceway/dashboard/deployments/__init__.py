@@ -1,1 +1,1 @@
-"""Deployment records, and the rules for who may deploy."""
+"""The deployment records that lock a stack during a deploy, and the rules for who may deploy."""

@@ -1,30 +1,35 @@
-"""Deployment records: the GitHub deployments that are the lock and the history of a stack's deploys (decision 0107)."""
+"""Reads and writes deployment records, which are the lock and the history of a stack's deploys.
+
+A record is a GitHub deployment of our bot with the task ``sluiceway:STACK``. Its payload describes
+the tick, and its statuses go from ``queued`` through ``in_progress`` to a result. A status links to
+the run attempt that owns the record. GitHub has no locks, so after each write a run reads again,
+and the oldest record or status wins.
+"""
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import datetime
-from itertools import takewhile
-from typing import Any, Self
+from typing import Any, NamedTuple, Self
 
 from sluiceway.commands.github_run import Attempt
 from sluiceway.dashboard import body
-from sluiceway.dashboard.body import WORKING, Board, DashboardRow
+from sluiceway.dashboard.body import WORKING_STATES, Board, DashboardRow
 from sluiceway.dashboard.github import Deployment, State, Status
 from sluiceway.dashboard.workflow.step import Step
 from sluiceway.reports.result_file import DeploymentDocument, DeploymentOutcome, GoDocument
 
-TASK = "sluiceway:"
-VERSION = 1
-ENVIRONMENT = "sluiceway"
-"""The GitHub environment of a stack that names none."""
-MOST = 300
-"""How many of an environment's newest records are read; more where the oldest of them are still open."""
-REQUESTS_A_DEPLOY = 22
-"""What a tick costs from its record to its row, with room for writes that cross (docs/figures.md)."""
-_REQUESTS_KEPT = 50
-"""What is left for settling, a scan and a comment."""
-_RIVALS_LOOKED_AT = 10
-_TYPES: Mapping[str, type] = {
+DEFAULT_ENVIRONMENT = "sluiceway"
+RECORDS_TO_READ = 300
+"""How many records of each environment are read. More are read while the oldest are still open."""
+REQUESTS_PER_DEPLOY = 22
+"""What one tick costs of the rate limit, with room for concurrent writes (docs/figures.md)."""
+
+_RESERVED_REQUESTS = 50
+"""What is kept of the rate limit for settling, a scan and a comment."""
+_MAX_RIVALS_CHECKED = 10
+_TASK_PREFIX = "sluiceway:"
+_PAYLOAD_VERSION = 1
+_PAYLOAD_TYPES: Mapping[str, type] = {
     "hash": str,
     "ticker": str,
     "ticked": str,
@@ -34,57 +39,56 @@ _TYPES: Mapping[str, type] = {
 }
 
 
+class TickId(NamedTuple):
+    """Identifies a tick. The login is not part of it, because users can change their logins."""
+
+    stack: str
+    hash: str
+    ticked_at: str
+
+    @classmethod
+    def from_tick(cls, tick: body.Tick) -> Self | None:
+        """Return None for a tick that belongs to nobody."""
+        return cls(tick.stack, tick.hash, tick.edit.at.isoformat()) if tick.edit else None
+
+
 @dataclass(frozen=True, slots=True)
 class Approval:
-    """The tick that a record was opened for, as its payload holds it. ``ticked`` is when the box was ticked.
-
-    ``attempt`` opened the record. ``behind`` are the records, by stack, that have to succeed first.
-    """
+    """The payload of a record. Any job can write one, so ``apply`` verifies it before a deploy."""
 
     stack: str
     hash: str
     ticker: str
-    ticked: str
+    ticked_at: str
     attempt: Attempt
+    """The run attempt that opened the record."""
     drift: bool = False
     behind: Mapping[str, int] = field(default_factory=dict)
+    """The ids of the records that must succeed first, by stack."""
 
     @classmethod
-    def of(cls, deployment: Deployment) -> Self | None:
-        """Read a deployment's payload; None where it is not Sluiceway's, or malformed."""
-        payload, behind = deployment.payload, deployment.payload.get("behind", {})
-        if not (
-            deployment.task.startswith(TASK)
-            and payload.get("version") == VERSION
-            and all(type(payload.get(key)) is kind for key, kind in _TYPES.items())
-            and payload["run"].isascii()
-            and payload["run"].isdigit()
-            and isinstance(behind, dict)
-            and all(type(number) is int for number in behind.values())
-        ):
+    def from_deployment(cls, deployment: Deployment) -> Self | None:
+        """Return None if the deployment is not Sluiceway's, or if its payload is malformed."""
+        payload = deployment.payload
+        if not deployment.task.startswith(_TASK_PREFIX) or not _is_valid_payload(payload):
             return None
-        stack, attempt = (
-            deployment.task.removeprefix(TASK),
-            Attempt(int(payload["run"]), payload["attempt"]),
-        )
         return cls(
-            stack,
-            payload["hash"],
-            payload["ticker"],
-            payload["ticked"],
-            attempt,
-            payload["drift"],
-            behind,
+            stack=deployment.task.removeprefix(_TASK_PREFIX),
+            hash=payload["hash"],
+            ticker=payload["ticker"],
+            ticked_at=payload["ticked"],
+            attempt=Attempt(int(payload["run"]), payload["attempt"]),
+            drift=payload["drift"],
+            behind=payload.get("behind", {}),
         )
 
     @property
     def payload(self) -> dict[str, Any]:
-        """The record's payload."""
         return {
-            "version": VERSION,
+            "version": _PAYLOAD_VERSION,
             "hash": self.hash,
             "ticker": self.ticker,
-            "ticked": self.ticked,
+            "ticked": self.ticked_at,
             "run": str(self.attempt.run),
             "attempt": self.attempt.number,
             "drift": self.drift,
@@ -92,223 +96,275 @@ class Approval:
         }
 
     @property
-    def tick(self) -> tuple[str, str, str]:
-        """What tells one tick from another. The login is no part of it: people may change theirs."""
-        return self.stack, self.hash, self.ticked
+    def tick_id(self) -> TickId:
+        return TickId(self.stack, self.hash, self.ticked_at)
+
+
+def _is_valid_payload(payload: Mapping[str, Any]) -> bool:
+    behind = payload.get("behind", {})
+    return (
+        payload.get("version") == _PAYLOAD_VERSION
+        and all(type(payload.get(key)) is expected for key, expected in _PAYLOAD_TYPES.items())
+        and payload["run"].isascii()
+        and payload["run"].isdigit()
+        and isinstance(behind, dict)
+        and all(type(record_id) is int for record_id in behind.values())
+    )
 
 
 @dataclass(frozen=True, slots=True)
 class Record:
-    """A deployment of ours, of commit ``sha`` and opened ``at``. ``state`` is None before it has a status.
-
-    ``since``, ``description`` and ``log_url`` are of the status that counts.
-    ``owner`` is the attempt that deploys it; None while it waits for other stacks, or for a later run.
-    """
+    """One of our deployments, together with the status that counts."""
 
     id: int
     approval: Approval
     sha: str
-    at: datetime
+    opened_at: datetime
     since: datetime
+    """When the record got its state."""
     owner: Attempt | None
+    """The attempt that deploys it. None while it waits for other stacks or for a later run."""
     state: State | None = None
+    """None until the record has a status."""
     description: str = ""
     log_url: str = ""
 
     @property
     def stack(self) -> str:
-        """The id of the stack that it deploys."""
         return self.approval.stack
 
     @property
-    def open(self) -> bool:
-        """Whether it has no result yet."""
-        return self.state is None or self.state.open
+    def is_open(self) -> bool:
+        """Whether the record has no result yet."""
+        return self.state is None or self.state.is_open
 
     @property
-    def waiting(self) -> bool:
-        """Whether it is queued and no run has started it."""
-        return self.open and self.owner is None
+    def is_waiting(self) -> bool:
+        """Whether the record is queued, and no run has started it."""
+        return self.is_open and self.owner is None
 
     @property
     def succeeded(self) -> bool:
-        """Whether it was deployed. GitHub makes an earlier success inactive where another workflow deploys there."""
+        # GitHub makes a success inactive when another workflow deploys to the same environment.
         return self.state in (State.SUCCESS, State.INACTIVE)
 
     @property
     def failed(self) -> bool:
-        """Whether it ended without being deployed."""
-        return not self.open and not self.succeeded
+        return not self.is_open and not self.succeeded
 
     @property
     def run(self) -> str:
-        """The id of the workflow run that deploys it, or that opened it where none does yet."""
+        """The id of the run that owns the record, or else of the run that opened it."""
         return str((self.owner or self.approval.attempt).run)
 
-    def document(self, outcome: DeploymentOutcome, note: str = "") -> DeploymentDocument:
-        """Return its entry in the result file."""
-        entry: DeploymentDocument = {
+    def to_document(self, outcome: DeploymentOutcome, note: str = "") -> DeploymentDocument:
+        """Return the record's entry in the result file."""
+        document: DeploymentDocument = {
             "deployment": self.id,
             "stack": self.stack,
             "hash": self.approval.hash,
             "ticker": self.approval.ticker,
             "outcome": outcome,
         }
-        return {**entry, "note": note} if note else entry
-
-
-def _record(step: Step, deployment: Deployment, statuses: Sequence[Status]) -> Record | None:
-    """Return a record from our statuses, the newest first; None where somebody else made the deployment.
-
-    Where runs met, the first result stands, the first claim has the record, and else the first start.
-    """
-    approval = Approval.of(deployment)
-    if approval is None or deployment.creator != step.bot:
-        return None
-    opened = (deployment.id, approval, deployment.sha, deployment.created_at)
-    if not statuses:
-        return Record(*opened, deployment.created_at, approval.attempt)
-    results = [one for one in statuses if not one.state.open]
-    claims = [one for one in statuses if one.state is State.IN_PROGRESS]
-    # A queued status without a link makes the record wait, again if a run has postponed it.
-    since_waiting = takewhile(
-        lambda status: status.state is not State.QUEUED or status.log_url, statuses
-    )
-    starts = [status for status in since_waiting if status.state is State.QUEUED]
-    is_waiting = not starts and all(status.state is State.QUEUED for status in statuses)
-    owner = (
-        None
-        if is_waiting
-        else Attempt.from_url((claims or starts or statuses[:1])[-1].log_url) or approval.attempt
-    )
-    status = results[-1] if results else statuses[0]
-    return Record(
-        *opened, status.created_at, owner, status.state, status.description, status.log_url
-    )
-
-
-def read_record(step: Step, number: int) -> Record | None:
-    """Return one record, by all of its statuses; None where there is no such record of ours."""
-    deployment = step.github.deployment(number)
-    return _record(step, deployment, own_statuses(step, number)) if deployment else None
-
-
-def own_statuses(step: Step, number: int) -> list[Status]:
-    """Return the statuses that we gave a record, the newest first: whoever may write can give it others."""
-    return [status for status in step.github.statuses(number) if status.creator == step.bot]
+        if note:
+            document["note"] = note
+        return document
 
 
 def read_records(step: Step, board: Board | None = None) -> dict[int, Record]:
-    """Return the newest records of the stacks' environments, and those that ``board`` shows at work; oldest first."""
-    found: dict[int, Record] = {}
-    for environment in sorted({ENVIRONMENT, *(_environment(step, stack) for stack in step.stacks)}):
-        found |= {record.id: record for record in _newest(step, environment)}
-    for number in sorted(shown_records(board or Board())):
-        # It may be too old to be among them, or inactive, which anybody can have made it before it had a result.
-        if number not in found or found[number].state is State.INACTIVE:
-            found.pop(number, None)
-            if record := read_record(step, number):
-                found[number] = record
-    return dict(sorted(found.items()))
+    """Return the newest records of all stacks and those that ``board`` shows, oldest first."""
+    environments = {_get_environment(step, stack) for stack in step.stacks}
+    records: dict[int, Record] = {}
+    for environment in sorted(environments | {DEFAULT_ENVIRONMENT}):
+        records |= {record.id: record for record in _read_newest_records(step, environment)}
+
+    for record_id in sorted(get_shown_record_ids(board or Board())):
+        # A record may be too old for the lists. And anybody can make an open record inactive.
+        if record_id not in records or records[record_id].state is State.INACTIVE:
+            records.pop(record_id, None)
+            if record := read_record(step, record_id):
+                records[record_id] = record
+    return dict(sorted(records.items()))
 
 
-def shown_records(board: Board) -> set[int]:
-    """Return the ids of the records that rows show as queued or deploying."""
-    return {
-        row.deployment for row in board.rows.values() if row.state in WORKING and row.deployment
-    }
+def read_record(step: Step, record_id: int) -> Record | None:
+    """Read one record with all its statuses. Return None if it does not exist or is not ours."""
+    deployment = step.github.get_deployment(record_id)
+    if deployment is None:
+        return None
+    return _build_record(step, deployment, read_own_statuses(step, record_id))
 
 
-def _environment(step: Step, stack: str) -> str:
-    entry = step.config.entry(stack)
-    return (entry.environment if entry else None) or ENVIRONMENT
+def read_own_statuses(step: Step, record_id: int) -> list[Status]:
+    """Return our statuses of a record, newest first. Anybody with write access can add others."""
+    return [status for status in step.github.list_statuses(record_id) if status.creator == step.bot]
 
 
-def _newest(step: Step, environment: str) -> list[Record]:
-    most = MOST
+def _read_newest_records(step: Step, environment: str) -> list[Record]:
+    limit = RECORDS_TO_READ
     while True:
-        found = [_by_latest(step, *pair) for pair in step.github.latest_statuses(environment, most)]
-        if len(found) < most or not any(record and record.open for record in found[-MOST // 3 :]):
-            return [record for record in found if record]
-        most *= 2
+        records = [
+            _build_from_latest_status(step, deployment, status)
+            for deployment, status in step.github.list_latest_statuses(environment, limit)
+        ]
+        oldest = records[-RECORDS_TO_READ // 3 :]
+        if len(records) < limit or not any(record and record.is_open for record in oldest):
+            return [record for record in records if record]
+        limit *= 2
 
 
-def _by_latest(step: Step, deployment: Deployment, latest: Status | None) -> Record | None:
-    """Return a record by its newest status alone, unless somebody else gave it that one.
+def _build_from_latest_status(
+    step: Step, deployment: Deployment, latest: Status | None
+) -> Record | None:
+    """Build a record from its latest status alone, unless somebody else set that status."""
+    if latest is None:
+        return _build_record(step, deployment, [])
 
-    A success may be made inactive in anybody's name.
-    """
-    record = _record(step, deployment, [latest] if latest else [])
-    if record and latest and latest.creator != step.bot and latest.state is not State.INACTIVE:
+    record = _build_record(step, deployment, [latest])
+    # GitHub makes a success inactive in the name of whoever deploys next.
+    if record and latest.creator != step.bot and latest.state is not State.INACTIVE:
         return read_record(step, record.id)
     return record
 
 
-def open_by_stack(records: Iterable[Record]) -> dict[str, Record]:
-    """Return the open record of each stack; of several, which only a race leaves for a moment, the oldest."""
-    return {
-        record.stack: record for record in sorted(records, key=lambda one: -one.id) if record.open
-    }
+def _build_record(step: Step, deployment: Deployment, statuses: Sequence[Status]) -> Record | None:
+    """Build a record from its statuses, newest first. Return None if the deployment is not ours."""
+    approval = Approval.from_deployment(deployment)
+    if approval is None or deployment.creator != step.bot:
+        return None
+    record = _make_new_record(deployment, approval)
+    if not statuses:
+        return record
 
-
-def affordable(step: Step, under_way: int) -> int | None:
-    """Return how many more deploys the hour's requests carry beside those ``under_way``; None without a limit."""
-    allowance = step.github.allowance()
-    return (
-        None
-        if allowance is None
-        else max(0, (allowance.left - _REQUESTS_KEPT) // REQUESTS_A_DEPLOY - under_way)
+    # If runs raced, the first result counts, even if other statuses follow it.
+    results = [status for status in statuses if not status.state.is_open]
+    status = results[-1] if results else statuses[0]
+    return replace(
+        record,
+        since=status.created_at,
+        owner=_find_owner(statuses, opener=approval.attempt),
+        state=status.state,
+        description=status.description,
+        log_url=status.log_url,
     )
+
+
+def _make_new_record(deployment: Deployment, approval: Approval) -> Record:
+    return Record(
+        id=deployment.id,
+        approval=approval,
+        sha=deployment.sha,
+        opened_at=deployment.created_at,
+        since=deployment.created_at,
+        owner=approval.attempt,
+    )
+
+
+def _find_owner(statuses: Sequence[Status], opener: Attempt) -> Attempt | None:
+    """Return the attempt that claimed the record first, or else the one that started it first.
+
+    A claim is an ``in_progress`` status, and a start is a ``queued`` status with a link. A queued
+    status without a link makes the record wait, and cancels all earlier starts.
+    """
+    starts = []
+    for status in statuses:
+        if status.state is State.QUEUED:
+            if not status.log_url:
+                break
+            starts.append(status)
+    if not starts and all(status.state is State.QUEUED for status in statuses):
+        return None
+
+    claims = [status for status in statuses if status.state is State.IN_PROGRESS]
+    candidates = claims or starts
+    deciding = candidates[-1] if candidates else statuses[0]
+    return Attempt.from_url(deciding.log_url) or opener
 
 
 def open_record(step: Step, approval: Approval) -> Record:
     """Open a record. It has no status yet, so nothing deploys it."""
-    made = step.github.create_deployment(
+    deployment = step.github.create_deployment(
         sha=step.run.sha,
-        task=f"{TASK}{approval.stack}",
-        environment=_environment(step, approval.stack),
+        task=f"{_TASK_PREFIX}{approval.stack}",
+        environment=_get_environment(step, approval.stack),
         payload=approval.payload,
         description=f"Ticked by {approval.ticker}",
     )
-    return Record(made.id, approval, made.sha, made.created_at, made.created_at, approval.attempt)
+    return _make_new_record(deployment, approval)
 
 
-def find_rival(step: Step, own: Record, ended: Collection[int] = ()) -> Record | None:
-    """Return an earlier record of the stack that is open, or for the same tick; those that ``ended`` are not open.
+def find_rival(step: Step, record: Record, ended_ids: Collection[int] = ()) -> Record | None:
+    """Return an earlier record of the same stack that is still open, or is for the same tick.
 
-    Two runs may open a record at the same time. Each looks afterwards, and the lower number stays.
+    Two runs can open a record at the same time. Each calls this afterwards, and the lower id wins.
+    ``ended_ids`` are known not to be open, which saves a request for each.
     """
-    # In any environment: sluiceway.yaml may have named another one while an earlier record was open.
-    for deployment in step.github.deployments(_RIVALS_LOOKED_AT, task=f"{TASK}{own.stack}"):
-        if deployment.id >= own.id or (known := _record(step, deployment, ())) is None:
+    # All environments are searched, since the stack's may have changed while a record was open.
+    task = f"{_TASK_PREFIX}{record.stack}"
+    for deployment in step.github.list_deployments(_MAX_RIVALS_CHECKED, task=task):
+        earlier = _build_record(step, deployment, statuses=[])
+        if earlier is None or earlier.id >= record.id:
             continue
-        is_same_tick = known.approval.tick == own.approval.tick
-        if is_same_tick or deployment.id not in ended:
-            other = _record(step, deployment, own_statuses(step, deployment.id))
-            if other is not None and (is_same_tick or other.open):
-                return other
+
+        is_same_tick = earlier.approval.tick_id == record.approval.tick_id
+        if is_same_tick or earlier.id not in ended_ids:
+            earlier = _build_record(step, deployment, read_own_statuses(step, deployment.id))
+            if earlier is not None and (is_same_tick or earlier.is_open):
+                return earlier
     return None
 
 
 def set_status(step: Step, record: Record, state: State, description: str) -> Status:
-    """Give a record a status whose link says that this attempt deploys it, or ended it."""
+    """Add a status that links to this attempt, as the one that deploys or ended the record."""
     return step.github.create_status(record.id, state, description, step.run.url)
 
 
-def matrix_entry(step: Step, record: Record) -> GoDocument:
-    """Return what the job that applies a record is told. GitHub's rules hold back a job, and never a record."""
+def get_open_records(records: Iterable[Record]) -> dict[str, Record]:
+    """Return the open record of each stack. If a race briefly leaves several, the oldest wins."""
+    newest_first = sorted(records, key=lambda record: record.id, reverse=True)
+    return {record.stack: record for record in newest_first if record.is_open}
+
+
+def get_shown_record_ids(board: Board) -> set[int]:
+    """Return the ids of the records that rows show as queued or deploying."""
+    working_rows = [row for row in board.rows.values() if row.state in WORKING_STATES]
+    return {row.deployment for row in working_rows if row.deployment}
+
+
+def count_affordable_deploys(step: Step, *, running: int) -> int | None:
+    """Return how many more deploys the hourly rate limit allows, or None if there is no limit."""
+    rate_limit = step.github.get_rate_limit()
+    if rate_limit is None:
+        return None
+    affordable = (rate_limit.remaining - _RESERVED_REQUESTS) // REQUESTS_PER_DEPLOY
+    return max(0, affordable - running)
+
+
+def make_matrix_entry(step: Step, record: Record) -> GoDocument:
+    """Describe a record for the job that applies it.
+
+    The job needs the environment, because GitHub's protection rules apply to jobs, not to records.
+    """
     return {
         "deployment": record.id,
         "stack": record.stack,
-        "environment": _environment(step, record.stack),
+        "environment": _get_environment(step, record.stack),
     }
 
 
-def working_row(step: Step, record: Record, old: DashboardRow | None) -> DashboardRow:
-    """Return the row of a stack whose record is open."""
-    approval = record.approval
+def draw_record_row(step: Step, record: Record, old_row: DashboardRow | None) -> DashboardRow:
+    """Draw the row of an open record, keeping the failed deploy of the stack's old row."""
     deployment = body.Deployment(
-        record.id, record.at, approval.ticker, record.run, tuple(sorted(approval.behind))
+        id=record.id,
+        at=record.opened_at,
+        ticker=record.approval.ticker,
+        run=record.run,
+        behind=tuple(sorted(record.approval.behind)),
     )
-    draw = body.queued if record.waiting else body.deploying
-    return draw(record.stack, deployment, step.settings, failed=old.failed if old else None)
+    draw = body.draw_queued_row if record.is_waiting else body.draw_deploying_row
+    return draw(record.stack, deployment, step.settings, failed=old_row.failed if old_row else None)
+
+
+def _get_environment(step: Step, stack: str) -> str:
+    entry = step.config.entry(stack)
+    return entry.environment if entry and entry.environment else DEFAULT_ENVIRONMENT

@@ -1,116 +1,171 @@
-"""Who may deploy, and whether at all, as the default branch says now. A job's checkout can be any age."""
+"""Decides whether a stack may be deployed, and by whom.
+
+A job's checkout can be of any age, since old runs can be re-run. So the rules that allow a deploy
+are read from ``sluiceway.yaml`` on the default branch, and the ticker's role from GitHub.
+"""
 
 import posixpath
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
+from functools import cache
 
 from pydantic import ValidationError
 
+from sluiceway.config import Config
 from sluiceway.config.document import parse
 from sluiceway.config.file import CONFIG_NAMES, decode
 from sluiceway.config.keys import FileKeys
 from sluiceway.config.model import Entry, Tickers, build_config, build_entry
 from sluiceway.dashboard.errors import DashboardError
+from sluiceway.dashboard.github import AccountKind, Role
 from sluiceway.dashboard.workflow.step import Step
 from sluiceway.model.text import make_visible
-from sluiceway.runs.dependencies import transitive_dependencies
-
-DEPLOYS_OFF = "Deploys are turned off (`deploys: false`)."
-READ_ONLY = "The dashboard is read-only (`dashboard.readOnly`)."
 
 
 @dataclass(frozen=True, slots=True)
 class Rules:
-    """The rules for the stacks of a checkout: ``tickers`` by id, without the stacks that are gone or ignored now.
-
-    ``outdated`` are the stacks whose ``environment`` or ``dependsOn`` has changed. Only a newer run can honour those.
-    """
+    """The rules for the stacks of a checkout."""
 
     deploys: bool
     read_only: bool
     tickers: dict[str, Tickers]
+    """Who may deploy each stack. Stacks that have been removed or ignored since are missing."""
     outdated: frozenset[str] = frozenset()
+    """Stacks with a changed ``environment`` or ``dependsOn``. Only a newer run can obey those."""
 
-    def why_closed(self, stack: str) -> str | None:
-        """Return why nobody may deploy ``stack``, or None."""
+    def check_stack(self, stack: str) -> str | None:
+        """Return why nobody may deploy the stack, or None."""
         if stack not in self.tickers:
             return f"There is no stack {make_visible(stack)} any more."
         if not self.deploys:
-            return DEPLOYS_OFF
-        return READ_ONLY if self.read_only else None
+            return "Deploys are turned off (`deploys: false`)."
+        if self.read_only:
+            return "The dashboard is read-only (`dashboard.readOnly`)."
+        return None
 
 
-def checkout_rules(step: Step) -> Rules:
-    """Return the rules of the job's own checkout. They can refuse a deploy, but never suffice for one."""
-    tickers = {stack: step.tickers(stack) for stack in step.stacks}
+class TickerCheck:
+    """Checks users against the rules, and asks GitHub for each user's role only once."""
+
+    def __init__(self, step: Step, rules: Rules) -> None:
+        self._rules = rules
+        self._get_permission = cache(step.github.get_permission)
+
+    def check(self, login: str, stack: str) -> str | None:
+        """Return why the account may not deploy the stack now, or None."""
+        permission = self._get_permission(login)
+        if permission is None:
+            return f"There is no account {login} any more."
+        if permission.user.kind is not AccountKind.PERSON:
+            return f"{login} is no person; only a person can approve."
+        if permission.role < Role.WRITE:
+            return f"{login} has no write access to this repository."
+
+        tickers = self._rules.tickers[stack]
+        if isinstance(tickers, str):
+            if permission.role < Role[tickers.upper()]:
+                return f"{login} lacks the right `{tickers}`, which `tickers` asks for."
+        elif login.lower() not in {name.lower() for name in tickers}:
+            return f"{login} is not among those whom `tickers` lets deploy this stack."
+        return None
+
+
+def get_checkout_rules(step: Step) -> Rules:
+    """Return the rules of the job's checkout. They can refuse a deploy, but never allow one."""
+    tickers = {stack: step.get_tickers(stack) for stack in step.stacks}
     return Rules(step.config.deploys, step.config.dashboard.read_only, tickers)
 
 
-def current_rules(step: Step) -> Rules:
-    """Read the rules from the default branch. Raises :class:`DashboardError` if they can't be told."""
-    for name in sorted(CONFIG_NAMES, key=lambda name: name != step.config.file):
-        content = step.github.file(posixpath.join(step.directory, name))
-        if content is not None:
-            return _rules_in(step, name, content)
-    if step.config.file is not None and _may_be_removed(step, step.config.file):
+def read_current_rules(step: Step) -> Rules:
+    """Read the rules from the default branch. Raises ``DashboardError`` if that is not possible."""
+    checkout_file = step.config.file
+    # The checkout's own file name comes first, which usually saves a request.
+    for name in sorted(CONFIG_NAMES, key=lambda name: name != checkout_file):
+        content = step.github.read_file(posixpath.join(step.directory, name))
+        if content is None:
+            continue
+        if name == checkout_file and content == (step.context.project.root / name).read_bytes():
+            return get_checkout_rules(step)
+        return _parse_rules(step, name, content)
+
+    if checkout_file is not None and _may_have_been_removed(step, checkout_file):
         raise DashboardError(
-            f"The default branch has no {step.config.file} any more: who may deploy can't be told."
+            f"The default branch has no {checkout_file} any more: who may deploy can't be told."
         )
-    return checkout_rules(step)
+    return get_checkout_rules(step)
 
 
-def _may_be_removed(step: Step, name: str) -> bool:
-    """Tell a file that later commits took away from one that was never committed, but made by a step of the job."""
+def _may_have_been_removed(step: Step, name: str) -> bool:
+    """Distinguish a file that a later commit removed from one that the job itself generated."""
     comparison = step.github.compare(step.run.sha, f"heads/{step.run.default_branch}")
-    return (
-        comparison is None
-        or comparison.files is None
-        or posixpath.join(step.directory, name) in comparison.files
-    )
+    if comparison is None or comparison.files is None:
+        return True
+    return posixpath.join(step.directory, name) in comparison.files
 
 
-def _rules_in(step: Step, name: str, content: bytes) -> Rules:
-    if name == step.config.file and content == (step.context.project.root / name).read_bytes():
-        return checkout_rules(step)
-    keys = _keys(content)
+def _parse_rules(step: Step, name: str, content: bytes) -> Rules:
+    keys = _parse_keys(content)
     if keys is None:
         raise DashboardError(
-            f"{name} of the default branch has problems: who may deploy can't be told. `sluiceway check` lists them."
+            f"{name} of the default branch has problems: who may deploy can't be told. "
+            "`sluiceway check` lists them."
         )
+
     config = build_config(name, keys)
     entries = [build_entry(index, entry, "", {}, keys) for index, entry in enumerate(keys.stacks)]
-    by_place = {(entry.stack.path, entry.stack.name): entry.tickers for entry in entries}
-    by_id = {entry.stack.id: entry.tickers for entry in entries}
-    removed = {entry.stack.id for entry in step.config.entries} - by_id.keys()
-    tickers = {
-        stack.id: by_id.get(stack.id) or by_place.get((stack.path, stack.name)) or config.tickers
-        for stack in step.stacks.values()
-        if stack.id not in removed and not config.ignores(stack.id)
-    }
-    # A checkout with deploys turned off draws rows without boxes, and can't compare them with what was ticked.
-    read_only = config.dashboard.read_only or step.config.dashboard.read_only
-    old, new = _gates(step.config.entries), _gates(entries)
-    changed = {stack for stack in old.keys() | new.keys() if old.get(stack) != new.get(stack)}
-    known = list(step.stacks.values())
-    outdated = (
-        stack.id
-        for stack in known
-        if changed and changed & {stack.id, *transitive_dependencies(stack, known)}
+    # The checkout must allow deploys too. Otherwise it draws rows without boxes, and can't compare
+    # them with the ticked row.
+    return Rules(
+        deploys=config.deploys and step.config.deploys,
+        read_only=config.dashboard.read_only or step.config.dashboard.read_only,
+        tickers=_match_tickers(step, config, entries),
+        outdated=_find_reconfigured_stacks(step, entries),
     )
-    return Rules(config.deploys and step.config.deploys, read_only, tickers, frozenset(outdated))
 
 
-def _gates(entries: Iterable[Entry]) -> dict[str, tuple[str | None, set[str]]]:
-    """Return the ``environment`` and ``dependsOn`` of each entry that has one."""
-    gates = {entry.stack.id: (entry.environment, set(entry.stack.depends_on)) for entry in entries}
-    return {stack: gate for stack, gate in gates.items() if any(gate)}
-
-
-def _keys(content: bytes) -> FileKeys | None:
-    """Return the keys of a config file; None if any is wrong. Its stacks' files are not here, and are not checked."""
+def _parse_keys(content: bytes) -> FileKeys | None:
+    """Return None if the file is invalid. The files of its stacks are not available to check."""
     text = decode(content)
-    root, findings = parse(text) if isinstance(text, str) and text else (None, [])
+    if not isinstance(text, str) or not text:
+        return None
+    root, findings = parse(text)
+    if root is None or findings:
+        return None
     try:
-        return None if root is None or findings else FileKeys.model_validate(root.data)
+        return FileKeys.model_validate(root.data)
     except ValidationError:
         return None
+
+
+def _match_tickers(step: Step, config: Config, entries: Sequence[Entry]) -> dict[str, Tickers]:
+    """Look up the checkout's stacks in the default branch's entries, by id or else by location."""
+    by_id = {entry.stack.id: entry.tickers for entry in entries}
+    by_location = {(entry.stack.path, entry.stack.name): entry.tickers for entry in entries}
+    removed = {entry.stack.id for entry in step.config.entries} - by_id.keys()
+
+    tickers = {}
+    for stack in step.stacks.values():
+        if stack.id not in removed and not config.ignores(stack.id):
+            entry_tickers = by_id.get(stack.id) or by_location.get((stack.path, stack.name))
+            tickers[stack.id] = entry_tickers or config.tickers
+    return tickers
+
+
+def _find_reconfigured_stacks(step: Step, entries: Sequence[Entry]) -> frozenset[str]:
+    """Return the stacks whose ``environment`` or ``dependsOn`` changed, and their dependents."""
+    old = _get_deploy_conditions(step.config.entries)
+    new = _get_deploy_conditions(entries)
+    changed = {stack for stack in old.keys() | new.keys() if old.get(stack) != new.get(stack)}
+    if not changed:
+        return frozenset()
+    return frozenset(
+        stack for stack in step.stacks if changed & {stack, *step.get_dependencies(stack)}
+    )
+
+
+def _get_deploy_conditions(entries: Iterable[Entry]) -> dict[str, tuple[str | None, set[str]]]:
+    """Return the ``environment`` and ``dependsOn`` of each entry that sets either."""
+    conditions = {
+        entry.stack.id: (entry.environment, set(entry.stack.depends_on)) for entry in entries
+    }
+    return {stack: condition for stack, condition in conditions.items() if any(condition)}

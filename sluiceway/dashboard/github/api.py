@@ -1,7 +1,8 @@
-"""Calls to GitHub's API, with retries, rate limits and pagination (decision 0105).
+"""Sends requests to GitHub's API, with retries, rate limits and pagination.
 
-A read is retried whenever an answer may still come. A write is retried blindly only where it surely was not made: it
-never arrived, or a rate limit turned it away. Where its answer was lost, its result is looked for first.
+A read is retried as long as a response may still come. A write is simply sent again only if it
+certainly had no effect, because it never arrived or hit a rate limit. If its response was lost,
+the caller's ``find_result`` first checks whether GitHub performed it.
 """
 
 import random
@@ -17,249 +18,294 @@ from urllib.parse import parse_qsl, urlsplit
 
 from sluiceway.dashboard.errors import Denied, GitHubError, Invalid, NotFound, Unreachable
 from sluiceway.dashboard.github.http import EtagCache, NoResponse, Request, Response, Transport
-from sluiceway.dashboard.github.models import Allowance, listed
 
 T = TypeVar("T")
 
-TRIES = 5
-PATIENCE = 900.0
-"""Seconds that one call may wait in all; a rate limit that lasts longer ends it."""
-SECONDARY = 60.0
-"""Seconds to wait after a secondary rate limit that doesn't say how long (GitHub's own advice), doubled each time."""
-PAGE = 100
-"""The most items that GitHub puts on a page."""
-LONGEST_MESSAGE = 200
+MAX_TRIES = 5
+MAX_WAIT_SECONDS = 900.0
+"""How long one call may wait in total. A rate limit that lasts longer fails the call."""
+SECONDARY_LIMIT_SECONDS = 60.0
+"""The wait that GitHub advises after a secondary rate limit that gives no time. It doubles."""
+PAGE_SIZE = 100
+"""The largest page that GitHub sends."""
+MAX_MESSAGE_LENGTH = 200
 PERMISSIONS_ADVICE = " `sluiceway check` says what the job's `permissions` lack."
 
-_A_YEAR = 3.2e7
-_LIMIT_TYPES = {"RATE_LIMIT", "RATE_LIMITED"}
-_LIMIT_WORDS = re.compile(
+_SECONDS_PER_YEAR = 3.2e7
+"""Caps the times in headers, so that they always fit into a ``datetime``."""
+_RATE_LIMIT_TYPES = {"RATE_LIMIT", "RATE_LIMITED"}
+_RATE_LIMIT_MESSAGE = re.compile(
     "rate limit|submitted too quickly|request again later|before you try again", re.IGNORECASE
 )
-_LACKS_PERMISSION = "Resource not accessible by integration"
+_MISSING_PERMISSION_MESSAGE = "Resource not accessible by integration"
 _GRAPHQL_ERRORS = {"NOT_FOUND": NotFound, "FORBIDDEN": Denied, "INSUFFICIENT_SCOPES": Denied}
 
 
 class Clock:
-    """The machine's clock. Tests hand in one that doesn't wait."""
+    """The system clock. Tests replace it with one that does not wait."""
 
     def now(self) -> float:
-        """Return the seconds since 1970."""
         return time.time()
 
     def sleep(self, seconds: float) -> None:
-        """Wait."""
         time.sleep(seconds)
 
     def jitter(self, seconds: float) -> float:
-        """Return a wait of up to half as long again, so that jobs that were stopped together don't return together."""
-        return seconds * random.uniform(1, 1.5)  # noqa: S311  # no secret: it only spreads requests
+        """Lengthen a wait by up to half, so that jobs which failed together retry separately."""
+        return seconds * random.uniform(1, 1.5)  # noqa: S311 - it only spreads requests
+
+
+@dataclass(frozen=True, slots=True)
+class RateLimit:
+    """How many requests remain until a rate limit resets."""
+
+    remaining: int
+    resets_at: datetime
 
 
 @dataclass(frozen=True, slots=True)
 class _Retry:
-    """Why a request is to be sent again, and after how long; ``unsure`` where a write may have been made."""
+    """The decision to send a request again after ``wait`` seconds."""
 
-    why: str
+    reason: str
     wait: float
-    unsure: bool
+    may_be_done: bool
+    """True if GitHub may have performed the request although it failed."""
 
 
 class Api:
-    """Sends a request until there is an answer. Raises :class:`GitHubError` for a refusal, or after the last try."""
+    """Sends a request until GitHub responds. Raises ``GitHubError`` if it refuses or never does."""
 
-    def __init__(self, transport: Transport, clock: Clock, conceal: Callable[[str], str]) -> None:
+    def __init__(
+        self, transport: Transport, clock: Clock, mask_token: Callable[[str], str]
+    ) -> None:
         self._send = EtagCache(transport)
         self._clock = clock
-        self._conceal = conceal
-        self._allowances: dict[bool, Allowance] = {}
-
-    def allowance(self) -> Allowance | None:
-        """Return the lower of what REST and GraphQL, which count apart, last said is left; None without a limit."""
-        now = self._clock.now()
-        current = (one for one in self._allowances.values() if one.until.timestamp() > now)
-        return min(current, key=lambda one: one.left, default=None)
+        self._mask_token = mask_token
+        self._rate_limits: dict[str, RateLimit] = {}
 
     def call(
         self,
         request: Request,
-        read: Callable[[Response], T],
-        find: Callable[[], T | None] | None = None,
+        parse: Callable[[Response], T],
+        find_result: Callable[[], T | None] | None = None,
         *,
         always_find: bool = False,
     ) -> T:
-        """Return what ``read`` makes of the response. One that it can't read is as good as none.
+        """Send a request and parse its response. An unreadable response raises ``Unreachable``.
 
-        ``find`` looks for the result of a write that must not be made twice. It is called after each failed try once
-        one of them may have been made, and with ``always_find`` after every failed try.
+        ``find_result`` looks up the result of a write that must not be performed twice. Once a try
+        may have been performed, it is called after every failed try. With ``always_find``, it is
+        called from the first failed try on.
         """
-        waited, unsure = 0.0, always_find
-        for number in range(TRIES):
-            outcome = self._judge(request, self._send(request), number)
+        total_wait = 0.0
+        may_be_done = always_find
+        for attempt in range(MAX_TRIES):
+            outcome = self._classify(request, self._send(request), attempt)
             if isinstance(outcome, Response):
-                return _parsed(request, outcome, read)
-            waited, unsure = waited + outcome.wait, unsure or outcome.unsure
-            failure = f"GitHub can't be reached: {outcome.why} ({request.name})."
-            is_last = number == TRIES - 1 or waited > PATIENCE
-            if not is_last:
+                return _parse_response(request, outcome, parse)
+
+            total_wait += outcome.wait
+            may_be_done = may_be_done or outcome.may_be_done
+            failure = f"GitHub can't be reached: {outcome.reason} ({request.name})."
+            is_last_try = attempt == MAX_TRIES - 1 or total_wait > MAX_WAIT_SECONDS
+            if not is_last_try:
                 self._clock.sleep(outcome.wait)
-            try:
-                if find and unsure and (found := find()) is not None:
-                    return found
-            except Unreachable:
-                raise Unreachable(
-                    f"{failure} Whether it was done all the same is not known."
-                ) from None
-            if is_last:
+
+            if find_result and may_be_done:
+                try:
+                    result = find_result()
+                except Unreachable:
+                    raise Unreachable(
+                        f"{failure} Whether it was done all the same is not known."
+                    ) from None
+                if result is not None:
+                    return result
+            if is_last_try:
                 break
         raise Unreachable(failure)
 
     def graphql(self, query: str, variables: Mapping[str, Any], parse: Callable[[Any], T]) -> T:
-        """Return what ``parse`` makes of a query's ``data``. Every query and mutation of ours may be sent twice."""
+        """Send a query and parse its ``data``. All of our queries and mutations are idempotent."""
         request = Request("POST", None, body={"query": query, "variables": dict(variables)})
         return self.call(request, lambda response: parse(response.data["data"]))
 
-    def pages(
-        self, request: Request, parse: Callable[[Any], T], most: int | None = None
+    def paginate(
+        self, request: Request, parse: Callable[[Any], T], limit: int | None = None
     ) -> list[T]:
-        """Return the items of all pages, or the first ``most``. One that moves between pages is given once."""
+        """Return the items of all pages, up to ``limit``. An item on two pages appears once."""
 
-        def read(response: Response) -> tuple[dict[int, T], dict[str, str] | None]:
-            items = {int(item["id"]): parse(item) for item in listed(response.data)}
-            return items, _next_page(response.headers.get("link", ""))
+        def parse_page(response: Response) -> tuple[dict[int, T], dict[str, str] | None]:
+            page = {int(item["id"]): parse(item) for item in require_list(response.data)}
+            return page, _find_next_page(response.headers.get("link", ""))
 
-        found: dict[int, T] = {}
+        items: dict[int, T] = {}
         parameters: Mapping[str, str | int] | None = {
             **request.parameters,
-            "per_page": min(most or PAGE, PAGE),
+            "per_page": min(limit or PAGE_SIZE, PAGE_SIZE),
         }
-        while parameters is not None and (most is None or len(found) < most):
-            page, parameters = self.call(Request(request.verb, request.path, parameters), read)
-            if page.keys() <= found.keys():  # else pages that lead in a circle would never end
+        while parameters is not None and (limit is None or len(items) < limit):
+            page_request = Request(request.verb, request.path, parameters)
+            page, parameters = self.call(page_request, parse_page)
+            # Without this check, links that lead in a circle would be followed forever.
+            if page.keys() <= items.keys():
                 break
-            found |= page
-        return list(found.values())[:most]
+            items |= page
+        return list(items.values())[:limit]
 
-    def pause(self, number: int) -> None:
-        """Wait before asking again for what GitHub doesn't show yet; ``number`` counts from 0."""
-        self._clock.sleep(self._clock.jitter(2.0**number))
+    def pause(self, attempt: int) -> None:
+        """Wait a little over ``2 ** attempt`` seconds."""
+        self._clock.sleep(self._clock.jitter(2.0**attempt))
 
-    def _judge(
-        self, request: Request, response: Response | NoResponse, number: int
+    def get_rate_limit(self) -> RateLimit | None:
+        """Return the tighter of the last reported limits. REST and GraphQL count separately."""
+        now = self._clock.now()
+        active = [rate for rate in self._rate_limits.values() if rate.resets_at.timestamp() > now]
+        return min(active, key=lambda rate: rate.remaining, default=None)
+
+    def _classify(
+        self, request: Request, response: Response | NoResponse, attempt: int
     ) -> Response | _Retry:
-        """Return a good response, or when to try again. Raises where GitHub refuses for good."""
-        pause = self._clock.jitter(2.0**number)
+        """Return a successful response, or the decision to retry. Raise if a refusal is final."""
+        backoff = self._clock.jitter(2.0**attempt)
         if isinstance(response, NoResponse):
-            return _Retry(response.why, pause, unsure=response.sent)
-        left, reset = (
-            _number(response.headers.get(f"x-ratelimit-{name}")) for name in ("remaining", "reset")
-        )
-        if left is not None and reset is not None:
-            until = datetime.fromtimestamp(min(reset, self._clock.now() + _A_YEAR), UTC)
-            self._allowances[request.path is None] = Allowance(int(left), until)
-        if _is_rate_limit(response):
-            wait = self._rate_limit_wait(response.headers, number)
-            until = datetime.fromtimestamp(self._clock.now() + min(wait, _A_YEAR), UTC)
-            return _Retry(f"its rate limit lasts until {until:%H:%M} UTC", wait, unsure=False)
-        if response.status >= HTTPStatus.INTERNAL_SERVER_ERROR:
-            return _Retry(f"it answers {response.status}", pause, unsure=True)
-        if response.status >= HTTPStatus.MULTIPLE_CHOICES:
-            raise self._refusal(request, response)
-        if request.path is not None:
-            return response
-        # GraphQL answers 200 with errors. One without a type is GitHub's own trouble, and passes.
-        errors = _errors(response)
-        if (
-            not errors
-            and isinstance(response.data, dict)
-            and isinstance(response.data.get("data"), dict)
-        ):
-            return response
-        if errors and (errors[0].get("type") or any("extensions" in error for error in errors)):
-            kind = _GRAPHQL_ERRORS.get(str(errors[0].get("type")), Invalid)
-            raise kind(f"GitHub refuses: {self._quoted(request, errors[0])}")
-        return _Retry("GraphQL answers with an error of its own", pause, unsure=True)
+            return _Retry(response.reason, backoff, may_be_done=response.sent)
 
-    def _rate_limit_wait(self, headers: Mapping[str, str], number: int) -> float:
-        asked, reset = (
-            _number(headers.get("retry-after")),
-            _number(headers.get("x-ratelimit-reset")),
-        )
-        if asked is not None:
-            return self._clock.jitter(asked)
+        self._record_rate_limit(request, response.headers)
+        if _is_rate_limited(response):
+            wait = self._get_rate_limit_wait(response.headers, attempt)
+            until = datetime.fromtimestamp(self._clock.now() + min(wait, _SECONDS_PER_YEAR), UTC)
+            return _Retry(f"its rate limit lasts until {until:%H:%M} UTC", wait, may_be_done=False)
+        if response.status >= HTTPStatus.INTERNAL_SERVER_ERROR:
+            return _Retry(f"it answers {response.status}", backoff, may_be_done=True)
+        if response.status >= HTTPStatus.MULTIPLE_CHOICES:
+            raise self._to_error(request, response)
+        if request.is_graphql:
+            return self._classify_graphql(request, response, backoff)
+        return response
+
+    def _classify_graphql(
+        self, request: Request, response: Response, backoff: float
+    ) -> Response | _Retry:
+        """Check the body of a response, because GraphQL reports its errors with status 200."""
+        errors = _get_errors(response)
+        has_data = isinstance(response.data, dict) and isinstance(response.data.get("data"), dict)
+        if has_data and not errors:
+            return response
+
+        if errors and (errors[0].get("type") or any("extensions" in error for error in errors)):
+            error_class = _GRAPHQL_ERRORS.get(str(errors[0].get("type")), Invalid)
+            raise error_class(f"GitHub refuses: {self._quote_message(request, errors[0])}")
+
+        # An error without a type is a temporary problem on GitHub's side.
+        return _Retry("GraphQL answers with an error of its own", backoff, may_be_done=True)
+
+    def _record_rate_limit(self, request: Request, headers: Mapping[str, str]) -> None:
+        remaining = _get_number(headers, "x-ratelimit-remaining")
+        reset = _get_number(headers, "x-ratelimit-reset")
+        if remaining is None or reset is None:
+            return
+        resets_at = datetime.fromtimestamp(min(reset, self._clock.now() + _SECONDS_PER_YEAR), UTC)
+        api_name = "graphql" if request.is_graphql else "rest"
+        self._rate_limits[api_name] = RateLimit(int(remaining), resets_at)
+
+    def _get_rate_limit_wait(self, headers: Mapping[str, str], attempt: int) -> float:
+        retry_after = _get_number(headers, "retry-after")
+        if retry_after is not None:
+            return self._clock.jitter(retry_after)
+
+        reset = _get_number(headers, "x-ratelimit-reset")
         if headers.get("x-ratelimit-remaining") != "0" or reset is None:
-            return self._clock.jitter(SECONDARY * 2**number)
-        try:  # a reset is given by GitHub's clock, and ours may be wrong
+            return self._clock.jitter(SECONDARY_LIMIT_SECONDS * 2**attempt)
+
+        # The reset time refers to GitHub's clock, and ours may be wrong.
+        try:
             now = parsedate_to_datetime(headers["date"]).timestamp()
         except (KeyError, ValueError):
             now = self._clock.now()
         return max(0.0, reset - now) + self._clock.jitter(1)
 
-    def _refusal(self, request: Request, response: Response) -> GitHubError:
-        quoted = self._quoted(request, response.data)
-        if response.status in {404, 410}:
-            return NotFound(f"GitHub has no such thing, or the token may not see it: {quoted}")
-        if response.status in {401, 403}:
-            return Denied(f"GitHub doesn't let this token do it: {quoted}")
+    def _to_error(self, request: Request, response: Response) -> GitHubError:
+        message = self._quote_message(request, response.data)
+        if response.status in {HTTPStatus.NOT_FOUND, HTTPStatus.GONE}:
+            return NotFound(f"GitHub has no such thing, or the token may not see it: {message}")
+        if response.status in {HTTPStatus.UNAUTHORIZED, HTTPStatus.FORBIDDEN}:
+            return Denied(f"GitHub doesn't let this token do it: {message}")
         if response.status < HTTPStatus.BAD_REQUEST:
             return Invalid(
                 f"GitHub redirects, so the repository was renamed or moved ({request.name})."
             )
-        return Invalid(f"GitHub refuses with {response.status}: {quoted}")
+        return Invalid(f"GitHub refuses with {response.status}: {message}")
 
-    def _quoted(self, request: Request, data: Any) -> str:
-        """Return GitHub's message on one line, cut and without the token, and what to do about a missing permission."""
-        words = (
-            self._conceal(" ".join(_message(data).split()))[:LONGEST_MESSAGE].rstrip(".")
-            or "without a word"
-        )
-        advice = PERMISSIONS_ADVICE if words == _LACKS_PERMISSION else ""
-        return f"{words} ({request.name}).{advice}"
+    def _quote_message(self, request: Request, data: Any) -> str:
+        """Return GitHub's message on one short line, without the token, and with our advice."""
+        one_line = " ".join(_get_message(data).split())
+        message = self._mask_token(one_line)[:MAX_MESSAGE_LENGTH].rstrip(".") or "without a word"
+        advice = PERMISSIONS_ADVICE if message == _MISSING_PERMISSION_MESSAGE else ""
+        return f"{message} ({request.name}).{advice}"
 
 
-def _parsed(request: Request, response: Response, read: Callable[[Response], T]) -> T:
+def require_list(value: Any) -> list[Any]:
+    """Return a JSON array. Anything else makes the response unreadable, rather than empty."""
+    if not isinstance(value, list):
+        raise TypeError
+    return value
+
+
+def require_string(value: Any) -> str:
+    """Return a JSON string. Anything else makes the response unreadable."""
+    if not isinstance(value, str):
+        raise TypeError
+    return value
+
+
+def _parse_response(request: Request, response: Response, parse: Callable[[Response], T]) -> T:
     try:
-        return read(response)
+        return parse(response)
     except (AttributeError, KeyError, TypeError, ValueError) as error:
-        why = f"{type(error).__name__} in {request.name}"
-    raise Unreachable(f"GitHub answers something that can't be read ({why}).")
+        problem = f"{type(error).__name__} in {request.name}"
+    # This is raised outside of the handler, because the original error may quote the response.
+    raise Unreachable(f"GitHub answers something that can't be read ({problem}).")
 
 
-def _is_rate_limit(response: Response) -> bool:
+def _is_rate_limited(response: Response) -> bool:
     if response.status == HTTPStatus.TOO_MANY_REQUESTS:
         return True
     if response.status == HTTPStatus.FORBIDDEN:
-        headers = response.headers
-        by_headers = (
-            headers.get("x-ratelimit-remaining") == "0"
-            or _number(headers.get("retry-after")) is not None
+        return (
+            response.headers.get("x-ratelimit-remaining") == "0"
+            or _get_number(response.headers, "retry-after") is not None
+            or bool(_RATE_LIMIT_MESSAGE.search(_get_message(response.data)))
         )
-        return by_headers or bool(_LIMIT_WORDS.search(_message(response.data)))
     return any(
-        error.get("type") in _LIMIT_TYPES or _LIMIT_WORDS.search(_message(error))
-        for error in _errors(response)
+        error.get("type") in _RATE_LIMIT_TYPES or _RATE_LIMIT_MESSAGE.search(_get_message(error))
+        for error in _get_errors(response)
     )
 
 
-def _message(data: Any) -> str:
-    return str(data.get("message") or "") if isinstance(data, dict) else ""
+def _get_message(data: Any) -> str:
+    if not isinstance(data, dict):
+        return ""
+    return str(data.get("message") or "")
 
 
-def _errors(response: Response) -> list[dict[str, Any]]:
+def _get_errors(response: Response) -> list[dict[str, Any]]:
     errors = response.data.get("errors") if isinstance(response.data, dict) else None
-    return (
-        [error for error in errors if isinstance(error, dict)] if isinstance(errors, list) else []
-    )
+    if not isinstance(errors, list):
+        return []
+    return [error for error in errors if isinstance(error, dict)]
 
 
-def _number(text: str | None) -> float | None:
-    return float(text[:12]) if text is not None and text.isdecimal() else None
+def _get_number(headers: Mapping[str, str], name: str) -> float | None:
+    """Return a numeric header. Only its first digits are read, so that it is always finite."""
+    value = headers.get(name, "")
+    return float(value[:12]) if value.isdecimal() else None
 
 
-def _next_page(link: str) -> dict[str, str] | None:
-    """Return the parameters of the next page from a ``Link`` header."""
-    for part in link.split(","):
-        address, _, relation = part.partition(";")
+def _find_next_page(link_header: str) -> dict[str, str] | None:
+    """Return the query parameters of the next page, or None on the last page."""
+    for link in link_header.split(","):
+        url, _, relation = link.partition(";")
         if 'rel="next"' in relation:
-            return dict(parse_qsl(urlsplit(address.strip(" <>")).query))
+            return dict(parse_qsl(urlsplit(url.strip(" <>")).query))
     return None

@@ -1,4 +1,4 @@
-"""GitHub's addresses, the repository and the token, read from a job's environment."""
+"""Reads GitHub's addresses, the repository and the token from a job's environment."""
 
 import re
 from collections.abc import Mapping
@@ -8,13 +8,13 @@ from urllib.parse import urlsplit
 
 from sluiceway.dashboard.errors import DashboardError
 
-API_URL = "https://api.github.com"
+DEFAULT_API_URL = "https://api.github.com"
 _REPOSITORY = re.compile(r"[A-Za-z0-9][A-Za-z0-9_.-]*/[A-Za-z0-9_.-]+")
-_PRINTABLE = re.compile(r"[!-~]+")
+_PRINTABLE_ASCII = re.compile(r"[!-~]+")
 
 
 class Token:
-    """A token whose value shows in no repr, log or traceback."""
+    """Wraps a token so that its value appears in no repr, log or traceback."""
 
     __slots__ = ("_value",)
 
@@ -31,56 +31,62 @@ class Token:
         """Return the value, for the header of a request."""
         return self._value
 
-    def conceal(self, text: str) -> str:
-        """Return a text without the value."""
+    def mask(self, text: str) -> str:
         return text.replace(self._value, "***")
 
 
 @dataclass(frozen=True, slots=True)
 class Endpoint:
-    """A token, a repository (``owner/name``), and the addresses of REST and GraphQL."""
+    """Where requests are sent, and with which token."""
 
     token: Token
     repository: str
+    """``owner/name``."""
     api_url: str
     graphql_url: str
 
     @classmethod
-    def of(cls, environment: Mapping[str, str]) -> Self:
-        """Read it from a job's environment. Raises :class:`DashboardError` for what is missing or malformed."""
-        token = Token(
-            (environment.get("INPUT_TOKEN") or environment.get("GITHUB_TOKEN") or "").strip()
-        )
+    def from_environment(cls, environment: Mapping[str, str]) -> Self:
+        """Read the endpoint. Raises ``DashboardError`` if a variable is missing or malformed."""
+        token = _read_token(environment)
+
         repository = environment.get("GITHUB_REPOSITORY", "")
-        api_url = (environment.get("GITHUB_API_URL") or API_URL).rstrip("/")
-        # On GitHub Enterprise Server GraphQL is beside REST's /api/v3, elsewhere below REST's address.
-        graphql_url = (
-            environment.get("GITHUB_GRAPHQL_URL") or f"{api_url.removesuffix('/v3')}/graphql"
-        ).rstrip("/")
-        if not token.reveal():
-            raise DashboardError("There is no token: the action hands it over as INPUT_TOKEN.")
-        if not _PRINTABLE.fullmatch(token.reveal()):
-            raise DashboardError(
-                "The token holds characters that no token has: was more than the token pasted?"
-            )
         if not _REPOSITORY.fullmatch(repository):
             raise DashboardError("GITHUB_REPOSITORY must be owner/name.")
-        for name, url in (("GITHUB_API_URL", api_url), ("GITHUB_GRAPHQL_URL", graphql_url)):
-            if not _is_address(url):
-                raise DashboardError(
-                    f"{name} must be an http or https address without user, query or fragment."
-                )
+
+        api_url = _read_url(environment, "GITHUB_API_URL", DEFAULT_API_URL)
+        # GitHub Enterprise Server has /api/v3 and /api/graphql. Elsewhere GraphQL is below REST.
+        default_graphql_url = f"{api_url.removesuffix('/v3')}/graphql"
+        graphql_url = _read_url(environment, "GITHUB_GRAPHQL_URL", default_graphql_url)
         return cls(token, repository, api_url, graphql_url)
 
 
-def _is_address(url: str) -> bool:
+def _read_token(environment: Mapping[str, str]) -> Token:
+    # The value is never assigned to a variable, where a traceback could show it.
+    token = Token((environment.get("INPUT_TOKEN") or environment.get("GITHUB_TOKEN") or "").strip())
+    if not token.reveal():
+        raise DashboardError("There is no token: the action hands it over as INPUT_TOKEN.")
+    if not _PRINTABLE_ASCII.fullmatch(token.reveal()):
+        raise DashboardError(
+            "The token holds characters that no token has: was more than the token pasted?"
+        )
+    return token
+
+
+def _read_url(environment: Mapping[str, str], variable: str, default: str) -> str:
+    url = (environment.get(variable) or default).rstrip("/")
+    if not _is_plain_http_url(url):
+        raise DashboardError(
+            f"{variable} must be an http or https address without user, query or fragment."
+        )
+    return url
+
+
+def _is_plain_http_url(url: str) -> bool:
     try:
         parts = urlsplit(url)
-        named = bool(parts.hostname) and (parts.port is None or parts.port > 0)
+        has_host = bool(parts.hostname) and (parts.port is None or parts.port > 0)
     except ValueError:
         return False
-    return (
-        parts.scheme in {"http", "https"}
-        and named
-        and not ("@" in parts.netloc or parts.query or parts.fragment)
-    )
+    has_extras = "@" in parts.netloc or parts.query or parts.fragment
+    return parts.scheme in {"http", "https"} and has_host and not has_extras

@@ -1,4 +1,4 @@
-"""HTTP requests and responses as the client sees them, and the ETag cache that makes a repeated read free."""
+"""Defines HTTP requests and responses, and caches reads by their ETag."""
 
 import json
 from collections.abc import Callable, Mapping
@@ -7,31 +7,37 @@ from http import HTTPStatus
 from typing import Any
 from urllib.parse import urlencode
 
-CACHE_CHARACTERS = 16 * 1024 * 1024
-"""How much JSON the cache holds; the oldest entries go first."""
-ITEMS_A_PAGE = 30
-"""GitHub's page size where ``per_page`` is not given."""
+MAX_CACHE_SIZE = 16 * 1024 * 1024
+"""In characters of JSON. The oldest entries are evicted first."""
+DEFAULT_PAGE_SIZE = 30
+"""GitHub's page size if a request has no ``per_page``."""
 
 
 @dataclass(frozen=True, slots=True)
 class Request:
-    """A request. ``path`` is below the API's address, or None for GraphQL. ``etag`` makes it conditional."""
+    """A request to GitHub's API."""
 
     verb: str
     path: str | None
+    """Relative to the address of the REST API. None for GraphQL."""
     parameters: Mapping[str, str | int] = field(default_factory=dict)
     body: Mapping[str, Any] | None = field(default=None, repr=False)
     etag: str | None = field(default=None, repr=False)
+    """Makes the request conditional."""
+
+    @property
+    def is_graphql(self) -> bool:
+        return self.path is None
 
     @property
     def name(self) -> str:
-        """What it is called in a message."""
+        """How messages refer to the request."""
         return f"{self.verb} {self.path or '/graphql'}"
 
 
 @dataclass(frozen=True, slots=True)
 class Response:
-    """What GitHub answered. Header names are lower case."""
+    """A response with its parsed JSON. Header names are in lower case."""
 
     status: int
     headers: Mapping[str, str]
@@ -40,69 +46,77 @@ class Response:
 
 @dataclass(frozen=True, slots=True)
 class NoResponse:
-    """No answer that can be read. ``sent`` is False where the request surely never arrived."""
+    """The result of a request that got no readable response."""
 
-    why: str
+    reason: str
     sent: bool
+    """False only if the request certainly never arrived."""
 
 
 Transport = Callable[[Request], Response | NoResponse]
-"""Sends one request, once."""
+"""Sends one request, without retrying."""
 
 
 @dataclass(frozen=True, slots=True, repr=False)
-class _Entry:
+class _CacheEntry:
     etag: str
-    link: str
-    text: str
+    link_header: str
+    json_text: str
 
 
 class EtagCache:
-    """A transport that repeats a read with its ETag: a 304 doesn't count against the rate limit (decision 0104).
+    """A transport that repeats reads with their ETag, since a 304 is exempt from the rate limit.
 
-    Nothing is ever taken for fresh. Each read goes to GitHub, and only its 304 brings back the earlier response.
+    No entry ever counts as fresh, because it could hide a tick. Every read is sent to GitHub, and
+    the cached response is only used if GitHub confirms it with a 304.
     """
 
     def __init__(self, transport: Transport) -> None:
         self._transport = transport
-        self._entries: dict[str, _Entry] = {}
+        self._entries: dict[str, _CacheEntry] = {}
 
     def __call__(self, request: Request) -> Response | NoResponse:
-        """Send a request once; a 304 becomes the response that it confirms."""
-        url = (
-            f"{request.path}?{urlencode(sorted(request.parameters.items()))}"
-            if request.verb == "GET"
-            else ""
-        )
-        entry = self._entries.get(url)
+        key = _get_cache_key(request)
+        entry = self._entries.get(key) if key else None
         response = self._transport(replace(request, etag=entry.etag) if entry else request)
         if isinstance(response, NoResponse):
             return response
+
         if response.status == HTTPStatus.NOT_MODIFIED:
             if entry is None:
                 return NoResponse("it answers 304 to what was asked without a condition", sent=True)
-            return Response(
-                HTTPStatus.OK, {"link": entry.link, **response.headers}, json.loads(entry.text)
-            )
-        if url and response.status == HTTPStatus.OK:
-            self._store(url, request, response)
+            headers = {"link": entry.link_header, **response.headers}
+            return Response(HTTPStatus.OK, headers, json.loads(entry.json_text))
+
+        if key and response.status == HTTPStatus.OK:
+            self._store(key, request, response)
         return response
 
-    def _store(self, url: str, request: Request, response: Response) -> None:
-        self._entries.pop(url, None)
-        etag, link = response.headers.get("etag", ""), response.headers.get("link", "")
-        if (
-            etag
-            and response.data is not None
-            and not _is_full_last_page(request, response.data, link)
-        ):
-            self._entries[url] = _Entry(etag, link, json.dumps(response.data))
-        while sum(len(entry.text) for entry in self._entries.values()) > CACHE_CHARACTERS:
-            del self._entries[next(iter(self._entries))]
+    def _store(self, key: str, request: Request, response: Response) -> None:
+        self._entries.pop(key, None)
+
+        etag = response.headers.get("etag", "")
+        link_header = response.headers.get("link", "")
+        # The ETag does not cover the Link header. A full last page keeps its ETag when another page
+        # is added, and the cached header would then hide that page.
+        is_full_last_page = _is_full_page(request, response) and 'rel="next"' not in link_header
+        if etag and response.data is not None and not is_full_last_page:
+            self._entries[key] = _CacheEntry(etag, link_header, json.dumps(response.data))
+
+        while sum(len(entry.json_text) for entry in self._entries.values()) > MAX_CACHE_SIZE:
+            oldest_key = next(iter(self._entries))
+            del self._entries[oldest_key]
 
 
-def _is_full_last_page(request: Request, data: Any, link: str) -> bool:
-    """Tell whether a page would keep its ETag when another page comes after it: the ETag doesn't cover ``Link``."""
-    size = str(request.parameters.get("per_page", ITEMS_A_PAGE))
-    is_full = isinstance(data, list) and len(data) >= (int(size) if size.isdecimal() else 0)
-    return is_full and 'rel="next"' not in link
+def _get_cache_key(request: Request) -> str | None:
+    if request.verb != "GET":
+        return None
+    return f"{request.path}?{urlencode(sorted(request.parameters.items()))}"
+
+
+def _is_full_page(request: Request, response: Response) -> bool:
+    if not isinstance(response.data, list):
+        return False
+    # The size can come from a Link header. If it is not a number, any page may be full.
+    page_size = str(request.parameters.get("per_page", DEFAULT_PAGE_SIZE))
+    return not page_size.isdecimal() or len(response.data) >= int(page_size)

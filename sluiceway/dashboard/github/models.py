@@ -6,7 +6,6 @@ are ignored. Our GraphQL queries give their fields REST's names, so one model re
 """
 
 import json
-from base64 import b64decode
 from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import datetime
@@ -40,7 +39,7 @@ class _Model(BaseModel):
     model_config = ConfigDict(strict=True, frozen=True, hide_input_in_errors=True, defer_build=True)
 
 
-class Kind(StrEnum):
+class AccountKind(StrEnum):
     """The type of an account. Only a ``PERSON`` can approve a deploy."""
 
     PERSON = "person"
@@ -60,21 +59,21 @@ class Actor:
     """An account. A bot's login ends with ``[bot]``, and a deleted account's login is ``ghost``."""
 
     login: str
-    kind: Kind
+    kind: AccountKind
 
     @classmethod
     def parse(cls, data: Json | None) -> Self:
         """Parse an account of REST or GraphQL. GraphQL sends null for a deleted account."""
         if data is None or data["login"] == "ghost":
-            return cls("ghost", Kind.DELETED)
+            return cls("ghost", AccountKind.DELETED)
 
         account = _AccountJson.model_validate(data)
         if account.type == "Bot":
             # Only REST adds the suffix.
-            return cls(f"{account.login.removesuffix('[bot]')}[bot]", Kind.BOT)
+            return cls(f"{account.login.removesuffix('[bot]')}[bot]", AccountKind.BOT)
         if account.type == "User":
-            return cls(account.login, Kind.PERSON)
-        return cls(account.login, Kind.OTHER)
+            return cls(account.login, AccountKind.PERSON)
+        return cls(account.login, AccountKind.OTHER)
 
 
 _Actor = Annotated[Actor, PlainValidator(Actor.parse)]
@@ -177,7 +176,7 @@ class History:
     body: str
     edits: tuple[Revision, ...]
     """Newest first, ending with the body as it was created. Empty if it was never edited."""
-    whole: bool
+    complete: bool
     """False if there are older revisions than were requested, or than GitHub keeps."""
 
 
@@ -194,7 +193,7 @@ class State(StrEnum):
     INACTIVE = "inactive"
 
     @property
-    def open(self) -> bool:
+    def is_open(self) -> bool:
         """Whether a deployment in this state has no result yet."""
         return self in {State.QUEUED, State.WAITING, State.PENDING, State.IN_PROGRESS}
 
@@ -286,34 +285,3 @@ class Run(_Model):
         if data["status"] == "completed":
             return {"status": data["status"], "ended": data["updated_at"]}
         return {"status": data["status"]}
-
-
-def content(data: Any) -> bytes:
-    """Return the bytes of a file; none where GitHub sends none, as of a directory or a file over 1 MB."""
-    return (
-        b64decode(text(data["content"]))
-        if isinstance(data, dict) and data.get("encoding") == "base64"
-        else b""
-    )
-
-
-@dataclass(frozen=True, slots=True)
-class Allowance:
-    """How many requests are left of a rate limit, and until when."""
-
-    left: int
-    until: datetime
-
-
-def text(given: Any) -> str:
-    """Return a JSON string. Raises ``TypeError`` for anything else."""
-    if not isinstance(given, str):
-        raise TypeError
-    return given
-
-
-def listed(given: Any) -> list[Any]:
-    """Return a JSON array. Raises ``TypeError`` for anything else, which is unreadable and not empty."""
-    if not isinstance(given, list):
-        raise TypeError
-    return given

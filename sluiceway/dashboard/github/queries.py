@@ -1,4 +1,4 @@
-"""The GraphQL queries, for what REST doesn't offer, or not in one request."""
+"""The GraphQL queries, for data that REST does not offer, or only with many requests."""
 
 from typing import Final
 
@@ -37,7 +37,8 @@ query CommentHistory($owner: String!, $name: String!, $number: Int!, $last: Int!
   repository(owner: $owner, name: $name) {
     pullRequest(number: $number) {
       comments(last: $last) {
-        nodes { fullDatabaseId userContentEdits(first: $first) { nodes { editedAt diff editor { __typename login } } } }
+        nodes { fullDatabaseId userContentEdits(first: $first) \
+{ nodes { editedAt diff editor { __typename login } } } }
       }
     }
   }
@@ -55,10 +56,12 @@ mutation Pin($issue: ID!) { pinIssue(input: {issueId: $issue}) { issue { number 
 """
 
 RECORDS: Final = """
-query Records($owner: String!, $name: String!, $environments: [String!], $first: Int!, $after: String) {
+query Records($owner: String!, $name: String!, $environments: [String!], \
+$first: Int!, $after: String) {
   repository(owner: $owner, name: $name) {
     deployments(
-      environments: $environments, first: $first, after: $after, orderBy: {field: CREATED_AT, direction: DESC}
+      environments: $environments, first: $first, after: $after, \
+orderBy: {field: CREATED_AT, direction: DESC}
     ) {
       nodes {
         id: databaseId task sha: commitOid payload created_at: createdAt

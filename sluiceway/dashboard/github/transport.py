@@ -1,7 +1,7 @@
-"""Sends one HTTP request through PyGithub (decision 0104). The only module that imports the library.
+"""Sends one HTTP request through PyGithub. No other module imports that library.
 
-PyGithub keeps the connection, the headers, the pace and the addresses of GitHub Enterprise Server. Its retries are off:
-it would send a write again whose answer was lost.
+PyGithub manages the connection, the headers, the pacing and the addresses of GitHub Enterprise
+Server. Its retries are turned off, because it would repeat a write whose response was lost.
 """
 
 import json
@@ -9,69 +9,71 @@ import logging
 from urllib.parse import urlsplit
 
 import github
-import requests
+from requests.exceptions import ProxyError, RequestException, SSLError, Timeout
 from urllib3.exceptions import ConnectTimeoutError, MaxRetryError, NewConnectionError
 
 from sluiceway.dashboard.github.endpoint import Endpoint
 from sluiceway.dashboard.github.http import NoResponse, Request, Response
 
-SECONDS = 30
-"""How long to wait for a connection, and then for each part of an answer."""
+TIMEOUT_SECONDS = 30
+"""How long to wait for a connection, and then for each part of the response."""
 
 API_VERSION = "2022-11-28"
 
-# The library may log what it sends; nothing of it belongs in a job's log.
+# The library can log what it sends, and none of that belongs in the job log.
 logging.getLogger("github").setLevel(logging.CRITICAL)
 
 
 class PyGithubTransport:
-    """A transport that leaves ``pacing`` seconds between two requests."""
+    """A transport that waits ``pacing`` seconds between two requests."""
 
     def __init__(self, endpoint: Endpoint, user_agent: str, pacing: float) -> None:
         self._graphql_url = endpoint.graphql_url
-        self._rest = _client(endpoint, endpoint.api_url, user_agent, pacing)
-        same = _origin(endpoint.api_url) == _origin(endpoint.graphql_url)
-        self._graphql = (
-            self._rest
-            if same
-            else _client(endpoint, _origin(endpoint.graphql_url), user_agent, pacing)
-        )
+        self._rest_client = _create_client(endpoint, endpoint.api_url, user_agent, pacing)
+
+        graphql_origin = _get_origin(endpoint.graphql_url)
+        if graphql_origin == _get_origin(endpoint.api_url):
+            self._graphql_client = self._rest_client
+        else:
+            self._graphql_client = _create_client(endpoint, graphql_origin, user_agent, pacing)
 
     def __call__(self, request: Request) -> Response | NoResponse:
-        """Send a request once, whatever comes of it."""
-        client, url = (
-            (self._rest, request.path) if request.path else (self._graphql, self._graphql_url)
-        )
-        body = None if request.body is None else dict(request.body)
-        headers = {
-            "X-GitHub-Api-Version": API_VERSION,
-            **({"If-None-Match": request.etag} if request.etag else {}),
-        }
+        """Send a request once, and return any failure as a value."""
         try:
-            status, answered, text = client.requester.requestJson(
-                request.verb, url, dict(request.parameters), headers, body
-            )
-            return Response(status, answered, json.loads(text) if text else None)
-        except requests.exceptions.Timeout as error:
-            return NoResponse(f"no answer in {SECONDS} seconds", sent=_was_sent(error))
-        except requests.exceptions.RequestException as error:
-            return NoResponse(_why(error), sent=_was_sent(error))
-        except OSError:  # what requests raises, beside its own errors, where there is no such file
-            return NoResponse(
-                "the certificates that REQUESTS_CA_BUNDLE or CURL_CA_BUNDLE names aren't there",
-                sent=False,
-            )
+            return self._send(request)
+        except RequestException as error:
+            return NoResponse(_describe_error(error), sent=_may_have_arrived(error))
+        except OSError:
+            # requests raises a plain OSError if its file of certificates does not exist.
+            reason = "the certificates that REQUESTS_CA_BUNDLE or CURL_CA_BUNDLE names aren't there"
+            return NoResponse(reason, sent=False)
         except RuntimeError:
             return NoResponse("it redirects to another address", sent=False)
         except ValueError:
             return NoResponse("the answer is no JSON", sent=True)
 
+    def _send(self, request: Request) -> Response:
+        if request.path:
+            client, url = self._rest_client, request.path
+        else:
+            client, url = self._graphql_client, self._graphql_url
 
-def _client(endpoint: Endpoint, url: str, user_agent: str, pacing: float) -> github.Github:
+        headers = {"X-GitHub-Api-Version": API_VERSION}
+        if request.etag:
+            headers["If-None-Match"] = request.etag
+        body = None if request.body is None else dict(request.body)
+
+        status, response_headers, text = client.requester.requestJson(
+            request.verb, url, dict(request.parameters), headers, body
+        )
+        return Response(status, response_headers, json.loads(text) if text else None)
+
+
+def _create_client(endpoint: Endpoint, url: str, user_agent: str, pacing: float) -> github.Github:
     return github.Github(
         auth=github.Auth.Token(endpoint.token.reveal()),
         base_url=url,
-        timeout=SECONDS,
+        timeout=TIMEOUT_SECONDS,
         user_agent=user_agent,
         retry=0,
         seconds_between_requests=pacing,
@@ -80,22 +82,24 @@ def _client(endpoint: Endpoint, url: str, user_agent: str, pacing: float) -> git
     )
 
 
-def _origin(url: str) -> str:
+def _get_origin(url: str) -> str:
     parts = urlsplit(url)
     return f"{parts.scheme}://{parts.netloc}"
 
 
-def _why(error: requests.exceptions.RequestException) -> str:
-    """Say why there was no connection. The error's own text may hold the password of a proxy."""
-    if isinstance(error, requests.exceptions.SSLError):
+def _describe_error(error: RequestException) -> str:
+    """Describe an error without its own message, which may contain the password of a proxy."""
+    if isinstance(error, Timeout):
+        return f"no answer in {TIMEOUT_SECONDS} seconds"
+    if isinstance(error, SSLError):
         return "TLS failed, as where REQUESTS_CA_BUNDLE lacks the authority of its certificate"
-    if isinstance(error, requests.exceptions.ProxyError):
+    if isinstance(error, ProxyError):
         return "the proxy of HTTP_PROXY or HTTPS_PROXY can't be reached, or refuses"
     return "the connection failed"
 
 
-def _was_sent(error: requests.exceptions.RequestException) -> bool:
-    """Tell whether the request may have arrived: not where there never was a connection."""
+def _may_have_arrived(error: RequestException) -> bool:
+    """Return False only if no connection was ever established."""
     cause = error.args[0] if error.args else None
     if isinstance(cause, MaxRetryError):
         cause = cause.reason

@@ -1,1 +1,1 @@
-"""Finds, reads and writes the dashboard issue."""
+"""Finds the dashboard issue, reads its edit history, and writes its body and comments."""

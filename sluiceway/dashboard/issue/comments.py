@@ -1,69 +1,105 @@
-"""Tells whoever ticked, or ran a job again, why nothing is deployed: nobody reads the log of a green run."""
+"""Writes comments on the dashboard issue.
 
-from collections.abc import Collection, Mapping
+Nobody reads the log of a successful run, so a comment is how a user learns why a tick deployed
+nothing. Unlike a note on a row, a comment also survives the next scan.
+"""
+
+from collections.abc import Mapping
 from contextlib import suppress
 
 from sluiceway.commands.github_run import WorkflowRun
-from sluiceway.dashboard.body import Board, Tick, parse
-from sluiceway.dashboard.body.building import RESCAN
-from sluiceway.dashboard.deployments.records import Record
-from sluiceway.dashboard.errors import DashboardError
+from sluiceway.dashboard.body import TARGET_BODY_SIZE, Tick, parse_body
+from sluiceway.dashboard.body.building import RESCAN_LABEL
+from sluiceway.dashboard.body.rows import utf16_length
+from sluiceway.dashboard.errors import DashboardError, Denied
 from sluiceway.dashboard.github import GitHub
-from sluiceway.dashboard.issue.writing import comment_on_stacks, stack_line, stacks_comment
-from sluiceway.dashboard.workflow.events import edited_dashboard
+from sluiceway.dashboard.workflow.events import get_edited_dashboard
 from sluiceway.dashboard.workflow.step import Step
+from sluiceway.model.text import message_to_markdown, to_code_span
 
-WAITING = "Ticked, and not deployed yet"
-STUCK = "Ticked, and nothing was done"
-
-
-def tell_waiting(step: Step, number: int, waiting: Mapping[Tick, str]) -> None:
-    """Say in a comment why ticks stay. Each run finds them again, so what was said of a tick is not repeated."""
-    zone = step.settings.zone
-    notes = {
-        tick.stack: f"{why} (ticked by {tick.by.editor}, {tick.by.at.astimezone(zone):%Y-%m-%d %H:%M %Z})"
-        for tick, why in waiting.items()
-        if tick.by
-    }
-    said = (
-        {line for text in step.github.last_comments(number).values() for line in text.splitlines()}
-        if notes
-        else ()
-    )
-    if new := {stack: note for stack, note in notes.items() if stack_line(stack, note) not in said}:
-        comment_on_stacks(step, number, WAITING, new)
+REFUSED_HEADING = "Not deployed"
+WAITING_HEADING = "Ticked, and not deployed yet"
+_IGNORED_HEADING = "Ticked, and nothing was done"
 
 
-def tell_stuck(github: GitHub, run: WorkflowRun, why: str, *, scan_too: bool = False) -> None:
-    """Say on the issue whose edit began this run ``why`` none of its ticks is taken up, if GitHub lets us.
+def post_comment(step: Step, issue_number: int, markdown: str, plain_text: str) -> None:
+    """Write a comment. If the issue is locked or has 2,500 comments, log ``plain_text`` instead."""
+    try:
+        step.github.comment_on_issue(issue_number, markdown)
+    except Denied as error:
+        # This does not hide a missing permission, because writing the body would fail too.
+        step.log(f"The issue takes no comment. {error} It would say: {plain_text}")
 
-    With ``scan_too`` that holds of the box for a scan as well. It needs no project, which may be what is broken.
-    """
-    if (number := edited_dashboard(run)) is None:
+
+def comment_on_stacks(
+    step: Step, issue_number: int, heading: str, notes: Mapping[str, str]
+) -> None:
+    """Write one comment with a note for each stack."""
+    plain_text = " ".join(f"{stack}: {note}" for stack, note in notes.items())
+    post_comment(step, issue_number, _format_comment(step.run, heading, notes), plain_text)
+
+
+def report_waiting_ticks(step: Step, issue_number: int, reasons: Mapping[Tick, str]) -> None:
+    """Explain why ticks have to wait. Every run finds them again, so no line is repeated."""
+    notes = {}
+    for tick, reason in reasons.items():
+        if tick.edit:
+            time = tick.edit.at.astimezone(step.settings.zone)
+            notes[tick.stack] = f"{reason} (ticked by {tick.edit.editor}, {time:%Y-%m-%d %H:%M %Z})"
+    if not notes:
         return
+
+    posted_lines = set()
+    for body in step.github.list_own_comments(issue_number).values():
+        posted_lines.update(body.splitlines())
+    new_notes = {
+        stack: note
+        for stack, note in notes.items()
+        if _format_line(stack, note) not in posted_lines
+    }
+    if new_notes:
+        comment_on_stacks(step, issue_number, WAITING_HEADING, new_notes)
+
+
+def report_ignored_ticks(
+    github: GitHub, run: WorkflowRun, reason: str, *, include_rescan: bool = False
+) -> None:
+    """Try to explain, on the issue whose edit triggered the run, why none of its ticks is handled.
+
+    ``include_rescan`` extends this to the box that asks for a scan. The function takes no ``Step``,
+    because the reason may be that the project can't be opened.
+    """
+    issue_number = get_edited_dashboard(run)
+    if issue_number is None:
+        return
+
     with suppress(DashboardError):
-        # not the event's: other runs may have taken those ticks since
-        board = parse(github.issue(number).body)
-        ticked = [row.stack for row in board.rows.values() if row.deployable and row.ticked]
-        if notes := dict.fromkeys([*ticked, *([RESCAN] if scan_too and board.rescan else [])], why):
-            text = stacks_comment(run, STUCK, notes)
-            if text not in github.last_comments(number).values():
-                github.comment(number, text)
+        # The event's copy of the body may show ticks that other runs have handled since.
+        board = parse_body(github.get_issue(issue_number).body)
+        boxes = [row.stack for row in board.ticked_rows]
+        if include_rescan and board.rescan:
+            boxes.append(RESCAN_LABEL)
+        if not boxes:
+            return
+
+        comment = _format_comment(run, _IGNORED_HEADING, dict.fromkeys(boxes, reason))
+        if comment not in github.list_own_comments(issue_number).values():
+            github.comment_on_issue(issue_number, comment)
 
 
-def tell_rerun(step: Step, board: Board, records: Collection[Record]) -> None:
-    """End red where an earlier attempt of this run left a stack undeployed: green would say that it is out now."""
-    own = step.run.require_attempt()
-    for stack, record in {record.stack: record for record in records}.items():
-        row, owner = board.rows.get(stack), record.owner or record.approval.attempt
-        is_left = owner.run == own.run and owner != own and not (record.succeeded or record.waiting)
-        if (
-            is_left
-            and row is not None
-            and not row.ticked
-            and (row.state != "in-sync" or row.upkeep)
-        ):
-            step.fail(
-                f"{stack} was not deployed by attempt {owner.number} of this run, and its box is not ticked now. "
-                f"Running a job again repeats no deploy: tick it again on the dashboard, {step.result.url}"
-            )
+def _format_comment(run: WorkflowRun, heading: str, notes: Mapping[str, str]) -> str:
+    """Return a comment with as many of the notes as GitHub's size limit allows."""
+    lines: list[str] = []
+    size = 0
+    for stack, note in notes.items():
+        line = _format_line(stack, note)
+        size += utf16_length(line) + 1
+        if size > TARGET_BODY_SIZE:
+            lines.append(f"- and {len(notes) - len(lines)} more, which the log of the run names")
+            break
+        lines.append(line)
+    return "\n".join([f"{heading} ([run {run.id}]({run.url})):", "", *lines])
+
+
+def _format_line(stack: str, note: str) -> str:
+    return f"- {to_code_span(stack)}: {message_to_markdown(note)}"

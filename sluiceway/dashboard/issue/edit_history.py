@@ -1,116 +1,150 @@
-"""Reads the issue's edit history: who set each tick, and which ticks a run overwrote before it died."""
+"""Reads the issue's edit history from GitHub, and restores the ticks that a dead run overwrote.
+
+The history can lag behind the body for a few seconds, so it is read again until the two match.
+"""
 
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
 from itertools import pairwise
+from typing import NamedTuple
 
-from sluiceway.dashboard.body import Board, DashboardRow, IssueEdit, Ticks, parse, same, ticks
-from sluiceway.dashboard.body.ticks import is_answered
+from sluiceway.dashboard.body import (
+    Board,
+    DashboardRow,
+    IssueEdit,
+    Ticks,
+    find_ticks,
+    is_same_body,
+    parse_body,
+    replace_rows,
+)
+from sluiceway.dashboard.body.ticks import is_tick_handled
 from sluiceway.dashboard.errors import DashboardError
-from sluiceway.dashboard.github import Issue, Kind, Revision
-from sluiceway.dashboard.github.client import revisions_a_page
-from sluiceway.dashboard.issue.writing import MAY_BE_HIDDEN, STALE, with_notes, write
+from sluiceway.dashboard.github import AccountKind, History, Issue, Revision
+from sluiceway.dashboard.github.issues import choose_history_page_size
+from sluiceway.dashboard.issue.writing import (
+    HISTORY_MAY_BE_HIDDEN,
+    STALE_TICK,
+    clear_ticks,
+    update_board,
+)
 from sluiceway.dashboard.workflow.step import Step
 
-FIRST, MOST = 50, 400
-"""How many edits are asked for at first, and where that doesn't reach back to who ticked."""
-_TRIES = 4
-"""How often they are asked for until the newest is among them, some seconds in all."""
-_LAGS = (
-    "GitHub's edit history lags behind the dashboard: whose ticks these are can't be told. Run this again. "
-    f"{MAY_BE_HIDDEN}"
+_INITIAL_EDITS = 50
+MAX_EDITS = 400
+"""How many edits are read if the first ones don't reach back to the tick."""
+MAX_HISTORY_READS = 4
+"""How often a lagging history is read. The waits add up to a few seconds."""
+
+_HISTORY_LAGS = (
+    "GitHub's edit history lags behind the dashboard: whose ticks these are can't be told. "
+    f"Run this again. {HISTORY_MAY_BE_HIDDEN}"
 )
 
 
-def read_ticks(step: Step, number: int) -> tuple[Board, Ticks]:
-    """Return the issue's board and its ticks, each with the edit that set it. Lost ticks are set again first."""
-    board, edits, found = _read(step, number)
-    lost = list(_lost(edits))
-    if _restored(step, board, lost) != board:
-        write(step, number, lambda now: _restored(step, now, lost))
-        board, _, found = _read(step, number)
-    return board, found
+class _TickReading(NamedTuple):
+    history: History
+    edits: list[IssueEdit]
+    ticks: Ticks
 
 
-def _read(step: Step, number: int) -> tuple[Board, list[IssueEdit], Ticks]:
-    for again in range(_TRIES):
-        for most, wait in ((FIRST, again), (MOST, 0)):
-            history = step.github.history(number, most=most, again=wait)
-            edits = [_edit(step, revision) for revision in history.edits]
-            found = ticks(history.body, edits, complete=history.whole)
-            if history.whole or all(tick.by for tick in found.ticks):
-                break
-        if not found.behind:
-            step.revisions[number] = history.edits
-            return parse(history.body), edits, found
-    raise DashboardError(_LAGS)
+def read_ticks(step: Step, issue_number: int) -> tuple[Board, Ticks]:
+    """Return the issue's board and its ticks, after restoring any ticks that were lost."""
+    reading = _read_current_ticks(step, issue_number)
+    board = parse_body(reading.history.body)
+
+    lost_rows = list(_find_lost_ticks(reading.edits))
+    if _restore_ticks(step, board, lost_rows) != board:
+        update_board(step, issue_number, lambda current: _restore_ticks(step, current, lost_rows))
+        reading = _read_current_ticks(step, issue_number)
+    return parse_body(reading.history.body), reading.ticks
 
 
-def read_edits(step: Step, issue: Issue, most: int | None = None) -> tuple[list[IssueEdit], bool]:
-    """Return the newest edits, by default as many as one request holds, and whether they are all."""
-    page = revisions_a_page(issue.body)
-    for again in range(_TRIES):
-        history = step.github.history(issue.number, most=most or page, again=again, page_size=page)
-        edits = [_edit(step, revision) for revision in history.edits]
-        # An issue that was never edited has no edits, and no tick.
-        if same(edits[0].body or "", history.body) if edits else again == _TRIES - 1:
+def read_edits(step: Step, issue: Issue, limit: int | None = None) -> tuple[list[IssueEdit], bool]:
+    """Return the newest edits, and whether those are all. By default, one page is read."""
+    page_size = choose_history_page_size(issue.body)
+    for attempt in range(MAX_HISTORY_READS):
+        history = step.github.read_history(
+            issue.number, limit=limit or page_size, attempt=attempt, page_size=page_size
+        )
+        if history.edits:
+            is_current = is_same_body(history.edits[0].body or "", history.body)
+        else:
+            # If the history stays empty, the issue was never edited.
+            is_current = attempt == MAX_HISTORY_READS - 1
+        if is_current:
             step.revisions[issue.number] = history.edits
-            return edits, history.whole
-    raise DashboardError(_LAGS)
+            return get_cached_edits(step, issue), history.complete
+    raise DashboardError(_HISTORY_LAGS)
 
 
-def known_edits(step: Step, issue: Issue) -> list[IssueEdit]:
-    """Return the edits that this step has read already, the newest first."""
-    return [_edit(step, revision) for revision in step.revisions.get(issue.number, ())]
+def get_cached_edits(step: Step, issue: Issue) -> list[IssueEdit]:
+    """Return the edits that this step has already read, newest first."""
+    return [_to_edit(step, revision) for revision in step.revisions.get(issue.number, ())]
 
 
-def _edit(step: Step, revision: Revision) -> IssueEdit:
+def _read_current_ticks(step: Step, issue_number: int) -> _TickReading:
+    for attempt in range(MAX_HISTORY_READS):
+        history = step.github.read_history(issue_number, limit=_INITIAL_EDITS, attempt=attempt)
+        reading = _attribute_ticks(step, history)
+        if not history.complete and not all(tick.edit for tick in reading.ticks.ticks):
+            reading = _attribute_ticks(
+                step, step.github.read_history(issue_number, limit=MAX_EDITS)
+            )
+
+        if not reading.ticks.history_lags:
+            step.revisions[issue_number] = reading.history.edits
+            return reading
+    raise DashboardError(_HISTORY_LAGS)
+
+
+def _attribute_ticks(step: Step, history: History) -> _TickReading:
+    edits = [_to_edit(step, revision) for revision in history.edits]
+    return _TickReading(history, edits, find_ticks(history.body, edits, complete=history.complete))
+
+
+def _to_edit(step: Step, revision: Revision) -> IssueEdit:
     editor = revision.editor
     return IssueEdit(
         body=revision.body,
         at=revision.at,
-        editor=None if editor.kind is Kind.DELETED else editor.login,
-        bot=editor.kind not in {Kind.PERSON, Kind.DELETED},
-        ours=editor == step.bot,
+        editor=None if editor.kind is AccountKind.DELETED else editor.login,
+        by_bot=editor.kind not in {AccountKind.PERSON, AccountKind.DELETED},
+        by_us=editor == step.bot,
     )
 
 
-def _lost(edits: Sequence[IssueEdit]) -> Iterator[DashboardRow]:
-    """Yield the ticked rows that an edit of ours cleared without a note, where nobody dealt with the stack since.
+def _find_lost_ticks(edits: Sequence[IssueEdit]) -> Iterator[DashboardRow]:
+    """Yield the ticked rows that our bot unticked without a note, and nobody touched since.
 
-    Only a run that died does that: one that lives looks after its write, and carries the tick over (decision 0108).
+    That only happens if a run overwrote a tick, and died before it could merge it back.
     """
-    boards = (None if edit.body is None else parse(edit.body) for edit in edits)
-    dealt: set[str] = set()
-    for edit, (after, before) in zip(edits, pairwise(boards), strict=False):
-        if after is None or before is None:
+    settled_stacks: set[str] = set()
+    for edit, previous_edit in pairwise(edits):
+        if edit.body is None or previous_edit.body is None:
             return
-        for stack, row in before.rows.items():
-            now = after.rows.get(stack)
-            if stack in dealt or not row.deployable:
+
+        rows_after = parse_body(edit.body).rows
+        for stack, before in parse_body(previous_edit.body).rows.items():
+            if stack in settled_stacks or not before.deployable:
                 continue
-            if (
-                edit.ours
-                and row.ticked
-                and now
-                and now.deployable
-                and not now.ticked
-                and not is_answered(now, row)
-            ):
-                yield row
-            if now is None or now.ticked != row.ticked or is_answered(now, row):
-                dealt.add(stack)
+            after = rows_after.get(stack)
+            if after is None or is_tick_handled(after, before):
+                settled_stacks.add(stack)
+            elif after.ticked != before.ticked:
+                settled_stacks.add(stack)
+                if edit.by_us and before.ticked:
+                    yield before
 
 
-def _restored(step: Step, board: Board, lost: Sequence[DashboardRow]) -> Board:
-    """Return ``board`` with the ``lost`` ticks set again, or with a note where the row shows something else by now."""
-    rows, stale = dict(board.rows), {}
-    for row in lost:
-        now = board.rows.get(row.stack)
-        if now is None or not now.deployable or now.ticked:
+def _restore_ticks(step: Step, board: Board, lost_rows: Sequence[DashboardRow]) -> Board:
+    """Tick the rows again, or add a note to those whose hash has changed since."""
+    notes = {}
+    for lost_row in lost_rows:
+        row = board.rows.get(lost_row.stack)
+        if row is None or not row.deployable or row.ticked:
             continue
-        if now.hash == row.hash:
-            rows[row.stack] = now.with_tick(True)
+        if row.hash == lost_row.hash:
+            board = replace_rows(board, row.with_tick(True))
         else:
-            stale[row.stack] = STALE
-    return with_notes(step, replace(board, rows=rows), stale)
+            notes[row.stack] = STALE_TICK
+    return clear_ticks(step, board, notes)

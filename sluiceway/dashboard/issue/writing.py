@@ -1,267 +1,262 @@
-"""Writes the issue's body and comments.
+"""Writes the issue's body without losing concurrent edits.
 
-GitHub has no conditional write. So the body is read late and written, and then what others wrote in between is found
-in the edit history and merged (decision 0102).
+GitHub has no conditional write and no lock. So the body is read as late as possible, changed and
+written. The edit history then shows whether that write overwrote somebody's edit, or was itself
+overwritten. If so, the edits are merged and the body is written again.
 """
 
-from collections.abc import Callable, Iterable, Mapping
-from dataclasses import dataclass, field, replace
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
-from itertools import accumulate
+from itertools import pairwise
 from typing import TypeVar
 
-from sluiceway.commands.github_run import WorkflowRun
 from sluiceway.dashboard.body import (
-    AIM,
-    WORKING,
+    WORKING_STATES,
     Board,
     TooLarge,
-    build,
-    cleared,
-    parse,
-    rebased,
-    same,
+    build_body,
+    clear_tick,
+    is_same_body,
+    merge_bodies,
+    parse_body,
 )
-from sluiceway.dashboard.errors import DashboardError, Denied, NoHistory, Outdated
+from sluiceway.dashboard.errors import DashboardError, NoHistory, Outdated
 from sluiceway.dashboard.github import Issue
+from sluiceway.dashboard.issue.comments import comment_on_stacks
 from sluiceway.dashboard.workflow.step import Step
 from sluiceway.model.order import sorted_unique
-from sluiceway.model.text import message_to_markdown, to_code_span
 
 T = TypeVar("T")
-Change = Callable[[Board], Board]
-"""Returns the board as a writer wants it, from the board as it is. Called again where another wrote in between."""
+BoardChange = Callable[[Board], Board]
+"""Derives the desired board from the current one. It is called again after a concurrent edit."""
 
-TRIES = 3
-LOOKS = (4, 50, 50, 50)
-"""How many revisions are asked for, one time after the other, until ours and the one before it are among them."""
-_CLOCKS_DIFFER = timedelta(seconds=1)
-
-STALE = (
-    "A tick was on what this row showed before. That, or a value that it does not show, has changed: "
-    "look at it again, then tick it."
+STALE_TICK = (
+    "A tick was on what this row showed before. That, or a value that it does not show, has "
+    "changed: look at it again, then tick it."
 )
-BEFORE_VALUES = "The tick is from before ticks covered values too: tick again."
-MAY_BE_HIDDEN = (
+TICK_PREDATES_SEALS = "The tick is from before ticks covered values too: tick again."
+BOX_GONE = "A tick was on what its row showed before. That row has no box now, or is gone."
+HISTORY_MAY_BE_HIDDEN = (
     "If that stays so, GitHub hides the history from this token, and no tick deploys anything."
 )
-GONE = "A tick was on what its row showed before. That row has no box now, or is gone."
+
+_MAX_WRITES = 3
+_HISTORY_LIMITS = (4, 50, 50, 50)
+"""How many revisions each try reads, until our write and the edit before it are among them."""
+_CLOCK_TOLERANCE = timedelta(seconds=1)
 
 
 @dataclass(frozen=True, slots=True)
-class Written:
-    """The board that the issue shows now. ``taken`` are stacks whose row is as another writer has just drawn it."""
+class WriteResult:
+    """The board that the issue shows after a write."""
 
     board: Board
-    taken: frozenset[str] = frozenset()
+    redrawn: frozenset[str] = frozenset()
+    """The stacks whose rows are not ours, because another run has just drawn them."""
 
 
-def write(
-    step: Step, number: int, change: Change, *, anew: bool = False, known: Issue | None = None
-) -> Written:
-    """Write what ``change`` makes of the issue's body, and nothing else.
+def update_board(
+    step: Step,
+    issue_number: int,
+    change: BoardChange,
+    *,
+    repair: bool = False,
+    cached_issue: Issue | None = None,
+) -> WriteResult:
+    """Apply ``change`` to the issue's body, and keep the ticks that users set meanwhile.
 
-    A tick that somebody set in between is carried over; where its row now shows something else, the row says so, or a
-    comment where the row has no box any more. A body whose root marker is damaged is left alone unless it is written
-    ``anew``, as by a scan: else the ticks of a damaged body would come to stand in a sound one (decision 0112).
-    ``known`` is the issue as it was read a moment ago: if that needs no change, GitHub is not asked again.
+    A body with a damaged root marker is left alone, because its ticks would become valid in a
+    rebuilt body. Only a scan, which clears those ticks, may ``repair`` it. If ``cached_issue`` was
+    read a moment ago and needs no change, no request is sent.
     """
-    draft = _Draft(step, number, change, anew)
-    if known is not None:
-        draft.start_from(known)
-        if same(draft.base, draft.body) and parse(draft.base).root is not None:
-            return draft.finish()
-    draft.read()
-    for _ in range(TRIES):
-        if draft.is_done():
-            return draft.finish()
-        # also where it is written though its answer is lost, and then written over
-        draft.gone |= draft.dropped
-        try:
-            step.github.write_body(number, draft.body, was=draft.base)
-        except Outdated:
-            draft.read()
-        else:
-            draft.merge_concurrent_edits()
-    if draft.is_done():
-        return draft.finish()
-    raise DashboardError(
-        f"The dashboard was edited while it was written, {TRIES} times over. Run this again."
-    )
+    writer = _Writer(step, issue_number, change, repair=repair)
+    if cached_issue is not None:
+        writer.start_from(cached_issue)
+        if writer.is_unchanged() and parse_body(cached_issue.body).root is not None:
+            return writer.finish()
+
+    writer.reload()
+    writes = 0
+    while writer.needs_write():
+        if writes == _MAX_WRITES:
+            raise DashboardError(
+                f"The dashboard was edited while it was written, {_MAX_WRITES} times over. "
+                "Run this again."
+            )
+        writer.write()
+        writes += 1
+    return writer.finish()
 
 
-@dataclass
-class _Draft:
-    """``body`` is to be written over ``base``, which the issue held at ``since``.
+def clear_ticks(step: Step, board: Board, notes: Mapping[str, str]) -> Board:
+    """Untick the rows of the given stacks, and add a note that names this run to each."""
+    rows = dict(board.rows)
+    for stack, note in notes.items():
+        if stack in rows:
+            rows[stack] = clear_tick(rows[stack], sign_note(note, step.run.id))
+    return replace(board, rows=rows)
 
-    ``stale`` are ticks that were set in between on what their row no longer shows. ``dropped`` are ticks of ``base``
-    that ``body`` has no box for, and ``gone`` those that a write took away like that.
-    """
 
-    step: Step
-    number: int
-    change: Change
-    anew: bool
-    base: str = ""
-    body: str = ""
-    since: datetime = field(init=False)
-    stale: set[str] = field(default_factory=set)
-    dropped: set[str] = field(default_factory=set)
-    gone: set[str] = field(default_factory=set)
-    taken: set[str] = field(default_factory=set)
+def explain_lost_ticks(step: Step, board: Board, notes: Mapping[str, str]) -> Board:
+    """Add notes like ``clear_ticks``, but skip the rows that a user has ticked again since."""
+    ticked = {stack for stack, row in board.rows.items() if row.ticked}
+    remaining = {stack: note for stack, note in notes.items() if stack not in ticked}
+    return clear_ticks(step, board, remaining)
 
-    def read(self) -> None:
-        self.start_from(self.step.github.issue(self.number))
+
+def sign_note(note: str, run_id: str) -> str:
+    """Add the run to a note, so that the edit history shows each clearing of a box as a change."""
+    return f"{note} (run {run_id})" if run_id else note
+
+
+def render_board(step: Step, board: Board) -> str:
+    """Return the body of a board. Raises ``DashboardError`` if it is too large for GitHub."""
+    return _require_fit(build_body(board, step.settings))
+
+
+class _Writer:
+    """Tracks one update of the body across its writes and merges."""
+
+    _base_time: datetime
+    """When the issue had the body ``_base``."""
+
+    def __init__(self, step: Step, issue_number: int, change: BoardChange, *, repair: bool) -> None:
+        self._step = step
+        self._issue_number = issue_number
+        self._change = change
+        self._repair = repair
+
+        # The body that the issue has, and the body that is to replace it.
+        self._base = ""
+        self._draft = ""
+        # Stacks that were ticked meanwhile, on a hash that their row no longer has.
+        self._stale_ticks: set[str] = set()
+        # Ticked stacks that lose their box in the draft, and those that did so in a write.
+        self._ticks_to_drop: set[str] = set()
+        self._dropped_ticks: set[str] = set()
+        self._redrawn: set[str] = set()
+
+    def reload(self) -> None:
+        self.start_from(self._step.github.get_issue(self._issue_number))
 
     def start_from(self, issue: Issue) -> None:
-        self.base, self.body, self.since = issue.body, issue.body, issue.updated_at
-        if not self._is_off_limits():
-            self.body, self.dropped = self._changed(self.base)
+        self._base = self._draft = issue.body
+        self._base_time = issue.updated_at
+        if not self._must_leave_alone():
+            self._draft, self._ticks_to_drop = self._apply_change(self._base)
 
-    def is_done(self) -> bool:
-        if self._is_off_limits():
-            self.step.notice(
-                "The dashboard's first line is damaged: it stays as it is until the next scan draws it anew."
+    def is_unchanged(self) -> bool:
+        return is_same_body(self._base, self._draft)
+
+    def needs_write(self) -> bool:
+        if self._must_leave_alone():
+            self._step.notice(
+                "The dashboard's first line is damaged: it stays as it is until the next scan "
+                "draws it anew."
             )
-            return True
-        return same(self.base, self.body)
+            return False
+        return not self.is_unchanged()
 
-    def merge_concurrent_edits(self) -> None:
-        """Make the next draft of what was written, what that overwrote, and what was written over it."""
-        overwritten, now = self._around_our_write()
-        wanted = self.body
-        if not same(self.base, overwritten):
-            wanted = self._merged(self.base, overwritten, wanted)
-        if not same(self.body, now):
-            wanted, dropped = self._changed(self._merged(self.body, now, wanted))
-            self.gone |= dropped
-        if self.stale:
-            board = parse(wanted)
-            wanted = body_of(
-                self.step,
-                with_notes(self.step, board, dict.fromkeys(unticked(board, self.stale), STALE)),
-            )
-        self.base, self.body = now, wanted
+    def write(self) -> None:
+        """Write the draft, and prepare the next one if there were concurrent edits."""
+        # This comes first, because a write can take effect although its response is lost.
+        self._dropped_ticks |= self._ticks_to_drop
+        try:
+            self._step.github.write_body(self._issue_number, self._draft, base=self._base)
+        except Outdated:
+            self.reload()
+        else:
+            self._merge_concurrent_edits()
 
-    def finish(self) -> Written:
-        board = parse(self.body)
-        if boxless := sorted_unique(
-            stack for stack in self.stale | self.gone if _is_boxless(board, stack)
-        ):
+    def finish(self) -> WriteResult:
+        board = parse_body(self._draft)
+        lost_ticks = self._stale_ticks | self._dropped_ticks
+        boxless = sorted_unique(stack for stack in lost_ticks if _has_lost_box(board, stack))
+        if boxless:
+            notes = dict.fromkeys(boxless, BOX_GONE)
             try:
-                comment_on_stacks(
-                    self.step, self.number, "Ticks that were cleared", dict.fromkeys(boxless, GONE)
-                )
-            # the body is written: what follows it is not to be left undone
+                comment_on_stacks(self._step, self._issue_number, "Ticks that were cleared", notes)
             except DashboardError as error:
-                self.step.fail(
+                # The body is written, so the caller must still get to do what follows from that.
+                self._step.report_error(
                     f"{error} Ticks were cleared of {', '.join(boxless)}, and no comment says so."
                 )
-        self.step.result.board = board
-        return Written(board, frozenset(self.taken))
 
-    def _is_off_limits(self) -> bool:
-        return not self.anew and parse(self.base).root is None
+        self._step.result.board = board
+        return WriteResult(board, frozenset(self._redrawn))
 
-    def _changed(self, body: str) -> tuple[str, set[str]]:
-        """Return the changed body, and the stacks whose tick the change takes away together with its box."""
-        before = parse(body)
-        after = self.change(before)
-        ticked = {row.stack for row in before.rows.values() if row.deployable and row.ticked}
-        return body_of(self.step, after), {stack for stack in ticked if _is_boxless(after, stack)}
+    def _must_leave_alone(self) -> bool:
+        return not self._repair and parse_body(self._base).root is None
 
-    def _merged(self, base: str, theirs: str, ours: str) -> str:
-        merged = _fitting(rebased(base, theirs, ours, self.step.settings))
-        self.stale.update(merged.stale)
-        self.taken.update(merged.taken)
+    def _apply_change(self, body: str) -> tuple[str, set[str]]:
+        """Return the changed body, and the ticked stacks that lose their box in it."""
+        before = parse_body(body)
+        after = self._change(before)
+        dropped = {row.stack for row in before.ticked_rows if _has_lost_box(after, row.stack)}
+        return render_board(self._step, after), dropped
+
+    def _merge_concurrent_edits(self) -> None:
+        written = self._draft
+        overwritten, current = self._read_bodies_around_write()
+
+        draft = written
+        if not is_same_body(self._base, overwritten):
+            draft = self._merge(self._base, overwritten, draft)
+        if not is_same_body(written, current):
+            draft, dropped = self._apply_change(self._merge(written, current, draft))
+            self._dropped_ticks |= dropped
+        if self._stale_ticks:
+            notes = dict.fromkeys(self._stale_ticks, STALE_TICK)
+            board = explain_lost_ticks(self._step, parse_body(draft), notes)
+            draft = render_board(self._step, board)
+
+        self._base, self._draft = current, draft
+
+    def _merge(self, base_body: str, their_body: str, our_body: str) -> str:
+        merged = _require_fit(merge_bodies(base_body, their_body, our_body, self._step.settings))
+        self._stale_ticks.update(merged.stale)
+        self._redrawn.update(merged.redrawn)
         return merged.body
 
-    def _around_our_write(self) -> tuple[str, str]:
-        """Return the body just before our write, and the body now."""
-        for again, most in enumerate(LOOKS):
+    def _read_bodies_around_write(self) -> tuple[str, str]:
+        """Return the body that our write replaced, and the current body."""
+        step = self._step
+        for attempt, limit in enumerate(_HISTORY_LIMITS):
             try:
-                history = self.step.github.history(self.number, most=most, again=again)
-            # the rows are still worth showing, and no tick can count that would be lost
+                history = step.github.read_history(self._issue_number, limit=limit, attempt=attempt)
             except NoHistory as error:
-                self.step.lacks_history(error)
-                return self.base, self.body
-            self.step.extend_history(self.number, history.edits)
-            for edit, before in zip(history.edits, history.edits[1:], strict=False):
+                # The rows are still useful. No tick counts without a history, so none is lost.
+                step.report_missing_history(error)
+                return self._base, self._draft
+            step.extend_history(self._issue_number, history.edits)
+
+            for edit, previous in pairwise(history.edits):
                 # While the history lags, an older edit of ours may have the same text.
-                is_recent = edit.at >= self.since - _CLOCKS_DIFFER
-                if is_recent and edit.editor == self.step.bot and same(edit.body or "", self.body):
-                    self.since = history.edits[0].at
-                    return (self.base if before.body is None else before.body), history.body
+                is_recent = edit.at >= self._base_time - _CLOCK_TOLERANCE
+                is_ours = edit.editor == step.bot
+                if is_recent and is_ours and is_same_body(edit.body or "", self._draft):
+                    self._base_time = history.edits[0].at
+                    overwritten = self._base if previous.body is None else previous.body
+                    return overwritten, history.body
+
         raise DashboardError(
-            "GitHub's edit history doesn't hold what was just written: whether a tick was lost can't be told. "
-            f"{MAY_BE_HIDDEN}"
+            "GitHub's edit history doesn't hold what was just written: "
+            f"whether a tick was lost can't be told. {HISTORY_MAY_BE_HIDDEN}"
         )
 
 
-def _is_boxless(board: Board, stack: str) -> bool:
-    """Tell whether a stack has no row that a note could stand on, and none that says that it is being deployed."""
+def _has_lost_box(board: Board, stack: str) -> bool:
+    """Check that a stack has no row to carry a note, and none that shows a deploy in progress."""
     row = board.rows.get(stack)
-    return row is None or (not row.deployable and row.state not in WORKING)
+    return row is None or (not row.deployable and row.state not in WORKING_STATES)
 
 
-def unticked(board: Board, stacks: Iterable[str]) -> list[str]:
-    """Return those of ``stacks`` whose row is there and not ticked."""
-    return [stack for stack in stacks if stack in board.rows and not board.rows[stack].ticked]
-
-
-def signed(note: str, run: str) -> str:
-    """Return a note for a row that names the run: by that, two clearings of one box differ (decision 0108)."""
-    return f"{note} (run {run})" if run else note
-
-
-def with_notes(step: Step, board: Board, notes: Mapping[str, str]) -> Board:
-    """Return ``board`` with the boxes of these stacks cleared, and a signed note on each row that has a box."""
-    rows = (board.rows[stack] for stack in notes if stack in board.rows)
-    noted = {row.stack: cleared(row, signed(notes[row.stack], step.run.id)) for row in rows}
-    return replace(board, rows={**board.rows, **noted})
-
-
-def body_of(step: Step, board: Board) -> str:
-    """Return the text of a board. Raises :class:`DashboardError` where it is more than GitHub takes."""
-    return _fitting(build(board, step.settings))
-
-
-def _fitting(found: T | TooLarge) -> T:
-    if isinstance(found, TooLarge):
+def _require_fit(result: T | TooLarge) -> T:
+    if isinstance(result, TooLarge):
         raise DashboardError(
-            f"The dashboard would have {found.units} characters, more than GitHub takes: the old one stays. "
-            "Leave stacks out by `ignore`, or take fewer of them into one repo."
+            f"The dashboard would have {result.size} characters, more than GitHub takes: "
+            "the old one stays. Leave stacks out by `ignore`, or take fewer of them into one "
+            "repo."
         )
-    return found
-
-
-def comment_on_stacks(step: Step, number: int, heading: str, notes: Mapping[str, str]) -> None:
-    """Write one comment with a note for each stack, cut to what GitHub takes."""
-    text = stacks_comment(step.run, heading, notes)
-    comment(step, number, text, " ".join(f"{stack}: {note}" for stack, note in notes.items()))
-
-
-def stacks_comment(run: WorkflowRun, heading: str, notes: Mapping[str, str]) -> str:
-    """Return the text of a comment with a note for each stack, cut to what GitHub takes."""
-    lines = [stack_line(stack, note) for stack, note in notes.items()]
-    sizes = accumulate(len(line.encode("utf-16-le")) // 2 + 1 for line in lines)
-    shown = [line for line, size in zip(lines, sizes, strict=True) if size <= AIM]
-    more = (
-        [f"- and {len(lines) - len(shown)} more, which the log of the run names"]
-        if len(shown) < len(lines)
-        else []
-    )
-    return "\n".join([f"{heading} ([run {run.id}]({run.url})):", "", *shown, *more])
-
-
-def stack_line(stack: str, note: str) -> str:
-    """Return the line of one stack in a comment."""
-    return f"- {to_code_span(stack)}: {message_to_markdown(note)}"
-
-
-def comment(step: Step, number: int, text: str, plain: str) -> None:
-    """Write a comment, or log ``plain`` where the issue takes none: it is locked, or has 2,500 comments."""
-    try:
-        step.github.comment(number, text)
-    except Denied as error:  # a token that may not write issues at all fails at the body too
-        step.say(f"The issue takes no comment. {error} It would say: {plain}")
+    return result

@@ -1,102 +1,120 @@
-"""Tells what a pull request changes from what is merged already and waits for a tick."""
+"""Separates a pull request's changes from those that are merged already and wait for a tick.
+
+A preview compares code with the cluster, so the preview of a pull request also contains whatever
+the default branch has not deployed yet. Previewing both sides tells the two apart. If in doubt, a
+change is attributed to the pull request, where a reviewer sees it.
+"""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
+from typing import NamedTuple
 
 from sluiceway.model.changes import Change
 from sluiceway.model.rows import Footprint, Row
 from sluiceway.model.sealing import Seals
 from sluiceway.model.text import format_count
 
-_MOST_NAMED = 3
 NO_SEALS = Seals(None)
-UNTOLD = "the default branch can't be previewed, so some of this may be its own, and not this pull request's"
-FAILS_TOO = "the preview of the default branch fails too"
+BASE_UNKNOWN = (
+    "the default branch can't be previewed, so some of this may be its own, and not this pull "
+    "request's"
+)
+BASE_FAILS_TOO = "the preview of the default branch fails too"
+_MAX_NAMES = 3
 
 
 @dataclass(frozen=True, slots=True)
-class Seen:
-    """The preview of one side. ``seals`` stand for the values of its objects, and say where they go."""
+class SidePreview:
+    """The preview of a stack, either with or without the pull request."""
 
     row: Row
     seals: Seals = NO_SEALS
+    """Digests of the objects' values, and of where they are deployed to."""
 
 
-def attribute(merged: Seen, base: Seen | None) -> tuple[Row | None, Row | None]:
-    """Return the pull request's own row of a stack and the default branch's; None for one with nothing to say.
+class Attribution(NamedTuple):
+    """A stack's row, split by origin. A part is None if it has nothing to show."""
 
-    ``base`` is None for a stack that is new. In doubt a change is the pull request's: there a reviewer sees it.
-    """
+    pull_request: Row | None
+    default_branch: Row | None = None
+
+
+def attribute(merged: SidePreview, base: SidePreview | None) -> Attribution:
+    """Split the ``merged`` preview. ``base`` is None for a new stack."""
     row = replace(merged.row, hash=None, footprint=Footprint())
     if base is None:
-        return row, None
-    if "preview-failed" in (row.state, base.row.state):
-        if base.row.state != "preview-failed":
-            return row, None
-        note = FAILS_TOO if row.state == "preview-failed" else UNTOLD
-        return (None if row.state == "in-sync" else replace(row, notes=(note, *row.notes))), None
+        return Attribution(row)
+    if base.row.state == "preview-failed":
+        if row.state == "in-sync":
+            return Attribution(None)
+        note = BASE_FAILS_TOO if row.state == "preview-failed" else BASE_UNKNOWN
+        return Attribution(replace(row, notes=(note, *row.notes)))
+    if row.state == "preview-failed":
+        return Attribution(row)
 
-    before = {change.address: change for change in base.row.changes}
-    same = {
-        it.address
-        for it in row.changes
-        if before.get(it.address) == it and _same_values(it, merged, base)
-    }
-    own = tuple(change for change in row.changes if change.address not in same)
-    old_notes = tuple(note for note in row.notes if note in base.row.notes)
-    notes = (
-        *_overlap([change for change in own if change.address in before]),
-        *_taken_back(
-            [
-                before[address]
-                for address in sorted(before.keys() - {it.address for it in row.changes})
-            ]
-        ),
-        *(note for note in row.notes if note not in old_notes or (own and not same)),
-    )
-    others = tuple(change for change in row.changes if change.address in same)
-    anyway = replace(row, changes=others, notes=old_notes, reason=None) if others else None
-    if not (own or notes or row.reason not in (None, base.row.reason)):
-        return None, anyway
-    return replace(row, changes=own, notes=notes), anyway
+    base_changes = {change.address: change for change in base.row.changes}
+    own_changes, inherited_changes = [], []
+    for change in row.changes:
+        if base_changes.get(change.address) == change and _has_same_values(change, merged, base):
+            inherited_changes.append(change)
+        else:
+            own_changes.append(change)
 
+    # Notes that both sides have go with the inherited changes, if there are any.
+    common_notes = tuple(note for note in row.notes if note in base.row.notes)
+    own_notes = _describe_overlap(row, own_changes, base_changes)
+    if own_changes and not inherited_changes:
+        own_notes += row.notes
+    else:
+        own_notes += [note for note in row.notes if note not in common_notes]
 
-def _same_values(change: Change, merged: Seen, base: Seen) -> bool:
-    """Tell whether two changes that read alike are alike: both sides may set one field, each to another value."""
-    ours, theirs = ((it.seals.digests or {}).get(change.address) for it in (merged, base))
-    has_values = change.op not in ("delete", "none")
-    return (
-        merged.seals.target == base.seals.target
-        and ours == theirs
-        and (ours is not None or not has_values)
-    )
+    own_row = inherited_row = None
+    if own_changes or own_notes or row.reason not in (None, base.row.reason):
+        own_row = replace(row, changes=tuple(own_changes), notes=tuple(own_notes))
+    if inherited_changes:
+        inherited_row = replace(
+            row, changes=tuple(inherited_changes), notes=common_notes, reason=None
+        )
+    return Attribution(own_row, inherited_row)
 
 
-def _overlap(changes: Sequence[Change]) -> list[str]:
-    names = _named([change.address for change in changes])
-    return (
-        [f"the default branch has a change of {names} waiting too: this row shows both as one"]
-        if changes
-        else []
-    )
+def _has_same_values(change: Change, merged: SidePreview, base: SidePreview) -> bool:
+    """Compare the digests, since both sides may set the same field to different values."""
+    merged_digest = (merged.seals.digests or {}).get(change.address)
+    base_digest = (base.seals.digests or {}).get(change.address)
+    if merged.seals.target != base.seals.target or merged_digest != base_digest:
+        return False
+    sets_no_values = change.op in ("delete", "none")
+    return merged_digest is not None or sets_no_values
 
 
-def _taken_back(changes: Sequence[Change]) -> list[str]:
-    what = format_count(len(changes), "change")
-    names = _named(
-        [
-            f"{change.tracking if change.op == 'none' else change.op} {change.address}"
-            for change in changes
-        ]
-    )
-    return (
-        [f"takes back {what} that the default branch has not deployed yet: {names}"]
-        if changes
-        else []
-    )
+def _describe_overlap(
+    row: Row, own_changes: Sequence[Change], base_changes: dict[str, Change]
+) -> list[str]:
+    """Return notes on the waiting changes that the pull request alters or reverts."""
+    notes = []
+    altered = [change.address for change in own_changes if change.address in base_changes]
+    if altered:
+        notes.append(
+            f"the default branch has a change of {_join_names(altered)} waiting too: "
+            "this row shows both as one"
+        )
+
+    reverted = sorted(base_changes.keys() - {change.address for change in row.changes})
+    if reverted:
+        count = format_count(len(reverted), "change")
+        names = _join_names([_describe_change(base_changes[address]) for address in reverted])
+        notes.append(f"takes back {count} that the default branch has not deployed yet: {names}")
+    return notes
 
 
-def _named(names: Sequence[str]) -> str:
-    return ", ".join(names[:_MOST_NAMED]) + (
-        f" and {len(names) - _MOST_NAMED} more" if names[_MOST_NAMED:] else ""
-    )
+def _describe_change(change: Change) -> str:
+    verb = change.tracking if change.op == "none" else change.op
+    return f"{verb} {change.address}"
+
+
+def _join_names(names: Sequence[str]) -> str:
+    text = ", ".join(names[:_MAX_NAMES])
+    if len(names) > _MAX_NAMES:
+        text += f" and {len(names) - _MAX_NAMES} more"
+    return text

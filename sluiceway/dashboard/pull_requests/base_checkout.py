@@ -1,4 +1,8 @@
-"""Checks out the commit that a pull request is merged onto, beside the job's checkout, which stays as it is."""
+"""Checks out the commit that a pull request is merged onto, without touching the job's checkout.
+
+For a pull request, GitHub checks out a merge commit. Its first parent is the default branch without
+the pull request. That commit is written to a private directory, through a separate git index.
+"""
 
 import os
 import shutil
@@ -15,130 +19,137 @@ from sluiceway.processes import Command, ProcessRunner, Runner, tool_environment
 from sluiceway.processes.temp_dirs import private_directory
 from sluiceway.repo_files import is_inside
 
-_MINUTES = 10
-_SUBMODULE = "160000 "
-_ADVICE = "Check out the pull request with actions/checkout, `fetch-depth: 2` and no `ref`."
+_GIT_TIMEOUT_MINUTES = 10
+_SUBMODULE_MODE = "160000 "
+_CHECKOUT_ADVICE = (
+    "Check out the pull request with actions/checkout, `fetch-depth: 2` and no `ref`."
+)
 
 
 @dataclass(frozen=True, slots=True)
-class Base:
-    """The default branch without the pull request: the project is at ``root``, which is ``directory`` in the repo.
-
-    ``changed`` are the files that merging changes, from the top of the repo; a renamed one has both names.
-    """
+class BaseCheckout:
+    """The default branch without the pull request."""
 
     root: Path
+    """The project's root in this checkout."""
     directory: str
-    changed: frozenset[str]
+    """The project's directory in the repo."""
+    changed_files: frozenset[str]
+    """The files that merging changes, relative to the repo. A renamed file has both names."""
 
-    def borrow(self, root: Path, files: Iterable[str]) -> None:
-        """Copy those ``files`` of the project at ``root`` that no commit holds: an earlier step made them."""
+    def copy_untracked_files(self, source_root: Path, files: Iterable[str]) -> None:
+        """Copy those of the project's files that are in neither commit, as a step created them."""
         for file in files:
-            is_new = os.path.normpath(Path(self.directory, file)) in self.changed
-            _copy(
-                root / file,
-                self.root,
-                file,
-                wanted=not is_new and not os.path.lexists(self.root / file),
-            )
+            is_changed = os.path.normpath(Path(self.directory, file)) in self.changed_files
+            if not is_changed and not os.path.lexists(self.root / file):
+                _copy_into(source_root, self.root, file)
 
 
 @contextmanager
-def base_of(context: CommandContext, pull: Pull) -> Iterator[Base]:
-    """Give the base in a private directory. Raises :class:`DashboardError` where the checkout does not hold it."""
+def check_out_base(context: CommandContext, pull: Pull) -> Iterator[BaseCheckout]:
+    """Check out the base. Raises ``DashboardError`` if the job's checkout lacks that commit."""
     root = context.project.root.resolve()
-    top = find_checkout_top(root)
-    if top is None:
+    repo_top = find_checkout_top(root)
+    if repo_top is None:
         raise DashboardError(
-            f"There is no git checkout here, as where the runner lacks git. {_ADVICE}"
+            f"There is no git checkout here, as where the runner lacks git. {_CHECKOUT_ADVICE}"
         )
 
+    with private_directory() as private:
+        base_top = private / "base"
+        with _open_runner(context) as runner:
+            git = _Git(runner, repo_top, index_file=private / "index")
+            commit = _find_base_commit(git, pull)
+            diff = git.run("diff-tree", "-r", "-z", "--name-only", "--no-renames", commit, "HEAD")
+            git.run("read-tree", commit)
+            git.run("checkout-index", "--all", f"--prefix={base_top}/")
+            index_entries = git.run("ls-files", "--stage", "-z").split("\0")
+        changed_files = frozenset(name for name in diff.split("\0") if name)
+
+        # git does not check out submodules, but the job's checkout has the unchanged ones.
+        for entry in index_entries:
+            path = entry.partition("\t")[2]
+            if entry.startswith(_SUBMODULE_MODE) and path not in changed_files:
+                _copy_into(repo_top, base_top, path)
+
+        base_top.mkdir(exist_ok=True)
+        directory = root.relative_to(repo_top)
+        yield BaseCheckout(base_top / directory, directory.as_posix(), changed_files)
+
+
+def _open_runner(context: CommandContext) -> ProcessRunner:
     def relay(text: str) -> None:
         context.log.write_tool_output("git", text)
 
-    with private_directory() as private:
-        tree, environment = private / "base", tool_environment(context.args.environ)
-        with ProcessRunner(
-            environment=environment, relay=relay, shown=relay, limit=_MINUTES
-        ) as runner:
-            git = _Git(runner, top, private / "index")
-            commit = _base_commit(git, pull)
-            differing = git.read(
-                "diff-tree", "-r", "-z", "--name-only", "--no-renames", commit, "HEAD"
-            )
-            git.read("read-tree", commit)
-            git.read("checkout-index", "--all", f"--prefix={tree}/")
-            entries = git.read("ls-files", "--stage", "-z").split("\0")
-        changed = frozenset(filter(None, differing.split("\0")))
-        for module in (
-            entry.partition("\t")[2] for entry in entries if entry.startswith(_SUBMODULE)
-        ):
-            _copy(top / module, tree, module, wanted=module not in changed)
-        directory = root.relative_to(top)
-        tree.mkdir(exist_ok=True)
-        yield Base(tree / directory, directory.as_posix(), changed)
+    environment = tool_environment(context.args.environ)
+    return ProcessRunner(
+        environment=environment, relay=relay, shown=relay, limit=_GIT_TIMEOUT_MINUTES
+    )
 
 
 @dataclass(frozen=True, slots=True)
 class _Git:
-    """git in the checkout at ``top``, with an index of its own."""
+    """Runs git in the job's checkout, with a separate index."""
 
     runner: Runner
-    top: Path
-    index: Path
+    repo_top: Path
+    index_file: Path
 
-    def tried(self, *words: str, quiet: bool = True) -> str | None:
-        """Return what git printed, or None where it failed."""
-        # In a job's container the checkout belongs to another user.
-        argv = ("git", "-c", f"safe.directory={self.top}", *words)
-        outcome = self.runner.run(
-            Command(argv, self.top, {"GIT_INDEX_FILE": str(self.index)}, tried=quiet)
-        )
+    def run(self, *arguments: str) -> str:
+        """Return git's output, or raise ``DashboardError``."""
+        stdout = self._run(arguments, may_fail=False)
+        if stdout is None:
+            raise DashboardError(
+                f"`git {arguments[0]}` failed: the lines above say why. {_CHECKOUT_ADVICE}"
+            )
+        return stdout
+
+    def is_ancestor_of_head(self, sha: str) -> bool:
+        return self._run(("merge-base", "--is-ancestor", sha, "HEAD"), may_fail=True) is not None
+
+    def _run(self, arguments: tuple[str, ...], *, may_fail: bool) -> str | None:
+        # In a job's container, the checkout belongs to another user.
+        argv = ("git", "-c", f"safe.directory={self.repo_top}", *arguments)
+        variables = {"GIT_INDEX_FILE": str(self.index_file)}
+        outcome = self.runner.run(Command(argv, self.repo_top, variables, tried=may_fail))
         if outcome.ended == "not-started":
             raise DashboardError(
                 "git can't be started: a preview of a pull request needs it on PATH."
             )
         return os.fsdecode(outcome.stdout) if outcome.exit_code == 0 else None
 
-    def read(self, *words: str) -> str:
-        """Return what git printed, or raise :class:`DashboardError`."""
-        found = self.tried(*words, quiet=False)
-        if found is None:
-            raise DashboardError(f"`git {words[0]}` failed: the lines above say why. {_ADVICE}")
-        return found
 
-
-def _base_commit(git: _Git, pull: Pull) -> str:
+def _find_base_commit(git: _Git, pull: Pull) -> str:
     """Return the commit to which the checkout adds the pull request and nothing else.
 
-    The event's own ``base.sha`` may be older than that, and the pull request be blamed for what was merged since.
+    The event's ``base.sha`` can be older. The pull request would then be blamed for later merges.
     """
-    _own, *parents = git.read("rev-list", "--parents", "--max-count=1", "HEAD", "--").split()
+    _head, *parents = git.run("rev-list", "--parents", "--max-count=1", "HEAD", "--").split()
     if parents == [pull.former_base_sha, pull.head] and pull.former_base_sha != pull.base_sha:
         raise DashboardError(
-            "GitHub gave this run the merge into the branch that the pull request was aimed at before. "
-            "Push to it or update its branch for a preview."
+            "GitHub gave this run the merge into the branch that the pull request was aimed at "
+            "before. Push to it or update its branch for a preview."
         )
     if parents[1:] == [pull.head]:
         return parents[0]
-    if all(
-        git.tried("merge-base", "--is-ancestor", sha, "HEAD") is not None
-        for sha in (pull.base_sha, pull.head)
-    ):
+
+    # The checkout is not GitHub's merge commit, but may still contain both sides.
+    if git.is_ancestor_of_head(pull.base_sha) and git.is_ancestor_of_head(pull.head):
         return pull.base_sha
     raise DashboardError(
-        f"The checkout lacks the merge of this pull request, or the commit before it. {_ADVICE}"
+        "The checkout lacks the merge of this pull request, or the commit before it. "
+        f"{_CHECKOUT_ADVICE}"
     )
 
 
-def _copy(source: Path, tree: Path, name: str, *, wanted: bool) -> None:
-    target = tree / name
-    if not (wanted and source.exists() and is_inside(target, tree)):
+def _copy_into(source_root: Path, target_root: Path, path: str) -> None:
+    """Copy a file or directory, unless it is missing or a link leads out of ``target_root``."""
+    source, target = source_root / path, target_root / path
+    if not source.exists() or not is_inside(target, target_root):
         return
     if source.is_dir():
-        shutil.copytree(
-            source, target, symlinks=True, dirs_exist_ok=True, ignore=shutil.ignore_patterns(".git")
-        )
+        ignore_git = shutil.ignore_patterns(".git")
+        shutil.copytree(source, target, symlinks=True, dirs_exist_ok=True, ignore=ignore_git)
     else:
         target.parent.mkdir(parents=True, exist_ok=True)
         shutil.copyfile(source, target)

@@ -1,4 +1,7 @@
-"""``sluiceway pr-preview``: previews the stacks that a pull request touches, with it and without it. Needs no token."""
+"""``sluiceway pr-preview``: previews the touched stacks with and without the pull request.
+
+This job runs the branch's code, so it gets no token. It writes its result to a file.
+"""
 
 import os
 import secrets
@@ -17,12 +20,13 @@ from sluiceway.commands.project import ConfigProblems, Project, open_project
 from sluiceway.commands.reporting import report
 from sluiceway.config import Config
 from sluiceway.config.file import CONFIG_NAMES
-from sluiceway.dashboard.commits.stack_files import touched_stacks
+from sluiceway.dashboard.commits.stack_files import TouchedStacks, find_touched_stacks
 from sluiceway.dashboard.errors import DashboardError
-from sluiceway.dashboard.pull_requests.attribution import NO_SEALS, Seen, attribute
-from sluiceway.dashboard.pull_requests.base_checkout import Base, base_of
-from sluiceway.dashboard.pull_requests.handover import Forecast, Pull, Unseen
-from sluiceway.dashboard.scan.sharding import write_part
+from sluiceway.dashboard.pull_requests.attribution import NO_SEALS, SidePreview, attribute
+from sluiceway.dashboard.pull_requests.base_checkout import BaseCheckout, check_out_base
+from sluiceway.dashboard.pull_requests.handover import Forecast, Pull, Unpreviewed
+from sluiceway.dashboard.scan.shard_file import write_rows_file
+from sluiceway.dashboard.workflow.step import ROOT_ADVICE
 from sluiceway.model.globs import glob_matches
 from sluiceway.model.results import Failure
 from sluiceway.model.rows import Row
@@ -33,170 +37,208 @@ from sluiceway.model.text import format_count, make_visible
 from sluiceway.processes.temp_dirs import private_directory
 from sluiceway.runs.preview import preview_stacks
 
+_NO_BASE_PREVIEW = SidePreview(Row("", "", "preview-failed"))
+"""Used for a stack that exists on the default branch, but can't be previewed there."""
+
 
 @dataclass(frozen=True, slots=True)
-class Request:
-    """Which stacks the job has credentials for: those of ``tools``, but none that a glob of ``skip`` matches."""
+class StackFilter:
+    """Selects the stacks that the job has credentials for, by ``--tool`` and ``--skip``."""
 
-    file: Path
     tools: Sequence[str]
-    skip: Sequence[str] = ()
+    skip_globs: Sequence[str] = ()
 
-    def unseen(self, stack: Stack) -> Unseen | None:
-        """Return why ``stack`` is not previewed, or None where it is."""
+    def find_exclusion(self, stack: Stack) -> Unpreviewed | None:
         if stack.tool not in self.tools:
-            return Unseen(stack.id, stack.tool, "tool")
-        return (
-            Unseen(stack.id, stack.tool, "skip")
-            if any(glob_matches(it, stack.id) for it in self.skip)
-            else None
-        )
+            return Unpreviewed(stack.id, stack.tool, "tool")
+        if any(glob_matches(glob, stack.id) for glob in self.skip_globs):
+            return Unpreviewed(stack.id, stack.tool, "skip")
+        return None
+
+    def select(self, stacks: Sequence[Stack]) -> list[Stack]:
+        return [stack for stack in stacks if self.find_exclusion(stack) is None]
 
 
-def preview(
-    args: Arguments, output: Output, pull: Pull, request: Request, now: Callable[[], datetime]
+def preview_pull_request(  # noqa: PLR0913 - the command's options
+    args: Arguments,
+    output: Output,
+    pull: Pull,
+    *,
+    stack_filter: StackFilter,
+    rows_file: Path,
+    now: Callable[[], datetime],
 ) -> int:
-    """Write what merging would deploy to the request's file. A preview that fails is in it, and ends the job red."""
-    for tool in request.tools:
+    """Write the forecast to ``rows_file``. A failed preview is included, and fails the job."""
+    for tool in stack_filter.tools:
         if find_adapter(tool) is None:
             raise UsageProblem(
-                f"--tool {make_visible(tool)}: there is no such tool; write it as sluiceway.yaml does"
+                f"--tool {make_visible(tool)}: there is no such tool; "
+                "write it as sluiceway.yaml does"
             )
+
     run, began = WorkflowRun.from_arguments(args), now()
-    forecast = Forecast((), began, began, run.sha)
+    forecast = Forecast(rows=(), began=began, done=began, sha=run.sha)
     with open_context(args, output, "pr-preview") as context:
         if pull.base == run.default_branch:
-            with base_of(context, pull) as base:
-                forecast = _forecast(context, base, request, forecast)
+            with check_out_base(context, pull) as base:
+                forecast = _Forecaster(context, base, stack_filter).fill(forecast)
         else:
-            context.log.write(
-                make_visible(
-                    f"Only {run.default_branch} is deployed: merging into {pull.base} deploys nothing."
-                )
+            message = (
+                f"Only {run.default_branch} is deployed: merging into {pull.base} deploys nothing."
             )
-    write_part(request.file, replace(forecast, done=now()))
-    return Exit.FAILED if any(row.state == "preview-failed" for row in forecast.rows) else Exit.DONE
+            context.log.write(make_visible(message))
+
+    write_rows_file(rows_file, replace(forecast, done=now()))
+    has_failed = any(row.state == "preview-failed" for row in forecast.rows)
+    return Exit.FAILED if has_failed else Exit.DONE
 
 
-def _forecast(context: CommandContext, base: Base, request: Request, empty: Forecast) -> Forecast:
-    merged, before = context.project, _project_before(context, base)
-    if not (merged.stacks or merged.config.file or (before and before.stacks)):
-        raise DashboardError(
-            f"{merged.why_no_stacks()} Where it lies elsewhere, say so by the action's `root`."
+class _Forecaster:
+    """Compares the merged project with the project on the default branch."""
+
+    def __init__(
+        self, context: CommandContext, checkout: BaseCheckout, stack_filter: StackFilter
+    ) -> None:
+        self._context = context
+        self._checkout = checkout
+        self._filter = stack_filter
+        self._merged = context.project
+        self._base = _open_base_project(context, checkout)
+
+        # If the base can't be opened, no stack counts as added or removed.
+        self._old_stacks = {stack.id: stack for stack in (self._base or self._merged).stacks}
+        self._config_files = {
+            os.path.normpath(Path(checkout.directory, name)) for name in CONFIG_NAMES
+        }
+        # Under one key, equal digests on both sides mean equal values. The key dies with the job.
+        self._seal_key = secrets.token_hex(32)
+
+    def fill(self, empty: Forecast) -> Forecast:
+        """Preview both sides, and return ``empty`` with the results."""
+        merged, log = self._merged, self._context.log
+        if not (merged.stacks or merged.config.file or (self._base and self._base.stacks)):
+            raise DashboardError(f"{merged.why_no_stacks()} {ROOT_ADVICE}")
+
+        touched = self._find_touched_stacks()
+        all_own_rows, inherited_rows = self._preview_both_sides(self._choose_stacks(touched))
+        own_rows = [row for row in all_own_rows if not row.skipped]
+        if own_rows:
+            own_rows = report(self._context, own_rows, "pr-preview")
+        if inherited_rows:
+            count = format_count(len(inherited_rows), "stack")
+            log.write(f"Not from this pull request: changes that wait in {count}.")
+
+        merged_ids = {stack.id for stack in merged.stacks}
+        removed = [stack_id for stack_id in self._old_stacks if stack_id not in merged_ids]
+        excluded = self._list_excluded(touched)
+        if not own_rows and not self._is_any_wanted(
+            [*removed, *(entry.stack for entry in excluded)]
+        ):
+            log.write("The pull request changes nothing that would be deployed.")
+            return empty
+
+        not_set_up = [
+            Unpreviewed(row.stack, row.tool, "set-up") for row in all_own_rows if row.skipped
+        ]
+        return replace(
+            empty,
+            rows=tuple(own_rows),
+            anyway=tuple(inherited_rows),
+            added=tuple(stack.id for stack in merged.stacks if stack.id not in self._old_stacks),
+            removed=tuple(removed),
+            unseen=(*excluded, *not_set_up),
+            shared=touched.shared_file or "",
         )
-    old = {stack.id: stack for stack in (before or merged).stacks}
-    touched, shared, all_may_differ = _touched(merged, before, base)
-    stacks = [
-        it
-        for it in merged.stacks
-        if (all_may_differ or it.id in touched) and not request.unseen(it)
-    ]
-    context.log.write(
-        f"{format_count(len(stacks), 'stack')} to preview, with this pull request and without it."
-    )
 
-    sides = _Sides(context, ShowValues(before.config.dashboard.show_values if before else ()))
-    known = (
-        [old[it.id] for it in stacks if it.id in old and not request.unseen(old[it.id])]
-        if before
-        else []
-    )
-    context.progress.expect(len(stacks) + len(known))
-    with context.signals.deferred():
-        after, without = (
-            sides.preview(merged, stacks),
-            sides.preview(before, known) if before else {},
-        )
-    untold = Seen(Row("", "", "preview-failed"))
-    pairs = [
-        attribute(seen, without.get(it, untold) if it in old else None)
-        for it, seen in after.items()
-    ]
-    own, anyway = (
-        [row for row, _ in pairs if row and not row.skipped],
-        [row for _, row in pairs if row],
-    )
-    if own:
-        own = report(context, own, "pr-preview")
-    if anyway:
-        context.log.write(
-            f"Not from this pull request: changes that wait in {format_count(len(anyway), 'stack')}."
-        )
-    ids = {stack.id for stack in merged.stacks}
-    removed = [stack for stack in old if stack not in ids]
-    unseen = list(
-        filter(None, (request.unseen(stack) for stack in merged.stacks if stack.id in touched))
-    )
-    asked_for = {stack.id for stack in (*old.values(), *merged.stacks) if stack.origin != "unasked"}
-    # Stacks that were only found, and that nobody asked for, are no reason for a comment.
-    if not own and asked_for.isdisjoint((*removed, *(it.stack for it in unseen))):
-        context.log.write("The pull request changes nothing that would be deployed.")
-        return empty
-    return replace(
-        empty,
-        rows=tuple(own),
-        anyway=tuple(anyway),
-        added=tuple(stack.id for stack in merged.stacks if stack.id not in old),
-        removed=tuple(removed),
-        unseen=(
-            *unseen,
-            *(Unseen(row.stack, row.tool, "set-up") for row, _ in pairs if row and row.skipped),
-        ),
-        shared=shared,
-    )
+    def _find_touched_stacks(self) -> TouchedStacks:
+        """Return the touched stacks. ``sluiceway.yaml`` only touches those whose entry changed."""
+        versions = [self._base, self._merged] if self._base else [self._merged]
+        files = self._checkout.changed_files - self._config_files
+        stacks, shared_file = find_touched_stacks(versions, self._checkout.directory, files)
 
+        for stack in self._merged.stacks:
+            if self._base is None or self._old_stacks.get(stack.id) != stack:
+                stacks.add(stack.id)
+        return TouchedStacks(stacks, shared_file)
 
-def _project_before(context: CommandContext, base: Base) -> Project | None:
-    """Return the project as the default branch has it; None where that has problems, which this may mend."""
-    merged = context.project
-    if not base.root.is_dir():
-        return replace(merged, root=base.root, config=Config(), stacks=())
-    try:
-        before = open_project(replace(context.args, root=base.root))
-    except ConfigProblems as found:
-        context.log.write(
-            f"The default branch has {found} in what sluiceway.yaml says: it is not previewed."
-        )
-        return None
-    base.borrow(merged.root, {stack.env_file for stack in before.stacks if stack.env_file})
-    return before
+    def _choose_stacks(self, touched: TouchedStacks) -> list[Stack]:
+        stacks = self._filter.select(self._merged.stacks)
+        # What a stack prunes depends on the other stacks, so any changed entry can affect it.
+        if self._config_files & self._checkout.changed_files:
+            return stacks
+        return [stack for stack in stacks if stack.id in touched.stacks]
 
+    def _list_excluded(self, touched: TouchedStacks) -> list[Unpreviewed]:
+        stacks = [stack for stack in self._merged.stacks if stack.id in touched.stacks]
+        exclusions = map(self._filter.find_exclusion, stacks)
+        return [exclusion for exclusion in exclusions if exclusion]
 
-def _touched(merged: Project, before: Project | None, base: Base) -> tuple[set[str], str, bool]:
-    """Return the stacks that are touched, a file that touches all, and whether ``sluiceway.yaml`` changed.
+    def _is_any_wanted(self, stack_ids: Sequence[str]) -> bool:
+        """Stacks that were only discovered, and that nobody asked for, don't justify a comment."""
+        all_stacks = (*self._old_stacks.values(), *self._merged.stacks)
+        wanted = {stack.id for stack in all_stacks if stack.origin != "unasked"}
+        return not wanted.isdisjoint(stack_ids)
 
-    That file touches the stacks whose entries differ. Others are previewed too where that can be done, since a stack
-    prunes by what its neighbours deploy; but they are not worth naming where it can't.
-    """
-    configs = {os.path.normpath(Path(base.directory, name)) for name in CONFIG_NAMES}
-    touched, shared = touched_stacks(
-        [*filter(None, [before]), merged], base.directory, base.changed - configs
-    )
-    old = {stack.id: stack for stack in before.stacks} if before else {}
-    touched |= {stack.id for stack in merged.stacks if old.get(stack.id) != stack}
-    return touched, shared or "", not configs.isdisjoint(base.changed)
+    def _preview_both_sides(self, stacks: Sequence[Stack]) -> tuple[list[Row], list[Row]]:
+        """Return the pull request's own rows, and the rows inherited from the default branch."""
+        context, old_stacks = self._context, self._old_stacks
+        count = format_count(len(stacks), "stack")
+        context.log.write(f"{count} to preview, with this pull request and without it.")
 
+        existing = [old_stacks[stack.id] for stack in stacks if stack.id in old_stacks]
+        base_stacks = self._filter.select(existing) if self._base else []
+        context.progress.expect(len(stacks) + len(base_stacks))
+        with context.signals.deferred():
+            merged_previews = self._preview(self._merged, stacks)
+            if base_stacks:
+                context.log.write("Without the pull request:")
+            base_previews = self._preview(self._base, base_stacks) if self._base else {}
 
-class _Sides:
-    """Previews either side, so that their values can be compared: by digests under a key that ends with the job."""
+        own_rows, inherited_rows = [], []
+        for stack_id, merged_preview in merged_previews.items():
+            base_preview = None
+            if stack_id in old_stacks:
+                base_preview = base_previews.get(stack_id, _NO_BASE_PREVIEW)
+            own_row, inherited_row = attribute(merged_preview, base_preview)
+            if own_row:
+                own_rows.append(own_row)
+            if inherited_row:
+                inherited_rows.append(inherited_row)
+        return own_rows, inherited_rows
 
-    def __init__(self, context: CommandContext, shows: ShowValues) -> None:
-        self._context, self._shows, self._key = context, shows, secrets.token_hex(32)
-
-    def preview(self, project: Project, stacks: Sequence[Stack]) -> dict[str, Seen]:
-        """Preview ``stacks`` of ``project``. Raises :class:`DashboardError` where the job is cancelled meanwhile."""
+    def _preview(self, project: Project, stacks: Sequence[Stack]) -> dict[str, SidePreview]:
         seals: dict[str, Seals] = {}
 
-        def observe(stack: Stack, found: Preview | Failure) -> None:
-            if isinstance(found, Preview) and found.seals:
-                seals[stack.id] = found.seals
+        def collect_seals(stack: Stack, result: Preview | Failure) -> None:
+            if isinstance(result, Preview) and result.seals:
+                seals[stack.id] = result.seals
 
-        if stacks and project is not self._context.project:
-            self._context.log.write("Without the pull request:")
+        # A pull request must not be able to reveal more values, so the base's setting applies.
+        shows = ShowValues(self._base.config.dashboard.show_values if self._base else ())
         with private_directory() as private:
             job = replace(self._context, project=project, private=private).job()
-            job = replace(job, shows=self._shows, seal_key=self._key, observe=observe)
+            job = replace(job, shows=shows, seal_key=self._seal_key, observe=collect_seals)
             rows = list(preview_stacks(job, stacks, progress=self._context.progress))
+
         if job.is_interrupted():
             raise DashboardError("The preview was interrupted: there is no result.")
-        return {row.stack: Seen(row, seals.get(row.stack, NO_SEALS)) for row in rows}
+        return {row.stack: SidePreview(row, seals.get(row.stack, NO_SEALS)) for row in rows}
+
+
+def _open_base_project(context: CommandContext, checkout: BaseCheckout) -> Project | None:
+    """Return None if the default branch has problems, which the pull request may be fixing."""
+    merged = context.project
+    if not checkout.root.is_dir():
+        return replace(merged, root=checkout.root, config=Config(), stacks=())
+
+    try:
+        base = open_project(replace(context.args, root=checkout.root))
+    except ConfigProblems as problems:
+        context.log.write(
+            f"The default branch has {problems} in what sluiceway.yaml says: it is not previewed."
+        )
+        return None
+
+    env_files = {stack.env_file for stack in base.stacks if stack.env_file}
+    checkout.copy_untracked_files(merged.root, env_files)
+    return base

@@ -1,201 +1,268 @@
-"""The text of the comment: the dashboard's rows without boxes, hashes or markers, within GitHub's limit. Pure."""
+"""Formats the comment on a pull request, within GitHub's size limit and without any I/O.
+
+The comment reuses the dashboard's rows, but without boxes, hashes or markers.
+"""
 
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
+from enum import StrEnum
 
-from sluiceway.dashboard.body import AIM, BodySettings, DashboardRow, draw
-from sluiceway.dashboard.body.building import shorter_texts
-from sluiceway.dashboard.body.formatting import code_span, cut, link
-from sluiceway.dashboard.body.markers import OPENS
-from sluiceway.dashboard.body.rows import units
-from sluiceway.dashboard.pull_requests.handover import Forecast, Unseen
+from sluiceway.dashboard.body import TARGET_BODY_SIZE, BodySettings, DashboardRow, draw_row
+from sluiceway.dashboard.body.building import list_shorter_forms
+from sluiceway.dashboard.body.formatting import code_span, format_link, truncate
+from sluiceway.dashboard.body.markers import MARKER_PREFIX
+from sluiceway.dashboard.body.rows import utf16_length
+from sluiceway.dashboard.pull_requests.handover import Forecast, Unpreviewed
 from sluiceway.model.order import sort_by_code_unit
 from sluiceway.model.rows import Row
 from sluiceway.model.text import format_count
 from sluiceway.reports.view import DESTRUCTIVE
 
 TITLE = "## What merging would deploy"
-_ROW_MARKER = re.compile(rf"(?:\n )? {OPENS}[^>]*>")
-_HEAD = 4_000
-"""Room for all that is no row."""
-_THEIRS_FIRST = 4
-"""A row of the default branch counts as this many times bigger than it is, so that it is shortened sooner."""
-_WOULD, _FAILED, _NOTED = "Would be deployed", "Preview failed", "Nothing to deploy"
-_REMOVED, _UNSEEN, _ANYWAY = "No longer in `sluiceway.yaml`", "Not previewed", "anyway"
-_SECTIONS = (_WOULD, _FAILED, _NOTED, _REMOVED, _UNSEEN)
-_GIVE_WAY = (_ANYWAY, _NOTED, _UNSEEN, _WOULD, _REMOVED, _FAILED)
-"""The order in which sections lose whole lines, where even the shortest rows don't fit."""
+OVERTAKEN_COMMENT = (
+    f"{TITLE}\n\n**Not known.** Two runs crossed. If the last commit's run has ended, run it "
+    "again.\n"
+)
+"""Replaces a comment that we deleted during a later push, since it may have been that push's."""
+
+_MARKER = re.compile(rf"(?:\n )? {MARKER_PREFIX}[^>]*>")
+"""A marker with the blank before it, or with the whole line if it is an ``end`` marker."""
+_ROOM_FOR_ROWS = TARGET_BODY_SIZE - 4_000
+_INHERITED_WEIGHT = 4
+"""Multiplies the size of the default branch's rows, so that they are shortened sooner."""
+
+
+class _Section(StrEnum):
+    """The headings of the comment, in order."""
+
+    CHANGED = "Would be deployed"
+    FAILED = "Preview failed"
+    UNCHANGED = "Nothing to deploy"
+    REMOVED = "No longer in `sluiceway.yaml`"
+    UNPREVIEWED = "Not previewed"
+    INHERITED = "Not from this pull request"
+
+
+_DROP_ORDER = (
+    _Section.INHERITED,
+    _Section.UNCHANGED,
+    _Section.UNPREVIEWED,
+    _Section.CHANGED,
+    _Section.REMOVED,
+    _Section.FAILED,
+)
+"""The order in which sections lose whole items, if even the shortest rows don't fit."""
 
 
 @dataclass(slots=True)
 class _Item:
-    """One stack in one section. ``text`` is empty once there is no room for it."""
+    """One stack in one section."""
 
-    section: str
+    section: _Section
     text: str
+    """Empty if the item was dropped for lack of room."""
     row: DashboardRow | None = None
 
+    @property
+    def is_shortened(self) -> bool:
+        return self.row is not None and self.text not in ("", self.row.texts[0])
 
-def comment_text(forecast: Forecast, settings: BodySettings, head: str, run_url: str) -> str:
-    """Return the comment on a pull request whose branch is at ``head``; empty where there is nothing to say."""
+
+def format_comment(forecast: Forecast, settings: BodySettings, head: str, run_url: str) -> str:
+    """Return the comment for the branch's commit ``head``, or "" if there is nothing to say."""
     if not (forecast.rows or forecast.removed or forecast.unseen):
         return ""
-    items = list(_items(forecast, replace(settings, read_only=True, in_sync_section=True), run_url))
-    _fit(items)
-    when = f"Previewed {settings.when(forecast.done)} at commit {settings.commit(head)}"
-    parts = [TITLE, _counts(forecast), *_destroyed(forecast.rows)]
-    then = " After the merge, a tick on the dashboard deploys it." if settings.boxes else ""
-    parts.append(f"{when} ({link('full preview', run_url)}).{then}")
-    if short := sum(
-        bool(it.text and it.row and it.text != it.row.texts[0])
-        for it in items
-        if it.section != _ANYWAY
-    ):
-        parts.append(
-            f"{format_count(short, 'row')} {'is' if short == 1 else 'are'} shortened to fit here; the run shows all."
-        )
-    for section in _SECTIONS:
-        if lines := _listed(items, section):
-            parts += [f"### {section}", *_explained(section, forecast), lines]
-    if lines := _listed(items, _ANYWAY):
-        parts += [
-            "### Not from this pull request",
-            f"<details><summary>{_anyway(forecast.anyway)}</summary>",
-            lines,
-            "</details>",
-        ]
-    return "\n\n".join(parts) + "\n"
+
+    row_settings = replace(settings, read_only=True, in_sync_section=True)
+    items = list(_list_items(forecast, row_settings, run_url))
+    _shorten_to_fit(items)
+
+    paragraphs = [TITLE, _describe_counts(forecast), *_describe_deletes(forecast.rows)]
+    time, commit = settings.format_time(forecast.done), settings.link_to_commit(head)
+    origin = f"Previewed {time} at commit {commit} ({format_link('full preview', run_url)})."
+    if settings.has_boxes:
+        origin += " After the merge, a tick on the dashboard deploys it."
+    paragraphs.append(origin)
+
+    shortened = sum(item.is_shortened for item in items if item.section is not _Section.INHERITED)
+    if shortened:
+        rows = format_count(shortened, "row")
+        verb = "is" if shortened == 1 else "are"
+        paragraphs.append(f"{rows} {verb} shortened to fit here; the run shows all.")
+
+    for section in _Section:
+        paragraphs += _format_section(section, items, forecast)
+    return "\n\n".join(paragraphs) + "\n"
 
 
-def no_result_text(settings: BodySettings, head: str, run_url: str) -> str:
-    """Return the comment where the job that previews left nothing: what an earlier commit's said must not stand."""
-    why = f"The preview of commit {settings.commit(head)} ended without a result"
-    return f"{TITLE}\n\n**Not known.** {why}: the {link('log of the run', run_url)} says why.\n"
+def format_no_result_comment(settings: BodySettings, head: str, run_url: str) -> str:
+    """Return the comment for a preview without a result. It replaces that of an earlier commit."""
+    commit = settings.link_to_commit(head)
+    log = format_link("log of the run", run_url)
+    return (
+        f"{TITLE}\n\n**Not known.** "
+        f"The preview of commit {commit} ended without a result: the {log} says why.\n"
+    )
 
 
-def overtaken_text() -> str:
-    """Return the comment in place of one that was deleted while a later push came: it may have been that push's."""
-    return f"{TITLE}\n\n**Not known.** Two runs crossed. If the last commit's run has ended, run it again.\n"
-
-
-def _items(forecast: Forecast, settings: BodySettings, run_url: str) -> Iterator[_Item]:
+def _list_items(forecast: Forecast, settings: BodySettings, run_url: str) -> Iterator[_Item]:
     added = set(forecast.added)
 
-    def item(section: str, row: Row, *first_notes: str) -> _Item:
-        row = replace(row, hash=None, drift=None, drift_reason=None, outcome=None, upkeep=False)
-        drawn = draw(row, settings, preview_url=run_url if section == _FAILED else "")
-        name = f"**{code_span(row.stack)}**"
-        # As a part of the first line it outlasts shortening and redaction.
-        texts = (
-            _ROW_MARKER.sub("", it).replace(name, " ".join((name, *first_notes)), 1)
-            for it in drawn.texts
-        )
-        drawn = replace(drawn, texts=tuple(texts))
-        return _Item(section, drawn.texts[0], drawn)
-
-    def new(stack: str) -> list[str]:
-        return ["(new stack)"] if stack in added else []
-
     for row in sort_by_code_unit(forecast.rows, key=lambda row: row.stack):
-        yield item(_section(row), row, *new(row.stack))
+        section = _choose_section(row)
+        preview_url = run_url if section is _Section.FAILED else ""
+        drawn = _draw_plain_row(row, settings, preview_url=preview_url, is_new=row.stack in added)
+        yield _Item(section, drawn.texts[0], drawn)
+
     for stack in sort_by_code_unit(forecast.removed):
-        yield _Item(_REMOVED, f"- **{code_span(stack)}**")
-    for it in sort_by_code_unit(forecast.unseen, key=lambda it: it.stack):
-        yield _Item(
-            _UNSEEN,
-            f"- {' '.join((f'**{code_span(it.stack)}**', *new(it.stack)))}: {_why_unseen(it)}",
-        )
+        yield _Item(_Section.REMOVED, f"- {_format_name(stack)}")
+
+    for entry in sort_by_code_unit(forecast.unseen, key=lambda entry: entry.stack):
+        name = _format_name(entry.stack, is_new=entry.stack in added)
+        yield _Item(_Section.UNPREVIEWED, f"- {name}: {_explain_unpreviewed(entry)}")
+
     for row in sort_by_code_unit(forecast.anyway, key=lambda row: row.stack):
-        yield item(_ANYWAY, row)
+        drawn = _draw_plain_row(row, settings)
+        yield _Item(_Section.INHERITED, drawn.texts[0], drawn)
 
 
-def _section(row: Row) -> str:
-    return _FAILED if row.state == "preview-failed" else _WOULD if row.changes else _NOTED
+def _draw_plain_row(
+    row: Row, settings: BodySettings, *, preview_url: str = "", is_new: bool = False
+) -> DashboardRow:
+    """Draw a row without markers, and without anything that only the dashboard should show."""
+    row = replace(row, hash=None, drift=None, drift_reason=None, outcome=None, upkeep=False)
+    drawn = draw_row(row, settings, preview_url=preview_url)
+
+    # Unlike a note, a label next to the name survives shortening and redaction.
+    name, labelled_name = _format_name(row.stack), _format_name(row.stack, is_new=is_new)
+    texts = [_MARKER.sub("", text).replace(name, labelled_name, 1) for text in drawn.texts]
+    return replace(drawn, texts=tuple(texts))
 
 
-def _why_unseen(it: Unseen) -> str:
-    tool = code_span(it.tool)
-    return {
+def _format_name(stack: str, *, is_new: bool = False) -> str:
+    name = f"**{code_span(stack)}**"
+    return f"{name} (new stack)" if is_new else name
+
+
+def _choose_section(row: Row) -> _Section:
+    if row.state == "preview-failed":
+        return _Section.FAILED
+    return _Section.CHANGED if row.changes else _Section.UNCHANGED
+
+
+def _explain_unpreviewed(entry: Unpreviewed) -> str:
+    tool = code_span(entry.tool)
+    explanations = {
         "tool": f"this job does not run {tool}",
         "skip": "left out by `--skip`",
         "set-up": f"this job is not set up for {tool}",
-    }[it.why]
+    }
+    return explanations[entry.why]
 
 
-def _fit(items: Sequence[_Item]) -> None:
-    """Shorten as the dashboard does; then leave lines out, those with deletes last."""
-    excess = sum(units(it.text) + 1 for it in items) + _HEAD - AIM
-    steps = [(it, size, text) for it in items if it.row for size, text in shorter_texts(it.row)]
-    steps.sort(key=lambda step: -step[1] * (_THEIRS_FIRST if step[0].section == _ANYWAY else 1))
-    # What can never fit goes before all else: it must not cost the others their lines.
-    huge = [it for it in items if units(it.row.texts[-1] if it.row else it.text) > AIM - _HEAD]
-    # Each section gives way from its end.
-    last = sorted(
-        items, key=lambda it: (_holds_own_deletes(it), _GIVE_WAY.index(it.section)), reverse=True
-    )[::-1]
-    for item, text in (
-        *((it, "") for it in huge),
-        *((it, text) for it, _size, text in steps),
-        *((it, "") for it in last),
-    ):
-        if excess > 0 and (saved := units(item.text) - units(text)) > 0:
-            item.text, excess = text, excess - saved - (not text)
+def _shorten_to_fit(items: Sequence[_Item]) -> None:
+    excess = sum(utf16_length(item.text) + 1 for item in items) - _ROOM_FOR_ROWS
+    for item, text in _plan_shortening(items):
+        if excess <= 0:
+            return
+        saved = utf16_length(item.text) - utf16_length(text)
+        if saved > 0:
+            item.text = text
+            # A dropped item also saves its line break.
+            excess -= saved if text else saved + 1
 
 
-def _holds_own_deletes(item: _Item) -> bool:
-    return item.section != _ANYWAY and item.row is not None and item.row.destroys > 0
+def _plan_shortening(items: Sequence[_Item]) -> Iterator[tuple[_Item, str]]:
+    """Yield items with a shorter text, in the order to apply them. An empty text drops the item."""
+    # An item that can never fit goes first, so that it does not cost the others their details.
+    for item in items:
+        shortest = item.row.texts[-1] if item.row else item.text
+        if utf16_length(shortest) > _ROOM_FOR_ROWS:
+            yield item, ""
+
+    # Then rows are shortened as on the dashboard.
+    shortenings = []
+    for item in items:
+        if item.row:
+            weight = _INHERITED_WEIGHT if item.section is _Section.INHERITED else 1
+            for priority, text in list_shorter_forms(item.row):
+                shortenings.append((priority * weight, (item, text)))
+    for _, shortening in sorted(shortenings, key=lambda entry: -entry[0]):
+        yield shortening
+
+    # Finally, each section loses items from its end. Those with deletes go last.
+    last_first = list(reversed(items))
+    for item in sorted(last_first, key=_get_drop_rank):
+        yield item, ""
 
 
-def _listed(items: Iterable[_Item], section: str) -> str:
-    texts = [it.text for it in items if it.section == section]
-    rest = (
-        [f"- {format_count(texts.count(''), 'more stack')}, for which there is no room here"]
-        if "" in texts
-        else []
-    )
-    return "\n".join([*filter(None, texts), *rest])
+def _get_drop_rank(item: _Item) -> tuple[bool, int]:
+    has_deletes = item.row is not None and item.row.destroys > 0
+    has_own_deletes = has_deletes and item.section is not _Section.INHERITED
+    return has_own_deletes, _DROP_ORDER.index(item.section)
 
 
-def _explained(section: str, forecast: Forecast) -> Iterator[str]:
-    if section == _REMOVED:
-        yield "Merging deletes nothing of these: what they deployed stays, and Sluiceway no longer looks after it."
-    if section == _UNSEEN:
+def _format_section(section: _Section, items: Iterable[_Item], forecast: Forecast) -> list[str]:
+    texts = [item.text for item in items if item.section is section]
+    if not texts:
+        return []
+
+    lines = [text for text in texts if text]
+    if dropped := len(texts) - len(lines):
+        lines.append(f"- {format_count(dropped, 'more stack')}, for which there is no room here")
+    listing = "\n".join(lines)
+
+    if section is _Section.INHERITED:
+        summary = _summarise_inherited(forecast.anyway)
+        return [f"### {section}", f"<details><summary>{summary}</summary>", listing, "</details>"]
+    return [f"### {section}", *_introduce_section(section, forecast), listing]
+
+
+def _introduce_section(section: _Section, forecast: Forecast) -> Iterator[str]:
+    if section is _Section.REMOVED:
+        yield (
+            "Merging deletes nothing of these: what they deployed stays, and Sluiceway no longer "
+            "looks after it."
+        )
+    if section is _Section.UNPREVIEWED:
         yield "Merging may deploy something in these. The dashboard shows that after the merge."
-    if section == _UNSEEN and forecast.shared:
-        file = code_span(cut(forecast.shared))
-        yield f"{file} belongs to no stack, so all count as touched. If no stack reads it, list it in `scan.unrelated`."
+        if forecast.shared:
+            file = code_span(truncate(forecast.shared))
+            yield (
+                f"{file} belongs to no stack, so all count as touched. "
+                "If no stack reads it, list it in `scan.unrelated`."
+            )
 
 
-def _counts(forecast: Forecast) -> str:
-    sections = [_section(row) for row in forecast.rows]
-    facts = {
-        "with changes": sections.count(_WOULD),
-        "preview failed": sections.count(_FAILED),
-        "with nothing to deploy": sections.count(_NOTED),
+def _describe_counts(forecast: Forecast) -> str:
+    sections = [_choose_section(row) for row in forecast.rows]
+    counts = {
+        "with changes": sections.count(_Section.CHANGED),
+        "preview failed": sections.count(_Section.FAILED),
+        "with nothing to deploy": sections.count(_Section.UNCHANGED),
         "removed": len(forecast.removed),
         "not previewed": len(forecast.unseen),
     }
-    said = ", ".join(f"{count} {words}" for words, count in facts.items() if count)
-    return f"**{format_count(sum(facts.values()), 'stack')}**: {said}."
+    parts = [f"{count} {label}" for label, count in counts.items() if count]
+    return f"**{format_count(sum(counts.values()), 'stack')}**: {', '.join(parts)}."
 
 
-def _losses(rows: Iterable[Row]) -> list[int]:
-    """Return how many objects each row deletes or replaces, of those that do."""
-    return [
-        count for row in rows if (count := sum(change.op in DESTRUCTIVE for change in row.changes))
-    ]
+def _describe_deletes(rows: Iterable[Row]) -> Iterator[str]:
+    counts = [count for count in map(_count_destroyed, rows) if count]
+    if counts:
+        objects = format_count(sum(counts), "object")
+        stacks = format_count(len(counts), "stack")
+        yield f"**{objects} would be deleted or replaced**, in {stacks}."
 
 
-def _destroyed(rows: Iterable[Row]) -> Iterator[str]:
-    if losses := _losses(rows):
-        yield f"**{format_count(sum(losses), 'object')} would be deleted or replaced**, in {format_count(len(losses), 'stack')}."  # noqa: E501
+def _summarise_inherited(rows: Sequence[Row]) -> str:
+    changes = format_count(sum(len(row.changes) for row in rows), "change")
+    summary = f"The default branch would deploy {changes} anyway"
+    if destroyed := sum(map(_count_destroyed, rows)):
+        summary += f", with {format_count(destroyed, 'object')} deleted or replaced"
+    return summary
 
 
-def _anyway(rows: Sequence[Row]) -> str:
-    changes, losses = (
-        format_count(sum(len(row.changes) for row in rows), "change"),
-        sum(_losses(rows)),
-    )
-    lost = f", with {format_count(losses, 'object')} deleted or replaced" if losses else ""
-    return f"The default branch would deploy {changes} anyway{lost}"
+def _count_destroyed(row: Row) -> int:
+    return sum(change.op in DESTRUCTIVE for change in row.changes)

@@ -1,1 +1,5 @@
-"""``sluiceway resolve``: turns ticks into deployment records."""
+"""``sluiceway resolve``: turns ticks into deployment records.
+
+``command`` reads the ticks, ``review`` decides which of them count, and ``batch`` opens a record
+for each that can be deployed now.
+"""

@@ -1,315 +1,211 @@
-"""``sluiceway resolve``: opens a deployment record for each tick that counts, and clears all other boxes."""
+"""``sluiceway resolve``: opens a deployment record for each valid tick, and clears the others."""
 
-from collections.abc import Iterator, Mapping, Sequence
-from contextlib import suppress
-from dataclasses import dataclass, field, replace
+from collections.abc import Collection, Mapping, Sequence
 
-from sluiceway.dashboard.body import KNOWN_STATES, Board, Tick, cleared, replaced
-from sluiceway.dashboard.body.board import is_ticked
-from sluiceway.dashboard.commits.freshness import (
-    OUTDATED,
-    is_superseded,
-    outdated_stacks,
-    unscanned_stacks,
-    unseen_stacks,
-)
-from sluiceway.dashboard.deployments.approvals import Refusal, review_ticks
+from sluiceway.dashboard.body import KNOWN_STATES, Board, Tick, clear_tick, replace_rows
+from sluiceway.dashboard.body.rows import is_ticked
+from sluiceway.dashboard.commits.freshness import find_stacks_without_preview, is_superseded
 from sluiceway.dashboard.deployments.records import (
-    Approval,
     Record,
-    affordable,
-    find_rival,
-    matrix_entry,
-    open_by_stack,
-    open_record,
+    draw_record_row,
+    make_matrix_entry,
     read_records,
-    set_status,
-    working_row,
 )
-from sluiceway.dashboard.deployments.rules import Rules, checkout_rules, current_rules
-from sluiceway.dashboard.errors import DashboardError, GitHubError, NoHistory
-from sluiceway.dashboard.github import Issue, State
-from sluiceway.dashboard.issue.comments import tell_rerun, tell_stuck, tell_waiting
+from sluiceway.dashboard.deployments.rules import get_checkout_rules, read_current_rules
+from sluiceway.dashboard.errors import DashboardError, NoHistory
+from sluiceway.dashboard.github import Issue
+from sluiceway.dashboard.issue.comments import (
+    REFUSED_HEADING,
+    comment_on_stacks,
+    report_ignored_ticks,
+    report_waiting_ticks,
+)
 from sluiceway.dashboard.issue.edit_history import read_ticks
-from sluiceway.dashboard.issue.lookup import board_of, closed_dashboard, find_dashboard
-from sluiceway.dashboard.issue.writing import comment_on_stacks, with_notes, write
-from sluiceway.dashboard.workflow.events import edited_dashboard
+from sluiceway.dashboard.issue.lookup import find_closed_dashboard, find_dashboard, parse_issue
+from sluiceway.dashboard.issue.writing import clear_ticks, update_board
+from sluiceway.dashboard.resolve.batch import Batch, RemainingTicks
+from sluiceway.dashboard.resolve.review import review_ticks
+from sluiceway.dashboard.workflow.events import get_edited_dashboard
 from sluiceway.dashboard.workflow.step import Step
-from sluiceway.runs.dependencies import transitive_dependencies
-
-UNSCANNED = (
-    "The branch is at {}, with changes that bear on it and that no scan has seen. It is scanned first: the tick is "
-    "deployed only if its row stays the same."
-)
-NO_REQUESTS = (
-    "GitHub's hourly limit of requests has no room for its deploy now. The first run after {} takes it: to start one, "
-    "tick “Scan all stacks now”."
-)
-
-
-@dataclass
-class TicksLeft:
-    """How many ticks stay: ``waiting`` for other stacks, a scan or the rate limit, or because there was ``no_room``."""
-
-    waiting: int = 0
-    no_room: int = 0
 
 
 def resolve(
-    step: Step, most: int, why_no_more: str = "", *, deploys_here: bool = False
-) -> TicksLeft:
-    """Open up to ``most`` records, and add those that can be applied now to the result's matrix.
+    step: Step, limit: int, *, over_limit_notice: str = "", deploys_here: bool = False
+) -> RemainingTicks:
+    """Open up to ``limit`` records, and add those that can be applied now to the result's matrix.
 
-    ``why_no_more`` is told to those whose ticks are left for that, unless this job comes back for them. Where GitHub
-    stops answering, the records that were opened are in the matrix all the same: the record is what counts, and the
-    issue is a cache. ``deploys_here`` says that this job applies the records, so that its time limit counts.
+    ``over_limit_notice`` is shown for the ticks beyond the limit. ``deploys_here`` says that this
+    job applies the records itself, so that its time limit matters.
     """
     attempt = step.run.require_attempt()
-    issue = _dashboard(step)
+    issue = _find_open_dashboard(step)
     if issue is None:
-        return TicksLeft()
+        return RemainingTicks()
+
     try:
-        board, found = read_ticks(step, issue.number)
-        _ask_for_scan(step, board)
-        records = (
-            read_records(step).values() if found.ticks or found.stray or attempt.number > 1 else ()
-        )
-        ticks = {
-            tick.stack: tick
-            for tick in found.ticks
-            if not _is_left_to_a_later_run(step, board, tick)
-        }
-        rules = current_rules(step) if ticks else checkout_rules(step)
-        approvals, refusals = review_ticks(step, rules, list(ticks.values()), records)
+        board, ticked = read_ticks(step, issue.number)
+        _request_scan_if_needed(step, board)
+        has_ticks = bool(ticked.ticks or ticked.stray)
+        records = read_records(step).values() if has_ticks or attempt.number > 1 else ()
+        ticks = _drop_superseded_ticks(step, board, ticked.ticks)
+        rules = read_current_rules(step) if ticks else get_checkout_rules(step)
+        approvals, refusals = review_ticks(step, rules, ticks.values(), records)
     except NoHistory as error:
-        tell_stuck(step.github, step.run, str(error))
-        step.lacks_history(error)
-        _ask_for_scan(step, board_of(issue))
-        return TicksLeft()
+        report_ignored_ticks(step.github, step.run, str(error))
+        step.report_missing_history(error)
+        _request_scan_if_needed(step, parse_issue(issue))
+        return RemainingTicks()
     except DashboardError as error:
-        tell_stuck(step.github, step.run, f"{error} The tick stays for the next run.")
+        report_ignored_ticks(step.github, step.run, f"{error} The tick stays for the next run.")
         raise
-    tell_rerun(step, board, records)
-    if not (found.ticks or found.stray):
-        if not (step.result.deployments or step.result.rescan):
-            step.say(
-                f"No box is ticked: nothing is deployed. To deploy a stack, tick its row in {issue.url}"
+
+    _fail_pointless_rerun(step, board, records)
+    if not has_ticks:
+        if not step.result.deployments and not step.result.rescan:
+            step.log(
+                "No box is ticked: nothing is deployed. To deploy a stack, tick its row in "
+                f"{issue.url}"
             )
-        return TicksLeft()
-    ended = {record.id for record in records if not record.open}
-    batch = _Batch(step, board, open_by_stack(records), ended, refusals, deploys_here)
-    batch.rivals += _opened_by_others(ticks, batch.under_way)
+        return RemainingTicks()
+
+    batch = Batch(step, board, records, refusals, deploys_here=deploys_here)
+    batch.adopt_records_of_other_runs(ticks.values())
     try:
-        batch.take_all(approvals, rules, most, why_no_more)
+        batch.open_records(approvals, rules, limit, over_limit_notice)
     finally:
-        batch.report()
+        # Even if GitHub stops responding, the records that were opened must reach the matrix. They
+        # are what counts, and the issue only displays them.
+        _report_batch(step, batch)
         try:
-            write(step, issue.number, lambda now: batch.draw(now, found.stray))
-        finally:
-            if notes := {one.stack: one.why for one in refusals if one.comment}:
-                comment_on_stacks(step, issue.number, "Not deployed", notes)
-            tell_waiting(
-                step, issue.number, {ticks[stack]: why for stack, why in batch.waiting.items()}
+            update_board(
+                step, issue.number, lambda current: _draw_batch(step, current, batch, ticked.stray)
             )
-    return batch.left
+        finally:
+            _comment_on_batch(step, issue, batch, ticks)
+    return batch.remaining
 
 
-def _dashboard(step: Step) -> Issue | None:
-    """Return the open dashboard; say so where there is none, or where the event is of another issue."""
-    issue, edited, why = find_dashboard(step), edited_dashboard(step.run), ""
+def _find_open_dashboard(step: Step) -> Issue | None:
+    """Return the open dashboard. Explain if there is none, or if the user edited another issue."""
+    issue = find_dashboard(step)
     if issue is not None:
         step.result.url = issue.url
-        if edited not in (None, issue.number):  # as one that an earlier token opened
-            why = f"The issue #{edited} is not the dashboard: {issue.url} is. What is ticked there deploys nothing."
-    elif closed := closed_dashboard(step):
-        why = f"The dashboard {closed.url} is closed: nothing is deployed from it. A scan opens it again."
+        # The other issue may be a dashboard that an earlier token created.
+        edited_number = get_edited_dashboard(step.run)
+        if edited_number in (None, issue.number):
+            return issue
+        problem = (
+            f"The issue #{edited_number} is not the dashboard: {issue.url} is. "
+            "What is ticked there deploys nothing."
+        )
+    elif closed := find_closed_dashboard(step):
+        problem = (
+            f"The dashboard {closed.url} is closed: nothing is deployed from it. "
+            "A scan opens it again."
+        )
     else:
-        why = "There is no dashboard yet: the first scan makes it."
-    if why:
-        step.notice(why)
-        tell_stuck(step.github, step.run, why, scan_too=issue is None)
+        problem = "There is no dashboard yet: the first scan makes it."
+
+    step.notice(problem)
+    report_ignored_ticks(step.github, step.run, problem, include_rescan=issue is None)
     return issue
 
 
-def _ask_for_scan(step: Step, board: Board) -> None:
-    """Have a scan follow where somebody ticked its box, or where a stack has no row that a preview drew."""
-    unseen = unseen_stacks(step, board)
-    if unseen:
-        step.notice(f"The dashboard lacks a preview of {', '.join(unseen)}: a scan draws it anew.")
-    step.result.rescan |= board.rescan or bool(unseen)
+def _request_scan_if_needed(step: Step, board: Board) -> None:
+    without_preview = find_stacks_without_preview(step, board)
+    if without_preview:
+        stacks = ", ".join(without_preview)
+        step.notice(f"The dashboard lacks a preview of {stacks}: a scan draws it anew.")
+    if without_preview or board.rescan:
+        step.result.rescan = True
 
 
-def _is_left_to_a_later_run(step: Step, board: Board, tick: Tick) -> bool:
-    """Tell, and say, that a tick is on a row of a later commit. It has started a run of its own, which has that."""
-    if is_later := is_superseded(step, board, tick.stack):
-        step.notice(
-            f"{tick.stack} stays ticked: its row is of a later commit than this run. A newer run takes it."
-        )
-    return is_later
+def _drop_superseded_ticks(step: Step, board: Board, ticks: Sequence[Tick]) -> dict[str, Tick]:
+    """Leave out ticks on rows of a later commit. Each has triggered a run that has that commit."""
+    current = {}
+    for tick in ticks:
+        if is_superseded(step, board, tick.stack):
+            step.notice(
+                f"{tick.stack} stays ticked: its row is of a later commit than this run. "
+                "A newer run takes it."
+            )
+        else:
+            current[tick.stack] = tick
+    return current
 
 
-def _opened_by_others(
-    ticks: Mapping[str, Tick], under_way: Mapping[str, Record]
-) -> Iterator[Record]:
-    """Yield the open records of these very ticks. Their rows must name them: a note would use the tick up."""
-    for stack, tick in ticks.items():
-        record = under_way.get(stack)
-        if (
-            record
-            and tick.by
-            and record.approval.tick == (stack, tick.hash, tick.by.at.isoformat())
-        ):
-            yield record
+def _fail_pointless_rerun(step: Step, board: Board, records: Collection[Record]) -> None:
+    """Fail if an earlier attempt of this run left a stack undeployed, and it is not ticked again.
 
-
-@dataclass
-class _Batch:
-    """The records that one ``resolve`` opens. ``under_way`` are all open ones by stack, ``ended`` the ids of the rest.
-
-    ``rivals`` are open records of other runs that came to light: a row names them, by which they are found again.
-    ``waiting`` says why stacks stay ticked.
+    A re-run deploys nothing, but if it succeeded the user would think that the stack is deployed.
     """
+    attempt = step.run.require_attempt()
+    newest_records = {record.stack: record for record in records}
+    for stack, record in newest_records.items():
+        owner = record.owner or record.approval.attempt
+        is_other_attempt = owner.run == attempt.run and owner != attempt
+        if not is_other_attempt or record.succeeded or record.is_waiting:
+            continue
 
-    step: Step
-    board: Board
-    under_way: dict[str, Record]
-    ended: set[int]
-    refusals: list[Refusal]
-    deploys_here: bool
-    opened: list[Record] = field(default_factory=list)
-    rivals: list[Record] = field(default_factory=list)
-    left: TicksLeft = field(default_factory=TicksLeft)
-    waiting: dict[str, str] = field(default_factory=dict)
+        row = board.rows.get(stack)
+        if row is not None and not row.ticked and (row.state != "in-sync" or row.upkeep):
+            step.report_error(
+                f"{stack} was not deployed by attempt {owner.number} of this run, and its box is "
+                "not ticked now. Running a job again repeats no deploy: "
+                f"tick it again on the dashboard, {step.result.url}"
+            )
 
-    def take_all(
-        self, approvals: Sequence[Approval], rules: Rules, most: int, why_no_more: str
-    ) -> None:
-        """Open records for up to ``most`` ticks, and for no more than the hour's requests can see to the end."""
-        step = self.step
-        unscanned = unscanned_stacks(step, self.board) if approvals else set()
-        outdated = outdated_stacks(
-            step, {approval.stack: approval.ticked for approval in approvals}
+
+def _report_batch(step: Step, batch: Batch) -> None:
+    """Add the batch's records, waiting ticks and refusals to the result and the log."""
+    for record in batch.opened:
+        if record.is_waiting:
+            step.result.deployments.append(record.to_document("waiting"))
+        else:
+            step.result.deployments.append(record.to_document("queued"))
+            step.result.matrix.append(make_matrix_entry(step, record))
+        step.log(
+            f"{record.stack}: record {record.id}, ticked by {record.approval.ticker}. "
+            f"{record.description}"
         )
-        # Asked once, before the records are paid for: their cost is part of a deploy's.
-        room = affordable(step, sum(not record.waiting for record in self.under_way.values()))
-        allowance = step.github.allowance()
-        for approval in approvals:
-            stack = approval.stack
-            before = sorted(transitive_dependencies(step.stacks[stack], list(step.stacks.values())))
-            if stack in outdated or stack in rules.outdated:
-                self._leave(stack, OUTDATED)
-            elif unscanned.intersection((stack, *before)):
-                step.result.rescan = True
-                self._leave(stack, UNSCANNED.format(step.run.sha[:7]))
-            elif (
-                why := step.time_limit.why_no_deploy(step.stacks[stack])
-                if self.deploys_here
-                else None
-            ):
-                self._leave(stack, why)
-            elif allowance and len(self.opened) == room:
-                self._leave(
-                    stack,
-                    NO_REQUESTS.format(
-                        f"{allowance.until.astimezone(step.settings.zone):%H:%M %Z}"
-                    ),
-                )
-            elif len(self.opened) == most:
-                self.left.no_room += 1
-                self.waiting |= {stack: why_no_more} if why_no_more else {}
-            else:
-                self._take(approval, before)
 
-    def _leave(self, stack: str, why: str) -> None:
-        self.left.waiting += 1
-        self.waiting[stack] = why
+    # GitHub shows only ten notices of a step, so stacks that wait for the same reason share one.
+    stacks_by_reason: dict[str, list[str]] = {}
+    for stack, reason in batch.wait_reasons.items():
+        stacks_by_reason.setdefault(reason, []).append(stack)
+    for reason, stacks in stacks_by_reason.items():
+        verb = "stays" if len(stacks) == 1 else "stay"
+        step.notice(f"{', '.join(stacks)} {verb} ticked. {reason}")
 
-    def _take(self, approval: Approval, before: Sequence[str]) -> None:
-        """Open a record for a tick, queued behind the records of the stacks ``before`` it."""
-        step, stack, rows = self.step, approval.stack, self.board.rows
-        behind = {other: self.under_way[other].id for other in before if other in self.under_way}
-        stuck = [
-            one for one in before if one not in behind and (one not in rows or not rows[one].done)
-        ]
-        if stuck:
-            has_boxes = all(one in rows and rows[one].deployable for one in stuck)
-            advice = "tick that too" if has_boxes else "a row without a box says what it lacks"
-            self._leave(
-                stack, f"It depends on {', '.join(stuck)}, which must be deployed first: {advice}."
-            )
-        elif record := self._open(replace(approval, behind=behind)):
-            # A record that waits links to no run: whichever starts it will own it.
-            words = f"Waits for {', '.join(behind)}." if behind else "Its deploy follows."
-            step.github.create_status(
-                record.id, State.QUEUED, words, "" if behind else step.run.url
-            )
-            record = replace(
-                record,
-                state=State.QUEUED,
-                owner=None if behind else approval.attempt,
-                description=words,
-            )
-            self.under_way[stack] = record
-            self.opened.append(record)
+    for refusal in batch.refusals:
+        step.result.add_refusal(refusal.stack, refusal.ticker, refusal.reason)
+        step.notice(f"{refusal.stack}: not deployed. {refusal.reason}")
 
-    def _open(self, approval: Approval) -> Record | None:
-        """Open a record; None where another run was quicker."""
-        record = open_record(self.step, approval)
-        rival = find_rival(self.step, record, self.ended)
-        if rival is None:
-            return record
-        # Where an answer was lost and GitHub listed the record too late, we made it twice.
-        is_own = rival.state is None and rival.approval == approval
-        twice = f"This record was made twice; {rival.id} is the one that counts."
-        with suppress(GitHubError):  # without a status nothing deploys it, and `settle` ends it
-            words = twice if is_own else f"Another run took this tick (record {rival.id})."
-            set_status(self.step, record, State.ERROR, words)
-        if is_own:
-            return rival
-        why = "Another run took this tick."
-        self.refusals.append(
-            Refusal(approval.stack, approval.hash, approval.ticker, why, comment=False)
-        )
-        if rival.open:
-            self.under_way[approval.stack] = rival
-            self.rivals.append(rival)
-        return None
 
-    def report(self) -> None:
-        """Add the records and refusals to the result and to the log."""
-        step, result = self.step, self.step.result
-        for record in self.opened:
-            if not record.waiting:
-                result.matrix.append(matrix_entry(step, record))
-            result.deployments.append(record.document("waiting" if record.waiting else "queued"))
-            step.say(
-                f"{record.stack}: record {record.id}, ticked by {record.approval.ticker}. {record.description}"
-            )
-        # GitHub shows ten notices of a step, so those that wait for the same share one.
-        for why in dict.fromkeys(self.waiting.values()):
-            stacks = [stack for stack, own in self.waiting.items() if own == why]
-            step.notice(f"{', '.join(stacks)} {'stay' if stacks[1:] else 'stays'} ticked. {why}")
-        for one in self.refusals:
-            if one.ticker:
-                result.refused.append({"stack": one.stack, "ticker": one.ticker, "why": one.why})
-            else:
-                result.refused.append({"stack": one.stack, "why": one.why})
-            step.notice(f"{one.stack}: not deployed. {one.why}")
+def _draw_batch(step: Step, board: Board, batch: Batch, stray_ticks: Sequence[str]) -> Board:
+    """Clear the refused and the stray ticks, and draw the rows of the open records."""
+    notes = {
+        refusal.stack: refusal.reason
+        for refusal in batch.refusals
+        if is_ticked(board.rows.get(refusal.stack), refusal.hash)
+    }
+    board = clear_ticks(step, board, notes)
 
-    def draw(self, board: Board, stray: Sequence[str]) -> Board:
-        """Return ``board`` with the rows of the records, and the boxes of refused and ``stray`` ticks cleared."""
-        notes = {
-            one.stack: one.why
-            for one in self.refusals
-            if is_ticked(board.rows.get(one.stack), one.hash)
-        }
-        board = with_notes(self.step, board, notes)
-        strays = [board.rows[stack] for stack in stray if stack in board.rows]
-        return replaced(
-            board,
-            *(cleared(row) for row in strays if not row.deployable and row.state in KNOWN_STATES),
-            *(
-                working_row(self.step, one, board.rows.get(one.stack))
-                for one in (*self.opened, *self.rivals)
-            ),
-        )
+    new_rows = []
+    for stack in stray_ticks:
+        row = board.rows.get(stack)
+        if row is not None and not row.deployable and row.state in KNOWN_STATES:
+            new_rows.append(clear_tick(row))
+    records = (*batch.opened, *batch.adopted)
+    new_rows += [draw_record_row(step, record, board.rows.get(record.stack)) for record in records]
+    return replace_rows(board, *new_rows)
+
+
+def _comment_on_batch(step: Step, issue: Issue, batch: Batch, ticks: Mapping[str, Tick]) -> None:
+    notes = {refusal.stack: refusal.reason for refusal in batch.refusals if refusal.needs_comment}
+    if notes:
+        comment_on_stacks(step, issue.number, REFUSED_HEADING, notes)
+
+    # A waiting tick gets no note on its row, because a note would mark the tick as handled.
+    wait_reasons = {ticks[stack]: reason for stack, reason in batch.wait_reasons.items()}
+    report_waiting_ticks(step, issue.number, wait_reasons)

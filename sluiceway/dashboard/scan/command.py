@@ -1,4 +1,8 @@
-"""``sluiceway scan``: previews stacks and writes the dashboard issue."""
+"""``sluiceway scan``: previews stacks and writes the dashboard issue.
+
+Other runs can deploy a stack or redraw its row while it is being previewed. That makes the preview
+out of date, so such a stack is previewed again.
+"""
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
@@ -6,12 +10,13 @@ from dataclasses import dataclass
 from sluiceway.commands.arguments import Exit
 from sluiceway.commands.context import CommandContext
 from sluiceway.commands.reporting import report
-from sluiceway.dashboard.body import WORKING, Board
-from sluiceway.dashboard.commits.freshness import scan_scope
+from sluiceway.dashboard.body import WORKING_STATES, Board
 from sluiceway.dashboard.deployments.records import Record, read_records
 from sluiceway.dashboard.errors import DashboardError
-from sluiceway.dashboard.issue.lookup import board_of, find_dashboard
+from sluiceway.dashboard.issue.lookup import find_dashboard, parse_issue
+from sluiceway.dashboard.issue.writing import WriteResult
 from sluiceway.dashboard.scan.publish import Previews, publish
+from sluiceway.dashboard.scan.scope import choose_scope
 from sluiceway.dashboard.workflow.step import Step
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.results import Failure
@@ -22,116 +27,145 @@ from sluiceway.runs.diff import diff_stack
 from sluiceway.runs.job import Job
 from sluiceway.runs.preview import preview_stack, preview_stacks
 
-TRIES = 3
-"""How often a stack is previewed that other runs deploy at the same time; then their row stands."""
+_MAX_ROUNDS = 3
+"""How often a stack is previewed while other runs keep changing it. After that, their row stays."""
 
 
 @dataclass(frozen=True, slots=True)
-class Scanned:
-    """The rows of a scan, and the board that it wrote; None where it wrote nothing."""
+class ScanResult:
+    """The rows of a scan, and the board that it wrote, if any."""
 
     rows: Iterable[Row] = ()
     board: Board | None = None
 
     @property
-    def code(self) -> int:
-        """The exit code."""
+    def exit_code(self) -> int:
         return Exit.FAILED if any(row.failed for row in self.rows) else Exit.DONE
 
 
-def scan(step: Step, drift: bool | None = None, *, only_due: bool = False) -> Scanned:
-    """Preview what is due, and write the issue. ``drift`` overrides what ``sluiceway.yaml`` says of drift checks.
+def scan(step: Step, drift: bool | None = None, *, only_urgent: bool = False) -> ScanResult:
+    """Preview the stacks that need it, and write their rows to the issue.
 
-    ``only_due`` leaves out what can wait for the next push. What another run deploys or draws meanwhile is previewed
-    again (decision 0113).
+    ``drift`` overrides the drift checks of ``sluiceway.yaml``. ``only_urgent`` leaves out the
+    stacks that can wait for the next push.
     """
-    board = board_of(find_dashboard(step))
-    scope = scan_scope(step, board, only_due=only_due)
-    step.say(scope.why)
-    if scope.outdated:
-        step.notice(f"{scope.why} Nothing is scanned.")
-        return Scanned()
-    stacks, seen, records = scope.stacks, dict[str, Row](), read_records(step)
-    for done in range(TRIES):
-        if done:
-            step.say(
-                f"Others deployed or drew {format_count(len(stacks), 'stack')} meanwhile: looked at again."
-            )
+    board = parse_issue(find_dashboard(step))
+    scope = choose_scope(step, board, only_urgent=only_urgent)
+    step.log(scope.explanation)
+    if scope.superseded:
+        step.notice(f"{scope.explanation} Nothing is scanned.")
+        return ScanResult()
+
+    stack_ids = scope.stacks
+    records = read_records(step)
+    all_rows: dict[str, Row] = {}
+    for round_number in range(_MAX_ROUNDS):
+        is_repeat = round_number > 0
+        if is_repeat:
+            count = format_count(len(stack_ids), "stack")
+            step.log(f"Others deployed or drew {count} meanwhile: looked at again.")
+
+        stacks = [step.stacks[stack_id] for stack_id in stack_ids]
         rows = preview_and_report(
-            step.context, step.job, [step.stacks[one] for one in stacks], drift, [*seen.values()]
+            step.context, step.job, stacks, drift=drift, reported=list(all_rows.values())
         )
-        seen |= {row.stack: row for row in rows}
-        ended = _ended_since(records)
-        written = publish(step, Previews(rows, board, step.now(), scope.full and not done, ended))
-        # A deploy that ended just before our write may leave its row as it was: only its record tells.
-        board, records = written.board, read_records(step)
-        deployed = {record.stack for record in records.values() if ended(record)}
-        working = {
-            stack: records.get(row.deployment or 0)
-            for stack, row in board.rows.items()
-            if row.state in WORKING
-        }
-        over = {stack for stack, record in working.items() if record and not record.open}
-        stacks = sorted_unique(
-            step.stacks.keys()
-            & (deployed.intersection(stacks) | (written.taken - {*working}) | over)
+        all_rows |= {row.stack: row for row in rows}
+
+        ended_meanwhile = _make_ended_check(records)
+        previews = Previews(
+            rows=rows,
+            initial_board=board,
+            finished_at=step.now(),
+            full=scope.full and not is_repeat,
+            ended_meanwhile=ended_meanwhile,
         )
-        if not stacks:
+        written = publish(step, previews)
+        board = written.board
+
+        # A deploy that ended just before our write may not show in its row, only in its record.
+        records = read_records(step)
+        deployed = {record.stack for record in records.values() if ended_meanwhile(record)}
+        overtaken = deployed.intersection(stack_ids) | _find_overtaken_rows(written, records)
+        stack_ids = sorted_unique(step.stacks.keys() & overtaken)
+        if not stack_ids:
             break
-    return Scanned(seen.values(), board)
+    return ScanResult(all_rows.values(), board)
 
 
-def _ended_since(then: Mapping[int, Record]) -> Callable[[Record], bool]:
-    """Return a test of whether a record got its result after ``then`` was read."""
-    newest = max(then, default=0)
-    return lambda record: (
-        not record.open and (then[record.id].open if record.id in then else record.id > newest)
-    )
+def _make_ended_check(earlier: Mapping[int, Record]) -> Callable[[Record], bool]:
+    """Return a function that checks whether a record got its result after ``earlier`` was read."""
+    newest_id = max(earlier, default=0)
+
+    def ended_meanwhile(record: Record) -> bool:
+        if record.is_open:
+            return False
+        if record.id in earlier:
+            return earlier[record.id].is_open
+        return record.id > newest_id
+
+    return ended_meanwhile
+
+
+def _find_overtaken_rows(written: WriteResult, records: Mapping[int, Record]) -> set[str]:
+    """Return the stacks that another run redrew, or whose row shows a deploy that has ended."""
+    stacks = set(written.redrawn)
+    for stack, row in written.board.rows.items():
+        if row.state not in WORKING_STATES:
+            continue
+        record = records.get(row.deployment or 0)
+        if record and not record.is_open:
+            stacks.add(stack)
+        else:
+            # The run that deploys the stack will draw its row.
+            stacks.discard(stack)
+    return stacks
 
 
 def preview_and_report(
     context: CommandContext,
     job: Job,
     stacks: Sequence[Stack],
+    *,
     drift: bool | None,
-    before: Sequence[Row] = (),
+    reported: Sequence[Row] = (),
 ) -> list[Row]:
-    """Preview ``stacks`` and report their rows. ``before`` are rows of this scan that were reported already."""
+    """Preview stacks and report their rows. ``reported`` are the rows of earlier rounds."""
     with context.signals.deferred():
-        rows = report(context, fresh_rows(context, job, stacks, drift), "scan", before=before)
-        pending = {
-            row.stack
-            for row in rows
-            if row.state == "pending" and context.project.config.scan.log_diff
-        }
-        for stack in stacks:
-            if stack.id in pending and isinstance(failure := diff_stack(job, stack), Failure):
-                context.log.write(
-                    make_visible(
-                        f"{stack.id}: its tool's diff can't be shown: {failure.reason.text}"
-                    )
-                )
+        previews = preview_for_dashboard(context, job, stacks, drift)
+        rows = report(context, previews, "scan", before=reported)
+        if context.project.config.scan.log_diff:
+            pending = {row.stack for row in rows if row.state == "pending"}
+            _log_diffs(context, job, [stack for stack in stacks if stack.id in pending])
+
     if job.is_interrupted():
         raise DashboardError("The scan was interrupted: the dashboard stays as it was.")
     return rows
 
 
-def fresh_rows(
+def _log_diffs(context: CommandContext, job: Job, stacks: Sequence[Stack]) -> None:
+    for stack in stacks:
+        result = diff_stack(job, stack)
+        if isinstance(result, Failure):
+            message = f"{stack.id}: its tool's diff can't be shown: {result.reason.text}"
+            context.log.write(make_visible(message))
+
+
+def preview_for_dashboard(
     context: CommandContext, job: Job, stacks: Sequence[Stack], drift: bool | None = None
 ) -> Iterator[Row]:
-    """Preview ``stacks``; those that check for drift come after the others."""
-    by_id = {stack.id: stack for stack in stacks}
+    """Preview the stacks without a drift check first, and then those with one."""
+
+    def checks_drift(stack: Stack) -> bool:
+        return stack.drift_enabled if drift is None else drift
+
+    stacks_by_id = {stack.id: stack for stack in stacks}
     context.progress.expect(len(stacks))
     for with_drift in (False, True):
-        group = [
-            stack
-            for stack in stacks
-            if (stack.drift_enabled if drift is None else drift) is with_drift
-        ]
+        group = [stack for stack in stacks if checks_drift(stack) is with_drift]
         for row in preview_stacks(job, group, drift=with_drift, progress=context.progress):
-            # A pending row with a reason can be deployed only with a repair, and nobody can ask the issue for that.
-            yield (
-                preview_stack(job, by_id[row.stack], drift=True)
-                if row.state == "pending" and row.reason
-                else row
-            )
+            # Only a repair can deploy a pending row with a reason. The dashboard has no way to ask
+            # for one, so the row is drawn from a drift check.
+            if row.state == "pending" and row.reason:
+                yield preview_stack(job, stacks_by_id[row.stack], drift=True)
+            else:
+                yield row

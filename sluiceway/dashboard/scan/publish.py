@@ -1,124 +1,136 @@
-"""Writes a scan's rows into the dashboard issue, and keeps the issue itself: one, open, labelled, titled and pinned."""
+"""Writes a scan's rows to the dashboard, and maintains the issue itself.
+
+After a scan there is exactly one open dashboard, with the configured label, title and pin.
+"""
 
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
-from itertools import chain
 
 from sluiceway.dashboard.body import (
-    WORKING,
+    WORKING_STATES,
     Board,
     DashboardRow,
     FailedDeploy,
     Root,
-    draw,
+    apply_scan,
+    draw_row,
     is_dashboard,
-    parse,
-    scanned,
+    parse_body,
 )
-from sluiceway.dashboard.commits.freshness import MOST_SKIPPED, is_superseded, untouched_stacks
+from sluiceway.dashboard.commits.freshness import (
+    MAX_SKIPPED_ROWS,
+    find_still_current_stacks,
+    is_superseded,
+)
 from sluiceway.dashboard.deployments.records import (
     Record,
-    open_by_stack,
+    draw_record_row,
+    get_open_records,
+    get_shown_record_ids,
     read_record,
     read_records,
-    shown_records,
-    working_row,
 )
 from sluiceway.dashboard.errors import Denied, Invalid
 from sluiceway.dashboard.github import Issue, State
-from sluiceway.dashboard.issue.lookup import closed_dashboard, open_dashboards
+from sluiceway.dashboard.issue.comments import post_comment
+from sluiceway.dashboard.issue.lookup import find_closed_dashboard, list_open_dashboards
 from sluiceway.dashboard.issue.writing import (
-    BEFORE_VALUES,
-    STALE,
-    Written,
-    body_of,
-    comment,
-    unticked,
-    with_notes,
-    write,
+    STALE_TICK,
+    TICK_PREDATES_SEALS,
+    WriteResult,
+    explain_lost_ticks,
+    render_board,
+    update_board,
 )
-from sluiceway.dashboard.settle import end_dead
+from sluiceway.dashboard.settle import end_dead_records
 from sluiceway.dashboard.workflow.step import Step
 from sluiceway.model.rows import Row
 from sluiceway.runs.approval import predates_seals
 
-COLOR, ABOUT = "0e6ba8", "The dashboard of Sluiceway"
-_MINUTE = timedelta(minutes=1)
-"""What a marker's times are cut to."""
+_LABEL_COLOR = "0e6ba8"
+_LABEL_DESCRIPTION = "The dashboard of Sluiceway"
+_MARKER_TIME_PRECISION = timedelta(minutes=1)
 
 
 @dataclass(frozen=True, slots=True)
 class Previews:
-    """The fresh rows of a scan, of all stacks where ``full``, done ``at``. ``before`` is the board when it began.
-
-    ``ended`` tells whether a record may have got its result since then, so that the preview of its stack is past
-    (decision 0113). A scan that can't preview again says by ``instead`` which row such a stack gets.
-    """
+    """The fresh rows of a scan, and what is needed to tell whether they are still current."""
 
     rows: Sequence[Row]
-    before: Board
-    at: datetime
+    initial_board: Board
+    """The board from when the previews began."""
+    finished_at: datetime
     full: bool
-    ended: Callable[[Record], bool]
-    instead: Callable[[Record, Row], Row] | None = None
+    ended_meanwhile: Callable[[Record], bool]
+    """Whether a record may have ended since they began, which makes its stack's row out of date."""
+    substitute_row: Callable[[Record, Row], Row] | None = None
+    """Returns the row for such a stack, if the scan can't preview it again."""
 
 
-def publish(step: Step, previews: Previews) -> Written:
-    """Write the rows into the dashboard, which is reopened or created where none is open.
+def publish(step: Step, previews: Previews) -> WriteResult:
+    """Write the rows to the dashboard, which is reopened or created if none is open."""
+    dashboards = list_open_dashboards(step)
+    closed = None if dashboards else find_closed_dashboard(step)
+    change = _ScanChange(step, previews)
 
-    What is ``taken`` has a row that another run drew meanwhile, and is to be previewed again.
-    """
-    config, github = step.config.dashboard, step.github
-    found = open_dashboards(step)
-    closed = None if found else closed_dashboard(step)
-    change, made, body = _Change(step, previews), None, ""
+    created, initial_body = None, ""
     if closed is not None:
-        found = [github.update_issue(closed.number, state="open")]
-    elif not found:
-        body = body_of(step, change(Board()))
-        github.ensure_label(config.label, color=COLOR, description=ABOUT)
-        made = github.create_issue(title=config.title, body=body, labels=[config.label])
-        # another scan may have made one too: the lower number stays
-        found = open_dashboards(step) or [made]
-    issue = found[0]
+        dashboards = [step.github.update_issue(closed.number, state="open")]
+    elif not dashboards:
+        initial_body = render_board(step, change(Board()))
+        created = _create_dashboard(step, initial_body)
+        # Another scan may have created one at the same time. The lower number wins.
+        dashboards = list_open_dashboards(step) or [created]
+
+    issue, *duplicates = dashboards
     step.result.url = issue.url
-    _close_others(step, issue, found[1:])
+    _close_duplicates(step, issue, duplicates)
     if issue.locked:
         step.notice(
-            f"The dashboard {issue.url} is locked. It works all the same, but takes no comments: the log has them."
+            f"The dashboard {issue.url} is locked. It works all the same, but takes no comments: "
+            "the log has them."
         )
-    if made is not None and made.number == issue.number:
+
+    if created is not None and created.number == issue.number:
         step.notice(f"The dashboard was made: {issue.url}")
-        written = Written(parse(body))
+        written = WriteResult(parse_body(initial_body))
         step.result.board = written.board
     else:
-        written = write(step, issue.number, change, anew=True)
+        written = update_board(step, issue.number, change, repair=True)
+
     _restore_label_title_and_pin(step, issue)
-    return Written(written.board, written.taken | change.kept)
+    return WriteResult(written.board, written.redrawn | change.kept_stacks)
 
 
-def _close_others(step: Step, issue: Issue, known: Sequence[Issue]) -> None:
-    """Close the ``known`` other dashboards, and those that lost their label."""
-    label = step.config.dashboard.label
-    unlabelled = [
-        one for one in step.github.open_issues(step.bot.login) if not one.has_label(label)
-    ]
-    others = {
-        one.number: one for one in (*known, *(one for one in unlabelled if is_dashboard(one.body)))
-    }
-    others.pop(issue.number, None)
-    for other in others.values():
-        words = f"There are two dashboards: #{issue.number} stays, this one is closed (run {step.run.id})."
-        comment(step, other.number, words, words)
-        step.github.update_issue(other.number, state="closed", state_reason="not_planned")
-        step.notice(f"A second dashboard was closed: {other.url}")
+def _create_dashboard(step: Step, body: str) -> Issue:
+    config = step.config.dashboard
+    step.github.ensure_label(config.label, color=_LABEL_COLOR, description=_LABEL_DESCRIPTION)
+    return step.github.create_issue(title=config.title, body=body, labels=[config.label])
+
+
+def _close_duplicates(step: Step, dashboard: Issue, known_duplicates: Sequence[Issue]) -> None:
+    """Close the other dashboards, including those that have lost their label."""
+    duplicates = {issue.number: issue for issue in known_duplicates}
+    for issue in step.github.list_open_issues(step.bot.login):
+        if not issue.has_label(step.config.dashboard.label) and is_dashboard(issue.body):
+            duplicates[issue.number] = issue
+    duplicates.pop(dashboard.number, None)
+
+    message = (
+        f"There are two dashboards: #{dashboard.number} stays, this one is closed (run "
+        f"{step.run.id})."
+    )
+    for issue in duplicates.values():
+        post_comment(step, issue.number, message, plain_text=message)
+        step.github.update_issue(issue.number, state="closed", state_reason="not_planned")
+        step.notice(f"A second dashboard was closed: {issue.url}")
 
 
 def _restore_label_title_and_pin(step: Step, issue: Issue) -> None:
     config, github = step.config.dashboard, step.github
     if not issue.has_label(config.label):
-        github.ensure_label(config.label, color=COLOR, description=ABOUT)
+        github.ensure_label(config.label, color=_LABEL_COLOR, description=_LABEL_DESCRIPTION)
         github.add_label(issue.number, config.label)
     if issue.title != config.title:
         github.update_issue(issue.number, title=config.title)
@@ -129,117 +141,140 @@ def _restore_label_title_and_pin(step: Step, issue: Issue) -> None:
             step.notice(f"The dashboard can't be pinned: {error}")
 
 
-class _Change:
-    """Makes the board after a scan from the board as it is, again whenever another run has written in between.
-
-    ``kept`` are the stacks whose row it left, because that is newer than their preview.
-    """
+class _ScanChange:
+    """Applies a scan to the current board. It is called again after each concurrent write."""
 
     def __init__(self, step: Step, previews: Previews) -> None:
-        self._step, self._previews = step, previews
+        self._step = step
+        self._previews = previews
+        # Notes on lost ticks are kept between calls, since a later board no longer has the ticks.
         self._notes: dict[str, str] = {}
-        self.kept: set[str] = set()
-        self._records = read_records(step, previews.before)
-        self._newest = max({0, *self._records, *shown_records(previews.before)})
-        for number, record in self._records.items():
-            # only all statuses tell when it succeeded
-            if record.state is State.INACTIVE and previews.ended(record):
-                self._records[number] = read_record(step, number) or record
+        self.kept_stacks: set[str] = set()
+        """The stacks whose existing row is newer than our preview."""
+
+        self._records = read_records(step, previews.initial_board)
+        shown_ids = get_shown_record_ids(previews.initial_board)
+        self._newest_record_id = max((*self._records, *shown_ids), default=0)
+        for record_id, record in self._records.items():
+            # The latest status of an inactive record does not say when it succeeded.
+            if record.state is State.INACTIVE and previews.ended_meanwhile(record):
+                self._records[record_id] = read_record(step, record_id) or record
         if step.run.attempt is not None:
-            end_dead(step, self._records)
+            end_dead_records(step, self._records)
 
     def __call__(self, board: Board) -> Board:
         step, previews = self._step, self._previews
-        if board.root is None:  # its first line was damaged: no tick of that body deploys anything
-            self._notes |= {
-                stack: STALE for stack, row in board.rows.items() if row.deployable and row.ticked
-            }
-            board = replace(
-                board, rows={stack: row.with_tick(False) for stack, row in board.rows.items()}
-            )
-        # Where a later commit was scanned, the board stays that scan's, and so do stacks that only it knows.
-        later = board.root if untouched_stacks(step, board, step.run.sha) is not None else None
-        found = scanned(
+        if board.root is None:
+            board = self._untick_damaged_board(board)
+
+        # If a later commit was scanned, its root marker stays, and so do the stacks that it added.
+        is_old_checkout = find_still_current_stacks(step, board, step.run.sha) is not None
+        later_root = board.root if is_old_checkout else None
+        # A full scan only satisfies a request that was made before it began.
+        satisfies_request = previews.full and previews.initial_board.rescan
+
+        result = apply_scan(
             board,
-            list(self._rows(board)),
-            later
-            or Root(
-                step.run.sha,
-                step.run.id,
-                previews.at,
-                None,
-                step.directory,
-                step.config.file is None,
-            ),
-            known={**step.stacks, **board.rows} if later else step.stacks,
+            list(self._choose_rows(board)),
+            later_root or self._make_root(),
+            known={*step.stacks, *board.rows} if later_root else step.stacks,
             full=previews.full,
-            open_rows=list(self._working_rows(board)),
-            # A full scan answers who asked for one before it began.
-            rescan=board.rescan and not (previews.full and previews.before.rescan),
+            open_rows=list(self._draw_working_rows(board)),
+            rescan=board.rescan and not satisfies_request,
         )
-        after = found.board
-        if later and previews.full:
-            after = replace(after, root=replace(later, full_scan_at=previews.at))
-        for row in previews.rows:
-            if row.stack in found.stale and predates_seals(row, board.rows[row.stack].hash):
-                self._notes[row.stack] = BEFORE_VALUES
-        self._notes = dict.fromkeys(found.stale, STALE) | self._notes
-        return with_notes(
-            step, after, {stack: self._notes[stack] for stack in unticked(after, self._notes)}
+        new_board = result.board
+        if later_root and previews.full:
+            new_board = replace(
+                new_board, root=replace(later_root, full_scan_at=previews.finished_at)
+            )
+
+        self._note_stale_ticks(board, result.stale)
+        return explain_lost_ticks(step, new_board, self._notes)
+
+    def _untick_damaged_board(self, board: Board) -> Board:
+        """Clear all ticks, because none of them counts in a body with a damaged root marker."""
+        self._notes |= {row.stack: STALE_TICK for row in board.ticked_rows}
+        rows = {stack: row.with_tick(False) for stack, row in board.rows.items()}
+        return replace(board, rows=rows)
+
+    def _make_root(self) -> Root:
+        step = self._step
+        return Root(
+            scan_sha=step.run.sha,
+            scan_run=step.run.id,
+            scan_at=self._previews.finished_at,
+            project=step.directory,
+            unconfigured=step.config.file is None,
         )
 
-    def _working_rows(self, board: Board) -> Iterator[DashboardRow]:
-        """Yield the rows of open records, also of stacks that are gone: by its row such a record is found again."""
+    def _note_stale_ticks(self, board: Board, stale_stacks: Sequence[str]) -> None:
+        for stack in stale_stacks:
+            self._notes.setdefault(stack, STALE_TICK)
+        for row in self._previews.rows:
+            if row.stack in stale_stacks and predates_seals(row, board.rows[row.stack].hash):
+                self._notes[row.stack] = TICK_PREDATES_SEALS
+
+    def _draw_working_rows(self, board: Board) -> Iterator[DashboardRow]:
+        """Yield the rows of open records. Even a removed stack needs one, to find its record."""
         for row in board.rows.values():
-            # opened after the records were read
-            if row.state in WORKING and (row.deployment or 0) > self._newest:
+            # Such a record was opened after the records were read.
+            if row.state in WORKING_STATES and (row.deployment or 0) > self._newest_record_id:
                 yield row
-        for stack, record in open_by_stack(self._records.values()).items():
-            yield working_row(self._step, record, board.rows.get(stack))
+        for stack, record in get_open_records(self._records.values()).items():
+            yield draw_record_row(self._step, record, board.rows.get(stack))
 
-    def _rows(self, board: Board) -> Iterator[DashboardRow]:
-        """Yield the fresh rows, but the board's own where that is of a later commit or was drawn meanwhile."""
+    def _choose_rows(self, board: Board) -> Iterator[DashboardRow]:
+        """Yield the fresh rows, or the existing ones if those are newer or from a later commit."""
         step, previews = self._step, self._previews
-        idle = {stack: row for stack, row in board.rows.items() if row.state not in WORKING}
-        yield from (row for stack, row in idle.items() if is_superseded(step, board, stack))
-        ended = {
-            record.stack: record for record in self._records.values() if previews.ended(record)
+        idle_rows = {
+            stack: row for stack, row in board.rows.items() if row.state not in WORKING_STATES
         }
-        self.kept.clear()
-        surplus = {
-            row.stack for row in [row for row in previews.rows if row.skipped][MOST_SKIPPED:]
+        yield from (row for stack, row in idle_rows.items() if is_superseded(step, board, stack))
+
+        ended_records = {
+            record.stack: record
+            for record in self._records.values()
+            if previews.ended_meanwhile(record)
         }
+        skipped_stacks = [row.stack for row in previews.rows if row.skipped]
+        without_room = set(skipped_stacks[MAX_SKIPPED_ROWS:]) - board.rows.keys()
+
+        self.kept_stacks.clear()
         for row in previews.rows:
-            stack, then = row.stack, previews.before.rows.get(row.stack)
-            if is_superseded(step, board, stack) or (stack in surplus and stack not in board.rows):
+            stack = row.stack
+            if is_superseded(step, board, stack) or stack in without_room:
                 continue
-            if stack in ended and previews.instead:
-                yield self._drawn(previews.instead(ended[stack], row), board)
-            elif stack in idle and (
-                stack in ended or (then is not None and then.marker != idle[stack].marker)
-            ):
-                self.kept.add(stack)
-                yield idle[stack]
+
+            ended_record, existing_row = ended_records.get(stack), idle_rows.get(stack)
+            if ended_record and previews.substitute_row:
+                yield self._draw(previews.substitute_row(ended_record, row), board)
+            elif existing_row and (ended_record or self._was_redrawn(existing_row)):
+                self.kept_stacks.add(stack)
+                yield existing_row
             else:
-                yield self._drawn(row, board)
+                yield self._draw(row, board)
 
-    def _drawn(self, row: Row, board: Board) -> DashboardRow:
-        old = board.rows.get(row.stack)
-        failed = self._explained(row.stack, old.failed) if old and old.failed else None
-        return draw(row, self._step.settings, preview_url=self._step.run.url, failed=failed)
+    def _was_redrawn(self, row: DashboardRow) -> bool:
+        initial_row = self._previews.initial_board.rows.get(row.stack)
+        return initial_row is not None and initial_row.marker != row.marker
 
-    def _explained(self, stack: str, failed: FailedDeploy) -> FailedDeploy:
-        """Return a row's failed deploy with the reason that its record gives: a person may have written the row's."""
-        records = [
-            record
-            for record in reversed(self._records.values())
-            if record.stack == stack and record.failed
-        ]
-        own = (record for record in records if record.run == failed.run)
-        # The last status of a deploy that was killed links to the run that found it.
-        killed = (
-            record
-            for record in records
-            if record.at < failed.at + _MINUTE and record.since >= failed.at
-        )
-        return replace(failed, why=next((record.description for record in chain(own, killed)), ""))
+    def _draw(self, row: Row, board: Board) -> DashboardRow:
+        old_row = board.rows.get(row.stack)
+        failed = old_row.failed if old_row else None
+        if failed:
+            # A user may have edited the reason in the row, so it is taken from the record.
+            failed = replace(failed, reason=self._find_failure_reason(row.stack, failed))
+        return draw_row(row, self._step.settings, preview_url=self._step.run.url, failed=failed)
+
+    def _find_failure_reason(self, stack: str, failed: FailedDeploy) -> str:
+        newest_first = reversed(self._records.values())
+        candidates = [record for record in newest_first if record.stack == stack and record.failed]
+        for record in candidates:
+            if record.run == failed.run:
+                return record.description
+
+        # The last status of a killed deploy links to the run that found it, so only the time helps.
+        for record in candidates:
+            if record.opened_at - _MARKER_TIME_PRECISION < failed.at <= record.since:
+                return record.description
+        return ""

@@ -6,16 +6,22 @@ The writing job runs the repo's code, so the reading job treats the file as untr
 import json
 from dataclasses import asdict, dataclass
 from datetime import datetime
+from pathlib import Path
 from typing import Any, ClassVar, TypeVar
 
 from pydantic import field_validator
 
-from sluiceway.dashboard.body.rows import is_sound
+from sluiceway.commands.arguments import UsageProblem
+from sluiceway.commands.output import write_atomically
+from sluiceway.dashboard.body.rows import is_valid_hash
 from sluiceway.dashboard.scan.stored_rows import Stored, StoredRow
 from sluiceway.model.notes import get_note_id
 from sluiceway.model.rows import Row
+from sluiceway.model.text import make_visible
+from sluiceway.repo_files import FileTooLarge, read_file
 
 _VERSION = 2
+_MAX_SIZE_MIB = 256
 _VALID_YEARS = range(2000, 9999)
 """A time in these years can be converted to every zone."""
 
@@ -31,10 +37,7 @@ class StoredShardFile(Stored):
     @field_validator("rows")
     @classmethod
     def _check_hashes(cls, rows: list[StoredRow]) -> list[StoredRow]:
-        if not all(
-            row.hash is None or is_sound({"stack": "", "state": "", "hash": row.hash})
-            for row in rows
-        ):
+        if not all(row.hash is None or is_valid_hash(row.hash) for row in rows):
             raise ValueError("a row has an invalid hash")
         return rows
 
@@ -59,7 +62,40 @@ class ShardFile:
     sha: str
 
 
-Part = TypeVar("Part", bound=ShardFile)
+Content = TypeVar("Content", bound=ShardFile)
+
+
+def write_rows_file(path: Path, content: ShardFile) -> None:
+    """Write the file of ``--rows``, or raise ``UsageProblem``."""
+    try:
+        write_atomically(path, dump(content).encode())
+    except OSError as error:
+        name = make_visible(str(path))
+        raise UsageProblem(f"--rows {name} can't be written: {error.strerror}") from None
+
+
+def read_rows_file(
+    content_type: type[Content], path: Path, sha: str, *, option: str, writer: str
+) -> Content:
+    """Read what the command ``writer`` wrote for commit ``sha``, or raise ``UsageProblem``."""
+    name = f"{option}: {make_visible(str(path))}"
+    try:
+        text = read_file(path, _MAX_SIZE_MIB * 1024 * 1024).decode("utf-8")
+    except FileTooLarge:
+        raise UsageProblem(f"{name} is larger than {_MAX_SIZE_MIB} MiB") from None
+    except OSError as error:
+        raise UsageProblem(f"{name} can't be read: {error.strerror}") from None
+    except UnicodeDecodeError:
+        raise UsageProblem(f"{name} can't be read: is no text") from None
+
+    content = load_as(content_type, text)
+    if content is None:
+        raise UsageProblem(f"{name} is no file that `{writer}` wrote")
+    # Otherwise the rows of another commit would be shown as those of this one.
+    if content.sha != sha:
+        file_commit = make_visible(content.sha[:7]) or "(none)"
+        raise UsageProblem(f"{name} is of commit {file_commit}, and this run of {sha[:7]}")
+    return content
 
 
 def dump(content: ShardFile) -> str:
@@ -75,7 +111,7 @@ def _add_note_ids(items: list[tuple[str, Any]]) -> dict[str, Any]:
     return fields
 
 
-def load_as(content_type: type[Part], text: str) -> Part | None:
+def load_as(content_type: type[Content], text: str) -> Content | None:
     """Reverse ``dump``. Return None unless ``text`` is a valid document of exactly this type."""
     try:
         # pydantic's own JSON parser rejects lone surrogates, which names can contain.
@@ -86,7 +122,3 @@ def load_as(content_type: type[Part], text: str) -> Part | None:
         return content_type(**stored.restore_fields())
     except (ValueError, OverflowError, RecursionError):
         return None
-
-
-def load(text: str) -> ShardFile | None:
-    return load_as(ShardFile, text)

@@ -1,1 +1,1 @@
-"""The workflow step in which a dashboard command runs."""
+"""The workflow step that a dashboard command runs in, with its event, result and time limit."""

@@ -1,4 +1,4 @@
-"""What a dashboard command hands to later steps: the step's outputs, and the JSON file of ``--result``."""
+"""Collects a command's result, and writes it as the step's outputs and the file of ``--result``."""
 
 import json
 from collections import Counter
@@ -19,22 +19,25 @@ from sluiceway.reports.result_file import (
 
 @dataclass
 class Result:
-    """What a command has come to so far; the fields are those of :class:`ResultDocument`.
-
-    ``board`` is the dashboard as it was last written.
-    """
+    """What a command has done so far. ``ResultDocument`` describes the fields."""
 
     url: str = ""
     comment_url: str = ""
     board: Board | None = None
+    """The dashboard as it was last written."""
     deployments: list[DeploymentDocument] = field(default_factory=list)
     refused: list[RefusalDocument] = field(default_factory=list)
     matrix: list[GoDocument] = field(default_factory=list)
     rescan: bool = False
     problems: list[str] = field(default_factory=list)
 
-    def document(self, command: Command, *, ok: bool) -> ResultDocument:
-        """Return the JSON document."""
+    def add_refusal(self, stack: str, ticker: str | None, reason: str) -> None:
+        if ticker:
+            self.refused.append({"stack": stack, "ticker": ticker, "why": reason})
+        else:
+            self.refused.append({"stack": stack, "why": reason})
+
+    def to_document(self, command: Command, *, ok: bool) -> ResultDocument:
         document: ResultDocument = {
             "version": 1,
             "command": command,
@@ -50,45 +53,48 @@ class Result:
         if self.comment_url:
             document["commentUrl"] = self.comment_url
         if self.board is not None:
-            rows = Counter(row.state for row in self.board.rows.values())
+            counts = Counter(row.state for row in self.board.rows.values())
             document["counts"] = {
-                "deploying": rows["deploying"],
-                "queued": rows["queued"],
-                "pending": rows["pending"],
-                "drift": rows["drift"],
-                "previewFailed": rows["preview-failed"],
-                "inSync": rows["in-sync"],
+                "deploying": counts["deploying"],
+                "queued": counts["queued"],
+                "pending": counts["pending"],
+                "drift": counts["drift"],
+                "previewFailed": counts["preview-failed"],
+                "inSync": counts["in-sync"],
             }
         return document
 
 
 def write_result(
-    document: ResultDocument, environ: Mapping[str, str], file: Path | None
+    document: ResultDocument, environ: Mapping[str, str], result_file: Path | None
 ) -> list[str]:
-    """Write the step's outputs (``GITHUB_OUTPUT``) and the JSON file; return what could not be written."""
-    problems = []
-    try:
-        if name := environ.get("GITHUB_OUTPUT"):
-            with Path(name).open("a", encoding="utf-8") as stream:
-                stream.writelines(f"{key}={value}\n" for key, value in _outputs(document))
-    except OSError as error:
-        problems.append(f"the outputs of this step can't be written: {error.strerror}")
-    try:
-        if file is not None:
-            write_atomically(file, (json.dumps(document, indent=2) + "\n").encode())
-    except OSError as error:
-        problems.append(f"the result file can't be written: {error.strerror}")
-    return problems
+    """Write the step's outputs and the JSON file. Return a message for each that failed."""
+    errors = []
+    if output_file := environ.get("GITHUB_OUTPUT"):
+        try:
+            with Path(output_file).open("a", encoding="utf-8") as stream:
+                stream.writelines(f"{key}={value}\n" for key, value in _list_outputs(document))
+        except OSError as error:
+            errors.append(f"the outputs of this step can't be written: {error.strerror}")
+
+    if result_file is not None:
+        try:
+            write_atomically(result_file, (json.dumps(document, indent=2) + "\n").encode())
+        except OSError as error:
+            errors.append(f"the result file can't be written: {error.strerror}")
+    return errors
 
 
-def _outputs(document: ResultDocument) -> Iterator[tuple[str, object]]:
+def _list_outputs(document: ResultDocument) -> Iterator[tuple[str, object]]:
     yield "outcome", document["outcome"]
     yield "dashboard-url", document.get("dashboardUrl", "")
     if url := document.get("commentUrl"):
         yield "comment-url", url
-    # Empty where there is nothing to deploy, so that a job's condition can test it.
+
+    # These two are empty if there is nothing to do, so that a job's `if` can test them.
     yield "matrix", json.dumps({"include": document["matrix"]}) if document["matrix"] else ""
     yield "rescan", "true" if document["rescan"] else ""
+
     if counts := document.get("counts"):
         yield "pending", counts["pending"]
         yield "preview-failed", counts["previewFailed"]

@@ -1,4 +1,4 @@
-"""The workflow step that a dashboard command runs as: its project, its run, GitHub, its log and its result."""
+"""Defines ``Step``, which gives a dashboard command its project, run, GitHub client and log."""
 
 import os
 import posixpath
@@ -13,20 +13,23 @@ from sluiceway.commands.context import CommandContext
 from sluiceway.commands.github_run import WorkflowRun
 from sluiceway.config import Config
 from sluiceway.config.model import Tickers
-from sluiceway.dashboard import body
+from sluiceway.dashboard.body import BodySettings
 from sluiceway.dashboard.errors import DashboardError, NoHistory
-from sluiceway.dashboard.github import Actor, GitHub, Kind, Revision
+from sluiceway.dashboard.github import AccountKind, Actor, GitHub, Revision
 from sluiceway.dashboard.workflow.result import Result
 from sluiceway.dashboard.workflow.time_limit import TimeLimit
 from sluiceway.git_checkout import find_workspace_checkout
 from sluiceway.model.stacks import Stack
 from sluiceway.model.text import make_visible
+from sluiceway.runs.dependencies import transitive_dependencies
 from sluiceway.runs.job import Job
+
+ROOT_ADVICE = "Where it lies elsewhere, say so by the action's `root`."
 
 
 @dataclass
 class Step:
-    """All that a dashboard command works with. Any function that takes one may raise :class:`DashboardError`."""
+    """The state of one dashboard command. A function that takes it may raise ``DashboardError``."""
 
     context: CommandContext
     github: GitHub
@@ -34,106 +37,109 @@ class Step:
     now: Callable[[], datetime]
     result: Result
     time_limit: TimeLimit
-    untouched: dict[tuple[str, str], frozenset[str] | None] = field(default_factory=dict)
-    """The cache of :func:`sluiceway.dashboard.commits.freshness.untouched_stacks`."""
-    touched: dict[str, tuple[set[str], str]] = field(default_factory=dict)
-    """The cache of what the commits since a scanned one touch."""
+
     revisions: dict[int, Sequence[Revision]] = field(default_factory=dict)
-    """The edit history of each issue as it was last read, without gaps: what a record is traced to stays true."""
+    """The edit history of each issue as it was last read, without gaps."""
     postponed: set[int] = field(default_factory=set)
-    """The records that this step has left for a later run."""
-    noticed: set[str] = field(default_factory=set)
-
-    @cached_property
-    def bot(self) -> Actor:
-        """Who we are on GitHub."""
-        return bot_of(self.github)
-
-    @cached_property
-    def directory(self) -> str:
-        """The directory of ``sluiceway.yaml``, from the top of the repo; empty where it is there."""
-        workspace, root = (
-            self.context.args.environ.get("GITHUB_WORKSPACE"),
-            self.context.project.root,
-        )
-        place = (
-            os.path.relpath(os.path.realpath(root), find_workspace_checkout(root, Path(workspace)))
-            if workspace
-            else "."
-        )
-        return "" if place == "." else place
-
-    @cached_property
-    def job(self) -> Job:
-        """The job over all stacks: one for the whole step, so that each tool is asked for its version once."""
-        return self.context.job()
-
-    @cached_property
-    def settings(self) -> body.BodySettings:
-        """The settings of the issue's body."""
-        config = self.config.dashboard
-        rules = {self.tickers(stack) for stack in self.stacks} or {self.config.tickers}
-        return body.BodySettings(
-            repository_url=self.run.repository_url,
-            zone=ZoneInfo(config.time_zone),
-            redact=config.redact,
-            read_only=config.read_only,
-            deploys=self.config.deploys,
-            recently_deployed=config.recently_deployed,
-            in_sync_section=config.in_sync_section,
-            file=posixpath.join(self.directory, self.config.file) if self.config.file else "",
-            tickers=rules.pop() if len(rules) == 1 else None,
-        )
-
-    def tickers(self, stack: str) -> Tickers:
-        """Return who may deploy a stack by the checkout: the least role, or logins."""
-        entry = self.config.entry(stack)
-        return entry.tickers if entry else self.config.tickers
+    """The ids of the records that this step has left for a later run."""
+    current_stacks_cache: dict[tuple[str, str], frozenset[str] | None] = field(default_factory=dict)
+    """The results of ``freshness.find_still_current_stacks``, by both commits."""
+    changed_stacks_cache: dict[str, tuple[set[str], str]] = field(default_factory=dict)
+    """The results of ``freshness.find_changes_since_scan``, by the scanned commit."""
+    _notices: set[str] = field(default_factory=set, init=False)
 
     @property
     def config(self) -> Config:
-        """What ``sluiceway.yaml`` says."""
         return self.context.project.config
 
     @cached_property
     def stacks(self) -> dict[str, Stack]:
-        """All stacks by id."""
+        """All stacks of the checkout, by id."""
         return {stack.id: stack for stack in self.context.project.stacks}
 
-    def extend_history(self, number: int, newest: Sequence[Revision]) -> None:
-        """Put the ``newest`` revisions of an issue in front of those that were read before, if the two overlap."""
-        known = self.revisions.get(number)
-        if known and known[0] in newest:
-            self.revisions[number] = (*newest[: newest.index(known[0])], *known)
+    @cached_property
+    def bot(self) -> Actor:
+        """Our own account on GitHub."""
+        return get_bot(self.github)
 
-    def say(self, text: str) -> None:
-        """Write a line to the job log."""
-        self.context.log.write(make_visible(text))
+    @cached_property
+    def directory(self) -> str:
+        """The project's directory in the repo. Empty for the top directory."""
+        workspace = self.context.args.environ.get("GITHUB_WORKSPACE")
+        if not workspace:
+            return ""
+        root = self.context.project.root
+        checkout = find_workspace_checkout(root, Path(workspace))
+        directory = os.path.relpath(os.path.realpath(root), checkout)
+        return "" if directory == "." else directory
 
-    def notice(self, text: str) -> None:
-        """Write a notice, once, which GitHub shows beside the run."""
-        if text not in self.noticed:
-            self.noticed.add(text)
-            self.context.log.annotate("notice", make_visible(text))
+    @cached_property
+    def job(self) -> Job:
+        """One job for the whole step, so that each tool's version is checked only once."""
+        return self.context.job()
 
-    def lacks_history(self, error: NoHistory) -> None:
-        """Report that the edit history is refused, unless the dashboard is read-only: only ticks need it."""
-        if not self.config.dashboard.read_only:
-            self.fail(str(error))
-
-    def fail(self, text: str) -> None:
-        """Report an error, once, and go on: the command will end red."""
-        if text not in self.result.problems:
-            self.result.problems.append(text)
-            self.context.log.annotate("error", make_visible(text))
-
-
-def bot_of(github: GitHub) -> Actor:
-    """Return whose token it is. A person's is refused: what it writes can't be told from what they tick."""
-    found = github.viewer()
-    if found.kind is not Kind.BOT:
-        raise DashboardError(
-            f"The token is that of the account {make_visible(found.login)}: its ticks and ours can't be told apart. "
-            "Use the job's own token, or an app's."
+    @cached_property
+    def settings(self) -> BodySettings:
+        dashboard = self.config.dashboard
+        ticker_rules = {self.get_tickers(stack) for stack in self.stacks} or {self.config.tickers}
+        return BodySettings(
+            repository_url=self.run.repository_url,
+            zone=ZoneInfo(dashboard.time_zone),
+            redact=dashboard.redact,
+            read_only=dashboard.read_only,
+            deploys=self.config.deploys,
+            recently_deployed=dashboard.recently_deployed,
+            in_sync_section=dashboard.in_sync_section,
+            file=posixpath.join(self.directory, self.config.file) if self.config.file else "",
+            tickers=ticker_rules.pop() if len(ticker_rules) == 1 else None,
         )
-    return found
+
+    def get_tickers(self, stack: str) -> Tickers:
+        """Return who may deploy a stack according to the checkout: a lowest role, or logins."""
+        entry = self.config.entry(stack)
+        return entry.tickers if entry else self.config.tickers
+
+    def get_dependencies(self, stack: str) -> list[str]:
+        """Return the sorted ids of a stack's direct and indirect dependencies."""
+        return sorted(transitive_dependencies(self.stacks[stack], list(self.stacks.values())))
+
+    def extend_history(self, issue_number: int, newest: Sequence[Revision]) -> None:
+        """Add the newest revisions to those that were read before, if that leaves no gap."""
+        known = self.revisions.get(issue_number)
+        if known and known[0] in newest:
+            added = newest[: newest.index(known[0])]
+            self.revisions[issue_number] = (*added, *known)
+
+    def log(self, message: str) -> None:
+        self.context.log.write(make_visible(message))
+
+    def notice(self, message: str) -> None:
+        """Add a notice to the run's page, unless it is there already."""
+        if message not in self._notices:
+            self._notices.add(message)
+            self.context.log.annotate("notice", make_visible(message))
+
+    def report_error(self, message: str) -> None:
+        """Report an error once. The command continues, but fails in the end."""
+        if message not in self.result.problems:
+            self.result.problems.append(message)
+            self.context.log.annotate("error", make_visible(message))
+
+    def report_missing_history(self, error: NoHistory) -> None:
+        # Only ticks need the edit history, and a read-only dashboard has none.
+        if not self.config.dashboard.read_only:
+            self.report_error(str(error))
+
+
+def get_bot(github: GitHub) -> Actor:
+    """Return the bot that owns the token.
+
+    A personal token is rejected, because our edits would look like that user's ticks.
+    """
+    account = github.get_viewer()
+    if account.kind is not AccountKind.BOT:
+        raise DashboardError(
+            f"The token is that of the account {make_visible(account.login)}: "
+            "its ticks and ours can't be told apart. Use the job's own token, or an app's."
+        )
+    return account

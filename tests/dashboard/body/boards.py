@@ -11,15 +11,15 @@ from sluiceway.dashboard.body import (
     DashboardRow,
     Deployment,
     FailedDeploy,
-    Recent,
+    RecentDeploy,
     Root,
-    build,
-    deploying,
-    draw,
-    queued,
-    replaced,
-    scanned,
-    with_recent,
+    add_recent_deploys,
+    apply_scan,
+    build_body,
+    draw_deploying_row,
+    draw_queued_row,
+    draw_row,
+    replace_rows,
 )
 from sluiceway.model.changes import Change
 from sluiceway.model.rows import Row
@@ -42,15 +42,15 @@ def in_sync(stack: str) -> Row:
 
 
 def drawn(stack: str, diff_hash: str = HASH) -> DashboardRow:
-    return draw(pending(stack, diff_hash), SETTINGS)
+    return draw_row(pending(stack, diff_hash), SETTINGS)
 
 
 def board(*rows: DashboardRow) -> Board:
-    return replaced(Board(root=replace(ROOT, full_scan_at=AT)), *rows)
+    return replace_rows(Board(root=replace(ROOT, full_scan_at=AT)), *rows)
 
 
 def body(given: Board, settings: BodySettings = SETTINGS) -> str:
-    built = build(given, settings)
+    built = build_body(given, settings)
     assert isinstance(built, str)
     return built
 
@@ -96,14 +96,16 @@ def some_rows(dice) -> list[Row]:
 
 def boards(dice, given: BodySettings = SETTINGS) -> Board:
     """Draw a board that the commands could make, with ticks."""
-    fresh = [draw(row, given, preview_url=PREVIEW, failed=failures(dice)) for row in some_rows(dice)]
+    fresh = [draw_row(row, given, preview_url=PREVIEW, failed=failures(dice)) for row in some_rows(dice)]
     working = [
-        dice.choice([deploying, queued])(it.stack, deployments(dice), given) for it in fresh if not dice.randrange(4)
+        dice.choice([draw_deploying_row, draw_queued_row])(it.stack, deployments(dice), given)
+        for it in fresh
+        if not dice.randrange(4)
     ]
     fresh = [row.with_tick(flags(dice)) for row in fresh]
-    after = scanned(Board(), fresh, ROOT, known=[row.stack for row in fresh], full=True, open_rows=working).board
-    recent = some(builds(Recent, names, times, names, runs), 4)(dice)
-    return with_recent(replace(after, rescan=flags(dice) and not given.read_only), *recent)
+    after = apply_scan(Board(), fresh, ROOT, known=[row.stack for row in fresh], full=True, open_rows=working).board
+    recent = some(builds(RecentDeploy, names, times, names, runs), 4)(dice)
+    return add_recent_deploys(replace(after, rescan=flags(dice) and not given.read_only), *recent)
 
 
 def boards_with_settings(dice) -> tuple[Board, BodySettings]:

@@ -4,8 +4,8 @@ import random
 from dataclasses import replace
 from pathlib import Path
 
-from sluiceway.dashboard.body import AIM, FailedDeploy, cleared, draw, parse
-from sluiceway.dashboard.body.comparing import DIFFERS, is_hidden, misstatement
+from sluiceway.dashboard.body import TARGET_BODY_SIZE, FailedDeploy, clear_tick, draw_row, parse_body
+from sluiceway.dashboard.body.comparing import DIFFERS, check_ticked_text, may_be_hidden
 from sluiceway.model.changes import Change, Edit, Holder, ShownValue
 from sluiceway.model.rows import Row
 from tests import released
@@ -30,10 +30,10 @@ IMAGE = "spec.containers[web].image"
 
 def check_every_form(row: Row, failed: FailedDeploy | None, note: str, *, redact: bool = False) -> None:
     settings = replace(SETTINGS, redact=redact)
-    drawn = draw(row, settings, preview_url=PREVIEW, failed=failed)
-    for form in (drawn, cleared(drawn, note or "A note.")):
-        for text in filter(None, (*form.texts, form.brief, form.least)):
-            assert misstatement(replace(form, texts=(text,)), row, settings, AIM) is None, text
+    drawn = draw_row(row, settings, preview_url=PREVIEW, failed=failed)
+    for form in (drawn, clear_tick(drawn, note or "A note.")):
+        for text in filter(None, (*form.texts, form.brief_text, form.minimal_text)):
+            assert check_ticked_text(replace(form, texts=(text,)), row, settings, TARGET_BODY_SIZE) is None, text
 
 
 @for_all(rows, failures, names, flags, examples=100)
@@ -47,14 +47,14 @@ def test_no_name_makes_a_true_row_look_false(name: str) -> None:
     changes = (Change(name, name, name, "delete"), Change(f"{name}2", name, name, "update", (name,)))
     row = replace(pending(name, HASH, *changes), notes=(name, f"Run `{name}` on urn::{name}."))
     check_every_form(row, FailedDeploy(AT, "1", name), name)
-    text = body(board(draw(row, SETTINGS), draw(pending("\U0010ffff"), SETTINGS)))
-    assert not is_hidden(text, parse(text).rows["\U0010ffff"])
+    text = body(board(draw_row(row, SETTINGS), draw_row(pending("\U0010ffff"), SETTINGS)))
+    assert not may_be_hidden(text, parse_body(text).rows["\U0010ffff"])
 
 
 @for_all(boards_with_settings)
 def test_nothing_that_we_write_hides_a_row(drawn) -> None:
     text = body(*drawn)
-    assert not any(is_hidden(text, row) for row in parse(text).rows.values() if row.deployable)
+    assert not any(may_be_hidden(text, row) for row in parse_body(text).rows.values() if row.deployable)
 
 
 def update(path: str = IMAGE, new: str = "web:2", manager: str = "kubectl-edit", time: str = "08:00") -> Row:
@@ -78,28 +78,32 @@ def update(path: str = IMAGE, new: str = "web:2", manager: str = "kubectl-edit",
     ]
 )
 def test_fields_and_values_are_compared_and_their_managers_are_not(ticked: Row, why: str | None) -> None:
-    assert misstatement(draw(ticked, SETTINGS), update(), SETTINGS, 0) == why
+    assert check_ticked_text(draw_row(ticked, SETTINGS), update(), SETTINGS, 0) == why
 
 
 def test_a_drifted_row_of_the_first_release_is_true() -> None:
-    ticked = parse((Path(released.__file__).parent / "dashboard.md").read_text(encoding="utf-8")).rows["stock"]
+    ticked = parse_body((Path(released.__file__).parent / "dashboard.md").read_text(encoding="utf-8")).rows["stock"]
     keys = ("spec.replicas", "spec.template.spec.containers[0].image")
     change = Change("Deployment.apps/shop/web", "Deployment.apps", "shop/web", "update", keys)
     for key, why in zip(keys, (None, DIFFERS), strict=True):
         drift = replace(change, changed_keys=(key,), holders=(Holder("kubectl", "Update", "scale", None, (key,)),))
-        assert misstatement(ticked, replace(pending("stock", HASH, change), drift=(drift,)), SETTINGS, 0) == why
+        assert check_ticked_text(ticked, replace(pending("stock", HASH, change), drift=(drift,)), SETTINGS, 0) == why
 
 
 def test_a_mask_hides_no_address_and_lets_in_no_markup() -> None:
     def losing(address: str) -> Row:
         return pending("web", HASH, Change(address, "db", "db", "delete"))
 
-    assert misstatement(draw(losing("db.main[***]"), SETTINGS), losing('db.main["prod"]'), SETTINGS, 0) == DIFFERS
+    assert (
+        check_ticked_text(draw_row(losing("db.main[***]"), SETTINGS), losing('db.main["prod"]'), SETTINGS, 0) == DIFFERS
+    )
 
     masked = update(path="spec.containers[***].image")
-    drawn = draw(masked, SETTINGS)
+    drawn = draw_row(masked, SETTINGS)
     for name, why in (("web", None), ("`<details>`", DIFFERS)):
-        assert misstatement(replace(drawn, texts=(drawn.texts[0].replace("***", name),)), masked, SETTINGS, 0) == why
+        assert (
+            check_ticked_text(replace(drawn, texts=(drawn.texts[0].replace("***", name),)), masked, SETTINGS, 0) == why
+        )
 
 
 PIECES = (
@@ -110,12 +114,12 @@ PIECES = (
 
 
 def test_a_row_that_counts_as_shown_is_shown_by_githubs_markdown() -> None:
-    plain, dice, accepted = body(board(draw(pending("web"), SETTINGS))), random.Random(1), 0  # noqa: S311 - seeded
-    row = parse(plain).rows["web"]
+    plain, dice, accepted = body(board(draw_row(pending("web"), SETTINGS))), random.Random(1), 0  # noqa: S311 - seeded
+    row = parse_body(plain).rows["web"]
     for _ in range(NOTES):
         note = "".join(dice.choices(PIECES, k=dice.randint(1, 9)))
         text = plain.replace("## Pending", f"{note}\n\n## Pending")
-        if not is_hidden(text, row):
+        if not may_be_hidden(text, row):
             accepted += 1
             assert len(rendered(text).tree.css("body > ul > li > input")) == 2, note
     assert accepted > NOTES / 20
@@ -123,12 +127,12 @@ def test_a_row_that_counts_as_shown_is_shown_by_githubs_markdown() -> None:
 
 def test_a_row_may_say_more_than_redact_lets_it_and_not_less() -> None:
     redacted = replace(SETTINGS, redact=True)
-    assert misstatement(draw(update(), SETTINGS), update(), redacted, 0) is None
-    assert misstatement(draw(update(), redacted), update(), SETTINGS, 0) == DIFFERS
+    assert check_ticked_text(draw_row(update(), SETTINGS), update(), redacted, 0) is None
+    assert check_ticked_text(draw_row(update(), redacted), update(), SETTINGS, 0) == DIFFERS
 
 
 def test_row_of_an_earlier_version_that_says_held_by_still_matches() -> None:
-    ticked = draw(update(), SETTINGS)
+    ticked = draw_row(update(), SETTINGS)
     assert "(owned by " in ticked.texts[0]
     earlier = replace(ticked, texts=(ticked.texts[0].replace("(owned by ", "(held by "),))
-    assert misstatement(earlier, update(), SETTINGS, 0) is None
+    assert check_ticked_text(earlier, update(), SETTINGS, 0) is None

@@ -7,8 +7,8 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from sluiceway.dashboard import body
-from sluiceway.dashboard.body.formatting import code_span, cut, link
-from sluiceway.dashboard.body.markers import stamp, stamped
+from sluiceway.dashboard.body.formatting import code_span, format_link, truncate
+from sluiceway.dashboard.body.markers import format_timestamp, parse_timestamp
 from sluiceway.model.text import escape_markdown
 from tests.dashboard.body.boards import AT, SETTINGS
 from tests.dashboard.body.rendering import DRAWN, LINKING, rendered
@@ -101,20 +101,20 @@ def test_what_markdown_makes_a_link_of(name: str) -> None:
     ],
 )
 def test_a_link_goes_to_the_web_or_nowhere(url: str, written: str) -> None:
-    assert link("run", url) == written
+    assert format_link("run", url) == written
 
 
 @for_all(names)
 def test_a_link_stays_one_link(name: str) -> None:
-    page = rendered(f"- {link('run', f'https://github.example/{name}')}, x")
+    page = rendered(f"- {format_link('run', f'https://github.example/{name}')}, x")
     assert len(page.links) == 1
     assert page.prose.strip() == ", x"
 
 
 def test_a_sentence_for_a_marker_is_cut() -> None:
-    assert cut("a" * 300) == "a" * 300
-    assert cut("a" * 301) == "a" * 299 + "…"
-    assert cut("a" * 300 + "(run 7)", end=7) == "a" * 292 + "…(run 7)"
+    assert truncate("a" * 300) == "a" * 300
+    assert truncate("a" * 301) == "a" * 299 + "…"
+    assert truncate("a" * 300 + "(run 7)", keep_last=7) == "a" * 292 + "…(run 7)"
 
 
 @pytest.mark.parametrize(
@@ -127,40 +127,40 @@ def test_a_sentence_for_a_marker_is_cut() -> None:
     ],
 )
 def test_times_are_absolute_to_the_minute_and_in_the_zone(zone: str, at: datetime, written: str) -> None:
-    assert replace(SETTINGS, zone=ZoneInfo(zone)).when(at) == written
+    assert replace(SETTINGS, zone=ZoneInfo(zone)).format_time(at) == written
 
 
 def test_the_hour_that_comes_twice_is_told_apart() -> None:
     twice = datetime(2026, 10, 25, 0, 30, tzinfo=UTC)
-    assert [SETTINGS.when(at) for at in (twice, twice + timedelta(hours=1))] == [
+    assert [SETTINGS.format_time(at) for at in (twice, twice + timedelta(hours=1))] == [
         "2026-10-25 02:30 CEST",
         "2026-10-25 02:30 CET",
     ]
 
 
 def test_a_marker_holds_the_minute_in_utc() -> None:
-    assert stamp(datetime(2026, 11, 30, 13, 30, 59, tzinfo=ZoneInfo("Europe/Berlin"))) == "2026-11-30T12:30Z"
-    assert stamped("2026-11-30T12:30Z") == AT
+    assert format_timestamp(datetime(2026, 11, 30, 13, 30, 59, tzinfo=ZoneInfo("Europe/Berlin"))) == "2026-11-30T12:30Z"
+    assert parse_timestamp("2026-11-30T12:30Z") == AT
 
 
 @pytest.mark.parametrize("text", ["", "today", "2026-11-30", "2026-13-30T12:30Z", "2026-11-30T12:30Z "])
 def test_what_is_no_time(text: str) -> None:
-    assert stamped(text) is None
+    assert parse_timestamp(text) is None
 
 
 def test_links_to_runs_and_commits() -> None:
-    assert SETTINGS.run("4711") == "[run 4711](https://github.example/o/r/actions/runs/4711)"
-    assert SETTINGS.run("x/../y") == "run"
+    assert SETTINGS.link_to_run("4711") == "[run 4711](https://github.example/o/r/actions/runs/4711)"
+    assert SETTINGS.link_to_run("x/../y") == "run"
     sha = "0123abc" + "0" * 33
-    assert SETTINGS.commit(sha) == f"[`0123abc`](https://github.example/o/r/commit/{sha})"
-    assert SETTINGS.commit("](x)") == "an unknown commit"
+    assert SETTINGS.link_to_commit(sha) == f"[`0123abc`](https://github.example/o/r/commit/{sha})"
+    assert SETTINGS.link_to_commit("](x)") == "an unknown commit"
 
 
 @pytest.mark.parametrize(
     ("deploys", "read_only", "boxes"), [(True, False, True), (False, False, False), (True, True, False)]
 )
 def test_when_rows_have_boxes(deploys: bool, read_only: bool, boxes: bool) -> None:
-    assert replace(SETTINGS, deploys=deploys, read_only=read_only).boxes is boxes
+    assert replace(SETTINGS, deploys=deploys, read_only=read_only).has_boxes is boxes
 
 
 def test_no_module_reads_the_clock() -> None:

@@ -7,13 +7,13 @@ from sluiceway.dashboard.body import (
     BodySettings,
     Deployment,
     FailedDeploy,
-    Recent,
-    cleared,
-    deploying,
-    draw,
-    parse,
-    queued,
-    with_recent,
+    RecentDeploy,
+    add_recent_deploys,
+    clear_tick,
+    draw_deploying_row,
+    draw_queued_row,
+    draw_row,
+    parse_body,
 )
 from sluiceway.model.changes import Change, Holder, ShownValue
 from sluiceway.model.reasons import Reason
@@ -80,7 +80,7 @@ def check(page: Page, boxes: list[bool]) -> None:
 def test_nothing_of_any_board_is_more_than_text(given_: tuple[Board, BodySettings]) -> None:
     given_board, settings = given_
     text = body(given_board, settings)
-    boxes = [row.ticked for row in parse(text).rows.values() if row.ticked is not None]
+    boxes = [row.ticked for row in parse_body(text).rows.values() if row.ticked is not None]
     assert len(boxes) == sum(row.ticked is not None for row in given_board.rows.values())
     check(rendered(text), [*([] if settings.read_only else [given_board.rescan]), *boxes])
 
@@ -94,15 +94,15 @@ def test_hostile_names_in_each_place(name: str) -> None:
     row = Row(name, name, "pending", HASH, changes=(changed, moved), drift=(drifted,), notes=(name,))
     failed = FailedDeploy(AT, name, name)
     rows = [
-        cleared(draw(row, SETTINGS, preview_url=PREVIEW, failed=failed), name),
-        draw(Row(f"{name}2", name, "preview-failed", reason=reason), SETTINGS),
-        draw(Row(f"{name}3", name, "in-sync", drift_reason=reason), SETTINGS),
-        deploying(f"{name}4", Deployment(7, AT, name, name), SETTINGS, failed=failed),
-        queued(f"{name}5", Deployment(7, AT, name, name, (name,)), SETTINGS),
+        clear_tick(draw_row(row, SETTINGS, preview_url=PREVIEW, failed=failed), name),
+        draw_row(Row(f"{name}2", name, "preview-failed", reason=reason), SETTINGS),
+        draw_row(Row(f"{name}3", name, "in-sync", drift_reason=reason), SETTINGS),
+        draw_deploying_row(f"{name}4", Deployment(7, AT, name, name), SETTINGS, failed=failed),
+        draw_queued_row(f"{name}5", Deployment(7, AT, name, name, (name,)), SETTINGS),
     ]
-    text = body(with_recent(board(*rows), Recent(name, AT, name, name)))
+    text = body(add_recent_deploys(board(*rows), RecentDeploy(name, AT, name, name)))
     check(rendered(text), [False, False])
-    back = parse(text)
+    back = parse_body(text)
     assert set(back.rows) == {row.stack for row in rows}
     assert (back.damaged, back.rescan, [found.stack for found in back.recent]) == ((), False, [name])
     for level in range(1, len(rows[0].texts)):

@@ -1,6 +1,6 @@
 import pytest
 
-from sluiceway.dashboard.body.markers import Marker, decoded, encoded, ending, within
+from sluiceway.dashboard.body.markers import Marker, decode_value, encode_value, find_markers, split_marker
 from tests.dashboard.body.rendering import rendered
 from tests.strategies import HOSTILE, any_text, builds, for_all, for_each, names, one_of, some, text_of
 
@@ -27,19 +27,19 @@ def test_a_marker_is_a_comment_with_its_keys() -> None:
     ],
 )
 def test_what_is_encoded(text: str, written: str) -> None:
-    assert encoded(text) == written
-    assert decoded(written) == text
+    assert encode_value(text) == written
+    assert decode_value(written) == text
 
 
 @pytest.mark.parametrize("written", ["%", "%2", "a%zz", "%ff", "%C3"])
 def test_what_cannot_be_decoded(written: str) -> None:
-    assert decoded(written) is None
-    assert ending(f'<!-- sluiceway:row stack="{written}" -->') is None
+    assert decode_value(written) is None
+    assert split_marker(f'<!-- sluiceway:row stack="{written}" -->') is None
 
 
 @for_all(texts)
 def test_any_text_comes_back(text: str) -> None:
-    assert decoded(encoded(text)) == text
+    assert decode_value(encode_value(text)) == text
 
 
 @for_all(markers, one_of("", "- [ ] `a` ", "  "), one_of("", " ", "\t "))
@@ -47,8 +47,8 @@ def test_any_marker_comes_back_from_the_end_of_a_line(marker: Marker, before: st
     line = f"{before}{marker}"
     assert "\n" not in line
     assert line.isprintable()
-    assert ending(line + after) == (before, marker)
-    assert list(within(line)) == [marker]
+    assert split_marker(line + after) == (before, marker)
+    assert list(find_markers(line)) == [marker]
 
 
 @for_all(markers)
@@ -76,13 +76,13 @@ def test_no_value_ends_the_comment(marker: Marker) -> None:
     ]
 )
 def test_what_is_no_marker_at_the_end_of_a_line(line: str) -> None:
-    assert ending(line) is None
+    assert split_marker(line) is None
 
 
 def test_several_markers_on_one_line_are_all_seen() -> None:
     one, two = Marker("row", {"stack": "a"}), Marker("row", {"stack": "b"})
-    assert list(within(f"x {one} y {two} z")) == [one, two]
-    assert ending(f"x {one} y {two}") == (f"x {one} y ", two)
+    assert list(find_markers(f"x {one} y {two} z")) == [one, two]
+    assert split_marker(f"x {one} y {two}") == (f"x {one} y ", two)
 
 
 @for_each(HOSTILE)

@@ -3,17 +3,27 @@ from collections.abc import Callable
 
 import pytest
 
-from sluiceway.dashboard.body import Board, Recent, Root, draw, is_dashboard, parse, same, ticks, with_recent
-from sluiceway.dashboard.body.rows import row_text
+from sluiceway.dashboard.body import (
+    Board,
+    RecentDeploy,
+    Root,
+    add_recent_deploys,
+    draw_row,
+    find_ticks,
+    is_dashboard,
+    is_same_body,
+    parse_body,
+)
+from sluiceway.dashboard.body.rows import format_row
 from tests.dashboard.body.boards import AT, HASH, PREVIEW, SETTINGS, board, body, drawn, in_sync, pending, ticked
 from tests.fakes import CREATE, DELETE
 from tests.strategies import any_text, between, dice_itself, for_all, one_of, text_of
 
 LONG = pending("b", HASH, CREATE, DELETE)
 BODY = body(
-    with_recent(
-        board(drawn("a"), draw(LONG, SETTINGS, preview_url=PREVIEW), draw(in_sync("c"), SETTINGS)),
-        Recent("c", AT, "octocat", "11"),
+    add_recent_deploys(
+        board(drawn("a"), draw_row(LONG, SETTINGS, preview_url=PREVIEW), draw_row(in_sync("c"), SETTINGS)),
+        RecentDeploy("c", AT, "octocat", "11"),
     )
 )
 LINES = BODY.split("\n")
@@ -24,13 +34,13 @@ Hand = Callable[[str], str]
 
 
 def test_the_body_of_these_tests_is_whole() -> None:
-    assert sorted(parse(BODY).rows) == ["a", "b", "c"]
-    assert parse(BODY).rows["b"].text() == B_TEXT
+    assert sorted(parse_body(BODY).rows) == ["a", "b", "c"]
+    assert parse_body(BODY).rows["b"].text() == B_TEXT
     assert B_TEXT.count("\n") > 5
 
 
 def test_a_row_that_is_indented_damages_the_one_that_it_is_shown_in() -> None:
-    assert parse(BODY.replace(B_LINE, f"  {B_LINE}")).damaged == ("a", "b")
+    assert parse_body(BODY.replace(B_LINE, f"  {B_LINE}")).damaged == ("a", "b")
 
 
 @pytest.mark.parametrize(
@@ -45,10 +55,10 @@ def test_a_row_that_is_indented_damages_the_one_that_it_is_shown_in() -> None:
     ],
 )
 def test_what_is_shown_as_part_of_a_row_is_taken_into_it(line: str) -> None:
-    found = parse(BODY.replace(B_END, f"{B_END}\n{line}"))
+    found = parse_body(BODY.replace(B_END, f"{B_END}\n{line}"))
     assert found.damaged == ()
     assert found.rows["b"].text() == B_TEXT.replace(B_END, f"  {line.rsplit(chr(10), 1)[-1].strip()}\n{B_END}")
-    assert parse(body(found)).rows == found.rows
+    assert parse_body(body(found)).rows == found.rows
 
 
 @pytest.mark.parametrize(
@@ -64,28 +74,28 @@ def test_what_is_shown_as_part_of_a_row_is_taken_into_it(line: str) -> None:
     ],
 )
 def test_what_is_shown_below_a_row_is_no_part_of_it(line: str) -> None:
-    assert parse(BODY.replace(B_END, f"{B_END}\n{line}")).rows == parse(BODY).rows
+    assert parse_body(BODY.replace(B_END, f"{B_END}\n{line}")).rows == parse_body(BODY).rows
 
 
 def test_a_paragraph_goes_on_below_a_row_of_one_line() -> None:
-    line = row_text("- [ ] **`a`**: 1 update", drawn("a").marker)
+    line = format_row("- [ ] **`a`**: 1 update", drawn("a").marker)
     told = {"Hello.": ["  Hello."], "\nHello.": [], "\n  Hello.": ["  Hello."], "<!-- sluiceway:other -->\nHello.": []}
     for below, more in told.items():
-        row = parse(f"{LINES[0]}\n\n{line}\n{below}\n").rows["a"]
+        row = parse_body(f"{LINES[0]}\n\n{line}\n{below}\n").rows["a"]
         assert row.texts[0].split("\n")[1:-1] == more
 
 
 def test_words_with_a_marker_below_a_row_damage_it() -> None:
-    assert parse(BODY.replace(B_END, f"{B_END}\n  Hello. <!-- sluiceway:note -->")).damaged == ("b",)
-    line = row_text("- [ ] **`a`**: 1 update", drawn("a").marker)
+    assert parse_body(BODY.replace(B_END, f"{B_END}\n  Hello. <!-- sluiceway:note -->")).damaged == ("b",)
+    line = format_row("- [ ] **`a`**: 1 update", drawn("a").marker)
     other = '<!-- sluiceway:row stack="c" state="new" lines="1" -->'
-    assert parse(f"{LINES[0]}\n\n{line}\nHello. {other}\n").damaged == ("a", "c")
-    assert parse(f"{LINES[0]}\n\n{line}\n- Hello. {other}\n").damaged == ()
+    assert parse_body(f"{LINES[0]}\n\n{line}\nHello. {other}\n").damaged == ("a", "c")
+    assert parse_body(f"{LINES[0]}\n\n{line}\n- Hello. {other}\n").damaged == ()
 
 
 @pytest.mark.parametrize("text", ["", "\n", "\r\n", "Hello.", "- [x] a", "<!-- sluiceway:row -->"])
 def test_a_body_that_is_none_of_ours(text: str) -> None:
-    assert parse(text) == Board(version=None)
+    assert parse_body(text) == Board(version=None)
     assert not is_dashboard(text)
 
 
@@ -107,12 +117,12 @@ def test_a_body_that_is_none_of_ours(text: str) -> None:
     ],
 )
 def test_what_people_may_do_to_a_body(change: Hand) -> None:
-    found = parse(change(BODY))
+    found = parse_body(change(BODY))
     assert sorted(found.rows) == ["a", "b", "c"]
     assert found.damaged == ()
     assert found.rows["b"].deployable
-    assert found.root == parse(BODY).root
-    assert found.recent == (Recent("c", AT, "octocat", "11"),)
+    assert found.root == parse_body(BODY).root
+    assert found.recent == (RecentDeploy("c", AT, "octocat", "11"),)
 
 
 @pytest.mark.parametrize(
@@ -141,29 +151,29 @@ def test_what_people_may_do_to_a_body(change: Hand) -> None:
     ],
 )
 def test_a_damaged_row_is_left_out_and_named(change: Hand) -> None:
-    found = parse(change(BODY))
+    found = parse_body(change(BODY))
     assert "b" not in found.rows
     assert found.damaged == ("b",)
     assert found.rows["a"].deployable
     ticked_by_hand = change(BODY).replace("- [ ] **`b`**", "- [x] **`b`**")
-    assert "b" not in {tick.stack for tick in ticks(ticked_by_hand, [], complete=True).ticks}
+    assert "b" not in {tick.stack for tick in find_ticks(ticked_by_hand, [], complete=True).ticks}
 
 
 def test_two_rows_on_one_line_are_both_damaged() -> None:
     a_line = next(line for line in LINES if 'row stack="a"' in line)
-    found = parse(BODY.replace(B_LINE, f"{a_line.replace('[ ]', '[x]')}{B_LINE}"))
+    found = parse_body(BODY.replace(B_LINE, f"{a_line.replace('[ ]', '[x]')}{B_LINE}"))
     assert found.damaged == ("a", "b")
     assert sorted(found.rows) == ["c"]
 
 
 def test_the_rest_of_another_row_does_not_become_part_of_one() -> None:
-    text = body(board(draw(LONG, SETTINGS), draw(pending("c", HASH, CREATE, DELETE), SETTINGS)))
+    text = body(board(draw_row(LONG, SETTINGS), draw_row(pending("c", HASH, CREATE, DELETE), SETTINGS)))
     begins, ends = text.index(B_END), text.index("\n", text.index('row stack="c"'))
-    assert parse(text[:begins] + text[ends + 1 :]).damaged == ("b",)
+    assert parse_body(text[:begins] + text[ends + 1 :]).damaged == ("b",)
 
 
 def test_a_marker_deleted_from_a_line_leaves_no_row() -> None:
-    found = parse(BODY.replace(B_LINE, B_LINE.partition(" <!--")[0]))
+    found = parse_body(BODY.replace(B_LINE, B_LINE.partition(" <!--")[0]))
     assert ("b" in found.rows, found.damaged) == (False, ())
 
 
@@ -172,51 +182,51 @@ def test_a_marker_deleted_from_a_line_leaves_no_row() -> None:
     [("- [ ] ", False), ("- [x] ", True), ("- [X] ", True), ("- [y] ", None), ("- [x]", None), ("- ", None)],
 )
 def test_how_a_box_is_read(start: str, box: bool | None) -> None:
-    assert parse(BODY.replace(B_LINE, B_LINE.replace("- [ ] ", start))).rows["b"].ticked is box
+    assert parse_body(BODY.replace(B_LINE, B_LINE.replace("- [ ] ", start))).rows["b"].ticked is box
 
 
 @pytest.mark.parametrize(("start", "box"), [("- [x] ", True), ("- [X] ", True), ("- [ ] ", False), ("* [x] ", False)])
 def test_how_the_box_of_a_scan_is_read(start: str, box: bool) -> None:
-    assert parse(BODY.replace("- [ ] Scan all", f"{start}Scan all")).rescan is box
+    assert parse_body(BODY.replace("- [ ] Scan all", f"{start}Scan all")).rescan is box
 
 
 def test_a_root_marker_of_another_version_or_out_of_place() -> None:
     later = BODY.replace('v="1"', 'v="2"')
-    assert (parse(later).root, parse(later).version, is_dashboard(later)) == (None, "2", True)
-    assert ticks(ticked(later, "a"), [], complete=True).ticks == ()
+    assert (parse_body(later).root, parse_body(later).version, is_dashboard(later)) == (None, "2", True)
+    assert find_ticks(ticked(later, "a"), [], complete=True).ticks == ()
     moved = f"Hello.\n{BODY}"
-    assert (parse(moved).root, parse(moved).version, is_dashboard(moved)) == (None, None, False)
-    assert ticks(ticked(moved, "a"), [], complete=True).ticks == ()
+    assert (parse_body(moved).root, parse_body(moved).version, is_dashboard(moved)) == (None, None, False)
+    assert find_ticks(ticked(moved, "a"), [], complete=True).ticks == ()
 
 
 def test_a_root_marker_with_less_than_all() -> None:
-    assert parse('<!-- sluiceway:dashboard v="1" scan-at="soon" scan-run="7" -->').root == Root(scan_run="7")
+    assert parse_body('<!-- sluiceway:dashboard v="1" scan-at="soon" scan-run="7" -->').root == Root(scan_run="7")
 
 
 def test_a_state_of_a_later_version_is_carried_and_never_acted_on() -> None:
     text = ticked(BODY.replace('"b" state="pending"', '"b" state="blessed"'), "b")
-    row = parse(text).rows["b"]
+    row = parse_body(text).rows["b"]
     assert (row.state, row.ticked, row.deployable) == ("blessed", True, False)
-    assert row.text() in body(parse(text)).replace("## In another state\n\n", "")
-    assert ticks(text, [], complete=True).stray == ("b",)
+    assert row.text() in body(parse_body(text)).replace("## In another state\n\n", "")
+    assert find_ticks(text, [], complete=True).stray == ("b",)
 
 
 def test_a_box_of_a_row_without_a_hash_approves_nothing() -> None:
     text = ticked(BODY.replace(B_LINE, B_LINE.replace(f' hash="{HASH}"', "")), "b")
-    row = parse(text).rows["b"]
+    row = parse_body(text).rows["b"]
     assert (row.state, row.ticked, row.hash, row.deployable) == ("pending", True, None, False)
-    assert (ticks(text, [], complete=True).ticks, ticks(text, [], complete=True).stray) == ((), ("b",))
+    assert (find_ticks(text, [], complete=True).ticks, find_ticks(text, [], complete=True).stray) == ((), ("b",))
 
 
 def test_deploys_that_cannot_be_read_are_left_out() -> None:
-    assert parse(BODY.replace('deployed stack="c" at=', 'deployed stack="c" on=')).recent == ()
-    assert parse(BODY.replace('deployed stack="c"', 'deployed name="c"')).recent == ()
+    assert parse_body(BODY.replace('deployed stack="c" at=', 'deployed stack="c" on=')).recent == ()
+    assert parse_body(BODY.replace('deployed stack="c"', 'deployed name="c"')).recent == ()
 
 
 def test_the_same_body() -> None:
-    assert same(BODY, BODY.replace("\n", "\r\n"))
-    assert same(BODY, BODY.rstrip("\n"))
-    assert not same(BODY, ticked(BODY, "a"))
+    assert is_same_body(BODY, BODY.replace("\n", "\r\n"))
+    assert is_same_body(BODY, BODY.rstrip("\n"))
+    assert not is_same_body(BODY, ticked(BODY, "a"))
 
 
 @for_all(dice_itself, between(1, 6), examples=40)
@@ -237,16 +247,16 @@ def test_whatever_is_done_to_its_lines_no_row_is_another_than_it_was(chance: ran
             lines[index] = lines[index].replace("- [ ]", "- [x]")
         else:
             lines[index] = f" {lines[index]}" if done == "indent" else lines[index][: chance.randrange(80)]
-    found, whole = parse("\n".join(lines)), parse(BODY)
+    found, whole = parse_body("\n".join(lines)), parse_body(BODY)
     for stack, row in found.rows.items():
         assert row.marker == whole.rows[stack].marker
         assert row.deployable <= whole.rows[stack].deployable
     assert not set(found.rows) & set(found.damaged)
     rebuilt = body(found)
-    assert parse(rebuilt).damaged == ()
-    assert parse(rebuilt).rows == found.rows
+    assert parse_body(rebuilt).damaged == ()
+    assert parse_body(rebuilt).rows == found.rows
 
 
 @for_all(one_of(text_of('<!-- sluiceway:rowend" =stack[]x\n\r\t1%', 200), any_text(30)))
 def test_no_text_breaks_the_reader(text: str) -> None:
-    assert parse(text).root is None
+    assert parse_body(text).root is None

@@ -11,15 +11,15 @@ from sluiceway.dashboard.body import (
     IssueEdit,
     Root,
     Tick,
-    cleared,
-    deploying,
-    draw,
-    parse,
-    replaced,
-    ticks,
+    clear_tick,
+    draw_deploying_row,
+    draw_row,
+    find_ticks,
+    parse_body,
+    replace_rows,
 )
-from sluiceway.dashboard.body.rows import FAILED, row_text
-from sluiceway.dashboard.body.ticks import is_answered
+from sluiceway.dashboard.body.rows import FAILED_LABEL, format_row
+from sluiceway.dashboard.body.ticks import is_tick_handled
 from sluiceway.model.rows import Row
 from tests.dashboard.body.boards import (
     AT,
@@ -43,7 +43,7 @@ PLAIN = body(board(drawn("a"), drawn("b")))
 A, B = ticked(PLAIN, "a"), ticked(PLAIN, "b")
 AB = ticked(A.replace("\r\n", "\n"), "b")
 MOVED = body(board(drawn("a", OTHER_HASH), drawn("b")))
-NOTED = body(replaced(parse(PLAIN), cleared(drawn("a"), "No.")))
+NOTED = body(replace_rows(parse_body(PLAIN), clear_tick(drawn("a"), "No.")))
 
 
 REMOVED = "An edit of the issue that may have ticked this was removed from its history."
@@ -51,7 +51,7 @@ DEALT_WITH = "This tick was dealt with before, and an edit of the issue brought 
 
 
 def bot(text: str | None) -> IssueEdit:
-    return IssueEdit(text, AT, "sluiceway[bot]", bot=True, ours=True)
+    return IssueEdit(text, AT, "sluiceway[bot]", by_bot=True, by_us=True)
 
 
 def person(text: str | None, name: str | None = "octocat") -> IssueEdit:
@@ -61,8 +61,8 @@ def person(text: str | None, name: str | None = "octocat") -> IssueEdit:
 def found(*edits: IssueEdit, complete: bool = True) -> dict[str, Tick]:
     """Return the ticks of the newest edit's body; ``edits`` are given oldest first, as a story."""
     newest = list(reversed(edits))
-    result = ticks(newest[0].body or "", newest, complete=complete)
-    assert not result.behind
+    result = find_ticks(newest[0].body or "", newest, complete=complete)
+    assert not result.history_lags
     return {tick.stack: tick for tick in result.ticks}
 
 
@@ -73,21 +73,21 @@ def test_the_edit_that_ticked() -> None:
 
 def test_each_box_has_the_edit_that_ticked_it() -> None:
     first, second = person(A), person(AB, "hubot")
-    assert {stack: tick.by for stack, tick in found(bot(PLAIN), first, second).items()} == {"a": first, "b": second}
+    assert {stack: tick.edit for stack, tick in found(bot(PLAIN), first, second).items()} == {"a": first, "b": second}
 
 
 def test_the_bots_own_rewrites_are_looked_through() -> None:
     setter = person(A)
     rewritten = A.replace("Scanned 2026", "Scanned on 2026")
-    assert found(bot(PLAIN), setter, bot(rewritten), bot(A))["a"].by == setter
+    assert found(bot(PLAIN), setter, bot(rewritten), bot(A))["a"].edit == setter
 
 
 def test_a_tick_that_a_write_of_ours_lost_and_brought_back_is_still_the_persons() -> None:
     setter = person(A)
-    assert found(bot(PLAIN), setter, bot(PLAIN), bot(A))["a"].by == setter
+    assert found(bot(PLAIN), setter, bot(PLAIN), bot(A))["a"].edit == setter
     other = person(B, "hubot")
     ticks_found = found(bot(PLAIN), setter, bot(PLAIN), other, bot(AB))
-    assert {stack: tick.by for stack, tick in ticks_found.items()} == {"a": setter, "b": other}
+    assert {stack: tick.edit for stack, tick in ticks_found.items()} == {"a": setter, "b": other}
 
 
 @for_each(
@@ -99,7 +99,7 @@ def test_a_tick_that_a_write_of_ours_lost_and_brought_back_is_still_the_persons(
         ([bot(NOTED), bot(PLAIN)], False),
         ([bot(PLAIN), bot(NOTED)], False),
         ([bot(body(board(drawn("b")))), bot(PLAIN)], False),
-        ([bot(body(board(draw(in_sync("a"), SETTINGS), drawn("b")))), bot(PLAIN)], False),
+        ([bot(body(board(draw_row(in_sync("a"), SETTINGS), drawn("b")))), bot(PLAIN)], False),
         ([bot(ticked(MOVED, "a"))], False),
     ]
 )
@@ -108,25 +108,25 @@ def test_a_tick_is_set_again_by_us_only_where_we_took_it_away_without_a_word(
 ) -> None:
     setter = person(A)
     tick = found(bot(PLAIN), setter, *between, bot(A))["a"]
-    assert (tick.by, tick.why) == ((setter, "") if stands else (None, DEALT_WITH))
+    assert (tick.edit, tick.problem) == ((setter, "") if stands else (None, DEALT_WITH))
 
 
 def test_the_newest_tick_counts() -> None:
     second = person(A, "hubot")
-    assert found(bot(PLAIN), person(A), person(PLAIN), second)["a"].by == second
-    assert found(bot(PLAIN), person(A), bot(PLAIN), second)["a"].by == second
+    assert found(bot(PLAIN), person(A), person(PLAIN), second)["a"].edit == second
+    assert found(bot(PLAIN), person(A), bot(PLAIN), second)["a"].edit == second
 
 
 def test_a_text_edit_by_somebody_else_is_not_the_tick() -> None:
     setter = person(A)
-    assert found(bot(PLAIN), setter, person(A.replace("tick a box", "tick me"), "hubot"))["a"].by == setter
+    assert found(bot(PLAIN), setter, person(A.replace("tick a box", "tick me"), "hubot"))["a"].edit == setter
 
 
 def test_bots_and_deleted_accounts_are_told() -> None:
-    machine = IssueEdit(A, AT, "other[bot]", bot=True)
-    assert found(bot(PLAIN), machine)["a"].by == machine
+    machine = IssueEdit(A, AT, "other[bot]", by_bot=True)
+    assert found(bot(PLAIN), machine)["a"].edit == machine
     ghost = person(A, None)
-    assert found(bot(PLAIN), ghost)["a"].by == ghost
+    assert found(bot(PLAIN), ghost)["a"].edit == ghost
 
 
 @for_each(
@@ -160,7 +160,7 @@ def test_a_tick_on_another_hash_is_another_tick() -> None:
     moved = ticked(MOVED, "a")
     setter = person(moved, "hubot")
     assert found(bot(PLAIN), person(A), bot(MOVED), setter)["a"] == Tick("a", OTHER_HASH, False, setter)
-    assert found(bot(PLAIN), person(A), bot(moved))["a"].by is None
+    assert found(bot(PLAIN), person(A), bot(moved))["a"].edit is None
 
 
 BY_HAND = "Somebody edited this row by hand, so what it showed need not be what it deploys. "
@@ -169,13 +169,13 @@ TOO_LONG = "The issue was edited so often that it can't be told whether somebody
 SCAN = "Scan all stacks, then tick it."
 FORGED = PLAIN.replace(HASH, OTHER_HASH)
 CALMED = PLAIN.replace("**: 1 update", "**: 1 create")
-RESCANNED = body(board(draw(pending("a"), SETTINGS, preview_url=PREVIEW), drawn("b")))
+RESCANNED = body(board(draw_row(pending("a"), SETTINGS, preview_url=PREVIEW), drawn("b")))
 
 
 def noted(text: str, note: str = "Look again.") -> str:
     """Return the body after we put a note on the row of ``a``, and carried all else as it is."""
-    now = parse(text)
-    return body(replaced(now, cleared(now.rows["a"], note)))
+    now = parse_body(text)
+    return body(replace_rows(now, clear_tick(now.rows["a"], note)))
 
 
 @pytest.mark.parametrize("made", [FORGED, CALMED, PLAIN.replace("data.greeting", "data.nothing")])
@@ -189,20 +189,20 @@ def test_nobody_ticks_a_row_that_another_edited_by_hand(made: str) -> None:
         found(bot(PLAIN), person(made, "mallory"), bot(noted(made)), person(ticked(noted(made), "a"))),
         found(bot(PLAIN), person(made, "mallory"), bot(PLAIN), bot(made), tick),
     ]
-    assert [one["a"].by for one in told] == [None] * 4
-    assert {one["a"].why for one in told[2:]} == {BY_HAND + SCAN}
+    assert [one["a"].edit for one in told] == [None] * 4
+    assert {one["a"].problem for one in told[2:]} == {BY_HAND + SCAN}
 
 
 @pytest.mark.parametrize("line", ["  - Note: safe. {}", "      {}", "  - Note: safe. {}  "])
 @pytest.mark.parametrize("note", ["<!-- sluiceway:note -->", '<!-- sluiceway:note x="1" -->'])
 def test_words_that_somebody_wrote_as_a_note_go_with_a_note_of_ours(line: str, note: str) -> None:
     made = PLAIN.replace("\n\n  <details>", f"\n{line.format(note)}\n\n  <details>", 1)
-    assert found(bot(PLAIN), person(made), person(ticked(made, "a")))["a"].why == BY_HAND + SCAN
+    assert found(bot(PLAIN), person(made), person(ticked(made, "a")))["a"].problem == BY_HAND + SCAN
     assert noted(made) == noted(PLAIN)
 
 
 written = one_of(
-    *parse(PLAIN).rows["a"].text().split("\n"),
+    *parse_body(PLAIN).rows["a"].text().split("\n"),
     "",
     " ",
     "    ",
@@ -224,17 +224,20 @@ def test_what_somebody_wrote_into_a_row_is_shown_by_no_row_that_can_be_ticked(di
         at = dice.choice(own)
         lines[at : at + dice.randint(0, 1)] = some(written, 2)(dice)
     made = "\n".join(lines)
-    row = parse(made).rows.get("a")
+    row = parse_body(made).rows.get("a")
     if row is None or not row.deployable:
         return
     for carried in (made, noted(made)):
         tick = found(bot(PLAIN), person(made), bot(carried), person(ticked(carried, "a")))["a"]
-        shown = parse(carried).rows["a"].text()
-        assert tick.by is None or shown in {parse(PLAIN).rows["a"].text(), parse(noted(PLAIN)).rows["a"].text()}
+        shown = parse_body(carried).rows["a"].text()
+        assert tick.edit is None or shown in {
+            parse_body(PLAIN).rows["a"].text(),
+            parse_body(noted(PLAIN)).rows["a"].text(),
+        }
 
 
 ONE_LINE = body(
-    board(DashboardRow(drawn("a").marker, (row_text("- [ ] **`a`**: 1 update", drawn("a").marker),), False))
+    board(DashboardRow(drawn("a").marker, (format_row("- [ ] **`a`**: 1 update", drawn("a").marker),), False))
 )
 worded = builds(
     "{}{}{}".format,
@@ -253,62 +256,62 @@ def test_what_is_shown_as_part_of_a_row_is_compared(text: str, lines: list[str])
     if row is None or "Safe" not in row.text():
         return
     tick = found(bot(text), person(made, "mallory"), person(ticked(made, "a"))).get("a")
-    assert tick is None or tick.why == BY_HAND + SCAN
-    now = parse(made)
+    assert tick is None or tick.problem == BY_HAND + SCAN
+    now = parse_body(made)
     if tick is not None:
-        carried = body(replaced(now, cleared(now.rows["a"], "No.")))
+        carried = body(replace_rows(now, clear_tick(now.rows["a"], "No.")))
         tick = found(bot(text), person(made, "mallory"), bot(carried), person(ticked(carried, "a")))["a"]
-        assert tick.why == BY_HAND + SCAN
+        assert tick.problem == BY_HAND + SCAN
 
 
 @pytest.mark.parametrize("is_ours", [True, False])
 def test_nor_one_whose_failed_deploy_a_full_body_took(is_ours: bool) -> None:
     marker = drawn("a").marker
     marker = replace(marker, keys={**marker.keys, "failed": "2026-03-02T08:00Z", "failed-run": "1"})
-    made = body(board(DashboardRow(marker, (row_text(f"- [ ] **`a`**: 1 update, {FAILED}", marker),), False)))
-    row = parse(made).rows["a"]
-    taken = body(board(replace(row, texts=(row.least,), least="")))
+    made = body(board(DashboardRow(marker, (format_row(f"- [ ] **`a`**: 1 update, {FAILED_LABEL}", marker),), False)))
+    row = parse_body(made).rows["a"]
+    taken = body(board(replace(row, texts=(row.minimal_text,), minimal_text="")))
     assert "failed" not in taken
     setter = person(ticked(taken, "a"))
     tick = found(bot(PLAIN), bot(made) if is_ours else person(made), bot(taken), setter)["a"]
-    assert (tick.by, tick.why) == ((setter, "") if is_ours else (None, BY_HAND + SCAN))
+    assert (tick.edit, tick.problem) == ((setter, "") if is_ours else (None, BY_HAND + SCAN))
 
 
 def test_nor_one_whose_blanks_a_note_of_ours_evens_out() -> None:
     made = CALMED.replace("\n\n  <details>", "\n \n  <details>", 1)
     carried = noted(made)
     assert "\n \n" not in carried
-    assert found(bot(PLAIN), person(made), bot(carried), person(ticked(carried, "a")))["a"].why == BY_HAND + SCAN
+    assert found(bot(PLAIN), person(made), bot(carried), person(ticked(carried, "a")))["a"].problem == BY_HAND + SCAN
 
 
 def test_a_row_that_we_drew_is_ticked_whoever_carried_it() -> None:
     setter = person(A)
-    assert found(bot(PLAIN), person(FORGED, "mallory"), person(PLAIN), setter)["a"].by == setter
-    assert found(bot(PLAIN), person(CALMED), bot(RESCANNED), by := person(ticked(RESCANNED, "a")))["a"].by == by
-    assert found(bot(PLAIN), bot(noted(PLAIN)), by := person(ticked(noted(PLAIN), "a")))["a"].by == by
+    assert found(bot(PLAIN), person(FORGED, "mallory"), person(PLAIN), setter)["a"].edit == setter
+    assert found(bot(PLAIN), person(CALMED), bot(RESCANNED), by := person(ticked(RESCANNED, "a")))["a"].edit == by
+    assert found(bot(PLAIN), bot(noted(PLAIN)), by := person(ticked(noted(PLAIN), "a")))["a"].edit == by
     before = replace(bot(MOVED), at=AT - timedelta(hours=1))
-    assert found(before, bot(PLAIN), setter, complete=False)["a"].by == setter
+    assert found(before, bot(PLAIN), setter, complete=False)["a"].edit == setter
 
 
 def test_a_row_that_a_write_of_ours_covered_and_brought_back_is_not_one_that_we_drew() -> None:
     story = [person(FORGED, "mallory"), bot(PLAIN), bot(FORGED), person(ticked(FORGED, "a"))]
-    assert found(bot(PLAIN), *story)["a"].why == BY_HAND + SCAN
-    assert found(*story[1:], complete=False)["a"].why == TOO_LONG + SCAN
+    assert found(bot(PLAIN), *story)["a"].problem == BY_HAND + SCAN
+    assert found(*story[1:], complete=False)["a"].problem == TOO_LONG + SCAN
     story[0] = person(None, "mallory")
-    assert found(bot(PLAIN), *story)["a"].why == UNSEEN + SCAN
+    assert found(bot(PLAIN), *story)["a"].problem == UNSEEN + SCAN
 
 
 def test_the_oldest_edit_of_a_history_that_goes_on_tells_not_who_made_the_row() -> None:
     for story in ([bot(PLAIN)], [bot(PLAIN), person(PLAIN + "x"), bot(PLAIN)]):
-        assert found(*story, person(A), complete=False)["a"].why == TOO_LONG + SCAN
-        assert found(*story, by := person(A))["a"].by == by
+        assert found(*story, person(A), complete=False)["a"].problem == TOO_LONG + SCAN
+        assert found(*story, by := person(A))["a"].edit == by
 
 
 def scan(run: str, hours: int, *, full: bool = True, row: DashboardRow | None = None) -> IssueEdit:
     """The write of a scan that drew the row of ``a`` as ever, so many hours after the first that is known."""
     at = AT + timedelta(hours=hours)
     root = Root(ROOT.scan_sha, run, at, at if full else AT)
-    return replace(bot(body(replaced(Board(root=root), row or drawn("a"), drawn("b")))), at=at)
+    return replace(bot(body(replace_rows(Board(root=root), row or drawn("a"), drawn("b")))), at=at)
 
 
 def after(edit: IssueEdit, old: str, new: str, *, hours: int = 1, ours: bool = False) -> IssueEdit:
@@ -338,68 +341,70 @@ OLDEST, FULL = scan("1", 0), scan("2", 30)
             [OLDEST, replace(bot(None), at=AT + timedelta(hours=5)), after(OLDEST, HASH, OTHER_HASH, hours=29), FULL],
             False,
         ),
-        ([OLDEST, replace(FULL, ours=False)], False),
+        ([OLDEST, replace(FULL, by_us=False)], False),
     ]
 )
 def test_a_scan_of_all_stacks_draws_anew_a_row_that_is_older_than_what_is_known(
     story: Sequence[IssueEdit], told: bool
 ) -> None:
     tick = person(ticked(story[-1].body or "", "a"))
-    why = found(*story, tick, complete=False)["a"].why
+    why = found(*story, tick, complete=False)["a"].problem
     assert why == ("" if told else TOO_LONG + SCAN)
 
 
 def test_a_removed_edit_matters_only_where_it_may_have_ticked_or_changed_the_row() -> None:
     setter = person(A)
-    assert found(bot(PLAIN), person(None), bot(PLAIN), setter)["a"].by == setter
-    assert found(person(None), bot(PLAIN), setter)["a"].why == UNSEEN + SCAN
-    assert found(bot(PLAIN), setter, bot(None), bot(A))["a"].by == setter
+    assert found(bot(PLAIN), person(None), bot(PLAIN), setter)["a"].edit == setter
+    assert found(person(None), bot(PLAIN), setter)["a"].problem == UNSEEN + SCAN
+    assert found(bot(PLAIN), setter, bot(None), bot(A))["a"].edit == setter
 
 
 def test_a_tick_of_a_drifted_row_repairs_drift() -> None:
-    text = body(board(draw(Row("a", "kubectl", "drift", HASH, drift=(DRIFT,)), SETTINGS)))
+    text = body(board(draw_row(Row("a", "kubectl", "drift", HASH, drift=(DRIFT,)), SETTINGS)))
     assert found(bot(text), person(ticked(text, "a")))["a"].drift
 
 
 def test_nothing_ticked() -> None:
-    result = ticks(PLAIN, [], complete=True)
-    assert (result.ticks, result.stray, result.behind) == ((), (), False)
+    result = find_ticks(PLAIN, [], complete=True)
+    assert (result.ticks, result.stray, result.history_lags) == ((), (), False)
 
 
 @pytest.mark.parametrize("edits", [[], [bot(PLAIN)], [person(B), bot(PLAIN)], [person(None), bot(PLAIN)]])
 def test_a_history_that_lags_tells_of_nobody(edits: Sequence[IssueEdit]) -> None:
-    result = ticks(A, edits, complete=True)
-    assert result.behind
-    assert [(tick.stack, tick.by) for tick in result.ticks] == [("a", None)]
-    assert result.ticks[0].why == "The issue's edit history does not hold the newest edit yet."
+    result = find_ticks(A, edits, complete=True)
+    assert result.history_lags
+    assert [(tick.stack, tick.edit) for tick in result.ticks] == [("a", None)]
+    assert result.ticks[0].problem == "The issue's edit history does not hold the newest edit yet."
 
 
 def test_line_ends_make_no_newer_edit() -> None:
     setter = person(A)
-    assert ticks(A.replace("\r\n", "\n"), [setter, bot(PLAIN)], complete=True).ticks[0].by == setter
+    assert find_ticks(A.replace("\r\n", "\n"), [setter, bot(PLAIN)], complete=True).ticks[0].edit == setter
 
 
 def test_boxes_of_rows_that_no_tick_deploys_are_stray() -> None:
-    row = deploying("a", Deployment(7, AT, "octocat", "1"), SETTINGS)
+    row = draw_deploying_row("a", Deployment(7, AT, "octocat", "1"), SETTINGS)
     text = body(board(row)).replace("- **`a`**", "- [x] **`a`**")
-    result = ticks(text, [person(text), bot(PLAIN)], complete=True)
+    result = find_ticks(text, [person(text), bot(PLAIN)], complete=True)
     assert (result.ticks, result.stray) == ((), ("a",))
 
 
 def test_long_histories_are_read_once() -> None:
     story = [replace(bot(PLAIN), at=AT + timedelta(minutes=minute)) for minute in range(300)]
     setter = person(AB)
-    assert {tick.by for tick in found(*story, setter).values()} == {setter}  # type: ignore[type-var]
+    assert {tick.edit for tick in found(*story, setter).values()} == {setter}  # type: ignore[type-var]
 
 
 @for_all(any_text(400, least=1), between(2, 5), flags, examples=10)
 def test_each_clearing_of_a_tick_is_an_answer_though_the_note_is_the_same(note: str, times: int, full: bool) -> None:
     """``full``: where the body has no room for the note."""
-    row = draw(pending("a"), SETTINGS)
+    row = draw_row(pending("a"), SETTINGS)
     for _ in range(times):
         before = row.with_tick(True)
-        text = cleared(before, note).brief if full else cleared(before, note).text()
-        row = parse(body(board(replace(before, texts=(text,), brief="", least="", ticked=False)))).rows["a"]
-        assert is_answered(row, before)
-        again = cleared(row, note)
-        assert (again.brief if full else again.text()) == text
+        text = clear_tick(before, note).brief_text if full else clear_tick(before, note).text()
+        row = parse_body(
+            body(board(replace(before, texts=(text,), brief_text="", minimal_text="", ticked=False)))
+        ).rows["a"]
+        assert is_tick_handled(row, before)
+        again = clear_tick(row, note)
+        assert (again.brief_text if full else again.text()) == text

@@ -5,8 +5,8 @@ from datetime import timedelta
 
 import pytest
 
-from sluiceway.dashboard.body import Board, draw
-from sluiceway.dashboard.body.formatting import for_the_dashboard
+from sluiceway.dashboard.body import Board, draw_row
+from sluiceway.dashboard.body.formatting import translate_advice
 from tests.dashboard.body.boards import AT, ROOT, SETTINGS, board, body, pending
 from tests.dashboard.body.rendering import rendered
 from tests.dashboard.world import World
@@ -50,13 +50,13 @@ def test_a_schedule_that_has_stopped_is_told_in_days(days: int, words: str) -> N
     ],
 )
 def test_no_row_sends_a_person_to_a_terminal_unless_it_has_no_boxes(typed: str, shown: str) -> None:
-    assert for_the_dashboard(typed, SETTINGS) == shown
-    assert for_the_dashboard(typed, replace(SETTINGS, read_only=True)) == typed
-    assert "sluiceway d" not in draw(replace(pending("a"), notes=(typed,)), SETTINGS).text()
+    assert translate_advice(typed, SETTINGS) == shown
+    assert translate_advice(typed, replace(SETTINGS, read_only=True)) == typed
+    assert "sluiceway d" not in draw_row(replace(pending("a"), notes=(typed,)), SETTINGS).text()
 
 
 def test_shortened_rows_are_not_looked_for_in_the_run_of_a_scan_that_left_them_out() -> None:
-    rows = board(replace(draw(pending("a"), SETTINGS), short=True))
+    rows = board(replace(draw_row(pending("a"), SETTINGS), short=True))
     assert "the [run of the scan](" in body(rows)
     narrowed = replace(rows, root=replace(ROOT, full_scan_at=AT - timedelta(hours=1)))
     assert "the run of a scan of all stacks shows all." in body(narrowed)

@@ -6,7 +6,7 @@ import pytest
 
 from sluiceway.commands.arguments import Arguments
 from sluiceway.commands.project import ConfigProblems, Project, open_project
-from sluiceway.dashboard.commits.stack_files import touched_stacks
+from sluiceway.dashboard.commits.stack_files import find_touched_stacks
 
 
 def chart(name: str, needs: str = "") -> str:
@@ -85,11 +85,13 @@ def test_a_file_anywhere_in_the_checkout_touches_the_stacks_that_read_it(tmp_pat
         "services/api/main.py": set(),
     }
 
-    assert {file: touched_stacks([project], "deploy", [file])[0] for file in readers} == readers
+    assert {file: find_touched_stacks([project], "deploy", [file])[0] for file in readers} == readers
 
 
 def test_what_a_program_only_mentions_is_still_shared_with_all(tmp_path: Path) -> None:
-    assert touched_stacks([project_in(tmp_path, FILES)], "deploy", ["deploy/shared/tags.ts"])[1] == "shared/tags.ts"
+    assert (
+        find_touched_stacks([project_in(tmp_path, FILES)], "deploy", ["deploy/shared/tags.ts"])[1] == "shared/tags.ts"
+    )
 
 
 def test_inputs_end_with_the_checkout(tmp_path: Path) -> None:

@@ -73,7 +73,7 @@ def test_a_record_that_waits_is_found_when_its_stack_gets_another_environment(wo
 def test_a_record_that_waits_is_found_however_many_came_after_it(
     world: World, ada: Person, waiting: int, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(records, "MOST", 3)
+    monkeypatch.setattr(records, "RECORDS_TO_READ", 3)
     own = world.run
     for _ in range(4):
         world.push("net")
@@ -89,7 +89,7 @@ def test_a_record_that_waits_is_found_however_many_came_after_it(
 def test_all_that_wait_are_found_however_many_they_are(
     server: GitHubServer, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(records, "MOST", 3)
+    monkeypatch.setattr(records, "RECORDS_TO_READ", 3)
     names = [f"s{number}" for number in range(6)]
     world = World(tmp_path / "many", server, Cluster(["base", *names]))
     world.declare(**dict.fromkeys(names, "dependsOn: [base]"))
@@ -140,7 +140,7 @@ def _requests(place: Path, count: int) -> list[str]:
 def test_where_github_gives_no_more_answers_ticks_that_were_not_taken_up_stay(
     world: World, ada: Person, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(auto, "AT_ONCE", 1)
+    monkeypatch.setattr(auto, "BATCH_SIZE", 1)
     world.first_scan("db", "net", "web")
     for name in ("db", "net", "web"):
         ada.tick(1, f"**`{name}`**")

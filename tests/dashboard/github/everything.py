@@ -6,28 +6,28 @@ from tests.dashboard.github.standin import state
 
 def use_everything(github: GitHub, sha: str, run: int) -> dict[str, object]:
     """Return what each operation gave. None gives None for something that it didn't find."""
-    issue, bot = github.create_issue(title="Deploys", body="old", labels=["sluiceway"]), github.viewer()
+    issue, bot = github.create_issue(title="Deploys", body="old", labels=["sluiceway"]), github.get_viewer()
     record = github.create_deployment(sha=sha, task="web", environment="e", payload={"run": "1/1"}, description="")
     found = {
         "create_issue": issue,
-        "viewer": bot,
+        "get_viewer": bot,
         "create_deployment": record,
         "create_status": github.create_status(record.id, State.SUCCESS, "", "https://a.invalid"),
-        "repository": github.repository(),
-        "permission": github.permission("ada"),
-        "issue": github.issue(issue.number),
-        "open_issues": github.open_issues(bot.login, "sluiceway"),
-        "write_body": github.write_body(issue.number, "new", was="old"),
-        "history": github.history(issue.number),
+        "get_repository": github.get_repository(),
+        "get_permission": github.get_permission("ada"),
+        "get_issue": github.get_issue(issue.number),
+        "list_open_issues": github.list_open_issues(bot.login, "sluiceway"),
+        "write_body": github.write_body(issue.number, "new", base="old"),
+        "read_history": github.read_history(issue.number),
         "update_issue": github.update_issue(issue.number, title="Other", state="closed", state_reason="not_planned"),
-        "closed_issues": github.closed_issues(bot.login, "sluiceway"),
-        "deployment": github.deployment(record.id),
-        "deployments": github.deployments(10, task="web", environment="e", sha=sha),
-        "statuses": github.statuses(record.id),
-        "latest_statuses": github.latest_statuses("e", 10),
+        "list_closed_issues": github.list_closed_issues(bot.login, "sluiceway"),
+        "get_deployment": github.get_deployment(record.id),
+        "list_deployments": github.list_deployments(10, task="web", environment="e", sha=sha),
+        "list_statuses": github.list_statuses(record.id),
+        "list_latest_statuses": github.list_latest_statuses("e", 10),
         "compare": github.compare(sha, "main"),
-        "commit": github.commit("main"),
-        "run": github.run(run, 1),
+        "resolve_ref": github.resolve_ref("main"),
+        "get_run": github.get_run(run, 1),
     }
     assert all(found.values()), found
     return {
@@ -36,9 +36,9 @@ def use_everything(github: GitHub, sha: str, run: int) -> dict[str, object]:
         "pin": github.pin(issue),
         "add_label": github.add_label(issue.number, "other"),
         "ensure_label": github.ensure_label("third", color="0e8a16", description=""),
-        "comment": github.comment(issue.number, "words"),
-        "last_comments": github.last_comments(issue.number),
-        "allowance": github.allowance(),
+        "comment_on_issue": github.comment_on_issue(issue.number, "words"),
+        "list_own_comments": github.list_own_comments(issue.number),
+        "get_rate_limit": github.get_rate_limit(),
     }
 
 
@@ -50,14 +50,14 @@ def use_on_pull_requests(github: GitHub, held: state.State) -> dict[str, object]
     found = {
         "add_comment": comment,
         "edit_comment": github.edit_comment(comment.id, "new"),
-        "comments": [one.body for one in github.comments(number)],
-        "comment_history": [one.body for one in github.comment_history(number, comment.id)],
+        "list_comments": [one.body for one in github.list_comments(number)],
+        "read_comment_history": [one.body for one in github.read_comment_history(number, comment.id)],
         "delete_comment": github.delete_comment(comment.id),
-        "pull_request": github.pull_request(number).head,
-        "file": (github.file("a/b.yaml"), github.file("b.yaml")),
+        "get_pull_request": github.get_pull_request(number).head,
+        "read_file": (github.read_file("a/b.yaml"), github.read_file("b.yaml")),
         "delete_deployment": github.delete_deployment(held.deployments[0].id),
     }
-    assert (found["comments"], found["comment_history"]) == (["new"], ["new", "old"])
-    assert (found["pull_request"], found["file"]) == (held.branches["topic"], (b"c: d", None))
-    assert (github.comments(number), held.deployments) == ([], [])
+    assert (found["list_comments"], found["read_comment_history"]) == (["new"], ["new", "old"])
+    assert (found["get_pull_request"], found["read_file"]) == (held.branches["topic"], (b"c: d", None))
+    assert (github.list_comments(number), held.deployments) == ([], [])
     return found

@@ -46,7 +46,7 @@ class Target:
     @property
     def addresses(self) -> dict[str, str]:
         """Where GraphQL, REST and the pages are there, and where they are in a cassette."""
-        found = Endpoint.of(self.environment)
+        found = Endpoint.from_environment(self.environment)
         pages = urlsplit(found.api_url).netloc.removeprefix("api.")
         return {found.graphql_url: f"{ADDRESS}/graphql", found.api_url: ADDRESS, f"//{pages}": "//github.com"}
 

@@ -105,9 +105,9 @@ def test_the_lower_of_the_two_limits_is_what_is_left_until_its_hour_is_over() ->
     limits = [{}, *({"x-ratelimit-remaining": left, "x-ratelimit-reset": reset} for left in ("17", "900"))]
     api = Api(lambda _request: Response(200, limits.pop(0), {"data": {}}), clock, str)
     api.call(Request("GET", "/a"), id)
-    assert api.allowance() is None  # as on a server of one's own
+    assert api.get_rate_limit() is None  # as on a server of one's own
     api.call(Request("GET", "/a"), id)
     api.graphql("query", {}, id)
-    assert api.allowance().left == 17
+    assert api.get_rate_limit().remaining == 17
     clock.sleep(61)
-    assert api.allowance() is None
+    assert api.get_rate_limit() is None

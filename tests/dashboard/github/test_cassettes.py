@@ -85,7 +85,7 @@ TOKEN = "github_pat_11ABCDEFG0123456789"  # noqa: S105  # it opens nothing
 def use(github: GitHub, repository: str) -> tuple[object, ...]:
     issue = github.create_issue(title="Deploys", body=f"see {repository}", labels=[])
     record = github.create_deployment(sha="main", task="t", environment="e", payload={"run": "1/1"}, description="")
-    return issue, record, github.history(1), github.repository()
+    return issue, record, github.read_history(1), github.get_repository()
 
 
 @pytest.mark.parametrize("enterprise", [False, True])
@@ -124,7 +124,7 @@ def test_with_a_token_recording_is_against_github() -> None:
 def test_without_a_token_recording_is_against_the_stand_in() -> None:
     with recording.target("all", {}) as target:
         assert (target.what, target.repository) == (STANDIN, REPOSITORY)
-        assert connect(target.environment, pacing=0).repository().default_branch == "main"
+        assert connect(target.environment, pacing=0).get_repository().default_branch == "main"
 
 
 def test_a_recorded_token_is_scrubbed_wherever_it_stands() -> None:

@@ -5,7 +5,7 @@ from copy import copy
 import pytest
 
 from sluiceway.dashboard.errors import Invalid, NotFound
-from sluiceway.dashboard.github import Actor, Deployment, GitHub, Kind, State
+from sluiceway.dashboard.github import AccountKind, Actor, Deployment, GitHub, State
 from tests.dashboard.github.standin import Fault, GitHubServer
 from tests.dashboard.github.standin.state import Status as HeldStatus
 
@@ -23,8 +23,8 @@ def test_a_record_is_made_of_what_is_given(server: GitHubServer, github: GitHub)
     assert (record.task, record.sha, record.payload) == ("sluiceway:web", server.state.branches["main"], PAYLOAD)
     (held,) = server.state.deployments
     assert (held.environment, held.description) == ("prod", "x" * 140)
-    assert record.creator == Actor("github-actions[bot]", Kind.BOT)
-    assert github.deployment(record.id) == record
+    assert record.creator == Actor("github-actions[bot]", AccountKind.BOT)
+    assert github.get_deployment(record.id) == record
 
 
 def test_a_record_merges_nothing_and_waits_for_no_check(server: GitHubServer, github: GitHub) -> None:
@@ -48,18 +48,18 @@ def test_records_are_listed_by_task_environment_and_commit_newest_first(server: 
     server.state.push(["later"])
     three = made(github, server, task="sluiceway:db")
 
-    assert github.deployments(200, task="sluiceway:web") == [two, other, one]
-    assert github.deployments(200, task="sluiceway:web", environment="prod") == [two, one]
-    assert github.deployments(200, sha=three.sha) == [three]
-    assert github.deployments(1) == [three]
+    assert github.list_deployments(200, task="sluiceway:web") == [two, other, one]
+    assert github.list_deployments(200, task="sluiceway:web", environment="prod") == [two, one]
+    assert github.list_deployments(200, sha=three.sha) == [three]
+    assert github.list_deployments(1) == [three]
 
 
 def test_more_than_a_page_of_records_is_read_whole(server: GitHubServer, github: GitHub) -> None:
     for _ in range(120):
         server.state.deployments.append(_copied(server, github))
 
-    found = github.deployments(200, task="sluiceway:web")
-    records = github.latest_statuses("prod", 1000)
+    found = github.list_deployments(200, task="sluiceway:web")
+    records = github.list_latest_statuses("prod", 1000)
 
     assert len(found) == len(records) == 121
     assert [one for one, _ in records] == found
@@ -84,7 +84,7 @@ def test_a_status_leaves_other_records_as_they_are(server: GitHubServer, github:
 
 
 def states(github: GitHub, record: Deployment) -> list[State]:
-    found = github.statuses(record.id)
+    found = github.list_statuses(record.id)
     return [status.state for status in found]
 
 
@@ -116,21 +116,21 @@ def test_records_come_with_their_newest_status(server: GitHubServer, github: Git
     github.create_status(ended.id, State.QUEUED, "")
     newest = github.create_status(ended.id, State.ERROR, description="moved", log_url="https://a.invalid/2")
 
-    assert github.latest_statuses("prod", 9) == [(bare, None)]
-    assert github.latest_statuses("stage", 9) == [(ended, newest)]
+    assert github.list_latest_statuses("prod", 9) == [(bare, None)]
+    assert github.list_latest_statuses("stage", 9) == [(ended, newest)]
 
 
 @pytest.mark.parametrize("state", list(State))
 def test_a_record_waits_for_its_result_until_there_is_one(state: State) -> None:
     ended = {State.SUCCESS, State.FAILURE, State.ERROR, State.INACTIVE}
 
-    assert state.open == (state not in ended)
+    assert state.is_open == (state not in ended)
 
 
 def test_a_record_that_is_not_there_is_not_found(github: GitHub) -> None:
-    assert github.deployment(5) is None
+    assert github.get_deployment(5) is None
     with pytest.raises(NotFound):
-        github.statuses(5)
+        github.list_statuses(5)
     with pytest.raises(NotFound):
         github.create_status(5, State.QUEUED, "")
 
@@ -140,6 +140,6 @@ def test_a_deleted_creator_is_nobody(server: GitHubServer, github: GitHub) -> No
     server.state.deployments[0].creator = server.state.account("ada")
     server.delete_account("ada")
 
-    again, ((listed, _),) = github.deployment(record.id), github.latest_statuses("prod", 9)
+    again, ((listed, _),) = github.get_deployment(record.id), github.list_latest_statuses("prod", 9)
 
-    assert again.creator == listed.creator == Actor("ghost", Kind.DELETED)
+    assert again.creator == listed.creator == Actor("ghost", AccountKind.DELETED)

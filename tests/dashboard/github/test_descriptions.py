@@ -39,7 +39,7 @@ def test_everything_that_the_client_asks_is_described_and_nothing_else_is_kept(l
     results = use_everything(github, server.state.branches["main"], run.id)
     results |= use_on_pull_requests(github, server.state)
 
-    assert results.keys() == {name for name in vars(GitHub) if not name.startswith("_")}
+    assert results.keys() == {name for name in dir(GitHub) if not name.startswith("_")}
     asked = {exchange.operation for exchange in server.exchanges}
     assert {name for name in asked if not name.startswith("graphql ")} == extract.OPERATIONS
     assert {name for name in asked if name.startswith("graphql ")} == {f"graphql {name}" for name in named()}

@@ -14,7 +14,7 @@ JOB = {"INPUT_TOKEN": "ghs_input", "GITHUB_TOKEN": "ghs_job", "GITHUB_REPOSITORY
 
 
 def endpoint(**environment: str) -> Endpoint:
-    return Endpoint.of({**JOB, **environment})
+    return Endpoint.from_environment({**JOB, **environment})
 
 
 def test_the_input_comes_before_the_jobs_token() -> None:
@@ -68,7 +68,7 @@ def test_a_token_is_in_no_text() -> None:
     assert "ghs_input" not in f"{client!r} {client} {endpoint()!r} {endpoint().token} {vars(client)}"
     with pytest.raises(TypeError):
         pickle.dumps(endpoint().token)
-    assert Token("ghs_x").conceal("a ghs_x b") == "a *** b"
+    assert Token("ghs_x").mask("a ghs_x b") == "a *** b"
 
 
 def test_a_missing_library_is_said_and_how_to_install_it(monkeypatch: pytest.MonkeyPatch) -> None:

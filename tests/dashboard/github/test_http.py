@@ -151,7 +151,7 @@ def test_what_a_caller_does_to_an_answer_stays_with_it() -> None:
 
 
 def test_memory_is_bounded_by_size_and_gets_its_room_back(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(http, "CACHE_CHARACTERS", 100)
+    monkeypatch.setattr(http, "MAX_CACHE_SIZE", 100)
     large, small = whole({"body": "x" * 60}), whole({"body": "x"})
 
     _, conditions = asked(large, large, small, SAME, small, requests=[ONE, OTHER, OTHER, OTHER, ONE])
@@ -177,7 +177,7 @@ def test_an_edit_of_anyone_is_seen_at_once(server: GitHubServer, github: GitHub)
         lambda: github.update_issue(1, title="Other"),
     ):
         change()
-        found = github.issue(1)
+        found = github.get_issue(1)
         bodies.append((found.title, found.body))
 
     assert bodies == [("Deploys", "- [ ] one\n")] * 2 + [("Deploys", "- [x] one\n"), ("Other", "- [x] one\n")]
@@ -186,22 +186,22 @@ def test_an_edit_of_anyone_is_seen_at_once(server: GitHubServer, github: GitHub)
 
 @pytest.mark.parametrize("known", [2, 3, 4])
 def test_no_item_is_missed_whatever_page_was_full(server, github, monkeypatch, known):
-    monkeypatch.setattr("sluiceway.dashboard.github.api.PAGE", 3)
+    monkeypatch.setattr("sluiceway.dashboard.github.api.PAGE_SIZE", 3)
     for _ in range(known):
         server.state.open_issue(server.state.bot, "Deploys", "old")
-    assert len(github.open_issues("github-actions[bot]")) == known
+    assert len(github.list_open_issues("github-actions[bot]")) == known
     server.state.open_issue(server.state.bot, "Deploys", "new")
-    assert len(github.open_issues("github-actions[bot]")) == known + 1
+    assert len(github.list_open_issues("github-actions[bot]")) == known + 1
 
 
 @pytest.mark.parametrize("fault", Fault, ids=lambda fault: fault.name)
 def test_a_condition_is_asked_again_whatever_goes_wrong(server: GitHubServer, github: GitHub, fault: Fault) -> None:
     server.state.open_issue(server.state.bot, "Deploys", "old")
-    before = github.issue(1)
+    before = github.get_issue(1)
     server.faults.plan(fault, "issues/get")
 
-    assert github.issue(1) == before
-    assert github.issue(1) == before
+    assert github.get_issue(1) == before
+    assert github.get_issue(1) == before
     assert statuses(server, "issues/get")[-1] == 304
 
 
@@ -209,7 +209,7 @@ def test_a_304_that_was_not_asked_for_is_asked_again(server: GitHubServer, githu
     server.state.open_issue(server.state.bot, "Deploys", "old")
     server.faults.plan(Fault.UNASKED, "issues/get")
 
-    github.issue(1)
+    github.get_issue(1)
     assert statuses(server, "issues/get") == [304, 200]
     assert clock.waits == [1]
 
@@ -221,12 +221,12 @@ def test_memory_holds_no_token_and_shows_nothing(server: GitHubServer, clock: St
     server.state.token(SECRET, server.state.bot)
     server.state.open_issue(server.state.bot, "Deploys", "hush")
     github = InProcess(server, SECRET).client(clock)
-    github.issue(1)
+    github.get_issue(1)
     memory = github._api._send
 
     assert isinstance(memory, EtagCache)
     assert len(memory._entries) == 1
-    kept = [(address, one.etag, one.link, one.text) for address, one in memory._entries.items()]
+    kept = [(address, one.etag, one.link_header, one.json_text) for address, one in memory._entries.items()]
     assert "hush" in str(kept)
     assert SECRET not in str(kept)
     shown = repr(memory) + repr(memory._entries) + repr(github._api) + repr(vars(memory))
@@ -238,14 +238,14 @@ def test_no_traceback_shows_what_is_kept(
 ) -> None:
     server.state.open_issue(server.state.bot, "Deploys", "hush")
     github = InProcess(server).client(clock)
-    github.issue(1)
+    github.get_issue(1)
 
     def broken(*_: object) -> None:
         raise ZeroDivisionError
 
     monkeypatch.setattr(InProcess, "_send", broken)
     with pytest.raises(ZeroDivisionError) as raised:
-        github.issue(1)
+        github.get_issue(1)
 
     shown = "".join(traceback.TracebackException.from_exception(raised.value, capture_locals=True).format())
     assert "http.py" in shown

@@ -5,10 +5,10 @@ from datetime import timedelta
 import pytest
 
 from sluiceway.dashboard.errors import Denied, Invalid, NotFound, Outdated, Unreachable
-from sluiceway.dashboard.github import Actor, GitHub, Kind
+from sluiceway.dashboard.github import AccountKind, Actor, GitHub
 from tests.dashboard.github.standin import Fault, GitHubServer, InProcess, StandInClock
 
-BOT = Actor("github-actions[bot]", Kind.BOT)
+BOT = Actor("github-actions[bot]", AccountKind.BOT)
 BODY = "<!-- root -->\n- [ ] one <!-- row -->\n- [ ] two <!-- row -->\n"
 
 
@@ -19,7 +19,7 @@ def dashboard(github: GitHub) -> int:
 
 
 def test_an_issue_is_created_as_it_is_given(github: GitHub, dashboard: int) -> None:
-    issue = github.issue(dashboard)
+    issue = github.get_issue(dashboard)
 
     assert (issue.number, issue.title, issue.body) == (1, "Deploys", BODY)
     assert (issue.locked, issue.labels, issue.closed_at) == (False, ("sluiceway",), None)
@@ -31,8 +31,8 @@ def test_dashboards_are_found_by_author_and_label(server: GitHubServer, github: 
     server.state.open_issue(server.state.bot, "No label", BODY)
     server.state.open_issue(server.state.bot, "A change", BODY, ["sluiceway"], is_pull_request=True)
 
-    found = github.open_issues(BOT.login, "sluiceway")
-    everything = github.open_issues(BOT.login)
+    found = github.list_open_issues(BOT.login, "sluiceway")
+    everything = github.list_open_issues(BOT.login)
 
     assert [issue.number for issue in found] == [dashboard]
     assert [issue.number for issue in everything] == [1, 3]
@@ -48,8 +48,8 @@ def test_the_open_ones_come_by_number_and_the_closed_ones_last_closed_first(
         ada.close(number)
     ada.edit(2, "touched last, closed first")
 
-    opened = github.open_issues(BOT.login)
-    closed = github.closed_issues(BOT.login, "sluiceway")
+    opened = github.list_open_issues(BOT.login)
+    closed = github.list_closed_issues(BOT.login, "sluiceway")
 
     assert [issue.number for issue in opened] == [3, 5]
     assert [issue.number for issue in closed] == [1, 4, 2]
@@ -57,7 +57,7 @@ def test_the_open_ones_come_by_number_and_the_closed_ones_last_closed_first(
 
 @pytest.fixture
 def pages_of_ten(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("sluiceway.dashboard.github.api.PAGE", 10)
+    monkeypatch.setattr("sluiceway.dashboard.github.api.PAGE_SIZE", 10)
 
 
 @pytest.mark.usefixtures("pages_of_ten")
@@ -65,7 +65,7 @@ def test_more_than_a_page_is_read_whole(server: GitHubServer, github: GitHub) ->
     for number in range(1, 26):
         server.state.open_issue(server.state.bot, f"Issue {number}", "", ["sluiceway"])
 
-    found = github.open_issues(BOT.login)
+    found = github.list_open_issues(BOT.login)
 
     assert [issue.number for issue in found] == list(range(1, 26))
     assert [exchange.operation for exchange in server.exchanges] == ["issues/list-for-repo"] * 3
@@ -85,7 +85,7 @@ def test_an_issue_that_moves_between_pages_is_given_once(server: GitHubServer, g
             server.state.issues[number - 1].updated = server.state.clock.advance(seconds=1)
 
     server.faults.before("issues/list-for-repo", on_the_second_page)
-    found = github.closed_issues(BOT.login, "sluiceway")
+    found = github.list_closed_issues(BOT.login, "sluiceway")
 
     numbers = [issue.number for issue in found]
     assert len(numbers) == len(set(numbers)) == 12
@@ -98,15 +98,15 @@ def test_a_history_names_who_wrote_each_version_newest_first(
     server.person("ada").tick(dashboard, "one")
     server.person("eve", "read").edit(dashboard, "gone")
     ticked = BODY.replace("[ ] one", "[x] one")
-    github.write_body(dashboard, BODY, was="gone")
+    github.write_body(dashboard, BODY, base="gone")
 
     found = [(edit.editor.login, edit.body) for edit in edits_of(github, dashboard)]
     assert found == [(BOT.login, BODY), ("eve", "gone"), ("ada", ticked), (BOT.login, BODY)]
 
 
 def edits_of(github: GitHub, number: int) -> list[object]:
-    history = github.history(number)
-    assert history.whole
+    history = github.read_history(number)
+    assert history.complete
     return list(history.edits)
 
 
@@ -122,8 +122,11 @@ def test_a_history_knows_deleted_accounts_bots_and_removed_versions(
 
     organization, bot, deleted, created = edits_of(github, dashboard)
 
-    assert (organization.editor, bot.editor) == (Actor("octo", Kind.OTHER), Actor("other-app[bot]", Kind.BOT))
-    assert (deleted.editor, deleted.body) == (Actor("ghost", Kind.DELETED), None)
+    assert (organization.editor, bot.editor) == (
+        Actor("octo", AccountKind.OTHER),
+        Actor("other-app[bot]", AccountKind.BOT),
+    )
+    assert (deleted.editor, deleted.body) == (Actor("ghost", AccountKind.DELETED), None)
     assert created.body == BODY
 
 
@@ -131,10 +134,10 @@ def test_a_long_history_is_read_as_far_as_it_is_asked_for(server: GitHubServer, 
     for number in range(60):
         server.person("ada").edit(dashboard, f"version {number}")
 
-    some, whole = github.history(dashboard, most=45), github.history(dashboard, most=1000)
+    some, whole = github.read_history(dashboard, limit=45), github.read_history(dashboard, limit=1000)
 
     assert [edit.body for edit in some.edits] == [f"version {number}" for number in range(59, 14, -1)]
-    assert (len(whole.edits), some.whole, whole.whole) == (61, False, True)
+    assert (len(whole.edits), some.complete, whole.complete) == (61, False, True)
     assert some.body == "version 59"
 
 
@@ -146,9 +149,9 @@ def test_a_history_of_which_github_keeps_a_part_ends_before_the_gap(
     for number in range(edits):
         server.person("ada").edit(dashboard, f"version {number}")
 
-    found = github.history(dashboard, most=1000)
+    found = github.read_history(dashboard, limit=1000)
 
-    assert (found.edits[-1].body == BODY, found.whole) == (whole, whole)
+    assert (found.edits[-1].body == BODY, found.complete) == (whole, whole)
 
 
 def test_a_gap_in_a_history_is_known_though_versions_went_while_it_was_read(
@@ -162,13 +165,13 @@ def test_a_gap_in_a_history_is_known_though_versions_went_while_it_was_read(
             server.person("ada").edit(dashboard, f"another {number}")
 
     server.faults.before("graphql History", lambda: server.faults.before("graphql History", edited_often))
-    found = github.history(dashboard, most=1000)
+    found = github.read_history(dashboard, limit=1000)
 
-    assert (len(found.edits), found.edits[-1].body, found.whole) == (94, "version 36", False)
+    assert (len(found.edits), found.edits[-1].body, found.complete) == (94, "version 36", False)
 
 
 def test_a_body_is_written(server: GitHubServer, github: GitHub, dashboard: int) -> None:
-    issue = github.write_body(dashboard, "new", was=BODY)
+    issue = github.write_body(dashboard, "new", base=BODY)
 
     assert issue.body == server.state.issue(dashboard).body == "new"
 
@@ -181,7 +184,7 @@ def test_a_body_that_was_edited_since_is_not_written_at_a_later_try(
     server.faults.before("issues/get", lambda: server.person("ada").tick(dashboard, "one"))
 
     with pytest.raises(Outdated):
-        github.write_body(dashboard, "new", was=BODY)
+        github.write_body(dashboard, "new", base=BODY)
     assert server.state.issue(dashboard).body == BODY.replace("[ ] one", "[x] one")
 
 
@@ -193,7 +196,7 @@ def test_a_body_that_was_written_and_edited_since_is_not_written_again(
     server.faults.before("issues/get", lambda: server.person("ada").edit(dashboard, "after ours"))
 
     with pytest.raises(Outdated):
-        github.write_body(dashboard, "new", was=BODY)
+        github.write_body(dashboard, "new", base=BODY)
     assert server.state.issue(dashboard).body == "after ours"
     assert [version.body for version in server.state.issue(dashboard).versions] == [BODY, "new", "after ours"]
 
@@ -204,14 +207,14 @@ def test_line_ends_that_the_form_changed_are_no_edit_for_a_later_try(
     server.faults.plan(Fault.DROPPED, "issues/update")
     server.faults.before("issues/get", lambda: server.person("ada").edit(dashboard, BODY, from_form=True))
 
-    issue = github.write_body(dashboard, "new", was=BODY)
+    issue = github.write_body(dashboard, "new", base=BODY)
 
     assert issue.body == "new"
 
 
 def test_a_body_that_is_too_long_is_refused_in_words(github: GitHub, dashboard: int) -> None:
     with pytest.raises(Invalid) as refused:
-        github.write_body(dashboard, "x" * 65537, was=BODY)
+        github.write_body(dashboard, "x" * 65537, base=BODY)
     assert "body is too long (maximum is 65536 characters)" in str(refused.value)
 
 
@@ -229,7 +232,7 @@ def test_a_label_is_made_once_and_given(server: GitHubServer, github: GitHub, da
     for _ in range(2):
         assert github.ensure_label("deploys now", color="0e8a16", description="About") is None
     github.add_label(dashboard, "deploys now")
-    assert github.issue(dashboard).labels == ("sluiceway", "deploys now")
+    assert github.get_issue(dashboard).labels == ("sluiceway", "deploys now")
 
     label = server.state.label("deploys now")
     assert (label.color, label.description) == ("0e8a16", "About")
@@ -244,7 +247,7 @@ def test_a_label_that_someone_else_makes_meanwhile_is_fine(server: GitHubServer,
 
 
 def test_an_issue_is_pinned_once(server: GitHubServer, github: GitHub, dashboard: int) -> None:
-    issue = github.issue(dashboard)
+    issue = github.get_issue(dashboard)
     for _ in range(2):
         assert github.pin(issue) is None
 
@@ -257,13 +260,13 @@ def test_a_fourth_pin_is_refused_in_words(server: GitHubServer, github: GitHub, 
         server.state.open_issue(server.state.bot, f"Pinned {number}", "").pinned = True
 
     with pytest.raises(Invalid, match="Maximum 3 pinned issues"):
-        github.pin(github.issue(dashboard))
+        github.pin(github.get_issue(dashboard))
 
 
 def test_the_same_comment_twice_is_two(server: GitHubServer, github: GitHub, dashboard: int) -> None:
-    github.comment(dashboard, "again")
+    github.comment_on_issue(dashboard, "again")
     server.faults.plan(Fault.DROPPED, "issues/create-comment")
-    github.comment(dashboard, "again")
+    github.comment_on_issue(dashboard, "again")
 
     assert [one.body for one in server.state.issue(dashboard).comments] == ["again", "again"]
 
@@ -274,7 +277,7 @@ def test_someone_elses_equal_comment_is_not_taken_for_ours(
     server.faults.plan(Fault.DROPPED, "issues/create-comment")
     server.faults.before("issues/create-comment", lambda: server.person("ada").comment(dashboard, "moved"))
 
-    github.comment(dashboard, "moved")
+    github.comment_on_issue(dashboard, "moved")
 
     assert [one.author.login for one in server.state.issue(dashboard).comments] == ["ada", "github-actions"]
 
@@ -292,23 +295,23 @@ def test_an_older_issue_with_the_same_words_is_not_taken_for_the_new_one(
 
 def test_what_is_not_there_is_not_found(server: GitHubServer, github: GitHub) -> None:
     with pytest.raises(NotFound):
-        github.issue(7)
+        github.get_issue(7)
     with pytest.raises(NotFound):
-        github.history(7)
+        github.read_history(7)
     with pytest.raises(NotFound):
-        github.write_body(7, "new", was="")
+        github.write_body(7, "new", base="")
     server.state.has_issues = False
     with pytest.raises(NotFound, match="Issues has been disabled"):
-        github.open_issues(BOT.login)
+        github.list_open_issues(BOT.login)
 
 
 def test_a_token_that_may_not_is_denied(server: GitHubServer, clock: StandInClock, dashboard: int) -> None:
     server.state.token("ghs_reader", server.state.bot, {"issues": "read"})
     reader = InProcess(server, "ghs_reader").client(clock)
 
-    assert reader.history(dashboard)
+    assert reader.read_history(dashboard)
     for call in (
-        lambda: reader.write_body(dashboard, "new", was=BODY),
+        lambda: reader.write_body(dashboard, "new", base=BODY),
         lambda: reader.comment(dashboard, "words"),
         lambda: reader.pin(reader.issue(dashboard)),
         lambda: reader.latest_statuses("e", 1),
@@ -316,16 +319,16 @@ def test_a_token_that_may_not_is_denied(server: GitHubServer, clock: StandInCloc
         with pytest.raises(Denied, match=r"accessible by integration .* `permissions` lack"):
             call()
     with pytest.raises(Denied, match=r"Bad credentials \([^)]*\).$"):
-        InProcess(server, "ghs_unknown").client(clock).issue(dashboard)
+        InProcess(server, "ghs_unknown").client(clock).get_issue(dashboard)
     assert clock.waits == []
 
 
 def test_an_archived_repository_is_read_only(server: GitHubServer, github: GitHub, dashboard: int) -> None:
     server.state.archived = True
 
-    assert github.issue(dashboard)
+    assert github.get_issue(dashboard)
     with pytest.raises(Denied, match="archived"):
-        github.write_body(dashboard, "new", was=BODY)
+        github.write_body(dashboard, "new", base=BODY)
 
 
 def test_a_lookup_that_fails_too_says_that_nothing_is_known(
@@ -335,5 +338,5 @@ def test_a_lookup_that_fails_too_says_that_nothing_is_known(
     server.faults.plan(Fault.SERVER_ERROR, "issues/get", times=5)
 
     with pytest.raises(Unreachable) as unknown:
-        github.write_body(dashboard, "new", was=BODY)
+        github.write_body(dashboard, "new", base=BODY)
     assert str(unknown.value).endswith("Whether it was done all the same is not known.")

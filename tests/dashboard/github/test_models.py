@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from sluiceway.dashboard.errors import Denied, GitHubError, Invalid, NoHistory, NotFound, Unreachable
-from sluiceway.dashboard.github import Actor, Deployment, GitHub, Kind, Role
+from sluiceway.dashboard.github import AccountKind, Actor, Deployment, GitHub, Role
 from sluiceway.dashboard.github.api import Api
 from sluiceway.dashboard.github.http import Request, Response
 from sluiceway.dashboard.github.models import Comparison, Permission
@@ -23,7 +23,7 @@ DEPLOYMENT = {
     "created_at": "2026-03-02T08:00:00Z",
 }
 IN_GRAPHQL = {**DEPLOYMENT, "creator": {"__typename": "User", "login": "ada"}, "latestStatus": None}
-GHOST = Actor("ghost", Kind.DELETED)
+GHOST = Actor("ghost", AccountKind.DELETED)
 
 
 def answering(data: Any, status: int = 200, headers: Mapping[str, str] | None = None) -> tuple[GitHub, list[Request]]:
@@ -44,16 +44,16 @@ def test_nonsense_is_no_answer_and_never_a_crash(data: Any) -> None:
     github, _ = answering(data)
 
     for call in (
-        github.repository,
-        github.viewer,
-        lambda: github.permission("ada"),
-        lambda: github.issue(1),
-        lambda: github.history(1),
-        lambda: github.write_body(1, "new", was="old"),
-        lambda: github.comment(1, "words"),
+        github.get_repository,
+        github.get_viewer,
+        lambda: github.get_permission("ada"),
+        lambda: github.get_issue(1),
+        lambda: github.read_history(1),
+        lambda: github.write_body(1, "new", base="old"),
+        lambda: github.comment_on_issue(1, "words"),
         lambda: github.create_deployment(sha="a", task="t", environment="e", payload={}, description=""),
-        lambda: github.latest_statuses("e", 9),
-        lambda: github.run(1, 1),
+        lambda: github.list_latest_statuses("e", 9),
+        lambda: github.get_run(1, 1),
     ):
         with pytest.raises(Unreachable):
             call()
@@ -63,14 +63,14 @@ def test_nonsense_is_no_answer_and_never_a_crash(data: Any) -> None:
 @pytest.mark.parametrize("data", [None, {}, ["words"], [{"id": None}], [{"id": 1}]])
 def test_a_page_of_nonsense_is_no_answer(data: Any) -> None:
     with pytest.raises(Unreachable):
-        answering(data)[0].deployments(9)
+        answering(data)[0].list_deployments(9)
 
 
 def test_pages_that_never_end_end() -> None:
     link = {"link": '<https://api.github.com/repositories/1/deployments?page=2>; rel="next"'}
     github, sent = answering([DEPLOYMENT], headers=link)
 
-    found = github.deployments(9)
+    found = github.list_deployments(9)
 
     assert [one.id for one in found] == [5]
     assert len(sent) == 2
@@ -83,24 +83,24 @@ def test_a_list_that_lacks_something_is_unreadable_not_shorter(nodes: Any) -> No
     github, _ = answering({"data": {"repository": {"deployments": page, "issue": issue}}})
 
     with pytest.raises(Unreachable):
-        github.latest_statuses("e", 9)
+        github.list_latest_statuses("e", 9)
     with pytest.raises(NoHistory if nodes is None or None in nodes else Unreachable):
-        github.history(1)
+        github.read_history(1)
 
 
 @pytest.mark.parametrize("missing", sorted(DEPLOYMENT))
 def test_a_field_that_is_missing_makes_the_answer_unreadable(missing: str) -> None:
     tree = {name: value for name, value in DEPLOYMENT.items() if name != missing}
 
-    assert answering(DEPLOYMENT)[0].deployment(5).id == 5
+    assert answering(DEPLOYMENT)[0].get_deployment(5).id == 5
     with pytest.raises(Unreachable):
-        answering(tree)[0].deployment(5)
+        answering(tree)[0].get_deployment(5)
 
 
 @pytest.mark.parametrize("name", [name for name in DEPLOYMENT if name not in {"payload", "creator", "id"}])
 def test_a_field_of_another_kind_makes_the_answer_unreadable(name: str) -> None:
     with pytest.raises(Unreachable):
-        answering({**DEPLOYMENT, name: 7})[0].deployment(5)
+        answering({**DEPLOYMENT, name: 7})[0].get_deployment(5)
 
 
 @pytest.mark.parametrize("payload", ['{"v": 1}', json.dumps('{"v": 1}')])
@@ -122,10 +122,10 @@ def test_a_payload_that_is_no_object_is_empty(payload: Any) -> None:
     [
         (None, GHOST),
         ({"login": "ghost", "type": "User"}, GHOST),
-        ({"login": "x[bot]", "type": "Bot"}, Actor("x[bot]", Kind.BOT)),
-        ({"login": "x", "__typename": "Bot"}, Actor("x[bot]", Kind.BOT)),
-        ({"login": "x", "__typename": "Mannequin"}, Actor("x", Kind.OTHER)),
-        ({"login": "x", "type": "something new"}, Actor("x", Kind.OTHER)),
+        ({"login": "x[bot]", "type": "Bot"}, Actor("x[bot]", AccountKind.BOT)),
+        ({"login": "x", "__typename": "Bot"}, Actor("x[bot]", AccountKind.BOT)),
+        ({"login": "x", "__typename": "Mannequin"}, Actor("x", AccountKind.OTHER)),
+        ({"login": "x", "type": "something new"}, Actor("x", AccountKind.OTHER)),
     ],
 )
 def test_who_is_no_person_is_never_read_as_one(tree: dict[str, str] | None, expected: Actor) -> None:
@@ -168,7 +168,7 @@ def test_the_errors_of_graphql_have_their_kinds_even_beside_data(errors: list[di
     github, _ = answering({"data": {"viewer": {"login": "ada"}}, "errors": errors})
 
     with pytest.raises(kind):
-        github.viewer()
+        github.get_viewer()
 
 
 @pytest.mark.parametrize(
@@ -178,7 +178,7 @@ def test_a_refusal_is_asked_once(status: int, kind: type) -> None:
     github, sent = answering({"message": "no\n::error::x"}, status)
 
     with pytest.raises(kind) as result:
-        github.issue(1)
+        github.get_issue(1)
 
     assert "\n" not in str(result.value)
     assert len(sent) == 1

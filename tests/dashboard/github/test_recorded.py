@@ -8,7 +8,7 @@ import pytest
 from vcr.cassette import Cassette
 
 from sluiceway.dashboard.errors import NotFound
-from sluiceway.dashboard.github import GitHub, Kind, Role, State, connect
+from sluiceway.dashboard.github import AccountKind, GitHub, Role, State, connect
 from sluiceway.dashboard.github.models import Comparison
 from tests.dashboard.github import recording
 from tests.dashboard.github.recording import Target
@@ -40,18 +40,18 @@ def github(target: Target, vcr: Cassette, vcr_cassette_dir: str) -> Iterator[Git
 
 
 def test_a_repository_tells_what_it_is_and_who_may_what(github: GitHub) -> None:
-    viewer = github.viewer()
+    viewer = github.get_viewer()
 
-    assert github.repository().default_branch
-    permission = github.permission(viewer.login)
-    assert permission is None if viewer.kind is Kind.BOT else permission.role >= Role.WRITE
+    assert github.get_repository().default_branch
+    permission = github.get_permission(viewer.login)
+    assert permission is None if viewer.kind is AccountKind.BOT else permission.role >= Role.WRITE
 
 
 def test_what_has_not_changed_is_not_sent_again(github: GitHub, vcr: Cassette) -> None:
     issue = github.create_issue(title="Sluiceway's test", body=BODY, labels=[])
-    assert [github.issue(issue.number), github.issue(issue.number)] == [issue, issue]
+    assert [github.get_issue(issue.number), github.get_issue(issue.number)] == [issue, issue]
     closed = github.update_issue(issue.number, state="closed")
-    assert github.issue(issue.number) == closed
+    assert github.get_issue(issue.number) == closed
 
     assert [answer["status"]["code"] for answer in vcr.responses] == [200, 201, 200, 304, 200, 200]
 
@@ -59,27 +59,27 @@ def test_what_has_not_changed_is_not_sent_again(github: GitHub, vcr: Cassette) -
 def test_an_issue_lives(github: GitHub) -> None:
     assert github.ensure_label(LABEL, color="0e8a16", description="Made by a test") is None
     issue = github.create_issue(title="Sluiceway's test", body=BODY, labels=[LABEL])
-    bot = github.viewer()
-    found = github.open_issues(bot.login, LABEL)
+    bot = github.get_viewer()
+    found = github.list_open_issues(bot.login, LABEL)
     assert issue.number in [one.number for one in found]
 
-    written = github.write_body(issue.number, TICKED, was=BODY)
+    written = github.write_body(issue.number, TICKED, base=BODY)
     assert written.body == TICKED
-    history = github.history(issue.number)
+    history = github.read_history(issue.number)
     assert [(edit.editor, edit.body) for edit in history.edits] == [(bot, TICKED), (bot, BODY)]
-    assert (history.body, history.whole) == (TICKED, True)
+    assert (history.body, history.complete) == (TICKED, True)
 
-    github.comment(issue.number, "Words of run 1/1")
+    github.comment_on_issue(issue.number, "Words of run 1/1")
     assert github.pin(written) is None
     closed = github.update_issue(issue.number, state="closed")
     assert closed.closed_at is not None
-    ended = github.closed_issues(bot.login, LABEL)[:1]
+    ended = github.list_closed_issues(bot.login, LABEL)[:1]
     assert [one.number for one in ended] == [issue.number]
 
 
 def test_a_record_lives(github: GitHub) -> None:
-    repository = github.repository()
-    sha = github.commit(repository.default_branch)
+    repository = github.get_repository()
+    sha = github.resolve_ref(repository.default_branch)
     payload = {"v": 1, "hash": "abc", "run": "1/1", "drift": False}
     record = github.create_deployment(
         sha=sha, task="sluiceway:test", environment="sluiceway-test", payload=payload, description=""
@@ -89,17 +89,17 @@ def test_a_record_lives(github: GitHub) -> None:
     for state in (State.QUEUED, State.IN_PROGRESS, State.FAILURE):
         status = github.create_status(record.id, state, description=f"It is {state}", log_url="https://example.com/1")
         assert (status.state, status.log_url) == (state, "https://example.com/1")
-    statuses = github.statuses(record.id)
+    statuses = github.list_statuses(record.id)
     assert [status.state for status in statuses] == [State.FAILURE, State.IN_PROGRESS, State.QUEUED]
-    assert github.latest_statuses("sluiceway-test", 1) == [(record, statuses[0])]
-    assert github.deployments(1, task="sluiceway:test") == [record]
+    assert github.list_latest_statuses("sluiceway-test", 1) == [(record, statuses[0])]
+    assert github.list_deployments(1, task="sluiceway:test") == [record]
 
 
 def test_commits_are_compared_and_what_is_unknown_is_not_found(github: GitHub) -> None:
-    repository = github.repository()
-    sha = github.commit(repository.default_branch)
+    repository = github.get_repository()
+    sha = github.resolve_ref(repository.default_branch)
 
     assert github.compare(sha, sha) == Comparison(frozenset(), ahead=True)
-    assert github.compare(UNKNOWN, sha) is github.commit("no-such-branch") is github.run(1, 1) is None
+    assert github.compare(UNKNOWN, sha) is github.resolve_ref("no-such-branch") is github.get_run(1, 1) is None
     with pytest.raises(NotFound):
-        github.issue(10**8)
+        github.get_issue(10**8)

@@ -2,7 +2,7 @@
 
 import pytest
 
-from sluiceway.dashboard.github import Actor, GitHub, Kind, Role
+from sluiceway.dashboard.github import AccountKind, Actor, GitHub, Role
 from sluiceway.dashboard.github.models import Comparison, Repository
 from tests.dashboard.github.standin import GitHubServer, InProcess, StandInClock
 
@@ -10,15 +10,15 @@ from tests.dashboard.github.standin import GitHubServer, InProcess, StandInClock
 @pytest.mark.parametrize("fork", [True, False])
 def test_the_repository_says_what_it_is(server: GitHubServer, github: GitHub, fork: bool) -> None:
     server.state.fork = fork
-    assert github.repository() == Repository(fork=fork, default_branch="main")
+    assert github.get_repository() == Repository(fork=fork, default_branch="main")
 
 
 def test_the_token_says_who_it_is(server: GitHubServer, clock: StandInClock, github: GitHub) -> None:
     server.state.token("ghp_ada", server.person("ada").account)
 
-    assert github.viewer() == Actor("github-actions[bot]", Kind.BOT)
+    assert github.get_viewer() == Actor("github-actions[bot]", AccountKind.BOT)
     person = InProcess(server, "ghp_ada").client(clock)
-    assert person.viewer() == Actor("ada", Kind.PERSON)
+    assert person.get_viewer() == Actor("ada", AccountKind.PERSON)
 
 
 @pytest.mark.parametrize("role", list(Role))
@@ -26,9 +26,9 @@ def test_a_role_is_told_from_what_a_person_may(server: GitHubServer, github: Git
     server.person("ada", role.name.lower())
     server.person("eve", role.name.lower(), custom="deployer")
 
-    plain, custom = github.permission("ada"), github.permission("eve")
+    plain, custom = github.get_permission("ada"), github.get_permission("eve")
 
-    assert (plain.role, plain.user) == (role, Actor("ada", Kind.PERSON))
+    assert (plain.role, plain.user) == (role, Actor("ada", AccountKind.PERSON))
     assert custom.role == role
 
 
@@ -37,18 +37,18 @@ def test_who_is_no_person_has_no_permission(server: GitHubServer, github: GitHub
     server.person("gone", "admin")
     server.delete_account("gone")
 
-    found = github.permission(stranger.login)
+    found = github.get_permission(stranger.login)
     assert found.role is Role.NONE
-    assert github.permission("gone") is None
-    assert github.permission("../../x") is None
-    assert github.permission("github-actions[bot]") is None
+    assert github.get_permission("gone") is None
+    assert github.get_permission("../../x") is None
+    assert github.get_permission("github-actions[bot]") is None
 
 
 def test_a_role_is_asked_live(server: GitHubServer, github: GitHub) -> None:
     server.person("ada", "admin")
-    before = github.permission("ada")
+    before = github.get_permission("ada")
     server.person("ada", "read")
-    after = github.permission("ada")
+    after = github.get_permission("ada")
 
     assert (before.role, after.role) == (Role.ADMIN, Role.READ)
 
@@ -88,21 +88,21 @@ def test_after_a_forced_push_any_file_may_have_changed(server: GitHubServer, git
 def test_a_ref_stands_for_a_commit(server: GitHubServer, github: GitHub) -> None:
     sha = server.state.push(["a"], branch="release/1.0")
 
-    assert github.commit("release/1.0") == sha
-    assert github.commit(sha) == sha
-    assert github.commit("none") is None
+    assert github.resolve_ref("release/1.0") == sha
+    assert github.resolve_ref(sha) == sha
+    assert github.resolve_ref("none") is None
 
 
 def test_a_run_tells_when_it_ended(server: GitHubServer, github: GitHub) -> None:
     run = server.state.start_run("schedule")
-    assert github.run(run.id, 1).ended is None
+    assert github.get_run(run.id, 1).ended is None
     server.state.end_run(run, "cancelled")
-    assert github.run(run.id, 1).ended == run.ended.replace(microsecond=0)
+    assert github.get_run(run.id, 1).ended == run.ended.replace(microsecond=0)
 
 
 def test_an_earlier_attempt_has_ended_while_the_next_one_runs(server: GitHubServer, github: GitHub) -> None:
     run = server.state.start_run()
     run.attempt = 2
 
-    assert (bool(github.run(run.id, 1).ended), github.run(run.id, 2).ended) == (True, None)
-    assert github.run(run.id, 3) is github.run(5, 1) is None
+    assert (bool(github.get_run(run.id, 1).ended), github.get_run(run.id, 2).ended) == (True, None)
+    assert github.get_run(run.id, 3) is github.get_run(5, 1) is None

@@ -8,7 +8,7 @@ import pytest
 
 from sluiceway.dashboard.errors import Denied, GitHubError, Unreachable
 from sluiceway.dashboard.github import GitHub, State
-from sluiceway.dashboard.github.api import PATIENCE, TRIES
+from sluiceway.dashboard.github.api import MAX_TRIES, MAX_WAIT_SECONDS
 from tests.dashboard.github.standin import Fault, GitHubServer, InProcess, StandInClock
 
 PAYLOAD = {"run": "17/1"}
@@ -29,7 +29,7 @@ WRITES: dict[str, Write] = {
     ),
     "write body": (
         "issues/update",
-        lambda github, _: github.write_body(1, "new", was="old"),
+        lambda github, _: github.write_body(1, "new", base="old"),
         lambda server: [version.body for version in server.state.issues[0].versions],
         ["old", "new"],
     ),
@@ -41,7 +41,7 @@ WRITES: dict[str, Write] = {
     ),
     "comment": (
         "issues/create-comment",
-        lambda github, _: github.comment(1, "words"),
+        lambda github, _: github.comment_on_issue(1, "words"),
         lambda server: [comment.body for comment in server.state.issues[0].comments],
         ["words"],
     ),
@@ -59,7 +59,7 @@ WRITES: dict[str, Write] = {
     ),
     "pin": (
         "graphql Pin",
-        lambda github, _: github.pin(github.issue(1)),
+        lambda github, _: github.pin(github.get_issue(1)),
         lambda server: [issue.number for issue in server.state.issues if issue.pinned],
         [1],
     ),
@@ -117,16 +117,16 @@ def test_after_one_lost_answer_it_is_looked_for_before_every_other_try(
 
 
 READS: dict[str, Callable[[GitHub], Any]] = {
-    "issues/get": lambda github: github.issue(1),
-    "graphql History": lambda github: github.history(1),
-    "repos/list-deployments": lambda github: github.deployments(9),
+    "issues/get": lambda github: github.get_issue(1),
+    "graphql History": lambda github: github.read_history(1),
+    "repos/list-deployments": lambda github: github.list_deployments(9),
 }
 
 
 @pytest.mark.parametrize("fault", list(Fault), ids=lambda fault: fault.name)
 def test_a_read_goes_on_until_there_is_an_answer(server: GitHubServer, github: GitHub, fault: Fault) -> None:
     for operation, read in READS.items():
-        server.faults.plan(fault, operation, times=TRIES - 1)
+        server.faults.plan(fault, operation, times=MAX_TRIES - 1)
         assert read(github), operation
 
 
@@ -135,7 +135,7 @@ def test_a_read_goes_on_until_there_is_an_answer(server: GitHubServer, github: G
 def test_a_read_gives_up_in_words_and_in_time(
     server: GitHubServer, github: GitHub, clock: StandInClock, operation: str, fault: Fault
 ) -> None:
-    server.faults.plan(fault, operation, times=TRIES)
+    server.faults.plan(fault, operation, times=MAX_TRIES)
 
     with pytest.raises(Unreachable) as result:
         READS[operation](github)
@@ -152,7 +152,7 @@ def test_a_rate_limit_is_waited_out_as_it_asks(
     server.faults.status = 429 if fault is Fault.SECONDARY else 403
     server.faults.plan(fault, "issues/get", times=2)
 
-    github.issue(1)
+    github.get_issue(1)
     assert [round(wait) for wait in clock.waits] == waits
 
 
@@ -169,7 +169,7 @@ def test_what_was_submitted_too_quickly_is_sent_again(
     server.faults.status, server.faults.silent = status, answer
     server.faults.plan(Fault.SECONDARY_SILENT, "issues/create-comment")
 
-    github.comment(1, "words")
+    github.comment_on_issue(1, "words")
     assert [round(wait) for wait in clock.waits] == [60]
 
 
@@ -179,7 +179,7 @@ def test_a_reset_is_told_by_githubs_clock_not_by_ours(
     monkeypatch.setattr(clock, "now", lambda: 0.0)
     server.faults.plan(Fault.PRIMARY, "issues/get")
 
-    github.issue(1)
+    github.get_issue(1)
     assert [round(wait) for wait in clock.waits] == [121]
 
 
@@ -189,17 +189,17 @@ def test_a_limit_that_lasts_longer_than_our_patience_ends_at_once(
     server.remaining = 0
 
     with pytest.raises(Unreachable, match="its rate limit lasts until 09:00 UTC"):
-        github.history(1)
+        github.read_history(1)
     assert clock.waits == []
 
 
 def test_waits_for_limits_end_with_our_patience(server: GitHubServer, github: GitHub, clock: StandInClock) -> None:
-    server.faults.plan(Fault.SECONDARY_SILENT, "issues/get", times=TRIES)
+    server.faults.plan(Fault.SECONDARY_SILENT, "issues/get", times=MAX_TRIES)
 
     with pytest.raises(Unreachable):
-        github.issue(1)
+        github.get_issue(1)
     assert clock.waits == [60, 120, 240, 480]
-    assert sum(clock.waits) <= PATIENCE
+    assert sum(clock.waits) <= MAX_WAIT_SECONDS
 
 
 def test_a_refusal_is_not_a_rate_limit(server: GitHubServer, clock: StandInClock) -> None:
@@ -207,7 +207,7 @@ def test_a_refusal_is_not_a_rate_limit(server: GitHubServer, clock: StandInClock
     github = InProcess(server, "ghs_nothing").client(clock)
 
     with pytest.raises(Denied):
-        github.issue(1)
+        github.get_issue(1)
     assert clock.waits == []
 
 
@@ -239,8 +239,8 @@ def test_the_same_seed_fails_alike() -> None:
         github = InProcess(server).client()
         for number in range(10):
             with suppress(GitHubError):
-                github.comment(1, f"comment {number}")
-                github.issue(1)
+                github.comment_on_issue(1, f"comment {number}")
+                github.get_issue(1)
         return server.faults.happened
 
     first = happened()

@@ -31,12 +31,12 @@ def test_no_token_is_logged_or_told(  # noqa: PLR0913, PLR0917 - five fixtures, 
 ) -> None:
     caplog.set_level(logging.DEBUG)
     caplog.set_level(logging.DEBUG, logger="github")  # which the client turns off
-    monkeypatch.setattr("sluiceway.dashboard.github.api.TRIES", 2)
+    monkeypatch.setattr("sluiceway.dashboard.github.api.MAX_TRIES", 2)
     if fault is not None:
         server.faults.plan(fault, times=2)
 
     results = []
-    for call in (lambda: github.issue(1), lambda: github.comment(1, "words")):
+    for call in (lambda: github.get_issue(1), lambda: github.comment_on_issue(1, "words")):
         try:
             results.append(call())
         except GitHubError as error:
@@ -61,9 +61,9 @@ def test_no_traceback_holds_the_token(github: GitHub, monkeypatch: pytest.Monkey
     def broken(*_: object) -> None:
         raise ZeroDivisionError
 
-    monkeypatch.setattr("sluiceway.dashboard.github.api.Api._judge", broken)
+    monkeypatch.setattr("sluiceway.dashboard.github.api.Api._classify", broken)
     with pytest.raises(ZeroDivisionError) as raised:
-        github.issue(1)
+        github.get_issue(1)
 
     shown = traceback.TracebackException.from_exception(raised.value, capture_locals=True).format()
     assert SECRET not in "".join(shown)

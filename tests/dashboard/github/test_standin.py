@@ -85,10 +85,10 @@ def test_the_permissions_of_a_workflow_are_enough_for_everything(server: GitHubS
 
 
 NEEDS: dict[str, Callable[[GitHub], object]] = {
-    "issues": lambda github: github.issue(1),
-    "deployments": lambda github: github.deployments(9),
+    "issues": lambda github: github.get_issue(1),
+    "deployments": lambda github: github.list_deployments(9),
     "contents": lambda github: github.compare("main", "main"),
-    "actions": lambda github: github.run(1, 1),
+    "actions": lambda github: github.get_run(1, 1),
 }
 
 
@@ -133,20 +133,20 @@ def test_a_renamed_label_stays_on_its_issues(server: GitHubServer, github: GitHu
     server.state.open_issue(server.state.bot, "Deploys", BODY, ["sluiceway"])
     server.person("ada").rename_label("sluiceway", "deploys")
 
-    issue = github.issue(1)
+    issue = github.get_issue(1)
     assert issue.labels == ("deploys",)
-    assert github.open_issues("github-actions[bot]", "sluiceway") == []
+    assert github.list_open_issues("github-actions[bot]", "sluiceway") == []
 
 
 def test_an_hours_budget_is_spent_and_comes_back(server: GitHubServer, github: GitHub) -> None:
     server.state.open_issue(server.state.bot, "Deploys", BODY)
     server.remaining = 2
 
-    assert (github.repository().fork, github.issue(1).number) == (False, 1)
+    assert (github.get_repository().fork, github.get_issue(1).number) == (False, 1)
     with pytest.raises(Unreachable):
-        github.issue(1)
+        github.get_issue(1)
     server.state.clock.advance(hours=1)
-    github.issue(1)
+    github.get_issue(1)
 
 
 def test_what_has_not_changed_costs_nothing_and_has_an_etag_of_its_token(server: GitHubServer) -> None:
@@ -188,12 +188,12 @@ def test_faults_wait_their_turn_and_stop(server: GitHubServer, github: GitHub) -
     server.state.open_issue(server.state.bot, "Deploys", BODY)
     server.faults.plan(Fault.SERVER_ERROR, "issues/get", after=1, times=2)
     for _ in range(3):
-        github.issue(1)
+        github.get_issue(1)
 
     assert [exchange.status for exchange in server.exchanges] == [200, 502, 502, 304, 304]
     server.faults.by_chance(1, 1.0)
     server.faults.stop()
-    github.issue(1)
+    github.get_issue(1)
 
 
 def test_the_same_requests_get_the_same_answers() -> None:

@@ -32,8 +32,8 @@ def test_each_fault_leads_to_the_same_requests_as_without_sockets(server, fault)
         for operation in ("issues/get", "issues/update", "issues/create-comment", "graphql LastComments"):
             server.faults.plan(fault, operation)
         server.exchanges.clear()
-        github.write_body(1, f"body {number}", was=github.issue(1).body)
-        github.comment(1, f"comment {number}")
+        github.write_body(1, f"body {number}", base=github.get_issue(1).body)
+        github.comment_on_issue(1, f"comment {number}")
         seen.append(list(server.exchanges))
 
     assert seen[0] == seen[1]
@@ -49,7 +49,7 @@ def test_a_server_that_is_not_there_is_unreachable(server, clock, refusing):
 
     assert str(raised.value) == "GitHub can't be reached: the connection failed (POST /repos/octo/shop/deployments)."
     assert clock.waits == [1, 2, 4, 8]
-    assert github.viewer().login == "github-actions[bot]"  # GraphQL may be on another host
+    assert github.get_viewer().login == "github-actions[bot]"  # GraphQL may be on another host
 
 
 @pytest.mark.parametrize(
@@ -61,23 +61,23 @@ def test_a_server_that_is_not_there_is_unreachable(server, clock, refusing):
     ],
 )
 def test_what_the_machine_lacks_is_named(server, refusing, monkeypatch, given, why):
-    monkeypatch.setattr("sluiceway.dashboard.github.api.TRIES", 1)
+    monkeypatch.setattr("sluiceway.dashboard.github.api.MAX_TRIES", 1)
     for name, value in given.items():
         monkeypatch.setenv(name, value.format(refusing))
     secure = server.url.replace("http:", "https:")  # which the stand-in doesn't speak
 
     with pytest.raises(Unreachable, match=f"^GitHub can't be reached: {why}") as raised:
-        over_http(server, GITHUB_API_URL=secure).issue(1)
+        over_http(server, GITHUB_API_URL=secure).get_issue(1)
 
     assert "CANARY" not in str(raised.value)
 
 
 @pytest.mark.parametrize("fault", [Fault.TIMEOUT, Fault.LATE], ids=lambda fault: fault.name)
 def test_every_request_has_a_time_limit(server, monkeypatch, fault):
-    monkeypatch.setattr(transport, "SECONDS", 1)
+    monkeypatch.setattr(transport, "TIMEOUT_SECONDS", 1)
     server.hold = 1.3
     server.faults.plan(fault, "issues/create-comment")
 
-    over_http(server).comment(1, "words")
+    over_http(server).comment_on_issue(1, "words")
 
     assert [comment.body for comment in server.state.issues[0].comments] == ["words"]

@@ -7,7 +7,7 @@ import pytest
 
 from sluiceway.adapters.exits import abnormal_end_reason
 from sluiceway.commands import context
-from sluiceway.dashboard.deployments.records import REQUESTS_A_DEPLOY
+from sluiceway.dashboard.deployments.records import REQUESTS_PER_DEPLOY
 from sluiceway.model.results import Failure
 from sluiceway.processes import Outcome as ToolOutcome
 from tests.dashboard.github.standin import Fault, InProcess, Person
@@ -56,7 +56,7 @@ def test_a_cancelled_deploy_says_to_tick_again_and_gets_its_box_from_any_run(
         monkeypatch.setattr(context, "interrupted_by", lambda: 2)
         return Failure(abnormal_end_reason(ToolOutcome(ended="interrupted"), "kubectl apply", "kubectl"))
 
-    monkeypatch.setattr("sluiceway.dashboard.auto.AT_ONCE", 1)
+    monkeypatch.setattr("sluiceway.dashboard.auto.BATCH_SIZE", 1)
     world.cluster.adapter.deploys = {**world.cluster.adapter.deploys, "db": cancelled}
     ada.tick(1, "**`db`**")
     ada.tick(1, "**`web`**")
@@ -165,7 +165,7 @@ def test_no_more_ticks_are_taken_up_than_the_hour_has_requests_for(world: World,
         (go,) = json.loads(world.command("resolve").outputs["matrix"])["include"]
         world.github, before = InProcess(server).client(), server.remaining
         assert world.apply(go["deployment"]).code == 0
-    assert before - server.remaining + 3 <= REQUESTS_A_DEPLOY  # and three that opened its record
+    assert before - server.remaining + 3 <= REQUESTS_PER_DEPLOY  # and three that opened its record
     assert (world.records("db"), world.records("web"), world.row("web").ticked) == (["success"], [], True)
     assert ["no room for its deploy now. The first run after 09:00 UTC" in one for one in said(world)] == [True]
 

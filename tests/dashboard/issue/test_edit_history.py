@@ -2,9 +2,9 @@
 
 import pytest
 
-from sluiceway.dashboard.body.building import LIMIT
+from sluiceway.dashboard.body.building import MAX_BODY_SIZE
 from sluiceway.dashboard.body.markers import Marker
-from sluiceway.dashboard.body.rows import row_text, units
+from sluiceway.dashboard.body.rows import format_row, utf16_length
 from tests.dashboard.github.standin import Died, GitHubServer, Person
 from tests.dashboard.test_settle import die
 from tests.dashboard.world import World
@@ -64,7 +64,7 @@ def test_edits_of_ours_that_follow_a_forged_row_do_not_make_it_ours(world: World
     ada.edit(1, calmed(world))
     for number in range(110):
         body = world.dashboard.body
-        world.github.write_body(1, f"{body.rstrip()}\n\nWrite {number}\n", was=body)
+        world.github.write_body(1, f"{body.rstrip()}\n\nWrite {number}\n", base=body)
     bob.tick(1, "**`web`**")
     assert "edited so often" in refused(world)
 
@@ -108,9 +108,9 @@ def test_a_forged_row_that_a_full_body_shortens_does_not_become_ours(
     """What a row says of its last deploy goes where a body is full, so that no text of the forged row is left."""
     row = world.row("web")
     keys = {**row.marker.keys, "failed": "2026-03-02T08:00Z", "failed-run": "1", "failed-why": "x" * 200}
-    forged = world.dashboard.body.replace(row.text(), row_text("- [ ] **`web`**: 1 update", Marker("row", keys)))
+    forged = world.dashboard.body.replace(row.text(), format_row("- [ ] **`web`**: 1 update", Marker("row", keys)))
     line = next(line for line in forged.split("\n") if "**`db`**" in line)
-    ada.edit(1, forged.replace(line, f"{line}\n  {'y' * (LIMIT - 100 - units(forged))}"))
+    ada.edit(1, forged.replace(line, f"{line}\n  {'y' * (MAX_BODY_SIZE - 100 - utf16_length(forged))}"))
     server.person("tom", "read").tick(1, "**`db`**")
     assert world.after_edit().code == 0
     assert "failed" not in world.row("web").text()
@@ -134,7 +134,7 @@ def test_why_a_deploy_failed_is_told_by_its_record(world: World, ada: Person) ->
     world.job("schedule")
     assert "The last deploy failed" in world.row("web").text()
     assert "display error" not in world.dashboard.body
-    assert why.why in world.row("db").text()
+    assert why.reason in world.row("db").text()
 
 
 @pytest.mark.parametrize("answer", ["a note", "a deploy"])

@@ -2,8 +2,8 @@
 
 from dataclasses import replace
 
-from sluiceway.dashboard.pull_requests.handover import Forecast, Unseen
-from sluiceway.dashboard.pull_requests.text import comment_text
+from sluiceway.dashboard.pull_requests.handover import Forecast, Unpreviewed
+from sluiceway.dashboard.pull_requests.text import format_comment
 from sluiceway.model.changes import Change, ShownValue
 from sluiceway.model.reasons import Reason
 from sluiceway.model.rows import Row
@@ -20,7 +20,7 @@ def forecast(*rows: Row, **more: object) -> Forecast:
 
 
 def text_of(given: Forecast, **settings: object) -> str:
-    return comment_text(given, replace(SETTINGS, **settings), "abcdef0" + "1" * 33, PREVIEW)
+    return format_comment(given, replace(SETTINGS, **settings), "abcdef0" + "1" * 33, PREVIEW)
 
 
 EVERY_FORM = forecast(
@@ -31,7 +31,7 @@ EVERY_FORM = forecast(
     anyway=(pending("web", Change("Secret/shop/legacy", "Secret", "shop/legacy", "delete")),),
     added=("mail", "dns"),
     removed=("cache",),
-    unseen=(Unseen("dns", "opentofu", "tool"), Unseen("prod/web", "helm", "skip")),
+    unseen=(Unpreviewed("dns", "opentofu", "tool"), Unpreviewed("prod/web", "helm", "skip")),
     shared="Makefile",
 )
 
@@ -41,5 +41,5 @@ def hostile(name: str) -> Forecast:
     changed = Change(name, name, name, "replace", (name,), (name,), values=(ShownValue(name, name, name),))
     row = pending(name, changed, UPDATE, notes=(name,), hash="0123456789abcdef", upkeep=True)
     failed = Row(name, name, "preview-failed", reason=Reason("tool-error", name, name))
-    unseen = (Unseen(name, name, "tool"),)
+    unseen = (Unpreviewed(name, name, "tool"),)
     return forecast(row, failed, anyway=(row,), added=(name,), removed=(name,), unseen=unseen, shared=name)

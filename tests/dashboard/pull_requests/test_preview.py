@@ -7,9 +7,9 @@ from dataclasses import replace
 import pytest
 
 from sluiceway.adapters.base import Preview
-from sluiceway.dashboard.pull_requests.attribution import FAILS_TOO, UNTOLD, Seen, attribute
+from sluiceway.dashboard.pull_requests.attribution import BASE_FAILS_TOO, BASE_UNKNOWN, SidePreview, attribute
 from sluiceway.dashboard.pull_requests.handover import Forecast
-from sluiceway.dashboard.scan.shard_file import load, load_as
+from sluiceway.dashboard.scan.shard_file import ShardFile, load_as
 from sluiceway.model.changes import Change, Diff, ShownValue
 from sluiceway.model.rows import Row
 from sluiceway.model.sealing import Seals
@@ -74,7 +74,7 @@ def test_only_what_the_pull_request_changes_is_its_own(repo):
     assert "A deploy would delete or replace objects: web (1 delete)" in outcome.log
     assert {row.hash for row in (*found.rows, *found.anyway)} == {None}
     assert "ash" not in outcome.out
-    assert load((repo.root.parent / "rows.json").read_text()) is None  # no scan takes it for a shard's
+    assert load_as(ShardFile, (repo.root.parent / "rows.json").read_text()) is None  # no scan takes it for a shard's
     assert git(repo.root, "status", "--porcelain") == ""
 
 
@@ -117,7 +117,7 @@ def test_a_default_branch_with_problems_takes_no_change_off_the_pull_request(rep
 
     _, found = forecast_of(repo, lambda: repo.declare("dashboard: {showValues: [data.k]}"))
 
-    assert [(row.stack, row.notes, row.changes[0].values) for row in found.rows] == [("web", (UNTOLD,), ())]
+    assert [(row.stack, row.notes, row.changes[0].values) for row in found.rows] == [("web", (BASE_UNKNOWN,), ())]
 
 
 def test_a_submodule_is_the_default_branchs_too_and_a_branch_that_is_up_to_date_needs_no_merge(repo):
@@ -173,10 +173,10 @@ def test_a_pull_request_into_another_branch_deploys_nothing_and_a_misspelt_tool_
 
 def seen(*changes, notes=(), digest=None, target=""):
     row = Row("web", "fake", "pending" if changes else "in-sync", "0" * 16, changes=changes, notes=notes)
-    return Seen(row, Seals({UPDATE.address: digest} if digest else {}, target=target))
+    return SidePreview(row, Seals({UPDATE.address: digest} if digest else {}, target=target))
 
 
-FAILED = Seen(Row("web", "fake", "preview-failed", reason=CONFLICT.reason))
+FAILED = SidePreview(Row("web", "fake", "preview-failed", reason=CONFLICT.reason))
 TAKEN_BACK = "takes back 1 change that the default branch has not deployed yet: delete ConfigMap/shop/old"
 BOTH = "the default branch has a change of ConfigMap/shop/settings waiting too: this row shows both as one"
 
@@ -192,9 +192,9 @@ BOTH = "the default branch has a change of ConfigMap/shop/settings waiting too: 
         (seen(UPDATE, digest="a"), seen(UPDATE, digest="a", target="another cluster"), ((UPDATE,), (BOTH,)), None),
         (seen(DELETE, UPDATE), seen(DELETE, UPDATE), ((UPDATE,), (BOTH,)), (DELETE,)),
         (seen(CREATE, notes=("old",)), seen(notes=("old",)), ((CREATE,), ("old",)), None),
-        (seen(CREATE), FAILED, ((CREATE,), (UNTOLD,)), None),
+        (seen(CREATE), FAILED, ((CREATE,), (BASE_UNKNOWN,)), None),
         (seen(), FAILED, None, None),
-        (FAILED, FAILED, ((), (FAILS_TOO,)), None),
+        (FAILED, FAILED, ((), (BASE_FAILS_TOO,)), None),
         (seen(), None, ((), ()), None),
     ],
 )

@@ -1,7 +1,7 @@
 """The comment's text: each form, names that do nothing, and GitHub's limit."""
 
-from sluiceway.dashboard.body import AIM
-from sluiceway.dashboard.body.rows import units
+from sluiceway.dashboard.body import TARGET_BODY_SIZE
+from sluiceway.dashboard.body.rows import utf16_length
 from sluiceway.model.changes import Change
 from tests.dashboard.body.boards import SETTINGS
 from tests.dashboard.body.rendering import OURS, rendered
@@ -56,7 +56,7 @@ def test_the_biggest_rows_give_way_those_of_the_default_branch_sooner_and_delete
 
     text = text_of(forecast(pending("big", DELETE, *updates(600)), pending("small", UPDATE), anyway=theirs))
 
-    assert units(text) <= AIM
+    assert utf16_length(text) <= TARGET_BODY_SIZE
     assert "1 row is shortened to fit here" in text
     assert "600 other changes, not listed here." in text
     assert "200 changes, not listed here." in text
@@ -66,10 +66,10 @@ def test_the_biggest_rows_give_way_those_of_the_default_branch_sooner_and_delete
 def test_stacks_for_which_there_is_no_room_are_counted_and_those_with_deletes_stay():
     rows = [pending(f"{n:0900}") for n in range(70)]
 
-    text = text_of(forecast(pending("!" * AIM), *rows, pending("zoo", DELETE)))
+    text = text_of(forecast(pending("!" * TARGET_BODY_SIZE), *rows, pending("zoo", DELETE)))
 
     listed = text.count("\n- **")
-    assert AIM - 6_000 < units(text) <= AIM
+    assert TARGET_BODY_SIZE - 6_000 < utf16_length(text) <= TARGET_BODY_SIZE
     assert f"- {72 - listed} more stacks, for which there is no room here" in text
     assert "**`zoo`**: **1 delete**" in text
     assert "**72 stacks**: 72 with changes." in text

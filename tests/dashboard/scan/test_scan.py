@@ -7,7 +7,7 @@ import pytest
 
 from sluiceway.dashboard.errors import Denied
 from sluiceway.dashboard.github import GitHub
-from sluiceway.dashboard.issue.writing import GONE
+from sluiceway.dashboard.issue.writing import BOX_GONE
 from sluiceway.model.results import Failure
 from tests.dashboard.github.standin import Fault, GitHubServer, InProcess, Person, over_http
 from tests.dashboard.world import Cluster, World
@@ -265,7 +265,7 @@ def test_a_tick_whose_row_has_no_box_any_more_is_answered_by_a_comment(
     assert (outcome.code, world.row("web").state, world.cluster.deploys) == (0, "in-sync", [])
     (comment,) = world.issue().comments
     assert f"Ticks that were cleared ([run {world.run.id}](" in comment.body
-    assert comment.body.endswith(f"\n\n- `web`: {GONE}")
+    assert comment.body.endswith(f"\n\n- `web`: {BOX_GONE}")
 
 
 def test_a_tick_that_meets_deploys_turned_off_is_answered_with_what_is_true(world: World, ada: Person) -> None:
@@ -321,7 +321,7 @@ def test_a_tick_is_not_lost_with_an_answer_and_what_is_written_after_it(world: W
     with world.workflow("push"):
         world.command("scan")
     assert world.states["web"] == "in-sync"
-    assert [comment.body.endswith(f"- `web`: {GONE}") for comment in world.issue().comments] == [True]
+    assert [comment.body.endswith(f"- `web`: {BOX_GONE}") for comment in world.issue().comments] == [True]
 
 
 def edit_once(world: World, edit: Callable[[], None]) -> Callable[[], None]:

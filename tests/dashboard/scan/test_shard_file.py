@@ -7,8 +7,8 @@ from typing import Any
 
 from pydantic import TypeAdapter
 
-from sluiceway.dashboard.body import Board, draw, scanned
-from sluiceway.dashboard.scan.shard_file import ShardFile, dump, load
+from sluiceway.dashboard.body import Board, apply_scan, draw_row
+from sluiceway.dashboard.scan.shard_file import ShardFile, dump, load_as
 from sluiceway.model.changes import Change, ShownValue
 from sluiceway.model.notes import SHARED_OBJECTS, VALUES_NOT_COVERED, Note, get_note_id
 from sluiceway.model.reasons import Reason
@@ -25,6 +25,10 @@ TIMES = '"began": "2026-03-02T08:00:00Z", "done": "2026-03-02T08:00:00Z", "sha":
 
 def part(rows: Sequence[Row]) -> ShardFile:
     return ShardFile(tuple(rows), BEGAN, DONE, "abc")
+
+
+def load(text: str) -> ShardFile | None:
+    return load_as(ShardFile, text)
 
 
 def readable_rows(dice):
@@ -214,8 +218,8 @@ def test_whatever_is_made_of_a_shard_is_none_or_is_drawn(rows: list[Row], dice) 
 
 
 def body_of(rows: tuple[Row, ...]) -> str:
-    fresh = [draw(row, SETTINGS, preview_url=PREVIEW) for row in rows]
-    return body(scanned(Board(), fresh, ROOT, known=[row.stack for row in rows], full=True).board)
+    fresh = [draw_row(row, SETTINGS, preview_url=PREVIEW) for row in rows]
+    return body(apply_scan(Board(), fresh, ROOT, known=[row.stack for row in rows], full=True).board)
 
 
 @for_all(readable_rows, dice_itself)

@@ -5,9 +5,9 @@ import pytest
 
 from sluiceway.commands.arguments import Arguments, UsageProblem
 from sluiceway.commands.github_run import Attempt, WorkflowRun
-from sluiceway.dashboard.body import Board, BodySettings, build
+from sluiceway.dashboard.body import Board, BodySettings, build_body
 from sluiceway.dashboard.errors import DashboardError
-from sluiceway.dashboard.workflow.events import Skip, work_for
+from sluiceway.dashboard.workflow.events import Skip, choose_work
 from tests.dashboard.world import World
 
 MAIN = "refs/heads/main"
@@ -15,13 +15,15 @@ QUEUE = "refs/heads/gh-readonly-queue/main/pr-7-4f2c9e1"
 
 
 def body() -> str:
-    built = build(Board(), BodySettings("https://github.example/octo/shop"))
+    built = build_body(Board(), BodySettings("https://github.example/octo/shop"))
     assert isinstance(built, str)
     return built
 
 
 def of(event: str, ref: str = MAIN, *, fork: bool = False, **payload: Any) -> Any:
-    return work_for(WorkflowRun("octo/shop", event=event, ref=ref, payload=payload, fork=fork, default_branch="main"))
+    return choose_work(
+        WorkflowRun("octo/shop", event=event, ref=ref, payload=payload, fork=fork, default_branch="main")
+    )
 
 
 def edited(**more: Any) -> dict[str, Any]:

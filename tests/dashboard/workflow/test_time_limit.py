@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from sluiceway.commands.init.workflow_text import workflow_text
-from sluiceway.dashboard.workflow.time_limit import VARIABLE, TimeLimit
+from sluiceway.dashboard.workflow.time_limit import JOB_MINUTES_VARIABLE, TimeLimit
 from sluiceway.processes import Command, ProcessRunner
 from sluiceway.processes.signals import CANCEL_SECONDS, Interrupted, handle_signals, seconds_left
 from sluiceway.workflows.time_limits import Limits, limits_of_job
@@ -52,7 +52,7 @@ def test_the_workflow_is_found_in_a_checkout_below_the_workspace(tmp_path: Path)
 def test_the_time_of_earlier_steps_counts(world: World, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     later = time.time() + 600
     monkeypatch.setattr(time, "time", lambda: later)
-    end = TimeLimit.of({VARIABLE: "60", "RUNNER_TEMP": str(tmp_path)}, world.now).end
+    end = TimeLimit.from_environment({JOB_MINUTES_VARIABLE: "60", "RUNNER_TEMP": str(tmp_path)}, world.now).end
 
     assert end is not None
     assert timedelta(minutes=49) < end - world.now() <= timedelta(minutes=50)
@@ -62,7 +62,7 @@ def test_files_that_an_earlier_job_left_do_not(world: World, tmp_path: Path, mon
     tomorrow = time.time() + 86_400
     monkeypatch.setattr(time, "time", lambda: tomorrow)
     (tmp_path / "of a container").touch()
-    end = TimeLimit.of({VARIABLE: "60", "RUNNER_TEMP": str(tmp_path)}, world.now).end
+    end = TimeLimit.from_environment({JOB_MINUTES_VARIABLE: "60", "RUNNER_TEMP": str(tmp_path)}, world.now).end
 
     assert end == world.now() + timedelta(hours=1)
 
@@ -99,16 +99,16 @@ def test_a_deploy_is_interrupted_ahead_of_the_limit(world: World, ada: Person) -
         (job,) = world.command("resolve").result["matrix"]
         frozen = world.now()
         world.now = lambda: frozen
-        outcome = world.command("apply", deployment=job["deployment"], **{VARIABLE: "0.02"})
+        outcome = world.command("apply", deployment=job["deployment"], **{JOB_MINUTES_VARIABLE: "0.02"})
 
     assert (outcome.code, world.records("web")) == (1, ["failure"])
     assert "Interrupted ahead of the job's limit of 0.02 minutes" in world.row("web").text()
 
 
 def test_a_wrong_variable_is_named(world: World) -> None:
-    outcome = world.job("schedule", **{VARIABLE: "soon"})
+    outcome = world.job("schedule", **{JOB_MINUTES_VARIABLE: "soon"})
 
-    assert (outcome.code, f"{VARIABLE} takes" in outcome.log) == (2, True)
+    assert (outcome.code, f"{JOB_MINUTES_VARIABLE} takes" in outcome.log) == (2, True)
 
 
 @pytest.mark.slow

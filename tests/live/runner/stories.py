@@ -10,7 +10,7 @@ import pytest
 from recorder import tools
 from recorder.clusters.local import LocalCluster
 from sluiceway.commands.init.command import WORKFLOW
-from sluiceway.dashboard.body import parse
+from sluiceway.dashboard.body import parse_body
 from tests.dashboard.github.standin import GitHubServer
 from tests.dashboard.pull_requests import checkouts
 from tests.github_actions.shipped import commented_in
@@ -54,7 +54,7 @@ def settings(repo: Repository, level: str) -> None:
 
 def state_of(repo: Repository) -> str:
     (issue,) = (one for one in repo.server.state.issues if one.author.kind == "Bot")
-    return parse(issue.body).rows["app"].state
+    return parse_body(issue.body).rows["app"].state
 
 
 def test_a_push_is_scanned_and_a_tick_deploys_it(repo: Repository, cluster: LocalCluster) -> None:

@@ -65,7 +65,7 @@ class InProcess:
 
     def client(self, clock: StandInClock | None = None) -> GitHub:
         """Return a client that sends through this."""
-        api = Api(self, clock or StandInClock(self.server.state.clock), Token(self.token).conceal)
+        api = Api(self, clock or StandInClock(self.server.state.clock), Token(self.token).mask)
         return GitHub(api, self.server.state.name)
 
 
