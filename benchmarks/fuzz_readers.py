@@ -34,10 +34,12 @@ from sluiceway.adapters.kubernetes.ignore_differences.paths import expand_path, 
 from sluiceway.adapters.kubernetes.managed_fields import PathTranslator
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.adapters.pulumi import changes as pulumi_changes
-from sluiceway.adapters.pulumi.output.events import Stream
-from sluiceway.adapters.pulumi.output.properties import Secrets
-from sluiceway.adapters.pulumi.output.state import Config, State, secrets_of_state
-from sluiceway.adapters.pulumi.project import project_file as projects
+from sluiceway.adapters.pulumi.changed_keys import add_shown_values
+from sluiceway.adapters.pulumi.output.events import EventStream
+from sluiceway.adapters.pulumi.output.resource_options import ResourceOptions
+from sluiceway.adapters.pulumi.output.secrets import Secrets
+from sluiceway.adapters.pulumi.output.state import Config, State, parse_state_secrets
+from sluiceway.adapters.pulumi.project import discovery, external_paths
 from sluiceway.config import git_ignore, reading
 from sluiceway.model.reasons import Reason
 from sluiceway.model.stacks import Stack
@@ -135,19 +137,20 @@ def _kubectl_diff(data: bytes) -> Iterator[str]:
 
 
 def _pulumi_events(data: bytes) -> Iterator[str]:
-    stream = Stream.of(data, "stdout")
+    stream = EventStream.parse(data, "stdout")
     try:
         # First, since a seed that is cut has no summary.
-        secrets = Secrets((*stream.begun, *stream.closed))
-        for it in pulumi_changes.planned(stream.closed, secrets):
-            pulumi_changes.with_values(it, secrets, lambda _path: True, lambda _value: False)
-        stream.check_whole()
+        secrets = Secrets((*stream.begun, *stream.finished))
+        hidden = pulumi_changes.HiddenChanges(ResourceOptions({}, None, stream.finished))
+        for planned in pulumi_changes.plan_changes(stream.finished, secrets, hidden):
+            add_shown_values(planned.change, planned.step, secrets, lambda _path: True, lambda _value: False)
+        stream.check_complete()
     except UnreadableOutput as error:
         yield error.expected
 
 
 def _pulumi_state(data: bytes) -> Iterator[str]:
-    for read in (State.of, Config.of, lambda printed: list(secrets_of_state(printed))):
+    for read in (State.parse, Config.parse, lambda printed: list(parse_state_secrets(printed))):
         try:
             read(data)
         except UnreadableOutput as error:
@@ -298,8 +301,10 @@ def _pulumi_project(data: bytes) -> Iterator[str]:
         (room() / ending / f"Pulumi.{ending}").write_bytes(data)
         (room() / ending / f"Pulumi.dev.{ending}").touch()
         stack = Stack(ending, ending, "pulumi", name="dev")
-        yield from (it.problem for it in (*projects.sightings(ending, room()), *projects.check(stack, room())))
-        projects.reads(stack, room())
+        yield from (
+            it.problem for it in (*discovery.find_stacks(ending, room()), *discovery.check_stack(stack, room()))
+        )
+        external_paths.find_external_globs(stack, room())
 
 
 def _git_ignore(data: bytes) -> Iterator[str]:

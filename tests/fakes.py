@@ -11,7 +11,7 @@ from typing import Any, Self
 
 from sluiceway.adapters.base import Adapter, FileProblem, Plan, Preview, Sighting, Workplace
 from sluiceway.adapters.options import Options
-from sluiceway.adapters.pulumi.project import project_file as projects
+from sluiceway.adapters.pulumi.project import discovery, project_file
 from sluiceway.adapters.registry import BUILT_IN
 from sluiceway.job_log.masking import Masker
 from sluiceway.model.changes import Change, Diff, Holder
@@ -175,13 +175,13 @@ class FindingAdapter(FakeAdapter):
     """Finds Pulumi's stacks as the real adapter does, and answers for them from its script."""
 
     tool: str = "pulumi"
-    marks = projects.PROJECT_FILES
+    marks = project_file.PROJECT_FILES
 
     def find(self, path: str, root: Path) -> list[Sighting]:
-        return projects.sightings(path, root)
+        return discovery.find_stacks(path, root)
 
     def check_files(self, stack: Stack, root: Path) -> list[FileProblem]:
-        return projects.check(stack, root)
+        return discovery.check_stack(stack, root)
 
     def install(self, monkeypatch: Any) -> Self:
         monkeypatch.setattr("tests.fakes.FINDING", self, raising=False)

@@ -32,7 +32,7 @@ PROBLEMS = (
     "adapters/opentofu/code/checks.py",
     "adapters/opentofu/options.py",
     "adapters/options.py",
-    "adapters/pulumi/project/project_file.py",
+    "adapters/pulumi/project/discovery.py",
     "config/*.py",
     "workflows/*.py",
     "yaml_errors.py",

@@ -1,397 +1,331 @@
-"""Folds the steps of a preview into changes: one for each resource, and one for each old object that waits to go."""
+"""Turns the steps of a preview into the changes of a row.
+
+Pulumi plans several steps for one resource: a replacement, for example, is a create, a replace and
+a delete. A row has one change for each resource, and one for each old object that an earlier
+replacement left behind.
+"""
 
 from collections import Counter, defaultdict
-from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import NamedTuple
 
 from sluiceway.adapters.errors import UnknownStep, UnreadableOutput
-from sluiceway.adapters.json_trees import Tree, as_list, as_mapping, as_string, get_child
-from sluiceway.adapters.pulumi.output.events import Step, is_provider, type_and_name
-from sluiceway.adapters.pulumi.output.properties import Secrets, has_unknown, marks, surely_differ
+from sluiceway.adapters.json_trees import as_mapping
+from sluiceway.adapters.pulumi.changed_keys import (
+    ChangedKey,
+    add_changed_keys,
+    find_changed_outputs,
+    find_changed_properties,
+    find_changed_settings,
+    find_new_secrets,
+    is_engine_provider,
+    secret_paths_in_state,
+)
+from sluiceway.adapters.pulumi.output.events import Step, resource_name, resource_type
+from sluiceway.adapters.pulumi.output.properties import has_unknown
 from sluiceway.adapters.pulumi.output.resource_options import TRIGGER, ResourceOptions
-from sluiceway.model.changes import Change, Edit, EditOp, Op, ShownValue, Tracking
-from sluiceway.model.order import natural_key, sorted_unique
+from sluiceway.adapters.pulumi.output.secrets import Secrets
+from sluiceway.model.changes import Change, Op, Tracking
+from sluiceway.model.order import sorted_unique
 from sluiceway.model.paths import Path, write_path
-from sluiceway.model.show_values import to_shown_value
 from sluiceway.model.text import join_names
-from sluiceway.model.trees import MISSING, changed_paths, get_at_path
 
-NOTHING_WRITTEN = ("same", "read", "discard", "refresh")
-"""The steps that touch no object."""
-OF_A_REPLACE = ("create-replacement", "import-replacement", "read-replacement")
-"""The steps that bring the new object of a replacement."""
+READ_ONLY_OPS = ("same", "read", "discard", "refresh")
+NEW_OBJECT_OPS = ("create-replacement", "import-replacement", "read-replacement")
+"""The steps of a replacement that bring the new object."""
+DYNAMIC_PROVIDER_INPUT = "__provider"
+"""The input that contains a dynamic provider's serialised code."""
+
+_OLD_OBJECT_OPS = ("delete-replaced", "discard-replaced")
+_MAX_NAMES_IN_NOTE = 3
+
+# Remarks say how a change is carried out. They are part of the seal, so changing one of these
+# strings would invalidate open approvals. To reword a note, add to _NOTE_BY_REMARK.
 DELETED_FIRST = "deleted before it is made anew"
-DYNAMIC_CODE = "__provider"
-"""The input that holds a dynamic provider's serialized code."""
+_LEFT_OVER = "an old object, left over from a replacement in an earlier deploy"
+_NO_LONGER_MANAGED = "only read from now on, and no longer managed"
+_RETAINED = "the old object is kept (retainOnDelete)"
+_WAS_ONLY_READ = "the old object was only read, and is kept"
+_TAINTED = "replaced because it is tainted"
+_WAS_NOT_READY = "did not become ready in an earlier deploy"
+_STATE_ONLY = "only the state changes"
+_HAS_UNKNOWNS = "some values are known only when deployed"
+_MAY_BE_UNCHANGED = f"{_HAS_UNKNOWNS}, and it may turn out unchanged"
+_RUNS_HOOKS = "the deploy runs its hooks ({})"
+_RUNS_DYNAMIC_PROVIDER = "the deploy runs the code of its dynamic provider"
 
-_OLD_GOES = ("delete-replaced", "discard-replaced")
-_KINDS: dict[str, EditOp] = {"add": "add", "delete": "remove"}
-_MOST = 3
+_NOTE_BY_REMARK: dict[str, str] = {}
+
+StepsByOp = dict[str, Step]
 
 
 @dataclass(frozen=True, slots=True)
-class Planned:
-    """A change, the step that has its states, and what a note says of it."""
+class PlannedChange:
+    """A change of the row, and the step that has its old and new state."""
 
     change: Change
     step: Step = field(repr=False)
     remarks: tuple[str, ...] = ()
     runs_code: bool = False
-    """Whether deploying it runs code of the project: a hook, a dynamic provider or a local plugin."""
-
-
-class Line(NamedTuple):
-    """A key that changes. ``path`` leads to a value that is no secret; ``forces``: it calls for a new object."""
-
-    key: str
-    op: EditOp = "change"
-    path: Path | None = None
-    forces: bool = False
-
-
-def named(urn: str, op: Op, tracking: Tracking | None = None) -> Change:
-    """Return a change of the resource ``urn``."""
-    return Change(urn, *type_and_name(urn), op, tracking=tracking)
+    """Whether deploying it runs the project's own hook, dynamic provider or plugin."""
 
 
 @dataclass(frozen=True, slots=True)
-class Hidden:
-    """What a deploy writes or runs although no step tells."""
+class HiddenChanges:
+    """What a deploy writes or runs although no step shows it."""
 
     options: ResourceOptions
     secret_outputs: Collection[str] = ()
-    """The stack's outputs that change behind their mark."""
+    """The stack's outputs whose secret value changes."""
     provider_settings: Mapping[str, Collection[str]] = field(default_factory=dict)
-    """By the URN of a default provider, the settings that change in the config files."""
+    """The settings that change in the config files, by the URN of their provider."""
     adds_secret_trigger: bool = False
     """Whether some resource gets the stack's first secret replacement trigger."""
     has_local_plugins: bool = False
 
 
-def planned(closed: Sequence[Step], secrets: Secrets, hidden: Hidden) -> list[Planned]:
-    """Return all that a deploy does. Raises :class:`UnreadableOutput`."""
-    steps, left_over = folded(step for step in closed if not _is_made_by_the_engine(step.urn))
-    was_marked: dict[str, set[Path]] = defaultdict(set)
-    for step in closed:  # a refresh may have dropped a mark that the state has
-        if step.op == "refresh" and step.has_marks:
-            was_marked[step.urn] |= _marks_in(step.old)
-    changes = [_left_over(address, step) for address, step in left_over.items()]
-    changes += _default_providers(closed, hidden.provider_settings)
-    roots = []
-    for urn, own in steps.items():
-        if root := next(
-            (step for op, step in own.items() if step.is_root and op != "refresh"), None
+class GroupedSteps(NamedTuple):
+    """The steps of a command, by the change that they belong to."""
+
+    by_urn: dict[str, StepsByOp]
+    leftovers: dict[str, Step]
+    """Deletes of old objects from earlier replacements, by their address on the row."""
+
+
+def plan_changes(
+    steps: Sequence[Step], secrets: Secrets, hidden: HiddenChanges
+) -> list[PlannedChange]:
+    """Return everything that a deploy of these finished steps does."""
+    grouped = group_steps(step for step in steps if not is_engine_provider(step.urn))
+    refreshed_secrets = _find_secret_paths_before_refresh(steps)
+
+    changes = [_plan_leftover(address, step) for address, step in grouped.leftovers.items()]
+    changes += _plan_default_providers(steps, hidden.provider_settings)
+    root_steps = []
+    for urn, steps_by_op in grouped.by_urn.items():
+        if root := _find_root_step(steps_by_op):
+            root_steps.append(root)
+        elif change := _plan_resource(
+            urn, steps_by_op, secrets, refreshed_secrets[urn], hidden.options
         ):
-            roots.append(root)
-        elif change := _resource(urn, own, secrets, was_marked[urn], hidden.options):
             changes.append(change)
-    for root in roots:
-        lines = [
-            *_outputs(root, hidden.secret_outputs),
-            *([Line(TRIGGER, "add")] if hidden.adds_secret_trigger else []),
-        ]
-        if root.op == "create" and not changes:
-            changes.append(Planned(named(root.urn, "create"), root))
-        elif root.op in ("same", "update") and lines:
-            changes.append(Planned(with_lines(named(root.urn, "update"), lines), root))
-        elif root.op not in ("create", "same", "update"):
-            raise UnknownStep(root.urn, (root.op,))
-    return [_with_code(change, hidden) for change in changes]
+
+    for root in root_steps:
+        if change := _plan_root(root, hidden, has_other_changes=bool(changes)):
+            changes.append(change)
+    return [_add_code_remarks(change, hidden) for change in changes]
 
 
-def _default_providers(
-    steps: Sequence[Step], settings: Mapping[str, Collection[str]]
-) -> Iterator[Planned]:
-    """Yield an update of each default provider whose settings change: a refresh uses those in the state."""
-    for step in {
-        step.urn: step for step in steps if step.op in ("same", "update", "replace")
-    }.values():
-        if _is_made_by_the_engine(step.urn) and (keys := settings.get(step.urn)):
-            yield Planned(
-                with_lines(named(step.urn, "update"), (Line(write_path((key,))) for key in keys)),
-                step,
-            )
-
-
-def _with_code(planned: Planned, hidden: Hidden) -> Planned:
-    """Return a change with a remark on each kind of the project's own code that runs when it is deployed."""
-    step, remarks = planned.step, []
-    if hooks := hidden.options.hooks_run_by(step, planned.change.op):
-        remarks.append(f"the deploy runs its hooks ({', '.join(hooks)})")
-    calls_provider = step.op not in ("same", "read") and not step.is_component
-    if calls_provider and any(
-        DYNAMIC_CODE in as_mapping(state.get("inputs")) for state in (step.old, step.new)
-    ):
-        remarks.append("the deploy runs the code of its dynamic provider")
-    runs_code = bool(remarks) or (calls_provider and hidden.has_local_plugins)
-    return replace(planned, remarks=(*planned.remarks, *remarks), runs_code=runs_code)
-
-
-def folded(steps: Iterable[Step]) -> tuple[dict[str, dict[str, Step]], dict[str, Step]]:
-    """Return the last step of each op by URN, and by address the deletes of old objects that nothing replaces now."""
+def group_steps(steps: Iterable[Step]) -> GroupedSteps:
+    """Group steps by resource. Of two steps with the same op, the last one counts."""
     steps = list(steps)
-    # A replacement under an alias has the new URN, and the delete of its old object the old one.
-    replaced = {
-        (as_string(it.old.get("urn")), as_string(it.old.get("id"))): it.urn
-        for it in steps
-        if it.op == "replace"
+    # If an alias renames a resource, its replace has the new URN and its delete the old one.
+    replacing_urns = {
+        (step.old_urn, step.old_id): step.urn for step in steps if step.op == "replace"
     }
-    declared = {it.urn for it in steps if it.new and it.op != "refresh"}
-    own: dict[str, dict[str, Step]] = defaultdict(dict)
-    left_over: dict[str, Step] = {}
-    times = Counter[str]()
+    declared_urns = {step.urn for step in steps if step.new and step.op != "refresh"}
+
+    by_urn: dict[str, StepsByOp] = defaultdict(dict)
+    leftovers: dict[str, Step] = {}
+    address_counts = Counter[str]()
     for step in steps:
-        old_id = as_string(step.old.get("id"))
-        urn = replaced.get((step.urn, old_id)) if step.op in _OLD_GOES else None
-        if (
-            step.op == "delete-replaced"
-            and urn is None
-            and not step.old.get("delete")
-            and step.urn not in declared
-        ):
-            # The program no longer has it, and it goes early because what it depends on is replaced.
-            own[step.urn]["delete"] = step
-        elif step.op == "delete-replaced" and (urn is None or step.op in own[urn]):
-            address = f"{step.urn}#{old_id}"
-            times[address] += 1
-            left_over[address if times[address] == 1 else f"{address}#{times[address]}"] = step
+        new_urn = None
+        if step.op in _OLD_OBJECT_OPS:
+            new_urn = replacing_urns.get((step.urn, step.old_id))
+
+        if step.op != "delete-replaced" or (new_urn and step.op not in by_urn[new_urn]):
+            by_urn[new_urn or step.urn][step.op] = step
+        elif new_urn is None and not step.old.get("delete") and step.urn not in declared_urns:
+            # The program dropped it, and it is deleted early because a dependency is replaced.
+            by_urn[step.urn]["delete"] = step
         else:
-            own[urn or step.urn][step.op] = step
-    return own, left_over
+            address = f"{step.urn}#{step.old_id}"
+            address_counts[address] += 1
+            if address_counts[address] > 1:
+                address = f"{address}#{address_counts[address]}"
+            leftovers[address] = step
+    return GroupedSteps(by_urn, leftovers)
 
 
-def _left_over(address: str, step: Step) -> Planned:
-    change = _delete(step)
-    change = replace(change, address=address, name=change.name + address.removeprefix(step.urn))
-    return Planned(
-        change, step, ("an old object, left over from a replacement in an earlier deploy",)
-    )
+def make_change(urn: str, op: Op, tracking: Tracking | None = None) -> Change:
+    return Change(urn, resource_type(urn), resource_name(urn), op, tracking=tracking)
 
 
-def _delete(step: Step) -> Change:
-    return (
-        named(step.urn, "none", "forget")
-        if step.old.get("retainOnDelete")
-        else named(step.urn, "delete")
-    )
+def describe_remarks(changes: Iterable[PlannedChange]) -> Iterator[str]:
+    """Yield one note for each remark, which names the changes that have it."""
+    names_by_remark: dict[str, list[str]] = defaultdict(list)
+    for planned in changes:
+        for remark in planned.remarks:
+            names_by_remark[remark].append(f"{planned.change.type} {planned.change.name}")
+
+    for remark in sorted(names_by_remark):
+        names = join_names(sorted_unique(names_by_remark[remark]), _MAX_NAMES_IN_NOTE)
+        yield f"{names}: {_NOTE_BY_REMARK.get(remark, remark)}"
 
 
-def _resource(
+def _find_secret_paths_before_refresh(steps: Sequence[Step]) -> dict[str, set[Path]]:
+    """Return each resource's secret paths in the state, since a refresh may drop their marks."""
+    paths_by_urn: dict[str, set[Path]] = defaultdict(set)
+    for step in steps:
+        if step.op == "refresh" and step.may_have_secrets:
+            paths_by_urn[step.urn] |= secret_paths_in_state(step.old)
+    return paths_by_urn
+
+
+def _find_root_step(steps_by_op: StepsByOp) -> Step | None:
+    for op, step in steps_by_op.items():
+        if step.is_root and op != "refresh":
+            return step
+    return None
+
+
+def _plan_root(
+    root: Step, hidden: HiddenChanges, *, has_other_changes: bool
+) -> PlannedChange | None:
+    if root.op == "create":
+        return None if has_other_changes else PlannedChange(make_change(root.urn, "create"), root)
+    if root.op not in ("same", "update"):
+        raise UnknownStep(root.urn, (root.op,))
+
+    keys = list(find_changed_outputs(root, hidden.secret_outputs))
+    if hidden.adds_secret_trigger:
+        keys.append(ChangedKey(TRIGGER, "add"))
+    if not keys:
+        return None
+    return PlannedChange(add_changed_keys(make_change(root.urn, "update"), keys), root)
+
+
+def _plan_default_providers(
+    steps: Sequence[Step], settings_by_urn: Mapping[str, Collection[str]]
+) -> Iterator[PlannedChange]:
+    """Yield an update for each default provider with new settings, which later refreshes use."""
+    last_steps = {step.urn: step for step in steps if step.op in ("same", "update", "replace")}
+    for urn, step in last_steps.items():
+        if is_engine_provider(urn) and settings_by_urn.get(urn):
+            keys = [ChangedKey(write_path((name,))) for name in settings_by_urn[urn]]
+            yield PlannedChange(add_changed_keys(make_change(urn, "update"), keys), step)
+
+
+def _plan_leftover(address: str, step: Step) -> PlannedChange:
+    change = _delete_or_forget(step)
+    id_suffix = address.removeprefix(step.urn)
+    change = replace(change, address=address, name=change.name + id_suffix)
+    return PlannedChange(change, step, (_LEFT_OVER,))
+
+
+def _plan_resource(
     urn: str,
-    own: dict[str, Step],
+    steps_by_op: StepsByOp,
     secrets: Secrets,
-    was_marked: set[Path],
+    old_secret_paths: set[Path],
     options: ResourceOptions,
-) -> Planned | None:
-    """Return the one change that the steps of a URN make together, if any."""
-    ops = {op for op in own if op not in NOTHING_WRITTEN}
+) -> PlannedChange | None:
+    """Return the one change that a resource's steps make together, if any."""
+    _check_ops(urn, steps_by_op)
+    if step := steps_by_op.get("create"):
+        return PlannedChange(make_change(urn, "create"), step, _remarks_on_unknowns(step))
+    if step := steps_by_op.get("delete"):
+        return PlannedChange(_delete_or_forget(step), step)
+
+    for op in ("replace", "update", "import", "same"):
+        if step := steps_by_op.get(op):
+            return _plan_kept_resource(step, steps_by_op, secrets, old_secret_paths, options)
+
+    step = steps_by_op.get("read")
+    if step and step.gives_up_ownership:
+        return PlannedChange(make_change(urn, "none", "forget"), step, (_NO_LONGER_MANAGED,))
+    return None
+
+
+def _check_ops(urn: str, steps_by_op: StepsByOp) -> None:
+    """Fail on an unknown step, and on steps that don't add up to one change."""
+    ops = set(steps_by_op).difference(READ_ONLY_OPS)
     if "replace" in ops:
-        ops.difference_update(OF_A_REPLACE, _OLD_GOES)
-    if unknown := ops - {"create", "update", "replace", "delete", "import"}:
-        raise UnknownStep(urn, tuple(sorted(unknown)))
-    if len(ops - {"import"}) > 1 or (ops & {"create", "delete"} and "import" in ops):
+        ops.difference_update(NEW_OBJECT_OPS, _OLD_OBJECT_OPS)
+    if unknown_ops := ops - {"create", "update", "replace", "delete", "import"}:
+        raise UnknownStep(urn, tuple(sorted(unknown_ops)))
+    if len(ops) > 1 and ops not in ({"import", "update"}, {"import", "replace"}):
         raise UnreadableOutput(urn, "steps that make one change")
-    if "create" in ops:
-        return Planned(named(urn, "create"), own["create"], _of_unknowns(own["create"]))
-    if "delete" in ops:
-        return Planned(_delete(own["delete"]), own["delete"])
-    step = own.get("replace") or own.get("update") or own.get("import") or own.get("same")
-    if step is None:
-        return _let_go(own.get("read"))
-    change = _kept(step, own, secrets, was_marked, options)
-    return Planned(change, step, (*_remarks(step, own), *_of_unknowns(step))) if change else None
 
 
-def _let_go(read: Step | None) -> Planned | None:
-    """Return the change of an object that the stack owns, and that the program now only reads."""
-    if read is None or not read.lets_go:
-        return None
-    return Planned(
-        named(read.urn, "none", "forget"), read, ("only read from now on, and no longer managed",)
-    )
-
-
-def _kept(
+def _plan_kept_resource(
     step: Step,
-    own: dict[str, Step],
+    steps_by_op: StepsByOp,
     secrets: Secrets,
-    was_marked: set[Path],
+    old_secret_paths: set[Path],
     options: ResourceOptions,
-) -> Change | None:
-    """Return the change of a resource that is there before and after."""
-    is_imported = "import" in own or "import-replacement" in own
-    lines = [] if is_imported else list(_settings(step, options))
+) -> PlannedChange | None:
+    """Return the change of a resource that exists both before and after the deploy."""
+    is_imported = "import" in steps_by_op or "import-replacement" in steps_by_op
+    keys = [] if is_imported else list(find_changed_settings(step, options))
     if step.op in ("update", "replace"):
-        lines += lines_of(step, secrets)
-        # Where it is replaced along with what it depends on, only the create says for which keys.
-        lines += lines_of(own["create-replacement"], secrets) if "create-replacement" in own else ()
+        keys += find_changed_properties(step, secrets)
+        # If a dependency forces the replacement, only the create step names the keys.
+        if create_step := steps_by_op.get("create-replacement"):
+            keys += find_changed_properties(create_step, secrets)
     elif not is_imported:
-        lines += _now_secret(step, secrets, was_marked)
-    before = as_string(step.old.get("urn"))
-    tracking: Tracking | None = (
-        "import" if is_imported else "move" if before not in ("", step.urn) else None
-    )
-    op: Op = (
-        "replace" if step.op == "replace" else "update" if step.op == "update" or lines else "none"
-    )
-    if op == "none" and tracking is None:
+        keys += find_new_secrets(step, secrets, old_secret_paths)
+
+    op: Op = "replace"
+    if step.op != "replace":
+        op = "update" if step.op == "update" or keys else "none"
+        keys = [key._replace(forces_replace=False) for key in keys]
+
+    if is_imported:
+        change = make_change(step.urn, op, "import")
+    elif step.old_urn not in ("", step.urn):
+        change = replace(make_change(step.urn, op, "move"), previous_address=step.old_urn)
+    elif op != "none":
+        change = make_change(step.urn, op)
+    else:
         return None
-    change = replace(
-        named(step.urn, op, tracking), previous_address=before if tracking == "move" else None
-    )
-    return with_lines(
-        change, lines if op == "replace" else [it._replace(forces=False) for it in lines]
-    )
+
+    remarks = (*_remarks_on_old_object(step, steps_by_op), *_remarks_on_unknowns(step))
+    return PlannedChange(add_changed_keys(change, keys), step, remarks)
 
 
-def lines_of(step: Step, secrets: Secrets) -> list[Line]:
-    """Return the keys that the provider says differ. One that names none is taken at the inputs."""
-    kinds = {
-        key: as_string(get_child(it, "diffKind"))
-        for key, it in as_mapping(step.metadata.get("detailedDiff")).items()
-    }
-    kinds = kinds or dict.fromkeys(map(as_string, as_list(step.metadata.get("diffs"))), "")
-    if not kinds and not step.metadata.get("keys"):
-        differing = changed_paths(
-            as_mapping(step.old.get("inputs")), as_mapping(step.new.get("inputs"))
-        )
-        kinds = {write_path(path[:1]): "" for path in differing}
-    lines = []
-    for written, kind in kinds.items():
-        key = secrets.key(step.urn, written)
-        is_cut = key.path is None and key.written != written
-        op = "change" if is_cut else _KINDS.get(kind.partition("-")[0], "change")
-        lines.append(Line(key.written, op, key.path, kind.endswith("-replace")))
-    if not any(it.forces for it in lines):
-        forcing = (
-            secrets.key(step.urn, as_string(key)) for key in as_list(step.metadata.get("keys"))
-        )
-        lines += [Line(key.written, path=key.path, forces=True) for key in forcing]
-    # those are the provider's own
-    return [it for it in lines if not it.key.startswith("__")] or lines
+def _delete_or_forget(step: Step) -> Change:
+    if step.old.get("retainOnDelete"):
+        return make_change(step.urn, "none", "forget")
+    return make_change(step.urn, "delete")
 
 
-def _settings(step: Step, options: ResourceOptions) -> Iterator[Line]:
-    """Yield the settings that a deploy writes to the state, also where it leaves the object alone."""
-    for name in ("protect", "retainOnDelete"):
-        if bool(step.old.get(name)) != bool(step.new.get(name)):
-            yield Line(name, "add" if step.new.get(name) else "remove")
-    if _provider(step.old.get("provider")) != _provider(step.new.get("provider")):
-        yield Line("provider")
-    if as_string(step.old.get("parent")) != as_string(step.new.get("parent")):
-        yield Line("parent")
-    for option in options.changes(step):
-        yield Line(option.name, option.op, forces=option.forces_replace)
-
-
-def _provider(reference: object) -> str:
-    """Return the URN of a provider that the program names. A default one changes with its version, and is no change."""
-    urn = as_string(reference).rpartition("::")[0]
-    return "" if _is_made_by_the_engine(urn) else urn
-
-
-def _is_made_by_the_engine(urn: str) -> bool:
-    """Tell a default provider from one that the program names, such as ``default-region``."""
-    name = type_and_name(urn)[1]
-    return is_provider(urn) and (name == "default" or name.startswith("default_"))
-
-
-def _marks_in(state: Tree) -> set[Path]:
-    return {(part, *path) for part in ("inputs", "outputs") for path in marks(state.get(part))}
-
-
-def _now_secret(step: Step, secrets: Secrets, was_marked: set[Path]) -> Iterator[Line]:
-    """Yield what the state holds in the clear until a deploy encrypts it."""
-    is_same = all(step.old.get(part) == step.new.get(part) for part in ("inputs", "outputs"))
-    if is_same or step.is_component or not step.has_marks:
-        return
-    was_marked = was_marked | _marks_in(step.old)
-    for path in _marks_in(step.new) - was_marked:
-        is_new = not any(path[:end] in was_marked for end in range(len(path)))
-        if is_new and get_at_path(step.old, path) is not MISSING:
-            yield Line(secrets.key(step.urn, write_path(path[1:])).written)
-
-
-def _outputs(root: Step, secret_outputs: Collection[str]) -> Iterator[Line]:
-    """Yield the stack's outputs that change. One that is not known yet follows from a change on the row."""
-    old, new = as_mapping(root.old.get("outputs")), as_mapping(root.new.get("outputs"))
-    for name in {**old, **new}:
-        op: EditOp = (
-            "add" if old.get(name) is None else "remove" if new.get(name) is None else "change"
-        )
-        is_added = op == "add" and new.get(name) is not None
-        if is_added or surely_differ(old.get(name), new.get(name)) or name in secret_outputs:
-            yield Line(write_path(("outputs", name)), op)
-
-
-def with_lines(change: Change, lines: Iterable[Line]) -> Change:
-    """Return ``change`` with these keys."""
-    lines = list(lines)
-    edits = {it.key: Edit(it.op, it.key, (it.key,)) for it in reversed(lines)}
-    return replace(
-        change,
-        changed_keys=sorted_unique(edits),
-        replace_keys=sorted_unique(it.key for it in lines if it.forces),
-        edits=tuple(sorted(edits.values(), key=lambda it: natural_key(it.path))),
-    )
-
-
-def with_values(
-    it: Planned, secrets: Secrets, shows: Callable[[str], bool], hides: Callable[[object], bool]
-) -> Change:
-    """Return a change with those of its inputs that ``dashboard.showValues`` names, unless ``hides`` objects."""
-    if (
-        it.step.op not in ("update", "replace")
-        or it.step.is_root
-        or not any(map(shows, it.change.changed_keys))
-    ):
-        return it.change
-    values: dict[str, ShownValue] = {}
-    for line in lines_of(it.step, secrets):
-        if line.path is not None and shows(line.key):
-            sides = [
-                get_at_path(state.get("inputs"), line.path) for state in (it.step.old, it.step.new)
-            ]
-            is_open = not any(secrets.in_value(side) or hides(side) for side in sides)
-            if is_open and sides[0] != sides[1] and (value := to_shown_value(line.key, *sides)):
-                values[line.key] = value
-    edits = (
-        replace(edit, values=(values[edit.path],)) if edit.path in values else edit
-        for edit in it.change.edits
-    )
-    return replace(it.change, values=tuple(values.values()), edits=tuple(edits))
-
-
-def _remarks(step: Step, own: dict[str, Step]) -> Iterator[str]:
+def _remarks_on_old_object(step: Step, steps_by_op: StepsByOp) -> Iterator[str]:
+    delete_step = steps_by_op.get("delete-replaced")
     if step.op == "replace" and step.old.get("retainOnDelete"):
-        yield "the old object is kept (retainOnDelete)"
+        yield _RETAINED
     elif step.op == "replace" and step.old.get("external"):
-        yield "the old object was only read, and is kept"
-    # The old object is flagged once the new one is there.
-    elif "delete-replaced" in own and not own["delete-replaced"].old.get("delete"):
+        yield _WAS_ONLY_READ
+    elif delete_step and not delete_step.old.get("delete"):
+        # Pulumi sets that flag on the old object only once the new one exists.
         yield DELETED_FIRST
+
     if step.op == "replace" and step.old.get("taint"):
-        yield "replaced because it is tainted"
+        yield _TAINTED
     if step.op == "update" and step.old.get("initErrors"):
-        yield "did not become ready in an earlier deploy"
-    if step.op == "same" and as_string(step.old.get("urn")) == step.urn:
-        yield "only the state changes"
+        yield _WAS_NOT_READY
+    if step.op == "same" and step.old_urn == step.urn:
+        yield _STATE_ONLY
 
 
-def _of_unknowns(step: Step) -> tuple[str, ...]:
+def _remarks_on_unknowns(step: Step) -> tuple[str, ...]:
     if step.op == "same" or not has_unknown(step.new.get("inputs")):
         return ()
-    may_stay = ", and it may turn out unchanged" if step.old else ""
-    return (f"some values are known only when deployed{may_stay}",)
+    return (_MAY_BE_UNCHANGED,) if step.old else (_HAS_UNKNOWNS,)
 
 
-def notes(changes: Iterable[Planned]) -> Iterator[str]:
-    """Yield one note for all the changes that a remark is true of."""
-    names: dict[str, list[str]] = defaultdict(list)
-    for it in changes:
-        for remark in it.remarks:
-            names[remark].append(f"{it.change.type} {it.change.name}")
-    return (
-        f"{join_names(sorted_unique(names[remark]), _MOST)}: {remark}" for remark in sorted(names)
-    )
+def _add_code_remarks(planned: PlannedChange, hidden: HiddenChanges) -> PlannedChange:
+    """Record which of the project's own code runs when this change is deployed."""
+    step = planned.step
+    remarks = []
+    if hooks := hidden.options.find_hooks(step, planned.change.op):
+        remarks.append(_RUNS_HOOKS.format(", ".join(hooks)))
+
+    calls_provider = step.op not in ("same", "read") and not step.is_component
+    input_names = {*as_mapping(step.old.get("inputs")), *as_mapping(step.new.get("inputs"))}
+    if calls_provider and DYNAMIC_PROVIDER_INPUT in input_names:
+        remarks.append(_RUNS_DYNAMIC_PROVIDER)
+
+    runs_code = bool(remarks) or (calls_provider and hidden.has_local_plugins)
+    return replace(planned, remarks=(*planned.remarks, *remarks), runs_code=runs_code)

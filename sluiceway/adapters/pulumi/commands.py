@@ -1,4 +1,4 @@
-"""Every command line of a stack, the environment that it runs in, and the oldest Pulumi that is served."""
+"""Builds every Pulumi command line, with the environment that it runs in."""
 
 from collections.abc import Callable
 from dataclasses import replace
@@ -8,35 +8,33 @@ from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.exits import abnormal_end_reason
 from sluiceway.adapters.private_files import private_tmpdir_env
-from sluiceway.adapters.versions import (
-    VersionRequirement,
-    parse_version,
-)
+from sluiceway.adapters.versions import VersionRequirement, parse_version
 from sluiceway.processes import Command, Outcome
 
-_ALWAYS = {"PULUMI_ENABLE_STREAMING_JSON_PREVIEW": "true", "PULUMI_SKIP_UPDATE_CHECK": "true"}
-"""With the first, a preview prints its events like a deploy."""
-_WITH_DOCUMENT = _ALWAYS | {
-    "PULUMI_ENABLE_STREAMING_JSON_PREVIEW": "false",
-    "PULUMI_DEBUG_COMMANDS": "true",
+SECRET_TRIGGER_PANIC = "panic: attempt to encrypt value"  # noqa: S105 - an error message
+"""Pulumi crashes with this if it has to print a secret ``replacementTrigger`` in a document."""
+_PANIC_EXIT_CODE = 2
+
+_BASE_ENV = {
+    # A preview then prints a stream of events, like a deploy.
+    "PULUMI_ENABLE_STREAMING_JSON_PREVIEW": "true",
+    "PULUMI_SKIP_UPDATE_CHECK": "true",
 }
-"""A preview prints one document, and takes ``--event-log`` as it does for Pulumi's Automation API."""
-_KEY_FROM_STATE = {"PULUMI_FALLBACK_TO_STATE_SECRETS_MANAGER": "true"}
-"""A stack file without a key gets that of the state, and not a new one that fits any passphrase."""
+# A preview then prints one document, and accepts --event-log as it does for the Automation API.
+_DOCUMENT_ENV = {"PULUMI_ENABLE_STREAMING_JSON_PREVIEW": "false", "PULUMI_DEBUG_COMMANDS": "true"}
+# A stack file without a key then gets the state's key, and not a new one that fits any passphrase.
+_KEY_FROM_STATE_ENV = {"PULUMI_FALLBACK_TO_STATE_SECRETS_MANAGER": "true"}
 
-SECRET_TRIGGER_PANIC = "panic: attempt to encrypt value"  # noqa: S105 - a message
-"""How Pulumi crashes when it puts a secret ``replacementTrigger`` into a preview's document."""
-_PANIC_CODE = 2
-
-_NEVER = (
+_REMOVED_VARIABLES = (
+    # These can set any flag, including --target.
     "PULUMI_OPTION_*",
     "PULUMI_ENABLE_LEGACY_DIFF",
     "PULUMI_ENABLE_LEGACY_REFRESH_DIFF",
     "PULUMI_EXPERIMENTAL",
     "PULUMI_CONTINUE_ON_ERROR",
+    # This writes secrets to a file that stays behind.
     "PULUMI_DEBUG_GRPC",
 )
-"""The first sets any flag, ``--target`` too. The last writes secrets to a file that stays."""
 
 _REQUIRED_VERSION = VersionRequirement(
     tool="Pulumi",
@@ -48,145 +46,135 @@ _REQUIRED_VERSION = VersionRequirement(
 )
 
 
-def version_command(root: Path) -> Command:
-    """Return the command that prints the version."""
-    return Command(("pulumi", "version"), root, _ALWAYS, without=_NEVER)
+def version(root: Path) -> Command:
+    return Command(("pulumi", "version"), root, _BASE_ENV, without=_REMOVED_VARIABLES)
 
 
 def check_version_output(outcome: Outcome) -> None:
-    """Raise `StepFailed` unless `version_command` printed a supported version on a line."""
+    """Raise ``StepFailed`` unless ``pulumi version`` printed a supported version on some line."""
     if reason := abnormal_end_reason(outcome, "pulumi version", "pulumi"):
         raise StepFailed(reason)
     lines = outcome.stdout.decode("utf-8", "replace").splitlines()
-    versions = (parse_version(line) for line in lines)
-    _REQUIRED_VERSION.check(next((version for version in versions if version), None))
+    first_version = next(filter(None, map(parse_version, lines)), None)
+    _REQUIRED_VERSION.check(first_version)
 
 
 def preview(
-    place: Workplace, plan: Path, config_file: Path | None, *, refresh: bool, document: bool
+    workplace: Workplace, plan: Path, config_file: Path | None, *, refresh: bool, document: bool
 ) -> Command:
-    """Return the preview, which saves its ``plan``. With ``refresh`` it is that of a repair.
+    """Return a preview that saves ``plan``. With ``refresh`` it previews a repair.
 
-    With ``document`` it prints the resources' options, and writes its events to a file beside the plan.
+    With ``document`` it prints the resources' options, and writes its events to a file instead.
     """
-    command = _command(place, ("preview", "--json"), *_refresh_flag(refresh))
-    command = replace(command, appended=(plan,))
-    command = _with_config_file(_with_file(command, "--save-plan", plan), config_file)
+    command = _stack_command(workplace, "preview", "--json", refresh=refresh)
+    command = _add_file_flag(command, "--save-plan", plan)
+    command = _add_config_file(command, config_file)
     if not document:
-        return command
-    command = _with_file(command, "--event-log", event_log(plan))
+        return replace(command, appended=(plan,))
+
+    command = _add_file_flag(command, "--event-log", event_log_path(plan))
     return replace(
         command,
         argv=(*command.argv, "--show-sames", "--show-replacement-steps"),
-        env={**command.env, **_WITH_DOCUMENT},
-        appended=(event_log(plan), plan),
-        crash_code=_PANIC_CODE,
+        env={**command.env, **_DOCUMENT_ENV},
+        appended=(event_log_path(plan), plan),
+        crash_code=_PANIC_EXIT_CODE,
         cut_all=(SECRET_TRIGGER_PANIC,),
         chatter=(SECRET_TRIGGER_PANIC,),
     )
 
 
-def event_log(plan: Path) -> Path:
-    """Return the file for the events of the preview that saves ``plan``."""
+def event_log_path(plan: Path) -> Path:
     return plan.with_name(f"{plan.name}-events")
 
 
-def preview_for_a_person(place: Workplace, config_file: Path | None) -> Command:
-    """Return the preview whose text is shown. Stack outputs may hold secrets that nobody marked."""
-    command = _command(place, ("preview", "--diff", "--suppress-outputs"))
-    return replace(_with_config_file(command, config_file), shown=True)
+def diff(workplace: Workplace, config_file: Path | None) -> Command:
+    """Return the preview for the user. It omits outputs, which may be unmarked secrets."""
+    command = _stack_command(workplace, "preview", "--diff", "--suppress-outputs")
+    return replace(_add_config_file(command, config_file), shown=True)
 
 
-def refresh(place: Workplace, config_file: Path | None) -> Command:
-    """Return the command that reads every object. It writes nothing, and takes no lock."""
-    return _with_config_file(_command(place, ("refresh", "--preview-only", "--json")), config_file)
+def refresh(workplace: Workplace, config_file: Path | None) -> Command:
+    """Return the command that reads every object. It writes nothing and takes no lock."""
+    command = _stack_command(workplace, "refresh", "--preview-only", "--json")
+    return _add_config_file(command, config_file)
 
 
 def up(
-    place: Workplace,
+    workplace: Workplace,
     plan: Path | None,
     config_file: Path | None,
-    watch: Callable[[str], None],
+    on_line: Callable[[str], None],
     *,
     refresh: bool,
 ) -> Command:
-    """Return the deploy, which is held to ``plan``."""
-    command = _command(place, ("up", "--yes", "--skip-preview", "--json"), *_refresh_flag(refresh))
-    command = _with_config_file(
-        _with_file(command, "--plan", plan) if plan else command, config_file
-    )
-    return replace(command, watch=watch, writes=True, cut_all=("violates plan",))
+    """Return the deploy. With a ``plan``, Pulumi stops at the first step that departs from it."""
+    command = _stack_command(workplace, "up", "--yes", "--skip-preview", "--json", refresh=refresh)
+    if plan:
+        command = _add_file_flag(command, "--plan", plan)
+    command = _add_config_file(command, config_file)
+    # The error for a violated plan goes on to quote both values.
+    return replace(command, watch=on_line, writes=True, cut_all=("violates plan",))
 
 
-def config(place: Workplace, config_file: Path | None) -> Command:
-    """Return the command that prints the stack's config, decrypted."""
-    return quietly(
-        _with_config_file(_command(place, ("config", "--json", "--show-secrets")), config_file)
-    )
+def config(workplace: Workplace, config_file: Path | None) -> Command:
+    """Return the command that prints the stack's decrypted config."""
+    command = _stack_command(workplace, "config", "--json", "--show-secrets")
+    return silence(_add_config_file(command, config_file))
 
 
-def decrypt(place: Workplace, secrets_file: Path) -> Command:
-    """Return the command that decrypts the ciphertexts of a private stack file."""
-    return _with_file(config(place, None), "--config-file", secrets_file)
+def decrypt(workplace: Workplace, secrets_file: Path) -> Command:
+    """Return the command that decrypts the ciphertexts in a private stack file."""
+    return _add_file_flag(config(workplace, None), "--config-file", secrets_file)
 
 
-def export(place: Workplace, *, decrypted: bool = False) -> Command:
+def export(workplace: Workplace, *, decrypted: bool = False) -> Command:
     """Return the command that prints the state."""
-    return quietly(
-        _command(place, ("stack", "export", *(("--show-secrets",) if decrypted else ())))
-    )
+    flags = ["--show-secrets"] if decrypted else []
+    return silence(_stack_command(workplace, "stack", "export", *flags))
 
 
-def export_for_outputs(place: Workplace, stack: str) -> Command:
-    """Return the command that prints the decrypted state of ``stack``, which may be another one."""
-    command = export(place, decrypted=True)
-    return replace(command, argv=(*command.argv[:-1], f"--stack={stack}"))
+def export_for_outputs(workplace: Workplace, stack_name: str) -> Command:
+    """Return the command that prints the decrypted state of any stack."""
+    command = export(workplace, decrypted=True)
+    *arguments, _own_stack_flag = command.argv
+    return replace(command, argv=(*arguments, f"--stack={stack_name}"))
 
 
-def whoami(place: Workplace) -> Command:
-    """Return the command that names the project's backend."""
-    return quietly(
-        Command(
-            ("pulumi", "whoami", "--json", "--non-interactive"), place.directory, _ALWAYS, _NEVER
-        )
-    )
+def whoami(workplace: Workplace) -> Command:
+    """Return the command that prints the project's backend."""
+    argv = ("pulumi", "whoami", "--json", "--non-interactive")
+    return silence(Command(argv, workplace.directory, _BASE_ENV, without=_REMOVED_VARIABLES))
 
 
-def quietly(command: Command) -> Command:
-    """Keep a command's stderr out of the job log: it may fail, or another one reports the same."""
+def silence(command: Command) -> Command:
+    """Keep stderr out of the job log, if the command may fail or repeats another's error."""
     return replace(command, tried=True)
 
 
-def _refresh_flag(refresh: bool) -> tuple[str, ...]:
-    return ("--refresh",) if refresh else ()
+def _stack_command(workplace: Workplace, *arguments: str, refresh: bool = False) -> Command:
+    argv = ["pulumi", *arguments, "--non-interactive", "--color=never"]
+    argv.append(f"--stack={workplace.stack.name}")
+    if refresh:
+        argv.append("--refresh")
+    tmpdir_env = private_tmpdir_env(workplace.private)
+    return Command(
+        tuple(argv),
+        workplace.directory,
+        _BASE_ENV,
+        without=(*_REMOVED_VARIABLES, *tmpdir_env),
+        tuning=tmpdir_env,
+    )
 
 
-def _with_file(command: Command, flag: str, file: Path) -> Command:
+def _add_file_flag(command: Command, flag: str, file: Path) -> Command:
+    """Add a flag that names a private file, which recordings replace with a placeholder."""
     placeholders = {**command.placeholders, f"<{file.name}>": str(file)}
     return replace(command, argv=(*command.argv, f"{flag}={file}"), placeholders=placeholders)
 
 
-def _with_config_file(command: Command, config_file: Path | None) -> Command:
+def _add_config_file(command: Command, config_file: Path | None) -> Command:
     if config_file is None:
         return command
-    return replace(
-        _with_file(command, "--config-file", config_file), env={**command.env, **_KEY_FROM_STATE}
-    )
-
-
-def _command(place: Workplace, words: tuple[str, ...], *last: str) -> Command:
-    tuning = private_tmpdir_env(place.private)
-    return Command(
-        (
-            "pulumi",
-            *words,
-            "--non-interactive",
-            "--color=never",
-            f"--stack={place.stack.name}",
-            *last,
-        ),
-        place.directory,
-        _ALWAYS,
-        without=(*_NEVER, *tuning),
-        tuning=tuning,
-    )
+    command = _add_file_flag(command, "--config-file", config_file)
+    return replace(command, env={**command.env, **_KEY_FROM_STATE_ENV})

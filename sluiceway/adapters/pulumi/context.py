@@ -1,37 +1,41 @@
-"""What is known of a stack besides its previews."""
+"""The project, config and state of a stack, which all of its previews share."""
 
 from dataclasses import dataclass
 from pathlib import Path
 
-from sluiceway.adapters.json_trees import as_mapping, get_child
+from sluiceway.adapters.json_trees import as_mapping
 from sluiceway.adapters.pulumi.output.state import Config, State
-from sluiceway.adapters.pulumi.project.project_file import Project, content_of, read_mapping
+from sluiceway.adapters.pulumi.project.project_file import (
+    Project,
+    read_bytes_or_empty,
+    read_settings,
+)
 
 
 @dataclass(frozen=True, slots=True)
-class Context:
-    """The project, config and state of a stack. ``config_file`` is the private copy of ``stack_file``, if any."""
+class StackContext:
+    """Everything that is known about a stack apart from its steps."""
 
     project: Project
     config: Config
     state: State
     stack_file: Path
     config_file: Path | None = None
+    """The private copy of ``stack_file``, if Pulumi must use one."""
 
-    @property
-    def keys_in_files(self) -> set[str]:
-        """The keys of the config that the stack file or the project file names, as opposed to an ESC environment."""
+    def find_config_keys_in_files(self) -> set[str]:
+        """Return the config keys that come from the two files and not from an ESC environment."""
         files = (self.stack_file, self.project.file)
-        written = b"".join(map(content_of, files)).decode("utf-8", "replace")
-        parsed = {
-            key for file in files for key in as_mapping(get_child(read_mapping(file), "config"))
-        }
-        # `aws:config:region` is an older spelling of `aws:region`. The search in the text finds merged keys too.
-        return {
-            key
-            for key in self.config.values
-            if any(
-                spelling in parsed or spelling in written
-                for spelling in (key, key.replace(":", ":config:", 1))
-            )
-        }
+        parsed_keys: set[str] = set()
+        for file in files:
+            parsed_keys.update(as_mapping(read_settings(file).get("config")))
+        # Searching the text also finds keys that come from a YAML merge.
+        text = b"".join(map(read_bytes_or_empty, files)).decode("utf-8", "replace")
+
+        keys = set()
+        for key in self.config.values:
+            # aws:config:region is an older spelling of aws:region.
+            spellings = (key, key.replace(":", ":config:", 1))
+            if any(spelling in parsed_keys or spelling in text for spelling in spellings):
+                keys.add(key)
+        return keys

@@ -1,19 +1,19 @@
-"""What a GitHub job needs for Pulumi: the CLI, the programs' languages and packages, and a login."""
+"""The workflow steps that give a GitHub job Pulumi, the programs' packages, and a login."""
 
 import json
 from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
 
 from sluiceway.adapters.base import JobSteps
 from sluiceway.adapters.pulumi.project.project_file import Project, read_project
 
-_PULUMI = """\
+_INSTALL_PULUMI = """\
 # Without a command, this action only installs Pulumi. Name the version that you use.
 - uses: pulumi/actions@8e5e406f4007fca908480587cb9893c07090f58d # v7.0.0
   with: {pulumi-version: 3.274.1}
 """
-_LANGUAGES = {
+_SETUP_BY_RUNTIME = {
     "nodejs": """\
 - uses: actions/setup-node@249970729cb0ef3589644e2896645e5dc5ba9c38 # v6.5.0
   with: {node-version: lts/*}
@@ -37,17 +37,27 @@ _LANGUAGES = {
     "bun": "- run: npm install --global bun\n",
     "yaml": "",
 }
-_MANAGERS = {
-    "nodejs": (
-        "packagemanager",
-        "npm install --global",
-        {"pnpm": "pnpm-lock.yaml", "bun": "bun.lock"},
+_UNKNOWN_RUNTIME_STEP = "# Here goes the language of a program that is in none of the usual ones.\n"
+
+
+class _PackageManagers(NamedTuple):
+    """A runtime's package managers that GitHub's runners lack."""
+
+    option: str
+    """The runtime option that selects a package manager."""
+    install_command: str
+    lock_files: Mapping[str, str]
+
+
+_PACKAGE_MANAGERS_BY_RUNTIME = {
+    "nodejs": _PackageManagers(
+        "packagemanager", "npm install --global", {"pnpm": "pnpm-lock.yaml", "bun": "bun.lock"}
     ),
-    "python": ("toolchain", "pipx install", {"uv": "uv.lock", "poetry": "poetry.lock"}),
+    "python": _PackageManagers(
+        "toolchain", "pipx install", {"uv": "uv.lock", "poetry": "poetry.lock"}
+    ),
 }
-"""By language: the option that names a package manager, what installs one, and the lock files of those that a runner
-lacks."""
-_LOGIN = """\
+_LOGIN_STEP = """\
 # Pulumi Cloud takes the token. A backend of your own takes the URL, unless Pulumi.yaml names it, and the passphrase.
 - name: Give Pulumi its backend
   env:
@@ -64,45 +74,54 @@ _TO_DO = (
     "For Pulumi, give that environment the secret PULUMI_ACCESS_TOKEN, or PULUMI_CONFIG_PASSPHRASE and the workflow "
     "your PULUMI_BACKEND_URL, and give the job `dashboard` the providers' credentials."
 )
-_NO_STACKS = "Once each stack has its Pulumi.NAME.yaml, `sluiceway init --force` adds the steps for the programs' languages."  # noqa: E501
-_RUNNERS_WITH_IT = ("ubuntu-22.04", "ubuntu-24.04")
+_NO_STACKS_HINT = "Once each stack has its Pulumi.NAME.yaml, `sluiceway init --force` adds the steps for the programs' languages."  # noqa: E501
+_RUNNERS_WITH_PULUMI = ("ubuntu-22.04", "ubuntu-24.04")
 
 
-def lacks(runner: str, steps: Sequence[Mapping[str, Any]]) -> str:
-    """Return why a job with ``steps`` ends up without Pulumi; empty where it may have it."""
-    if runner.startswith(_RUNNERS_WITH_IT) or "pulumi" in str(
-        [(step.get("uses"), step.get("run")) for step in steps]
-    ):
+def build_job_steps(checkout: Path, paths: Sequence[str]) -> JobSteps:
+    """Return the steps for the projects at ``paths``.
+
+    Packages are installed before the login, so that their install scripts don't get credentials.
+    """
+    setup_steps: list[str] = []
+    package_steps = []
+    for path in sorted(set(paths)):
+        if project := read_project(checkout / path):
+            setup_steps += _runtime_steps(project, checkout)
+            package_steps.append(_package_step(path))
+
+    install = "".join([_INSTALL_PULUMI, *dict.fromkeys(setup_steps), *package_steps])
+    to_do = _TO_DO if paths else f"{_TO_DO} {_NO_STACKS_HINT}"
+    return JobSteps(install, _LOGIN_STEP, to_do=to_do)
+
+
+def check_job(runner: str, steps: Sequence[Mapping[str, Any]]) -> str:
+    """Return a warning if the job surely lacks Pulumi, or else an empty string."""
+    actions_and_scripts = str([(step.get("uses"), step.get("run")) for step in steps])
+    if runner.startswith(_RUNNERS_WITH_PULUMI) or "pulumi" in actions_and_scripts:
         return ""
     return "has no step that installs Pulumi, so each of its stacks fails: add `pulumi/actions`"
 
 
-def job_steps(top: Path, paths: Sequence[str]) -> JobSteps:
-    """Return the steps for the projects at ``paths``. Packages come before the login: their scripts don't get it."""
-    projects = {
-        path: project for path in sorted(set(paths)) if (project := read_project(top / path))
-    }
-    languages = dict.fromkeys(
-        step for project in projects.values() for step in _language_steps(project, top)
-    )
-    install = "".join([_PULUMI, *languages, *map(_install_step, projects)])
-    return JobSteps(install, _LOGIN, to_do=_TO_DO if paths else f"{_TO_DO} {_NO_STACKS}")
+def _runtime_steps(project: Project, checkout: Path) -> Iterator[str]:
+    yield _SETUP_BY_RUNTIME.get(project.runtime, _UNKNOWN_RUNTIME_STEP)
+
+    managers = _PACKAGE_MANAGERS_BY_RUNTIME.get(project.runtime)
+    if managers is None:
+        return
+    selected_manager = project.setting("runtime", "options", managers.option)
+    directories = [parent for parent in project.file.parents if parent.is_relative_to(checkout)]
+    for manager, lock_file in managers.lock_files.items():
+        if selected_manager:
+            is_used = manager == selected_manager
+        else:
+            is_used = any((directory / lock_file).exists() for directory in directories)
+        if is_used:
+            yield f"- run: {managers.install_command} {manager}\n"
 
 
-def _language_steps(project: Project, top: Path) -> Iterator[str]:
-    yield _LANGUAGES.get(
-        project.runtime,
-        "# Here goes the language of a program that is in none of the usual ones.\n",
-    )
-    option, install, managers = _MANAGERS.get(project.runtime, ("", "", {}))
-    named = project.text("runtime", "options", option)
-    places = [place for place in project.file.parents if place.is_relative_to(top)]
-    for manager, lock in managers.items():
-        if named == manager or (not named and any((place / lock).exists() for place in places)):
-            yield f"- run: {install} {manager}\n"
-
-
-def _install_step(path: str) -> str:
-    # What a directory is called must not be an expression that GitHub fills in.
-    quoted = json.dumps(path, ensure_ascii=not path.isprintable()).replace("${{", "${{ '${{' }}")
-    return f"- run: pulumi install\n  working-directory: {quoted}\n"
+def _package_step(path: str) -> str:
+    quoted_path = json.dumps(path, ensure_ascii=not path.isprintable())
+    # GitHub must not evaluate a directory's name as an expression.
+    quoted_path = quoted_path.replace("${{", "${{ '${{' }}")
+    return f"- run: pulumi install\n  working-directory: {quoted_path}\n"

@@ -1,4 +1,8 @@
-"""Previews a stack. Its version, config and state are asked for beside the preview, and cost no time of their own."""
+"""Previews a stack: runs ``pulumi preview``, saves its plan, and builds the row.
+
+Pulumi is slow to start, so the version, the config and the state are read concurrently with the
+first preview. Later previews of the same stack, such as that of a repair, reuse them.
+"""
 
 from collections.abc import Mapping, Sequence
 from contextlib import ExitStack
@@ -7,327 +11,354 @@ from pathlib import Path
 from typing import Self
 
 from sluiceway.adapters.base import Preview, Workplace
-from sluiceway.adapters.errors import UnreadableOutput
+from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.private_files import create_plan_file, file_sha256
-from sluiceway.adapters.pulumi import commands
-from sluiceway.adapters.pulumi.changes import Hidden, Planned, notes, planned, with_values
-from sluiceway.adapters.pulumi.context import Context
-from sluiceway.adapters.pulumi.errors import WITHHELD, conceal_state, failure, tell
+from sluiceway.adapters.pulumi import commands, saved_plan
+from sluiceway.adapters.pulumi.changed_keys import add_shown_values
+from sluiceway.adapters.pulumi.changes import (
+    HiddenChanges,
+    PlannedChange,
+    describe_remarks,
+    plan_changes,
+)
+from sluiceway.adapters.pulumi.context import StackContext
+from sluiceway.adapters.pulumi.errors import MESSAGES_WITHHELD, explain_failure, relay_diagnostics
 from sluiceway.adapters.pulumi.output.events import (
-    PROVIDER,
+    PROVIDER_TYPE_PREFIX,
+    EventStream,
     Step,
-    Stream,
     is_provider,
-    type_and_name,
+    resource_type,
 )
 from sluiceway.adapters.pulumi.output.planned_values import PlannedValues
 from sluiceway.adapters.pulumi.output.printout import Printout
-from sluiceway.adapters.pulumi.output.properties import Secrets
 from sluiceway.adapters.pulumi.output.resource_options import ResourceOptions
+from sluiceway.adapters.pulumi.output.secrets import Secrets
 from sluiceway.adapters.pulumi.output.state import Config, State
 from sluiceway.adapters.pulumi.project.project_file import Project, read_project
-from sluiceway.adapters.pulumi.project.stack_file import encrypted_with_sops, private_copy
-from sluiceway.adapters.pulumi.saved_plan import leave_file_assets_open, leave_open
+from sluiceway.adapters.pulumi.project.stack_file import copy_if_keyless, find_sops_files
 from sluiceway.adapters.pulumi.seal.approval import Coverage, Sealer
-from sluiceway.adapters.pulumi.seal.random_names import RandomNames
+from sluiceway.adapters.pulumi.seal.random_names import find_random_names
 from sluiceway.model.changes import Change, Diff, sort_changes
+from sluiceway.model.order import sorted_unique
 from sluiceway.model.reasons import Reason
-from sluiceway.model.results import Failure, ToolDiff
 from sluiceway.model.sealing import Seals
 from sluiceway.processes import Command, Outcome
 
-NOT_EXACT = "exactPlan is false: a deploy may do more or less than this row shows"
-OPTIONS_UNSEEN = (
-    "Pulumi can't print resource options if a replacementTrigger is secret, so this row shows neither hooks nor "
-    "changes of options such as deletedWith. A trigger that is no secret, such as a version number, avoids that"
+NOT_EXACT_NOTE = "exactPlan is false: a deploy may do more or less than this row shows"
+OPTIONS_MISSING_NOTE = (
+    "Pulumi can't print resource options if a replacementTrigger is secret, so this row shows "
+    "neither hooks nor changes of options such as deletedWith. A trigger that is no secret, such "
+    "as a version number, avoids that"
 )
-
-_NO_KEY = (
+_NO_SEAL_KEY = (
     "the key for that is in the state once a provider was deployed. SLUICEWAY_SEAL_KEY can stand in"
 )
-_VERSION_FITS = "pulumi's version fits"
+_VERSION_CHECKED = "pulumi's version was checked"
 
 
 @dataclass(frozen=True, slots=True)
 class PreviewPlan:
-    """A preview that was read, and the plan that a deploy is held to. ``file`` is None without ``exactPlan``."""
+    """The result of one ``pulumi preview``, and the plan file that a deploy is held to."""
 
-    context: Context = field(repr=False)
+    context: StackContext = field(repr=False)
     file: Path | None
-    digest: str = field(repr=False)
+    """None if the stack has ``exactPlan: false``."""
+    file_digest: str = field(repr=False)
     refreshed: bool
-    planned: tuple[Planned, ...] = field(repr=False)
+    planned_changes: tuple[PlannedChange, ...] = field(repr=False)
     changes: tuple[Change, ...]
     coverage: Coverage = field(repr=False)
     secrets: Secrets = field(repr=False)
-    options_unseen: bool
+    has_options: bool
 
-    @property
-    def stated(self) -> Mapping[str, str]:
-        """What is sealed of each change, by its address."""
-        return self.coverage.stated
+    def remove_file(self) -> None:
+        if self.file:
+            self.file.unlink(missing_ok=True)
 
     def __enter__(self) -> Self:
         return self
 
-    def __exit__(self, *_ended: object) -> None:
-        if self.file:
-            self.file.unlink(missing_ok=True)
+    def __exit__(self, *_exception: object) -> None:
+        self.remove_file()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class StackPreview(Preview):
-    """A preview with its reading, from which the drift check goes on."""
+    """A preview that keeps its details for the drift check."""
 
-    reading: PreviewPlan = field(repr=False)
-
-
-def preview(place: Workplace, *, keep: bool) -> Preview | Failure:
-    """Return what a deploy would change; with ``keep`` the plan file stays for it."""
-    reading = read_preview(place, place.private / "plan")
-    if isinstance(reading, Failure):
-        return reading
-    return preview_of(place, reading, reading.changes, reading.stated, keep=keep)
-
-
-def preview_of(
-    place: Workplace,
-    reading: PreviewPlan,
-    changes: tuple[Change, ...],
-    stated: Mapping[str, str],
-    *,
-    keep: bool,
-) -> StackPreview:
-    """Return the preview that shows ``changes``. The plan file of ``reading`` goes, unless it is to ``keep`` it."""
-    if not keep:
-        reading.__exit__()
-    state, addresses = reading.context.state, {it.address for it in changes}
-    key = place.seal_key or state.key
-    return StackPreview(
-        Diff(place.stack.id, changes),
-        notes=(
-            *state.notes(place.stack.name or ""),
-            *notes(it for it in reading.planned if it.change.address in addresses),
-            *([NOT_EXACT] if reading.file is None and reading.changes else []),
-            *([OPTIONS_UNSEEN] if reading.options_unseen else []),
-            *(reading.coverage.notes if key else ()),
-        ),
-        plan=reading if keep else None,
-        shape=tuple(f"{it.op} {it.address}" for it in reading.changes),
-        seals=Seals.keyed(key, stated) if key or not stated else Seals(None, _NO_KEY),
-        footprint=state.footprint,
-        reading=reading,
-    )
+    details: PreviewPlan = field(repr=False)
 
 
 @dataclass(frozen=True, slots=True)
-class _Request:
-    """Which preview to run. Without ``document`` it prints no resource options."""
+class _PreviewRequest:
+    """The variant of ``pulumi preview`` to run."""
 
-    plan: Path
+    plan_file: Path
     refresh: bool
-    document: bool = True
+    with_options: bool
 
-    def command(self, place: Workplace, config_file: Path | None) -> Command:
+    def command(self, workplace: Workplace, config_file: Path | None) -> Command:
         return commands.preview(
-            place, self.plan, config_file, refresh=self.refresh, document=self.document
+            workplace, self.plan_file, config_file, refresh=self.refresh, document=self.with_options
         )
 
     def create_files(self, cleanup: ExitStack) -> None:
-        for file in (self.plan, commands.event_log(self.plan)):
-            cleanup.callback(create_plan_file(file.parent, file.name).unlink, missing_ok=True)
+        for path in (self.plan_file, commands.event_log_path(self.plan_file)):
+            create_plan_file(path.parent, path.name)
+            cleanup.callback(path.unlink, missing_ok=True)
 
 
-def read_preview(
-    place: Workplace, plan: Path, context: Context | None = None, *, refresh: bool = False
-) -> PreviewPlan | Failure:
-    """Preview into the file ``plan``, and ask for the ``context`` if there is none yet. A failure leaves no file."""
-    request = _Request(plan, refresh, document=not (context and context.state.has_secret_trigger))
-    with ExitStack() as unless_kept:
-        request.create_files(unless_kept)
-        try:
-            reading = _run_and_read(place, request, context)
-        except UnreadableOutput as error:
-            return Failure(error.reason)
-        if isinstance(reading, PreviewPlan) and reading.file:
-            commands.event_log(plan).unlink()
-            unless_kept.pop_all()
-        return reading
+def preview(workplace: Workplace, *, keep: bool) -> Preview:
+    """Return what a deploy would change. With ``keep``, the plan file stays for that deploy."""
+    plan = make_plan(workplace, workplace.private / "plan")
+    return build_preview(workplace, plan, plan.changes, plan.coverage.sealed_values, keep=keep)
 
 
-def _run_and_read(
-    place: Workplace, request: _Request, context: Context | None
-) -> PreviewPlan | Failure:
-    if context:
-        outcome = place.runner.run(request.command(place, context.config_file))
-    elif isinstance(answer := _with_context(place, request), Failure):
-        return answer
-    else:
-        context, outcome = answer
-    if (
-        outcome.ended == "exited"
-        and outcome.exit_code
-        and commands.SECRET_TRIGGER_PANIC in outcome.stderr
-    ):
-        request = replace(request, document=False)
-        outcome = place.runner.run(request.command(place, context.config_file))
-    return _read(place, request, context, outcome)
+def make_plan(
+    workplace: Workplace,
+    plan_file: Path,
+    context: StackContext | None = None,
+    *,
+    refresh: bool = False,
+) -> PreviewPlan:
+    """Run a preview that saves its plan in ``plan_file``. A failure leaves no file behind."""
+    has_secret_trigger = context is not None and context.state.has_secret_trigger
+    request = _PreviewRequest(plan_file, refresh, with_options=not has_secret_trigger)
+    with ExitStack() as cleanup:
+        request.create_files(cleanup)
+        if context is None:
+            context, outcome = _run_first_preview(workplace, request)
+        else:
+            outcome = workplace.runner.run(request.command(workplace, context.config_file))
+
+        if _crashed_on_secret_trigger(outcome):
+            request = replace(request, with_options=False)
+            outcome = workplace.runner.run(request.command(workplace, context.config_file))
+
+        plan = _read_plan(workplace, request, context, outcome)
+        if plan.file:
+            commands.event_log_path(plan_file).unlink()
+            cleanup.pop_all()
+        return plan
 
 
-def _with_context(place: Workplace, request: _Request) -> tuple[Context, Outcome] | Failure:
-    """Run a preview beside the commands that tell its context. It relays nothing before the secrets are known."""
-    project = read_project(place.directory) or Project(place.directory / "Pulumi.yaml")
-    if refusal := next(encrypted_with_sops(place.stack, place.root, project), None):
-        return Failure(refusal)
-    version = (
-        None
-        if _VERSION_FITS in place.shared
-        else place.runner.start(commands.version_command(place.root))
+def build_preview(
+    workplace: Workplace,
+    plan: PreviewPlan,
+    changes: tuple[Change, ...],
+    sealed_values: Mapping[str, str],
+    *,
+    keep: bool,
+) -> StackPreview:
+    """Return the preview that shows ``changes``. Without ``keep``, the plan file is removed."""
+    if not keep:
+        plan.remove_file()
+    state = plan.context.state
+    seal_key = workplace.seal_key or state.seal_key
+
+    addresses = {change.address for change in changes}
+    shown = [planned for planned in plan.planned_changes if planned.change.address in addresses]
+    notes = [*state.describe_pending_steps(workplace.stack.name or ""), *describe_remarks(shown)]
+    if plan.file is None and plan.changes:
+        notes.append(NOT_EXACT_NOTE)
+    if not plan.has_options:
+        notes.append(OPTIONS_MISSING_NOTE)
+    if seal_key:
+        notes += plan.coverage.notes
+
+    lacks_key = bool(sealed_values) and not seal_key
+    return StackPreview(
+        Diff(workplace.stack.id, changes),
+        notes=tuple(notes),
+        plan=plan if keep else None,
+        shape=tuple(f"{change.op} {change.address}" for change in plan.changes),
+        seals=Seals(None, _NO_SEAL_KEY) if lacks_key else Seals.keyed(seal_key, sealed_values),
+        footprint=state.footprint,
+        details=plan,
     )
-    config_file = private_copy(place, project)
-    command = request.command(place, config_file)
-    # The preview writes a key into a private copy, so it must not start while `config` reads that.
-    running = None if config_file else place.runner.start(command)
-    side_commands = (commands.config(place, config_file), commands.export(place))
-    started = [place.runner.start(side_command) for side_command in side_commands]
-    if version:
-        commands.check_version_output(version.wait())
-    place.shared[_VERSION_FITS] = ""
-    outcomes = [process.wait() for process in started]
-    config = Config.of(outcomes[0].stdout) if succeeded(outcomes[0]) else None
-    place.conceal(config.secrets if config else ())
-    outcome = (running or place.runner.start(command)).wait()
-    failed = next(
-        (pair for pair in zip(side_commands, outcomes, strict=True) if not succeeded(pair[1])), None
-    )
-    if config and not failed:
-        state = State.of(outcomes[1].stdout)
-        place.conceal([state.key])
-        return Context(
-            project, config, state, project.stack_file(place.stack.name or ""), config_file
-        ), outcome
-    stream = Stream.of(Printout.of(outcome.stdout).events, "")
-    if stream.diagnostics:
-        place.relay(WITHHELD)
-    if failed and succeeded(outcome):
-        return failure(place, *failed)
-    return failure(place, command, outcome, stream.diagnostics)
 
 
-def heard(
-    place: Workplace,
+def check_repeatable(workplace: Workplace, plan: PreviewPlan) -> None:
+    """Preview again, and raise ``StepFailed`` if the same program gives different values."""
+    plan_file = workplace.private / "plan-again"
+    try:
+        second_plan = make_plan(workplace, plan_file, plan.context, refresh=plan.refreshed)
+    except StepFailed:
+        # That proves nothing about random values, so the stack is reported as moved.
+        return
+    second_plan.remove_file()
+
+    first_values = plan.coverage.sealed_values
+    second_values = second_plan.coverage.sealed_values
+    for address in sorted_unique({*first_values, *second_values}):
+        if first_values.get(address) != second_values.get(address):
+            reason = Reason(
+                "tool-error",
+                f"Two previews in a row give {address} other values, so no approval of it can hold",
+                "Take the random value or the time out of the program: a resource of the `random` "
+                "provider keeps its value. If it is a name that the provider makes up, give one.",
+                detail="random-render",
+                names={"object": address},
+            )
+            raise StepFailed(reason)
+
+
+def read_events(
+    workplace: Workplace,
     command: Command,
     outcome: Outcome,
     config: Config,
-    earlier: Sequence[Step] = (),
-) -> tuple[Stream, Secrets] | Failure:
-    """Return the whole stream of a command that ended well, and relay its diagnostics. Raises :class:`UnreadableOutput`.
+    earlier_steps: Sequence[Step] = (),
+) -> tuple[EventStream, Secrets]:
+    """Parse a command's events and log its messages. Raise ``StepFailed`` if it failed.
 
-    What is marked in the ``earlier`` steps is secret here too.
-    """  # noqa: E501
-    stream = Stream.of(Printout.of(outcome.stdout).events, f"stdout of pulumi {command.argv[1]}")
-    secrets = Secrets((*earlier, *stream.begun, *stream.closed), config.secrets)
-    tell(place, stream, secrets)
+    Whatever is secret in ``earlier_steps`` counts as secret here too.
+    """
+    events = Printout.split(outcome.stdout).events
+    stream = EventStream.parse(events, f"stdout of pulumi {command.argv[1]}")
+    secrets = Secrets((*earlier_steps, *stream.begun, *stream.finished), config.secrets)
+    relay_diagnostics(workplace, stream, secrets)
     if not succeeded(outcome):
-        return failure(place, command, outcome, stream.diagnostics)
-    stream.check_whole()
+        raise StepFailed(explain_failure(workplace, command, outcome, stream.diagnostics))
+    stream.check_complete()
     return stream, secrets
 
 
-def _read(
-    place: Workplace, request: _Request, context: Context, outcome: Outcome
-) -> PreviewPlan | Failure:
-    answer = heard(place, request.command(place, context.config_file), outcome, context.config)
-    if isinstance(answer, Failure):
-        return answer
-    stream, secrets = answer
-    printout, root = Printout.of(outcome.stdout), stream.root
-    values = PlannedValues.read(
-        place, printout.plan, root, context.config_file or context.stack_file
-    )
-    options = ResourceOptions(context.state.options, printout.document, stream.closed)
-    hidden = Hidden(
+def _run_first_preview(
+    workplace: Workplace, request: _PreviewRequest
+) -> tuple[StackContext, Outcome]:
+    """Run a preview concurrently with the commands that read the stack's context."""
+    runner = workplace.runner
+    project = read_project(workplace.directory) or Project(workplace.directory / "Pulumi.yaml")
+    if reason := next(find_sops_files(workplace.stack, workplace.root, project), None):
+        raise StepFailed(reason)
+
+    version_process = None
+    if _VERSION_CHECKED not in workplace.shared:
+        version_process = runner.start(commands.version(workplace.root))
+    config_file = copy_if_keyless(workplace, project)
+    preview_command = request.command(workplace, config_file)
+    config_command = commands.config(workplace, config_file)
+    export_command = commands.export(workplace)
+    # The preview writes a key into a private copy, so it must not run while `config` reads that.
+    preview_process = None if config_file else runner.start(preview_command)
+    config_process = runner.start(config_command)
+    export_process = runner.start(export_command)
+
+    if version_process:
+        commands.check_version_output(version_process.wait())
+    workplace.shared[_VERSION_CHECKED] = True
+
+    # Waiting for the preview logs its stderr, so the config's secrets are masked first.
+    config_outcome = config_process.wait()
+    export_outcome = export_process.wait()
+    config = Config.parse(config_outcome.stdout) if succeeded(config_outcome) else None
+    workplace.conceal(config.secrets if config else ())
+    preview_outcome = (preview_process or runner.start(preview_command)).wait()
+
+    if config and succeeded(export_outcome):
+        state = State.parse(export_outcome.stdout)
+        workplace.conceal([state.seal_key])
+        stack_file = project.stack_file(workplace.stack.name or "")
+        return StackContext(project, config, state, stack_file, config_file), preview_outcome
+
+    diagnostics = _parse_events(preview_outcome).diagnostics
+    if diagnostics:
+        workplace.relay(MESSAGES_WITHHELD)
+    if not succeeded(preview_outcome):
+        raise StepFailed(explain_failure(workplace, preview_command, preview_outcome, diagnostics))
+    if config is None:
+        raise StepFailed(explain_failure(workplace, config_command, config_outcome))
+    raise StepFailed(explain_failure(workplace, export_command, export_outcome))
+
+
+def _crashed_on_secret_trigger(outcome: Outcome) -> bool:
+    has_failed = outcome.ended == "exited" and bool(outcome.exit_code)
+    return has_failed and commands.SECRET_TRIGGER_PANIC in outcome.stderr
+
+
+def _read_plan(
+    workplace: Workplace, request: _PreviewRequest, context: StackContext, outcome: Outcome
+) -> PreviewPlan:
+    """Turn the output of a preview into changes, and work out what an approval of them covers."""
+    command = request.command(workplace, context.config_file)
+    stream, secrets = read_events(workplace, command, outcome, context.config)
+    printout = Printout.split(outcome.stdout)
+    root = stream.root
+    stack_file = context.config_file or context.stack_file
+    values = PlannedValues.read(workplace, printout.plan, root, stack_file)
+    options = ResourceOptions(context.state.options, printout.document, stream.finished)
+
+    hidden_changes = HiddenChanges(
         options,
-        secret_outputs=values.changed_secret_outputs(place, root) if root else (),
-        provider_settings=_changed_provider_settings(values, context),
-        adds_secret_trigger=not (request.document or context.state.has_secret_trigger),
+        secret_outputs=values.find_changed_secret_outputs(workplace, root) if root else (),
+        provider_settings=_find_changed_provider_settings(values, context),
+        adds_secret_trigger=not request.with_options and not context.state.has_secret_trigger,
         has_local_plugins=bool(context.project.plugin_paths),
     )
-    changes = planned(stream.closed, secrets, hidden)
-    new_objects = (change.step for change in changes if change.change.op in ("create", "replace"))
-    autonaming = context.config.values.get("pulumi:autonaming", "")
-    names = RandomNames(
-        new_objects, autonaming, lambda: _steps_of_another_preview(place, request, context)
+    planned_changes = plan_changes(stream.finished, secrets, hidden_changes)
+    random_names = find_random_names(
+        [planned.step for planned in planned_changes if planned.change.op in ("create", "replace")],
+        autonaming=context.config.values.get("pulumi:autonaming", ""),
+        preview_again=lambda: _preview_for_names(workplace, request, context),
     )
-    file = request.plan if place.stack.options.get("exactPlan", True) else None
-    if file and root:
-        leave_open(file, root, values.of(root))
-    if file and context.project.program_directory != context.project.file.parent:
-        leave_file_assets_open(file, values.new_values)
-    sealer = Sealer(place, context, values, options, names)
+
+    plan_file = request.plan_file if workplace.stack.options.get("exactPlan", True) else None
+    if plan_file:
+        saved_plan.relax_plan(plan_file, root, values, context.project)
+    file_digest = file_sha256(plan_file) if plan_file else ""
+
+    changes = [
+        add_shown_values(
+            planned.change, planned.step, secrets, workplace.shows, random_names.occur_in
+        )
+        for planned in planned_changes
+    ]
+    sealer = Sealer(workplace, context, values, options, random_names)
+    is_open_ended = plan_file is None or not request.with_options
     return PreviewPlan(
-        context,
-        file,
-        file_sha256(file) if file else "",
-        request.refresh,
-        tuple(changes),
-        sort_changes(
-            [with_values(change, secrets, place.shows, names.are_in) for change in changes]
-        ),
-        sealer.cover(changes, stream, is_open_ended=not (file and request.document)),
-        secrets,
-        options_unseen=not request.document,
+        context=context,
+        file=plan_file,
+        file_digest=file_digest,
+        refreshed=request.refresh,
+        planned_changes=tuple(planned_changes),
+        changes=sort_changes(changes),
+        coverage=sealer.cover(planned_changes, stream, is_open_ended=is_open_ended),
+        secrets=secrets,
+        has_options=request.with_options,
     )
 
 
-def _changed_provider_settings(values: PlannedValues, context: Context) -> dict[str, list[str]]:
-    """Return each provider's changed inputs that the config files set. Others may come from the job's environment."""
-    changed = {urn: keys for urn, keys in values.changed_keys.items() if keys and is_provider(urn)}
-    in_files = context.keys_in_files if changed else set()
-    return {
-        urn: [
-            key
-            for key in keys
-            if f"{type_and_name(urn)[0].removeprefix(PROVIDER)}:{key}" in in_files
-        ]
-        for urn, keys in changed.items()
-    }
+def _find_changed_provider_settings(
+    values: PlannedValues, context: StackContext
+) -> dict[str, list[str]]:
+    """Return each provider's changed inputs that come from the config files, not from the job."""
+    provider_urns = [urn for urn, keys in values.changed_keys.items() if keys and is_provider(urn)]
+    if not provider_urns:
+        return {}
+
+    keys_in_files = context.find_config_keys_in_files()
+    settings = {}
+    for urn in provider_urns:
+        package = resource_type(urn).removeprefix(PROVIDER_TYPE_PREFIX)
+        changed_keys = values.changed_keys[urn]
+        settings[urn] = [key for key in changed_keys if f"{package}:{key}" in keys_in_files]
+    return settings
 
 
-def _steps_of_another_preview(place: Workplace, request: _Request, context: Context) -> list[Step]:
-    """Preview once more, to see which names are random. If that fails there are no steps, and every name counts."""
-    request = replace(request, plan=place.private / "plan-names", document=False)
+def _preview_for_names(
+    workplace: Workplace, request: _PreviewRequest, context: StackContext
+) -> list[Step]:
+    """Preview again to see which names are random. If that fails, every name counts as fixed."""
+    request = replace(request, plan_file=workplace.private / "plan-names", with_options=False)
     with ExitStack() as cleanup:
         request.create_files(cleanup)
-        outcome = place.runner.run(commands.quietly(request.command(place, context.config_file)))
-    return Stream.of(Printout.of(outcome.stdout).events, "").closed if succeeded(outcome) else []
+        command = commands.silence(request.command(workplace, context.config_file))
+        outcome = workplace.runner.run(command)
+    return _parse_events(outcome).finished if succeeded(outcome) else []
 
 
-def tool_diff(place: Workplace) -> ToolDiff | Failure:
-    """Show the preview as Pulumi writes it. It hides what is marked; we add what we know to be secret."""
-    # The text has copies of a secret without their mark. Only the events and the state tell them.
-    reading = read_preview(place, place.private / "plan")
-    if isinstance(reading, Failure):
-        return reading
-    with reading:
-        of_the_state = conceal_state(place, reading.secrets) if reading.changes else []
-        if of_the_state is None:
-            what = (
-                "The diff is not shown: the state's secrets, which it may hold, could not be read"
-            )
-            return Failure(
-                Reason(
-                    "tool-error",
-                    what,
-                    "Check that `pulumi stack export --show-secrets` works here.",
-                )
-            )
-    place.conceal(list(reading.secrets.as_in_a_diff(of_the_state)))
-    command = commands.preview_for_a_person(place, reading.context.config_file)
-    outcome = place.runner.run(command)
-    return (
-        ToolDiff(differs=bool(reading.changes))
-        if succeeded(outcome)
-        else failure(place, command, outcome)
-    )
+def _parse_events(outcome: Outcome) -> EventStream:
+    return EventStream.parse(Printout.split(outcome.stdout).events, "")

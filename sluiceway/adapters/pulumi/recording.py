@@ -1,21 +1,23 @@
-"""What differs between two runs of Pulumi. Only the recorder loads this."""
+"""The recording rules for Pulumi: what differs between two runs. Only the recorder loads this."""
 
 from sluiceway.adapters.recording import AnyOrder, Fixed, Numbered, RecordingRules
 
 RULES = RecordingRules(
-    constants=["04da6b54-80e4-46f7-96ec-b56ff0331ba9"],  # "not known yet"
+    # Pulumi's marker for an unknown value only looks like an id.
+    constants=["04da6b54-80e4-46f7-96ec-b56ff0331ba9"],
     stand_ins=[
         Fixed("sequence", r'^\{"sequence":(\d+)', text="0"),
         Fixed("epoch", r'"timestamp":(\d+)', text="0"),
         Fixed("seconds", r'"durationSeconds":(\d+)', text="0"),
         Fixed("duration", r'^    "duration": (\d+)', text="0"),
         Fixed("seed", r'"seed": "([^"]+)"'),
-        # Places in the language host's source, by a path from the project: they depend on where both lie.
+        # Positions in the language host's source depend on where it is installed.
         Fixed("stack-trace", r'"stackTrace": (\[[^\]]*\])', text="[]"),
         Fixed("position", r'"sourcePosition": "([^"]+)"'),
         Fixed("holder", r"created by (\S+@\S+) \(pid", text="someone@somewhere"),
         Fixed("pid", r"\(pid (\d+)\)", text="1"),
-        Fixed("since", r"\(pid \d+\) at (\S+)", text="00:00:00Z"),  # the adapter reads it
+        # The adapter parses this time, so it keeps its form.
+        Fixed("since", r"\(pid \d+\) at (\S+)", text="00:00:00Z"),
         Fixed("time", r"\b\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d+)?Z"),
         Fixed("ciphertext", r'"ciphertext": "(v1:[^"]+)"'),
         Numbered("id", r"\b[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}\b"),

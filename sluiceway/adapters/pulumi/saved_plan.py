@@ -1,4 +1,9 @@
-"""Pulumi's saved plan: where it would stop a deploy that does just what was approved."""
+"""Works around the cases in which Pulumi's saved plan would stop an approved deploy.
+
+``pulumi up --plan`` fails if the program departs from the plan. Sometimes it also fails although
+the program does exactly what was previewed. The plan is relaxed for two such cases, one is refused
+in advance, and two more are recognised afterwards.
+"""
 
 import json
 import re
@@ -6,122 +11,128 @@ from collections.abc import Iterable, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
-from sluiceway.adapters.errors import UnreadableOutput
+from sluiceway.adapters.errors import StepFailed, UnreadableOutput
 from sluiceway.adapters.json_trees import Tree, as_mapping, get_child
-from sluiceway.adapters.pulumi.changes import DELETED_FIRST, Planned
-from sluiceway.adapters.pulumi.output.events import Step, Stream
-from sluiceway.adapters.pulumi.output.properties import UNKNOWN, holds_resource
-from sluiceway.adapters.pulumi.seal.unstated import assets_without_hash
+from sluiceway.adapters.pulumi.changes import DELETED_FIRST, PlannedChange
+from sluiceway.adapters.pulumi.output.events import EventStream, Step
+from sluiceway.adapters.pulumi.output.planned_values import PlannedValues
+from sluiceway.adapters.pulumi.output.properties import UNKNOWN, has_exported_resource
+from sluiceway.adapters.pulumi.project.project_file import Project
+from sluiceway.adapters.pulumi.seal.gaps import find_unhashed_assets
 from sluiceway.model.reasons import Reason
+from sluiceway.model.results import Failure
 
-_NOT_NEEDED = re.compile(r"expected resource operations for (.+) but none were seen\s*", re.DOTALL)
+_MISSING_STEPS_ERROR = re.compile(
+    r"expected resource operations for (.+) but none were seen\s*", re.DOTALL
+)
 
 
-def leave_open(file: Path, root: Step, outputs: Tree) -> None:
-    """Make each of the stack's ``outputs`` that holds a whole resource unknown in the plan ``file``.
+def relax_plan(file: Path, root: Step | None, values: PlannedValues, project: Project) -> None:
+    """Mark the values that no deploy could match as unknown, which Pulumi doesn't compare."""
+    if root:
+        # An exported resource has one more key in a preview than in a deploy.
+        outputs = values.for_step(root)
+        names = {name for name, value in outputs.items() if has_exported_resource(value)}
+        _mark_unknown(file, "outputDiff", {root.urn: names})
 
-    Such a resource has one more key in a preview, so no deploy could ever match its plan.
+    if project.program_directory != project.file.parent:
+        # Pulumi compares an unhashed asset by its content, but looks for the file beside the
+        # project file instead of the program. The seal covers that content.
+        keys_by_urn = {}
+        for urn, inputs in values.new_values.items():
+            keys_by_urn[urn] = {key for key, value in inputs.items() if _has_unhashed_file(value)}
+        _mark_unknown(file, "inputDiff", keys_by_urn)
+
+
+def check_plan_is_usable(changes: Iterable[PlannedChange]) -> None:
+    """Refuse to rename a resource that is deleted first: the plan has the wrong URN for that."""
+    for planned in changes:
+        if planned.change.previous_address and DELETED_FIRST in planned.remarks:
+            address = planned.change.address
+            reason = Reason(
+                "preparation-failed",
+                f"Nothing was deployed: {address} is renamed, and deleted before it is made anew. "
+                "Pulumi's saved plan can't hold both at once, and would stop half-way",
+                "Deploy the new name first and the replacement after it, "
+                "or set exactPlan: false in the stack's options.",
+                names={"object": address},
+            )
+            raise StepFailed(Failure(reason, refused=True))
+
+
+def find_needless_replacements(stream: EventStream, changes: Sequence[PlannedChange]) -> list[str]:
+    """Return the URNs of replacements that weren't needed, if the deploy failed only for those.
+
+    A preview assumes that an unknown value changes. If it doesn't, Pulumi keeps the resource, does
+    everything else, and then fails because it misses the steps of the replacement.
     """
-    whole = {name for name, value in outputs.items() if holds_resource(value)}
-    plan = _read(file) if whole else {}
-    differences = as_mapping(
-        get_child(get_child(get_child(plan.get("resourcePlans"), root.urn), "goal"), "outputDiff")
-    )
-    if differences:
-        for planned in (
-            as_mapping(differences.get("adds")),
-            as_mapping(differences.get("updates")),
-        ):
-            planned.update(dict.fromkeys(whole & planned.keys(), UNKNOWN))
-        file.write_text(json.dumps(plan), "ascii")
+    if stream.root is None or stream.parse_error or stream.failed:
+        return []
+    replaced_urns = {planned.step.urn for planned in changes if planned.change.op == "replace"}
+    kept_urns = {step.urn for step in stream.finished if step.op in ("same", "update")}
+
+    urns = []
+    for diagnostic in stream.diagnostics:
+        if diagnostic.severity != "error":
+            continue
+        match = _MISSING_STEPS_ERROR.fullmatch(diagnostic.message)
+        if match is None or match[1] not in replaced_urns or match[1] not in kept_urns:
+            return []
+        urns.append(match[1])
+    return urns
 
 
-def leave_file_assets_open(file: Path, inputs: Mapping[str, Tree]) -> None:
-    """Make each of the changed ``inputs``, by URN, unknown in the plan ``file`` if it holds a path without a hash.
-
-    Pulumi compares such an asset by its content, and looks for that beside the project file. If ``main`` names another
-    directory it finds none, and no deploy could match its plan. The seal covers the content.
-    """
-    keys = {
-        urn: {key for key, value in values.items() if _holds_unhashed_path(value)}
-        for urn, values in inputs.items()
-    }
-    plan = _read(file) if any(keys.values()) else {}
-    for urn, resource_plan in as_mapping(plan.get("resourcePlans")).items():
-        differences = as_mapping(get_child(get_child(resource_plan, "goal"), "inputDiff"))
-        for planned in (
-            as_mapping(differences.get("adds")),
-            as_mapping(differences.get("updates")),
-        ):
-            planned.update(dict.fromkeys(keys.get(urn, set()) & planned.keys(), UNKNOWN))
-    if plan:
-        file.write_text(json.dumps(plan), "ascii")
-
-
-def _holds_unhashed_path(value: Any) -> bool:
-    return any(asset.get("path") for asset in assets_without_hash(value))
-
-
-def _read(file: Path) -> Tree:
-    try:
-        plan: Any = json.loads(file.read_bytes() or "{}")  # a recording leaves it empty
-    except (OSError, ValueError, RecursionError):
-        raise UnreadableOutput("the saved plan", "JSON") from None
-    return as_mapping(plan)
-
-
-def cannot_hold(changes: Iterable[Planned]) -> Reason | None:
-    """Return why the plan would stop half-way: it has the delete of a renamed resource under the wrong name."""
-    renamed = next(
-        (it.change for it in changes if it.change.previous_address and DELETED_FIRST in it.remarks),
-        None,
-    )
-    if renamed is None:
-        return None
-    return Reason(
-        "preparation-failed",
-        f"Nothing was deployed: {renamed.address} is renamed, and deleted before it is made anew. Pulumi's saved plan "
-        "can't hold both at once, and would stop half-way",
-        "Deploy the new name first and the replacement after it, or set exactPlan: false in the stack's options.",
-        names={"object": renamed.address},
-    )
-
-
-def spared(stream: Stream, changes: Sequence[Planned]) -> list[str]:
-    """Return the planned replacements that turned out needless, if a deploy failed for no other reason.
-
-    A value that is not known yet counts as changed. Pulumi lets the resource stay, does all else, and then misses the
-    steps of its replacement.
-    """
-    replaced = {it.step.urn for it in changes if it.change.op == "replace"}
-    stayed = replaced & {step.urn for step in stream.closed if step.op in ("same", "update")}
-    missed = [
-        _NOT_NEEDED.fullmatch(it.message) for it in stream.diagnostics if it.severity == "error"
-    ]
-    urns = [found[1] for found in missed if found and found[1] in stayed]
-    return (
-        urns
-        if len(urns) == len(missed) and stream.root and not (stream.fault or stream.failed)
-        else []
-    )
-
-
-def outputs_differ(stream: Stream, stderr: str) -> Reason | None:
-    """Return why a deploy failed without a word: Pulumi does so when the stack's outputs are not as planned."""
-    root = next((step for step in stream.begun if step.is_root and step.op != "refresh"), None)
-    said = [
-        stderr,
-        *(it.message if it.severity == "info#err" else it.severity for it in stream.diagnostics),
-    ]
-    is_silent = not (stream.failed or any("error" in it.lower() for it in said))
-    if not (root and is_silent and stream.has_summary) or stream.root:
+def explain_changed_outputs(stream: EventStream, stderr: str) -> Reason | None:
+    """Explain a deploy that failed silently, as it does if the outputs depart from the plan."""
+    root_steps = [step for step in stream.begun if step.is_root and step.op != "refresh"]
+    has_unfinished_root = bool(root_steps) and stream.root is None
+    if not has_unfinished_root or not stream.has_summary or _reports_error(stream, stderr):
         return None
     return Reason(
         "tool-error",
-        "The stack's outputs were not written: the program now gives other ones than in the approved preview",
-        "Preview again. If it stays so, take the random value or the time out of the outputs, or set exactPlan: false "
-        "in the stack's options.",
+        "The stack's outputs were not written: "
+        "the program now gives other ones than in the approved preview",
+        "Preview again. If it stays so, take the random value or the time out of the outputs, "
+        "or set exactPlan: false in the stack's options.",
         exit_code=1,
         detail="set-changed",
-        names={"object": root.urn},
+        names={"object": root_steps[0].urn},
     )
+
+
+def _reports_error(stream: EventStream, stderr: str) -> bool:
+    if stream.failed or "error" in stderr.lower():
+        return True
+    return any(
+        diagnostic.severity == "error"
+        or (diagnostic.severity == "info#err" and "error" in diagnostic.message.lower())
+        for diagnostic in stream.diagnostics
+    )
+
+
+def _has_unhashed_file(value: Any) -> bool:
+    return any(asset.get("path") for asset in find_unhashed_assets(value))
+
+
+def _mark_unknown(file: Path, diff_name: str, keys_by_urn: Mapping[str, set[str]]) -> None:
+    if not any(keys_by_urn.values()):
+        return
+    plan = _read_plan(file)
+    if not plan:
+        return
+
+    for urn, keys in keys_by_urn.items():
+        goal = get_child(get_child(plan.get("resourcePlans"), urn), "goal")
+        diff = as_mapping(get_child(goal, diff_name))
+        for section in (as_mapping(diff.get("adds")), as_mapping(diff.get("updates"))):
+            for key in keys & section.keys():
+                section[key] = UNKNOWN
+    file.write_text(json.dumps(plan), "ascii")
+
+
+def _read_plan(file: Path) -> Tree:
+    try:
+        # A replay leaves the file empty.
+        return as_mapping(json.loads(file.read_bytes() or "{}"))
+    except (OSError, ValueError, RecursionError):
+        raise UnreadableOutput("the saved plan", "JSON") from None

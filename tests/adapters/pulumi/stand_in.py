@@ -8,7 +8,7 @@ from pathlib import Path
 from types import SimpleNamespace
 
 from sluiceway.adapters.pulumi import adapter
-from sluiceway.adapters.pulumi.output.events import SECRET
+from sluiceway.adapters.pulumi.output.events import SECRET_SIGNATURE
 from sluiceway.adapters.pulumi.output.properties import SIGNATURE
 from sluiceway.job_log.masking import Masker
 from sluiceway.model.stacks import Stack
@@ -19,7 +19,7 @@ from sluiceway.runs.diff import diff_stack
 from sluiceway.runs.preview import preview_stack
 from tests.fakes import World, override
 
-MARKED = {SIGNATURE: SECRET, "ciphertext": "[secret]"}
+MARKED = {SIGNATURE: SECRET_SIGNATURE, "ciphertext": "[secret]"}
 ROOT = "urn:pulumi:dev::app::pulumi:pulumi:Stack::app-dev"
 PROVIDER = "urn:pulumi:dev::app::pulumi:providers:shelf::default"
 KEY = "0b0e7a52-55b3-4c4b-9c0c-8d1f6f1f3a11"
@@ -66,7 +66,7 @@ def plan_of(**goals):
 
 def decrypted(value):
     """Return a secret as ``stack export --show-secrets`` prints it."""
-    return {SIGNATURE: SECRET, "plaintext": json.dumps(value)}
+    return {SIGNATURE: SECRET_SIGNATURE, "plaintext": json.dumps(value)}
 
 
 def plaintexts(*values):

@@ -8,7 +8,7 @@ ROOT = "urn:pulumi:dev::shop::pulumi:pulumi:Stack::shop-dev"
 
 def footprint(key):
     resources = [{"urn": ROOT}, {"urn": "urn:pulumi:dev::shop::pulumi:providers:shelf::default", "id": key}]
-    return State.of(json.dumps({"deployment": {"resources": resources}}).encode()).footprint
+    return State.parse(json.dumps({"deployment": {"resources": resources}}).encode()).footprint
 
 
 def test_stacks_of_one_name_share_objects_only_in_one_state():

@@ -6,11 +6,11 @@ import pytest
 
 from sluiceway.adapters.errors import UnreadableOutput
 from sluiceway.adapters.pulumi.commands import SECRET_TRIGGER_PANIC
-from sluiceway.adapters.pulumi.output.events import Stream
+from sluiceway.adapters.pulumi.output.events import EventStream
 from sluiceway.adapters.pulumi.output.printout import Printout
-from sluiceway.adapters.pulumi.output.properties import EXPORTED, UNKNOWN
+from sluiceway.adapters.pulumi.output.properties import EXPORTED_RESOURCE_KEY, UNKNOWN
 from sluiceway.adapters.pulumi.output.resource_options import ResourceOptions
-from sluiceway.adapters.pulumi.preview import OPTIONS_UNSEEN
+from sluiceway.adapters.pulumi.preview import OPTIONS_MISSING_NOTE
 from sluiceway.processes.protocol import APPENDED_FILE_MARKER
 from tests.adapters.pulumi.stand_in import (
     MARKED,
@@ -98,7 +98,7 @@ def test_a_secret_trigger_that_crashes_pulumi_is_previewed_without_options(pulum
 
     row = pulumi.row()
 
-    assert (lines(row.changes), OPTIONS_UNSEEN in row.notes) == (changes, True)
+    assert (lines(row.changes), OPTIONS_MISSING_NOTE in row.notes) == (changes, True)
 
 
 def test_a_default_provider_changes_only_by_what_the_config_files_set(pulumi, tmp_path):
@@ -114,7 +114,7 @@ def test_a_default_provider_changes_only_by_what_the_config_files_set(pulumi, tm
     assert (changes("role", "session"), changes("session", "version")) == ({"default": ("update", "role")}, {})
 
 
-WHOLE = {"token": MARKED, EXPORTED: True}
+WHOLE = {"token": MARKED, EXPORTED_RESOURCE_KEY: True}
 
 
 @pytest.mark.parametrize(
@@ -124,7 +124,7 @@ WHOLE = {"token": MARKED, EXPORTED: True}
         (WHOLE, "new", {"token": decrypted("old")}, True),
         (WHOLE, "old", {"token": decrypted("old")}, False),
         (WHOLE, {"a": {**MARKED, "ciphertext": '"old"'}}, {"token": decrypted({"a": decrypted("old")})}, False),
-        (MARKED, {"id": "a", EXPORTED: True}, decrypted({"id": "a"}), False),
+        (MARKED, {"id": "a", EXPORTED_RESOURCE_KEY: True}, decrypted({"id": "a"}), False),
         (MARKED, UNKNOWN, decrypted("old"), False),
         (WHOLE, None, {"token": decrypted("old")}, True),
         (WHOLE, "old", None, True),
@@ -134,7 +134,7 @@ def test_a_secret_output_is_compared_by_its_value_and_changes_if_that_fails(pulu
     pulumi.plan = plan_of(root={"db": new})
     pulumi.answers["config <secrets>"] = plaintexts(plaintext) if plaintext else failing()
     pulumi.answers["stack --show-secrets"] = export({"urn": ROOT, "outputs": {"db": stored}}) if stored else failing()
-    old = {key: value for key, value in new.items() if key != EXPORTED}
+    old = {key: value for key, value in new.items() if key != EXPORTED_RESOURCE_KEY}
 
     row = pulumi.row(outputs({"db": old, "same": MARKED}, {"db": new, "same": MARKED}))
 
@@ -144,7 +144,7 @@ def test_a_secret_output_is_compared_by_its_value_and_changes_if_that_fails(pulu
 @pytest.mark.parametrize("document", [b"", b"[]", b'{"steps": []}', b'{"steps": [{"op": "create"}]}'])
 def test_a_document_that_lacks_a_resource_fails_the_preview(document):
     with pytest.raises(UnreadableOutput):
-        ResourceOptions({}, document, Stream.of(printed(create()).encode(), "").closed)
+        ResourceOptions({}, document, EventStream.parse(printed(create()).encode(), "").finished)
 
 
 @for_all(dice_itself, examples=100)
@@ -153,6 +153,6 @@ def test_no_part_of_a_document_is_taken_for_an_event_or_a_message(dice):
     printed_part = dice.choice([b"", b"Installing {plugin}\n", b"no line break"]) + document
     stdout = APPENDED_FILE_MARKER.join([printed_part[: dice.randrange(2 * len(printed_part))], b"events", b"plan"])
 
-    printout = Printout.of(stdout)
+    printout = Printout.split(stdout)
 
     assert (b"CANARY" in printout.events, printout.events.endswith(b"events"), printout.plan) == (False, True, b"plan")

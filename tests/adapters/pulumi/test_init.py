@@ -6,7 +6,7 @@ import subprocess
 import pytest
 import yaml
 
-from sluiceway.adapters.pulumi.job_steps import job_steps
+from sluiceway.adapters.pulumi.job_steps import build_job_steps
 from sluiceway.config.discovery import discover
 from tests.adapters.kubectl.test_proposals import app
 from tests.adapters.opentofu.test_init import Initialised
@@ -65,14 +65,14 @@ def test_manifests_apart_from_a_project_without_stack_files_are_a_stack(tmp_path
 def test_a_language_is_set_up_once_and_each_project_installed(tmp_path, runtime, beside, expected):
     paths = ["a", "${{ b }}"]
     lay_out(tmp_path, {f"{path}/Pulumi.yaml": f"name: a\nruntime: {runtime}" for path in paths} | {beside or "x": ""})
-    steps = yaml.safe_load(job_steps(tmp_path, [*paths, "a"]).install)
+    steps = yaml.safe_load(build_job_steps(tmp_path, [*paths, "a"]).install)
     names = [it.get("run") or it["uses"].partition("@")[0] for it in steps]
     assert names == ["pulumi/actions", *expected, "pulumi install", "pulumi install"]
     assert [it["working-directory"] for it in steps[-2:]] == ["${{ '${{' }} b }}", "a"]
 
 
 def test_only_the_secrets_that_are_set_reach_pulumi(tmp_path):
-    (step,) = yaml.safe_load(job_steps(tmp_path, []).credentials)
+    (step,) = yaml.safe_load(build_job_steps(tmp_path, []).credentials)
     given = dict.fromkeys(step["env"], "") | {"PULUMI_CONFIG_PASSPHRASE": "a %s $b", "GITHUB_ENV": f"{tmp_path}/env"}
     subprocess.run(["bash", "-e", "-c", step["run"]], env=os.environ | given, check=True)  # noqa: S607 - any bash
     assert (tmp_path / "env").read_text() == "PULUMI_CONFIG_PASSPHRASE<<END_OF_VALUE\na %s $b\nEND_OF_VALUE\n"

@@ -3,18 +3,18 @@ from random import Random
 
 import pytest
 
-from sluiceway.adapters.pulumi.project import project_file as projects
+from sluiceway.adapters.pulumi.project import discovery, external_paths, project_file
 from sluiceway.model.stacks import Stack
 from tests.fakes import lay_out, pulumi_project
 from tests.strategies import HOSTILE
 
 
 def seen(root, path="."):
-    return [(it.file, it.problem) if it.problem else it.name for it in projects.sightings(path, root)]
+    return [(it.file, it.problem) if it.problem else it.name for it in discovery.find_stacks(path, root)]
 
 
 def told(root, name="dev"):
-    return [(it.file, it.line, it.problem) for it in projects.check(Stack("id", ".", "pulumi", name=name), root)]
+    return [(it.file, it.line, it.problem) for it in discovery.check_stack(Stack("id", ".", "pulumi", name=name), root)]
 
 
 def test_each_stack_file_is_a_stack_and_nothing_else_is(tmp_path):
@@ -83,8 +83,8 @@ def test_nothing_outside_of_the_checkout_is_a_stack(tmp_path):
 )
 def test_a_project_file_is_read_however_it_was_saved(tmp_path, file, content):
     lay_out(tmp_path, {file: content})
-    project = projects.read_project(tmp_path)
-    assert (project.broken, project.runtime) == (None, "go")
+    project = project_file.read_project(tmp_path)
+    assert (project.error, project.runtime) == (None, "go")
 
 
 @pytest.mark.parametrize(
@@ -95,7 +95,7 @@ def test_a_project_file_is_read_however_it_was_saved(tmp_path, file, content):
         ("yaml", "name: a\nx: [CANARY\n", 2, "is not YAML: a `[` without its `]`, or a missing comma"),
         ("yaml", "\nname: {{ CANARY }}\n", 2, "is not YAML: a template placeholder: fill it in first, or put it"),
         ("yaml", "name: a\nx: " + "[" * 101, 2, "is nested more than 100 deep: nest it less"),
-        ("yaml", "#" * (projects.LARGEST + 1), 0, "is larger than 4 MiB, and is not read: split it"),
+        ("yaml", "#" * (project_file.MAX_FILE_BYTES + 1), 0, "is larger than 4 MiB, and is not read: split it"),
         ("json", '{\n"name": CANARY}', 2, "is not JSON: mend it"),
         ("json", "[" * 100_000, 0, "is not JSON in UTF-8, or is nested too deep: mend it"),
     ],
@@ -126,7 +126,7 @@ plugins:
 packages: {aws: aws@7.0.0, own: ../own, other: {source: ../other}}
 """
     lay_out(tmp_path, pulumi_project("infra", more=more) | {"src/main.py": ""})
-    globs = projects.reads(Stack("id", "infra", "pulumi", name="dev"), tmp_path)
+    globs = external_paths.find_external_globs(Stack("id", "infra", "pulumi", name="dev"), tmp_path)
     assert [glob for glob in globs if not glob.endswith("/**")] == [
         *("../above", "config/Pulumi.dev.yaml", "other", "own", "provider", "src", "src/main.py")
     ]
@@ -136,7 +136,7 @@ packages: {aws: aws@7.0.0, own: ../own, other: {source: ../other}}
 def test_a_source_that_is_a_broken_link_names_nothing(tmp_path):
     lay_out(tmp_path, pulumi_project("infra") | {"infra/main.py": "open('../data.txt')", "data.txt": ""})
     (tmp_path / "infra/gone.py").symlink_to("nowhere")
-    assert projects.reads(Stack("id", "infra", "pulumi", name="dev"), tmp_path)[0] == "data.txt"
+    assert external_paths.find_external_globs(Stack("id", "infra", "pulumi", name="dev"), tmp_path)[0] == "data.txt"
 
 
 def project_texts(random):
@@ -155,6 +155,6 @@ def test_no_project_file_raises(tmp_path, count):
 def holds(tmp_path, value):
     lay_out(tmp_path, {"Pulumi.yaml": value.encode("utf-8", "surrogatepass"), "Pulumi.dev.yaml": ""})
     stack = Stack("id", ".", "pulumi", name="dev")
-    assert projects.sightings(".", tmp_path)
-    assert all(it.problem for it in projects.check(stack, tmp_path))
-    assert all(glob.startswith("..") for glob in projects.reads(stack, tmp_path))
+    assert discovery.find_stacks(".", tmp_path)
+    assert all(it.problem for it in discovery.check_stack(stack, tmp_path))
+    assert all(glob.startswith("..") for glob in external_paths.find_external_globs(stack, tmp_path))

@@ -6,7 +6,7 @@ import pytest
 import yaml
 
 from sluiceway.adapters.pulumi.seal.path_mentions import Mention, mentions_in_source, mentions_in_yaml
-from sluiceway.adapters.pulumi.seal.yaml_digest import digest_of_yaml
+from sluiceway.adapters.pulumi.seal.yaml_digest import digest_yaml
 from tests.strategies import HOSTILE, dice_itself, for_all, for_each
 
 SCALARS = (1, "1", 1.5, "1.5", True, "true", None, "null", "", "a", "b", "a\nb", "a b", "./${a}", "${a}", "# c")
@@ -35,7 +35,7 @@ def test_two_yaml_files_have_one_digest_exactly_if_they_say_the_same(dice):
     second = first if dice.random() < 0.3 else tree(dice)
     say_the_same = yaml.safe_dump(first) == yaml.safe_dump(second)
 
-    assert (digest_of_yaml(written(dice, first)) == digest_of_yaml(written(dice, second))) == say_the_same
+    assert (digest_yaml(written(dice, first)) == digest_yaml(written(dice, second))) == say_the_same
 
 
 @for_each(
@@ -54,7 +54,7 @@ def test_two_yaml_files_have_one_digest_exactly_if_they_say_the_same(dice):
     ]
 )
 def test_a_difference_that_a_parser_could_lose_counts(first, second):
-    assert digest_of_yaml(first.encode()) != digest_of_yaml(second.encode())
+    assert digest_yaml(first.encode()) != digest_yaml(second.encode())
 
 
 @pytest.mark.slow
@@ -63,7 +63,7 @@ def test_aliases_and_long_lines_take_linear_time():
     bomb = f"l0: &l0 [a/b]\n{levels}"
     began = time.process_time()
 
-    digest_of_yaml(bomb.encode())
+    digest_yaml(bomb.encode())
     assert set(mentions_in_yaml(yaml.load(bomb, yaml.CBaseLoader))) == {Mention("a/b", "path")}  # noqa: S506
     for piece in ("'a' ", "open(", "import ", " ", ";", "../", "{"):
         list(mentions_in_source(piece * 30_000))

@@ -5,10 +5,12 @@ import json
 import pytest
 
 from sluiceway.adapters.errors import UnreadableOutput
-from sluiceway.adapters.pulumi.changes import Hidden, planned, with_values
-from sluiceway.adapters.pulumi.output.events import Stream
-from sluiceway.adapters.pulumi.output.properties import EXPORTED, UNKNOWN, Secrets
+from sluiceway.adapters.pulumi.changed_keys import add_shown_values
+from sluiceway.adapters.pulumi.changes import HiddenChanges, plan_changes
+from sluiceway.adapters.pulumi.output.events import EventStream
+from sluiceway.adapters.pulumi.output.properties import EXPORTED_RESOURCE_KEY, UNKNOWN
 from sluiceway.adapters.pulumi.output.resource_options import ResourceOptions
+from sluiceway.adapters.pulumi.output.secrets import Secrets
 from sluiceway.model.paths import write_path
 from tests.adapters.pulumi.stand_in import (
     MARKED,
@@ -31,11 +33,14 @@ OLD = state(id="db-0", delete=True)
 
 
 def read(text):
-    stream = Stream.of(text.encode(), "stdout")
-    stream.check_whole()
-    secrets = Secrets((*stream.begun, *stream.closed), ["CANARY-config"])
-    found = planned(stream.closed, secrets, Hidden(ResourceOptions({}, None, stream.closed)))
-    return [with_values(it, secrets, lambda _path: True, lambda _value: False) for it in found]
+    stream = EventStream.parse(text.encode(), "stdout")
+    stream.check_complete()
+    secrets = Secrets((*stream.begun, *stream.finished), ["CANARY-config"])
+    planned_changes = plan_changes(stream.finished, secrets, HiddenChanges(ResourceOptions({}, None, stream.finished)))
+    return [
+        add_shown_values(planned.change, planned.step, secrets, lambda _path: True, lambda _value: False)
+        for planned in planned_changes
+    ]
 
 
 def changes(*steps):
@@ -71,7 +76,7 @@ def same(old=None, **new):
         ([step("update", state(inputs={"a": {"b": 1}}), state(inputs={"a": {"b": 2}}))], {"db": ("update", "a")}),
         ([outputs({}, {"a": 1}, "create"), create()], {"db": ("create",)}),
         ([outputs({"a": 1, "b": [1]}, {"a": UNKNOWN, "b": [UNKNOWN], "c": None})], {}),
-        ([outputs({"a": {"id": "x"}}, {"a": {"id": "x", EXPORTED: True}})], {}),
+        ([outputs({"a": {"id": "x"}}, {"a": {"id": "x", EXPORTED_RESOURCE_KEY: True}})], {}),
         (
             [outputs({"a": 1, "b": "x", "c": 1}, {"a": "1", "b": MARKED, "d.e": UNKNOWN})],
             {"app-dev": ("update", "outputs.a", "outputs.b", "outputs.c", 'outputs["d.e"]')},

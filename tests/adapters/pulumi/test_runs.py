@@ -5,8 +5,8 @@ from dataclasses import replace
 
 import pytest
 
-from sluiceway.adapters.pulumi.errors import WITHHELD
-from sluiceway.adapters.pulumi.output.properties import EXPORTED, SIGNATURE, UNKNOWN
+from sluiceway.adapters.pulumi.errors import MESSAGES_WITHHELD
+from sluiceway.adapters.pulumi.output.properties import EXPORTED_RESOURCE_KEY, SIGNATURE, UNKNOWN
 from sluiceway.processes import Outcome
 from sluiceway.processes.environment import command_environment
 from tests.adapters.pulumi.stand_in import (
@@ -130,7 +130,7 @@ def test_a_rename_that_the_plan_would_stop_half_way_is_refused_before(pulumi):
 
 
 def test_a_resource_that_is_exported_as_a_whole_is_left_open_in_the_plan(pulumi):
-    planned = {"whole": {"id": "x", EXPORTED: True}, "number": 1.5}
+    planned = {"whole": {"id": "x", EXPORTED_RESOURCE_KEY: True}, "number": 1.5}
     pulumi.plan = {"resourcePlans": {ROOT: {"goal": {"outputDiff": {"adds": planned}}}}}
 
     assert deployed(pulumi, [outputs({}, planned)], printed(outputs({}, planned))).outcome == "deployed"
@@ -214,7 +214,7 @@ def test_they_are_left_out_where_the_secrets_cant_be_read(pulumi, command):
 
     pulumi.row(SECRET_DB, QUOTES)
 
-    assert (WITHHELD in pulumi.log, "CANARY" in str(pulumi.log)) == (True, False)
+    assert (MESSAGES_WITHHELD in pulumi.log, "CANARY" in str(pulumi.log)) == (True, False)
 
 
 def test_so_is_the_diff(pulumi):

@@ -1,7 +1,7 @@
-"""Asks Pulumi for the values behind secrets, to compare and to seal them. No plaintext is written to disk."""
+"""Asks Pulumi for the values of secrets, to compare and seal them. They never touch the disk."""
 
 import json
-from collections.abc import Iterable, Mapping
+from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
@@ -11,59 +11,74 @@ from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.json_trees import Tree, as_string, get_child, load_object
 from sluiceway.adapters.private_files import create_plan_file
 from sluiceway.adapters.pulumi import commands
-from sluiceway.adapters.pulumi.output.properties import is_marked, nodes
-from sluiceway.adapters.pulumi.output.state import outputs_of_state
-from sluiceway.adapters.pulumi.project.stack_file import encryption_settings
+from sluiceway.adapters.pulumi.output.properties import is_secret, load_value, walk_leaves
+from sluiceway.adapters.pulumi.output.state import parse_stack_outputs
+from sluiceway.adapters.pulumi.project.stack_file import read_encryption_settings
+from sluiceway.processes import Outcome
 
 
-def decrypt(place: Workplace, stack_file: Path, trees: Mapping[str, Tree]) -> dict[str, Tree]:
-    """Return ``trees`` from the saved plan with each secret replaced by its value. One that can't be read stays.
+def decrypt_plan_values(
+    workplace: Workplace, stack_file: Path, values_by_urn: Mapping[str, Tree]
+) -> dict[str, Tree]:
+    """Replace the secrets in values from a saved plan. A secret that can't be read stays as it is.
 
-    A plan's secrets are encrypted like those of the config, so ``pulumi config`` decrypts them from a private file.
+    A plan's secrets are encrypted like those of the config. So they are written to a private stack
+    file as config entries, which ``pulumi config`` decrypts.
     """
-    secrets = [node for tree in trees.values() for _, node in nodes(tree) if is_marked(node)]
+    secrets = []
+    for values in values_by_urn.values():
+        secrets += [node for _, node in walk_leaves(values) if is_secret(node)]
     if not secrets:
-        return dict(trees)
-    keys = {id(secret): f"sluiceway:secret{number}" for number, secret in enumerate(secrets)}
-    config = {
-        keys[id(secret)]: {"secure": as_string(secret.get("ciphertext"))} for secret in secrets
-    }
-    file = create_plan_file(place.private, "secrets.json")
-    try:
-        file.write_text(json.dumps({**encryption_settings(stack_file), "config": config}), "ascii")
-        outcome = place.runner.run(commands.decrypt(place, file))
-    finally:
-        file.unlink()
+        return dict(values_by_urn)
+
+    secrets_by_key = {f"sluiceway:secret{index}": node for index, node in enumerate(secrets)}
+    outcome = _run_config(workplace, stack_file, secrets_by_key)
     try:
         entries = load_object(outcome.stdout, "") if succeeded(outcome) else {}
         plaintexts = {
-            identity: as_string(get_child(entries.get(key), "value"))
-            for identity, key in keys.items()
+            id(secret): as_string(get_child(entries.get(key), "value"))
+            for key, secret in secrets_by_key.items()
         }
-        return {name: _revealed(tree, plaintexts) for name, tree in trees.items()}
+        return {urn: _reveal(values, plaintexts) for urn, values in values_by_urn.items()}
     except UnreadableOutput:
-        return dict(trees)
+        return dict(values_by_urn)
 
 
-def stack_outputs(place: Workplace, stack: str) -> Tree | None:
-    """Return the decrypted outputs that the state of ``stack`` has, or None if they can't be read."""
-    outcome = place.runner.run(commands.export_for_outputs(place, stack))
+def fetch_stack_outputs(workplace: Workplace, stack_name: str) -> Tree | None:
+    """Return the decrypted outputs of any stack, or None if they can't be read."""
+    outcome = workplace.runner.run(commands.export_for_outputs(workplace, stack_name))
+    if not succeeded(outcome):
+        return None
     try:
-        return _revealed(outputs_of_state(outcome.stdout), {}) if succeeded(outcome) else None
+        outputs: Tree = _reveal(parse_stack_outputs(outcome.stdout), {})
     except UnreadableOutput:
         return None
+    return outputs
 
 
-def _revealed(node: Any, plaintexts: Mapping[int, str] | None) -> Any:
-    """Replace secrets by their values. ``plaintexts`` go by a secret's identity, and are None inside a secret."""
-    if is_marked(node):
-        # A secret inside another is not encrypted again, whatever its field is called.
-        candidates: Iterable[Any] = (
-            node.get("plaintext"),
-            node.get("ciphertext") if plaintexts is None else plaintexts.get(id(node)),
-        )
-        plaintext = next(filter(None, map(as_string, candidates)), "")
-        return _revealed(load_object(f'{{"":{plaintext}}}', "")[""], None) if plaintext else node
+def _run_config(workplace: Workplace, stack_file: Path, secrets: Mapping[str, Tree]) -> Outcome:
+    config = {key: {"secure": as_string(node.get("ciphertext"))} for key, node in secrets.items()}
+    file = create_plan_file(workplace.private, "secrets.json")
+    try:
+        content = {**read_encryption_settings(stack_file), "config": config}
+        file.write_text(json.dumps(content), "ascii")
+        return workplace.runner.run(commands.decrypt(workplace, file))
+    finally:
+        file.unlink()
+
+
+def _reveal(node: Any, plaintexts: Mapping[int, str] | None) -> Any:
+    """Replace each secret with its value.
+
+    ``plaintexts`` maps the ``id()`` of a secret's node to its JSON. It is None inside a secret,
+    because a nested secret is not encrypted again, even if its field is called ``ciphertext``.
+    """
+    if is_secret(node):
+        decrypted = node.get("ciphertext") if plaintexts is None else plaintexts.get(id(node))
+        plaintext = as_string(node.get("plaintext")) or as_string(decrypted)
+        return _reveal(load_value(plaintext), None) if plaintext else node
     if isinstance(node, dict):
-        return {key: _revealed(value, plaintexts) for key, value in node.items()}
-    return [_revealed(value, plaintexts) for value in node] if isinstance(node, list) else node
+        return {key: _reveal(value, plaintexts) for key, value in node.items()}
+    if isinstance(node, list):
+        return [_reveal(value, plaintexts) for value in node]
+    return node

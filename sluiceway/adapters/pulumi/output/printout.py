@@ -1,7 +1,8 @@
-"""Splits a preview's stdout into its three parts: the event log, the JSON document and the saved plan.
+"""Splits a preview's stdout into the event log, the JSON document and the saved plan.
 
-Only the events have every step and the stack's outputs, only the document has the resources' options, and only the plan
-tells which secrets change. The runner appends the two files to stdout.
+Only the events have every step and the stack's outputs. Only the document has the resources'
+options, and only the plan shows which secrets change. Pulumi writes the log and the plan to files,
+and the runner appends those to stdout so that recordings contain them.
 """
 
 import re
@@ -9,30 +10,34 @@ from dataclasses import dataclass, field
 
 from sluiceway.processes.protocol import APPENDED_FILE_MARKER
 
-_DOCUMENT = re.compile(rb'\{\n {4}"(?:config|steps|diagnostics|duration|changeSummary)": ')
+_DOCUMENT_START = re.compile(rb'\{\n {4}"(?:config|steps|diagnostics|duration|changeSummary)": ')
+_DOCUMENT_END = b"\n}"
 
 
 @dataclass(frozen=True, slots=True)
 class Printout:
-    """The parts of a command's stdout. A part that the command was not asked for is None."""
+    """The parts of a command's stdout. A part that was not requested is None."""
 
     events: bytes = field(repr=False)
     document: bytes | None = field(default=None, repr=False)
     plan: bytes | None = field(default=None, repr=False)
 
     @classmethod
-    def of(cls, stdout: bytes) -> "Printout":
-        """Split the stdout of ``preview`` or ``refresh``. Without an event log, the events are on stdout itself."""
+    def split(cls, stdout: bytes) -> "Printout":
+        """Split the stdout of ``preview`` or ``refresh``."""
         printed, *files = stdout.rsplit(APPENDED_FILE_MARKER, 2)
         if len(files) <= 1:
+            # Without an event log, Pulumi prints the events itself.
             return cls(printed, plan=files[0] if files else None)
+
         events, plan = files
-        start = _DOCUMENT.search(printed)
+        start = _DOCUMENT_START.search(printed)
         if start is None:
-            # Whatever was printed instead may be a document of another form, full of values.
+            # Drop what was printed: it could be a document in an unknown format, full of values.
             return cls(events, b"", plan)
+
+        end = printed.rfind(_DOCUMENT_END) + len(_DOCUMENT_END)
         installer_output = printed[: start.start()]
-        document = printed[start.start() : printed.rfind(b"\n}") + 2]
-        return cls(
-            installer_output + b"\n" + events if installer_output else events, document, plan
-        )
+        if installer_output:
+            events = installer_output + b"\n" + events
+        return cls(events, printed[start.start() : end], plan)

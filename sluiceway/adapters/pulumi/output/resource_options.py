@@ -1,7 +1,7 @@
-"""Resource options that live in the state, such as hooks and ``deletedWith``.
+"""Compares the resource options that live in the state, such as hooks and ``deletedWith``.
 
-A later deploy or refresh reads them from the state and not from the program, so they are not in force until a deploy
-has written them. Pulumi reports no change for them.
+A later deploy or refresh reads these options from the state and not from the program, so they take
+effect only once a deploy has written them. Pulumi reports no change for them, but a row must.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -18,22 +18,22 @@ from sluiceway.adapters.json_trees import (
     load_object,
 )
 from sluiceway.adapters.pulumi.output.events import Step
-from sluiceway.adapters.pulumi.output.properties import is_withheld
+from sluiceway.adapters.pulumi.output.properties import has_secret_or_unknown
 from sluiceway.model.changes import EditOp
 
 TRIGGER = "replacementTrigger"
 
 _DOCUMENT = "the JSON document of pulumi preview"
 _DEPENDS_ON = "dependsOn"
-_SETS = {
+# The options that are unordered lists, each with its field in the state.
+_UNORDERED_OPTIONS = {
     "additionalSecretOutputs": "additionalSecretOutputs",
     "hideDiffs": "hideDiff",
     "ignoreChanges": "ignoreChanges",
     "replaceOnChanges": "replaceOnChanges",
     "replaceWith": "replaceWith",
 }
-"""The state's field for each option that is an unordered list."""
-_WITH_NEW_STATE = (
+_OPS_WITH_NEW_STATE = (
     "same",
     "create",
     "update",
@@ -42,13 +42,20 @@ _WITH_NEW_STATE = (
     "create-replacement",
     "import-replacement",
 )
-_HOOK_EVENTS = {
-    "create": ("Create",),
-    "update": ("Update",),
-    "delete": ("Delete",),
-    "replace": ("Create", "Delete"),
+# Hooks are named like BeforeCreate. An op never runs those that end in one of its suffixes here.
+_UNRELATED_HOOK_SUFFIXES = {
+    "create": ("Update", "Delete"),
+    "update": ("Create", "Delete"),
+    "delete": ("Create", "Update"),
+    "replace": ("Update",),
 }
-_ALL_HOOK_EVENTS = ("Create", "Update", "Delete")
+
+
+class ObjectKey(NamedTuple):
+    """Identifies an object in the state."""
+
+    urn: str
+    id: str
 
 
 class OptionChange(NamedTuple):
@@ -59,122 +66,123 @@ class OptionChange(NamedTuple):
     forces_replace: bool = False
 
 
-def options_of(resource: Any) -> Tree:
-    """Return the options that are set in a resource's state, under the names that programs use."""
-    resource = as_mapping(resource)
-    by_property = as_mapping(resource.get("propertyDependencies"))
-    dependencies = {("", as_string(urn)) for urn in as_list(resource.get("dependencies"))}
-    dependencies |= {
-        (name, as_string(urn)) for name, urns in by_property.items() for urn in as_list(urns)
-    }
-    options = {
-        **{
-            name: sorted(as_list(resource.get(stored)), key=canonical_string)
-            for name, stored in _SETS.items()
-        },
-        _DEPENDS_ON: sorted(dependencies),
-        "customTimeouts": resource.get("customTimeouts"),
-        "deletedWith": resource.get("deletedWith"),
-        "hooks": {
-            event: names
-            for event, names in as_mapping(resource.get("resourceHooks")).items()
-            if names
-        },
-    }
-    trigger = {} if resource.get(TRIGGER) is None else {TRIGGER: resource[TRIGGER]}
-    return {name: value for name, value in options.items() if value} | trigger
-
-
 class ResourceOptions:
-    """The options of each resource in the state, and in the program if the preview's ``document`` is there."""
+    """Each resource's options in the state, and in the program if there is a ``document``."""
 
     def __init__(
-        self, stored: Mapping[tuple[str, str], Tree], document: bytes | None, steps: Sequence[Step]
+        self, stored: Mapping[ObjectKey, Tree], document: bytes | None, steps: Sequence[Step]
     ) -> None:
-        """Read the document. Raises :class:`UnreadableOutput`."""
         self._stored = stored
-        self._declared = {} if document is None else _declared_options(document, steps)
-        kept = [step for step in steps if step.old and step.new and step.op != "refresh"]
-        self._new_urns = {as_string(step.old.get("urn")): step.urn for step in kept}
-        self._leaving = (
-            {urn for urn, _ in stored}
-            - {step.urn for step in steps if step.new}
-            - self._new_urns.keys()
-        )
+        self._declared = {} if document is None else _parse_declared_options(document, steps)
+        self._new_urn_by_old = {
+            step.old_urn: step.urn
+            for step in steps
+            if step.old and step.new and step.op != "refresh"
+        }
+        remaining_urns = {step.urn for step in steps if step.new} | self._new_urn_by_old.keys()
+        self._deleted_urns = {key.urn for key in stored} - remaining_urns
 
     def declared(self, step: Step) -> Tree:
-        """Return the options that the program gives the step's resource."""
+        """Return the options that the program sets for the step's resource."""
         return self._declared.get(step.urn, {}) if step.new else {}
 
     def stored(self, step: Step) -> Tree:
         """Return the options that the state has for the step's resource."""
-        return self._stored.get((as_string(step.old.get("urn")), as_string(step.old.get("id"))), {})
+        return self._stored.get(ObjectKey(step.old_urn, step.old_id), {})
 
-    def changes(self, step: Step) -> Iterator[OptionChange]:
-        """Yield the options that a deploy writes for a resource that exists before and after it."""
+    def find_changes(self, step: Step) -> Iterator[OptionChange]:
+        """Yield the options that a deploy changes on a resource that it keeps."""
         if step.urn not in self._declared:
             return
-        old, new = self._after_moves(self.stored(step)), self.declared(step)
+        old = self._update_references(self.stored(step))
+        new = self.declared(step)
         for name in sorted(old.keys() | new.keys()):
-            # New inputs bring new dependencies, and the row shows the inputs.
-            is_implied = name == _DEPENDS_ON and step.op != "same"
-            if not is_implied and canonical_string(old.get(name)) != canonical_string(
-                new.get(name)
-            ):
-                op: EditOp = "add" if name not in old else "remove" if name not in new else "change"
-                yield OptionChange(name, op, forces_replace=name == TRIGGER and op == "change")
+            # New inputs bring new dependencies, and the row already shows the inputs.
+            if name == _DEPENDS_ON and step.op != "same":
+                continue
+            if canonical_string(old.get(name)) == canonical_string(new.get(name)):
+                continue
 
-    def hooks_run_by(self, step: Step, op: str) -> list[str]:
-        """Return the kinds of hook that may run when the resource undergoes ``op``. An unknown kind may always run."""
+            if name not in old:
+                yield OptionChange(name, "add")
+            elif name not in new:
+                yield OptionChange(name, "remove")
+            else:
+                yield OptionChange(name, "change", forces_replace=name == TRIGGER)
+
+    def find_hooks(self, step: Step, op: str) -> list[str]:
+        """Return the kinds of hook that ``op`` may run. An unknown kind is assumed to run."""
         if step.op in ("same", "read"):
             return []
-        other_events = tuple(
-            set(_ALL_HOOK_EVENTS).difference(_HOOK_EVENTS.get(op, _ALL_HOOK_EVENTS))
-        )
         kinds = {*self.stored(step).get("hooks", ()), *self.declared(step).get("hooks", ())}
-        return sorted(
-            kind[:1].lower() + kind[1:] for kind in kinds if not kind.endswith(other_events)
-        )
+        unrelated_suffixes = _UNRELATED_HOOK_SUFFIXES.get(op, ())
+        related_kinds = [kind for kind in kinds if not kind.endswith(unrelated_suffixes)]
+        return sorted(kind[:1].lower() + kind[1:] for kind in related_kinds)
 
-    def has_unstated_trigger(self, step: Step) -> bool:
-        """Tell whether the resource's replacement trigger is secret or not known yet."""
-        return is_withheld(self.declared(step).get(TRIGGER))
+    def has_hidden_trigger(self, step: Step) -> bool:
+        """Check whether the resource's replacement trigger is secret or not known yet."""
+        return has_secret_or_unknown(self.declared(step).get(TRIGGER))
 
-    def _after_moves(self, options: Tree) -> Tree:
-        """Return stored options with the new URNs of renamed resources, and without dependencies that get deleted."""
-
-        def renamed(urn: Any) -> str:
-            return self._new_urns.get(as_string(urn), as_string(urn))
-
-        references = {
-            _DEPENDS_ON: sorted(
-                {
-                    (name, renamed(urn))
-                    for name, urn in options.get(_DEPENDS_ON, ())
-                    if urn not in self._leaving
-                }
-            ),
-            "deletedWith": renamed(options.get("deletedWith")),
-            "replaceWith": sorted(
-                map(renamed, options.get("replaceWith", ())), key=canonical_string
-            ),
+    def _update_references(self, options: Tree) -> Tree:
+        """Follow renamed resources in stored options, and drop dependencies on deleted ones."""
+        dependencies = {
+            (property_name, self._new_urn(urn))
+            for property_name, urn in options.get(_DEPENDS_ON, ())
+            if urn not in self._deleted_urns
         }
-        others = {name: value for name, value in options.items() if name not in references}
-        return others | {name: value for name, value in references.items() if value}
+        replace_with = map(self._new_urn, options.get("replaceWith", ()))
+        references = {
+            _DEPENDS_ON: sorted(dependencies),
+            "deletedWith": self._new_urn(options.get("deletedWith")),
+            "replaceWith": sorted(replace_with, key=canonical_string),
+        }
+        other_options = {name: value for name, value in options.items() if name not in references}
+        return other_options | _drop_empty(references)
+
+    def _new_urn(self, old_urn: Any) -> str:
+        urn = as_string(old_urn)
+        return self._new_urn_by_old.get(urn, urn)
 
 
-def _declared_options(document: bytes, steps: Sequence[Step]) -> dict[str, Tree]:
-    declared = {
-        as_string(get_child(entry, "urn")): options_of(entry["newState"])
-        for entry in as_list(load_object(document, _DOCUMENT).get("steps"))
-        if get_child(entry, "op") in _WITH_NEW_STATE and get_child(entry, "newState")
+def read_options(resource: Any) -> Tree:
+    """Return the options that are set in a resource's state, under the names that programs use."""
+    resource = as_mapping(resource)
+    options: Tree = {
+        name: sorted(as_list(resource.get(state_field)), key=canonical_string)
+        for name, state_field in _UNORDERED_OPTIONS.items()
     }
+    options[_DEPENDS_ON] = _read_dependencies(resource)
+    options["customTimeouts"] = resource.get("customTimeouts")
+    options["deletedWith"] = resource.get("deletedWith")
+    options["hooks"] = _drop_empty(as_mapping(resource.get("resourceHooks")))
+    options = _drop_empty(options)
+
+    # A trigger can be false or empty and still count.
+    if resource.get(TRIGGER) is not None:
+        options[TRIGGER] = resource[TRIGGER]
+    return options
+
+
+def _read_dependencies(resource: Tree) -> list[tuple[str, str]]:
+    """Return pairs of property name and URN. The name is empty for the resource as a whole."""
+    dependencies = {("", as_string(urn)) for urn in as_list(resource.get("dependencies"))}
+    for property_name, urns in as_mapping(resource.get("propertyDependencies")).items():
+        dependencies.update((property_name, as_string(urn)) for urn in as_list(urns))
+    return sorted(dependencies)
+
+
+def _drop_empty(mapping: Mapping[str, Any]) -> Tree:
+    return {name: value for name, value in mapping.items() if value}
+
+
+def _parse_declared_options(document: bytes, steps: Sequence[Step]) -> dict[str, Tree]:
+    options_by_urn = {}
+    for entry in as_list(load_object(document, _DOCUMENT).get("steps")):
+        if get_child(entry, "op") in _OPS_WITH_NEW_STATE and get_child(entry, "newState"):
+            options_by_urn[as_string(entry.get("urn"))] = read_options(entry["newState"])
+
     for step in steps:
-        if (
-            step.op in _WITH_NEW_STATE
-            and step.new
-            and step.urn not in declared
-            and not step.is_default_provider
-        ):
+        needs_entry = step.op in _OPS_WITH_NEW_STATE and step.new and not step.is_default_provider
+        if needs_entry and step.urn not in options_by_urn:
             raise UnreadableOutput(_DOCUMENT, f"the new state of {step.urn}")
-    return declared
+    return options_by_urn

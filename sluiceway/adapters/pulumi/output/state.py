@@ -1,7 +1,7 @@
-"""What the commands beside a preview tell: the stack's state, and its config."""
+"""Parses the stack's state from ``pulumi stack export``, and its config from ``pulumi config``."""
 
 import hashlib
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 
 from sluiceway.adapters.errors import UnreadableOutput
@@ -13,158 +13,164 @@ from sluiceway.adapters.json_trees import (
     get_child,
     load_object,
 )
-from sluiceway.adapters.pulumi.output.events import ROOT_TYPE, is_provider, type_and_name
-from sluiceway.adapters.pulumi.output.properties import is_marked, marks, nodes, texts
-from sluiceway.adapters.pulumi.output.resource_options import TRIGGER, options_of
+from sluiceway.adapters.pulumi.output.events import (
+    ROOT_TYPE,
+    is_provider,
+    resource_name,
+    resource_type,
+)
+from sluiceway.adapters.pulumi.output.properties import (
+    find_secret_paths,
+    is_secret,
+    plain_strings,
+    walk_leaves,
+)
+from sluiceway.adapters.pulumi.output.resource_options import TRIGGER, ObjectKey, read_options
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.rows import Footprint
 from sluiceway.model.text import join_names
 
-_EXPORT = "stdout of pulumi stack export"
-_CONFIG = "stdout of pulumi config"
+_EXPORT_OUTPUT = "stdout of pulumi stack export"
+_CONFIG_OUTPUT = "stdout of pulumi config"
 
 
 @dataclass(frozen=True, slots=True)
 class State:
-    """What we need of ``stack export``."""
+    """The parts of a stack's state that previews and deploys need."""
 
-    objects: frozenset[tuple[str, str]] = field(repr=False)
-    """The URN and the id of each resource."""
-    key: str = field(repr=False)
-    """The id of a provider, which the engine makes by chance and prints nowhere else; empty where there is none."""
-    creating: tuple[str, ...]
-    """The resources whose create began and did not end."""
-    unfinished: tuple[str, ...]
-    """Those for which that is true of another step."""
-    options: Mapping[tuple[str, str], Tree] = field(repr=False)
-    """The options of each resource, by its URN and id."""
+    objects: frozenset[ObjectKey] = field(repr=False)
+    seal_key: str = field(repr=False)
+    """A provider's id, which the engine generates at random. It is empty without a provider."""
+    pending_creates: tuple[str, ...]
+    """The URNs of resources whose create began and did not finish."""
+    other_pending_steps: tuple[str, ...]
+    options: Mapping[ObjectKey, Tree] = field(repr=False)
 
     @classmethod
-    def of(cls, stdout: bytes) -> "State":
-        """Read an export. Raises :class:`UnreadableOutput`."""
-        deployment = _deployment(stdout)
-        resources = as_list(deployment.get("resources"))
-        objects = {
-            (as_string(get_child(entry, "urn")), as_string(get_child(entry, "id"))): options_of(
-                entry
-            )
-            for entry in resources
-        }
-        providers = [(urn, id_) for urn, id_ in objects if is_provider(urn) and id_]
-        _, key = min(
-            providers,
-            key=lambda it: (not type_and_name(it[0])[1].startswith("default"), it),
-            default=("", ""),
-        )
-        pending = [
-            (
-                as_string(get_child(get_child(it, "resource"), "urn")),
-                get_child(it, "type") == "creating",
-            )
-            for it in as_list(deployment.get("pending_operations"))
-        ]
+    def parse(cls, stdout: bytes) -> "State":
+        deployment = _parse_deployment(stdout)
+        options = {}
+        for resource in as_list(deployment.get("resources")):
+            urn = as_string(get_child(resource, "urn"))
+            object_id = as_string(get_child(resource, "id"))
+            options[ObjectKey(urn, object_id)] = read_options(resource)
+
+        pending_creates = []
+        other_pending_steps = []
+        for operation in as_list(deployment.get("pending_operations")):
+            urn = as_string(get_child(get_child(operation, "resource"), "urn"))
+            if get_child(operation, "type") == "creating":
+                pending_creates.append(urn)
+            else:
+                other_pending_steps.append(urn)
+
         return cls(
-            frozenset(objects),
-            key,
-            sorted_unique(urn for urn, is_create in pending if is_create),
-            sorted_unique(urn for urn, is_create in pending if not is_create),
-            objects,
+            objects=frozenset(options),
+            seal_key=_choose_seal_key(options),
+            pending_creates=sorted_unique(pending_creates),
+            other_pending_steps=sorted_unique(other_pending_steps),
+            options=options,
         )
 
     @property
     def has_secret_trigger(self) -> bool:
-        """Whether a resource has a replacement trigger with a secret in it."""
-        return any(marks(options.get(TRIGGER)) for options in self.options.values())
+        """Whether any resource's replacement trigger contains a secret."""
+        return any(find_secret_paths(options.get(TRIGGER)) for options in self.options.values())
 
     @property
     def footprint(self) -> Footprint:
-        """What tells that two stacks have this one state, as a project and its copy of the same name do."""
-        if not self.key:
+        """Identifies this state, which a project shares with a copy that has the same name."""
+        if not self.seal_key:
             return Footprint()
-        # Shards write it to a file, and the key can't be had from its digest.
-        where = hashlib.sha256(f"state {self.key}".encode(errors="replace")).hexdigest()
-        return Footprint(
-            where,
-            sorted_unique(urn for urn, _ in self.objects if type_and_name(urn)[0] == ROOT_TYPE),
-        )
+        # Shards write the footprint to a file, so it has only a digest of the key.
+        digest = hashlib.sha256(f"state {self.seal_key}".encode(errors="replace")).hexdigest()
+        root_urns = [key.urn for key in self.objects if resource_type(key.urn) == ROOT_TYPE]
+        return Footprint(digest, sorted_unique(root_urns))
 
-    def notes(self, stack: str) -> Iterator[str]:
-        """Yield what a row says of steps that did not end. A preview is silent about them."""
-        if self.creating:
+    def describe_pending_steps(self, stack_name: str) -> Iterator[str]:
+        """Yield notes on unfinished steps, which Pulumi's preview doesn't mention."""
+        if self.pending_creates:
             yield (
-                f"{join_names(self.creating)}: its create was interrupted, or is under way. The object may be there "
-                f"although the state lacks it, so a deploy waits until that is settled. {how_to_settle(stack)}"
+                f"{join_names(self.pending_creates)}: its create was interrupted, or is under way. "
+                "The object may be there although the state lacks it, so a deploy waits until that "
+                f"is settled. {pending_create_advice(stack_name)}"
             )
-        if self.unfinished:
+        if self.other_pending_steps:
             yield (
-                f"{join_names(self.unfinished)}: a step was interrupted, or is under way, so the object may not be as the "  # noqa: E501
-                "state has it. A drift check tells"
+                f"{join_names(self.other_pending_steps)}: a step was interrupted, or is under way, "
+                "so the object may not be as the state has it. A drift check tells"
             )
-
-
-def how_to_settle(stack: str) -> str:
-    """Return what to do about interrupted creates."""
-    return (
-        f"If no other run is at work: `pulumi cancel {stack}`, look whether the object exists, and run "
-        f"`pulumi refresh --stack {stack}` with `--import-pending-creates` if it does, else `--clear-pending-creates`"
-    )
-
-
-def _deployment(stdout: bytes) -> Tree:
-    export = load_object(stdout, _EXPORT)
-    deployment = export.get("deployment", [])
-    if deployment is not None and not isinstance(deployment, dict):
-        raise UnreadableOutput(_EXPORT, "a deployment")
-    for name in ("resources", "pending_operations"):
-        if not isinstance(as_mapping(deployment).get(name) or [], list):
-            raise UnreadableOutput(f"{name} in {_EXPORT}", "a list")
-    return as_mapping(deployment)
-
-
-def outputs_of_state(stdout: bytes) -> Tree:
-    """Return the stack's outputs in an export. Raises :class:`UnreadableOutput`."""
-    for resource in as_list(_deployment(stdout).get("resources")):
-        if type_and_name(as_string(get_child(resource, "urn")))[0] == ROOT_TYPE and not get_child(
-            resource, "parent"
-        ):
-            return as_mapping(get_child(resource, "outputs"))
-    return {}
-
-
-def secrets_of_state(stdout: bytes) -> Iterator[str]:
-    """Yield the secrets of a decrypted export. Raises :class:`UnreadableOutput`."""
-    trees = [_deployment(stdout)]
-    while trees:
-        for _, node in nodes(trees.pop()):
-            if is_marked(node):
-                # The value is JSON in a text, and may hold further secrets.
-                value = load_object(f'{{"":{as_string(node.get("plaintext"))}}}', _EXPORT)
-                trees.append(value)
-                yield from texts(value)
 
 
 @dataclass(frozen=True, slots=True)
 class Config:
-    """The stack's config, decrypted: with the defaults of the project, and what its environments give."""
+    """The stack's decrypted config, including project defaults and ESC environments."""
 
     values: Mapping[str, str] = field(repr=False)
     secret_keys: frozenset[str]
     secrets: tuple[str, ...] = field(repr=False)
-    """The texts to conceal. Of a map or list with a secret in it, all: Pulumi does not say which one it is."""
+    """The strings to mask. Pulumi doesn't say which part of a map or list is secret, so all are."""
 
     @classmethod
-    def of(cls, stdout: bytes) -> "Config":
-        """Read what ``pulumi config`` printed. Raises :class:`UnreadableOutput`."""
-        entries = load_object(stdout, _CONFIG)
+    def parse(cls, stdout: bytes) -> "Config":
+        entries = load_object(stdout, _CONFIG_OUTPUT)
         if not all(isinstance(get_child(entry, "value"), str) for entry in entries.values()):
-            raise UnreadableOutput(_CONFIG, "a value for each key")
-        secret = {key: entry for key, entry in entries.items() if entry.get("secret")}
-        return cls(
-            {key: entry["value"] for key, entry in entries.items()},
-            frozenset(secret),
-            tuple(
-                found
-                for entry in secret.values()
-                for found in (entry["value"], *texts(entry.get("objectValue")))
-            ),
-        )
+            raise UnreadableOutput(_CONFIG_OUTPUT, "a value for each key")
+
+        secret_keys = [key for key, entry in entries.items() if entry.get("secret")]
+        secrets = []
+        for key in secret_keys:
+            secrets.append(entries[key]["value"])
+            secrets.extend(plain_strings(entries[key].get("objectValue")))
+        values = {key: entry["value"] for key, entry in entries.items()}
+        return cls(values, frozenset(secret_keys), tuple(secrets))
+
+
+def pending_create_advice(stack_name: str) -> str:
+    return (
+        f"If no other run is at work: `pulumi cancel {stack_name}`, look whether the object "
+        f"exists, and run `pulumi refresh --stack {stack_name}` with `--import-pending-creates` "
+        "if it does, else `--clear-pending-creates`"
+    )
+
+
+def parse_stack_outputs(stdout: bytes) -> Tree:
+    """Return the stack's outputs from an export."""
+    for resource in as_list(_parse_deployment(stdout).get("resources")):
+        urn = as_string(get_child(resource, "urn"))
+        if resource_type(urn) == ROOT_TYPE and not get_child(resource, "parent"):
+            return as_mapping(get_child(resource, "outputs"))
+    return {}
+
+
+def parse_state_secrets(stdout: bytes) -> Iterator[str]:
+    """Yield the secrets in a decrypted export."""
+    pending = [_parse_deployment(stdout)]
+    while pending:
+        for _, node in walk_leaves(pending.pop()):
+            if is_secret(node):
+                # The plaintext is JSON, and may contain more secrets.
+                plaintext = as_string(node.get("plaintext"))
+                wrapped = load_object(f'{{"":{plaintext}}}', _EXPORT_OUTPUT)
+                pending.append(wrapped)
+                yield from plain_strings(wrapped)
+
+
+def _parse_deployment(stdout: bytes) -> Tree:
+    export = load_object(stdout, _EXPORT_OUTPUT)
+    # A stack that was never deployed has a null here.
+    if "deployment" not in export or not isinstance(export["deployment"], dict | None):
+        raise UnreadableOutput(_EXPORT_OUTPUT, "a deployment")
+
+    deployment = as_mapping(export["deployment"])
+    for name in ("resources", "pending_operations"):
+        if not isinstance(deployment.get(name) or [], list):
+            raise UnreadableOutput(f"{name} in {_EXPORT_OUTPUT}", "a list")
+    return deployment
+
+
+def _choose_seal_key(objects: Iterable[ObjectKey]) -> str:
+    """Return the id of the first provider by URN, preferring a default provider."""
+    providers = [key for key in objects if is_provider(key.urn) and key.id]
+    defaults = [key for key in providers if resource_name(key.urn).startswith("default")]
+    return min(defaults or providers).id if providers else ""

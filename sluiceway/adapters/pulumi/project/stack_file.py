@@ -1,4 +1,4 @@
-"""The stack file's encryption settings, and the private copy that keeps Pulumi from writing them into the checkout."""
+"""Reads a stack file's encryption settings, and keeps Pulumi from writing them to the checkout."""
 
 from collections.abc import Iterator
 from pathlib import Path
@@ -10,57 +10,61 @@ from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.json_trees import as_string, load_object
 from sluiceway.adapters.private_files import create_plan_file
 from sluiceway.adapters.pulumi import commands
-from sluiceway.adapters.pulumi.project.project_file import Project, content_of, read_mapping
+from sluiceway.adapters.pulumi.project.project_file import (
+    Project,
+    read_bytes_or_empty,
+    read_settings,
+)
 from sluiceway.model.reasons import Reason
 from sluiceway.model.stacks import Stack
 
-_KEYS = ("encryptionsalt", "encryptedkey")
+_KEY_SETTINGS = ("encryptionsalt", "encryptedkey")
 
 
-def encryption_settings(stack_file: Path) -> dict[str, str]:
-    """Return the settings of a stack file that say how its secrets are encrypted."""
-    settings = read_mapping(stack_file)
-    if not isinstance(settings, dict):
-        return {}
-    return {
-        name: value
-        for name in ("secretsprovider", *_KEYS)
-        if (value := as_string(settings.get(name)))
-    }
+def read_encryption_settings(stack_file: Path) -> dict[str, str]:
+    settings = read_settings(stack_file)
+    values = {name: as_string(settings.get(name)) for name in ("secretsprovider", *_KEY_SETTINGS)}
+    return {name: value for name, value in values.items() if value}
 
 
-def encrypted_with_sops(stack: Stack, root: Path, project: Project | None) -> Iterator[Reason]:
-    """Yield a refusal for the project file and the stack file if SOPS encrypted them: Pulumi takes them as they are."""
-    return find_encrypted_files(
-        [project.file, project.stack_file(stack.name or "")] if project else [], root
-    )
+def find_sops_files(stack: Stack, root: Path, project: Project | None) -> Iterator[Reason]:
+    """Return a reason for the project file and for the stack file if SOPS encrypted them."""
+    files = [project.file, project.stack_file(stack.name or "")] if project else []
+    return find_encrypted_files(files, root)
 
 
-def private_copy(place: Workplace, project: Project) -> Path | None:
-    """Return a copy of the stack file for Pulumi to use, if it would otherwise add a key to the original.
+def copy_if_keyless(workplace: Workplace, project: Project) -> Path | None:
+    """Return a private copy of the stack file, if Pulumi would add a key to the original.
 
-    It does so on a self-managed backend, with whatever passphrase it was given. Pulumi Cloud needs no key in the file,
-    and must not be given a copy: ``--config-file`` would override a config that is kept in the cloud.
+    It does that on a self-managed backend, using whatever passphrase it was given. Pulumi Cloud
+    needs no key and must not get a copy, since ``--config-file`` would override a config that is
+    kept in the cloud.
     """
-    original = project.stack_file(place.stack.name or "")
-    if encryption_settings(original).keys() & _KEYS or not _is_self_managed(place, project):
+    original = project.stack_file(workplace.stack.name or "")
+    has_key = not read_encryption_settings(original).keys().isdisjoint(_KEY_SETTINGS)
+    if has_key or not _is_self_managed(workplace, project):
         return None
-    copy = create_plan_file(place.private, f"stack{original.suffix}")
-    copy.write_bytes(content_of(original))
+    copy = create_plan_file(workplace.private, f"stack{original.suffix}")
+    copy.write_bytes(read_bytes_or_empty(original))
     return copy
 
 
-def _is_self_managed(place: Workplace, project: Project) -> bool:
-    cache_key = ("pulumi's backend is self-managed", project.text("backend", "url"))
-    if cache_key not in place.shared:
-        outcome = place.runner.run(commands.whoami(place))
-        try:
-            url = (
-                as_string(load_object(outcome.stdout, "").get("url")) if succeeded(outcome) else ""
-            )
-        except UnreadableOutput:
-            url = ""
-        if not url:  # the preview fails for the same reason, and explains it
+def _is_self_managed(workplace: Workplace, project: Project) -> bool:
+    cache_key = ("pulumi's backend is self-managed", project.setting("backend", "url"))
+    if cache_key not in workplace.shared:
+        url = _fetch_backend_url(workplace)
+        if not url:
+            # The preview will fail for the same reason, and explain it.
             return False
-        place.shared[cache_key] = not url.startswith(("https://", "http://"))
-    return bool(place.shared[cache_key])
+        workplace.shared[cache_key] = not url.startswith(("https://", "http://"))
+    return bool(workplace.shared[cache_key])
+
+
+def _fetch_backend_url(workplace: Workplace) -> str:
+    outcome = workplace.runner.run(commands.whoami(workplace))
+    if not succeeded(outcome):
+        return ""
+    try:
+        return as_string(load_object(outcome.stdout, "").get("url"))
+    except UnreadableOutput:
+        return ""

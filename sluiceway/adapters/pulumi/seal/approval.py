@@ -1,254 +1,275 @@
-"""What an approval covers: the new inputs and options, the config, and the project behind what a preview leaves out."""
+"""Builds the strings that are sealed for a row: its inputs and options, the config, and its files.
+
+Two previews of the same code must give the same strings, even in different checkouts. So anything
+that varies between them is removed first. The strings contain values, and only their keyed digests
+leave the process.
+"""
 
 import os
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
+from pathlib import Path
 from typing import Any
 
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.errors import UnreadableOutput
 from sluiceway.adapters.input_files import digest_files
-from sluiceway.adapters.json_trees import (
-    as_mapping,
-    as_string,
-    canonical_string,
-    get_child,
-    load_object,
+from sluiceway.adapters.json_trees import as_mapping, as_string, canonical_string, get_child
+from sluiceway.adapters.pulumi.changes import DYNAMIC_PROVIDER_INPUT, PlannedChange
+from sluiceway.adapters.pulumi.context import StackContext
+from sluiceway.adapters.pulumi.output.decryption import fetch_stack_outputs
+from sluiceway.adapters.pulumi.output.events import (
+    EventStream,
+    Step,
+    is_provider,
+    resource_name,
+    resource_type,
 )
-from sluiceway.adapters.pulumi.changes import DYNAMIC_CODE, Planned
-from sluiceway.adapters.pulumi.context import Context
-from sluiceway.adapters.pulumi.output.decryption import stack_outputs
-from sluiceway.adapters.pulumi.output.events import Step, Stream, is_provider, type_and_name
 from sluiceway.adapters.pulumi.output.planned_values import PlannedValues, printed_values
-from sluiceway.adapters.pulumi.output.properties import SIGNATURE, is_hidden, is_marked, texts
+from sluiceway.adapters.pulumi.output.properties import (
+    SIGNATURE,
+    has_secret,
+    is_secret,
+    load_value,
+    plain_strings,
+)
 from sluiceway.adapters.pulumi.output.resource_options import ResourceOptions
-from sluiceway.adapters.pulumi.seal.path_mentions import calls_functions
+from sluiceway.adapters.pulumi.seal.gaps import PreviewGaps, find_gaps
+from sluiceway.adapters.pulumi.seal.path_mentions import calls_provider_functions
 from sluiceway.adapters.pulumi.seal.random_names import RandomNames
-from sluiceway.adapters.pulumi.seal.source_files import FileCollector, ProjectFiles, parsed_programs
-from sluiceway.adapters.pulumi.seal.unstated import Unstated, find_unstated
+from sluiceway.adapters.pulumi.seal.source_files import (
+    FileCollector,
+    SourceFiles,
+    parse_yaml_programs,
+)
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.text import join_names
 
-_STACK_REFERENCE = "pulumi:pulumi:StackReference"
-_MOST_NAMED = 3
+_STACK_REFERENCE_TYPE = "pulumi:pulumi:StackReference"
+_MAX_NAMES_IN_NOTE = 3
 
 
 @dataclass(frozen=True, slots=True)
 class Coverage:
-    """What is sealed of each change, by its address, and what the row says about the limits of that."""
+    """What an approval covers, and notes on what it can't."""
 
-    stated: Mapping[str, str] = field(default_factory=dict, repr=False)
+    sealed_values: Mapping[str, str] = field(default_factory=dict, repr=False)
+    """The string to seal for each change, by its address."""
     notes: tuple[str, ...] = ()
-    files: ProjectFiles | None = field(default=None, repr=False)
+    files: SourceFiles | None = field(default=None, repr=False)
     files_digest: str = field(default="", repr=False)
+    """A digest of ``files`` and of the stack file at the time of the preview."""
 
-    def files_changed(self, context: Context) -> bool:
-        """Tell whether a sealed file or the stack file was edited since the preview."""
+    def have_files_changed(self, context: StackContext) -> bool:
         if self.files is None:
             return False
-        return (
-            _digest_with_stack_file(self.files, self.files.digest(), context) != self.files_digest
-        )
+        return self.files.digest() + _digest_stack_file(self.files, context) != self.files_digest
 
 
 class Sealer:
-    """Writes down what a preview was made from. The strings hold values."""
+    """Works out the ``Coverage`` of one preview."""
 
     def __init__(
         self,
-        place: Workplace,
-        context: Context,
+        workplace: Workplace,
+        context: StackContext,
         values: PlannedValues,
         options: ResourceOptions,
-        names: RandomNames,
+        random_names: RandomNames,
     ) -> None:
-        self._place, self._context, self._values, self._options, self._names = (
-            place,
-            context,
-            values,
-            options,
-            names,
-        )
-        roots = sorted(
-            {str(place.root.resolve()), str(place.root.absolute())}, key=len, reverse=True
-        )
-        self._checkout = re.compile(rf"(?<![\w./-])(?:{'|'.join(map(re.escape, roots))})(?![\w.-])")
+        self._workplace = workplace
+        self._context = context
+        self._values = values
+        self._options = options
+        self._random_names = random_names
+        self._root_pattern = _compile_root_pattern(workplace.root)
 
-    def cover(self, changes: Sequence[Planned], stream: Stream, *, is_open_ended: bool) -> Coverage:
-        """Return what an approval of ``changes`` covers. ``is_open_ended``: a deploy may do more than they show."""
+    def cover(
+        self, changes: Sequence[PlannedChange], stream: EventStream, *, is_open_ended: bool
+    ) -> Coverage:
+        """Return the coverage of ``changes``. ``is_open_ended`` means that a deploy may do more."""
         if not changes:
             return Coverage()
-        unstated = find_unstated(changes, stream.closed, self._values, self._options, self._names)
+        gaps = find_gaps(changes, stream, self._values, self._options, self._random_names)
         if is_open_ended:
-            unstated.add(is_unsealed=True)
-        config = self._config(stream)
-        files = self._files(changes, unstated, config)
-        reads = self._reads(stream) if unstated.exists else {}
+            gaps.add(also_in_plan=True)
+
+        config = self._stable_config(stream)
+        files = self._collect_files(changes, gaps, config)
+        reads = self._collect_reads(stream) if gaps.in_events else {}
         files_digest = files.digest()
-        outputs = self._values.of(stream.root) if stream.root else None
-        stated = {
-            change.change.address: canonical_string(self._change(change)) for change in changes
+        outputs = self._values.for_step(stream.root) if stream.root else None
+
+        sealed_values = {
+            planned.change.address: self._serialise_change(planned) for planned in changes
         }
-        # What belongs to the whole row goes with its first change.
-        stated[min(stated)] += canonical_string(
-            [self._steady(outputs), config, self._steady(reads), files_digest]
-        )
-        notes = (*self._limits(unstated, reads), *self._untracked(files))
-        return Coverage(
-            stated, notes, files, _digest_with_stack_file(files, files_digest, self._context)
-        )
+        # What concerns the whole row is sealed together with its first change.
+        row_values = [self._normalise(outputs), config, self._normalise(reads), files_digest]
+        sealed_values[min(sealed_values)] += canonical_string(row_values)
 
-    def _change(self, planned: Planned) -> list[Any]:
+        notes = (*self._describe_limits(gaps, reads), *self._describe_untracked_files(files))
+        stack_file_digest = _digest_stack_file(files, self._context)
+        return Coverage(sealed_values, notes, files, files_digest + stack_file_digest)
+
+    def _serialise_change(self, planned: PlannedChange) -> str:
         step = planned.step
-        # An approval is for this object, not for the next one of its name.
-        ids = [
-            step.old.get("id"),
-            step.new.get("id") if planned.change.tracking == "import" else None,
-        ]
+        # The ids tie the approval to this object, and not to a later one of the same name.
+        imported_id = step.new.get("id") if planned.change.tracking == "import" else None
+        ids = [step.old.get("id"), imported_id]
         settings = [step.new.get(name) for name in ("protect", "retainOnDelete", "parent")]
-        provider = as_string(step.new.get("provider")).rpartition("::")[0]
-        # A dynamic provider is serialized with the paths of its checkout. Its source counts instead.
-        inputs = self._values.of(step) | {DYNAMIC_CODE: None} if step.new else {}
-        # The remarks tell whether the old object goes first, or stays.
-        return [
-            ids,
-            settings,
-            provider,
-            planned.remarks,
-            self._steady([inputs, self._options.declared(step)]),
-        ]
+        provider_urn = as_string(step.new.get("provider")).rpartition("::")[0]
 
-    def _steady(self, node: Any) -> Any:
-        """Return a value without what differs between two previews of the same code."""
+        inputs = {}
+        if step.new:
+            # A serialised dynamic provider contains the checkout's path. Its source counts instead.
+            inputs = self._values.for_step(step) | {DYNAMIC_PROVIDER_INPUT: None}
+        values = self._normalise([inputs, self._options.declared(step)])
+
+        # The remarks record whether the old object is deleted first, or kept.
+        return canonical_string([ids, settings, provider_urn, planned.remarks, values])
+
+    def _normalise(self, node: Any) -> Any:
+        """Remove what differs between two previews of the same code."""
         if isinstance(node, dict):
-            if is_marked(node):  # a ciphertext is new each time
+            # A ciphertext is different each time, and a hashed asset's path doesn't matter.
+            if is_secret(node):
                 return [node[SIGNATURE]]
             if SIGNATURE in node and node.get("hash"):
                 return [node[SIGNATURE], node["hash"]]
-            return {key: self._steady(value) for key, value in node.items()}
+            return {key: self._normalise(value) for key, value in node.items()}
         if isinstance(node, list):
-            return list(map(self._steady, node))
+            return [self._normalise(item) for item in node]
+        # Numbers are a subclass of str, and stay as they are.
         if type(node) is not str:
             return node
-        return self._names.without(self._checkout.sub("<root>", node))
+        return self._random_names.remove_from(self._root_pattern.sub("<root>", node))
 
-    def _config(self, stream: Stream) -> dict[str, str]:
-        """Return the config, without the providers' credentials that an environment makes for each run."""
+    def _stable_config(self, stream: EventStream) -> dict[str, str]:
+        """Return the config without provider credentials that an environment issues per run."""
         config = self._context.config
-        providers = {
-            type_and_name(step.urn)[0].partition(":")[0]
-            for step in stream.closed
+        provider_names = {
+            resource_type(step.urn).partition(":")[0]
+            for step in stream.finished
             if not step.is_component
         }
-        providers.discard(self._context.project.text("name"))
-        credentials = {key for key in config.secret_keys if key.partition(":")[0] in providers}
-        passing = credentials and credentials - self._context.keys_in_files
-        return {key: value for key, value in config.values.items() if key not in passing}
+        provider_names.discard(self._context.project.setting("name"))
 
-    def _files(
-        self, changes: Sequence[Planned], unstated: Unstated, config: Mapping[str, str]
-    ) -> ProjectFiles:
-        collector = FileCollector(self._place, self._context.project)
-        if unstated.exists:
-            own_prefix = f"{self._context.project.text('name')}:"
-            own_values = (value for key, value in config.items() if key.startswith(own_prefix))
-            collector.add_project(
-                string for value in own_values for string in _strings_of_config(value)
-            )
-        for path in unstated.asset_paths:
+        credentials = {key for key in config.secret_keys if key.partition(":")[0] in provider_names}
+        if credentials:
+            credentials -= self._context.find_config_keys_in_files()
+        return {key: value for key, value in config.values.items() if key not in credentials}
+
+    def _collect_files(
+        self, changes: Sequence[PlannedChange], gaps: PreviewGaps, config: Mapping[str, str]
+    ) -> SourceFiles:
+        collector = FileCollector(self._workplace, self._context.project)
+        if gaps.in_events:
+            project_name = self._context.project.setting("name")
+            collector.add_project(_strings_in_project_config(config, project_name))
+        for path in gaps.asset_paths:
             collector.add_asset(path)
-        written = (
-            change.step
-            for change in changes
-            if change.step.op != "same" and not is_provider(change.step.urn)
-        )
-        collector.add_paths_in(
-            string for step in written for string in texts(_without_assets(printed_values(step)))
-        )
+
+        input_strings: list[str] = []
+        for planned in changes:
+            if planned.step.op != "same" and not is_provider(planned.step.urn):
+                input_strings += plain_strings(_remove_assets(printed_values(planned.step)))
+        collector.add_paths_in_inputs(input_strings)
         return collector.result()
 
-    def _reads(self, stream: Stream) -> dict[str, Any]:
-        """Return what stack references and other reads gave, by URN. A secret that can't be read keeps its mark."""
-        steps = (
-            step
-            for step in stream.closed
-            if step.op.startswith("read") or _is_stack_reference(step)
-        )
-        reads = {step.urn: step for step in steps if step.new and step.op != "refresh"}
-        return {urn: self._read_values(step) for urn, step in sorted(reads.items())}
+    def _collect_reads(self, stream: EventStream) -> dict[str, Any]:
+        """Return the values of stack references and of other resources that the program reads."""
+        steps_by_urn = {}
+        for step in stream.finished:
+            is_read = step.op.startswith("read") or _is_stack_reference(step)
+            if is_read and step.new and step.op != "refresh":
+                steps_by_urn[step.urn] = step
+        return {urn: self._read_outputs(steps_by_urn[urn]) for urn in sorted(steps_by_urn)}
 
-    def _read_values(self, step: Step) -> Any:
+    def _read_outputs(self, step: Step) -> Any:
+        """Return what a read gave. A secret that can't be decrypted keeps its mark."""
         outputs = as_mapping(step.new.get("outputs"))
-        if not (_is_stack_reference(step) and is_hidden(outputs)):
+        if not (_is_stack_reference(step) and has_secret(outputs)):
             return outputs
-        decrypted = stack_outputs(
-            self._place,
-            as_string(get_child(step.new.get("inputs"), "name")) or as_string(step.new.get("id")),
+        stack_name = as_string(get_child(step.new.get("inputs"), "name"))
+        decrypted = fetch_stack_outputs(
+            self._workplace, stack_name or as_string(step.new.get("id"))
         )
         return outputs if decrypted is None else decrypted
 
-    def _limits(self, unstated: Unstated, reads: Mapping[str, Any]) -> Iterator[str]:
-        project = self._context.project
-        sources = []
-        if unstated.is_unsealed:
-            if (
-                project.runtime != "yaml"
-                or project.text("runtime", "options", "compiler")
-                or project.plugin_paths
-            ):
-                sources += ["environment variables", "function calls", "installed packages"]
-            elif calls_functions(parsed_programs(project)):
-                sources.append("function calls")
-            unread = sorted_unique(
-                type_and_name(urn)[1] for urn, values in reads.items() if is_hidden(values)
-            )
-            sources += [f"the secrets of {join_names(unread, _MOST_NAMED)}"] if unread else []
-        sources += ["remote assets"] if unstated.has_remote_asset else []
+    def _describe_limits(self, gaps: PreviewGaps, reads: Mapping[str, Any]) -> Iterator[str]:
+        sources = list(self._uncovered_sources(reads)) if gaps.in_plan else []
+        if gaps.has_remote_asset:
+            sources.append("remote assets")
         if sources:
             yield (
-                "the preview does not state all that the deploy does, so the approval covers the project's files and "
-                f"config. It does not cover what comes from {_either(sources)}"
+                "the preview does not state all that the deploy does, so the approval covers the "
+                f"project's files and config. It does not cover what comes from {_join_or(sources)}"
             )
 
-    def _untracked(self, files: ProjectFiles) -> Iterator[str]:
-        root = self._place.root.resolve()
+    def _uncovered_sources(self, reads: Mapping[str, Any]) -> Iterator[str]:
+        """Yield what the program can take values from besides its files and config."""
+        project = self._context.project
+        uses_compiler = project.setting("runtime", "options", "compiler")
+        if project.runtime != "yaml" or uses_compiler or project.plugin_paths:
+            yield from ("environment variables", "function calls", "installed packages")
+        elif calls_provider_functions(parse_yaml_programs(project)):
+            yield "function calls"
+
+        encrypted_reads = [
+            resource_name(urn) for urn, values in reads.items() if has_secret(values)
+        ]
+        if encrypted_reads:
+            yield f"the secrets of {join_names(sorted_unique(encrypted_reads), _MAX_NAMES_IN_NOTE)}"
+
+    def _describe_untracked_files(self, files: SourceFiles) -> Iterator[str]:
+        root = self._workplace.root.resolve()
         paths = sorted_unique(os.path.relpath(file, root) for file in files.untracked)
-        if names := join_names(
-            [path for path in paths if not self._place.holds_secret(path)], _MOST_NAMED
-        ):
-            yield f"the approval covers files that git does not track, and the deploy needs the same ones: {names}"
+        safe_paths = [path for path in paths if not self._workplace.holds_secret(path)]
+        if safe_paths:
+            yield (
+                "the approval covers files that git does not track, and the deploy needs the same "
+                f"ones: {join_names(safe_paths, _MAX_NAMES_IN_NOTE)}"
+            )
 
 
-def _either(alternatives: Sequence[str]) -> str:
-    return " or ".join(filter(None, (", ".join(alternatives[:-1]), alternatives[-1])))
+def _compile_root_pattern(root: Path) -> re.Pattern[str]:
+    """Return a pattern for the absolute path of the repo's root, with or without symlinks."""
+    spellings = sorted({str(root.resolve()), str(root.absolute())}, key=len, reverse=True)
+    alternatives = "|".join(map(re.escape, spellings))
+    return re.compile(rf"(?<![\w./-])(?:{alternatives})(?![\w.-])")
 
 
-def _digest_with_stack_file(files: ProjectFiles, files_digest: str, context: Context) -> str:
-    return files_digest + digest_files([context.stack_file], files.base)
+def _digest_stack_file(files: SourceFiles, context: StackContext) -> str:
+    return digest_files([context.stack_file], files.base)
 
 
 def _is_stack_reference(step: Step) -> bool:
-    return type_and_name(step.urn)[0] == _STACK_REFERENCE
+    return resource_type(step.urn) == _STACK_REFERENCE_TYPE
 
 
-def _without_assets(node: Any) -> Any:
+def _remove_assets(node: Any) -> Any:
     if isinstance(node, dict):
-        return (
-            {}
-            if SIGNATURE in node
-            else {key: _without_assets(value) for key, value in node.items()}
-        )
-    return list(map(_without_assets, node)) if isinstance(node, list) else node
+        if SIGNATURE in node:
+            return {}
+        return {key: _remove_assets(value) for key, value in node.items()}
+    if isinstance(node, list):
+        return [_remove_assets(item) for item in node]
+    return node
 
 
-def _strings_of_config(value: str) -> list[str]:
-    """Return a config value, or the strings in it if it is a map or a list."""
-    try:
-        return (
-            list(texts(load_object(f'{{"":{value}}}', "")))
-            if value.startswith(("{", "["))
-            else [value]
-        )
-    except UnreadableOutput:
-        return [value]
+def _strings_in_project_config(config: Mapping[str, str], project_name: str) -> Iterator[str]:
+    for key, value in config.items():
+        if not key.startswith(f"{project_name}:"):
+            continue
+        try:
+            # A map or list is printed as JSON.
+            strings = plain_strings(load_value(value)) if value.startswith(("{", "[")) else [value]
+        except UnreadableOutput:
+            strings = [value]
+        yield from strings
+
+
+def _join_or(alternatives: Sequence[str]) -> str:
+    *first_alternatives, last = alternatives
+    return f"{', '.join(first_alternatives)} or {last}" if first_alternatives else last

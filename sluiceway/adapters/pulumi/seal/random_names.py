@@ -1,79 +1,96 @@
-"""The random part of the names that providers give new objects (``web-5f3a1c9``), which differs in each preview.
+"""Finds the random part of the names that providers give new objects, as in ``web-5f3a1c9``.
 
-No approval could hold if it counted. The saved plan keeps the seeds, so a deploy uses the names of its own preview.
-A word is left out of the seal only if it is shown to be random: a commit id in a name looks just the same.
+That part differs in each preview, so no approval could hold if it were sealed. The saved plan keeps
+the random seeds, so a deploy uses the names of its own preview. A word is left out of the seal only
+if it is proven to be random, because a commit id in a name looks just the same.
 """
 
 import re
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Sequence
 
 from sluiceway.adapters.json_trees import as_list, as_mapping, as_string, get_child
-from sluiceway.adapters.pulumi.output.events import Step, type_and_name
+from sluiceway.adapters.pulumi.output.events import Step, resource_name
 
-_NAMING = re.compile(r"(?:name|bucket|identifier|id|prefix)\Z", re.IGNORECASE)
-_SUFFIX = re.compile(r"[0-9a-f]{7,8}(?=(?:\.fifo)?\Z)")
+_NAME_PROPERTY = re.compile(r"(?:name|bucket|identifier|id|prefix)\Z", re.IGNORECASE)
+# AWS requires the names of some queues and topics to end in ".fifo".
+_RANDOM_SUFFIX = re.compile(r"[0-9a-f]{7,8}(?=(?:\.fifo)?\Z)")
 _WORD = re.compile(r"[^\W_]+")
-_KUBERNETES_NAME = "metadata.name"
 
 
 class RandomNames:
-    """The random words in the names of new objects."""
+    """The random words in the names of a preview's new objects."""
 
-    def __init__(
-        self, new_objects: Iterable[Step], autonaming: str, again: Callable[[], Sequence[Step]]
-    ) -> None:
-        """Find the words. ``again`` previews once more, and is called only if a provider does not vouch for a name."""
-        self._words: set[str] = set()
-        doubtful: dict[tuple[str, str], set[str]] = {}
-        for step in new_objects:
-            for key, name in _names(step).items():
-                words = set(_candidates(name, step, has_pattern="pattern" in autonaming))
-                if words and not autonaming and _is_provider_default(step, key):
-                    self._words |= words
-                elif words:
-                    doubtful[step.urn, key] = words
-        second_names = {step.urn: _names(step) for step in again() if step.new} if doubtful else {}
-        for (urn, key), words in doubtful.items():
+    def __init__(self, words: Iterable[str] = ()) -> None:
+        self._words = frozenset(words)
+
+    def remove_from(self, value: str) -> str:
+        """Replace each random word with ``*``. Names also occur inside addresses and policies."""
+        if not self._words:
+            return value
+        return _WORD.sub(lambda word: "*" if word[0] in self._words else word[0], value)
+
+    def occur_in(self, value: object) -> bool:
+        return isinstance(value, str) and self.remove_from(value) != value
+
+
+def find_random_names(
+    new_objects: Iterable[Step], autonaming: str, preview_again: Callable[[], Sequence[Step]]
+) -> RandomNames:
+    """Find the random words. ``autonaming`` is the stack's ``pulumi:autonaming`` config.
+
+    A word is random if the provider lists the name among its defaults. Otherwise ``preview_again``
+    is called, and the word is random if the second preview has another one.
+    """
+    random_words: set[str] = set()
+    doubtful_words: dict[tuple[str, str], set[str]] = {}
+    for step in new_objects:
+        for key, name in _read_names(step).items():
+            words = _find_added_words(name, step, has_pattern="pattern" in autonaming)
+            if not words:
+                continue
+            if not autonaming and key in _read_default_keys(step):
+                random_words |= words
+            else:
+                doubtful_words[step.urn, key] = words
+
+    if doubtful_words:
+        second_names = {step.urn: _read_names(step) for step in preview_again() if step.new}
+        for (urn, key), words in doubtful_words.items():
             if second_name := second_names.get(urn, {}).get(key):
-                self._words |= words.difference(_WORD.findall(second_name))
-
-    def without(self, value: str) -> str:
-        """Return a string without the random words. Other resources have the name within an address or a policy."""
-        return (
-            _WORD.sub(lambda word: "*" if word[0] in self._words else word[0], value)
-            if self._words
-            else value
-        )
-
-    def are_in(self, value: object) -> bool:
-        """Tell whether a value is a string with such a word."""
-        return isinstance(value, str) and self.without(value) != value
+                random_words |= words.difference(_WORD.findall(second_name))
+    return RandomNames(random_words)
 
 
-def _names(step: Step) -> dict[str, str]:
+def _read_names(step: Step) -> dict[str, str]:
     """Return the inputs that may be the object's name."""
     inputs = as_mapping(step.new.get("inputs"))
-    defaults = as_list(inputs.get("__defaults"))
+    default_keys = _read_default_keys(step)
     names = {
         key: as_string(value)
         for key, value in inputs.items()
-        if key in defaults or _NAMING.search(key)
+        if key in default_keys or _NAME_PROPERTY.search(key)
     }
-    return names | {_KUBERNETES_NAME: as_string(get_child(inputs.get("metadata"), "name"))}
+    # Kubernetes objects have their name one level down.
+    names["metadata.name"] = as_string(get_child(inputs.get("metadata"), "name"))
+    return names
 
 
-def _is_provider_default(step: Step, key: str) -> bool:
-    return key in as_list(get_child(step.new.get("inputs"), "__defaults"))
+def _read_default_keys(step: Step) -> list[object]:
+    return as_list(get_child(step.new.get("inputs"), "__defaults"))
 
 
-def _candidates(name: str, step: Step, *, has_pattern: bool) -> Iterator[str]:
-    """Yield the words of ``name`` that a provider may have added to the resource's name in the program."""
-    own_words = _WORD.findall(type_and_name(step.urn)[1].lower())
+def _find_added_words(name: str, step: Step, *, has_pattern: bool) -> set[str]:
+    """Return the words of ``name`` that a provider may have added to the resource's name."""
+    resource_words = _WORD.findall(resource_name(step.urn).lower())
+    resource_letters = "".join(resource_words)
     words = _WORD.findall(name.removesuffix(".fifo"))
-    if has_pattern and own_words and "".join(own_words) in "".join(words).lower():
-        yield from (word for word in words if word.lower() not in own_words)
-    elif suffix := _SUFFIX.search(name):
-        # A provider may shorten the name, and drop what its service does not allow.
-        start = "".join(_WORD.findall(name[: suffix.start()].lower()))
-        if start and "".join(own_words).startswith(start) and words[-1] not in own_words:
-            yield words[-1]
+    if has_pattern and resource_letters and resource_letters in "".join(words).lower():
+        return {word for word in words if word.lower() not in resource_words}
+
+    suffix = _RANDOM_SUFFIX.search(name)
+    if suffix is None:
+        return set()
+    # A provider may shorten the name, and drop characters that its service doesn't allow.
+    prefix_letters = "".join(_WORD.findall(name[: suffix.start()].lower()))
+    starts_like_resource = prefix_letters and resource_letters.startswith(prefix_letters)
+    return {words[-1]} if starts_like_resource and words[-1] not in resource_words else set()

@@ -1,11 +1,13 @@
-"""Lists the files that a program is made from: those of its project that git tracks, and any that its code names.
+"""Lists the files that a program is made from: its tracked files, and any that its code names.
 
-Two jobs must agree on the list, so it leaves out the state, other stacks, installed packages and what a job drops.
+The job that previews and the job that deploys must get the same list. So it leaves out the state,
+other stacks, installed packages and whatever a job drops into the checkout.
 """
 
 import os
 import re
-from collections.abc import Iterable, Iterator
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from itertools import takewhile
 from pathlib import Path
@@ -15,328 +17,363 @@ from sluiceway.adapters.input_files import digest_files, list_tracked_files, wal
 from sluiceway.adapters.pulumi.project.project_file import (
     PROJECT_FILES,
     Project,
-    content_of,
-    read_mapping,
+    is_file,
+    read_bytes_or_empty,
+    read_settings,
 )
 from sluiceway.adapters.pulumi.seal.path_mentions import (
     Mention,
+    Use,
     mentions_in_manifest,
     mentions_in_source,
     mentions_in_string,
     mentions_in_yaml,
 )
 from sluiceway.adapters.pulumi.seal.path_search import PathSearch
-from sluiceway.adapters.pulumi.seal.yaml_digest import digest_of_yaml
+from sluiceway.adapters.pulumi.seal.yaml_digest import digest_yaml
 from sluiceway.git_checkout import find_checkout_top
 from sluiceway.model.globs import glob_matches
 from sluiceway.repo_files import real_path, with_real_parent
 
-# The methods of Path raise for a name that is too long, and a string of a program may be any name.
-# ruff: noqa: PTH112, PTH113
+# Path.is_dir raises if a name is too long, and a program's string can be any name.
+# ruff: noqa: PTH112
 
-_JAVASCRIPT = (".ts", ".tsx", ".mts", ".cts", ".js", ".jsx", ".mjs", ".cjs")
-_SOURCES = {
-    "nodejs": _JAVASCRIPT,
-    "bun": _JAVASCRIPT,
+_JAVASCRIPT_SUFFIXES = (".ts", ".tsx", ".mts", ".cts", ".js", ".jsx", ".mjs", ".cjs")
+_SUFFIXES_BY_RUNTIME = {
+    "nodejs": _JAVASCRIPT_SUFFIXES,
+    "bun": _JAVASCRIPT_SUFFIXES,
     "python": (".py",),
     "go": (".go",),
     "dotnet": (".cs", ".fs", ".vb"),
     "java": (".java", ".kt", ".scala"),
     "yaml": (),
 }
-"""The suffixes of a program's source files, by its runtime."""
-_ANY_SOURCE = (*{suffix for suffixes in _SOURCES.values() for suffix in suffixes}, ".sh")
-_MANIFEST = re.compile(
-    r"package\.json|tsconfig.*\.json|requirements.*\.txt|pyproject\.toml|go\.(?:mod|work)|.+\.[cfv][sb]proj"
-    r"|pom\.xml|(?:build|settings)\.gradle(?:\.kts)?|PulumiPlugin\.ya?ml"
+_ALL_SOURCE_SUFFIXES = tuple({".sh"}.union(*_SUFFIXES_BY_RUNTIME.values()))
+_PACKAGE_MANIFEST = re.compile(
+    r"package\.json|tsconfig.*\.json|requirements.*\.txt|pyproject\.toml|go\.(?:mod|work)"
+    r"|.+\.[cfv][sb]proj|pom\.xml|(?:build|settings)\.gradle(?:\.kts)?|PulumiPlugin\.ya?ml"
 )
+# These name the reports that a job writes, so their paths count only if the program imports them.
 _TEST_OR_TOOL_CONFIG = re.compile(r"test_.*|conftest\.py|.*(?:_test|\.test|\.spec|\.config)\.\w+")
-"""Sources that are no part of the program unless it imports them. They name the reports that a job writes."""
 _STACK_FILE = re.compile(r"Pulumi\..+\.(?:json|ya?ml)", re.DOTALL)
-_INSTALLED = frozenset(
-    {"node_modules", "site-packages", "__pycache__", ".git", ".pulumi", ".terraform"}
-)
-_GENERATED = frozenset({"obj", "target", "sdks", "dist", "coverage"})
-_GENERATED_IF_UNTRACKED = frozenset({"bin", "build", "vendor"})
+
+_INSTALLED_DIRECTORIES = {
+    "node_modules",
+    "site-packages",
+    "__pycache__",
+    ".git",
+    ".pulumi",
+    ".terraform",
+}
+_GENERATED_DIRECTORIES = {"obj", "target", "sdks", "dist", "coverage"}
+_GENERATED_IF_UNTRACKED = {"bin", "build", "vendor"}
+
+# The keys of a YAML file that belong to the program, as opposed to the project's settings.
 _PROGRAM_KEYS = ("config", "configuration", "variables", "resources", "outputs", "components")
 
 
 @dataclass(frozen=True, slots=True)
-class ProjectFiles:
-    """Files that an approval covers, by their real directories."""
+class SourceFiles:
+    """The files that an approval covers. Symlinks in their directories are resolved."""
 
     base: Path
     files: frozenset[Path] = frozenset()
     yaml_programs: frozenset[Path] = frozenset()
     """These count without their comments and layout."""
     untracked: frozenset[Path] = frozenset()
-    """Those among the files that another checkout may not have. Assets are left out: their paths may be secret."""
+    """The files that another checkout may lack. Assets are not listed: their path may be secret."""
 
     def digest(self) -> str:
-        """Return a digest of the files as they are now. It is unkeyed, so it must not leave the process."""
-        programs = sorted(
-            (os.path.relpath(file, self.base), digest_of_yaml(content_of(file)))
+        """Digest the files as they are now. The result is unkeyed, so it must stay in memory."""
+        program_digests = sorted(
+            (os.path.relpath(file, self.base), digest_yaml(read_bytes_or_empty(file)))
             for file in self.yaml_programs
         )
-        return digest_files(self.files, self.base) + ascii(programs)
-
-
-def yaml_programs(project: Project) -> list[Path]:
-    """Return the project file, and the other files that Pulumi may read a YAML program from."""
-    names = ("Main.json", "Main.yaml", "Pulumi.yaml") if project.runtime == "yaml" else ()
-    candidates = (project.file, *(project.program_directory / name for name in names))
-    return [with_real_parent(file) for file in candidates if os.path.isfile(file)]
-
-
-def parsed_programs(project: Project) -> list[object]:
-    """Return the parts of the YAML files that a program consists of, without the project's settings."""
-    documents = (read_mapping(file) for file in set(yaml_programs(project)))
-    return [
-        value
-        for document in documents
-        if isinstance(document, dict)
-        for key, value in document.items()
-        if key.lower() in _PROGRAM_KEYS
-    ]
+        return digest_files(self.files, self.base) + ascii(program_digests)
 
 
 class FileCollector:
-    """Collects the files that count for a row."""
+    """Collects the files that count for one row."""
 
-    def __init__(self, place: Workplace, project: Project) -> None:
-        self._place, self._project = place, project
-        self._root = real_path(place.root)
-        self._top = find_checkout_top(place.root) or self._root
-        self._home, self._program = (
-            real_path(project.file.parent),
-            real_path(project.program_directory),
-        )
-        self._plugins = {real_path(path) for path in project.plugin_paths}
-        self._suffixes = _SOURCES.get(project.runtime, _ANY_SOURCE)
-        neighbours = {real_path(place.root / stack.path) for stack in place.neighbours}
-        self._other_stacks = {path for path in neighbours if not self._program.is_relative_to(path)}
+    def __init__(self, workplace: Workplace, project: Project) -> None:
+        self._workplace = workplace
+        self._project = project
+        self._root = real_path(workplace.root)
+        self._checkout = find_checkout_top(workplace.root) or self._root
+        self._project_directory = real_path(project.file.parent)
+        self._program_directory = real_path(project.program_directory)
+        self._plugin_paths = {real_path(path) for path in project.plugin_paths}
+        self._stack_paths = {
+            real_path(workplace.root / stack.path) for stack in workplace.neighbours
+        }
+
         self._has_git = True
-        self._tracked: set[Path] = set()
-        self._files: set[Path] = set()
-        self._named: set[Path] = set()
-        self._assets: set[Path] = set()
-        self._programs: set[Path] = set()
-        self._listed: set[tuple[Path, bool]] = set()
+        self._tracked_files: set[Path] = set()
+        self._listed_directories: set[tuple[Path, bool]] = set()
 
-    def result(self) -> ProjectFiles:
-        """Return what was collected."""
-        files = self._named | (self._files - self._programs)
-        unlisted = {file.parent for file in files - self._tracked if file.is_relative_to(self._top)}
-        if unlisted and self._has_git:
-            self._list_tracked(unlisted)
-        untracked = (
-            {file for file in files - self._tracked if os.path.isfile(file)}
-            if self._has_git
-            else set()
-        )
-        return ProjectFiles(
-            self._home,
-            frozenset(files | self._assets),
-            frozenset(self._programs),
-            frozenset(untracked),
-        )
+        self._directory_files: set[Path] = set()
+        self._named_files: set[Path] = set()
+        self._asset_files: set[Path] = set()
+        self._yaml_programs: set[Path] = set()
+
+    def add_project(self, config_values: Iterable[str]) -> None:
+        """Add the whole project, and everything that its code or config names."""
+        self._yaml_programs.update(_list_yaml_programs(self._project))
+        directories = {self._project_directory, self._program_directory, *self._plugin_paths}
+        for directory in sorted(directories):
+            self._add_directory(directory, with_untracked=False)
+        self._add_declared_inputs()
+
+        self._directory_files.update(filter(is_file, self._plugin_paths))
+        entry_point = self._project_directory / self._project.setting("main")
+        if is_file(entry_point):
+            self._directory_files.add(with_real_parent(entry_point))
+
+        mentions = set(mentions_in_yaml(parse_yaml_programs(self._project)))
+        mentions.add(Mention(self._workplace.stack.name or "", "word"))
+        for value in config_values:
+            mentions.update(mentions_in_string(value))
+            mentions.add(Mention(value, "config"))
+        self._follow_mentions(mentions)
 
     def add_asset(self, path: str) -> None:
         """Add a file or a whole directory that a deploy uploads."""
-        if "\0" not in path:
-            target = real_path(self._program / path)
-            is_directory = os.path.isdir(target)
-            self._assets.update(
-                walk_files(target, lambda below: below.name == ".pulumi")
-                if is_directory
-                else [target]
-            )
+        if "\0" in path:
+            return
+        target = real_path(self._program_directory / path)
+        if os.path.isdir(target):
+            self._asset_files.update(walk_files(target, lambda below: below.name == ".pulumi"))
+        else:
+            self._asset_files.add(target)
 
-    def add_paths_in(self, values: Iterable[str]) -> None:
-        """Add the files that inputs name, such as a script or a chart: their provider reads them during the deploy."""
-        search = PathSearch(self._top, (), open_patterns=False)
-        for mention in {mention for value in set(values) for mention in mentions_in_string(value)}:
-            # A string that begins with a slash is no relative path here, and one with a wildcard is a policy's.
-            bases = (
-                ()
-                if mention.text.startswith("/") or re.search(r"[*{%]", mention.text)
-                else (self._program,)
-            )
+    def add_paths_in_inputs(self, input_strings: Iterable[str]) -> None:
+        """Add the files that inputs name, such as a chart, which a provider reads in the deploy."""
+        mentions: set[Mention] = set()
+        for string in set(input_strings):
+            mentions.update(mentions_in_string(string))
+
+        search = PathSearch(self._checkout, (), open_patterns=False)
+        for mention in mentions:
+            # An input with a wildcard usually belongs to a policy.
+            is_relative = not mention.text.startswith("/") and not re.search(r"[*{%]", mention.text)
+            bases = [self._program_directory] if is_relative else []
             for path in search.resolve(mention, bases):
-                if not os.path.isdir(path):
-                    self._named.add(with_real_parent(path))
-                elif real_path(path).is_relative_to(self._top) and not _is_installed(path):
-                    self._add_directory(
-                        real_path(path),
-                        with_untracked=not self._home.is_relative_to(real_path(path)),
-                    )
+                self._add_input_path(path)
 
-    def add_project(self, config_values: Iterable[str]) -> None:
-        """Add the whole project, and all that its code or its config names."""
-        self._programs.update(yaml_programs(self._project))
-        for directory in sorted({self._home, self._program, *self._plugins}):
-            self._add_directory(directory, with_untracked=False)
-        self._add_declared_inputs()
-        self._files.update(path for path in self._plugins if os.path.isfile(path))
-        if (main := self._project.text("main")) and os.path.isfile(
-            entry_point := self._home / main
-        ):
-            self._files.add(with_real_parent(entry_point))
-        mentions = {
-            Mention(self._place.stack.name or "", "word"),
-            *mentions_in_yaml(parsed_programs(self._project)),
-        }
-        for value in config_values:
-            mentions.update(mentions_in_string(value), [Mention(value, "config")])
-        self._follow(mentions)
+    def result(self) -> SourceFiles:
+        files = self._named_files | (self._directory_files - self._yaml_programs)
+        return SourceFiles(
+            base=self._project_directory,
+            files=frozenset(files | self._asset_files),
+            yaml_programs=frozenset(self._yaml_programs),
+            untracked=frozenset(self._find_untracked(files)),
+        )
 
-    def _follow(self, mentions: set[Mention]) -> None:
-        """Add what the mentions name, and what the sources among those files name in turn, until nothing is new."""
-        words: set[str] = set()
-        bases, scanned = {self._home, self._program}, set[Path]()
-        by_directory: dict[Path, set[Mention]] = {self._program: mentions}
-        known = -1
-        while known < len(bases) + len(self._files) + len(self._named):
-            known = len(bases) + len(self._files) + len(self._named)
-            for file in filter(self._is_code, (self._files | self._named) - scanned):
-                scanned.add(file)
-                by_directory.setdefault(file.parent, set()).update(_mentions_in(file))
-            everywhere = set().union(*by_directory.values())
-            words.update(mention.text for mention in everywhere)
-            search = PathSearch(self._top, words, open_patterns=not self._has_git)
-            lookups = [
-                (tuple(bases), everywhere),
-                *(((source,), own) for source, own in by_directory.items()),
-            ]
-            named = {
-                (path, mention.use)
-                for starts, group in lookups
-                for mention in group
-                for path in search.resolve(mention, starts)
-            }
-            for path, use in named:
-                bases.update(self._add_named(path, use))
+    def _find_untracked(self, files: set[Path]) -> set[Path]:
+        candidates = files - self._tracked_files
+        # Git may not have been asked about these directories yet.
+        directories = {file.parent for file in candidates if file.is_relative_to(self._checkout)}
+        if directories:
+            self._list_tracked(directories)
+        if not self._has_git:
+            return set()
+        return set(filter(is_file, candidates - self._tracked_files))
 
-    def _add_named(self, path: Path, use: str) -> Iterator[Path]:
-        """Add a path that the code names. Yield it if it is a directory that other names may be joined to."""
+    def _add_input_path(self, path: Path) -> None:
         if not os.path.isdir(path):
-            if use != "module" or path.suffix == ".py":
-                self._named.add(with_real_parent(path))
+            self._named_files.add(with_real_parent(path))
             return
         directory = real_path(path)
-        if self._home.is_relative_to(directory) or self._program.is_relative_to(directory):
-            yield from [directory] if directory.is_relative_to(self._top) else []
-        elif use != "config" and not _is_installed(directory):
-            is_code = use in ("module", "package")
-            self._add_directory(directory, with_untracked=not is_code)
-            yield from [] if is_code else [directory]
+        if directory.is_relative_to(self._checkout) and not _is_installed(path):
+            contains_project = self._project_directory.is_relative_to(directory)
+            self._add_directory(directory, with_untracked=not contains_project)
+
+    def _follow_mentions(self, mentions: set[Mention]) -> None:
+        """Add what the mentions name, and what those files name in turn, until nothing is new."""
+        base_directories = {self._project_directory, self._program_directory}
+        mentions_by_directory: dict[Path, set[Mention]] = defaultdict(set)
+        mentions_by_directory[self._program_directory] = mentions
+        scanned_files: set[Path] = set()
+
+        previous_count = None
+        while True:
+            count = len(base_directories) + len(self._directory_files) + len(self._named_files)
+            if count == previous_count:
+                return
+            previous_count = count
+
+            for file in (self._directory_files | self._named_files) - scanned_files:
+                if self._should_scan(file):
+                    scanned_files.add(file)
+                    mentions_by_directory[file.parent].update(_read_mentions(file))
+            for path, use in self._resolve_mentions(mentions_by_directory, base_directories):
+                if base_directory := self._add_named_path(path, use):
+                    base_directories.add(base_directory)
+
+    def _resolve_mentions(
+        self, mentions_by_directory: Mapping[Path, set[Mention]], base_directories: set[Path]
+    ) -> set[tuple[Path, Use]]:
+        """Look up each mention from every base directory, and from that of its own file."""
+        all_mentions = set[Mention]().union(*mentions_by_directory.values())
+        words = {mention.text for mention in all_mentions}
+        search = PathSearch(self._checkout, words, open_patterns=not self._has_git)
+
+        paths: set[tuple[Path, Use]] = set()
+        for mention in all_mentions:
+            paths.update((path, mention.use) for path in search.resolve(mention, base_directories))
+        for directory, mentions in mentions_by_directory.items():
+            for mention in mentions:
+                paths.update((path, mention.use) for path in search.resolve(mention, [directory]))
+        return paths
+
+    def _add_named_path(self, path: Path, use: Use) -> Path | None:
+        """Add a path that the code names. Return it if other names may be joined to it."""
+        if not os.path.isdir(path):
+            if use != "module" or path.suffix == ".py":
+                self._named_files.add(with_real_parent(path))
+            return None
+
+        directory = real_path(path)
+        if self._contains_own_code(directory):
+            return directory if directory.is_relative_to(self._checkout) else None
+        if use == "config" or _is_installed(directory):
+            return None
+        is_code = use in ("module", "package")
+        self._add_directory(directory, with_untracked=not is_code)
+        return None if is_code else directory
 
     def _add_directory(self, directory: Path, *, with_untracked: bool) -> None:
-        """Add a directory's tracked files and its sources; ``with_untracked`` all other files too."""
-        if (directory, with_untracked) in self._listed or not os.path.isdir(directory):
+        """Add a directory's tracked files and sources, and with ``with_untracked`` all others."""
+        if (directory, with_untracked) in self._listed_directories or not os.path.isdir(directory):
             return
-        self._listed.add((directory, with_untracked))
-        tracked = self._list_tracked([directory])
+        self._listed_directories.add((directory, with_untracked))
+
+        tracked_files = self._list_tracked([directory])
         if with_untracked:
-            others = walk_files(directory, self._is_no_input)
+            other_files = walk_files(directory, self._skips_untracked_files)
         else:
-            others = (
-                file
-                for file in walk_files(directory, self._holds_no_source)
-                if self._is_source(file)
-            )
-        files = {*tracked, *(with_real_parent(file) for file in others)}
-        left_out = {
-            parent
-            for parent in {file.parent for file in files}
-            if self._is_left_out(parent, directory)
-        }
-        self._files.update(
-            file for file in files if file.parent not in left_out and not self._is_stack_data(file)
-        )
+            other_files = filter(self._is_source, walk_files(directory, self._skips_sources))
+        files = tracked_files | {with_real_parent(file) for file in other_files}
+
+        parents = {file.parent for file in files}
+        foreign_parents = {parent for parent in parents if self._is_foreign(parent, directory)}
+        for file in files:
+            if file.parent not in foreign_parents and not _is_stack_data(file):
+                self._directory_files.add(file)
 
     def _add_declared_inputs(self) -> None:
-        """Add the files that the stack's ``inputs`` match."""
-        for glob in self._place.stack.inputs:
+        """Add the files that match the stack's ``inputs``."""
+        for glob in self._workplace.stack.inputs:
             segments = glob.split("/")
-            fixed = list(takewhile(lambda segment: not re.search(r"[*?]", segment), segments[:-1]))
-            directory, pattern = (
-                real_path(self._root.joinpath(*fixed)),
-                "/".join(segments[len(fixed) :]),
+            fixed_segments = list(
+                takewhile(lambda part: not re.search(r"[*?]", part), segments[:-1])
             )
-            tracked = self._list_tracked([directory])
-            for file in tracked if self._has_git else walk_files(directory, _is_installed):
-                if glob_matches(
-                    pattern, os.path.relpath(file, directory)
-                ) and not self._is_stack_data(file):
-                    self._files.add(file)
+            directory = real_path(self._root.joinpath(*fixed_segments))
+            pattern = "/".join(segments[len(fixed_segments) :])
+
+            tracked_files = self._list_tracked([directory])
+            candidates = tracked_files if self._has_git else walk_files(directory, _is_installed)
+            for file in candidates:
+                is_match = glob_matches(pattern, os.path.relpath(file, directory))
+                if is_match and not _is_stack_data(file):
+                    self._directory_files.add(file)
 
     def _list_tracked(self, directories: Iterable[Path]) -> set[Path]:
-        tracked = list_tracked_files(self._place, directories) if self._has_git else None
-        self._has_git = tracked is not None
-        self._tracked.update(tracked or ())
-        return tracked or set()
+        """Ask git for the tracked files. After its first failure, git is not asked again."""
+        tracked_files = list_tracked_files(self._workplace, directories) if self._has_git else None
+        if tracked_files is None:
+            self._has_git = False
+            return set()
+        self._tracked_files |= tracked_files
+        return tracked_files
+
+    def _source_suffixes(self, file: Path) -> tuple[str, ...]:
+        # A plugin can be written in another language than the program.
+        if any(file.is_relative_to(plugin_path) for plugin_path in self._plugin_paths):
+            return _ALL_SOURCE_SUFFIXES
+        return _SUFFIXES_BY_RUNTIME.get(self._project.runtime, _ALL_SOURCE_SUFFIXES)
 
     def _is_source(self, file: Path) -> bool:
-        """Tell whether a file is part of the program even if git does not track it."""
-        suffixes = _ANY_SOURCE if self._is_in_plugin(file) else self._suffixes
-        # JavaScript counts only if it is imported: reports and compilers leave a lot of it around
+        """Check whether a file is part of the program even if git doesn't track it."""
+        suffixes = self._source_suffixes(file)
         if self._has_git:
-            return file.suffix in suffixes and file.suffix not in _JAVASCRIPT
-        return file.suffix in suffixes or bool(suffixes and _MANIFEST.fullmatch(file.name))
+            # Reports and compilers leave a lot of JavaScript around, so it must be imported.
+            return file.suffix in suffixes and file.suffix not in _JAVASCRIPT_SUFFIXES
+        return file.suffix in suffixes or bool(suffixes and _is_manifest(file))
 
-    def _is_code(self, file: Path) -> bool:
-        """Tell whether the paths in a file may be read on behalf of the program."""
-        if file in self._named:
-            return file.suffix in _ANY_SOURCE or bool(_MANIFEST.fullmatch(file.name))
-        suffixes = _ANY_SOURCE if self._is_in_plugin(file) else self._suffixes
+    def _should_scan(self, file: Path) -> bool:
+        """Check whether the program may read the paths that this file mentions."""
+        if file in self._named_files:
+            return file.suffix in _ALL_SOURCE_SUFFIXES or _is_manifest(file)
+        suffixes = self._source_suffixes(file)
         if file.suffix in suffixes:
             return not _TEST_OR_TOOL_CONFIG.fullmatch(file.name)
-        return bool(suffixes and _MANIFEST.fullmatch(file.name))
+        return bool(suffixes) and _is_manifest(file)
 
-    def _is_in_plugin(self, file: Path) -> bool:
-        return any(file.is_relative_to(plugin) for plugin in self._plugins)
+    def _skips_sources(self, directory: Path) -> bool:
+        """Check whether even the untracked sources in a subdirectory are left out."""
+        may_be_build_output = self._has_git or self._project.runtime in ("dotnet", "java")
+        if may_be_build_output and directory.name in _GENERATED_IF_UNTRACKED:
+            return True
+        return directory.name.startswith(".") or self._skips_untracked_files(directory)
 
-    def _holds_no_source(self, directory: Path) -> bool:
-        builds_there = self._has_git or self._project.runtime in ("dotnet", "java")
-        is_built = builds_there and directory.name in _GENERATED_IF_UNTRACKED
-        return is_built or directory.name.startswith(".") or self._is_no_input(directory)
-
-    def _is_no_input(self, directory: Path) -> bool:
-        """Tell whether the untracked files of a subdirectory are left out. The code may still name them."""
-        is_generated = directory.name in _GENERATED or directory.name.endswith(
-            ("_cache", ".egg-info")
-        )
+    def _skips_untracked_files(self, directory: Path) -> bool:
+        """Check whether a subdirectory's untracked files count only if the code names them."""
+        name = directory.name
+        is_generated = name in _GENERATED_DIRECTORIES or name.endswith(("_cache", ".egg-info"))
         return is_generated or _is_installed(directory) or self._is_other_stack(directory)
 
-    def _is_left_out(self, directory: Path, start: Path) -> bool:
-        """Tell whether a directory below ``start`` belongs to another stack or to a backend."""
-        between = takewhile(
-            lambda parent: not start.is_relative_to(parent), (directory, *directory.parents)
-        )
-        return any(parent.name == ".pulumi" or self._is_other_stack(parent) for parent in between)
+    def _is_foreign(self, directory: Path, start: Path) -> bool:
+        """Check whether a directory below ``start`` belongs to another stack or to a backend."""
+        for parent in (directory, *directory.parents):
+            if start.is_relative_to(parent):
+                break
+            if parent.name == ".pulumi" or self._is_other_stack(parent):
+                return True
+        return False
 
     def _is_other_stack(self, directory: Path) -> bool:
-        if self._program.is_relative_to(directory) or self._home.is_relative_to(directory):
+        if self._contains_own_code(directory):
             return False
-        return directory in self._other_stacks or any(
-            os.path.isfile(directory / name) for name in PROJECT_FILES
-        )
+        if directory in self._stack_paths:
+            return True
+        return any(is_file(directory / name) for name in PROJECT_FILES)
 
-    @staticmethod
-    def _is_stack_data(file: Path) -> bool:
-        """Tell a stack file or a state. This stack's config counts decrypted, so that a new ciphertext is no change."""
-        return bool(_STACK_FILE.fullmatch(file.name)) or ".tfstate" in file.name
+    def _contains_own_code(self, directory: Path) -> bool:
+        own_directories = (self._project_directory, self._program_directory)
+        return any(own_directory.is_relative_to(directory) for own_directory in own_directories)
+
+
+def parse_yaml_programs(project: Project) -> list[object]:
+    """Return the sections of the YAML files that make up the program."""
+    sections = []
+    for file in set(_list_yaml_programs(project)):
+        for key, section in read_settings(file).items():
+            if key.lower() in _PROGRAM_KEYS:
+                sections.append(section)
+    return sections
+
+
+def _list_yaml_programs(project: Project) -> list[Path]:
+    """Return the project file, and the other files that Pulumi may read a YAML program from."""
+    names = ("Main.json", "Main.yaml", "Pulumi.yaml") if project.runtime == "yaml" else ()
+    candidates = (project.file, *(project.program_directory / name for name in names))
+    return [with_real_parent(file) for file in candidates if is_file(file)]
+
+
+def _read_mentions(file: Path) -> Iterator[Mention]:
+    content = read_bytes_or_empty(file).decode("utf-8", "surrogateescape")
+    return mentions_in_manifest(content) if _is_manifest(file) else mentions_in_source(content)
+
+
+def _is_manifest(file: Path) -> bool:
+    return bool(_PACKAGE_MANIFEST.fullmatch(file.name))
 
 
 def _is_installed(directory: Path) -> bool:
-    return directory.name in _INSTALLED or os.path.isfile(directory / "pyvenv.cfg")
+    return directory.name in _INSTALLED_DIRECTORIES or is_file(directory / "pyvenv.cfg")
 
 
-def _mentions_in(file: Path) -> Iterator[Mention]:
-    content = content_of(file).decode("utf-8", "surrogateescape")
-    return (
-        mentions_in_manifest(content)
-        if _MANIFEST.fullmatch(file.name)
-        else mentions_in_source(content)
-    )
+def _is_stack_data(file: Path) -> bool:
+    """Check for a stack file or a state. The config is sealed decrypted, as ciphertexts vary."""
+    return bool(_STACK_FILE.fullmatch(file.name)) or ".tfstate" in file.name

@@ -1,4 +1,8 @@
-"""A digest of a YAML file in which comments, layout, quoting style and the order of keys don't count."""
+"""Digests a YAML file so that comments, layout, quoting style and key order don't count.
+
+The digest is built from the parser's events, from the leaves up. An alias reuses the digest of its
+anchor, so a file with many aliases costs no more than its length.
+"""
 
 import hashlib
 import re
@@ -7,82 +11,84 @@ from typing import NamedTuple
 
 import yaml
 
-from sluiceway.adapters.pulumi.project.project_file import DEEPEST
+from sluiceway.adapters.pulumi.project.project_file import MAX_DEPTH
 
-_MAY_BE_NO_STRING = re.compile(
+# Scalars that may be a number, a date, a boolean or null unless they are quoted.
+_MAY_NOT_BE_STRING = re.compile(
     r"[-+.0-9][-+.,:_0-9a-fotxz ]*|[-+]?\.(?:inf|nan)|y|n|yes|no|on|off|true|false|null|~|<<|=|",
     re.IGNORECASE,
 )
-"""Scalars whose meaning may depend on their quotes."""
 
 
 class _Node(NamedTuple):
     digest: bytes
-    text: str = ""
+    scalar_value: str = ""
 
 
 @dataclass(slots=True)
-class _Collection:
+class _OpenCollection:
     start: yaml.CollectionStartEvent | None
     children: list[_Node] = field(default_factory=list)
 
 
-def digest_of_yaml(data: bytes) -> str:
-    """Return the digest of a project file or program, without its ``description``. Invalid YAML counts byte by byte."""
+def digest_yaml(data: bytes) -> str:
+    """Digest a project file or program without its ``description``, or its bytes if invalid."""
     try:
-        documents = _documents(data)
+        document_digests = _digest_documents(data)
     except yaml.YAMLError:
-        documents = None
-    return (
-        _digest("bytes", data).hex()
-        if documents is None
-        else _digest("documents", *documents).hex()
-    )
+        document_digests = None
+    if document_digests is None:
+        return _digest("bytes", data).hex()
+    return _digest("documents", *document_digests).hex()
 
 
-def _documents(data: bytes) -> list[bytes] | None:
-    """Return a digest of each document, or None if one is nested too deep. An alias costs no more than its name."""
-    unfinished = [_Collection(None)]
+def _digest_documents(data: bytes) -> list[bytes] | None:
+    """Return a digest of each document, or None for too much nesting or an unknown alias."""
+    # The first entry collects the documents.
+    stack = [_OpenCollection(None)]
     anchors: dict[str | None, _Node] = {}
     for event in yaml.parse(data, yaml.CBaseLoader):
         if isinstance(event, yaml.CollectionStartEvent):
             anchors.pop(event.anchor, None)
-            unfinished.append(_Collection(event))
-            if len(unfinished) > DEEPEST + 1:
+            stack.append(_OpenCollection(event))
+            if len(stack) > MAX_DEPTH + 1:
                 return None
         elif isinstance(event, yaml.AliasEvent):
             if event.anchor not in anchors:
                 return None
-            unfinished[-1].children.append(anchors[event.anchor])
+            stack[-1].children.append(anchors[event.anchor])
         elif isinstance(event, yaml.ScalarEvent):
-            may_be_typed = not event.style and bool(_MAY_BE_NO_STRING.fullmatch(event.value))
-            anchors[event.anchor] = _Node(
-                _digest(ascii((event.tag, may_be_typed, event.value))), event.value
-            )
-            unfinished[-1].children.append(anchors[event.anchor])
+            node = _digest_scalar(event)
+            anchors[event.anchor] = node
+            stack[-1].children.append(node)
         elif isinstance(event, yaml.CollectionEndEvent):
-            collection = unfinished.pop()
-            node = _finish(collection, is_top_level=len(unfinished) == 1)
+            collection = stack.pop()
+            node = _digest_collection(collection, is_top_level=len(stack) == 1)
             anchors[collection.start.anchor if collection.start else None] = node
-            unfinished[-1].children.append(node)
-    return [document.digest for document in unfinished[0].children]
+            stack[-1].children.append(node)
+    return [document.digest for document in stack[0].children]
 
 
-def _finish(collection: _Collection, *, is_top_level: bool) -> _Node:
-    children, tag = collection.children, collection.start and collection.start.tag
+def _digest_scalar(event: yaml.ScalarEvent) -> _Node:
+    may_be_typed = not event.style and bool(_MAY_NOT_BE_STRING.fullmatch(event.value))
+    return _Node(_digest(ascii((event.tag, may_be_typed, event.value))), event.value)
+
+
+def _digest_collection(collection: _OpenCollection, *, is_top_level: bool) -> _Node:
+    children = collection.children
+    tag = collection.start.tag if collection.start else None
     if isinstance(collection.start, yaml.SequenceStartEvent):
         return _Node(_digest(f"sequence {tag!a}", *(child.digest for child in children)))
-    # Pulumi reads many keys without regard to case, and the last of two equal ones wins: those keep their order.
-    pairs = sorted(
-        zip(children[::2], children[1::2], strict=True), key=lambda pair: pair[0].text.casefold()
-    )
-    kept = (
-        node.digest
-        for pair in pairs
-        if not (is_top_level and pair[0].text == "description")
-        for node in pair
-    )
-    return _Node(_digest(f"mapping {tag!a}", *kept))
+
+    # Pulumi ignores the case of many keys, and the last duplicate wins. So keys that differ only in
+    # case keep their order.
+    entries = list(zip(children[::2], children[1::2], strict=True))
+    entries.sort(key=lambda entry: entry[0].scalar_value.casefold())
+    digests = []
+    for key, value in entries:
+        if not (is_top_level and key.scalar_value == "description"):
+            digests += [key.digest, value.digest]
+    return _Node(_digest(f"mapping {tag!a}", *digests))
 
 
 def _digest(label: str, *parts: bytes) -> bytes:
