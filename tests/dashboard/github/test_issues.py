@@ -312,7 +312,7 @@ def test_a_token_that_may_not_is_denied(server: GitHubServer, clock: StandInCloc
     assert reader.read_history(dashboard)
     for call in (
         lambda: reader.write_body(dashboard, "new", base=BODY),
-        lambda: reader.comment(dashboard, "words"),
+        lambda: reader.comment_on_issue(dashboard, "words"),
         lambda: reader.pin(reader.issue(dashboard)),
         lambda: reader.latest_statuses("e", 1),
     ):
