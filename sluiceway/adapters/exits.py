@@ -46,6 +46,6 @@ def exit_code_reason(outcome: Outcome, action: str) -> Reason:
     return Reason(
         "tool-error",
         f"{action} exited {ending}",
-        "Its own words are in the job log.",
+        "See its error in the job log.",
         exit_code=outcome.exit_code,
     )

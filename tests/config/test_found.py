@@ -74,7 +74,7 @@ def test_an_entry_adds_its_settings_and_the_files_hold_for_the_others(repo):
         ("{path: infra}", ".name: is required. Name one of those that are there: dev, prod"),
         ("{path: infra, name: qa}", ".name: no stack of this name was found. Name one of those that are there: dev"),
         ("{path: infra, name: dev, options: {}}", ".options: options are a tool's: they need `tool` beside them"),
-        ("{path: infra, name: qa, tool: pulumi}", ".name: there is no infra/Pulumi.qa.yaml: mend the name"),
+        ("{path: infra, name: qa, tool: pulumi}", ".name: there is no infra/Pulumi.qa.yaml: correct the name"),
         ("{path: infra, name: dev, tool: pulumi, options: {x: 1}}", ".options.x: unknown key. Known here: exactPlan"),
         ("{path: web, name: dev}", ".tool: is required: the tool that deploys the stack, since none was found there"),
         ("{path: bare, name: dev}", ": names no stack that was found: bare/Pulumi.yaml is a project without a stack"),

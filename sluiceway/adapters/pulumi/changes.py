@@ -55,7 +55,7 @@ _MAY_BE_UNCHANGED = f"{_HAS_UNKNOWNS}, and it may turn out unchanged"
 _RUNS_HOOKS = "the deploy runs its hooks ({})"
 _RUNS_DYNAMIC_PROVIDER = "the deploy runs the code of its dynamic provider"
 
-_NOTE_BY_REMARK: dict[str, str] = {}
+_NOTE_BY_REMARK = {DELETED_FIRST: "deleted before it is recreated"}
 
 StepsByOp = dict[str, Step]
 

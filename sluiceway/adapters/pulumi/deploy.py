@@ -30,12 +30,12 @@ _STATE_CHANGED = Reason(
     detail="set-changed",
 )
 _KILLED_NOTE = (
-    "pulumi up did not end in order: the stack may stay locked, and the state may lack what was "
-    "under way. Free it with `pulumi cancel {}`; the next preview names interrupted creates"
+    "pulumi up did not end cleanly: the stack may stay locked, and the state may lack the last "
+    "steps. Unlock it with `pulumi cancel {}`; the next preview names interrupted creates"
 )
 _NOT_REPLACED_NOTE = (
-    "{}: needed no replacement after all. Pulumi's history has this deploy as failed for that, "
-    "and all else is done"
+    "{}: needed no replacement after all. Everything else was deployed, although Pulumi's "
+    "history shows this deploy as failed"
 )
 _UNREADABLE_NOTE = "some of what pulumi up printed could not be read, so more may have been done"
 
@@ -101,8 +101,8 @@ def _pending_create_reason(workplace: Workplace, state: State) -> Reason:
     names = join_names(state.pending_creates)
     return Reason(
         "preparation-failed",
-        f"Nothing was deployed: the create of {names} was interrupted, or is under way in a run "
-        "that has locked the stack. A deploy could make the object twice",
+        f"Nothing was deployed: the create of {names} was interrupted, or is still running in "
+        "another deploy. This one could create the object twice",
         f"{pending_create_advice(workplace.stack.name or '')}.",
         detail="create-interrupted",
         names={"object": names},
@@ -203,7 +203,7 @@ def _describe_partial_work(
     ]
     if unfinished_urns:
         names = join_names(sorted_unique(unfinished_urns))
-        yield f"begun and not finished: {names}. A new preview shows what is left"
+        yield f"started but not finished: {names}. A new preview shows what is left"
 
     visited_urns = {step.urn for step in completed_steps if step.op == "same" and not step.is_root}
     state_changes = [
@@ -212,4 +212,4 @@ def _describe_partial_work(
         if planned.step.op == "same" and planned.step.urn in visited_urns
     ]
     if state_changes:
-        yield f"{join_names(sorted_unique(state_changes))}: the change of the state went out"
+        yield f"{join_names(sorted_unique(state_changes))}: the change was written to the state"

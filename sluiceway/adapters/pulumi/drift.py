@@ -24,12 +24,12 @@ from sluiceway.model.changes import Change, sort_changes
 from sluiceway.model.results import CannotCheck, DriftFound
 
 _REFRESHES_ALWAYS_NOTE = (
-    "drift can't be told apart from the code's changes: with `options.refresh: always` in the "
+    "drift can't be separated from the code's changes: with `options.refresh: always` in the "
     "project file, every preview shows both and every deploy repairs"
 )
 _ALL_GONE_NOTE = (
-    "every object of the stack is gone. That is nearly always another account or region: check the "
-    "credentials before a repair makes them all anew"
+    "every object of the stack is gone. That nearly always means the wrong account or region: "
+    "check the credentials before a repair recreates them all"
 )
 
 

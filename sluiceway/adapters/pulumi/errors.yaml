@@ -1,8 +1,7 @@
-# Errors of Pulumi that Sluiceway explains. The first entry that fits anything that the command said counts.
+# Errors of Pulumi that Sluiceway explains. The first entry that matches any message is used.
 #
 # ../known_errors.py explains the format.
-# A pattern is matched against each of these, so that a program's own words are not
-# taken for the engine's:
+# A pattern is matched against each of these, so that a program's output is not mistaken for the engine's:
 #
 # stderr: ...     what the command wrote to stderr
 # error: ...      a diagnostic of that severity
@@ -18,7 +17,7 @@ errors:
   - id: not-logged-in
     pattern: "stderr: <anything>(?:PULUMI_ACCESS_TOKEN must be set for login|this command requires logging in)"
     detail: denied
-    names: {login: missing} # by this, a stack that was only found is skipped
+    names: {login: missing} # A stack without an entry is skipped for this.
     what: Pulumi is not logged in to a backend
     next: Run `pulumi login`, or set PULUMI_ACCESS_TOKEN for Pulumi Cloud or PULUMI_BACKEND_URL for a backend of your own.
 
@@ -26,13 +25,13 @@ errors:
     pattern: 'stderr: <anything>(?:Unauthorized: No credentials|invalid access token|SAML SSO authentication is required|\[40[13]\]|error: forbidden)'
     detail: denied
     what: Pulumi's backend does not accept the login, or does not let it use the stack {stack}
-    next: Run `pulumi login` again, or renew PULUMI_ACCESS_TOKEN, and check what it may do.
+    next: Run `pulumi login` again, or renew PULUMI_ACCESS_TOKEN, and check its permissions.
 
   - id: stack-missing
     pattern: "stderr: <anything>no stack named '(?P<stack>[\\w./-]{1,300})' found"
     detail: stack-missing
     what: Pulumi's backend has no stack {stack}
-    next: Make it with `pulumi stack init {stack}` in {path}, or take its stack file away. If it should be there, check the backend.
+    next: Create it with `pulumi stack init {stack}` in {path}, or remove its stack file. If it should exist, check the backend.
 
   - id: passphrase-wrong
     pattern: "stderr: <anything>incorrect passphrase|(?:resource|error): <anything>failed to encrypt: incorrect passphrase"
@@ -52,25 +51,25 @@ errors:
       [^\n]{0,200}@(?P<host>[\w.-]{1,253}) \(pid (?P<pid>[0-9]{1,10})\) at (?P<time>[0-9T:+Z-]{1,30})
     detail: lock-held
     what: The stack {stack} is locked by another run, on {host} with pid {pid}, since {time}
-    next: Wait for it. If that run is gone, free the stack with `pulumi cancel {stack}` in {path}.
+    next: Wait for it. If that run is gone, unlock the stack with `pulumi cancel {stack}` in {path}.
 
   - id: update-in-progress
     pattern: "stderr: <anything>(?:the stack is currently locked by|Another update is currently in progress)"
     detail: lock-held
     what: The stack {stack} is locked by another run
-    next: Wait for it. If that run is gone, free the stack with `pulumi cancel {stack}` in {path}.
+    next: Wait for it. If that run is gone, unlock the stack with `pulumi cancel {stack}` in {path}.
 
   - id: backend-unreachable
     pattern: "stderr: <anything>(?:unable to open (?:state directory|bucket)|performing HTTP request|dial tcp)"
     detail: state-unreadable
     what: Pulumi can't reach its backend
-    next: Check PULUMI_BACKEND_URL or the project's backend.url, and the credentials for it. The job log has its words.
+    next: Check PULUMI_BACKEND_URL or the project's backend.url, and the credentials for it. See its error in the job log.
 
   - id: state-damaged
     pattern: "stderr: <anything>(?:snapshot integrity|failed to load checkpoint|could not deserialize deployment)"
     detail: state-unreadable
     what: Pulumi can't use the state of the stack {stack}
-    next: The job log has its words. `pulumi state repair` or a backup of the state may help.
+    next: See its error in the job log. `pulumi state repair` or a backup of the state may help.
 
   - id: version-not-allowed
     pattern: "(?:stderr|error|resource): <anything>Pulumi CLI version (?P<found>[\\w.+-]{1,60}) does not satisfy the version range"
@@ -84,9 +83,9 @@ errors:
     commands: [up]
     detail: set-changed
     moved: true
-    what: Pulumi stopped at {object}, for which the program now does something else than in the approved preview
+    what: Pulumi stopped at {object}, where the program now differs from the approved preview
     next: >-
-      Preview again. If it stays so, the program makes random values, or resources inside an `apply`: take them out of it,
+      Preview again. If it happens again, the program creates random values, or resources inside an `apply`: remove those,
       or set exactPlan: false in the stack's options.
 
   - id: protected
@@ -94,13 +93,13 @@ errors:
       (?:error|resource): <anything>(?:cannot be deleted\s+because it is protected|as it is currently marked for protection)
     detail: protected
     what: "{object} is protected, and would be deleted or replaced"
-    next: Keep it as it is, or take `protect` away and deploy that first.
+    next: Keep it as it is, or remove `protect` and deploy that first.
 
   - id: plugin-missing
     pattern: "\\w+: <anything>no (?:language|resource|analyzer) plugin '(?P<plugin>[\\w.-]{1,100})' found"
     detail: plugin-missing
     what: Pulumi lacks the plugin {plugin}
-    next: Run `pulumi install` in {path}. The hosts of languages come with Pulumi, and belong beside it on PATH.
+    next: Run `pulumi install` in {path}. The language hosts come with Pulumi, and belong beside it on PATH.
 
   - id: plugin-not-loaded
     pattern: >-
@@ -128,35 +127,35 @@ errors:
     pattern: "(?:error|resource): policy (?P<policy>[\\w.-]{1,100}) is violated"
     detail: condition-failed
     what: The policy {policy} does not allow {object}
-    next: The job log has its words.
+    next: See its error in the job log.
 
   - id: import-missing
     pattern: "resource: (?:Preview failed: )?resource '[^\\n]*' does not exist"
     detail: import-missing
-    what: The object that {object} imports or reads is not there
+    what: The object that {object} imports or reads does not exist
     next: Correct its id, or check the account and the region that the provider uses.
 
   - id: project-file
     pattern: "stderr: <anything>(?:could not (?:unmarshal|validate|load project)|failed to load Pulumi project|validating stack config)"
     detail: program-error
     what: Pulumi can't use the project file or the stack file in {path}
-    next: The job log has its words.
+    next: See its error in the job log.
 
   - id: refresh-failed
     pattern: "resource: "
     commands: [refresh]
     what: The provider of {object} could not read it
     next: >-
-      The job log has its words. A drift check uses the provider's settings of the last deploy: if those have expired, set
+      See its error in the job log. A drift check uses the provider's settings of the last deploy: if those have expired, set
       PULUMI_RUN_PROGRAM=true for the job.
 
   - id: provider-refused
     pattern: "resource: "
     what: "{doing} failed at {object}"
-    next: Its provider's words are in the job log.
+    next: See the provider's error in the job log.
 
   - id: program-error
     pattern: "(?:error|program): "
     detail: program-error
     what: The program in {path} failed
-    next: Its own words are in the job log.
+    next: See its error in the job log.

@@ -37,7 +37,7 @@ _SETUP_BY_RUNTIME = {
     "bun": "- run: npm install --global bun\n",
     "yaml": "",
 }
-_UNKNOWN_RUNTIME_STEP = "# Here goes the language of a program that is in none of the usual ones.\n"
+_UNKNOWN_RUNTIME_STEP = "# Install the program's language here.\n"
 
 
 class _PackageManagers(NamedTuple):
@@ -58,23 +58,29 @@ _PACKAGE_MANAGERS_BY_RUNTIME = {
     ),
 }
 _LOGIN_STEP = """\
-# Pulumi Cloud takes the token. A backend of your own takes the URL, unless Pulumi.yaml names it, and the passphrase.
+# Pulumi Cloud needs the token. A self-managed backend needs the passphrase, and the URL unless
+# Pulumi.yaml has it.
 - name: Give Pulumi its backend
   env:
     PULUMI_ACCESS_TOKEN: ${{ secrets.PULUMI_ACCESS_TOKEN }}
-    PULUMI_BACKEND_URL: "" # here, and not in a variable of the repository, which anyone with write access can set
+    # Set the URL here. Anyone with write access could change a repository variable.
+    PULUMI_BACKEND_URL: ""
     PULUMI_CONFIG_PASSPHRASE: ${{ secrets.PULUMI_CONFIG_PASSPHRASE }}
   run: |
     for name in PULUMI_ACCESS_TOKEN PULUMI_BACKEND_URL PULUMI_CONFIG_PASSPHRASE; do
       [ -z "${!name}" ] || printf '%s<<END_OF_VALUE\\n%s\\nEND_OF_VALUE\\n' "$name" "${!name}" >> "$GITHUB_ENV"
     done
-# Here go the credentials of Pulumi's providers, and of a backend in a cloud's storage.
+# Add the credentials for Pulumi's providers here, and for a backend in cloud storage.
 """
 _TO_DO = (
-    "For Pulumi, give that environment the secret PULUMI_ACCESS_TOKEN, or PULUMI_CONFIG_PASSPHRASE and the workflow "
-    "your PULUMI_BACKEND_URL, and give the job `dashboard` the providers' credentials."
+    "For Pulumi Cloud, add the secret PULUMI_ACCESS_TOKEN to that environment. For another "
+    "backend, add PULUMI_CONFIG_PASSPHRASE, and set PULUMI_BACKEND_URL in the workflow. "
+    "Then give the job `dashboard` the providers' credentials."
 )
-_NO_STACKS_HINT = "Once each stack has its Pulumi.NAME.yaml, `sluiceway init --force` adds the steps for the programs' languages."  # noqa: E501
+_NO_STACKS_HINT = (
+    "Once each stack has its Pulumi.NAME.yaml, "
+    "`sluiceway init --force` adds the steps for the programs' languages."
+)
 _RUNNERS_WITH_PULUMI = ("ubuntu-22.04", "ubuntu-24.04")
 
 

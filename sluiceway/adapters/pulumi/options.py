@@ -10,6 +10,7 @@ class PulumiOptions(Options):
 
     exact_plan: bool = Field(
         default=True,
-        description="Hold the deploy to the approved preview by Pulumi's saved plan. Set it to `false` for a program "
-        "that makes resources inside an `apply`: a deploy may then do more or less than its row shows.",
+        description="Hold the deploy to the approved preview by Pulumi's saved plan. "
+        "Set it to `false` for a program that creates resources inside an `apply`: "
+        "a deploy may then do more or less than its row shows.",
     )

@@ -49,11 +49,11 @@ from sluiceway.processes import Command, Outcome
 NOT_EXACT_NOTE = "exactPlan is false: a deploy may do more or less than this row shows"
 OPTIONS_MISSING_NOTE = (
     "Pulumi can't print resource options if a replacementTrigger is secret, so this row shows "
-    "neither hooks nor changes of options such as deletedWith. A trigger that is no secret, such "
-    "as a version number, avoids that"
+    "neither hooks nor changes of options such as deletedWith. To avoid that, use a trigger "
+    "that is not secret, such as a version number"
 )
 _NO_SEAL_KEY = (
-    "the key for that is in the state once a provider was deployed. SLUICEWAY_SEAL_KEY can stand in"
+    "the state has no key until a provider is deployed. Set SLUICEWAY_SEAL_KEY to cover them"
 )
 _VERSION_CHECKED = "pulumi's version was checked"
 
@@ -196,9 +196,9 @@ def check_repeatable(workplace: Workplace, plan: PreviewPlan) -> None:
         if first_values.get(address) != second_values.get(address):
             reason = Reason(
                 "tool-error",
-                f"Two previews in a row give {address} other values, so no approval of it can hold",
+                f"Two previews in a row give {address} different values, so it can't be approved",
                 "Take the random value or the time out of the program: a resource of the `random` "
-                "provider keeps its value. If it is a name that the provider makes up, give one.",
+                "provider keeps its value. If the provider generates the name, set one yourself.",
                 detail="random-render",
                 names={"object": address},
             )

@@ -51,8 +51,8 @@ def check_plan_is_usable(changes: Iterable[PlannedChange]) -> None:
             address = planned.change.address
             reason = Reason(
                 "preparation-failed",
-                f"Nothing was deployed: {address} is renamed, and deleted before it is made anew. "
-                "Pulumi's saved plan can't hold both at once, and would stop half-way",
+                f"Nothing was deployed: {address} is renamed, and deleted before it is recreated. "
+                "Pulumi's saved plan can't do both at once, and would stop half-way",
                 "Deploy the new name first and the replacement after it, "
                 "or set exactPlan: false in the stack's options.",
                 names={"object": address},
@@ -90,9 +90,8 @@ def explain_changed_outputs(stream: EventStream, stderr: str) -> Reason | None:
         return None
     return Reason(
         "tool-error",
-        "The stack's outputs were not written: "
-        "the program now gives other ones than in the approved preview",
-        "Preview again. If it stays so, take the random value or the time out of the outputs, "
+        "The stack's outputs were not written: they now differ from the approved preview",
+        "Preview again. If it happens again, remove random values and times from the outputs, "
         "or set exactPlan: false in the stack's options.",
         exit_code=1,
         detail="set-changed",

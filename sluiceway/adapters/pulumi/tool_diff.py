@@ -15,7 +15,7 @@ from sluiceway.model.results import ToolDiff
 
 _SECRETS_UNREADABLE = Reason(
     "tool-error",
-    "The diff is not shown: the state's secrets, which it may hold, could not be read",
+    "The diff is not shown: it may contain the state's secrets, which could not be read",
     "Check that `pulumi stack export --show-secrets` works here.",
 )
 

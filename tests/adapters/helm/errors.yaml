@@ -283,7 +283,7 @@ dependency-build.directory:
   names: {chart: web}
 dependency-build.other:
   kind: preparation-failed
-  next: Its own words are in the job log.
+  next: See its error in the job log.
   names: {chart: web}
 dependency-build.repository:
   entry: dependency-repository

@@ -27,7 +27,7 @@ def test_without_a_release_none_is_named() -> None:
 
 def test_an_unknown_error_is_left_to_the_log() -> None:
     reason = reason_of(f"Error: {CANARY} of a new kind\n")
-    assert reason.text == "helm upgrade exited with code 1. Its own words are in the job log."
+    assert reason.text == "helm upgrade exited with code 1. See its error in the job log."
 
 
 def test_an_unknown_error_of_a_release_that_was_rolled_back_tells_that() -> None:
@@ -57,16 +57,16 @@ def test_a_log_before_the_error_is_passed_over(before: str) -> None:
 )
 def test_where_a_value_could_be_taken_for_the_error_nothing_is_told(warning: str) -> None:
     reason = reason_of(f"{warning}Error: release: not found\n")
-    assert reason.text == "helm upgrade exited with code 1. Its own words are in the job log."
+    assert reason.text == "helm upgrade exited with code 1. See its error in the job log."
     inner = f"Error: Failed to render chart: exit status 1: {warning}Error: release: not found\n\n"
     wrapped = reason_of(f'{inner}Error: plugin "diff" exited with error\n', "diff")
-    assert wrapped.text == "helm diff upgrade exited with code 1. Its own words are in the job log."
+    assert wrapped.text == "helm diff upgrade exited with code 1. See its error in the job log."
 
 
 def test_a_manifest_that_the_plugin_dumps_is_not_read() -> None:
     dump = f"2026/11/30 21:15:11 YAML unmarshal error: x\nCan't unmarshal a: |\nError: repo {CANARY} not found\n"
     reason = reason_of(f'{dump}Error: plugin "diff" exited with error\n', "diff")
-    assert reason.text == "helm diff upgrade exited with code 1. Its own words are in the job log."
+    assert reason.text == "helm diff upgrade exited with code 1. See its error in the job log."
 
 
 def test_the_plugins_note_of_a_double_object_is_no_error() -> None:

@@ -130,7 +130,7 @@ delete-forbidden.get:
   what: the kubeconfig's user may not delete configmaps (kube-root-ca.crt)
   names: {resource: configmaps, object: kube-root-ca.crt, verb: delete}
 empty.apply:
-  next: Its own words are in the job log.
+  next: See its error in the job log.
 export-managed.apply:
   entry: managed-fields-stated
   what: a manifest sets metadata.managedFields
@@ -144,7 +144,7 @@ first-apply.diff:
   what: another field manager (before-first-apply) holds data.k that the manifests set
   names: {manager: before-first-apply, field: data.k, object: ConfigMap bare}
 flag.diff:
-  next: Its own words are in the job log.
+  next: See its error in the job log.
 forbidden.apply:
   entry: no-right
   detail: denied
@@ -156,7 +156,7 @@ forbidden.diff:
   what: the kubeconfig's user may not get configmaps (x)
   names: {resource: configmaps, object: x, verb: get}
 generate.diff:
-  next: Its own words are in the job log.
+  next: See its error in the job log.
 get-forbidden.get:
   entry: no-right
   detail: denied
@@ -182,7 +182,7 @@ get-refused.get:
   entry: unreachable
   what: the cluster can't be reached
 get-resource.get:
-  next: Its own words are in the job log.
+  next: See its error in the job log.
 get-timeout.get:
   entry: unreachable
   what: the cluster can't be reached
@@ -608,7 +608,7 @@ webhook-sentence.diff:
   what: the admission webhook units.example.com denied it
   names: {webhook: units.example.com}
 webhook-warning.apply:
-  next: Its own words are in the job log.
+  next: See its error in the job log.
 webhook.apply:
   entry: webhook-denies
   detail: denied

@@ -38,7 +38,7 @@ def test_a_name_that_pulumi_refuses_is_no_stack(tmp_path, name):
 
 def test_the_first_project_file_decides_the_ending(tmp_path):
     lay_out(tmp_path, pulumi_project(".", "dev", "prod") | {"Pulumi.json": '{"name": "a"}', "Pulumi.dev.json": "{}"})
-    said = "is not read by Pulumi, which takes the ending of Pulumi.json and reads"
+    said = "is not read by Pulumi, which uses the extension of Pulumi.json and reads"
     assert seen(tmp_path) == [
         "dev",
         ("Pulumi.dev.yaml", f"{said} Pulumi.dev.json: remove it"),
@@ -94,10 +94,10 @@ def test_a_project_file_is_read_however_it_was_saved(tmp_path, file, content):
         ("yaml", "runtime: go\nname:\n", 0, "has no `name`: give it one"),
         ("yaml", "name: a\nx: [CANARY\n", 2, "is not YAML: a `[` without its `]`, or a missing comma"),
         ("yaml", "\nname: {{ CANARY }}\n", 2, "is not YAML: a template placeholder: fill it in first, or put it"),
-        ("yaml", "name: a\nx: " + "[" * 101, 2, "is nested more than 100 deep: nest it less"),
+        ("yaml", "name: a\nx: " + "[" * 101, 2, "is nested more than 100 levels deep: flatten it"),
         ("yaml", "#" * (project_file.MAX_FILE_BYTES + 1), 0, "is larger than 4 MiB, and is not read: split it"),
-        ("json", '{\n"name": CANARY}', 2, "is not JSON: mend it"),
-        ("json", "[" * 100_000, 0, "is not JSON in UTF-8, or is nested too deep: mend it"),
+        ("json", '{\n"name": CANARY}', 2, "is not valid JSON: fix it"),
+        ("json", "[" * 100_000, 0, "is not JSON in UTF-8, or is nested too deeply: fix it"),
     ],
     ids=range(8),
 )
@@ -108,11 +108,11 @@ def test_a_broken_project_file_is_named_and_never_quoted(tmp_path, file, content
 
 
 def test_a_stack_that_the_project_lacks_is_told_with_those_it_has(tmp_path):
-    assert told(tmp_path) == [(None, 0, ". holds no Pulumi.yaml: name the directory of a project")]
+    assert told(tmp_path) == [(None, 0, ". has no Pulumi.yaml: name the directory of a project")]
     lay_out(tmp_path, pulumi_project(".", "dev", "prod"))
     assert [told(tmp_path, name)[0][2] for name in (None, "qa")] == [
         "is required: the name of Pulumi's stack. The project has: dev, prod",
-        "there is no Pulumi.qa.yaml: mend the name, or commit that file. The project has: dev, prod",
+        "there is no Pulumi.qa.yaml: correct the name, or commit that file. The project has: dev, prod",
     ]
 
 

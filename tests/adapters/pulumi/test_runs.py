@@ -162,8 +162,8 @@ END = outputs({}, {})
     [
         ([APP], [VIOLATED], "moved", [], f"stopped at {urn('app')}"),
         ([DB, APP], [DB, VIOLATED], "failed", ["applied db"], "exactPlan"),
-        ([DB, APP], [begins(DB), VIOLATED], "failed", [], "begun and not finished"),
-        ([PROTECTS, APP], [PROTECTS, VIOLATED], "failed", [], "the change of the state went out"),
+        ([DB, APP], [begins(DB), VIOLATED], "failed", [], "started but not finished"),
+        ([PROTECTS, APP], [PROTECTS, VIOLATED], "failed", [], "the change was written to the state"),
         ([COMPONENT, APP], [begins(COMPONENT), VIOLATED], "failed", ["applied desk"], "exactPlan"),
         (FIRST, [*FIRST[:2], begins(FIRST[2]), said("no", about=urn("db"))], "failed", ["deleted db"], "failed at"),
         ([APP, *replacement()], [APP, STAYS, END, MISSED], "deployed", ["applied app"], "needed no replacement"),

@@ -91,14 +91,14 @@ class State:
         """Yield notes on unfinished steps, which Pulumi's preview doesn't mention."""
         if self.pending_creates:
             yield (
-                f"{join_names(self.pending_creates)}: its create was interrupted, or is under way. "
-                "The object may be there although the state lacks it, so a deploy waits until that "
-                f"is settled. {pending_create_advice(stack_name)}"
+                f"{join_names(self.pending_creates)}: its create was interrupted or is still "
+                "running. The object may exist although the state lacks it, so deploys are refused "
+                f"until that is resolved. {pending_create_advice(stack_name)}"
             )
         if self.other_pending_steps:
             yield (
-                f"{join_names(self.other_pending_steps)}: a step was interrupted, or is under way, "
-                "so the object may not be as the state has it. A drift check tells"
+                f"{join_names(self.other_pending_steps)}: a step was interrupted or is still "
+                "running, so the object may differ from the state. Check for drift"
             )
 
 
@@ -128,9 +128,9 @@ class Config:
 
 def pending_create_advice(stack_name: str) -> str:
     return (
-        f"If no other run is at work: `pulumi cancel {stack_name}`, look whether the object "
-        f"exists, and run `pulumi refresh --stack {stack_name}` with `--import-pending-creates` "
-        "if it does, else `--clear-pending-creates`"
+        f"If no other deploy is running, run `pulumi cancel {stack_name}` and check whether the "
+        f"object exists. Then run `pulumi refresh --stack {stack_name}`, with "
+        "`--import-pending-creates` if it does and `--clear-pending-creates` if not"
     )
 
 

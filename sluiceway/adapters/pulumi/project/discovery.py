@@ -20,7 +20,7 @@ from sluiceway.repo_files import is_inside
 _STACK_FILE = re.compile(r"Pulumi\.(?P<name>.+)(?P<suffix>\.json|\.yaml|\.yml)", re.DOTALL)
 _STACK_NAME = re.compile(r"[A-Za-z0-9_.-]{1,100}")
 _MAX_LISTED_STACKS = 8
-_LINK_LEAVES_REPO = "is a link that leads out of the repo: put what it leads to there"
+_LINK_LEAVES_REPO = "is a link that leads out of the repo: replace it with its target"
 
 
 def find_stacks(path: str, root: Path) -> list[Sighting]:
@@ -54,7 +54,7 @@ def check_stack(stack: Stack, root: Path) -> list[FileProblem]:
     """Check that the stack's project file is valid, and that the project has this stack."""
     project = read_project(root / stack.path)
     if project is None:
-        problem = f"{stack.path} holds no Pulumi.yaml: name the directory of a project"
+        problem = f"{stack.path} has no Pulumi.yaml: name the directory of a project"
         return [FileProblem("path", problem)]
     if error := project.error:
         return [FileProblem("path", error.problem, display_path(project.file, root), error.line)]
@@ -66,7 +66,7 @@ def check_stack(stack: Stack, root: Path) -> list[FileProblem]:
     if _STACK_NAME.fullmatch(stack.name) and is_file(stack_file):
         return []
     problem = (
-        f"there is no {display_path(stack_file, root)}: mend the name, or commit that file. "
+        f"there is no {display_path(stack_file, root)}: correct the name, or commit that file. "
         f"{_describe_stacks(stack.path, root)}"
     )
     return [FileProblem("name", problem)]
@@ -102,14 +102,14 @@ def _is_deployment_settings(stack_name: str, file: Path) -> bool:
 def _check_stack_file(stack_name: str, suffix: str, project: Project, root: Path) -> str:
     if not _STACK_NAME.fullmatch(stack_name):
         return (
-            "is no stack's file: a stack's name has 1 to 100 letters, digits, `_`, `.` and `-`. "
+            "is not a stack file: a stack name has 1 to 100 letters, digits, `_`, `.` and `-`. "
             "Rename or remove it"
         )
     expected_file = project.stack_file(stack_name)
     if suffix != project.file.suffix:
         remedy = "remove it" if is_file(expected_file) else "rename it"
         return (
-            f"is not read by Pulumi, which takes the ending of {project.file.name} "
+            f"is not read by Pulumi, which uses the extension of {project.file.name} "
             f"and reads {expected_file.name}: {remedy}"
         )
     if not _is_in_checkout(expected_file, root):

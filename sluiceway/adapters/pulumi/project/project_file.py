@@ -133,7 +133,7 @@ def _parse_file(file: Path) -> dict[str, Any]:
         problem = f"is larger than {MAX_FILE_BYTES >> 20} MiB, and is not read: split it"
         raise InvalidFile(problem) from None
     except OSError as error:
-        raise InvalidFile(f"can't be read ({error.strerror}): see who may read it") from None
+        raise InvalidFile(f"can't be read ({error.strerror}): check its permissions") from None
 
     document = _parse_json(data) if file.suffix == ".json" else _parse_yaml(data)
     if not isinstance(document, dict):
@@ -145,9 +145,9 @@ def _parse_json(data: bytes) -> Any:
     try:
         return json.loads(data, parse_int=str)
     except json.JSONDecodeError as error:
-        raise InvalidFile("is not JSON: mend it", error.lineno) from None
+        raise InvalidFile("is not valid JSON: fix it", error.lineno) from None
     except (ValueError, RecursionError):
-        raise InvalidFile("is not JSON in UTF-8, or is nested too deep: mend it") from None
+        raise InvalidFile("is not JSON in UTF-8, or is nested too deeply: fix it") from None
 
 
 def _parse_yaml(data: bytes) -> Any:
@@ -176,7 +176,7 @@ def _check_depth(data: bytes) -> None:
             return
         if depth > MAX_DEPTH:
             line = event.start_mark.line + 1 if event.start_mark else 1
-            raise InvalidFile(f"is nested more than {MAX_DEPTH} deep: nest it less", line)
+            raise InvalidFile(f"is nested more than {MAX_DEPTH} levels deep: flatten it", line)
 
 
 def _apply_merge_key(document: dict[str, Any]) -> None:

@@ -203,8 +203,9 @@ class Sealer:
             sources.append("remote assets")
         if sources:
             yield (
-                "the preview does not state all that the deploy does, so the approval covers the "
-                f"project's files and config. It does not cover what comes from {_join_or(sources)}"
+                "the preview does not show everything that the deploy does, so the approval covers "
+                "the project's "
+                f"files and config. It does not cover what comes from {_join_or(sources)}"
             )
 
     def _uncovered_sources(self, reads: Mapping[str, Any]) -> Iterator[str]:

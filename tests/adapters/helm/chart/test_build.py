@@ -122,7 +122,7 @@ def test_a_failed_build_is_the_failure_of_exactly_the_stacks_that_need_it(helm: 
     assert {failure.reason.names["chart"] for failure in failures.values()} == {"bottom"}
     reason = failures["top"].reason
     assert (reason.kind, reason.exit_code) == ("preparation-failed", 1)
-    assert reason.text == "helm dependency build in bottom exited with code 1. Its own words are in the job log."
+    assert reason.text == "helm dependency build in bottom exited with code 1. See its error in the job log."
 
 
 def test_of_two_failed_builds_a_stack_tells_of_the_first(helm: Helm) -> None:
