@@ -67,7 +67,7 @@ def _create(place: Path, minor: str, kubeconfig: Path, *, ready: bool) -> None:
         return [*plain(binary, layout, port=port), "--client-ca-file=clients.crt"]
 
     with (
-        patch.object(control_plane, "apiserver", apiserver),
+        patch.object(control_plane, "apiserver_command", apiserver),
         LocalCluster(minor, nodes=int(ready), directory=place) as cluster,
     ):
         binding = {

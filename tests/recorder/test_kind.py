@@ -43,8 +43,9 @@ def test_a_cluster_is_created_used_and_deleted(machine: Machine) -> None:
         cluster.check()
 
     kubeconfig = f"--kubeconfig={cluster.kubeconfig}"
+    image = images(BUILTIN_DIRECTORY)["1.34"]
     assert machine.calls() == [
-        f"create cluster --name={name} --image={images(BUILTIN_DIRECTORY)['1.34']} {kubeconfig} --wait=120s KUBECONFIG=",
+        f"create cluster --name={name} --image={image} {kubeconfig} --wait=120s KUBECONFIG=",
         f"delete cluster --name={name} {kubeconfig} KUBECONFIG=",
     ]
     assert machine.left_in_temporary() == []
