@@ -228,8 +228,8 @@ ISSUES = {
     ),
     "issue-cleared": Issue(
         "A row whose tick was cleared",
-        "A pending row with an empty box: tools, 1 update. A note says that a tick was on what the row showed before, "
-        "that this or a value has changed, and which run found that.",
+        "A pending row with an empty box: tools, 1 update. A note says that the row or a value changed after it was "
+        "ticked, and which run found that.",
         _cleared,
     ),
 }

@@ -39,7 +39,7 @@ MAX_MATRIX_SIZE = 256
 """GitHub rejects a matrix with more jobs."""
 _NO_PROJECT = (
     "sluiceway.yaml is missing or has problems, which the run lists. "
-    "The tick stays until that is mended."
+    "The tick stays until that is fixed."
 )
 
 
@@ -67,7 +67,7 @@ class Invocation:
     def run(self, args: Arguments, output: Output) -> int:
         """Run the command and return its exit code. The result is written even if it fails."""
         if self.command == "scan" and self.rows is not None and self.shard is None:
-            raise UsageProblem("--rows goes with --shard")
+            raise UsageProblem("--rows requires --shard")
 
         result = Result()
         exit_code: int = Exit.FAILED
@@ -83,7 +83,7 @@ class Invocation:
                 result.problems.append(make_visible(f"{problem}."))
                 raise
             except ConfigProblems as problems:
-                message = f"{problems} in {problems.where}: they are annotations of this run."
+                message = f"{problems} in {problems.where}. See the annotations of this run."
                 result.problems.append(make_visible(message))
                 raise
             finally:
@@ -96,7 +96,7 @@ class Invocation:
     def _dispatch(self, args: Arguments, output: Output, result: Result, log: JobLog) -> int:
         if self.shard is not None:
             if self.rows is None or self.merge:
-                raise UsageProblem("--shard goes with --rows FILE, and not with --merge")
+                raise UsageProblem("--shard requires --rows FILE, and can't be used with --merge")
             return Shard.parse(self.shard).scan(
                 args, output, self.rows, drift=self.drift, now=self.now
             )
@@ -203,7 +203,7 @@ class Invocation:
 def _run_check(args: Arguments, output: Output, result: Result) -> int:
     exit_code = check.run(args, output)
     if exit_code:
-        result.problems.append("`check` found problems: they are annotations of this run.")
+        result.problems.append("`check` found problems. See the annotations of this run.")
     else:
         _require_config_or_stacks(open_project(args))
     return exit_code

@@ -122,7 +122,7 @@ def _start_waiting_records(
         elif stack in find_unscanned_stacks(step, board):
             step.result.rescan = True
             step.notice(
-                f"{stack} stays queued: the branch has changes of it that no scan has seen."
+                f"{stack} stays queued: the branch has changes to it that no scan has seen."
             )
         elif count_affordable_deploys(step, running=len(step.result.matrix)) == 0:
             step.notice(
@@ -177,7 +177,9 @@ def _start_record(step: Step, record: Record) -> Record | None:
     if current and current.state is State.QUEUED and current.owner == step.run.attempt:
         step.result.matrix.append(make_matrix_entry(step, current))
         step.result.deployments.append(current.to_document("queued", current.description))
-        step.log(f"{current.stack}: record {current.id} waits no longer. {current.description}")
+        step.log(
+            f"{current.stack}: record {current.id} is no longer waiting. {current.description}"
+        )
     return current
 
 

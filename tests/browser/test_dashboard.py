@@ -249,7 +249,7 @@ anyone with write access may tick a box to deploy exactly what its row shows.
 Scanned 2026-11-30 13:30 CET at commit 0123abc (run 4711).
 All stacks were last scanned 2026-11-30 13:30 CET. If that is long ago, see whether the workflow still runs: \
 in a public repository GitHub turns it off after 60 days without activity.
-A tick starts a run, which takes a while to begin: until then its row stays as it is.
+A tick starts a workflow run. The row stays unchanged until that run has begun.
 [ ] Scan all stacks now
 Deploying
 shop: deploying since 2026-11-30 13:30 CET, ticked by octocat, run 12

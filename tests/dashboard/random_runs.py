@@ -474,7 +474,7 @@ class RandomRun:
             self.drawn = touched
         if self.drawn == self.touched:
             self.broken.extend(f"{lie} ({outcome.code} of run {self.world.run.id})" for lie in self._lies())
-        if "It would say:" in outcome.log:  # the issue is locked
+        if "The comment would have been:" in outcome.log:  # the issue is locked
             self.unsaid.append((self.server.state.clock.at, outcome.log))
         if "Sluiceway itself failed" in outcome.log:
             self.broken.append(f"a bug: {outcome.log[-300:]}")

@@ -351,7 +351,7 @@ def test_a_tick_stays_while_the_default_branch_has_no_rules_to_read(world: World
 
     assert resumed(world, run, "issues").code == 1
     assert (world.row("web").ticked, world.records("web")) == (True, [])
-    assert "who may deploy can't be told" in world.issue().comments[-1].body
+    assert "not known who may deploy" in world.issue().comments[-1].body
 
 
 @pytest.mark.parametrize("missing", ["the history", "the rules"])

@@ -37,7 +37,7 @@ def test_all_works_and_nothing_stays_that_misleads(world, ada, check, tmp_path, 
     outcome = check(wait=5, GITHUB_STEP_SUMMARY=str(tmp_path / "summary.md"))
 
     assert (outcome.code, outcome.out.partition(" on ")[2]) == (0, snapshot)
-    assert "All that could be asked works" in (tmp_path / "summary.md").read_text()
+    assert "Everything that could be checked works" in (tmp_path / "summary.md").read_text()
     assert (held.deployments, held.labels, bool(killed.closed), bool(world.issue(2).closed)) == ([], [], True, True)
     assert "[x]" not in world.issue(2).body
     assert world.job("schedule").code == 0
@@ -52,7 +52,7 @@ def test_a_history_that_is_refused_is_said_first(world, check, how):
 
     assert (outcome.code, listed(outcome, "Does not work")) == (1, ["Reading an issue's edit history"])
     assert outcome.out.index("no tick deploys anything") < outcome.out.index("Works:")
-    assert "Reading the newest edits without a gap" in listed(outcome, "Could not be asked")
+    assert "Reading the newest edits without a gap" in listed(outcome, "Could not be checked")
     assert world.issue().closed
 
 
@@ -82,7 +82,7 @@ def test_what_github_does_not_answer_is_neither_good_nor_bad(world, check):
     outcome = check()
 
     assert (outcome.code, listed(outcome, "Does not work")) == (1, [])
-    assert "Reading an issue's edit history" in listed(outcome, "Could not be asked")
+    assert "Reading an issue's edit history" in listed(outcome, "Could not be checked")
     assert "A deployment with the task sluiceway-check" in outcome.out
     assert world.server.state.deployments[0].statuses[-1].state == "inactive"
 

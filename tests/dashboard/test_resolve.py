@@ -45,7 +45,7 @@ def test_a_deleted_account_deploys_nothing(world: World, server: GitHubServer, a
     assert "is deleted" in refused(world)
 
 
-@pytest.mark.parametrize(("rule", "why"), [("maintain", "lacks the right"), ("[bob]", "is not among those")])
+@pytest.mark.parametrize(("rule", "why"), [("maintain", "lacks the role"), ("[bob]", "is not among the `tickers`")])
 def test_the_rule_of_a_stack_narrows(world: World, ada: Person, rule: str, why: str) -> None:
     world.declare(web=f"tickers: {rule}")
     ada.tick(1, "**`web`**")
@@ -161,7 +161,7 @@ def test_a_tick_that_had_its_record_gets_no_other_one(world: World, ada: Person)
     world.cluster.stacks["web"].out = 0
     assert world.after_edit().code == 0
     assert (world.records("web"), len(world.cluster.deploys)) == (["success"], 1)
-    assert "This tick was dealt with before" in world.row("web").text()
+    assert "This tick was already handled" in world.row("web").text()
 
 
 def test_a_tick_of_somebody_who_changed_their_name_since_is_the_same_tick(world: World, ada: Person) -> None:
@@ -264,7 +264,7 @@ def test_a_dashboard_with_as_many_comments_as_github_takes_works(world: World, s
     world.issue().comments.extend(Comment(server.state.next_id(), server.state.bot, START, "old") for _ in range(2500))
     outcome = world.after_edit()
     assert (outcome.code, world.row("web").ticked) == (0, False)
-    assert "It would say: web: tom has no write access" in outcome.log
+    assert "The comment would have been: web: tom has no write access" in outcome.log
 
 
 def test_a_locked_dashboard_works_and_the_log_has_its_comments(world: World, ada: Person) -> None:
@@ -274,6 +274,6 @@ def test_a_locked_dashboard_works_and_the_log_has_its_comments(world: World, ada
     eve.tick(1, "**`web`**")
     outcome = world.after_edit()
     assert (outcome.code, world.cluster.deploys, issue.comments) == (0, [], [])
-    assert "It would say: web: eve has no write access" in outcome.log
+    assert "The comment would have been: web: eve has no write access" in outcome.log
     ada.tick(1, "**`web`**")
     assert (world.after_edit().code, len(world.cluster.deploys)) == (0, 1)

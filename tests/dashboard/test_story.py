@@ -82,7 +82,7 @@ def test_stacks_that_depend_on_others_wait(world: World, ada: Person) -> None:
     ada.tick(1, "**`web`**")
     ada.tick(1, "**`net`**")
     outcome = world.after_edit()
-    assert (outcome.code, outcome.log.count("waits no longer. Its deploy follows.")) == (0, 2)
+    assert (outcome.code, outcome.log.count("is no longer waiting. Its deploy follows.")) == (0, 2)
     assert [deploy.stack for deploy in world.cluster.deploys] == ["net", "db", "web"]
     assert set(world.states.values()) == {"in-sync"}
 

@@ -26,7 +26,7 @@ def test_a_tick_waits_for_the_scan_of_a_commit_that_touches_its_stack(world: Wor
     outcome = world.after_edit()
     assert (outcome.code, deployed(world), world.records("web")) == (0, ["db"], [])
     assert (world.row("web").hash, world.row("web").ticked) == (world.cluster.hash("web"), False)
-    assert "A tick was on what this row showed before" in world.row("web").text()
+    assert "changed after it was ticked" in world.row("web").text()
     assert (world.board.root.scan_sha, world.previewed()) == (world.tip, {"db", "web"})
     (comment,) = world.issue().comments
     assert "that no scan has seen. It is scanned first" in comment.body

@@ -52,7 +52,7 @@ def test_a_failed_wait_keeps_its_box_and_holds_dependents_back_until_a_wait_succ
 
     ada.tick(1, "**`web`**")
     world.job("schedule")
-    assert "## In sync, but not known to run" in world.issue().body
+    assert "## In sync, but maybe not running" in world.issue().body
     assert (world.row("net").deployable, world.row("net").failed is not None) == (True, True)
     assert (world.row("web").ticked, world.records("web")) == (True, [])
 

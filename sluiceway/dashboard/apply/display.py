@@ -88,7 +88,7 @@ def _comment_on_move(step: Step, issue: Issue, result: DeployResult) -> None:
     parts = [to_code_span(record.stack), summary]
     if result.move_cause:
         parts.append(message_to_markdown(result.move_cause))
-    parts.append("Its row shows what is known of it now.")
+    parts.append("Its row shows its current state.")
     parts.append(f"([run {step.run.id}]({step.run.url}), record {record.id})")
     post_comment(step, issue.number, " ".join(parts), plain_text=f"{record.stack} {summary}")
 

@@ -14,16 +14,15 @@ from sluiceway.dashboard.body.rows import FAILURE_KEYS, DashboardRow, omit_keys,
 
 SCAN_AND_TICK = "Scan all stacks, then tick it."
 _EDITED_BY_HAND = (
-    "Somebody edited this row by hand, so what it showed need not be what it deploys. "
-    f"{SCAN_AND_TICK}"
+    f"Somebody edited this row by hand, so it may not have shown what it deploys. {SCAN_AND_TICK}"
 )
 _EDIT_REMOVED = (
     "An edit of the issue that may have changed this row was removed from its history. "
     f"{SCAN_AND_TICK}"
 )
 _TOO_MANY_EDITS = (
-    "The issue was edited so often that it can't be told whether somebody changed this row by "
-    f"hand. {SCAN_AND_TICK}"
+    "The issue has too many edits to check whether somebody changed this row by hand. "
+    f"{SCAN_AND_TICK}"
 )
 
 _MAX_RUN_DURATION = timedelta(days=1)

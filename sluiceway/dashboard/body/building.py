@@ -39,7 +39,7 @@ _SECTIONS = (
     ("Pending", ("pending",)),
     ("Drifted", ("drift",)),
     ("Preview failed", ("preview-failed",)),
-    ("Found, and not set up", ("skipped",)),
+    ("Found, but not set up", ("skipped",)),
 )
 _DELETES_DISCOUNT = 10
 """Divides the size of a summary that names deletes, so that other rows are shortened first."""
@@ -117,8 +117,7 @@ class _Draft:
             paragraphs.append(_describe_shortening(shortened, self._root, settings))
         if any(row.deployable for row in rows):
             paragraphs.append(
-                "A tick starts a run, which takes a while to begin: "
-                "until then its row stays as it is."
+                "A tick starts a workflow run. The row stays unchanged until that run has begun."
             )
         if not settings.read_only:
             box = TICKED if self._board.rescan else UNTICKED
@@ -215,7 +214,7 @@ def _describe_tickers(settings: BodySettings) -> str:
     if tickers == "write":
         return "anyone with write access"
     if isinstance(tickers, str):
-        return f"anyone with the right {code_span(tickers)}"
+        return f"anyone with the role {code_span(tickers)}"
     if tickers and len(tickers) <= _MAX_NAMED_TICKERS and not settings.redact:
         return f"{' or '.join(map(code_span, tickers))}, with write access,"
     return "anyone with write access whom the stack's `tickers` allows"
@@ -301,8 +300,8 @@ def _group_into_sections(rows: Sequence[DashboardRow]) -> dict[str, list[Dashboa
 
     upkeep = [row for row in rows if row.upkeep]
     sections["In another state"] = [row for row in rows if row.state not in KNOWN_STATES]
-    sections["In sync, but not known to run"] = [row for row in upkeep if row.unready]
-    sections["In sync, with something to put in order"] = [row for row in upkeep if not row.unready]
+    sections["In sync, but maybe not running"] = [row for row in upkeep if row.unready]
+    sections["In sync, with bookkeeping to do"] = [row for row in upkeep if not row.unready]
     return sections
 
 

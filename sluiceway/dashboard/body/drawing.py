@@ -385,8 +385,8 @@ class _RowDrawer:
             if row.state == "drift" and row.drift_checked and row.outcome in (None, "refused"):
                 cause = "no deploy repairs this"
             else:
-                cause = "there is no whole preview to approve"
-            yield f"- No box: {cause}. The next scan draws this row anew."
+                cause = "there is no full preview to approve"
+            yield f"- No box: {cause}. The next scan redraws this row."
 
     def _list_notes(self, *, only_count: bool) -> list[str]:
         notes = self._row.notes

@@ -18,7 +18,7 @@ _UNCHECKABLE = (
     Finding(
         Verdict.UNCHECKED,
         "Whether a click from an old browser tab changes only the box",
-        "No job can make one. Sluiceway deploys nothing from a row that an edit changed.",
+        "No job can click a box. Sluiceway deploys nothing from a row that an edit changed.",
     ),
     Finding(
         Verdict.UNCHECKED,
@@ -72,7 +72,7 @@ def _conclude(findings: Sequence[Finding], probe: Probe, result: Result) -> str:
         conclusion = "GitHub did not answer everything: run this again"
         result.problems.append(f"{conclusion}.")
         return conclusion
-    return "All that could be asked works"
+    return "Everything that could be checked works"
 
 
 def _format_report(

@@ -33,7 +33,7 @@ TASK = "sluiceway-check"
 _EDITS_TO_OVERFLOW = REVISIONS_KEPT + 5
 _MAX_LIST_READS = 4
 _DEPLOYMENTS_TO_READ = 20
-_TICKER_UNKNOWN = "Nobody can be told to have ticked, so no tick deploys anything."
+_TICKER_UNKNOWN = "It is not known who ticked, so no tick deploys anything."
 
 
 class Verdict(StrEnum):
@@ -41,7 +41,7 @@ class Verdict(StrEnum):
 
     FAILS = "Does not work"
     WORKS = "Works"
-    UNCHECKED = "Could not be asked"
+    UNCHECKED = "Could not be checked"
 
 
 @dataclass(frozen=True, slots=True)
@@ -109,10 +109,10 @@ class Probe:
             _Check(
                 "Writing an issue and finding it again",
                 self._check_issue,
-                "No dashboard: it takes `issues: write`.",
+                "There can be no dashboard. The job needs `issues: write`.",
             ),
             _Check("Reading an issue's edit history", self._check_history, _TICKER_UNKNOWN),
-            _Check("Telling who clicked a box", self._check_click, _TICKER_UNKNOWN),
+            _Check("Finding out who clicked a box", self._check_click, _TICKER_UNKNOWN),
             _Check(
                 f"Writing an issue of {MAX_BODY_SIZE:,} characters",
                 self._check_largest_body,
@@ -121,34 +121,34 @@ class Probe:
             _Check(
                 "Reading the newest edits without a gap",
                 self._check_long_history,
-                "A tick may be put down to the wrong person.",
+                "A tick may be attributed to the wrong user.",
             ),
             _Check(
                 "Commenting on an issue",
                 self._check_comment,
                 "Only the log says why a tick was refused.",
             ),
-            _Check("Asking for a person's role", self._check_role, "No tick deploys anything."),
+            _Check("Reading a user's role", self._check_role, "No tick deploys anything."),
             _Check(
                 "Writing a deployment record and reading it back",
                 self._check_deployment,
-                "No tick gets a record, so none deploys. It takes `deployments: write`.",
+                "No tick gets a record, so none deploys. The job needs `deployments: write`.",
             ),
             _Check(
                 "Comparing commits",
                 self._check_compare,
-                "Pushes are not scanned. It takes `contents: read`.",
+                "Pushes are not scanned. The job needs `contents: read`.",
             ),
             _Check(
                 "Asking whether a run has ended",
                 self._check_run,
-                "A dead run's record stays open. It takes `actions: read`.",
+                "A dead run's record stays open. The job needs `actions: read`.",
             ),
         ]
 
     def _check_bot(self) -> str:
         self._bot = get_bot(self.github)
-        return f"The token is that of {self._bot.login}."
+        return f"The token belongs to {self._bot.login}."
 
     def _check_issue(self) -> str:
         bot = self._require_bot()
@@ -170,21 +170,21 @@ class Probe:
 
     def _check_history(self) -> str:
         if len(self._bodies) <= 1:
-            raise _Unchecked("That takes an issue that was edited.")
+            raise _Unchecked("This needs an issue that was edited.")
 
         edits = self._read_current_history(REVISIONS_PER_PAGE).edits
         if [edit.body for edit in edits] != self._bodies[::-1]:
-            raise DashboardError("It does not hold each version whole, the newest first.")
+            raise DashboardError("It does not contain each version in full, newest first.")
         if any(edit.editor != self._bot for edit in edits):
             raise DashboardError("It does not name the bot as the editor of the bot's edits.")
         self._can_read_history = True
-        return "It holds each version whole, the newest first, with its editor."
+        return "It contains each version in full, newest first, with its editor."
 
     def _check_click(self) -> str:
         self._require_history()
         if not self.wait_minutes:
             raise _Unchecked(
-                "That takes a person: give `--wait MINUTES`, and click the box that the log names."
+                "This needs a user: pass `--wait MINUTES`, and click the box that the log names."
             )
 
         self._edit_issue("- [ ] Click this box while the job waits")
@@ -239,7 +239,8 @@ class Probe:
         expected = written if history.complete else written[: len(bodies)]
         if bodies != expected:
             raise DashboardError(
-                f"Of {len(written)} versions GitHub gives {len(bodies)}, and Sluiceway sees no gap."
+                f"Of {len(written)} versions GitHub returns {len(bodies)}, and Sluiceway sees no "
+                "gap."
             )
         return f"Of {len(written)} versions, the newest {len(bodies)} can be relied on."
 
@@ -250,16 +251,17 @@ class Probe:
 
     def _check_role(self) -> str:
         if not self.actor or self.actor.endswith("[bot]"):
-            raise _Unchecked("That takes a run that a person started.")
+            raise _Unchecked("This needs a run that a user started.")
 
         permission = self.github.get_permission(self.actor)
         if permission is None or permission.user.kind is not AccountKind.PERSON:
-            raise DashboardError(f"GitHub knows no person {self.actor}, who started this run.")
+            raise DashboardError(f"GitHub knows no user {self.actor}, who started this run.")
         if self.run.event == "workflow_dispatch" and permission.role < Role.WRITE:
             raise DashboardError(
-                f"GitHub gives {self.actor} no write access, without which nobody starts a run."
+                f"GitHub reports no write access for {self.actor}, although starting a run "
+                "requires it."
             )
-        return f"That of {self.actor} is {permission.role.name.lower()}."
+        return f"The role of {self.actor} is {permission.role.name.lower()}."
 
     def _check_deployment(self) -> str:
         bot = self._require_bot()
@@ -297,7 +299,7 @@ class Probe:
         attempt = self.run.require_attempt()
         run = self.github.get_run(attempt.run, attempt.number)
         if run is None or run.ended is not None:
-            raise DashboardError("GitHub does not show this run as one that goes on.")
+            raise DashboardError("GitHub does not show this run as running.")
         return ""
 
     def _edit_issue(self, text: str, *, pad_to: int = 0) -> None:
@@ -305,7 +307,7 @@ class Probe:
         written = self.github.write_body(self._require_issue().number, body, base=self._bodies[-1])
         self._bodies.append(written.body)
         if written.body != body:
-            raise DashboardError("GitHub keeps another text than was written.")
+            raise DashboardError("GitHub stored a different text than was written.")
 
     def _read_current_history(self, limit: int) -> History:
         """Wait for the history to include the newest edit, as long as a tick's run would wait."""
@@ -315,22 +317,23 @@ class Probe:
             if history.edits and history.edits[0].body == self._bodies[-1]:
                 return history
         raise DashboardError(
-            "Its first entry is not the whole text after the newest edit, also after some seconds."
+            "Its first entry is not the whole text after the newest edit, even after several "
+            "seconds."
         )
 
     def _require_bot(self) -> Actor:
         if self._bot is None:
-            raise _Unchecked("That takes a bot's token.")
+            raise _Unchecked("This needs a bot's token.")
         return self._bot
 
     def _require_issue(self) -> Issue:
         if self._issue is None:
-            raise _Unchecked("That takes an issue of our own.")
+            raise _Unchecked("This needs an issue that the check created.")
         return self._issue
 
     def _require_history(self) -> None:
         if not self._can_read_history:
-            raise _Unchecked("That takes the edit history.")
+            raise _Unchecked("This needs the edit history.")
 
     def clean_up(self) -> Iterator[str]:
         """Close and delete what the checks created. Yield a sentence for each leftover."""

@@ -21,14 +21,13 @@ from sluiceway.model.order import sorted_unique
 from sluiceway.model.rows import Row
 from sluiceway.model.text import make_visible
 
-SUPERSEDED = "A later commit, which touches this stack, was scanned while this run was at work"
+SUPERSEDED = "A later commit, which touches this stack, was scanned during this run"
 OUTDATED = (
-    "The default branch has changes of it that this run's commit lacks, or GitHub can't tell. "
+    "The default branch has changes to it that this run's commit lacks, or GitHub can't tell. "
     "A newer run takes it: to start one, tick “Scan all stacks now”."
 )
 TICK_AGAIN = (
-    "The next run, or “Scan all stacks now”, draws this row anew; "
-    "if it has a box then, tick it again."
+    "The next run, or “Scan all stacks now”, redraws this row. If it has a box then, tick it again."
 )
 NO_PREVIOUS_SCAN = "there was no scan to compare with"
 
@@ -65,7 +64,7 @@ def _compare_with_checkout(step: Step, scanned_sha: str) -> tuple[set[str], str]
     stacks, shared_file = _match_files(step, comparison.files)
     if shared_file is None:
         return stacks, ""
-    return stacks, f"{make_visible(shared_file)} belongs to none alone"
+    return stacks, f"{make_visible(shared_file)} belongs to no single stack"
 
 
 def is_superseded(step: Step, board: Board, stack: str, sha: str | None = None) -> bool:

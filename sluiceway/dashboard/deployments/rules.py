@@ -57,16 +57,16 @@ class TickerCheck:
         if permission is None:
             return f"There is no account {login} any more."
         if permission.user.kind is not AccountKind.PERSON:
-            return f"{login} is no person; only a person can approve."
+            return f"{login} is not a user account; only users can approve."
         if permission.role < Role.WRITE:
             return f"{login} has no write access to this repository."
 
         tickers = self._rules.tickers[stack]
         if isinstance(tickers, str):
             if permission.role < Role[tickers.upper()]:
-                return f"{login} lacks the right `{tickers}`, which `tickers` asks for."
+                return f"{login} lacks the role `{tickers}`, which `tickers` requires."
         elif login.lower() not in {name.lower() for name in tickers}:
-            return f"{login} is not among those whom `tickers` lets deploy this stack."
+            return f"{login} is not among the `tickers` of this stack."
         return None
 
 
@@ -90,7 +90,8 @@ def read_current_rules(step: Step) -> Rules:
 
     if checkout_file is not None and _may_have_been_removed(step, checkout_file):
         raise DashboardError(
-            f"The default branch has no {checkout_file} any more: who may deploy can't be told."
+            f"The default branch has no {checkout_file} any more, so it is not known who may "
+            "deploy."
         )
     return get_checkout_rules(step)
 
@@ -107,7 +108,7 @@ def _parse_rules(step: Step, name: str, content: bytes) -> Rules:
     keys = _parse_keys(content)
     if keys is None:
         raise DashboardError(
-            f"{name} of the default branch has problems: who may deploy can't be told. "
+            f"{name} of the default branch has problems, so it is not known who may deploy. "
             "`sluiceway check` lists them."
         )
 

@@ -117,7 +117,7 @@ class Api:
                     result = find_result()
                 except Unreachable:
                     raise Unreachable(
-                        f"{failure} Whether it was done all the same is not known."
+                        f"{failure} It is not known whether the request took effect."
                     ) from None
                 if result is not None:
                     return result
@@ -177,7 +177,7 @@ class Api:
             until = datetime.fromtimestamp(self._clock.now() + min(wait, _SECONDS_PER_YEAR), UTC)
             return _Retry(f"its rate limit lasts until {until:%H:%M} UTC", wait, may_be_done=False)
         if response.status >= HTTPStatus.INTERNAL_SERVER_ERROR:
-            return _Retry(f"it answers {response.status}", backoff, may_be_done=True)
+            return _Retry(f"it responds with {response.status}", backoff, may_be_done=True)
         if response.status >= HTTPStatus.MULTIPLE_CHOICES:
             raise self._to_error(request, response)
         if request.is_graphql:
@@ -195,10 +195,12 @@ class Api:
 
         if errors and (errors[0].get("type") or any("extensions" in error for error in errors)):
             error_class = _GRAPHQL_ERRORS.get(str(errors[0].get("type")), Invalid)
-            raise error_class(f"GitHub refuses: {self._quote_message(request, errors[0])}")
+            raise error_class(
+                f"GitHub refused the request: {self._quote_message(request, errors[0])}"
+            )
 
         # An error without a type is a temporary problem on GitHub's side.
-        return _Retry("GraphQL answers with an error of its own", backoff, may_be_done=True)
+        return _Retry("GraphQL reports an internal error", backoff, may_be_done=True)
 
     def _record_rate_limit(self, request: Request, headers: Mapping[str, str]) -> None:
         remaining = _get_number(headers, "x-ratelimit-remaining")
@@ -228,19 +230,19 @@ class Api:
     def _to_error(self, request: Request, response: Response) -> GitHubError:
         message = self._quote_message(request, response.data)
         if response.status in {HTTPStatus.NOT_FOUND, HTTPStatus.GONE}:
-            return NotFound(f"GitHub has no such thing, or the token may not see it: {message}")
+            return NotFound(f"GitHub can't find this, or the token may not see it: {message}")
         if response.status in {HTTPStatus.UNAUTHORIZED, HTTPStatus.FORBIDDEN}:
             return Denied(f"GitHub doesn't let this token do it: {message}")
         if response.status < HTTPStatus.BAD_REQUEST:
             return Invalid(
                 f"GitHub redirects, so the repository was renamed or moved ({request.name})."
             )
-        return Invalid(f"GitHub refuses with {response.status}: {message}")
+        return Invalid(f"GitHub refused the request with {response.status}: {message}")
 
     def _quote_message(self, request: Request, data: Any) -> str:
         """Return GitHub's message on one short line, without the token, and with our advice."""
         one_line = " ".join(_get_message(data).split())
-        message = self._mask_token(one_line)[:MAX_MESSAGE_LENGTH].rstrip(".") or "without a word"
+        message = self._mask_token(one_line)[:MAX_MESSAGE_LENGTH].rstrip(".") or "no message"
         advice = PERMISSIONS_ADVICE if message == _MISSING_PERMISSION_MESSAGE else ""
         return f"{message} ({request.name}).{advice}"
 
@@ -265,7 +267,7 @@ def _parse_response(request: Request, response: Response, parse: Callable[[Respo
     except (AttributeError, KeyError, TypeError, ValueError) as error:
         problem = f"{type(error).__name__} in {request.name}"
     # This is raised outside of the handler, because the original error may quote the response.
-    raise Unreachable(f"GitHub answers something that can't be read ({problem}).")
+    raise Unreachable(f"GitHub's response can't be read ({problem}).")
 
 
 def _is_rate_limited(response: Response) -> bool:

@@ -44,7 +44,7 @@ def connect(
         if error.name is None or error.name.partition(".")[0] not in _OPTIONAL_PACKAGES:
             raise
         raise DashboardError(
-            "What talks to GitHub needs more than was installed: pip install 'sluiceway[github]'."
+            "This command needs the packages for GitHub's API: pip install 'sluiceway[github]'."
         ) from None
 
     transport = PyGithubTransport(endpoint, f"sluiceway/{sluiceway.__version__}", pacing)

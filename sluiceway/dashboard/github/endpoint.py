@@ -65,10 +65,10 @@ def _read_token(environment: Mapping[str, str]) -> Token:
     # The value is never assigned to a variable, where a traceback could show it.
     token = Token((environment.get("INPUT_TOKEN") or environment.get("GITHUB_TOKEN") or "").strip())
     if not token.reveal():
-        raise DashboardError("There is no token: the action hands it over as INPUT_TOKEN.")
+        raise DashboardError("There is no token. The action passes it as INPUT_TOKEN.")
     if not _PRINTABLE_ASCII.fullmatch(token.reveal()):
         raise DashboardError(
-            "The token holds characters that no token has: was more than the token pasted?"
+            "The token contains invalid characters. Check that nothing but the token was pasted."
         )
     return token
 

@@ -84,7 +84,7 @@ class EtagCache:
 
         if response.status == HTTPStatus.NOT_MODIFIED:
             if entry is None:
-                return NoResponse("it answers 304 to what was asked without a condition", sent=True)
+                return NoResponse("it responds with 304 to an unconditional request", sent=True)
             headers = {"link": entry.link_header, **response.headers}
             return Response(HTTPStatus.OK, headers, json.loads(entry.json_text))
 

@@ -24,9 +24,9 @@ REVISIONS_KEPT = 100
 REVISIONS_PER_PAGE = 20
 """How many revisions are requested at once by default. Each contains the whole body."""
 NO_HISTORY = (
-    "This token may not read the issue's edit history (userContentEdits), which alone tells who "
-    "ticked: no tick deploys anything. Give the action the token of a GitHub App, or set "
-    "`dashboard.readOnly`."
+    "This token may not read the issue's edit history (userContentEdits), which is the only "
+    "record of who ticked, so no tick deploys anything. "
+    "Give the action the token of a GitHub App, or set `dashboard.readOnly`."
 )
 
 _MAX_BODY_LENGTH = 65_536
@@ -224,6 +224,6 @@ def choose_history_page_size(body: str) -> int:
 def _parse_history_page(data: Json) -> _HistoryPage:
     edits = data["issue"]["userContentEdits"]
     if edits is None or edits["nodes"] is None or None in edits["nodes"]:
-        raise Denied("GitHub answers with null in its place.")
+        raise Denied("GitHub returned null instead of the history.")
     revisions, cursor = parse_connection(edits, Revision.model_validate)
     return _HistoryPage(require_string(data["issue"]["body"]), revisions, cursor)

@@ -45,12 +45,12 @@ class PyGithubTransport:
             return NoResponse(_describe_error(error), sent=_may_have_arrived(error))
         except OSError:
             # requests raises a plain OSError if its file of certificates does not exist.
-            reason = "the certificates that REQUESTS_CA_BUNDLE or CURL_CA_BUNDLE names aren't there"
+            reason = "the certificates that REQUESTS_CA_BUNDLE or CURL_CA_BUNDLE names don't exist"
             return NoResponse(reason, sent=False)
         except RuntimeError:
             return NoResponse("it redirects to another address", sent=False)
         except ValueError:
-            return NoResponse("the answer is no JSON", sent=True)
+            return NoResponse("the response is not JSON", sent=True)
 
     def _send(self, request: Request) -> Response:
         if request.path:
@@ -90,11 +90,13 @@ def _get_origin(url: str) -> str:
 def _describe_error(error: RequestException) -> str:
     """Describe an error without its own message, which may contain the password of a proxy."""
     if isinstance(error, Timeout):
-        return f"no answer in {TIMEOUT_SECONDS} seconds"
+        return f"no response in {TIMEOUT_SECONDS} seconds"
     if isinstance(error, SSLError):
-        return "TLS failed, as where REQUESTS_CA_BUNDLE lacks the authority of its certificate"
+        return (
+            "TLS failed, perhaps because REQUESTS_CA_BUNDLE lacks the authority of its certificate"
+        )
     if isinstance(error, ProxyError):
-        return "the proxy of HTTP_PROXY or HTTPS_PROXY can't be reached, or refuses"
+        return "the proxy of HTTP_PROXY or HTTPS_PROXY can't be reached, or refuses the connection"
     return "the connection failed"
 
 

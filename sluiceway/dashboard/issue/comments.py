@@ -28,7 +28,9 @@ def post_comment(step: Step, issue_number: int, markdown: str, plain_text: str) 
         step.github.comment_on_issue(issue_number, markdown)
     except Denied as error:
         # This does not hide a missing permission, because writing the body would fail too.
-        step.log(f"The issue takes no comment. {error} It would say: {plain_text}")
+        step.log(
+            f"The issue accepts no comments. {error} The comment would have been: {plain_text}"
+        )
 
 
 def comment_on_stacks(

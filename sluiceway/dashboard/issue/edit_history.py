@@ -36,7 +36,7 @@ MAX_HISTORY_READS = 4
 """How often a lagging history is read. The waits add up to a few seconds."""
 
 _HISTORY_LAGS = (
-    "GitHub's edit history lags behind the dashboard: whose ticks these are can't be told. "
+    "GitHub's edit history lags behind the dashboard, so it is not known who ticked. "
     f"Run this again. {HISTORY_MAY_BE_HIDDEN}"
 )
 

@@ -77,7 +77,7 @@ def _require_own_dashboard(step: Step, issue: Issue) -> None:
     if _is_from_later_version(step, issue, board.version or ""):
         raise DashboardError(
             f"The dashboard {issue.url} was written by a later version of Sluiceway: "
-            "it is left alone. Use that version, or close the issue and take its label off."
+            "it is left alone. Use that version, or close the issue and remove its label."
         )
     if step.config.file is None:
         _require_no_lost_rows(step, issue, board)
@@ -113,7 +113,7 @@ def _require_no_lost_rows(step: Step, issue: Issue, board: Board) -> None:
     raise DashboardError(
         f"The dashboard {issue.url} shows {stacks}, which would vanish: there is no sluiceway.yaml "
         f"in {step.context.project.root.absolute()}. {ROOT_ADVICE} "
-        "If the rows are to go, commit one that holds `{}`."
+        "To remove the rows, commit a sluiceway.yaml that contains only `{}`."
     )
 
 

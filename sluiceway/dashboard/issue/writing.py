@@ -32,13 +32,13 @@ BoardChange = Callable[[Board], Board]
 """Derives the desired board from the current one. It is called again after a concurrent edit."""
 
 STALE_TICK = (
-    "A tick was on what this row showed before. That, or a value that it does not show, has "
-    "changed: look at it again, then tick it."
+    "This row, or a value that it does not show, changed after it was ticked. "
+    "Review it, then tick it again."
 )
 TICK_PREDATES_SEALS = "The tick is from before ticks covered values too: tick again."
-BOX_GONE = "A tick was on what its row showed before. That row has no box now, or is gone."
+BOX_GONE = "The row changed after it was ticked. It has no box now, or is gone."
 HISTORY_MAY_BE_HIDDEN = (
-    "If that stays so, GitHub hides the history from this token, and no tick deploys anything."
+    "If this persists, GitHub hides the history from this token, and no tick deploys anything."
 )
 
 _MAX_WRITES = 3
@@ -81,7 +81,7 @@ def update_board(
     while writer.needs_write():
         if writes == _MAX_WRITES:
             raise DashboardError(
-                f"The dashboard was edited while it was written, {_MAX_WRITES} times over. "
+                f"The dashboard was edited while it was written, {_MAX_WRITES} times in a row. "
                 "Run this again."
             )
         writer.write()
@@ -153,7 +153,7 @@ class _Writer:
         if self._must_leave_alone():
             self._step.notice(
                 "The dashboard's first line is damaged: it stays as it is until the next scan "
-                "draws it anew."
+                "redraws it."
             )
             return False
         return not self.is_unchanged()
@@ -180,7 +180,8 @@ class _Writer:
             except DashboardError as error:
                 # The body is written, so the caller must still get to do what follows from that.
                 self._step.report_error(
-                    f"{error} Ticks were cleared of {', '.join(boxless)}, and no comment says so."
+                    f"{error} The ticks of {', '.join(boxless)} were cleared, and no comment says "
+                    "so."
                 )
 
         self._step.result.board = board
@@ -241,8 +242,8 @@ class _Writer:
                     return overwritten, history.body
 
         raise DashboardError(
-            "GitHub's edit history doesn't hold what was just written: "
-            f"whether a tick was lost can't be told. {HISTORY_MAY_BE_HIDDEN}"
+            "GitHub's edit history doesn't contain what was just written, so a tick may have "
+            f"been lost. {HISTORY_MAY_BE_HIDDEN}"
         )
 
 
@@ -255,8 +256,7 @@ def _has_lost_box(board: Board, stack: str) -> bool:
 def _require_fit(result: T | TooLarge) -> T:
     if isinstance(result, TooLarge):
         raise DashboardError(
-            f"The dashboard would have {result.size} characters, more than GitHub takes: "
-            "the old one stays. Leave stacks out by `ignore`, or take fewer of them into one "
-            "repo."
+            f"The dashboard would have {result.size} characters, more than GitHub allows, so it "
+            "was not updated. Exclude stacks with `ignore`, or move some to another repo."
         )
     return result

@@ -16,8 +16,8 @@ from sluiceway.model.text import format_count
 
 NO_SEALS = Seals(None)
 BASE_UNKNOWN = (
-    "the default branch can't be previewed, so some of this may be its own, and not this pull "
-    "request's"
+    "the default branch can't be previewed, so some of this may come from it, and not from this "
+    "pull request"
 )
 BASE_FAILS_TOO = "the preview of the default branch fails too"
 _MAX_NAMES = 3
@@ -96,7 +96,7 @@ def _describe_overlap(
     altered = [change.address for change in own_changes if change.address in base_changes]
     if altered:
         notes.append(
-            f"the default branch has a change of {_join_names(altered)} waiting too: "
+            f"the default branch has a change to {_join_names(altered)} waiting too: "
             "this row shows both as one"
         )
 
@@ -104,7 +104,7 @@ def _describe_overlap(
     if reverted:
         count = format_count(len(reverted), "change")
         names = _join_names([_describe_change(base_changes[address]) for address in reverted])
-        notes.append(f"takes back {count} that the default branch has not deployed yet: {names}")
+        notes.append(f"reverts {count} that the default branch has not deployed yet: {names}")
     return notes
 
 

@@ -52,7 +52,8 @@ def check_out_base(context: CommandContext, pull: Pull) -> Iterator[BaseCheckout
     repo_top = find_checkout_top(root)
     if repo_top is None:
         raise DashboardError(
-            f"There is no git checkout here, as where the runner lacks git. {_CHECKOUT_ADVICE}"
+            "There is no git checkout here, perhaps because the runner lacks git. "
+            f"{_CHECKOUT_ADVICE}"
         )
 
     with private_directory() as private:
@@ -127,8 +128,8 @@ def _find_base_commit(git: _Git, pull: Pull) -> str:
     _head, *parents = git.run("rev-list", "--parents", "--max-count=1", "HEAD", "--").split()
     if parents == [pull.former_base_sha, pull.head] and pull.former_base_sha != pull.base_sha:
         raise DashboardError(
-            "GitHub gave this run the merge into the branch that the pull request was aimed at "
-            "before. Push to it or update its branch for a preview."
+            "GitHub gave this run the merge into the pull request's previous base branch. "
+            "Push to the pull request or update its branch for a preview."
         )
     if parents[1:] == [pull.head]:
         return parents[0]

@@ -40,7 +40,7 @@ from sluiceway.processes.temp_dirs import private_directory
 
 _MARKER_KIND = "pull-request"
 _MAX_TRIES = 4
-_LEFT_TO_LATER_RUN = "A later push or run has the say: the comment is left to it."
+_LEFT_TO_LATER_RUN = "There is a later push or run, so the comment is left to it."
 
 
 def update_comment(

@@ -91,15 +91,14 @@ def read_pull_request(run: WorkflowRun, actor: str) -> Pull | Skip:
     pull = _parse_same_repo_pull(run)
     if pull is None:
         return Skip(
-            "The branch is in a fork: a preview would run what it holds with this repository's "
-            "secrets."
+            "The branch is in a fork: a preview would run its code with this repository's secrets."
         )
 
     author = run.payload["pull_request"].get("user")
     author_login = author.get("login") if isinstance(author, dict) else None
     if _DEPENDABOT in (actor, author_login):
         return Skip(
-            "Dependabot's runs get no secrets of Actions: its pull requests are not previewed."
+            "Dependabot's runs get no Actions secrets, so its pull requests are not previewed."
         )
     return pull
 

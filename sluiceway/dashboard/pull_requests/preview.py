@@ -235,7 +235,7 @@ def _open_base_project(context: CommandContext, checkout: BaseCheckout) -> Proje
         base = open_project(replace(context.args, root=checkout.root))
     except ConfigProblems as problems:
         context.log.write(
-            f"The default branch has {problems} in what sluiceway.yaml says: it is not previewed."
+            f"The default branch has {problems} in its sluiceway.yaml, so it is not previewed."
         )
         return None
 

@@ -21,8 +21,8 @@ from sluiceway.reports.view import DESTRUCTIVE
 
 TITLE = "## What merging would deploy"
 OVERTAKEN_COMMENT = (
-    f"{TITLE}\n\n**Not known.** Two runs crossed. If the last commit's run has ended, run it "
-    "again.\n"
+    f"{TITLE}\n\n**Not known.** Two runs overlapped. "
+    "If the last commit's run has ended, run it again.\n"
 )
 """Replaces a comment that we deleted during a later push, since it may have been that push's."""
 
@@ -222,11 +222,14 @@ def _format_section(section: _Section, items: Iterable[_Item], forecast: Forecas
 def _introduce_section(section: _Section, forecast: Forecast) -> Iterator[str]:
     if section is _Section.REMOVED:
         yield (
-            "Merging deletes nothing of these: what they deployed stays, and Sluiceway no longer "
-            "looks after it."
+            "Merging deletes nothing in these stacks. What they deployed stays, but Sluiceway no "
+            "longer manages it."
         )
     if section is _Section.UNPREVIEWED:
-        yield "Merging may deploy something in these. The dashboard shows that after the merge."
+        yield (
+            "Merging may deploy something in these stacks. "
+            "The dashboard shows that after the merge."
+        )
         if forecast.shared:
             file = code_span(truncate(forecast.shared))
             yield (

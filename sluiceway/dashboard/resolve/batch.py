@@ -32,7 +32,7 @@ from sluiceway.dashboard.resolve.review import Refusal
 from sluiceway.dashboard.workflow.step import Step
 
 _UNSCANNED = (
-    "The branch is at {commit}, with changes that bear on it and that no scan has seen. "
+    "The branch is at {commit}, with changes that affect this stack and that no scan has seen. "
     "It is scanned first: the tick is deployed only if its row stays the same."
 )
 _RATE_LIMITED = (

@@ -104,7 +104,7 @@ def _find_open_dashboard(step: Step) -> Issue | None:
             "A scan opens it again."
         )
     else:
-        problem = "There is no dashboard yet: the first scan makes it."
+        problem = "There is no dashboard yet: the first scan creates it."
 
     step.notice(problem)
     report_ignored_ticks(step.github, step.run, problem, include_rescan=issue is None)
@@ -115,7 +115,7 @@ def _request_scan_if_needed(step: Step, board: Board) -> None:
     without_preview = find_stacks_without_preview(step, board)
     if without_preview:
         stacks = ", ".join(without_preview)
-        step.notice(f"The dashboard lacks a preview of {stacks}: a scan draws it anew.")
+        step.notice(f"The dashboard lacks a preview of {stacks}: a scan redraws it.")
     if without_preview or board.rescan:
         step.result.rescan = True
 
@@ -126,7 +126,7 @@ def _drop_superseded_ticks(step: Step, board: Board, ticks: Sequence[Tick]) -> d
     for tick in ticks:
         if is_superseded(step, board, tick.stack):
             step.notice(
-                f"{tick.stack} stays ticked: its row is of a later commit than this run. "
+                f"{tick.stack} stays ticked: its row is from a later commit than this run. "
                 "A newer run takes it."
             )
         else:

@@ -63,7 +63,7 @@ class _Reviewer:
         if edit.editor is None:
             return _refuse(tick, "The account that ticked this is deleted.")
         if edit.by_bot:
-            return _refuse(tick, "A bot ticked this; only a person can approve.")
+            return _refuse(tick, "A bot ticked this; only users can approve.")
         if reason := self._tickers.check(edit.editor, tick.stack):
             return _refuse(tick, reason)
 
@@ -88,7 +88,7 @@ class _Reviewer:
             return None
         record = earlier_records[-1]
         reason = (
-            f"This tick was taken before, and ended as {record.state}: "
+            f"This tick was used before, and ended as {record.state}: "
             f"{record.description} Tick again to try again."
         )
         return _refuse(tick, reason, needs_comment=record.failed)

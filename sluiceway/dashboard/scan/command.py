@@ -63,7 +63,7 @@ def scan(step: Step, drift: bool | None = None, *, only_urgent: bool = False) ->
         is_repeat = round_number > 0
         if is_repeat:
             count = format_count(len(stack_ids), "stack")
-            step.log(f"Others deployed or drew {count} meanwhile: looked at again.")
+            step.log(f"Other runs deployed or redrew {count} meanwhile. Previewing again.")
 
         stacks = [step.stacks[stack_id] for stack_id in stack_ids]
         rows = preview_and_report(

@@ -88,12 +88,12 @@ def publish(step: Step, previews: Previews) -> WriteResult:
     _close_duplicates(step, issue, duplicates)
     if issue.locked:
         step.notice(
-            f"The dashboard {issue.url} is locked. It works all the same, but takes no comments: "
-            "the log has them."
+            f"The dashboard {issue.url} is locked. It still works, but comments go to the log "
+            "instead."
         )
 
     if created is not None and created.number == issue.number:
-        step.notice(f"The dashboard was made: {issue.url}")
+        step.notice(f"The dashboard was created: {issue.url}")
         written = WriteResult(parse_body(initial_body))
         step.result.board = written.board
     else:

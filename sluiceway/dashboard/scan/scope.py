@@ -63,7 +63,7 @@ def _choose_changed_stacks(step: Step, board: Board, *, only_urgent: bool) -> Sc
     changed, reason_for_all = find_changes_since_scan(step, board)
     # After a force push, the scanned commit may be later than the branch.
     if step.run.payload.get("forced") is True:
-        reason_for_all = "the branch was moved by force"
+        reason_for_all = "the branch was force-pushed"
     if reason_for_all or board.root is None or not board.root.full_scan_at:
         explanation = f"All stacks are scanned: {reason_for_all or NO_PREVIOUS_SCAN}."
         return Scope(tuple(step.stacks), explanation)
@@ -75,7 +75,7 @@ def _choose_changed_stacks(step: Step, board: Board, *, only_urgent: bool) -> Sc
 
     explanation = (
         f"The pushed files belong to {len(changed)} of {len(step.stacks)} stacks; "
-        f"{len(extra)} more need a look."
+        f"{len(extra)} more need a preview."
     )
     return Scope(sorted_unique(changed | extra), explanation, full=False)
 

@@ -86,15 +86,15 @@ def read_rows_file(
     except OSError as error:
         raise UsageProblem(f"{name} can't be read: {error.strerror}") from None
     except UnicodeDecodeError:
-        raise UsageProblem(f"{name} can't be read: is no text") from None
+        raise UsageProblem(f"{name} can't be read: it is not UTF-8 text") from None
 
     content = load_as(content_type, text)
     if content is None:
-        raise UsageProblem(f"{name} is no file that `{writer}` wrote")
+        raise UsageProblem(f"{name} is not a file that `{writer}` wrote")
     # Otherwise the rows of another commit would be shown as those of this one.
     if content.sha != sha:
         file_commit = make_visible(content.sha[:7]) or "(none)"
-        raise UsageProblem(f"{name} is of commit {file_commit}, and this run of {sha[:7]}")
+        raise UsageProblem(f"{name} is from commit {file_commit}, but this run is on {sha[:7]}")
     return content
 
 

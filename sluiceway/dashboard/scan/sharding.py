@@ -55,7 +55,7 @@ class Shard:
         match = re.fullmatch(r"(\d{1,4})/(\d{1,4})", text)
         if not match or not 1 <= int(match[1]) <= int(match[2]):
             raise UsageProblem(
-                f"--shard {make_visible(text)}: it takes I/N, the first of five is 1/5"
+                f"--shard {make_visible(text)}: expected I/N, such as 1/5 for the first of five"
             )
         return cls(int(match[1]), int(match[2]))
 
@@ -120,11 +120,11 @@ def _collect_rows(step: Step, shards: Sequence[ShardFile]) -> list[Row]:
     duplicates = [make_visible(stack) for stack, count in counts.items() if count > 1]
     if duplicates:
         raise UsageProblem(
-            f"--merge: {', '.join(duplicates)} stands in more than one of these files"
+            f"--merge: {', '.join(duplicates)} appears in more than one of these files"
         )
 
     rows = [row for row in shard_rows if row.stack in step.stacks]
-    reason = "No shard of the scan gave a row for this stack"
+    reason = "No shard of the scan has a row for this stack"
     advice = "See the runs of the shards."
     missing = [stack for stack in step.stacks.values() if stack.id not in counts]
     return rows + [make_unknown_row(stack.id, stack.tool, reason, advice) for stack in missing]
@@ -143,5 +143,5 @@ def _infer_row_after_deploy(step: Step, began: datetime, record: Record, row: Ro
     is_certain = row.state == "in-sync" or record.since > began + _CLOCK_TOLERANCE
     if record.succeeded and record.sha == step.run.sha and is_certain:
         return Row(row.stack, row.tool, "in-sync", outcome="deployed")
-    reason = "A deploy of this stack ended while the shards of the scan were at work"
+    reason = "A deploy of this stack ended while the shards of the scan were running"
     return make_unknown_row(row.stack, row.tool, reason)

@@ -21,8 +21,8 @@ _UNSAFE_EVENTS = {
         "Sluiceway doesn't run on it. Use pull_request."
     ),
     "merge_group": (
-        "A merge queue holds code that is not merged yet: "
-        "on merge_group Sluiceway only checks files. Leave this job out by its `if`."
+        "A merge queue contains code that is not merged yet: "
+        "on merge_group Sluiceway only checks files. Exclude this event in the job's `if`."
     ),
 }
 
@@ -44,7 +44,7 @@ def choose_work(run: WorkflowRun) -> Work | Skip:
     if run.event == "issues":
         return _choose_work_for_edit(run.payload)
     if run.event not in ("push", "schedule", "workflow_dispatch"):
-        return Skip(f"The event {make_visible(run.event) or '(none)'} asks for nothing.")
+        return Skip(f"The event {make_visible(run.event) or '(none)'} needs no work.")
     if run.event == "push" and run.payload.get("deleted") is True:
         return Skip("A branch was deleted.")
 
@@ -92,7 +92,7 @@ def _require_trusted_code(run: WorkflowRun) -> None:
         raise DashboardError(problem)
     if run.fork:
         raise DashboardError(
-            "This is a fork: its dashboard would deploy what is another repository's. "
+            "This is a fork: its dashboard would deploy the stacks of another repository. "
             "Nothing was done."
         )
 
@@ -110,7 +110,7 @@ def _choose_work_for_edit(payload: Mapping[str, Any]) -> Work | Skip:
     if payload.get("action") != "edited" or "body" not in changes:
         return Skip("The text of the issue wasn't edited.")
     if _get_object(payload, "sender").get("type") == "Bot":
-        return Skip("A bot edited the issue: only a person's edit starts anything.")
+        return Skip("A bot edited the issue: only a user's edit starts anything.")
 
     # The old body counts too. If the edit damaged the first line, this run redraws the dashboard.
     issue = _get_object(payload, "issue")
@@ -118,7 +118,7 @@ def _choose_work_for_edit(payload: Mapping[str, Any]) -> Work | Skip:
     created_by_bot = _get_object(issue, "user").get("type") == "Bot"
     if created_by_bot and any(is_dashboard(str(body or "")) for body in bodies):
         return "ticks"
-    return Skip("The issue that was edited is no dashboard.")
+    return Skip("The issue that was edited is not a dashboard.")
 
 
 def _get_object(parent: Mapping[str, Any], key: str) -> Mapping[str, Any]:

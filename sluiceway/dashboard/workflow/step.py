@@ -24,7 +24,7 @@ from sluiceway.model.text import make_visible
 from sluiceway.runs.dependencies import transitive_dependencies
 from sluiceway.runs.job import Job
 
-ROOT_ADVICE = "Where it lies elsewhere, say so by the action's `root`."
+ROOT_ADVICE = "If the project is in another directory, set the action's `root`."
 
 
 @dataclass
@@ -139,7 +139,7 @@ def get_bot(github: GitHub) -> Actor:
     account = github.get_viewer()
     if account.kind is not AccountKind.BOT:
         raise DashboardError(
-            f"The token is that of the account {make_visible(account.login)}: "
-            "its ticks and ours can't be told apart. Use the job's own token, or an app's."
+            f"The token belongs to the account {make_visible(account.login)}, so Sluiceway's "
+            "edits would look like that user's ticks. Use the job's own token, or an app's."
         )
     return account

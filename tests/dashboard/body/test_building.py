@@ -80,7 +80,7 @@ def test_a_whole_body() -> None:
             "[the workflow](https://github.example/o/r/actions) still runs: in a public repository GitHub turns it off "
             "after 60 days without activity."
         ),
-        "A tick starts a run, which takes a while to begin: until then its row stays as it is.",
+        "A tick starts a workflow run. The row stays unchanged until that run has begun.",
         "- [ ] Scan all stacks now <!-- sluiceway:rescan -->",
         "## Deploying",
         "## Pending",

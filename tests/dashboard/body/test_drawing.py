@@ -179,7 +179,7 @@ def test_a_row_without_a_box_has_nothing_to_approve(settings: BodySettings) -> N
 def test_a_row_that_is_not_fresh_and_whole_says_why_it_has_no_box(row: Row) -> None:
     drawn = draw_row(row, SETTINGS)
     assert (drawn.ticked, drawn.hash) == (None, None)
-    assert "No box: there is no whole preview to approve." in drawn.text()
+    assert "No box: there is no full preview to approve." in drawn.text()
 
 
 @pytest.mark.parametrize(

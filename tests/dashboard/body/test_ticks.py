@@ -47,7 +47,7 @@ NOTED = body(replace_rows(parse_body(PLAIN), clear_tick(drawn("a"), "No.")))
 
 
 REMOVED = "An edit of the issue that may have ticked this was removed from its history."
-DEALT_WITH = "This tick was dealt with before, and an edit of the issue brought it back. Tick again to try again."
+DEALT_WITH = "This tick was already handled, and an edit of the issue brought it back. Tick again to try again."
 
 
 def bot(text: str | None) -> IssueEdit:
@@ -131,10 +131,10 @@ def test_bots_and_deleted_accounts_are_told() -> None:
 
 @for_each(
     [
-        ([person(A)], True, "No person's edit of the issue ticked this."),
+        ([person(A)], True, "No user's edit of the issue ticked this."),
         ([person(A)], False, "The issue's edit history does not reach back to who ticked this."),
-        ([bot(A)], True, "No person's edit of the issue ticked this."),
-        ([bot(PLAIN), bot(A)], True, "No person's edit of the issue ticked this."),
+        ([bot(A)], True, "No user's edit of the issue ticked this."),
+        ([bot(PLAIN), bot(A)], True, "No user's edit of the issue ticked this."),
         ([bot(PLAIN), bot(A)], False, "The issue's edit history does not reach back to who ticked this."),
         (
             [bot(PLAIN), person(None), bot(A)],
@@ -163,9 +163,9 @@ def test_a_tick_on_another_hash_is_another_tick() -> None:
     assert found(bot(PLAIN), person(A), bot(moved))["a"].edit is None
 
 
-BY_HAND = "Somebody edited this row by hand, so what it showed need not be what it deploys. "
+BY_HAND = "Somebody edited this row by hand, so it may not have shown what it deploys. "
 UNSEEN = "An edit of the issue that may have changed this row was removed from its history. "
-TOO_LONG = "The issue was edited so often that it can't be told whether somebody changed this row by hand. "
+TOO_LONG = "The issue has too many edits to check whether somebody changed this row by hand. "
 SCAN = "Scan all stacks, then tick it."
 FORGED = PLAIN.replace(HASH, OTHER_HASH)
 CALMED = PLAIN.replace("**: 1 update", "**: 1 create")
@@ -374,7 +374,7 @@ def test_a_history_that_lags_tells_of_nobody(edits: Sequence[IssueEdit]) -> None
     result = find_ticks(A, edits, complete=True)
     assert result.history_lags
     assert [(tick.stack, tick.edit) for tick in result.ticks] == [("a", None)]
-    assert result.ticks[0].problem == "The issue's edit history does not hold the newest edit yet."
+    assert result.ticks[0].problem == "The issue's edit history does not contain the newest edit yet."
 
 
 def test_line_ends_make_no_newer_edit() -> None:

@@ -17,7 +17,7 @@ BY_RULE = "anyone with write access whom the stack's `tickers` allows may tick"
 @pytest.mark.parametrize(
     ("more", "entries", "who"),
     [
-        ("tickers: maintain\n", {}, "anyone with the right `maintain` may tick"),
+        ("tickers: maintain\n", {}, "anyone with the role `maintain` may tick"),
         ("tickers: [ada, bob]\n", {}, "`ada` or `bob`, with write access, may tick"),
         ("tickers: [ada]\ndashboard: {redact: true}\n", {}, BY_RULE),
         ("", {"web": "tickers: admin"}, BY_RULE),

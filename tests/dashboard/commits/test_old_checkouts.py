@@ -136,7 +136,7 @@ def test_a_tick_on_a_later_row_is_left_to_a_later_run(world: World, ada: Person)
         outcome = world.command("auto", "issues", world.edited())
     assert (outcome.code, [deploy.stack for deploy in world.cluster.deploys]) == (0, ["db"])
     assert (world.row("web").ticked, world.records("web")) == (True, [])
-    assert "web stays ticked: its row is of a later commit than this run." in outcome.log
+    assert "web stays ticked: its row is from a later commit than this run." in outcome.log
     assert world.after_edit().code == 0
     assert [deploy.stack for deploy in world.cluster.deploys] == ["db", "web"]
 
@@ -171,4 +171,4 @@ def test_what_is_deployed_during_a_scan_is_looked_at_again(world: World, ada: Pe
     with world.workflow("schedule"):
         outcome = world.command("scan", "schedule")
     assert (outcome.code, len(world.cluster.deploys), world.states["web"]) == (0, 1, "in-sync")
-    assert "Others deployed or drew 1 stack meanwhile" in outcome.log
+    assert "Other runs deployed or redrew 1 stack meanwhile" in outcome.log

@@ -71,7 +71,7 @@ def test_where_nothing_can_be_looked_at_nothing_is_known(looks: list[object], kn
     result, _, left = called([LOST] * 5, looks)
 
     assert isinstance(result, Unreachable)
-    assert str(result).endswith("Whether it was done all the same is not known.") == (not known)
+    assert str(result).endswith("It is not known whether the request took effect.") == (not known)
     assert left == 0
 
 

@@ -43,8 +43,8 @@ def test_graphql_is_beside_rest(given: dict[str, str], graphql: str) -> None:
     ("given", "note"),
     [
         ({"INPUT_TOKEN": "", "GITHUB_TOKEN": ""}, "There is no token"),
-        ({"INPUT_TOKEN": "ghs_one two"}, "characters that no token has"),
-        ({"INPUT_TOKEN": "ghs_é"}, "characters that no token has"),
+        ({"INPUT_TOKEN": "ghs_one two"}, "invalid characters"),
+        ({"INPUT_TOKEN": "ghs_é"}, "invalid characters"),
         ({"GITHUB_REPOSITORY": ""}, "GITHUB_REPOSITORY must be owner/name"),
         ({"GITHUB_REPOSITORY": "shop"}, "GITHUB_REPOSITORY must be owner/name"),
         ({"GITHUB_REPOSITORY": "octo/shop/../x"}, "GITHUB_REPOSITORY must be owner/name"),

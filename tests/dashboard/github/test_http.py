@@ -114,7 +114,7 @@ def test_only_the_very_same_read_is_asked_with_its_etag(other: Request) -> None:
 def test_a_304_that_nobody_asked_for_is_no_answer(request_: Request) -> None:
     (found,), _ = asked(SAME, requests=[request_])
 
-    assert found == NoResponse("it answers 304 to what was asked without a condition", sent=True)
+    assert found == NoResponse("it responds with 304 to an unconditional request", sent=True)
 
 
 @pytest.mark.parametrize(

@@ -313,8 +313,8 @@ def test_a_token_that_may_not_is_denied(server: GitHubServer, clock: StandInCloc
     for call in (
         lambda: reader.write_body(dashboard, "new", base=BODY),
         lambda: reader.comment_on_issue(dashboard, "words"),
-        lambda: reader.pin(reader.issue(dashboard)),
-        lambda: reader.latest_statuses("e", 1),
+        lambda: reader.pin(reader.get_issue(dashboard)),
+        lambda: reader.list_latest_statuses("e", 1),
     ):
         with pytest.raises(Denied, match=r"accessible by integration .* `permissions` lack"):
             call()
@@ -339,4 +339,4 @@ def test_a_lookup_that_fails_too_says_that_nothing_is_known(
 
     with pytest.raises(Unreachable) as unknown:
         github.write_body(dashboard, "new", base=BODY)
-    assert str(unknown.value).endswith("Whether it was done all the same is not known.")
+    assert str(unknown.value).endswith("It is not known whether the request took effect.")

@@ -55,8 +55,8 @@ def test_a_server_that_is_not_there_is_unreachable(server, clock, refusing):
 @pytest.mark.parametrize(
     ("given", "why"),
     [
-        ({}, "TLS failed, as where REQUESTS_CA_BUNDLE lacks the authority of its certificate"),
-        ({"REQUESTS_CA_BUNDLE": "/nowhere"}, "the certificates that REQUESTS_CA_BUNDLE or CURL_CA_BUNDLE names aren't"),
+        ({}, "TLS failed, perhaps because REQUESTS_CA_BUNDLE lacks the authority of its certificate"),
+        ({"REQUESTS_CA_BUNDLE": "/nowhere"}, "the certificates that REQUESTS_CA_BUNDLE or CURL_CA_BUNDLE names don't"),
         ({"https_proxy": "http://me:CANARY@{}", "NO_PROXY": "", "no_proxy": ""}, "the proxy of HTTP_PROXY or HTTPS"),
     ],
 )

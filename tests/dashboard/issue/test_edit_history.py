@@ -42,7 +42,7 @@ def edited_often(world: World, by: Person, times: int) -> None:
         by.edit(1, world.dashboard.body.rstrip() + f"\n\nEdit {number}\n")
 
 
-@pytest.mark.parametrize(("times", "why"), [(47, "edited this row by hand"), (110, "edited so often")])
+@pytest.mark.parametrize(("times", "why"), [(47, "edited this row by hand"), (110, "too many edits")])
 def test_edits_that_follow_a_forged_row_do_not_make_it_ours(
     world: World, ada: Person, bob: Person, times: int, why: str
 ) -> None:
@@ -66,7 +66,7 @@ def test_edits_of_ours_that_follow_a_forged_row_do_not_make_it_ours(world: World
         body = world.dashboard.body
         world.github.write_body(1, f"{body.rstrip()}\n\nWrite {number}\n", base=body)
     bob.tick(1, "**`web`**")
-    assert "edited so often" in refused(world)
+    assert "too many edits" in refused(world)
 
 
 def test_a_row_that_is_older_than_50_edits_can_be_ticked(world: World, ada: Person, bob: Person) -> None:
@@ -147,7 +147,7 @@ def test_a_tick_that_was_dealt_with_is_not_set_again_by_another_workflow(
     if answer == "a note":
         world.push("web")
         world.job("push")
-        assert "look at it again" in world.row("web").text()
+        assert "Review it, then tick it again" in world.row("web").text()
         web.code = 1
     else:
         assert world.after_edit().code == 0
@@ -158,7 +158,7 @@ def test_a_tick_that_was_dealt_with_is_not_set_again_by_another_workflow(
     Person(server.state, server.state.bot).tick(1, "**`web`**")
     outcome = world.job("schedule")
     assert (outcome.code, len(world.cluster.deploys), world.row("web").ticked) == (0, deploys, False)
-    assert "This tick was dealt with before" in outcome.result["refused"][0]["why"]
+    assert "This tick was already handled" in outcome.result["refused"][0]["why"]
 
 
 def test_a_tick_whose_record_was_opened_by_a_run_that_died_gets_no_other_one(world: World, ada: Person) -> None:
@@ -172,9 +172,9 @@ def test_a_tick_whose_record_was_opened_by_a_run_that_died_gets_no_other_one(wor
         world.command("settle")
         outcome = world.command("resolve")
     assert (outcome.code, world.cluster.deploys, world.records("web")) == (0, [], ["error"])
-    assert "This tick was taken before" in world.row("web").text()
+    assert "This tick was used before" in world.row("web").text()
     world.job("schedule")  # a scan draws the row without the note
-    assert ["This tick was taken before" in comment.body for comment in world.issue().comments] == [True]
+    assert ["This tick was used before" in comment.body for comment in world.issue().comments] == [True]
 
 
 @pytest.mark.parametrize("is_rerun", [True, False])

@@ -27,7 +27,7 @@ def test_a_version_that_a_person_wrote_is_a_damaged_first_line(world: World, ada
     outcome = world.job("issues", world.edited())
     assert (outcome.code, world.cluster.deploys, len(world.server.state.issues)) == (0, [], 1)
     assert world.dashboard.body.startswith(ROOT)
-    assert (world.row("web").ticked, "look at it again" in world.row("web").text()) == (False, True)
+    assert (world.row("web").ticked, "Review it, then tick it again" in world.row("web").text()) == (False, True)
 
 
 def test_once_a_damaged_first_line_is_drawn_anew_a_tick_deploys(world: World, ada: Person) -> None:

@@ -27,7 +27,7 @@ EVERY_FORM = forecast(
     pending("web", DELETE, CREATE, UPDATE),
     pending("mail", CREATE),
     Row("net", "helm", "preview-failed", reason=CONFLICT.reason),
-    Row("api", "helm", "in-sync", notes=("takes back 1 change that the default branch has not deployed yet",)),
+    Row("api", "helm", "in-sync", notes=("reverts 1 change that the default branch has not deployed yet",)),
     anyway=(pending("web", Change("Secret/shop/legacy", "Secret", "shop/legacy", "delete")),),
     added=("mail", "dns"),
     removed=("cache",),

@@ -119,7 +119,7 @@ def test_a_delete_that_a_later_push_overtakes_does_not_pass_for_nothing_to_deplo
     transport.before[7] = lambda: (later.append(push("new")), later[0].comment())
 
     old.comment(transport)
-    assert ["Two runs crossed" in one.body for one in world.issue().comments] == [True]
+    assert ["Two runs overlapped" in one.body for one in world.issue().comments] == [True]
 
     later[0].comment()
     assert said(world) == ["new"]

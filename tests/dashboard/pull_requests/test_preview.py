@@ -177,8 +177,8 @@ def seen(*changes, notes=(), digest=None, target=""):
 
 
 FAILED = SidePreview(Row("web", "fake", "preview-failed", reason=CONFLICT.reason))
-TAKEN_BACK = "takes back 1 change that the default branch has not deployed yet: delete ConfigMap/shop/old"
-BOTH = "the default branch has a change of ConfigMap/shop/settings waiting too: this row shows both as one"
+TAKEN_BACK = "reverts 1 change that the default branch has not deployed yet: delete ConfigMap/shop/old"
+BOTH = "the default branch has a change to ConfigMap/shop/settings waiting too: this row shows both as one"
 
 
 @pytest.mark.parametrize(
@@ -225,5 +225,5 @@ def test_a_new_base_is_previewed_unless_github_still_has_the_merge_into_the_old_
         return previewed(repo, {**event, "action": "edited", "changes": {"base": {"sha": {"from": former}}}})
 
     stale, forecast = retargeted(git(repo.root, "rev-parse", "HEAD^"))
-    assert (stale.code, forecast, "was aimed at before" in stale.log) == (1, None, True)
+    assert (stale.code, forecast, "previous base branch" in stale.log) == (1, None, True)
     assert addresses(retargeted("1" * 40)[1].rows) == {"web": ["ours"]}

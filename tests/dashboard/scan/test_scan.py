@@ -126,7 +126,7 @@ def test_what_was_deployed_after_a_shard_looked_at_it_is_not_as_the_shard_saw_it
     world.run = outer
     world.command("scan", merge=[str(tmp_path / "rows.json")])
     assert world.states == {"db": "pending", "net": "in-sync", "web": state}
-    assert ("ended while the shards of the scan were at work" in world.row("web").text()) == (minutes == 0)
+    assert ("ended while the shards of the scan were running" in world.row("web").text()) == (minutes == 0)
 
 
 def test_what_was_deployed_just_before_a_shard_saw_it_in_sync_is_in_sync(
@@ -162,7 +162,7 @@ def test_a_shard_of_another_commit_says_nothing_of_this_one(world: World, tmp_pa
     with world.workflow("schedule"):
         outcome = world.command("scan", merge=[str(tmp_path / "rows.json")])
     assert (outcome.code, world.server.state.issues) == (2, [])
-    assert f"rows.json is of commit {old[:7]}, and this run of {world.tip[:7]}" in outcome.log
+    assert f"rows.json is from commit {old[:7]}, but this run is on {world.tip[:7]}" in outcome.log
 
 
 def test_words_of_a_shard_that_can_not_be(world: World, tmp_path: Path) -> None:
@@ -170,7 +170,7 @@ def test_words_of_a_shard_that_can_not_be(world: World, tmp_path: Path) -> None:
         assert world.command("scan", shard=shard, rows=tmp_path / "rows.json").code == 2
     (tmp_path / "other.json").write_text(json.dumps({"version": 1}))
     outcome = world.command("scan", merge=[str(tmp_path / "other.json")])
-    assert (outcome.code, "is no file that `scan --shard` wrote" in outcome.log) == (2, True)
+    assert (outcome.code, "is not a file that `scan --shard` wrote" in outcome.log) == (2, True)
 
 
 def test_two_dashboards_become_one(world: World) -> None:
@@ -222,7 +222,7 @@ def test_a_damaged_body_is_drawn_anew_and_deploys_nothing(world: World, ada: Per
     assert world.job("issues", world.edited()).code == 0
     outcome = world.job("schedule")
     assert (outcome.code, world.cluster.deploys, len(world.server.state.issues)) == (0, [], 1)
-    assert (world.row("web").ticked, "look at it again" in world.row("web").text()) == (False, True)
+    assert (world.row("web").ticked, "Review it, then tick it again" in world.row("web").text()) == (False, True)
 
 
 def test_a_dashboard_without_its_label_and_its_first_line_is_found_all_the_same(world: World, ada: Person) -> None:
@@ -277,7 +277,7 @@ def test_a_tick_that_meets_deploys_turned_off_is_answered_with_what_is_true(worl
     assert world.job("push").code == 0
     assert (world.states["web"], world.cluster.deploys) == ("pending", [])
     (comment,) = world.issue().comments
-    assert comment.body.endswith("its row showed before. That row has no box now, or is gone.")
+    assert comment.body.endswith("The row changed after it was ticked. It has no box now, or is gone.")
 
 
 def test_a_comment_that_fails_is_red_and_leaves_nothing_else_undone(world: World, ada: Person) -> None:
@@ -288,7 +288,7 @@ def test_a_comment_that_fails_is_red_and_leaves_nothing_else_undone(world: World
     with world.workflow("push"):
         outcome = world.command("scan")
     assert (outcome.code, world.issue().title, world.states["web"]) == (1, "Sluiceway", "in-sync")
-    assert "Ticks were cleared of web, and no comment says so." in outcome.log
+    assert "The ticks of web were cleared, and no comment says so." in outcome.log
 
 
 @pytest.mark.parametrize("before", [True, False])
@@ -348,7 +348,7 @@ def test_the_token_of_a_person_is_refused(world: World, ada: Person) -> None:
     world.github = InProcess(world.server, "ghp_ada").client()
     outcome = world.job("schedule")
     assert (outcome.code, world.server.state.issues) == (1, [])
-    assert "The token is that of the account ada" in outcome.log
+    assert "The token belongs to the account ada" in outcome.log
 
 
 def test_a_root_without_a_config_is_red_and_leaves_the_rows(world: World) -> None:

@@ -142,7 +142,7 @@ def test_a_pull_request_that_takes_the_file_away_is_red(world: World) -> None:
     outcome = world.job("pull_request", INPUT_TOKEN="")
     assert (outcome.code, outcome.result["outcome"]) == (1, "failed")
     assert "there is no sluiceway.yaml" in outcome.log
-    assert "by the action's `root`" in outcome.log
+    assert "set the action's `root`" in outcome.log
 
 
 @pytest.mark.parametrize("lacking", ["INPUT_TOKEN", "GITHUB_REPOSITORY"])

@@ -54,7 +54,7 @@ def test_whatever_ends_a_command_is_in_its_result(world: World, tmp_path: Path) 
         (world.job("schedule", GITHUB_RUN_ID=""), "GITHUB_RUN_ID is not set"),
         (world.job("schedule", GITHUB_EVENT_PATH="/nowhere.json"), "can't be read"),
         (world.command("scan", merge=["/nowhere.json"]), "can't be read"),
-        (world.command("scan", shard="7", rows=tmp_path / "rows.json"), "it takes I/N"),
+        (world.command("scan", shard="7", rows=tmp_path / "rows.json"), "expected I/N"),
     ]:
         VALIDATOR.validate(outcome.result)
         assert outcome.code != 0
@@ -81,7 +81,7 @@ def test_a_deploy_that_moved_and_a_shard_that_lacks_are_said(world: World, ada: 
     with world.workflow("schedule"):
         world.command("scan", shard="1/2", rows=tmp_path / "rows.json")
         outcome = world.command("scan", merge=[str(tmp_path / "rows.json")])
-    assert (outcome.code, "No shard of the scan gave a row for this stack" in outcome.log) == (1, True)
+    assert (outcome.code, "No shard of the scan has a row for this stack" in outcome.log) == (1, True)
 
 
 def test_a_result_that_can_not_be_written_is_said_and_red(world: World) -> None:

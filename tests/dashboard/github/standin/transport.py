@@ -60,7 +60,7 @@ class InProcess:
         if reply is None:
             return NoResponse("the connection failed", sent=True)
         if fault is Fault.NONSENSE:
-            return NoResponse("the answer is no JSON", sent=True)
+            return NoResponse("the response is not JSON", sent=True)
         return Response(reply.status, reply.headers, json.loads(reply.text) if reply.text else None)
 
     def client(self, clock: StandInClock | None = None) -> GitHub:
