@@ -58,7 +58,9 @@ def test_a_forged_record_is_closed(world: World, boss: Person, ada: Person, forg
 
 
 @pytest.mark.usefixtures("boss")
-def test_a_record_in_the_name_of_its_real_ticker_needs_their_right(world: World, ada: Person, forger: Forger) -> None:
+def test_record_in_the_name_of_its_real_ticker_needs_their_permission(
+    world: World, ada: Person, forger: Forger
+) -> None:
     ada.tick(1, WEB)
     with world.workflow("issues") as run:
         claims = claims_of_last_edit(world) | {"ticker": "ada", "run": str(run.id)}
@@ -92,7 +94,7 @@ def test_a_tick_counts_once_also_when_its_record_is_deleted(
     assert deployed(world) == ["web"]
 
 
-def test_statuses_bring_no_record_back_that_was_deployed(world: World, boss: Person, forger: Forger) -> None:
+def test_statuses_do_not_reopen_a_deployed_record(world: World, boss: Person, forger: Forger) -> None:
     boss.tick(1, WEB)
     assert world.after_edit().code == 0
     world.cluster.stacks["web"].out, world.cluster.stacks["web"].gone = 0, True
@@ -209,7 +211,7 @@ def test_an_old_text_under_the_hash_of_today_deploys_nothing(world: World, boss:
     assert DIFFERS in world.issue().comments[-1].body
 
 
-def test_links_notes_and_other_words_are_not_compared(world: World, boss: Person, forger: Forger) -> None:
+def test_links_notes_and_other_text_are_not_compared(world: World, boss: Person, forger: Forger) -> None:
     body = re.sub(DELETE, r"\n  - Context: `prod`\g<0>\n  - Note: it was 12:30 \\[UTC\\].", world.dashboard.body)
     forger.write(world.issue(), body.replace(f"{WEB}:", f"{WEB} in `prod`:").replace("/actions/runs/", "/runs/"))
     assert_a_new_tick_deploys(world, boss)
@@ -372,7 +374,7 @@ def test_a_record_waits_while_github_confirms_nothing(world: World, boss: Person
     assert (world.job("schedule").code, deployed(world), world.records("web")) == (0, ["web"], ["success"])
 
 
-def test_a_config_that_no_commit_holds_has_the_say(world: World, boss: Person, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_uncommitted_config_applies(world: World, boss: Person, monkeypatch: pytest.MonkeyPatch) -> None:
     """A step of the job may write it."""
     monkeypatch.setattr(world, "_publish_config", lambda _top: None)
     world.server.state.files.clear()

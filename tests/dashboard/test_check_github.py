@@ -45,7 +45,7 @@ def test_all_works_and_nothing_stays_that_misleads(world, ada, check, tmp_path, 
 
 
 @pytest.mark.parametrize("how", ["refused", "null", "empty"])
-def test_a_history_that_is_refused_is_said_first(world, check, how):
+def test_refused_history_is_reported_first(world, check, how):
     world.server.state.history = how
 
     outcome = check(wait=5)
@@ -66,7 +66,7 @@ def test_a_github_that_keeps_fewer_edits_and_a_click_that_never_comes(check, mon
     assert "Nobody clicked the box within 1 minute" in outcome.out
 
 
-def test_each_right_that_is_missing_is_named(world, check):
+def test_each_missing_permission_is_named(world, check):
     world.server.state.token(TOKEN, world.server.state.bot, {})
 
     outcome = check()
@@ -87,7 +87,7 @@ def test_what_github_does_not_answer_is_neither_good_nor_bad(world, check):
     assert world.server.state.deployments[0].statuses[-1].state == "inactive"
 
 
-def test_a_persons_token_writes_nothing(world, ada, check):
+def test_personal_token_writes_nothing(world, ada, check):
     world.server.state.token(TOKEN, ada.account)
 
     outcome = check()

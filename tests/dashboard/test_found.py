@@ -34,7 +34,7 @@ def test_only_some_of_many_skipped_stacks_get_a_row(world, pulumi):
         assert world.command("resolve").outputs["rescan"] == ""
 
 
-def test_the_row_of_a_found_stack_that_a_person_took_away_is_back(world, pulumi, ada):
+def test_removed_row_of_a_discovered_stack_is_restored(world, pulumi, ada):
     pulumi.version = MISSING
     world.job("schedule")
     ada.edit(1, world.dashboard.body.replace(world.row(".:dev").text().split("\n")[0], ""))

@@ -83,9 +83,7 @@ def test_the_tick_of_a_stack_that_came_since_is_left_to_its_own_run(world: World
 
 
 @pytest.mark.parametrize("is_new", [True, False])
-def test_an_older_run_leaves_records_that_wait_for_what_it_cannot_tell_of(
-    world: World, ada: Person, *, is_new: bool
-) -> None:
+def test_older_run_leaves_superseded_records_waiting(world: World, ada: Person, *, is_new: bool) -> None:
     world.declare(web="dependsOn: [db]")
     world.first_scan("db", "web")
     old, last = began(world, "schedule"), "fresh" if is_new else "web"

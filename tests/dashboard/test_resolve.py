@@ -72,7 +72,7 @@ def test_a_version_that_was_removed_from_the_history_is_nobodys_tick(world: Worl
     assert "removed from its history" in refused(world)
 
 
-def test_no_answer_about_the_person_deploys_nothing_and_leaves_the_tick(world: World, ada: Person) -> None:
+def test_unanswered_permission_request_deploys_nothing_and_keeps_the_tick(world: World, ada: Person) -> None:
     ada.tick(1, "**`web`**")
     world.server.faults.plan(Fault.SERVER_ERROR, "repos/get-collaborator-permission-level", times=100)
     outcome = world.after_edit()
@@ -127,7 +127,7 @@ def test_a_record_that_was_made_twice_is_deployed_once(
     assert (sorted(world.records("web")), len(world.cluster.deploys)) == (["error", "success"], 1)
 
 
-def test_who_was_refused_is_told_though_the_body_can_not_be_written(world: World, server: GitHubServer) -> None:
+def test_refusal_is_reported_even_if_the_body_cannot_be_written(world: World, server: GitHubServer) -> None:
     server.person("tom", "read").tick(1, "**`web`**")
     server.faults.plan(Fault.SERVER_ERROR, "issues/update", times=100)
     assert world.after_edit().code == 1
@@ -193,7 +193,7 @@ def test_a_run_opens_no_more_records_than_github_takes_jobs(
     assert [go["stack"] for go in second.result["matrix"]] == ["web"]
 
 
-def test_who_lost_the_right_before_the_turn_came_deploys_nothing(world: World, ada: Person) -> None:
+def test_ticker_who_lost_permission_while_queued_deploys_nothing(world: World, ada: Person) -> None:
     world.declare(web="dependsOn: [db]")
     ada.tick(1, "**`web`**")
     ada.tick(1, "**`db`**")

@@ -79,7 +79,7 @@ def test_in_jobs_of_their_own_the_scan_is_asked_for_and_says_how_to_go_on(
 
 
 @pytest.mark.parametrize("instead", ["", "- [ ] #12"], ids=["removed", "turned into an issue"])
-def test_a_row_that_a_person_took_away_is_back_in_the_run_of_that_edit(world: World, ada: Person, instead: str) -> None:
+def test_removed_row_is_restored_by_the_run_of_that_edit(world: World, ada: Person, instead: str) -> None:
     row = world.row("web")
     ada.edit(1, world.dashboard.body.replace(row.text().split("\n")[0], instead))
     with world.workflow("issues"):
@@ -90,7 +90,7 @@ def test_a_row_that_a_person_took_away_is_back_in_the_run_of_that_edit(world: Wo
     assert (world.after_edit().code, world.previewed()) == (0, set())
 
 
-def test_a_first_line_that_a_person_took_away_is_back_in_the_run_of_that_edit(world: World, ada: Person) -> None:
+def test_removed_first_line_is_restored_by_the_run_of_that_edit(world: World, ada: Person) -> None:
     body = world.dashboard.body
     ada.edit(1, "Hello")
     assert world.job("issues", {**world.edited(), "changes": {"body": {"from": body}}}).code == 0

@@ -135,7 +135,7 @@ def test_such_a_tick_deploys_no_change(world: World, ada: Person, web: Web) -> N
     assert (world.after_edit().code, world.cluster.deploys, world.row("web").state) == (1, [], "pending")
 
 
-def test_nobody_waits_for_what_is_only_to_be_put_in_order(world: World, ada: Person, web: Web) -> None:
+def test_upkeep_does_not_block_dependents(world: World, ada: Person, web: Web) -> None:
     web.value, web.upkeep, world.cluster.stacks["db"].code = None, True, 1
     world.declare(db="dependsOn: [web]")
     assert world.job("schedule").outputs["pending"] == "1"

@@ -272,9 +272,7 @@ def red(done: Mapping[str, Done]) -> list[str]:
     return [name for name, one in done.items() if one.result == "failure"]
 
 
-def test_the_workflow_does_what_it_is_for_with_exactly_the_rights_that_it_asks_for(
-    repository: Repository, ada: Person
-) -> None:
+def test_workflow_works_with_exactly_the_permissions_it_requests(repository: Repository, ada: Person) -> None:
     world, told = repository.world, story(repository, ada)
     assert ran(next(told)) == ["check"]
     assert world.server.exchanges == []
@@ -359,7 +357,7 @@ def test_the_parts_of_the_previews_are_as_many_as_are_put_together() -> None:
     assert merge == " ".join(["scan", *(f"--merge rows-{part}.json" for part in parts)])
 
 
-def test_the_docs_tell_what_each_job_may_and_which_reach_the_cluster() -> None:
+def test_docs_list_the_permissions_and_cluster_access_of_each_job() -> None:
     text = (ROOT / "docs" / "dashboard.md").read_text("utf-8")
     rows = re.findall(r"^\| `([a-z-]+)` \| .* \| ([^|]+) \| ([a-z]*) ?\|$", text, re.MULTILINE)
     told = {name: (rights, bool(reaches)) for name, rights, reaches in rows}

@@ -33,7 +33,7 @@ def test_replacing_rows_leaves_the_others_byte_for_byte() -> None:
     assert body(after).count(drawn("c").text()) == 1
 
 
-def test_replacing_a_damaged_row_mends_it() -> None:
+def test_replacing_a_damaged_row_repairs_it() -> None:
     damaged = replace(board(A), damaged=("b", "c"))
     assert replace_rows(damaged, B).damaged == ("c",)
 

@@ -330,7 +330,7 @@ def built(given_board: Board, settings: BodySettings = SETTINGS) -> str:
     return text
 
 
-def test_notes_on_rows_of_a_full_body_lose_their_words() -> None:
+def test_notes_in_a_full_body_lose_their_text() -> None:
     before = full()
     noted = [clear_tick(before.rows[stack], NOTE) for stack in STACKS[:60]]
     text = built(replace_rows(before, *noted[:10]))
@@ -363,7 +363,7 @@ def test_a_scan_draws_a_row_long_again_where_there_is_room() -> None:
     assert not parse_body(again).rows[old.stack].short
 
 
-def test_failed_deploys_in_a_full_body_are_told_without_why() -> None:
+def test_failed_deploys_in_a_full_body_lose_their_reason() -> None:
     before = full()
     text = built(replace_rows(before, *(failing(stack, before.rows[stack]) for stack in STACKS[:80])))
     assert text.count("**last deploy failed**") == 80
@@ -428,7 +428,7 @@ def test_recent_deploys_give_way_before_the_last_level_of_rows() -> None:
 
 
 @for_each(range(20, 140, 10))
-def test_the_sentence_on_what_was_shortened_has_its_room(length: int) -> None:
+def test_sentence_about_shortening_is_included_in_the_size(length: int) -> None:
     rows = [draw_row(long_row(f"{'s' * length}{index}", 4_000), SETTINGS) for index in range(20)]
     text = built(add_recent_deploys(board(*rows), *RECENTS[:3]))
     assert "rows are shortened" in text

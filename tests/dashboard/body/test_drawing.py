@@ -259,7 +259,7 @@ def test_why_a_deploy_failed() -> None:
     assert len(describe_failure(replace(BROKEN, what="a" * 999), SETTINGS)) == 300
 
 
-def test_what_was_said_of_a_failed_deploy_before_names_were_to_stay_out_goes() -> None:
+def test_failure_reason_from_before_redaction_is_removed() -> None:
     redacted = replace(SETTINGS, redact=True)
     told, known = (
         FailedDeploy(AT, "12", describe_failure(BROKEN, SETTINGS)),
@@ -329,7 +329,7 @@ def test_rows_of_open_records_are_shortened_to_their_state() -> None:
     assert not waiting.minimal_text
 
 
-def test_a_failed_deploy_is_told_ever_shorter() -> None:
+def test_failed_deploy_is_shortened_step_by_step() -> None:
     row = draw_row(pending("web", HASH, DELETE), SETTINGS, preview_url=PREVIEW, failed=FAILED)
     told = [
         re.findall(r"last deploy failed.*?(?= <!--|$)", text, re.MULTILINE) for text in (*row.texts, row.minimal_text)
@@ -346,7 +346,7 @@ def test_a_failed_deploy_is_told_ever_shorter() -> None:
     assert 'hash="0123456789abcdef" deletes="1" short="line" -->' in row.minimal_text
 
 
-def test_a_failed_deploy_without_why_is_told_without() -> None:
+def test_failed_deploy_is_shown_without_a_reason() -> None:
     row = draw_row(pending("web"), SETTINGS, failed=replace(FAILED, reason=""))
     assert "**The last deploy failed**, 2026-11-30 13:30 CET, [run 12]" in row.text()
     assert "actions/runs/12).\n" in row.text()
@@ -408,7 +408,7 @@ def test_a_note_on_a_row_of_one_line_closes_it() -> None:
     assert 'short="1"' in clear_tick(short, "why").text()
 
 
-def test_a_note_that_there_is_no_room_for_is_known_by_the_marker() -> None:
+def test_note_without_room_is_recorded_in_the_marker() -> None:
     row = draw_row(pending("web"), SETTINGS)
     one, other = (clear_tick(row.with_tick(True), f"why (run {run})") for run in (1, 2))
     assert one.brief_text != other.brief_text

@@ -16,7 +16,7 @@ from tests.strategies import for_all, for_each, names, text_of
 
 
 @for_all(names)
-def test_a_name_is_code_and_holds_no_marker(name: str) -> None:
+def test_name_is_code_and_contains_no_marker(name: str) -> None:
     page = rendered(f"- {code_span(name)} x")
     assert len(page.codes) == 1
     assert page.prose.split() == ["x"]
@@ -130,7 +130,7 @@ def test_times_are_absolute_to_the_minute_and_in_the_zone(zone: str, at: datetim
     assert replace(SETTINGS, zone=ZoneInfo(zone)).format_time(at) == written
 
 
-def test_the_hour_that_comes_twice_is_told_apart() -> None:
+def test_repeated_hour_is_distinguished() -> None:
     twice = datetime(2026, 10, 25, 0, 30, tzinfo=UTC)
     assert [SETTINGS.format_time(at) for at in (twice, twice + timedelta(hours=1))] == [
         "2026-10-25 02:30 CEST",
@@ -138,7 +138,7 @@ def test_the_hour_that_comes_twice_is_told_apart() -> None:
     ]
 
 
-def test_a_marker_holds_the_minute_in_utc() -> None:
+def test_marker_stores_the_minute_in_utc() -> None:
     assert format_timestamp(datetime(2026, 11, 30, 13, 30, 59, tzinfo=ZoneInfo("Europe/Berlin"))) == "2026-11-30T12:30Z"
     assert parse_timestamp("2026-11-30T12:30Z") == AT
 

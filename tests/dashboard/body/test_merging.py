@@ -193,7 +193,7 @@ def test_no_tick_is_lost_and_none_is_made(before: set[str], between: set[str], m
     assert between <= held | set(result.stale) | set(found.stale)
 
 
-def test_what_was_carried_is_still_the_persons() -> None:
+def test_carried_tick_still_belongs_to_its_user() -> None:
     setter = IssueEdit(ticked(BASE, "a"), AT, "octocat")
     ours = IssueEdit(scan(BASE), AT, "sluiceway[bot]", by_bot=True, by_us=True)
     again = replace(ours, body=after(BASE, setter.body or "", scan(BASE)).body)

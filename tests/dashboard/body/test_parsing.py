@@ -85,7 +85,7 @@ def test_a_paragraph_goes_on_below_a_row_of_one_line() -> None:
         assert row.texts[0].split("\n")[1:-1] == more
 
 
-def test_words_with_a_marker_below_a_row_damage_it() -> None:
+def test_trailing_line_with_a_marker_damages_the_row() -> None:
     assert parse_body(BODY.replace(B_END, f"{B_END}\n  Hello. <!-- sluiceway:note -->")).damaged == ("b",)
     line = format_row("- [ ] **`a`**: 1 update", drawn("a").marker)
     other = '<!-- sluiceway:row stack="c" state="new" lines="1" -->'

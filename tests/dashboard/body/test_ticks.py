@@ -82,7 +82,7 @@ def test_the_bots_own_rewrites_are_looked_through() -> None:
     assert found(bot(PLAIN), setter, bot(rewritten), bot(A))["a"].edit == setter
 
 
-def test_a_tick_that_a_write_of_ours_lost_and_brought_back_is_still_the_persons() -> None:
+def test_restored_tick_still_belongs_to_its_user() -> None:
     setter = person(A)
     assert found(bot(PLAIN), setter, bot(PLAIN), bot(A))["a"].edit == setter
     other = person(B, "hubot")
@@ -103,9 +103,7 @@ def test_a_tick_that_a_write_of_ours_lost_and_brought_back_is_still_the_persons(
         ([bot(ticked(MOVED, "a"))], False),
     ]
 )
-def test_a_tick_is_set_again_by_us_only_where_we_took_it_away_without_a_word(
-    between: Sequence[IssueEdit], stands: bool
-) -> None:
+def test_we_restore_only_ticks_that_we_cleared_without_a_note(between: Sequence[IssueEdit], stands: bool) -> None:
     setter = person(A)
     tick = found(bot(PLAIN), setter, *between, bot(A))["a"]
     assert (tick.edit, tick.problem) == ((setter, "") if stands else (None, DEALT_WITH))
@@ -122,7 +120,7 @@ def test_a_text_edit_by_somebody_else_is_not_the_tick() -> None:
     assert found(bot(PLAIN), setter, person(A.replace("tick a box", "tick me"), "hubot"))["a"].edit == setter
 
 
-def test_bots_and_deleted_accounts_are_told() -> None:
+def test_bots_and_deleted_accounts_are_recognised() -> None:
     machine = IssueEdit(A, AT, "other[bot]", by_bot=True)
     assert found(bot(PLAIN), machine)["a"].edit == machine
     ghost = person(A, None)
@@ -152,7 +150,7 @@ def test_bots_and_deleted_accounts_are_told() -> None:
         ([bot(PLAIN), bot(NOTED), person(A)], True, "The edit that ticked this changed more of the row than its box."),
     ]
 )
-def test_a_tick_of_nobody(story: Sequence[IssueEdit], complete: bool, why: str) -> None:
+def test_unattributed_tick(story: Sequence[IssueEdit], complete: bool, why: str) -> None:
     assert found(*story, complete=complete)["a"] == Tick("a", HASH, False, None, why)
 
 
@@ -195,7 +193,7 @@ def test_nobody_ticks_a_row_that_another_edited_by_hand(made: str) -> None:
 
 @pytest.mark.parametrize("line", ["  - Note: safe. {}", "      {}", "  - Note: safe. {}  "])
 @pytest.mark.parametrize("note", ["<!-- sluiceway:note -->", '<!-- sluiceway:note x="1" -->'])
-def test_words_that_somebody_wrote_as_a_note_go_with_a_note_of_ours(line: str, note: str) -> None:
+def test_forged_note_is_replaced_by_ours(line: str, note: str) -> None:
     made = PLAIN.replace("\n\n  <details>", f"\n{line.format(note)}\n\n  <details>", 1)
     assert found(bot(PLAIN), person(made), person(ticked(made, "a")))["a"].problem == BY_HAND + SCAN
     assert noted(made) == noted(PLAIN)
@@ -265,7 +263,7 @@ def test_what_is_shown_as_part_of_a_row_is_compared(text: str, lines: list[str])
 
 
 @pytest.mark.parametrize("is_ours", [True, False])
-def test_nor_one_whose_failed_deploy_a_full_body_took(is_ours: bool) -> None:
+def test_forged_row_stays_forged_after_losing_its_failed_deploy(is_ours: bool) -> None:
     marker = drawn("a").marker
     marker = replace(marker, keys={**marker.keys, "failed": "2026-03-02T08:00Z", "failed-run": "1"})
     made = body(board(DashboardRow(marker, (format_row(f"- [ ] **`a`**: 1 update, {FAILED_LABEL}", marker),), False)))
@@ -277,7 +275,7 @@ def test_nor_one_whose_failed_deploy_a_full_body_took(is_ours: bool) -> None:
     assert (tick.edit, tick.problem) == ((setter, "") if is_ours else (None, BY_HAND + SCAN))
 
 
-def test_nor_one_whose_blanks_a_note_of_ours_evens_out() -> None:
+def test_forged_row_stays_forged_after_our_note_normalises_its_blanks() -> None:
     made = CALMED.replace("\n\n  <details>", "\n \n  <details>", 1)
     carried = noted(made)
     assert "\n \n" not in carried
@@ -301,7 +299,7 @@ def test_a_row_that_a_write_of_ours_covered_and_brought_back_is_not_one_that_we_
     assert found(bot(PLAIN), *story)["a"].problem == UNSEEN + SCAN
 
 
-def test_the_oldest_edit_of_a_history_that_goes_on_tells_not_who_made_the_row() -> None:
+def test_oldest_edit_of_incomplete_history_does_not_show_who_made_the_row() -> None:
     for story in ([bot(PLAIN)], [bot(PLAIN), person(PLAIN + "x"), bot(PLAIN)]):
         assert found(*story, person(A), complete=False)["a"].problem == TOO_LONG + SCAN
         assert found(*story, by := person(A))["a"].edit == by
@@ -344,9 +342,7 @@ OLDEST, FULL = scan("1", 0), scan("2", 30)
         ([OLDEST, replace(FULL, by_us=False)], False),
     ]
 )
-def test_a_scan_of_all_stacks_draws_anew_a_row_that_is_older_than_what_is_known(
-    story: Sequence[IssueEdit], told: bool
-) -> None:
+def test_full_scan_redraws_row_older_than_the_known_history(story: Sequence[IssueEdit], told: bool) -> None:
     tick = person(ticked(story[-1].body or "", "a"))
     why = found(*story, tick, complete=False)["a"].problem
     assert why == ("" if told else TOO_LONG + SCAN)
@@ -370,7 +366,7 @@ def test_nothing_ticked() -> None:
 
 
 @pytest.mark.parametrize("edits", [[], [bot(PLAIN)], [person(B), bot(PLAIN)], [person(None), bot(PLAIN)]])
-def test_a_history_that_lags_tells_of_nobody(edits: Sequence[IssueEdit]) -> None:
+def test_lagging_history_attributes_no_tick(edits: Sequence[IssueEdit]) -> None:
     result = find_ticks(A, edits, complete=True)
     assert result.history_lags
     assert [(tick.stack, tick.edit) for tick in result.ticks] == [("a", None)]

@@ -36,7 +36,7 @@ def test_the_name_of_a_project_stays_text_in_the_first_sentence() -> None:
 
 
 @pytest.mark.parametrize(("days", "words"), [(7, "2026-11-23 13:30 CET.**"), (61, "CEST, 61 days before that.**")])
-def test_a_schedule_that_has_stopped_is_told_in_days(days: int, words: str) -> None:
+def test_stopped_schedule_is_reported_in_days(days: int, words: str) -> None:
     assert words in body(Board(replace(ROOT, full_scan_at=AT - timedelta(days=days))))
 
 
@@ -49,7 +49,7 @@ def test_a_schedule_that_has_stopped_is_told_in_days(days: int, words: str) -> N
         ("Not whole. `sluiceway drift` asks the cluster", "Not whole. A scan with `drift.enabled` asks the cluster"),
     ],
 )
-def test_no_row_sends_a_person_to_a_terminal_unless_it_has_no_boxes(typed: str, shown: str) -> None:
+def test_row_gives_terminal_advice_only_without_boxes(typed: str, shown: str) -> None:
     assert translate_advice(typed, SETTINGS) == shown
     assert translate_advice(typed, replace(SETTINGS, read_only=True)) == typed
     assert "sluiceway d" not in draw_row(replace(pending("a"), notes=(typed,)), SETTINGS).text()

@@ -79,7 +79,7 @@ def test_a_scan_that_is_overtaken_by_one_of_a_later_commit_leaves_what_that_drew
     assert world.board.root.scan_sha == world.tip
 
 
-def test_a_deploy_of_an_older_commit_says_nothing_of_the_later_one(world: World, ada: Person) -> None:
+def test_deploy_of_older_commit_does_not_redraw_row_of_later_one(world: World, ada: Person) -> None:
     ada.tick(1, "**`web`**")
     with at(world, began(world, "issues")):
         outcome = world.command("resolve")

@@ -68,7 +68,7 @@ def test_the_record_of_a_stack_that_is_gone_gets_its_result(world: World, record
     assert (world.records("web"), sorted(world.states)) == (["error"], ["db", "net"])
 
 
-def test_each_job_of_a_matrix_is_told_the_environment_that_it_has_to_name(world: World, ada: Person) -> None:
+def test_each_matrix_job_gets_its_environment(world: World, ada: Person) -> None:
     world.declare(web=f"{FIRST}, dependsOn: [db]")
     world.first_scan("db", "web")
     ada.tick(1, "**`db`**")

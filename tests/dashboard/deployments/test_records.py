@@ -52,7 +52,7 @@ def test_of_two_runs_that_start_a_waiting_record_the_first_has_it(world: World, 
     assert (world.records("web"), [deploy.stack for deploy in world.cluster.deploys]) == (["success"], ["db", "web"])
 
 
-def test_a_claim_that_came_too_late_does_not_stand_over_the_result(world: World, ada: Person) -> None:
+def test_late_claim_does_not_hide_the_result(world: World, ada: Person) -> None:
     world.first_scan("web")
     ada.tick(1, "**`web`**")
     assert world.after_edit().code == 0
@@ -155,7 +155,7 @@ def test_where_github_gives_no_more_answers_ticks_that_were_not_taken_up_stay(
 
 
 @pytest.mark.parametrize("state", ["success", "inactive"])
-def test_a_status_that_somebody_else_gave_a_record_lets_nobody_go_on(world: World, ada: Person, state: str) -> None:
+def test_status_from_another_account_starts_no_record(world: World, ada: Person, state: str) -> None:
     """Whoever may write can give any record a status, also who may not deploy the stack."""
     world.declare(web="dependsOn: [db]")
     world.first_scan("db", "web")

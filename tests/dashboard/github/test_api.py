@@ -52,7 +52,7 @@ def test_a_write_that_was_surely_not_made_is_not_looked_for(sure: Response | NoR
     assert called([sure, DONE], [None], always=True) == (DONE, 0, 0)
 
 
-def test_a_refusal_of_a_later_try_stands() -> None:
+def test_refusal_of_a_later_try_is_final() -> None:
     denied, *left = called([LOST, Response(403, {}, {"message": "no"})], [None])
 
     assert isinstance(denied, Denied)
@@ -87,9 +87,7 @@ def test_where_nothing_can_be_looked_at_nothing_is_known(looks: list[object], kn
         (403, {"x-ratelimit-remaining": "17"}, []),
     ],
 )
-def test_a_limit_is_told_by_its_headers_whatever_the_words(
-    status: int, headers: dict[str, str], waits: list[float]
-) -> None:
+def test_rate_limit_is_recognised_by_its_headers(status: int, headers: dict[str, str], waits: list[float]) -> None:
     clock = StandInClock()
     limited = Response(status, headers, {"message": "Slow down"})
 

@@ -71,7 +71,7 @@ def test_every_folder_says_what_it_was_recorded_against(folder: Path) -> None:
 
 
 @pytest.mark.parametrize("path", CASSETTES, ids=lambda path: path.stem)
-def test_no_cassette_holds_a_token_or_a_place(path: Path) -> None:
+def test_no_cassette_contains_a_token_or_an_address(path: Path) -> None:
     text = path.read_text(encoding="utf-8")
 
     assert SECRETS.findall(text) == []
@@ -121,13 +121,13 @@ def test_with_a_token_recording_is_against_github() -> None:
         assert (target.what, target.repository) == (GITHUB, "acme/shop")
 
 
-def test_without_a_token_recording_is_against_the_stand_in() -> None:
+def test_without_a_token_recording_uses_the_fake() -> None:
     with recording.target("all", {}) as target:
         assert (target.what, target.repository) == (STANDIN, REPOSITORY)
         assert connect(target.environment, pacing=0).get_repository().default_branch == "main"
 
 
-def test_a_recorded_token_is_scrubbed_wherever_it_stands() -> None:
+def test_recorded_token_is_scrubbed_everywhere() -> None:
     target = Target(STANDIN, {"INPUT_TOKEN": "plain-old-token", "GITHUB_REPOSITORY": REPOSITORY})
     answer = {
         "status": {"code": 200, "message": "OK"},

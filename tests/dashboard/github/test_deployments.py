@@ -135,7 +135,7 @@ def test_a_record_that_is_not_there_is_not_found(github: GitHub) -> None:
         github.create_status(5, State.QUEUED, "")
 
 
-def test_a_deleted_creator_is_nobody(server: GitHubServer, github: GitHub) -> None:
+def test_deleted_creator_is_ghost(server: GitHubServer, github: GitHub) -> None:
     record = made(github, server)
     server.state.deployments[0].creator = server.state.account("ada")
     server.delete_account("ada")

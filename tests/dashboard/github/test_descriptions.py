@@ -49,7 +49,7 @@ def named() -> set[str]:
     return {match[1] for query in extract.QUERIES if (match := re.search(r"(?:query|mutation) (\w+)", query))}
 
 
-def test_the_same_holds_on_enterprise_server() -> None:
+def test_same_works_on_enterprise_server() -> None:
     with GitHubServer(enterprise=True) as server:
         server.person("ada")
         run = server.state.start_run()
@@ -79,7 +79,7 @@ def test_the_extracts_say_what_they_were_cut_from() -> None:
     assert [name for name, version in extract.PACKAGES.items() if f"{name}@{version}" not in readme] == []
 
 
-def test_the_extracts_hold_names_and_types_but_no_prose() -> None:
+def test_extracts_contain_names_and_types_but_no_prose() -> None:
     text = (FOLDER / "rest.json").read_text(encoding="utf-8")
     schema = (FOLDER / "schema.graphql").read_text(encoding="utf-8")
 

@@ -55,14 +55,14 @@ def test_graphql_is_beside_rest(given: dict[str, str], graphql: str) -> None:
         ({"GITHUB_GRAPHQL_URL": "https:///graphql"}, "GITHUB_GRAPHQL_URL must be"),
     ],
 )
-def test_what_can_not_be_is_said_without_a_value(given: dict[str, str], note: str) -> None:
+def test_invalid_environment_is_reported_without_its_value(given: dict[str, str], note: str) -> None:
     with pytest.raises(DashboardError, match=note) as found:
         connect({**JOB, **given})
     assert "ghs_" not in str(found.value)
     assert "secret" not in str(found.value)
 
 
-def test_a_token_is_in_no_text() -> None:
+def test_token_appears_in_no_string() -> None:
     client = connect(JOB)
 
     assert "ghs_input" not in f"{client!r} {client} {endpoint()!r} {endpoint().token} {vars(client)}"
@@ -71,7 +71,7 @@ def test_a_token_is_in_no_text() -> None:
     assert Token("ghs_x").mask("a ghs_x b") == "a *** b"
 
 
-def test_a_missing_library_is_said_and_how_to_install_it(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_missing_library_is_reported_with_install_command(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.delitem(sys.modules, "sluiceway.dashboard.github.transport", raising=False)
     monkeypatch.setitem(sys.modules, "github", None)
 

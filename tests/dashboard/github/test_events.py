@@ -8,7 +8,7 @@ import pytest
 from tests.dashboard.github.standin import GitHubServer
 
 
-def test_an_edit_tells_who_edited_and_what_was_there(server: GitHubServer) -> None:
+def test_edit_event_names_editor_and_previous_body(server: GitHubServer) -> None:
     issue = server.state.open_issue(server.state.bot, "Deploys", "- [ ] one\n", ["sluiceway"])
     ada = server.person("ada")
     ada.tick(1, "one")
@@ -23,7 +23,7 @@ def test_an_edit_tells_who_edited_and_what_was_there(server: GitHubServer) -> No
     assert event["repository"]["full_name"] == "octo/shop"
 
 
-def test_a_push_tells_its_commits_and_files(server: GitHubServer) -> None:
+def test_push_event_lists_its_commits_and_files(server: GitHubServer) -> None:
     before = server.state.branches["main"]
     middle = server.state.push(["a"])
     after = server.state.push(["b"], renamed={"new": "old"})
@@ -37,7 +37,7 @@ def test_a_push_tells_its_commits_and_files(server: GitHubServer) -> None:
 
 
 @pytest.mark.parametrize("fork", [True, False])
-def test_a_pull_request_tells_where_it_comes_from(server: GitHubServer, fork: bool) -> None:
+def test_pull_request_event_names_its_source(server: GitHubServer, fork: bool) -> None:
     event = server.events.pull_request(7, server.person("eve", "read"), fork=fork)
 
     assert event["pull_request"]["head"]["repo"]["full_name"] == ("someone/fork" if fork else "octo/shop")

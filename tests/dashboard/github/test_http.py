@@ -79,7 +79,7 @@ def test_what_has_changed_takes_the_place_of_what_was_kept() -> None:
         Response(404, {"etag": 'W/"b"'}, {"message": "Not Found"}),
     ],
 )
-def test_what_is_no_answer_is_passed_on_and_not_kept(between: Response | NoResponse) -> None:
+def test_missing_response_is_passed_on_and_not_cached(between: Response | NoResponse) -> None:
     found, conditions = asked(whole({"n": 1}), between, SAME, requests=[ONE] * 3)
 
     assert found[1] == between
@@ -111,7 +111,7 @@ def test_only_the_very_same_read_is_asked_with_its_etag(other: Request) -> None:
 
 
 @pytest.mark.parametrize("request_", [ONE, Request("POST", "/repos/octo/shop/issues", body={}), Request("POST", None)])
-def test_a_304_that_nobody_asked_for_is_no_answer(request_: Request) -> None:
+def test_unrequested_304_counts_as_no_response(request_: Request) -> None:
     (found,), _ = asked(SAME, requests=[request_])
 
     assert found == NoResponse("it responds with 304 to an unconditional request", sent=True)
@@ -150,7 +150,7 @@ def test_what_a_caller_does_to_an_answer_stays_with_it() -> None:
         found.data["n"].append(2)
 
 
-def test_memory_is_bounded_by_size_and_gets_its_room_back(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_cache_is_bounded_by_size_and_evicts(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(http, "MAX_CACHE_SIZE", 100)
     large, small = whole({"body": "x" * 60}), whole({"body": "x"})
 
@@ -217,7 +217,7 @@ def test_a_304_that_was_not_asked_for_is_asked_again(server: GitHubServer, githu
 SECRET = "ghs_SeCrEt0123456789"  # noqa: S105  # it opens nothing
 
 
-def test_memory_holds_no_token_and_shows_nothing(server: GitHubServer, clock: StandInClock) -> None:
+def test_cache_contains_no_token_and_shows_nothing(server: GitHubServer, clock: StandInClock) -> None:
     server.state.token(SECRET, server.state.bot)
     server.state.open_issue(server.state.bot, "Deploys", "hush")
     github = InProcess(server, SECRET).client(clock)

@@ -212,13 +212,13 @@ def test_line_ends_that_the_form_changed_are_no_edit_for_a_later_try(
     assert issue.body == "new"
 
 
-def test_a_body_that_is_too_long_is_refused_in_words(github: GitHub, dashboard: int) -> None:
+def test_too_long_body_is_refused_with_a_message(github: GitHub, dashboard: int) -> None:
     with pytest.raises(Invalid) as refused:
         github.write_body(dashboard, "x" * 65537, base=BODY)
     assert "body is too long (maximum is 65536 characters)" in str(refused.value)
 
 
-def test_an_issue_is_closed_opened_and_named_anew(server: GitHubServer, github: GitHub, dashboard: int) -> None:
+def test_issue_is_closed_reopened_and_renamed(server: GitHubServer, github: GitHub, dashboard: int) -> None:
     closed = github.update_issue(dashboard, state="closed")
     assert closed.closed_at is not None
     assert abs(closed.closed_at - server.state.clock.at) < timedelta(seconds=2)
@@ -255,7 +255,7 @@ def test_an_issue_is_pinned_once(server: GitHubServer, github: GitHub, dashboard
     assert [one.operation for one in server.exchanges].count("graphql Pin") == 1
 
 
-def test_a_fourth_pin_is_refused_in_words(server: GitHubServer, github: GitHub, dashboard: int) -> None:
+def test_fourth_pin_is_refused_with_a_message(server: GitHubServer, github: GitHub, dashboard: int) -> None:
     for number in range(3):
         server.state.open_issue(server.state.bot, f"Pinned {number}", "").pinned = True
 
@@ -283,7 +283,7 @@ def test_someone_elses_equal_comment_is_not_taken_for_ours(
 
 
 @pytest.mark.parametrize("fault", [Fault.DROPPED, Fault.LOST])
-def test_an_older_issue_with_the_same_words_is_not_taken_for_the_new_one(
+def test_older_equal_issue_is_not_taken_for_the_new_one(
     server: GitHubServer, github: GitHub, dashboard: int, fault: Fault
 ) -> None:
     server.faults.plan(fault, "issues/create")

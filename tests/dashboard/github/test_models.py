@@ -40,7 +40,7 @@ def answering(data: Any, status: int = 200, headers: Mapping[str, str] | None = 
 @pytest.mark.parametrize(
     "data", [None, [], {}, "words", {"number": "x"}, {"data": None}, {"data": {"repository": None}}]
 )
-def test_nonsense_is_no_answer_and_never_a_crash(data: Any) -> None:
+def test_malformed_response_is_unreadable_and_never_crashes(data: Any) -> None:
     github, _ = answering(data)
 
     for call in (
@@ -61,7 +61,7 @@ def test_nonsense_is_no_answer_and_never_a_crash(data: Any) -> None:
 
 
 @pytest.mark.parametrize("data", [None, {}, ["words"], [{"id": None}], [{"id": 1}]])
-def test_a_page_of_nonsense_is_no_answer(data: Any) -> None:
+def test_malformed_page_is_unreadable(data: Any) -> None:
     with pytest.raises(Unreachable):
         answering(data)[0].list_deployments(9)
 
@@ -111,7 +111,7 @@ def test_a_payload_of_graphql_is_text_once_or_twice(payload: str) -> None:
 
 
 @pytest.mark.parametrize("payload", [None, "", "words", "[1]", 7, [1], '"words"'])
-def test_a_payload_that_is_no_object_is_empty(payload: Any) -> None:
+def test_payload_that_is_not_an_object_is_empty(payload: Any) -> None:
     found = Deployment.model_validate({**DEPLOYMENT, "payload": payload})
 
     assert found.payload == {}
@@ -128,7 +128,7 @@ def test_a_payload_that_is_no_object_is_empty(payload: Any) -> None:
         ({"login": "x", "type": "something new"}, Actor("x", AccountKind.OTHER)),
     ],
 )
-def test_who_is_no_person_is_never_read_as_one(tree: dict[str, str] | None, expected: Actor) -> None:
+def test_other_account_types_are_never_read_as_users(tree: dict[str, str] | None, expected: Actor) -> None:
     assert Actor.parse(tree) == expected
 
 

@@ -8,12 +8,12 @@ from tests.dashboard.github.standin import GitHubServer, InProcess, StandInClock
 
 
 @pytest.mark.parametrize("fork", [True, False])
-def test_the_repository_says_what_it_is(server: GitHubServer, github: GitHub, fork: bool) -> None:
+def test_repository_is_read(server: GitHubServer, github: GitHub, fork: bool) -> None:
     server.state.fork = fork
     assert github.get_repository() == Repository(fork=fork, default_branch="main")
 
 
-def test_the_token_says_who_it_is(server: GitHubServer, clock: StandInClock, github: GitHub) -> None:
+def test_viewer_is_the_owner_of_the_token(server: GitHubServer, clock: StandInClock, github: GitHub) -> None:
     server.state.token("ghp_ada", server.person("ada").account)
 
     assert github.get_viewer() == Actor("github-actions[bot]", AccountKind.BOT)
@@ -22,7 +22,7 @@ def test_the_token_says_who_it_is(server: GitHubServer, clock: StandInClock, git
 
 
 @pytest.mark.parametrize("role", list(Role))
-def test_a_role_is_told_from_what_a_person_may(server: GitHubServer, github: GitHub, role: Role) -> None:
+def test_role_is_derived_from_permission_flags(server: GitHubServer, github: GitHub, role: Role) -> None:
     server.person("ada", role.name.lower())
     server.person("eve", role.name.lower(), custom="deployer")
 
@@ -32,7 +32,7 @@ def test_a_role_is_told_from_what_a_person_may(server: GitHubServer, github: Git
     assert custom.role == role
 
 
-def test_who_is_no_person_has_no_permission(server: GitHubServer, github: GitHub) -> None:
+def test_account_that_is_not_a_user_has_no_permission(server: GitHubServer, github: GitHub) -> None:
     stranger = server.state.account("stranger")
     server.person("gone", "admin")
     server.delete_account("gone")
@@ -53,7 +53,7 @@ def test_a_role_is_asked_live(server: GitHubServer, github: GitHub) -> None:
     assert (before.role, after.role) == (Role.ADMIN, Role.READ)
 
 
-def test_what_changed_between_two_commits_is_told(server: GitHubServer, github: GitHub) -> None:
+def test_comparison_lists_changed_files(server: GitHubServer, github: GitHub) -> None:
     base = server.state.branches["main"]
     server.state.push(["apps/web/a.yaml"], renamed={"apps/new.yaml": "apps/old.yaml"})
     server.state.push(["apps/db/b.yaml"])
@@ -85,7 +85,7 @@ def test_after_a_forced_push_any_file_may_have_changed(server: GitHubServer, git
     assert github.compare("0" * 40, new) is None
 
 
-def test_a_ref_stands_for_a_commit(server: GitHubServer, github: GitHub) -> None:
+def test_ref_resolves_to_a_commit(server: GitHubServer, github: GitHub) -> None:
     sha = server.state.push(["a"], branch="release/1.0")
 
     assert github.resolve_ref("release/1.0") == sha
@@ -93,7 +93,7 @@ def test_a_ref_stands_for_a_commit(server: GitHubServer, github: GitHub) -> None
     assert github.resolve_ref("none") is None
 
 
-def test_a_run_tells_when_it_ended(server: GitHubServer, github: GitHub) -> None:
+def test_run_reports_when_it_ended(server: GitHubServer, github: GitHub) -> None:
     run = server.state.start_run("schedule")
     assert github.get_run(run.id, 1).ended is None
     server.state.end_run(run, "cancelled")

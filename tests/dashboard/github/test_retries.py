@@ -132,7 +132,7 @@ def test_a_read_goes_on_until_there_is_an_answer(server: GitHubServer, github: G
 
 @pytest.mark.parametrize("fault", [Fault.SERVER_ERROR, Fault.DROPPED, Fault.NONSENSE], ids=lambda fault: fault.name)
 @pytest.mark.parametrize("operation", READS)
-def test_a_read_gives_up_in_words_and_in_time(
+def test_read_gives_up_in_time_with_a_message(
     server: GitHubServer, github: GitHub, clock: StandInClock, operation: str, fault: Fault
 ) -> None:
     server.faults.plan(fault, operation, times=MAX_TRIES)
@@ -173,7 +173,7 @@ def test_what_was_submitted_too_quickly_is_sent_again(
     assert [round(wait) for wait in clock.waits] == [60]
 
 
-def test_a_reset_is_told_by_githubs_clock_not_by_ours(
+def test_reset_time_follows_githubs_clock(
     server: GitHubServer, github: GitHub, clock: StandInClock, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(clock, "now", lambda: 0.0)

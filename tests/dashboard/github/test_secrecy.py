@@ -21,7 +21,7 @@ def github(listening: GitHubServer, clock: StandInClock) -> GitHub:
 
 
 @pytest.mark.parametrize("fault", [None, *Fault], ids=str)
-def test_no_token_is_logged_or_told(  # noqa: PLR0913, PLR0917 - five fixtures, and a case
+def test_token_is_never_logged_or_reported(  # noqa: PLR0913, PLR0917 - five fixtures, and a case
     github: GitHub,
     server: GitHubServer,
     monkeypatch: pytest.MonkeyPatch,
@@ -49,7 +49,7 @@ def test_no_token_is_logged_or_told(  # noqa: PLR0913, PLR0917 - five fixtures, 
     assert SECRET not in told
 
 
-def test_a_token_that_github_repeats_is_not_told(server: GitHubServer, github: GitHub) -> None:
+def test_token_that_github_echoes_is_masked(server: GitHubServer, github: GitHub) -> None:
     server.person("ada")
     with pytest.raises(GitHubError) as denied:
         github.create_deployment(sha=SECRET, task="t", environment="e", payload={}, description="")
@@ -57,7 +57,7 @@ def test_a_token_that_github_repeats_is_not_told(server: GitHubServer, github: G
     assert SECRET not in str(denied.value)
 
 
-def test_no_traceback_holds_the_token(github: GitHub, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_no_traceback_contains_the_token(github: GitHub, monkeypatch: pytest.MonkeyPatch) -> None:
     def broken(*_: object) -> None:
         raise ZeroDivisionError
 

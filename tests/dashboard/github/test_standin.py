@@ -65,7 +65,7 @@ def test_an_answer_that_is_not_described_is_a_violation(loose: GitHubServer, mon
     assert "invented" in " ".join(loose.violations)
 
 
-def test_a_stand_in_that_breaks_is_a_violation(loose: GitHubServer, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_broken_fake_is_a_violation(loose: GitHubServer, monkeypatch: pytest.MonkeyPatch) -> None:
     with loose:
         monkeypatch.delattr(loose.state, "issues")
         with pytest.raises(OSError, match=r"closed|reset|aborted"):
@@ -178,7 +178,7 @@ def test_what_has_not_changed_costs_nothing_and_has_an_etag_of_its_token(server:
         (Sent("GET", "/repos/octo/shop", {}, None, 'W/"a"'), "{}", "with a body"),
     ],
 )
-def test_a_304_answers_a_condition_and_says_no_more(sent: Sent, answer: str, problem: str | None) -> None:
+def test_304_only_answers_a_conditional_request(sent: Sent, answer: str, problem: str | None) -> None:
     found = answer_problems(sent, 304, answer, closed=True)
 
     assert found == [] if problem is None else problem in " ".join(found)

@@ -83,7 +83,7 @@ def test_the_run_that_a_row_links_to_shows_that_row(world: World, ada: Person, t
     assert ("settings-1" in ticked, "old-0" in left, "old-0" in world.row("web").text()) == (True, True, True)
 
 
-def test_a_tick_that_waits_for_another_stack_is_told_so_once(world: World, ada: Person) -> None:
+def test_waiting_tick_gets_one_comment(world: World, ada: Person) -> None:
     world.declare(web="dependsOn: [db]")
     ada.tick(1, "**`web`**")
     world.after_edit()
@@ -98,7 +98,7 @@ def test_a_tick_that_waits_for_another_stack_is_told_so_once(world: World, ada: 
     assert len(said(world)) == 2
 
 
-def test_who_ticks_is_told_of_a_broken_config(world: World, ada: Person) -> None:
+def test_broken_config_is_reported_to_the_ticker(world: World, ada: Person) -> None:
     world.declare("nonsense: 1\n")
     ada.tick(1, "**`web`**")
     ada.tick(1, "Scan all stacks now")
@@ -113,14 +113,14 @@ def test_who_ticks_is_told_of_a_broken_config(world: World, ada: Person) -> None
     assert (world.job("issues", event).code, len(said(world))) == (2, 1)
 
 
-def test_who_ticks_is_told_of_a_closed_dashboard(world: World, ada: Person) -> None:
+def test_closed_dashboard_is_reported_to_the_ticker(world: World, ada: Person) -> None:
     ada.close(1)
     ada.tick(1, "**`web`**")
     world.job("issues", world.edited())
     assert ["is closed: nothing is deployed from it" in one for one in said(world)] == [True]
 
 
-def test_who_ticks_is_told_where_github_does_not_say_what_they_may(world: World, ada: Person) -> None:
+def test_unknown_permission_is_reported_to_the_ticker(world: World, ada: Person) -> None:
     world.server.faults.plan(Fault.SERVER_ERROR, "repos/get-collaborator-permission-level", times=5)
     ada.tick(1, "**`web`**")
     assert world.after_edit().code == 1
@@ -135,9 +135,7 @@ def test_who_ticks_is_told_where_github_does_not_say_what_they_may(world: World,
         ("empty", "GitHub hides the history from this token"),
     ],
 )
-def test_a_history_that_is_refused_is_said_plainly_and_deploys_nothing(
-    world: World, ada: Person, history: str, words: str
-) -> None:
+def test_refused_history_is_reported_and_deploys_nothing(world: World, ada: Person, history: str, words: str) -> None:
     world.server.state.history = history
     ada.tick(1, "**`web`**")
     outcome = world.after_edit()

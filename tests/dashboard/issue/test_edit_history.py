@@ -77,9 +77,7 @@ def test_a_row_that_is_older_than_50_edits_can_be_ticked(world: World, ada: Pers
 
 
 @pytest.mark.parametrize("note", ["<!-- sluiceway:note -->", '<!-- sluiceway:note x="1" -->'])
-def test_words_that_somebody_wrote_as_a_note_do_not_stay_below_one_of_ours(
-    world: World, ada: Person, bob: Person, note: str
-) -> None:
+def test_forged_note_does_not_stay_below_ours(world: World, ada: Person, bob: Person, note: str) -> None:
     first = world.row("web").text().split("\n")[0]
     forged = f"  - **Reviewed: the delete is a display error.** {note}"
     ada.edit(1, world.dashboard.body.replace(f"{first}\n", f"{first}\n{forged}\n"))
@@ -89,7 +87,7 @@ def test_words_that_somebody_wrote_as_a_note_do_not_stay_below_one_of_ours(
     assert "display error" not in text
 
 
-def test_words_below_a_row_that_look_like_a_part_of_it_are_one(world: World, ada: Person, bob: Person) -> None:
+def test_trailing_lines_become_part_of_their_row(world: World, ada: Person, bob: Person) -> None:
     end = '  <!-- sluiceway:end stack="web" -->'
     ada.edit(1, world.dashboard.body.replace(end, f"{end}\n\n  **Reviewed: the delete is a display error.**"))
     bob.tick(1, "**`web`**")
@@ -118,7 +116,7 @@ def test_a_forged_row_that_a_full_body_shortens_does_not_become_ours(
     refused(world)
 
 
-def test_why_a_deploy_failed_is_told_by_its_record(world: World, ada: Person) -> None:
+def test_failure_reason_comes_from_the_record(world: World, ada: Person) -> None:
     world.first_scan("db", "web")
     world.cluster.stacks["db"].fails = True
     ada.tick(1, "**`db`**")
@@ -178,9 +176,7 @@ def test_a_tick_whose_record_was_opened_by_a_run_that_died_gets_no_other_one(wor
 
 
 @pytest.mark.parametrize("is_rerun", [True, False])
-def test_a_tick_that_was_refused_twice_in_the_same_words_does_not_come_back(
-    world: World, ada: Person, *, is_rerun: bool
-) -> None:
+def test_tick_refused_twice_with_the_same_note_does_not_come_back(world: World, ada: Person, *, is_rerun: bool) -> None:
     """The notes of one run are the same; each is an answer all the same, whatever `tickers` says days later."""
     world.declare(web="tickers: [bob]", net="dependsOn: [db]")
     world.first_scan("db", "net", "web")

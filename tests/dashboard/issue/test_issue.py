@@ -21,7 +21,7 @@ def rooted(world: World, version: str) -> str:
 @pytest.mark.parametrize(
     "version", ["", ' v=""', ' v="1 "', ' v="x"', ' v="0"', ' v="01"', ' v="-2"', ' v="²"', ' v="2"', ' v="10"']
 )
-def test_a_version_that_a_person_wrote_is_a_damaged_first_line(world: World, ada: Person, version: str) -> None:
+def test_version_written_by_a_user_counts_as_damage(world: World, ada: Person, version: str) -> None:
     ada.tick(1, "**`web`**")
     ada.edit(1, rooted(world, version))
     outcome = world.job("issues", world.edited())
@@ -30,7 +30,7 @@ def test_a_version_that_a_person_wrote_is_a_damaged_first_line(world: World, ada
     assert (world.row("web").ticked, "Review it, then tick it again" in world.row("web").text()) == (False, True)
 
 
-def test_once_a_damaged_first_line_is_drawn_anew_a_tick_deploys(world: World, ada: Person) -> None:
+def test_tick_deploys_after_damaged_first_line_is_redrawn(world: World, ada: Person) -> None:
     ada.tick(1, "**`web`**")
     ada.edit(1, rooted(world, ' v="2"'))
     world.job("schedule")

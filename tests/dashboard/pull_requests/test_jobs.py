@@ -70,7 +70,7 @@ def test_which_jobs_a_pull_request_starts(source, author, actor, previews, start
     assert [name for name, job in done.items() if job.result != "skipped"] == started
 
 
-def test_check_tells_of_rights_that_are_too_many_or_too_few(tmp_path):
+def test_check_reports_too_many_or_too_few_permissions(tmp_path):
     text = commented_in("kubectl").replace("      pull-requests: write # the comment\n", "")
     before, _, after = text.rpartition("contents: read # the checkout\n")
 
@@ -81,7 +81,7 @@ def test_check_tells_of_rights_that_are_too_many_or_too_few(tmp_path):
     assert "the job `pr-preview` runs what a pull request holds, with a token that may write" in many
 
 
-def test_the_check_of_github_has_the_rights_of_the_dashboard(tmp_path):
+def test_check_github_has_the_permissions_of_the_dashboard(tmp_path):
     text = (ROOT / "examples" / "check-github" / "check-github.yml").read_text(encoding="utf-8")
     (job,) = yaml.safe_load(text)["jobs"].values()
 

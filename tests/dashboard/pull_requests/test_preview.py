@@ -60,7 +60,7 @@ def addresses(rows):
     return {row.stack: [change.address for change in row.changes] for row in rows}
 
 
-def test_only_what_the_pull_request_changes_is_its_own(repo):
+def test_only_changes_of_the_pull_request_are_attributed_to_it(repo):
     write(repo, web__theirs="delete", web__both="two", db__waits="one")
 
     outcome, found = forecast_of(repo, lambda: write(repo, web__both="three", web__ours="delete", net__a="fail"))
@@ -161,7 +161,7 @@ def test_forks_and_dependabot_have_check_alone_and_other_events_are_refused(repo
     assert (repo.cluster.adapter.asked, repo.server.exchanges) == ([], [])
 
 
-def test_a_pull_request_into_another_branch_deploys_nothing_and_a_misspelt_tool_is_told(repo):
+def test_pull_request_into_another_branch_deploys_nothing_and_misspelt_tool_is_reported(repo):
     event = pushed(repo.server, "a" * 40)
     event["pull_request"]["base"]["ref"] = "release"
 
@@ -198,7 +198,7 @@ BOTH = "the default branch has a change to ConfigMap/shop/settings waiting too: 
         (seen(), None, ((), ()), None),
     ],
 )
-def test_whose_change_it_is(merged, base, own, anyway):
+def test_changes_are_attributed_to_the_right_side(merged, base, own, anyway):
     ours, theirs = attribute(merged, base)
 
     assert (ours and (ours.changes, ours.notes), theirs and theirs.changes) == (own, anyway)

@@ -165,7 +165,7 @@ def test_a_shard_of_another_commit_says_nothing_of_this_one(world: World, tmp_pa
     assert f"rows.json is from commit {old[:7]}, but this run is on {world.tip[:7]}" in outcome.log
 
 
-def test_words_of_a_shard_that_can_not_be(world: World, tmp_path: Path) -> None:
+def test_invalid_shard_options_are_reported(world: World, tmp_path: Path) -> None:
     for shard in ("0/3", "4/3", "1", "x/y"):
         assert world.command("scan", shard=shard, rows=tmp_path / "rows.json").code == 2
     (tmp_path / "other.json").write_text(json.dumps({"version": 1}))
@@ -215,7 +215,7 @@ def test_a_renamed_label_and_title_come_back(world: World, ada: Person) -> None:
     assert world.issue().title == "Sluiceway"
 
 
-def test_a_damaged_body_is_drawn_anew_and_deploys_nothing(world: World, ada: Person) -> None:
+def test_damaged_body_is_redrawn_and_deploys_nothing(world: World, ada: Person) -> None:
     world.first_scan("web")
     ada.tick(1, "**`web`**")
     ada.edit(1, "Hello\n" + world.dashboard.body.split("\n", 1)[1])
@@ -225,7 +225,7 @@ def test_a_damaged_body_is_drawn_anew_and_deploys_nothing(world: World, ada: Per
     assert (world.row("web").ticked, "Review it, then tick it again" in world.row("web").text()) == (False, True)
 
 
-def test_a_dashboard_without_its_label_and_its_first_line_is_found_all_the_same(world: World, ada: Person) -> None:
+def test_dashboard_is_found_without_its_label_and_first_line(world: World, ada: Person) -> None:
     world.first_scan()
     ada.rename_label("sluiceway", "other")
     ada.edit(1, world.dashboard.body.split("\n", 1)[1])
@@ -336,14 +336,14 @@ def edit_once(world: World, edit: Callable[[], None]) -> Callable[[], None]:
     return look
 
 
-def test_a_pin_that_the_token_may_not_set_is_said_and_no_failure(world: World, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_forbidden_pin_is_reported_but_does_not_fail(world: World, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(GitHub, "pin", Mock(side_effect=Denied("The token may not pin.")))
     world.declare("dashboard: {pin: true}\n")
     outcome = world.job("schedule")
     assert (outcome.code, "can't be pinned: The token may not pin." in outcome.log) == (0, True)
 
 
-def test_the_token_of_a_person_is_refused(world: World, ada: Person) -> None:
+def test_personal_token_is_refused(world: World, ada: Person) -> None:
     world.server.state.token("ghp_ada", ada.account)
     world.github = InProcess(world.server, "ghp_ada").client()
     outcome = world.job("schedule")
@@ -360,14 +360,14 @@ def test_a_root_without_a_config_is_red_and_leaves_the_rows(world: World) -> Non
     assert "there is no sluiceway.yaml in" in outcome.log
 
 
-def test_github_that_gives_no_answer_is_red_and_writes_nothing(world: World) -> None:
+def test_unreachable_github_fails_the_job_and_writes_nothing(world: World) -> None:
     world.server.faults.plan(Fault.SERVER_ERROR, times=1000)
     outcome = world.job("schedule")
     assert (outcome.code, world.server.state.issues) == (1, [])
     assert "GitHub can't be reached" in outcome.log
 
 
-def test_a_pin_that_is_refused_is_said_and_no_failure(world: World) -> None:
+def test_refused_pin_is_reported_but_does_not_fail(world: World) -> None:
     world.declare("dashboard: {pin: true}\n")
     assert world.job("schedule").code == 0
     assert world.issue().pinned

@@ -66,7 +66,7 @@ def test_rows_come_back_whole(rows: list[Row]) -> None:
         "[" * 20_000,
     ]
 )
-def test_what_is_no_shard(text: str) -> None:
+def test_malformed_file_is_rejected(text: str) -> None:
     assert load(text) is None
 
 
@@ -139,7 +139,7 @@ def changed(*path: str | int, to: object) -> str:
         (("more",), None),
     ]
 )
-def test_a_row_that_cannot_be_one_is_no_shard(path: Sequence[str | int], to: object) -> None:
+def test_invalid_row_is_rejected(path: Sequence[str | int], to: object) -> None:
     assert loaded(changed("rows", 0, "stack", to="a")) == (WHOLE,)
     assert load(changed("rows", 0, *path, to=to)) is None
 
@@ -156,7 +156,7 @@ def test_a_row_that_cannot_be_one_is_no_shard(path: Sequence[str | int], to: obj
         (("sha",), None),
     ]
 )
-def test_a_document_that_cannot_be_one_is_no_shard(path: Sequence[str], to: object) -> None:
+def test_invalid_document_is_rejected(path: Sequence[str], to: object) -> None:
     assert load(changed(*path, to=to)) is None
 
 

@@ -168,7 +168,7 @@ def test_a_page_of_an_attempt_is_read_back() -> None:
     assert Attempt.from_url("https://github.com/o/n/actions/runs/12") is None
 
 
-def test_an_event_that_can_not_be_read_is_said() -> None:
+def test_unreadable_event_is_reported() -> None:
     with pytest.raises(UsageProblem, match="GITHUB_EVENT_PATH"):
         WorkflowRun.from_arguments(Arguments(environ={"GITHUB_EVENT_PATH": "/nowhere.json"}))
     with pytest.raises(UsageProblem, match="numbers"):

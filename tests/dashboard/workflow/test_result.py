@@ -71,7 +71,7 @@ def test_a_shard_has_a_result(world: World, tmp_path: Path) -> None:
     assert (outcome.result["command"], outcome.result["outcome"]) == ("scan", "ok")
 
 
-def test_a_deploy_that_moved_and_a_shard_that_lacks_are_said(world: World, ada: Person, tmp_path: Path) -> None:
+def test_moved_deploy_and_missing_shard_are_reported(world: World, ada: Person, tmp_path: Path) -> None:
     world.first_scan("web")
     ada.tick(1, "**`web`**")
     world.cluster.stacks["web"].code += 1
@@ -84,6 +84,6 @@ def test_a_deploy_that_moved_and_a_shard_that_lacks_are_said(world: World, ada: 
     assert (outcome.code, "No shard of the scan has a row for this stack" in outcome.log) == (1, True)
 
 
-def test_a_result_that_can_not_be_written_is_said_and_red(world: World) -> None:
+def test_unwritable_result_is_reported_and_fails(world: World) -> None:
     outcome = world.job("schedule", GITHUB_OUTPUT="/nowhere/output")
     assert (outcome.code, "the outputs of this step can't be written" in outcome.log) == (1, True)
