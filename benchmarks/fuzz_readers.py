@@ -20,7 +20,7 @@ from sluiceway.adapters.errors import UnreadableOutput
 from sluiceway.adapters.helm import errors as helm_failures
 from sluiceway.adapters.helm import manifests, release
 from sluiceway.adapters.helm.chart import charts, semver
-from sluiceway.adapters.helm.chart.charts import Unread
+from sluiceway.adapters.helm.chart.yaml_files import Unread
 from sluiceway.adapters.helm.diff_plugin import structured
 from sluiceway.adapters.helm.diff_plugin import text as helm_diff
 from sluiceway.adapters.helm.diff_plugin.names import resolve

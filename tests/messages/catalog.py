@@ -26,7 +26,7 @@ CASES = Path(__file__).with_name("cases.yaml")
 
 PROBLEMS = (
     "adapters/helm/chart/check.py",
-    "adapters/helm/chart/charts.py",
+    "adapters/helm/chart/yaml_files.py",
     "adapters/helm/options.py",
     "adapters/kubectl/manifests/paths.py",
     "adapters/opentofu/code/checks.py",

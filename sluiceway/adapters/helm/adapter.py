@@ -42,7 +42,7 @@ class HelmAdapter(BuiltInAdapter):
         """Return the files that the release reads and that SOPS encrypted, and time limits that contradict."""
         from sluiceway.adapters.encrypted_files import as_check_problems
         from sluiceway.adapters.helm.chart.encrypted import in_stack
-        from sluiceway.adapters.helm.time_limit import contradictions
+        from sluiceway.adapters.helm.deploy.time_limit import contradictions
 
         return [*as_check_problems(in_stack(stack, root)), *contradictions(stack)]
 

@@ -14,9 +14,9 @@ from sluiceway.adapters.helm.ignore_differences import by_address, set_up
 from sluiceway.adapters.helm.live.forecast import Forecast, forecast
 from sluiceway.adapters.helm.post_renderer import IgnoredFields
 from sluiceway.adapters.helm.preview.notes import deploy_notes
-from sluiceway.adapters.helm.preview.plan import seals
 from sluiceway.adapters.helm.preview.readings import ReleaseReadings, with_live
 from sluiceway.adapters.helm.preview.row import HelmPreview
+from sluiceway.adapters.helm.preview.seals import seals
 from sluiceway.adapters.kubernetes.edits import as_drift
 from sluiceway.adapters.kubernetes.helm_ownership import HELM_MANAGER
 from sluiceway.adapters.kubernetes.wording import describe_fields

@@ -9,7 +9,7 @@ import pytest
 from sluiceway.adapters.helm import manifests
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.deploy.preflight import check_cluster
-from sluiceway.adapters.helm.hooks import HookEffects, Hooks
+from sluiceway.adapters.helm.hooks.effects import HookEffects, Hooks
 from sluiceway.adapters.helm.live.lookup import ClusterState, revision_ref
 from sluiceway.adapters.helm.manifests import BEFORE, FAILED, HOOK, HOOK_DELETE, SUCCEEDED, ChartManifest
 from sluiceway.adapters.helm.preview.plan import HelmPlan

@@ -6,7 +6,7 @@ from pathlib import Path
 
 from sluiceway.adapters.base import FileProblem
 from sluiceway.adapters.helm.chart import charts
-from sluiceway.adapters.helm.chart.charts import Unread, mapping_in, no_yaml, text_of
+from sluiceway.adapters.helm.chart.yaml_files import Unread, mapping_in, no_yaml, text_of
 from sluiceway.adapters.helm.target import is_local
 from sluiceway.model.stacks import Stack
 from sluiceway.repo_files import is_inside, relative_to_root

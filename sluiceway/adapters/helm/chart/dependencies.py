@@ -11,7 +11,8 @@ from pathlib import Path
 from typing import Any
 
 from sluiceway.adapters.helm.chart import charts, semver
-from sluiceway.adapters.helm.chart.charts import LARGEST_MIB, Dependency
+from sluiceway.adapters.helm.chart.charts import Dependency
+from sluiceway.adapters.helm.chart.yaml_files import LARGEST_MIB
 from sluiceway.adapters.kubernetes import goyaml
 from sluiceway.model.reasons import Reason
 

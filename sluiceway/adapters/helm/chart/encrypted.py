@@ -6,7 +6,7 @@ from contextlib import suppress
 from pathlib import Path
 
 from sluiceway.adapters.encrypted_files import display_path, find_encrypted_files, read_if_encrypted
-from sluiceway.adapters.helm.chart import charts, values
+from sluiceway.adapters.helm.chart import charts, values, yaml_files
 from sluiceway.adapters.helm.manifests import ChartManifest
 from sluiceway.adapters.kubernetes import ciphertext
 from sluiceway.model import sops
@@ -77,7 +77,7 @@ def _with_subcharts(root: Path, local_charts: Iterable[str]) -> Iterator[Path]:
 
 
 def _read_by(template: Path, chart: Path, root: Path) -> Iterator[Path]:
-    content = charts.text_of(template, root)
+    content = yaml_files.text_of(template, root)
     if (
         not isinstance(content, str)
         or ciphertext.ALLOW_ANNOTATION in content

@@ -10,7 +10,7 @@ from pathlib import Path
 from sluiceway.adapters.base import Proposal
 from sluiceway.adapters.encrypted_files import display_path, explain_left_out, read_if_encrypted
 from sluiceway.adapters.helm.chart import charts, encrypted
-from sluiceway.adapters.helm.chart.charts import Unread, mapping_of
+from sluiceway.adapters.helm.chart.yaml_files import Unread, mapping_of
 from sluiceway.adapters.layout import (
     UNINSTALLER_REASON,
     find_sample_directory,

@@ -7,7 +7,8 @@ from pathlib import Path
 from typing import Any
 
 from sluiceway.adapters.base import Workplace
-from sluiceway.adapters.helm.chart.charts import Chart, Unread, mapping_in, text_of
+from sluiceway.adapters.helm.chart.charts import Chart
+from sluiceway.adapters.helm.chart.yaml_files import Unread, mapping_in, text_of
 from sluiceway.adapters.helm.target import HelmTarget
 from sluiceway.adapters.kubernetes import goyaml
 from sluiceway.adapters.kubernetes.secrets import go_number_spellings

@@ -4,20 +4,16 @@ Helm prints no render with an object of such a kind, but it writes one to files.
 cluster or be told of further kinds, never both: so there are renders of each sort, which are merged.
 """
 
-import json
 import re
 import shutil
-from collections import Counter
 from collections.abc import Callable
-from typing import Any, NamedTuple
 
 from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.helm import manifests
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.commands import Capabilities, RenderMode
-from sluiceway.adapters.helm.manifests import Document, Key
+from sluiceway.adapters.helm.crds.merge import merge_renders
 from sluiceway.model.reasons import Reason, unreadable
-from sluiceway.model.trees import is_same_tree
 from sluiceway.processes import Outcome
 
 _MARK = "# File of the render: "
@@ -31,8 +27,6 @@ metadata: {name: served, annotations: {helm.sh/hook: test}}
 data:
   served: {{ .Capabilities.KubeVersion.Version }} {{ .Capabilities.APIVersions | sortAlpha | join " " }}
 """
-
-_ABSENT = object()
 
 
 def capabilities(client: HelmClient, mode: RenderMode) -> Capabilities | Reason | None:
@@ -110,65 +104,3 @@ def _files(
     return {
         name: text.removesuffix("\n") for name, text in zip(parts[1::2], parts[2::2], strict=True)
     }
-
-
-class _Part(NamedTuple):
-    """The documents of one render that name the same objects, and those objects."""
-
-    documents: list[Document]
-    trees: list[Any]
-
-    @property
-    def origin(self) -> tuple[str, ...]:
-        """The template and the kinds: what stays of objects whose names the chart draws."""
-        return (self.documents[0].source, *(str(tree.get("kind")) for tree in self.trees))
-
-
-def merge_renders(asking: str, before: str, after: str) -> str:
-    """Return ``asking`` with the changes from ``before`` to ``after``, which are renders without a cluster.
-
-    Where ``asking`` is not as ``before``, it counts: the chart has that from the cluster, or by chance.
-    """
-    try:
-        sides = [_parts(printed) for printed in (asking, before, after)]
-    except manifests.UnreadableManifest:
-        return asking
-    texts: list[str] = []
-    named = sides[0] | sides[2]
-    drawn = Counter(part.origin for keys, part in sides[1].items() if keys not in named)
-    for keys in named:
-        ours, old, new = (side.get(keys, _Part([], [])) for side in sides)
-        # no new object, only another name
-        if not ours.documents and not old.documents and drawn[new.origin]:
-            drawn[new.origin] -= 1
-            continue
-        trees = _merged(ours.trees, old.trees, new.trees)
-        whole = next((part for part in (ours, new) if is_same_tree(part.trees, trees)), None)
-        if whole is not None:
-            texts += (document.text for document in whole.documents)
-        else:
-            texts += (
-                f"# Source: {ours.documents[0].source}\n{json.dumps(it, ensure_ascii=False)}\n"
-                for it in trees
-            )
-    return "".join(f"---\n{text}" for text in texts)
-
-
-def _parts(printed: str) -> dict[tuple[Key, ...], _Part]:
-    parts: dict[tuple[Key, ...], _Part] = {}
-    for document in manifests.split(printed):
-        items = manifests.read(document.text, "")
-        part = parts.setdefault(tuple(item.key for item in items), _Part([], []))
-        part.documents.append(document)
-        part.trees.extend(item.tree for item in items)
-    return parts
-
-
-def _merged(ours: Any, old: Any, new: Any) -> Any:
-    sides = (ours, old, new)
-    if all(isinstance(side, dict) for side in sides):
-        fields = {key: _merged(*(side.get(key, _ABSENT) for side in sides)) for key in ours | new}
-        return {key: node for key, node in fields.items() if node is not _ABSENT}
-    if all(isinstance(side, list) and len(side) == len(ours) for side in sides):
-        return list(map(_merged, *sides))
-    return new if ours is old or is_same_tree(ours, old) else ours

@@ -7,14 +7,14 @@ from dataclasses import dataclass, field, replace
 from typing import Any
 
 from sluiceway.adapters.exits import succeeded
-from sluiceway.adapters.helm import release, rollback
+from sluiceway.adapters.helm import recovery, release
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.errors import State, state_of
 from sluiceway.adapters.helm.live import lookup
+from sluiceway.adapters.helm.live.claims import claims_of
 from sluiceway.adapters.helm.live.forecast import not_arrived
 from sluiceway.adapters.helm.live.lookup import (
     ClusterState,
-    claims_of,
     has_namespace,
     key_ref,
     namespace_ref,
@@ -92,7 +92,7 @@ def result_of(
 
 def _state(client: HelmClient, history: History) -> str:
     if history.blocks:
-        return rollback.blocked(client, history, release.read_revision(client)).text.removesuffix(
+        return recovery.blocked(client, history, release.read_revision(client)).text.removesuffix(
             "."
         )
     revision = f" (revision {history.last})" if history.states else ""
@@ -143,7 +143,7 @@ def _went_through(
         )
     # a later one is somebody else's
     if after.history.blocks and after.history.last == before.history.last + 1:
-        reason = rollback.blocked(client, after.history, release.read_revision(client))
+        reason = recovery.blocked(client, after.history, release.read_revision(client))
         return Failure(
             replace(reason, what=f"helm ended well, but {reason.what}"),
             deployed.notes,

@@ -11,6 +11,7 @@ from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.commands import CRDS_MADE
 from sluiceway.adapters.helm.deploy.preflight import check_cluster, other_render
 from sluiceway.adapters.helm.deploy.result import NOTHING, read_state, result_of
+from sluiceway.adapters.helm.deploy.time_limit import StepTimeout, Undo, step_timeout
 from sluiceway.adapters.helm.deploy.waiting import (
     read_before,
     wait_deadline,
@@ -24,7 +25,6 @@ from sluiceway.adapters.helm.manifests import ChartManifest
 from sluiceway.adapters.helm.post_renderer import IgnoredFields
 from sluiceway.adapters.helm.preview.plan import HelmPlan, rollback_objection
 from sluiceway.adapters.helm.preview.readings import ReleaseReadings
-from sluiceway.adapters.helm.time_limit import StepTimeout, Undo, step_timeout
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Deployed, Failure
 from sluiceway.processes import Command

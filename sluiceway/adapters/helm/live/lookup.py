@@ -2,27 +2,21 @@
 
 import json
 import re
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from typing import Any
 
 from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.helm.client import HelmClient
-from sluiceway.adapters.helm.manifests import ChartManifest
 from sluiceway.adapters.helm.target import HelmTarget
 from sluiceway.adapters.kubernetes.digests import FALLBACK_NAMESPACE, KEY_CONFIG_MAP
 from sluiceway.adapters.kubernetes.goscalars import JSON
 from sluiceway.adapters.kubernetes.objects import (
     LiveObject,
     ObjectRef,
-    as_list,
-    as_mapping,
-    as_string,
     format_namespaced_name,
 )
 from sluiceway.adapters.kubernetes.secrets import secret_spellings
 from sluiceway.model.reasons import Reason, unreadable
-from sluiceway.model.trees import get_at_path
 from sluiceway.processes import Outcome
 
 # A hook, which helm holds against no schema and no owner. `lookup` fails for a kind that is not served. Helm reads what
@@ -63,8 +57,6 @@ _FOUND = re.compile(r"^    (\{.*)$", re.MULTILINE)
 _LINE = re.compile(r"live/templates/live\.yaml:([0-9]{1,9}):")
 _FORBIDDEN = re.compile(r'error calling lookup: \S{1,320} "[^\n]{1,253}" is forbidden: ')
 _DOING = "helm template of the chart that reads live objects"
-
-_MOST_REPLICAS = 100
 
 FALLBACK_KEY = ObjectRef("v1", "ConfigMap", FALLBACK_NAMESPACE, KEY_CONFIG_MAP)
 """The key of approvals for an install, if the release's namespace is not there yet."""
@@ -186,50 +178,6 @@ def _found(
     return ClusterState(
         objects, frozenset(named for named, tree in trees.items() if tree is None), denied
     )
-
-
-def claims_of(rendered: Iterable[ChartManifest]) -> Iterator[ObjectRef]:
-    """Yield the volume claims that the StatefulSets among some objects create. They are in no release."""
-    for live in (item.object for item in _stateful_sets(rendered).values()):
-        spec = as_mapping(live.tree.get("spec"))
-        first, count = (
-            _number(as_mapping(spec.get("ordinals")).get("start"), 0),
-            _number(spec.get("replicas"), 1),
-        )
-        for template in as_list(spec.get("volumeClaimTemplates")):
-            name = as_string(as_mapping(as_mapping(template).get("metadata")).get("name"))
-            for number in range(first, first + min(count, _MOST_REPLICAS)):
-                yield ObjectRef(
-                    "v1",
-                    "PersistentVolumeClaim",
-                    live.namespace,
-                    f"{name}-{live.name}-{number}",
-                )
-
-
-def deleted_claims(
-    before: Iterable[ChartManifest], after: Iterable[ChartManifest]
-) -> Iterator[ObjectRef]:
-    """Yield the claims that the cluster deletes when a release goes from one of these to the other."""
-    later = _stateful_sets(after)
-    for address, old in _stateful_sets(before).items():
-        new = later.get(address)
-        policy = (
-            "spec",
-            "persistentVolumeClaimRetentionPolicy",
-            "whenScaled" if new else "whenDeleted",
-        )
-        if get_at_path((new or old).tree, policy) == "Delete":
-            staying = set(claims_of([new] if new else []))
-            yield from (claim for claim in claims_of([old]) if claim not in staying)
-
-
-def _stateful_sets(rendered: Iterable[ChartManifest]) -> dict[str, ChartManifest]:
-    return {item.address: item for item in rendered if item.group_kind == ("apps", "StatefulSet")}
-
-
-def _number(node: Any, default: int) -> int:
-    return node if type(node) is int else default
 
 
 def namespace_ref(target: HelmTarget) -> ObjectRef:

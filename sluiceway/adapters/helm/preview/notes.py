@@ -7,7 +7,7 @@ from sluiceway.adapters.helm import rollback
 from sluiceway.adapters.helm.chart.values import documents_of
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.comparison import comparable
-from sluiceway.adapters.helm.hooks import skipped
+from sluiceway.adapters.helm.hooks.effects import skipped
 from sluiceway.adapters.helm.live import lookup
 from sluiceway.adapters.helm.live.forecast import Forecast
 from sluiceway.adapters.helm.live.lookup import ClusterState, has_namespace, key_ref, namespace_ref

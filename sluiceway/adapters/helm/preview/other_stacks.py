@@ -6,7 +6,7 @@ from sluiceway.adapters.helm import versions
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.commands import Capabilities, RenderMode
 from sluiceway.adapters.helm.crds import unserved
-from sluiceway.adapters.helm.live.forecast import deleted_live_objects, keep_or_delete
+from sluiceway.adapters.helm.live.ownership import deleted_live_objects, keep_or_delete
 from sluiceway.adapters.helm.preview.readings import ReleaseReadings
 from sluiceway.adapters.kubernetes.neighbours import (
     HELM,

@@ -5,15 +5,16 @@ from dataclasses import dataclass, field, replace
 from functools import cache
 
 from sluiceway.adapters.exits import succeeded
-from sluiceway.adapters.helm import manifests, old_recordings, rollback
+from sluiceway.adapters.helm import manifests, old_recordings, recovery
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.commands import PLAIN, RenderMode
 from sluiceway.adapters.helm.comparison import ManifestDiff, compare
 from sluiceway.adapters.helm.crds import custom_objects
 from sluiceway.adapters.helm.crds.directory import Crds
-from sluiceway.adapters.helm.hooks import Hooks
+from sluiceway.adapters.helm.hooks.effects import Hooks
 from sluiceway.adapters.helm.live import lookup
-from sluiceway.adapters.helm.live.lookup import ClusterState, deleted_claims, key_ref, revision_ref
+from sluiceway.adapters.helm.live.claims import deleted_claims
+from sluiceway.adapters.helm.live.lookup import ClusterState, key_ref, revision_ref
 from sluiceway.adapters.helm.manifests import ANY, ChartManifest, Event
 from sluiceway.adapters.helm.preview.jobs import JobReport, report_on_jobs, start_reading_jobs
 from sluiceway.adapters.helm.preview.refusals import (
@@ -36,7 +37,7 @@ from sluiceway.adapters.helm.release import (
 from sluiceway.adapters.helm.render import template
 from sluiceway.adapters.helm.render.random_values import DrawnValues
 from sluiceway.adapters.helm.render.revisions import may_hide_revision
-from sluiceway.adapters.helm.render.template import SecondRender
+from sluiceway.adapters.helm.render.second_render import SecondRender
 from sluiceway.adapters.kubernetes.objects import ObjectRef
 from sluiceway.model.reasons import Reason
 from sluiceway.processes import Outcome, Running
@@ -145,7 +146,7 @@ def with_live(client: HelmClient, readings: ReleaseReadings) -> ReleaseReadings 
     )
     if isinstance(live, Reason):
         return live
-    return rollback.unread_revision(client.target, readings.history, live) or replace(
+    return recovery.unread_revision(client.target, readings.history, live) or replace(
         readings, live=live
     )
 
@@ -174,7 +175,7 @@ def _revisions(client: HelmClient, stored: Outcome) -> ReleaseReadings | Reason:
     if isinstance(history, Reason):
         return history
     if history.blocks:
-        return rollback.blocked(client, history, last)
+        return recovery.blocked(client, history, last)
     if history.state == UNINSTALLED:
         return ReleaseReadings(release=last, history=history)
     deployed = history.newest(DEPLOYED)

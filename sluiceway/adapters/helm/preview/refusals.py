@@ -1,12 +1,7 @@
 """Reasons for which a preview fails, where helm would fail only in the deploy, or would say less."""
 
-import base64
-import os
-import zlib
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable
 from dataclasses import replace
-from fnmatch import fnmatchcase
-from pathlib import Path
 
 from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.helm import versions
@@ -14,11 +9,10 @@ from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.commands import Capabilities, RenderMode
 from sluiceway.adapters.helm.comparison import ManifestDiff, compare, duplicates
 from sluiceway.adapters.helm.crds import unserved
-from sluiceway.adapters.helm.errors import ERRORS
-from sluiceway.adapters.helm.hooks import foreign_objects
+from sluiceway.adapters.helm.hooks.ownership import foreign_objects
 from sluiceway.adapters.helm.live import lookup
-from sluiceway.adapters.helm.live.forecast import ownership_refusal
 from sluiceway.adapters.helm.live.lookup import ClusterState
+from sluiceway.adapters.helm.live.ownership import ownership_refusal
 from sluiceway.adapters.helm.manifests import ChartManifest
 from sluiceway.adapters.helm.target import HelmTarget
 from sluiceway.adapters.kubernetes import goyaml
@@ -33,11 +27,6 @@ from sluiceway.model.text import join_names
 from sluiceway.processes import Outcome, Running
 
 _LONGEST_VERSION = 128
-_ROOM = 1024 * 1024 * 3 // 4
-"""What fits when it is packed: helm stores that as base64."""
-_SURELY = _ROOM * 11 // 10
-"""Helm's packer is another one than ours."""
-_NOT_AS_FILES = ("/charts", "/Chart.*", "/values.yaml", "/requirements.*", "templates/.?*")
 
 
 def rendered_twice(items: Iterable[ChartManifest]) -> Reason | None:
@@ -150,70 +139,6 @@ def other_version(client: HelmClient, asked: Running | None) -> Reason | None:
         f"the version {stated} of {client.target.chart} is not there: helm takes {named} in its place",
         "State the version that is there in options.version.",
         names={"chart": client.target.chart, "version": stated, "found": named},
-    )
-
-
-def too_large(client: HelmClient) -> Reason | None:
-    """Return the reason where a chart's files surely exceed the 1 MiB of the Secret in which helm stores them."""
-    if not client.target.is_local:
-        return None
-    chart = client.chart_directory
-    try:
-        files = dict(_stored_files(chart, "", _ignore_rules(chart)))
-        if sum(files.values()) < _ROOM or not _too_much([chart / name for name in files]):
-            return None
-    except (OSError, UnicodeError):
-        return None
-    outcome = client.run(client.commands.unless_sql())
-    if not succeeded(outcome) or not outcome.stdout:
-        return None
-    known, largest = ERRORS["release-too-large"], max(files, key=files.__getitem__)
-    what = known.format_what()
-    if largest.isprintable():
-        what += f"; the largest is {largest}"
-    return Reason("preparation-failed", what, known.format_next_step(), id=known.id)
-
-
-def _ignore_rules(chart: Path) -> list[str]:
-    """Return patterns that match at least what helm leaves out: everything, where a rule is not a plain one."""
-    file = chart / ".helmignore"
-    lines = map(
-        str.strip, file.read_text(encoding="utf-8-sig").split("\n") if file.is_file() else ()
-    )
-    rules = [line.removesuffix("/") for line in lines if line and not line.startswith("#")]
-    return (
-        ["*"]
-        if any(sign in rule for rule in rules for sign in "!^\\")
-        else [*rules, *_NOT_AS_FILES]
-    )
-
-
-def _stored_files(chart: Path, below: str, rules: Sequence[str]) -> Iterator[tuple[str, int]]:
-    """Yield name and size of the files, in helm's order. No link is followed."""
-    for entry in sorted(os.scandir(chart / below), key=lambda entry: entry.name):
-        name = below + entry.name
-        if any(
-            fnmatchcase(name if "/" in rule else entry.name, rule.removeprefix("/"))
-            for rule in rules
-        ):
-            continue
-        if entry.is_dir(follow_symlinks=False):
-            yield from _stored_files(chart, f"{name}/", rules)
-        elif entry.is_file(follow_symlinks=False):
-            yield name, entry.stat().st_size
-
-
-def _too_much(files: Sequence[Path]) -> bool:
-    """Pack them as helm does; first in the quick way, which is enough to see that most fit."""
-    return all(
-        _packed(files, level) > _SURELY for level in (zlib.Z_BEST_SPEED, zlib.Z_BEST_COMPRESSION)
-    )
-
-
-def _packed(files: Sequence[Path], level: int) -> int:
-    packer = zlib.compressobj(level)
-    return sum(len(packer.compress(base64.b64encode(file.read_bytes()))) for file in files) + len(
-        packer.flush()
     )
 
 

@@ -15,9 +15,11 @@ from sluiceway.adapters.helm.live.forecast import Forecast, forecast
 from sluiceway.adapters.helm.manifests import ANY, ChartManifest
 from sluiceway.adapters.helm.preview.notes import deploy_notes, only_stored_hooks, row_notes
 from sluiceway.adapters.helm.preview.other_stacks import check_deletes
-from sluiceway.adapters.helm.preview.plan import HelmPlan, deleted_objects, other_seals, seals
+from sluiceway.adapters.helm.preview.plan import HelmPlan
 from sluiceway.adapters.helm.preview.readings import ReleaseReadings, read_all, with_live
-from sluiceway.adapters.helm.preview.refusals import too_large, unserved_version
+from sluiceway.adapters.helm.preview.refusals import unserved_version
+from sluiceway.adapters.helm.preview.release_size import too_large
+from sluiceway.adapters.helm.preview.seals import deleted_objects, other_seals, seals
 from sluiceway.adapters.helm.release import RELEASE, Release
 from sluiceway.adapters.kubernetes import object_changes
 from sluiceway.adapters.kubernetes.digests import cluster_digest

@@ -8,7 +8,7 @@ from io import BytesIO
 from pathlib import Path, PurePosixPath
 
 from sluiceway.adapters.helm.chart import charts, values
-from sluiceway.adapters.helm.chart.charts import LARGEST_MIB, Unread
+from sluiceway.adapters.helm.chart.yaml_files import LARGEST_MIB, Unread
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.kubernetes.digests import canonical_json
 from sluiceway.repo_files import is_inside, read_regular_file, relative_to_root

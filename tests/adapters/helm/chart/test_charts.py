@@ -3,7 +3,8 @@ from pathlib import Path
 
 import pytest
 
-from sluiceway.adapters.helm.chart.charts import LARGEST_MIB, Chart, Unread, read, tree
+from sluiceway.adapters.helm.chart.charts import Chart, read, tree
+from sluiceway.adapters.helm.chart.yaml_files import LARGEST_MIB, Unread
 
 
 @pytest.fixture

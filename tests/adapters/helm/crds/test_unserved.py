@@ -1,6 +1,6 @@
 """What new kinds change of a chart, carried over to the render that asked the cluster."""
 
-from sluiceway.adapters.helm.crds.unserved import merge_renders
+from sluiceway.adapters.helm.crds.merge import merge_renders
 from sluiceway.adapters.helm.manifests import read
 from tests.adapters.helm.made import Tree, config, manifest
 from tests.strategies import for_each

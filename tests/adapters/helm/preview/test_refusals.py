@@ -7,7 +7,7 @@ import pytest
 
 from sluiceway.adapters.base import Preview
 from sluiceway.adapters.helm.client import HelmClient
-from sluiceway.adapters.helm.preview import refusals
+from sluiceway.adapters.helm.preview import release_size
 from sluiceway.model.results import Failure
 from sluiceway.processes import Outcome
 from tests.adapters.helm.answering import exited, printed, world
@@ -20,8 +20,8 @@ NOISE = hashlib.shake_128().digest(9_000)
 
 @pytest.fixture
 def _little_room(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(refusals, "_ROOM", refusals._ROOM // 100)
-    monkeypatch.setattr(refusals, "_SURELY", refusals._SURELY // 100)
+    monkeypatch.setattr(release_size, "_ROOM", release_size._ROOM // 100)
+    monkeypatch.setattr(release_size, "_SURELY", release_size._SURELY // 100)
 
 
 def size_refusal(root: Path, files: dict[str, bytes], listed: Outcome | None = None) -> str:
@@ -29,7 +29,7 @@ def size_refusal(root: Path, files: dict[str, bytes], listed: Outcome | None = N
     for name, content in files.items():
         (place.directory / "web" / name).parent.mkdir(exist_ok=True)
         (place.directory / "web" / name).write_bytes(content)
-    reason = refusals.too_large(HelmClient.at(place))
+    reason = release_size.too_large(HelmClient.at(place))
     return reason.what if reason else ""
 
 

@@ -16,7 +16,7 @@ from sluiceway.adapters.helm.manifests import MARK
 from sluiceway.adapters.helm.preview.readings import ReleaseReadings
 from sluiceway.adapters.helm.render import inputs
 from sluiceway.adapters.helm.render.random_values import DrawnValues, between
-from sluiceway.adapters.helm.render.template import SecondRender
+from sluiceway.adapters.helm.render.second_render import SecondRender
 from sluiceway.adapters.kubernetes.objects import ObjectRef
 from sluiceway.model.reasons import Reason
 from tests.adapters.helm.answering import printed, world

@@ -14,7 +14,7 @@ from sluiceway.adapters.helm.manifests import MARK
 from sluiceway.adapters.helm.render import inputs
 from sluiceway.adapters.helm.render.random_values import DrawnValues
 from sluiceway.adapters.helm.render.revisions import may_hide_revision
-from sluiceway.adapters.helm.render.template import SecondRender
+from sluiceway.adapters.helm.render.second_render import SecondRender
 from sluiceway.processes import Outcome
 from tests.adapters.helm.answering import exited, printed, world
 from tests.adapters.helm.made import Tree, config, made, manifest

@@ -5,8 +5,8 @@ from pathlib import Path
 
 import pytest
 
+from sluiceway.adapters.helm.deploy.time_limit import Undo, contradictions, step_timeout
 from sluiceway.adapters.helm.deploy.upgrade import deploy
-from sluiceway.adapters.helm.time_limit import Undo, contradictions, step_timeout
 from sluiceway.model.stacks import Stack
 from tests.adapters.helm.answering import OPTIONS
 from tests.adapters.helm.deploy.test_upgrade import at, plan

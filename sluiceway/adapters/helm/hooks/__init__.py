@@ -1,0 +1,1 @@
+"""Hooks: what a deploy runs, and who owns the objects that they replace."""
