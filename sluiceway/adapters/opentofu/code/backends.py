@@ -1,6 +1,8 @@
-"""Where a stack's state is, told from its files: two stacks that share one turn each other's objects into their own.
+"""Reads a stack's backend settings and workspace, which together say where its state is stored.
 
-The files are asked, not ``init``, because the other stack may be one that this job does not work on.
+The settings come from the ``backend`` or ``cloud`` block and from ``-backend-config`` flags. A
+backend is partial if a required setting is in neither. OpenTofu also allows variables and locals
+in the block.
 """
 
 import hashlib
@@ -8,27 +10,41 @@ import os
 import re
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, replace
+from functools import cached_property
 
 from sluiceway.adapters.base import Workplace
-from sluiceway.adapters.opentofu.code.hcl import Expression, Quoted
-from sluiceway.adapters.opentofu.code.modules import Module, settings_in
+from sluiceway.adapters.opentofu.code.evaluator import collect_definitions
+from sluiceway.adapters.opentofu.code.hcl import Expression, Quoted, is_single_string
+from sluiceway.adapters.opentofu.code.modules import Module, read_settings
 from sluiceway.adapters.opentofu.code.variables import parse_cli_args, read_assignments
 from sluiceway.adapters.opentofu.tools import TOOLS
 from sluiceway.model.results import Failure
 from sluiceway.model.stacks import Stack
 
-_PLACES = {
-    "s3": "bucket key workspace_key_prefix endpoint endpoints $AWS_ENDPOINT_URL $AWS_ENDPOINT_URL_S3 $AWS_S3_ENDPOINT",
-    "gcs": "bucket prefix storage_custom_endpoint",
-    "azurerm": "storage_account_name container_name key environment",
-    "http": "address $TF_HTTP_ADDRESS",
-    "consul": "address datacenter path $CONSUL_HTTP_ADDR",
-    "pg": "conn_str schema_name table_name $PG_CONN_STR $PG_SCHEMA_NAME $PG_TABLE_NAME $PGHOST $PGPORT $PGDATABASE",
-    "cloud": "hostname organization name $TF_CLOUD_HOSTNAME $TF_CLOUD_ORGANIZATION",
-}
-"""The settings and variables that say where a backend keeps a state. Of any other backend all of them count."""
+LOCATION_SETTINGS = {
+    "s3": (
+        "bucket", "key", "workspace_key_prefix", "endpoint", "endpoints",
+        "$AWS_ENDPOINT_URL", "$AWS_ENDPOINT_URL_S3", "$AWS_S3_ENDPOINT",
+    ),
+    "gcs": ("bucket", "prefix", "storage_custom_endpoint"),
+    "azurerm": ("storage_account_name", "container_name", "key", "environment"),
+    "http": ("address", "$TF_HTTP_ADDRESS"),
+    "consul": ("address", "datacenter", "path", "$CONSUL_HTTP_ADDR"),
+    "pg": (
+        "conn_str", "schema_name", "table_name",
+        "$PG_CONN_STR", "$PG_SCHEMA_NAME", "$PG_TABLE_NAME", "$PGHOST", "$PGPORT", "$PGDATABASE",
+    ),
+    "cloud": ("hostname", "organization", "name", "$TF_CLOUD_HOSTNAME", "$TF_CLOUD_ORGANIZATION"),
+}  # fmt: skip
+"""The settings and environment variables (with ``$``) that locate a state, by type of backend."""
 
-_REQUIRED = {
+_GENERIC_LOCATION_SETTINGS = (
+    "path", "workspace_dir", "name", "organization", "bucket", "key", "prefix",
+)  # fmt: skip
+
+# The settings without which a backend can't locate a state. Regions and credentials are not
+# checked, because they can come from too many sources.
+_REQUIRED_SETTINGS = {
     "s3": ("bucket", "key"),
     "gcs": ("bucket",),
     "azurerm": ("storage_account_name", "container_name", "key"),
@@ -41,86 +57,13 @@ _REQUIRED = {
     "remote": ("organization",),
     "cloud": ("organization",),
 }
-"""The settings without which a backend has no place for a state. Regions and credentials have too many sources."""
-_FROM_ENVIRONMENT = {"http": "TF_HTTP_ADDRESS", "cloud": "TF_CLOUD_ORGANIZATION"}
-"""The variables that can stand in for a backend's only required setting."""
+# The environment variables that can replace a backend's only required setting.
+_FALLBACK_VARIABLES = {"http": "TF_HTTP_ADDRESS", "cloud": "TF_CLOUD_ORGANIZATION"}
 
 _REFERENCE = re.compile(r"\b(?:var|local)\.[\w-]+")
-_INTERPOLATED = re.compile(r"\$\{\s*+((?:var|local)\.[\w-]++)\s*+\}")
-_DEEPEST = 8
-_LONGEST = 4096
-"""How many references are followed one behind the other, and how long a text may get by that."""
-
-
-@dataclass(frozen=True, slots=True)
-class PartialBackend:
-    """A backend of type ``kind`` that is not given the required settings in ``missing``."""
-
-    kind: str
-    missing: tuple[str, ...]
-
-    @property
-    def description(self) -> str:
-        """What is missing, as a clause."""
-        *others, last = self.missing
-        block = "cloud block" if self.kind == "cloud" else f"{self.kind} backend"
-        return f"the {block} lacks {', '.join(others)}{' and ' if others else ''}{last}"
-
-    @property
-    def variable(self) -> str:
-        """The environment variable that can complete the backend."""
-        return _FROM_ENVIRONMENT.get(self.kind, "TF_CLI_ARGS_init")
-
-    @property
-    def remedy(self) -> str:
-        """How to complete the backend in the repo's files, as a clause."""
-        if self.kind == "cloud":  # it takes no -backend-config
-            return "add it to the block"
-        return "complete it with options.backendConfig or options.backendConfigFiles"
-
-
-def partial_backend(
-    stack: Stack, module: Module, environment: Mapping[str, str]
-) -> PartialBackend | None:
-    """Return what the backend lacks after the stack's options and ``environment``; None if nothing, or if unsure."""
-    kind = backend_kind(module)
-    if kind not in _REQUIRED or environment.get(_FROM_ENVIRONMENT.get(kind, "")):
-        return None
-    settings = dict(_settings(stack, module, environment))
-    missing = tuple(name for name in _REQUIRED[kind] if _is_unset(settings.get(name, ())))
-    # A file that can't be read here may hold the rest, and if not, the tool names it.
-    files = [
-        module.directory / name
-        for name in _all_backend_arguments(stack, environment)
-        if "=" not in name
-    ]
-    return PartialBackend(kind, missing) if missing and all(map(os.path.isfile, files)) else None
-
-
-def explain_partial_backend(place: Workplace, failure: Failure) -> Failure:
-    """Add what a partial backend lacks to an unexplained failure of ``init``.
-
-    The tool is asked first: a replay lacks the environment that completed the backend when it was recorded.
-    """
-    reason = failure.reason
-    if reason.kind != "preparation-failed" or reason.exit_code is None or reason.detail is not None:
-        return failure
-    module = Module(place.directory, TOOLS[place.stack.tool].suffixes)
-    if partial := partial_backend(place.stack, module, place.environment):
-        next_step = f"{partial.remedy[0].upper()}{partial.remedy[1:]}, or set {partial.variable} in the job."
-        reason = replace(
-            reason, what=f"{reason.what}, and {partial.description}", next_step=next_step
-        )
-    return replace(failure, reason=reason)
-
-
-def _is_unset(value: Expression) -> bool:
-    return not "".join(value) or (value == ("null",) and not isinstance(value[0], Quoted))
-
-
-def backend_kind(module: Module) -> str:
-    """Return the type of a module's backend; ``cloud`` for a cloud block."""
-    return (*module.backend.labels, module.backend.type)[0] if module.backend else "local"
+_INTERPOLATED_REFERENCE = re.compile(r"\$\{\s*+((?:var|local)\.[\w-]++)\s*+\}")
+_MAX_REFERENCE_DEPTH = 8
+_MAX_SETTING_LENGTH = 4096
 
 
 def get_workspace(stack: Stack, environment: Mapping[str, str]) -> str:
@@ -128,106 +71,207 @@ def get_workspace(stack: Stack, environment: Mapping[str, str]) -> str:
     return stack.options.get("workspace") or environment.get("TF_WORKSPACE") or "default"
 
 
+def get_backend_type(module: Module) -> str:
+    """Return the type of a module's backend, or ``cloud`` for a ``cloud`` block."""
+    backend = module.backend
+    if backend is None:
+        return "local"
+    return backend.labels[0] if backend.labels else backend.type
+
+
 def backend_arguments(stack: Stack) -> list[str]:
-    """Return the values of the stack's ``-backend-config`` flags: its files, then ``key=value``, which wins."""
+    """Return the values of the stack's ``-backend-config`` flags. A later value wins."""
+    files = list(stack.options.get("backendConfigFiles", ()))
     settings = sorted(stack.options.get("backendConfig", {}).items())
-    return [
-        *stack.options.get("backendConfigFiles", ()),
-        *(f"{key}={value}" for key, value in settings),
-    ]
+    return files + [f"{key}={value}" for key, value in settings]
 
 
 def resolve_backend(
     stack: Stack, module: Module, environment: Mapping[str, str]
 ) -> tuple[str, dict[str, str]]:
-    """Return the type of a stack's backend, and its settings as far as they can be worked out."""
-    values = _Values(stack, module, environment)
-    return backend_kind(module), {
-        name: values.settled(value) for name, value in _settings(stack, module, environment)
-    }
+    """Return the type of a stack's backend, and its settings with references resolved."""
+    resolver = _SettingResolver(stack, module, environment)
+    settings = {}
+    for name, expression in _iter_settings(stack, module, environment):
+        settings[name] = resolver.resolve(expression)
+    return get_backend_type(module), settings
 
 
-def describe_state_location(place: Workplace, module: Module) -> str:
-    """Return which state a plan is for: a copy of a state has its lineage, and a key of one's own is the same for all.
+def describe_state_location(workplace: Workplace, module: Module) -> str:
+    """Return the string by which the seal identifies the stack's state.
 
-    Of the backend only what the files say of the place counts, since each job may have its own way in.
+    The seal's key can't do that: a copied state keeps its lineage, and a user's own key is the same
+    for all stacks. Only the settings in the repo's files that locate the state count, because each
+    job may have its own endpoint and credentials.
     """
-    kind, settings = resolve_backend(place.stack, module, {})
-    counted = set(
-        _PLACES.get(kind, "path workspace_dir name organization bucket key prefix").split()
-    ) - {"conn_str"}
-    named = sorted(it for it in settings.items() if it[0] in counted)
-    return ascii((get_workspace(place.stack, place.environment), kind, named))
+    backend_type, settings = resolve_backend(workplace.stack, module, {})
+    names = set(LOCATION_SETTINGS.get(backend_type, _GENERIC_LOCATION_SETTINGS))
+    # A connection string includes credentials.
+    names.discard("conn_str")
+
+    location = sorted((name, value) for name, value in settings.items() if name in names)
+    workspace = get_workspace(workplace.stack, workplace.environment)
+    return ascii((workspace, backend_type, location))
 
 
-def _settings(
+@dataclass(frozen=True, slots=True)
+class PartialBackend:
+    """A backend that lacks the required settings in ``missing``."""
+
+    backend_type: str
+    missing: tuple[str, ...]
+
+    @property
+    def description(self) -> str:
+        """A clause that says what is missing."""
+        block = "cloud block" if self.backend_type == "cloud" else f"{self.backend_type} backend"
+        *others, last = self.missing
+        names = f"{', '.join(others)} and {last}" if others else last
+        return f"the {block} lacks {names}"
+
+    @property
+    def variable(self) -> str:
+        """The environment variable that can complete the backend."""
+        return _FALLBACK_VARIABLES.get(self.backend_type, "TF_CLI_ARGS_init")
+
+    @property
+    def remedy(self) -> str:
+        """A clause that says how to complete the backend in the repo's files."""
+        # A cloud block does not accept -backend-config.
+        if self.backend_type == "cloud":
+            return "add it to the block"
+        return "complete it with options.backendConfig or options.backendConfigFiles"
+
+
+def find_partial_backend(
+    stack: Stack, module: Module, environment: Mapping[str, str]
+) -> PartialBackend | None:
+    """Return what the stack's backend lacks, or None unless it certainly lacks something."""
+    backend_type = get_backend_type(module)
+    if backend_type not in _REQUIRED_SETTINGS:
+        return None
+    if backend_type in _FALLBACK_VARIABLES and environment.get(_FALLBACK_VARIABLES[backend_type]):
+        return None
+
+    settings = dict(_iter_settings(stack, module, environment))
+    required = _REQUIRED_SETTINGS[backend_type]
+    missing = tuple(name for name in required if _is_unset(settings.get(name, ())))
+    if not missing:
+        return None
+
+    # A file that does not exist here may provide the rest in the job. If not, the tool reports it.
+    arguments = _list_all_arguments(stack, environment)
+    files = [module.directory / argument for argument in arguments if "=" not in argument]
+    if not all(map(os.path.isfile, files)):
+        return None
+    return PartialBackend(backend_type, missing)
+
+
+def explain_partial_backend(workplace: Workplace, failure: Failure) -> Failure:
+    """Add the settings that the backend lacks to an unexplained failure of ``init``.
+
+    The backend is not checked before ``init``, because a replay lacks the environment that
+    completed the backend during the recording.
+    """
+    reason = failure.reason
+    if reason.kind != "preparation-failed" or reason.exit_code is None or reason.detail is not None:
+        return failure
+
+    module = Module(workplace.directory, TOOLS[workplace.stack.tool].suffixes)
+    partial = find_partial_backend(workplace.stack, module, workplace.environment)
+    if partial is None:
+        return failure
+
+    remedy = partial.remedy[0].upper() + partial.remedy[1:]
+    explained = replace(
+        reason,
+        what=f"{reason.what}, and {partial.description}",
+        next_step=f"{remedy}, or set {partial.variable} in the job.",
+    )
+    return replace(failure, reason=explained)
+
+
+def _is_unset(value: Expression) -> bool:
+    is_null = value == ("null",) and not is_single_string(value)
+    return is_null or not "".join(value)
+
+
+def _iter_settings(
     stack: Stack, module: Module, environment: Mapping[str, str]
 ) -> Iterator[tuple[str, Expression]]:
-    """Yield the backend's settings; of two with one name the later one counts."""
+    """Yield the backend's settings. A later setting with the same name wins."""
     if module.backend is None:
         return
+
     for name, value in module.backend.all_attributes():
         yield name, value
-        if name == "workspaces":  # a block, which JSON writes as an attribute
+        # In JSON syntax, the block `workspaces { name = … }` is read as one attribute.
+        if name == "workspaces":
             yield "name", value
-    for text in _all_backend_arguments(stack, environment):
-        name, equals, setting = text.partition("=")
-        yield from (
-            [(name, (Quoted(setting),))] if equals else settings_in(module.directory / text).items()
-        )
+
+    for argument in _list_all_arguments(stack, environment):
+        name, equals, text = argument.partition("=")
+        if equals:
+            yield name, (Quoted(text),)
+        else:
+            yield from read_settings(module.directory / argument).items()
 
 
-def _all_backend_arguments(stack: Stack, environment: Mapping[str, str]) -> list[str]:
-    flags = [
-        value
-        for flag, value in parse_cli_args(environment, "TF_CLI_ARGS_init")
-        if flag == "-backend-config" and value
-    ]
-    return [*flags, *backend_arguments(stack)]
+def _list_all_arguments(stack: Stack, environment: Mapping[str, str]) -> list[str]:
+    """Return the ``-backend-config`` values of the environment, followed by the stack's own."""
+    flags = parse_cli_args(environment, "TF_CLI_ARGS_init")
+    arguments = [flag.value for flag in flags if flag.name == "-backend-config" and flag.value]
+    return arguments + backend_arguments(stack)
 
 
-class _Values:
-    """The variables and locals from which OpenTofu may take a backend's settings. They are read when first needed."""
+class _SettingResolver:
+    """Turns a backend setting into a string that can be compared between stacks.
+
+    Unlike ``Evaluator``, it never answers "unknown", which would make different settings look
+    equal. The strings go into the seal, so their format must not change.
+    """
 
     def __init__(self, stack: Stack, module: Module, environment: Mapping[str, str]) -> None:
-        self._stack, self._module, self._environment = stack, module, environment
-        self._known: dict[str, Expression] = {}
-        self._settled: dict[str, str] = {}
+        self._stack = stack
+        self._module = module
+        self._environment = environment
+        self._resolved: dict[str, str] = {}
 
-    def settled(self, value: Expression, depth: int = 0) -> str:
-        """Return the text that an expression gives. Of one that we can't work out: all that it depends on."""
-        text = "".join(value)
-        is_text = len(value) == 1 and isinstance(value[0], Quoted)
-        if not is_text and _REFERENCE.fullmatch(text):
-            return self._named(text, depth)
-        if is_text and "{" not in _INTERPOLATED.sub("", text):
-            return _short(_INTERPOLATED.sub(lambda found: self._named(found[1], depth), text))
-        inputs = [
-            self._named(name, depth)
-            for name in _REFERENCE.findall(" ".join(value).replace(" . ", "."))
-        ]
-        return _short(
-            repr([text, self._stack.path if "(" in text or "path." in text else "", *inputs])
-        )
+    def resolve(self, expression: Expression, depth: int = 0) -> str:
+        """Return the value of a simple expression, or else a description of it and its inputs."""
+        text = "".join(expression)
+        is_string = is_single_string(expression)
+        if not is_string and _REFERENCE.fullmatch(text):
+            return self._resolve_name(text, depth)
 
-    def _named(self, name: str, depth: int) -> str:
-        if not self._known:
-            self._known = {
-                f"var.{key}": it
-                for key, it in read_assignments(self._stack, self._module, self._environment)
-            }
-            for block in self._module.blocks("locals"):
-                self._known |= {f"local.{key}": it for key, it in block.attributes.items()}
-            self._known[""] = ()
-        if name not in self._settled:
-            known = name in self._known and depth < _DEEPEST
-            self._settled[name] = (
-                self.settled(self._known[name], depth + 1)
-                if known
-                else f"{name} of {self._stack.id}"
+        if is_string and "{" not in _INTERPOLATED_REFERENCE.sub("", text):
+            value = _INTERPOLATED_REFERENCE.sub(
+                lambda match: self._resolve_name(match[1], depth), text
             )
-        return self._settled[name]
+            return _hash_if_long(value)
+
+        source_text = " ".join(expression).replace(" . ", ".")
+        inputs = [self._resolve_name(name, depth) for name in _REFERENCE.findall(source_text)]
+        may_depend_on_directory = "(" in text or "path." in text
+        directory = self._stack.path if may_depend_on_directory else ""
+        return _hash_if_long(repr([text, directory, *inputs]))
+
+    def _resolve_name(self, name: str, depth: int) -> str:
+        if name not in self._resolved:
+            if name in self._definitions and depth < _MAX_REFERENCE_DEPTH:
+                self._resolved[name] = self.resolve(self._definitions[name], depth + 1)
+            else:
+                # The stack's id keeps an unknown value from equalling that of another stack.
+                self._resolved[name] = f"{name} of {self._stack.id}"
+        return self._resolved[name]
+
+    @cached_property
+    def _definitions(self) -> dict[str, Expression]:
+        variables = dict(read_assignments(self._stack, self._module, self._environment))
+        return collect_definitions(self._module, variables)
 
 
-def _short(text: str) -> str:
-    return text if len(text) <= _LONGEST else hashlib.sha256(ascii(text).encode()).hexdigest()
+def _hash_if_long(text: str) -> str:
+    if len(text) <= _MAX_SETTING_LENGTH:
+        return text
+    return hashlib.sha256(ascii(text).encode()).hexdigest()

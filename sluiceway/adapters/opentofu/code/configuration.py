@@ -1,4 +1,12 @@
-"""A root module with all modules that it calls, and what each part of their code refers to."""
+"""Indexes the code of a stack, and finds the code that a value is computed from.
+
+A configuration is a root module together with all modules that it calls. Its top-level blocks and
+locals are the nodes of a graph whose edges are references such as ``var.region``. The seal uses
+the graph to decide which code an approval covers. Each call of a module has nodes of its own.
+
+``sensitivity`` also follows references, but answers another question: whether a value may contain
+a secret.
+"""
 
 import re
 from collections.abc import Iterable, Iterator, Mapping
@@ -11,26 +19,44 @@ from sluiceway.adapters.opentofu.code.lexer import Token, scan, text_value
 from sluiceway.adapters.opentofu.code.modules import Module
 
 Scope = tuple[str, ...]
-"""The names of the calls that lead to a module; none for the root module."""
+"""The names of the module calls that lead to a module. Empty for the root module."""
+
+Head = tuple[str, ...]
+"""The type and the labels of a top-level block."""
 
 INSTANCE_KEY = re.compile(r'\[(?:"(?:[^"\\]|\\.)*+"|[0-9]++)\]')
-_REPEATS = ("for_each", "count")
-_WITHOUT_VALUE = {
+"""The ``["key"]`` or ``[0]`` in an address."""
+
+_REPETITION_ARGUMENTS = ("for_each", "count")
+
+# The attributes whose value can't end up in any resource, by type of block.
+_IGNORED_ATTRIBUTES = {
     "variable": ("description",),
     "output": ("description", "depends_on"),
     "local": (),
 }
-"""By type of block, the attributes whose value goes into no object. For any other type that is ``depends_on``."""
+_IGNORED_BY_DEFAULT = ("depends_on",)
+
+# The type of block that the first word of a reference selects. Any other word is a resource type.
+_KIND_BY_PREFIX = {
+    "var": "variable",
+    "local": "local",
+    "data": "data",
+    "ephemeral": "ephemeral",
+    "action": "action",
+    "resource": "resource",
+}
 
 
 class Node(NamedTuple):
-    """A top-level block, by its type and labels, or only one ``attribute`` of it.
+    """A top-level block, or just one of its attributes if ``attribute`` is set.
 
-    A local is ``("local", name)``, and a provider has its alias as a second label.
+    The head of a local is ``("local", name)``. The head of a provider ends with its alias.
+    The ``repr`` of a node goes into the seal, so the class and its fields must keep their names.
     """
 
     scope: Scope
-    head: tuple[str, ...]
+    head: Head
     attribute: str = ""
 
     @property
@@ -40,65 +66,67 @@ class Node(NamedTuple):
 
     @property
     def address(self) -> str:
-        """The name that the tools give it, without instance keys."""
-        head = {"variable": ("var", *self.head[1:]), "resource": self.head[1:]}.get(
-            self.kind, self.head
-        )
-        return ".".join([*(f"module.{name}" for name in self.scope), *head])
+        """The address that the tools use for the block, without instance keys."""
+        parts = [f"module.{call}" for call in self.scope]
+        if self.kind == "variable":
+            parts.append("var")
+        elif self.kind != "resource":
+            parts.append(self.kind)
+        parts += self.head[1:]
+        return ".".join(parts)
 
 
 class Index(Enum):
-    """A step of a reference that is no fixed name."""
+    """A step of a reference that is not a fixed name."""
 
     SPLAT = "*"
     COMPUTED = "?"
 
 
 Steps = tuple[str | Index, ...]
+"""The attributes and indexes after a name, such as ``[0].arn``."""
 
 
 class Reference(NamedTuple):
-    """The use of a node. ``steps`` follow its name, as ``[0].arn`` does."""
+    """A use of a node, with the steps that follow the node's name."""
 
     target: Node
     steps: Steps = ()
 
 
 class ReachableCode(NamedTuple):
-    """The code that some values are computed from. It ends at objects: ``reads`` has those, and data sources."""
+    """The code that some values are computed from."""
 
     nodes: set[Node]
     reads: set[Reference]
+    """The references to resources and data sources in that code."""
 
     def root_variables(self) -> set[str]:
         """Return the names of the root module's variables among the nodes."""
         return {node.head[1] for node in self.nodes if node.kind == "variable" and not node.scope}
 
 
-def parse_scope(module_address: str) -> Scope:
-    """Return the calls ``a`` and ``b`` of ``module.a["x"].module.b``."""
-    return tuple(INSTANCE_KEY.sub("", module_address).split(".")[1::2])
-
-
 class Configuration:
-    """The code of one stack. ``modules`` has None for a module whose directory is not known."""
+    """The code of one stack. ``modules`` has None for a module whose directory is unknown."""
 
     def __init__(self, modules: Mapping[Scope, Module | None]) -> None:
         self.modules = modules
-        self._indexes: dict[Module | None, dict[tuple[str, ...], list[Block]]] = {None: {}}
+        self._indexes: dict[Module, dict[Head, list[Block]]] = {}
         self._references: dict[Node, list[Reference]] = {}
 
     def nodes(self, *kinds: str) -> list[Node]:
-        """Return the top-level blocks of these types in all modules; without ``kinds``, all of them."""
-        heads = ((scope, head) for scope in self.modules for head in self._index(scope))
-        return [Node(scope, head) for scope, head in heads if not kinds or head[0] in kinds]
+        """Return the top-level blocks of these types in all modules. The default is every type."""
+        nodes = []
+        for scope in self.modules:
+            nodes += self._nodes_in(scope, *kinds)
+        return nodes
 
     def blocks(self, node: Node) -> list[Block]:
-        """Return the blocks that make up a node, overrides last."""
-        blocks = self._index(node.scope).get(node.head, [])
-        if not node.attribute:
-            return blocks
+        """Return the blocks that make up a node, with overrides last."""
+        blocks = self._get_index(node.scope).get(node.head, [])
         name = node.attribute
+        if not name:
+            return blocks
         return [
             Block(attributes={name: block.attributes[name]})
             for block in blocks
@@ -106,162 +134,213 @@ class Configuration:
         ]
 
     def attributes(self, node: Node) -> Iterator[tuple[str, Expression]]:
-        """Yield the attributes of a node at any depth, except those whose value goes into no object."""
-        skipped = _WITHOUT_VALUE.get(node.kind, ("depends_on",))
+        """Yield the attributes of a node, at any depth, whose value can end up in a resource."""
+        ignored = _IGNORED_ATTRIBUTES.get(node.kind, _IGNORED_BY_DEFAULT)
         for block in self.blocks(node):
-            yield from (
-                (name, value) for name, value in block.attributes.items() if name not in skipped
-            )
-            for inner in block.blocks if node.kind != "variable" else ():
-                yield from inner.all_attributes()
+            for name, expression in block.attributes.items():
+                if name not in ignored:
+                    yield name, expression
+
+            # The blocks inside a variable only validate it.
+            if node.kind != "variable":
+                for inner in block.blocks:
+                    yield from inner.all_attributes()
 
     def setting(self, node: Node, name: str) -> str:
-        """Return an attribute that is one string or word, as the last override has it."""
-        return next(
-            (block.text(name) for block in reversed(self.blocks(node)) if name in block.attributes),
-            "",
-        )
+        """Return an attribute that is a single string or word. The last override wins."""
+        for block in reversed(self.blocks(node)):
+            if name in block.attributes:
+                return block.text(name)
+        return ""
 
     def find_reachable(self, roots: Iterable[Node]) -> ReachableCode:
-        """Return ``roots`` with all that their values are computed from."""
-        reach = ReachableCode(set(), set())
+        """Return ``roots`` and all the code that their values are computed from.
+
+        The search records a reference to a resource, but does not enter the resource's code.
+        """
+        reachable = ReachableCode(nodes=set(), reads=set())
         pending = list(roots)
         while pending:
             node = pending.pop()
-            if node in reach.nodes:
+            if node in reachable.nodes:
                 continue
-            reach.nodes.add(node)
-            for reference in self._references_of(node):
+            reachable.nodes.add(node)
+
+            if node not in self._references:
+                self._references[node] = list(self._find_references(node))
+            for reference in self._references[node]:
                 if reference.target.kind in ("resource", "data"):
-                    reach.reads.add(reference)
+                    reachable.reads.add(reference)
                 if reference.target.kind != "resource":
                     pending.append(reference.target)
-        return reach
+        return reachable
 
     def collect_names(self, nodes: Iterable[Node]) -> frozenset[str]:
-        """Return the words and literal strings in the code of ``nodes``. Any of them may select an attribute."""
-        expressions = (expression for node in nodes for _, expression in self.attributes(node))
-        return frozenset(
-            token.text for expression in expressions for token in hcl.flatten(expression)
-        )
+        """Return the words and literal strings in ``nodes``. Each may select an attribute."""
+        names: set[str] = set()
+        for node in nodes:
+            for _, expression in self.attributes(node):
+                names.update(token.text for token in hcl.flatten(expression))
+        return frozenset(names)
 
     def argument_of(self, variable: Node) -> Node:
-        """Return the attribute of the module call that sets a called module's variable."""
-        return Node(variable.scope[:-1], ("module", variable.scope[-1]), variable.head[1])
+        """Return the argument of the module call that sets a called module's variable."""
+        caller_scope, call = variable.scope[:-1], variable.scope[-1]
+        return Node(caller_scope, ("module", call), attribute=variable.head[1])
 
-    def _references_of(self, node: Node) -> list[Reference]:
-        if node not in self._references:
-            references = self._references[node] = []
-            if node.kind == "variable" and node.scope:
-                references.append(Reference(self.argument_of(node)))
-            for name, expression in self.attributes(node):
-                tokens = hcl.flatten(expression)
-                # JSON has `aws.by[var.region]` as a string, without `${`
-                if name in ("provider", "providers"):
-                    tokens += [
-                        token
-                        for part in expression
-                        if isinstance(part, Quoted)
-                        for token, _ in scan(part)
-                    ]
-                closing = hcl.closing_indexes(tokens)
-                for index in range(len(tokens)):
-                    if starts_reference(tokens, index):
-                        references += self.resolve(
-                            node, tokens[index].text, steps_at(tokens, index + 1, closing)
-                        )
-        return self._references[node]
+    def resolve(self, origin: Node, first_word: str, steps: Steps) -> list[Reference]:
+        """Return what a reference in the code of ``origin`` points to."""
+        scope = origin.scope
+        if first_word in ("each", "count"):
+            return [Reference(Node(scope, origin.head, name)) for name in _REPETITION_ARGUMENTS]
+        if first_word == "module" and steps and isinstance(steps[0], str):
+            return self._resolve_outputs(Node(scope, ("module", steps[0])), steps[1:])
 
-    def resolve(self, user: Node, root: str, steps: Steps) -> list[Reference]:
-        """Return what ``root`` and the ``steps`` behind it refer to in the code of ``user``."""
-        scope = user.scope
-        if root in ("each", "count"):
-            return [Reference(Node(scope, user.head, name)) for name in _REPEATS]
-        if root == "module" and steps and isinstance(steps[0], str):
-            return self._outputs(Node(scope, ("module", steps[0])), steps[1:])
-        kind = {"var": "variable"}.get(root, root)
-        label_count = 1 if root in ("var", "local") else 2
-        if root not in ("var", "local", "data", "ephemeral", "action", "resource"):
-            kind, steps = "resource", (root, *steps)
+        kind = _KIND_BY_PREFIX.get(first_word, "resource")
+        if first_word not in _KIND_BY_PREFIX:
+            steps = (first_word, *steps)
+
+        label_count = 1 if kind in ("variable", "local") else 2
         labels = [step for step in steps[:label_count] if isinstance(step, str)]
         if len(labels) < label_count and kind != "resource":
-            # No valid reference, or one that this reader misunderstands: it may be any block of its kind.
-            return [Reference(Node(scope, head)) for head in self._index(scope) if head[0] == kind]
+            # The reference is invalid, or we misread it. Assume that it means any such block.
+            return [Reference(node) for node in self._nodes_in(scope, kind)]
+
         target = Node(scope, (kind, *labels))
-        is_declared = kind == "variable" or target.head in self._index(scope)
-        return [Reference(target, steps[label_count:])] if is_declared else []
+        if kind == "variable" or target.head in self._get_index(scope):
+            return [Reference(target, steps[label_count:])]
+        return []
 
-    def _outputs(self, call: Node, steps: Steps) -> list[Reference]:
-        inner = (*call.scope, call.head[1])
-        if self.modules.get(inner) is None:
+    def _resolve_outputs(self, call: Node, steps: Steps) -> list[Reference]:
+        """Return what ``module.NAME`` followed by ``steps`` points to."""
+        called_scope = (*call.scope, call.head[1])
+        if self.modules.get(called_scope) is None:
             return [Reference(call)]
-        repeats = [
-            node for name in _REPEATS if self.blocks(node := Node(call.scope, call.head, name))
-        ]
-        path = attribute_path(steps, has_instances=bool(repeats))
-        if path and ("output", path[0]) in self._index(inner):
-            outputs = [Node(inner, ("output", path[0]))]
-        else:
-            outputs = [Node(inner, head) for head in self._index(inner) if head[0] == "output"]
-        return list(map(Reference, (*repeats, *outputs)))
 
-    def _index(self, scope: Scope) -> dict[tuple[str, ...], list[Block]]:
+        arguments = [Node(call.scope, call.head, name) for name in _REPETITION_ARGUMENTS]
+        repetitions = [argument for argument in arguments if self.blocks(argument)]
+
+        path = attribute_path(steps, has_instances=bool(repetitions))
+        if path and ("output", path[0]) in self._get_index(called_scope):
+            outputs = [Node(called_scope, ("output", path[0]))]
+        else:
+            outputs = self._nodes_in(called_scope, "output")
+        return [Reference(node) for node in repetitions + outputs]
+
+    def _find_references(self, node: Node) -> Iterator[Reference]:
+        if node.kind == "variable" and node.scope:
+            yield Reference(self.argument_of(node))
+
+        for name, expression in self.attributes(node):
+            tokens = hcl.flatten(expression)
+            if name in ("provider", "providers"):
+                # JSON syntax writes `aws.by[var.region]` as a string without `${`.
+                tokens += _scan_strings_as_code(expression)
+
+            closing = hcl.match_brackets(tokens)
+            for index, token in enumerate(tokens):
+                if starts_reference(tokens, index):
+                    steps = read_steps(tokens, index + 1, closing)
+                    yield from self.resolve(node, token.text, steps)
+
+    def _nodes_in(self, scope: Scope, *kinds: str) -> list[Node]:
+        heads = self._get_index(scope)
+        return [Node(scope, head) for head in heads if not kinds or head[0] in kinds]
+
+    def _get_index(self, scope: Scope) -> dict[Head, list[Block]]:
         module = self.modules.get(scope)
-        if module is not None and module not in self._indexes:
-            index = self._indexes[module] = {}
-            for block in (block for body in module.bodies("") for block in body.blocks):
-                if block.type == "locals":
-                    for name, expression in block.attributes.items():
-                        index.setdefault(("local", name), []).append(
-                            Block(attributes={name: expression})
-                        )
-                # else the tool refuses it
-                elif block.labels or block.type not in ("module", "output", "variable"):
-                    alias = (block.text("alias"),) if block.type == "provider" else ()
-                    index.setdefault(
-                        tuple(map(str, (block.type, *block.labels, *alias))), []
-                    ).append(block)
+        if module is None:
+            return {}
+        if module not in self._indexes:
+            self._indexes[module] = _build_index(module)
         return self._indexes[module]
 
 
+def _build_index(module: Module) -> dict[Head, list[Block]]:
+    index: dict[Head, list[Block]] = {}
+    for body in module.bodies(""):
+        for top_level_block in body.blocks:
+            for head, block in _list_index_entries(top_level_block):
+                index.setdefault(head, []).append(block)
+    return index
+
+
+def _list_index_entries(block: Block) -> list[tuple[Head, Block]]:
+    if block.type == "locals":
+        return [
+            (("local", name), Block(attributes={name: expression}))
+            for name, expression in block.attributes.items()
+        ]
+
+    # The tool rejects such a block if it has no name.
+    if block.type in ("module", "output", "variable") and not block.labels:
+        return []
+
+    head = [block.type, *block.labels]
+    if block.type == "provider":
+        head.append(block.text("alias"))
+    return [(tuple(map(str, head)), block)]
+
+
+def _scan_strings_as_code(expression: Expression) -> list[Token]:
+    tokens = []
+    for part in expression:
+        if isinstance(part, Quoted):
+            tokens += [token for token, _ in scan(part)]
+    return tokens
+
+
+def parse_scope(module_address: str) -> Scope:
+    """Return ``("a", "b")`` for the address ``module.a["x"].module.b``."""
+    words = INSTANCE_KEY.sub("", module_address).split(".")
+    return tuple(words[1::2])
+
+
 def starts_reference(tokens: list[Token], index: int) -> bool:
-    """Tell whether the token at ``index`` is a name that is not itself an attribute of something."""
+    """Return whether the token at ``index`` is a name that does not follow a dot."""
+    token = tokens[index]
     follows_dot = index > 0 and tokens[index - 1] == ("sign", ".")
-    return tokens[index].kind == "word" and not follows_dot and not tokens[index].text[0].isdigit()
+    return token.kind == "word" and not follows_dot and not token.text[0].isdigit()
 
 
-def steps_at(tokens: list[Token], start: int, closing: Mapping[int, int]) -> Steps:
-    """Return the attributes and indexes that follow one another from ``start`` on."""
+def read_steps(tokens: list[Token], start: int, closing: Mapping[int, int]) -> Steps:
+    """Return the steps that begin at ``start``. ``closing`` comes from ``hcl.match_brackets``."""
     steps: list[str | Index] = []
     index = start
     while index + 1 < len(tokens):
         token, following = tokens[index], tokens[index + 1]
         if token.kind == "newline":
             index += 1
-        elif token == ("sign", ".") and (following.kind == "word" or following == ("sign", "*")):
-            # `.0.1` is one number
-            steps += following.text.split(".") if following.kind == "word" else [Index.SPLAT]
+        elif token == ("sign", ".") and following.kind == "word":
+            # The lexer reads the two steps of `.0.1` as one number.
+            steps += following.text.split(".")
+            index += 2
+        elif token == ("sign", ".") and following == ("sign", "*"):
+            steps.append(Index.SPLAT)
             index += 2
         elif token == ("open", "["):
-            steps.append(_bracket_step(tokens[index + 1 : min(closing[index], index + 5)]))
+            # Four tokens are enough to classify the step, and copying more would be quadratic.
+            end = min(closing[index], index + 5)
+            steps.append(_read_bracket_step(tokens[index + 1 : end]))
             index = closing[index] + 1
         else:
             break
     return tuple(steps)
 
 
-def _bracket_step(inside: list[Token]) -> str | Index:
-    if inside == [("sign", "*")]:
+def _read_bracket_step(content: list[Token]) -> str | Index:
+    if content == [("sign", "*")]:
         return Index.SPLAT
-    if [token.kind for token in inside] == ["open", "quoted text", "close"]:
-        return text_value(inside[1])
+    if [token.kind for token in content] == ["open", "quoted text", "close"]:
+        return text_value(content[1])
     return Index.COMPUTED
 
 
 def attribute_path(steps: Steps, *, has_instances: bool) -> tuple[str, ...]:
-    """Return the names that ``steps`` select within one instance, as far as they are fixed."""
+    """Return the names that ``steps`` select within one instance, up to the first computed step."""
     if has_instances or steps[:1] == (Index.SPLAT,):
         steps = steps[1:]
+
     path = []
     for step in steps:
         if not isinstance(step, str):

@@ -1,214 +1,278 @@
-"""Works out which strings an expression can give, from the files alone.
+"""Evaluates an expression to strings, using only the variables and locals of one module.
 
-Only what paths and backend settings are usually made of is evaluated: templates, variables, locals, conditionals and
-``format``. Every other part becomes :data:`UNKNOWN`.
+This answers "what is this module source, path or backend setting?" before the tool has run. It
+supports what such values usually consist of: templates, variables, locals, conditionals and
+``format``. Any other part becomes ``UNKNOWN``, so a caller can see whether a result is certain.
+
+``possible_strings`` answers another question for the seal: which strings can appear anywhere inside
+a value. It looks into collections and across modules, and never claims to be exact.
 """
 
 import re
 from collections.abc import Collection, Iterator, Mapping
-from itertools import islice, product
+from itertools import islice, pairwise, product
+from typing import Self
 
-from sluiceway.adapters.opentofu.code.hcl import Expression, Quoted, tokens_of
+from sluiceway.adapters.opentofu.code.hcl import (
+    CLOSING_BRACKETS,
+    OPENING_BRACKETS,
+    Expression,
+    Quoted,
+    is_single_string,
+    tokenize,
+)
 from sluiceway.adapters.opentofu.code.modules import Module
 
 UNKNOWN = "\0"
-"""Stands in a string for a part that could not be worked out."""
+"""Marks a part of a string that could not be evaluated."""
 
+# An expression that exceeds one of these limits is unknown.
 _MAX_DEPTH = 16
 _MAX_ALTERNATIVES = 64
 _MAX_LENGTH = 4096
-_BRACES = re.compile(r"[$%]\{|[{}]")
+
+_TEMPLATE_BRACE = re.compile(r"[$%]\{|[{}]")
 _FORMAT_VERB = re.compile(r"%[-+#0-9.]*+[a-z]")
-_OPENING, _CLOSING = frozenset("([{"), frozenset(")]}")
+_COMPARISON_SIGNS = frozenset("=!<>")
 
 
-class Scope:
-    """Named expressions, such as ``var.region`` and ``local.prefix``. Each is evaluated at most once."""
+class Evaluator:
+    """Evaluates expressions. ``definitions`` has the values of names such as ``var.region``."""
 
-    def __init__(self, names: Mapping[str, Expression]) -> None:
-        self._names = names
-        self._evaluated: dict[str, list[str]] = {}
+    def __init__(self, definitions: Mapping[str, Expression]) -> None:
+        self._definitions = definitions
+        self._strings_by_name: dict[str, list[str]] = {}
 
     @classmethod
-    def of(
-        cls, module: Module, variables: Mapping[str, Expression], root: str = UNKNOWN
-    ) -> "Scope":
-        """Return the scope of a module. Paths count from its directory; ``root`` is that of the root module."""
-        names = {f"var.{name}": value for name, value in variables.items()}
-        for block in module.blocks("locals"):
-            names |= {f"local.{name}": value for name, value in block.attributes.items()}
-        return cls(
-            names
-            | {
-                "path.module": (Quoted("."),),
-                "path.root": (Quoted(root),),
-                "path.cwd": (Quoted(root),),
-            }
-        )
+    def for_module(
+        cls, module: Module, variables: Mapping[str, Expression], root_path: str
+    ) -> Self:
+        """Return an evaluator whose paths are relative to the module's directory.
 
-    def string(self, expression: Expression) -> str | None:
-        """Return the only string that an expression can give; None if that is not certain."""
-        first, *others = self.strings(expression)
-        return None if others or UNKNOWN in first else first
+        ``root_path`` is the path from there to the root module.
+        """
+        definitions = collect_definitions(module, variables)
+        definitions["path.module"] = (Quoted("."),)
+        definitions["path.root"] = (Quoted(root_path),)
+        definitions["path.cwd"] = (Quoted(root_path),)
+        return cls(definitions)
 
-    def strings(self, expression: Expression, depth: int = 0) -> list[str]:
-        """Return the strings that an expression can give, at least one."""
+    def evaluate(self, expression: Expression, depth: int = 0) -> list[str]:
+        """Return the strings that an expression can evaluate to. There is at least one."""
         if depth > _MAX_DEPTH or not expression:
             return [UNKNOWN]
-        strings = list(islice(self._evaluate(expression, depth + 1), _MAX_ALTERNATIVES + 1))
-        if len(strings) > _MAX_ALTERNATIVES or any(len(string) > _MAX_LENGTH for string in strings):
+
+        alternatives = self._iter_alternatives(expression, depth + 1)
+        strings = list(islice(alternatives, _MAX_ALTERNATIVES + 1))
+        if len(strings) > _MAX_ALTERNATIVES or any(len(text) > _MAX_LENGTH for text in strings):
             return [UNKNOWN]
         return list(dict.fromkeys(strings))
 
-    def entries(self, expression: Expression) -> dict[str, Expression]:
-        """Return the entries of an object that is written out, or that a name refers to."""
-        tokens = self._names.get(_name_of(expression), expression)
-        signs = list(_outer_signs(tokens))
-        if [sign for _, sign in signs] == ["{", "}"]:  # the tokens of a JSON file have no braces
-            tokens = tokens[1:-1]
-        # The tokens of JSON have no commas either, so an entry ends where the next key begins.
-        starts = [index - 1 for index in _assignments(tokens)]
-        values = (
-            tokens[start + 2 : end]
-            for start, end in zip(starts, [*starts[1:], len(tokens)], strict=False)
-        )
-        return {
-            str(tokens[start]): split(value, ",")[0]
-            for start, value in zip(starts, values, strict=False)
-        }
+    def evaluate_exactly(self, expression: Expression) -> str | None:
+        """Return the only string that an expression can evaluate to, or None if it is uncertain."""
+        strings = self.evaluate(expression)
+        if len(strings) > 1 or UNKNOWN in strings[0]:
+            return None
+        return strings[0]
 
-    def _evaluate(self, tokens: Expression, depth: int) -> Iterator[str]:
-        signs = list(_outer_signs(tokens))
-        outline = [sign for _, sign in signs]
-        if len(tokens) == 1 and isinstance(tokens[0], Quoted):
-            yield from self._template(tokens[0], depth)
+    def read_object(self, expression: Expression) -> dict[str, Expression]:
+        """Return the entries of an object literal, or of the one that a name is defined as."""
+        tokens = self._definitions.get(_as_name(expression), expression)
+        if _outline(tokens) == ["{", "}"]:
+            tokens = tokens[1:-1]
+
+        # An entry ends at a comma, or at the next key if the comma is missing.
+        key_indexes = [index - 1 for index in _find_assignments(tokens)]
+        entries = {}
+        for key_index, end in pairwise([*key_indexes, len(tokens)]):
+            value = tokens[key_index + 2 : end]
+            entries[str(tokens[key_index])] = _split(value, ",")[0]
+        return entries
+
+    def _iter_alternatives(self, tokens: Expression, depth: int) -> Iterator[str]:
+        outline = _outline(tokens)
+        name = _as_name(tokens)
+        if is_single_string(tokens):
+            yield from self._expand_template(tokens[0], depth)
         elif "?" in outline:
-            # Of `a ? b : c ? d : e`, the branches b, d and e.
-            for part in split(tokens, ":"):
-                yield from self.strings(split(part, "?")[-1], depth)
-        elif outline == ["(", ")"] and len(tokens) == signs[1][0] + 1 and not signs[0][0]:
-            yield from self.strings(tokens[1:-1], depth)
+            # The branches of `a ? b : c ? d : e` are b, d and e.
+            for part in _split(tokens, ":"):
+                branch = _split(part, "?")[-1]
+                yield from self.evaluate(branch, depth)
+        elif _is_parenthesized(tokens):
+            yield from self.evaluate(tokens[1:-1], depth)
         elif outline == ["format", "(", ")"]:
-            yield from self._format(split(tokens[2:-1], ","), depth)
-        elif (name := _name_of(tokens)) in self._names:
-            yield from self._named(name, depth)
+            yield from self._expand_format(_split(tokens[2:-1], ","), depth)
+        elif name in self._definitions:
+            yield from self._evaluate_name(name, depth)
         else:
             yield UNKNOWN
-            yield from self._operands(tokens, depth)
+            yield from self._iter_operands(tokens, depth)
 
-    def _named(self, name: str, depth: int) -> list[str]:
-        if name not in self._evaluated:
-            self._evaluated[name] = [UNKNOWN]  # for a local that refers to itself
-            self._evaluated[name] = self.strings(self._names[name], depth)
-        return self._evaluated[name]
+    def _evaluate_name(self, name: str, depth: int) -> list[str]:
+        if name not in self._strings_by_name:
+            # A local that refers to itself finds this placeholder.
+            self._strings_by_name[name] = [UNKNOWN]
+            self._strings_by_name[name] = self.evaluate(self._definitions[name], depth)
+        return self._strings_by_name[name]
 
-    def _operands(self, tokens: Expression, depth: int) -> Iterator[str]:
-        """Yield the strings inside an expression that is not evaluated: an index or ``lookup`` picks one of them."""
+    def _iter_operands(self, tokens: Expression, depth: int) -> Iterator[str]:
+        """Yield the strings in an unsupported expression. An index or ``lookup`` may pick one."""
         for index, token in enumerate(tokens):
             if isinstance(token, Quoted):
-                yield from self._template(token, depth)
-            elif (
-                token in ("var", "local")
-                and (name := _name_of(tokens[index : index + 3])) in self._names
-            ):
-                yield from self._named(name, depth)
+                yield from self._expand_template(token, depth)
+            elif token in ("var", "local"):
+                name = _as_name(tokens[index : index + 3])
+                if name in self._definitions:
+                    yield from self._evaluate_name(name, depth)
 
-    def _template(self, template: str, depth: int) -> Iterator[str]:
-        parts = [
-            self.strings(tuple(word for word in tokens_of(text) if word != "\n"), depth)
-            if is_code
-            else [text]
-            for text, is_code in _template_parts(template)
-        ]
+    def _expand_template(self, template: str, depth: int) -> Iterator[str]:
+        parts = []
+        for text, is_code in _split_template(template):
+            if is_code:
+                expression = tuple(word for word in tokenize(text) if word != "\n")
+                parts.append(self.evaluate(expression, depth))
+            else:
+                parts.append([text])
         return map("".join, product(*parts))
 
-    def _format(self, arguments: list[Expression], depth: int) -> Iterator[str]:
-        for specification in self.strings(arguments[0], depth):
-            first, *literals = _FORMAT_VERB.split(specification)
-            parts = [[first]]
-            for index, literal in enumerate(literals, 1):
-                parts += [
-                    self.strings(arguments[index] if index < len(arguments) else (), depth),
-                    [literal],
-                ]
+    def _expand_format(self, arguments: list[Expression], depth: int) -> Iterator[str]:
+        for format_string in self.evaluate(arguments[0], depth):
+            prefix, *literals = _FORMAT_VERB.split(format_string)
+            parts = [[prefix]]
+            for position, literal in enumerate(literals, start=1):
+                argument = arguments[position] if position < len(arguments) else ()
+                parts.append(self.evaluate(argument, depth))
+                parts.append([literal])
             yield from map("".join, product(*parts))
 
 
-def one_of(strings: Collection[str]) -> Expression:
-    """Return an expression that can give each of ``strings``."""
+def collect_definitions(
+    module: Module, variables: Mapping[str, Expression]
+) -> dict[str, Expression]:
+    """Return ``variables`` and the module's locals under the names by which code refers to them."""
+    definitions = {f"var.{name}": value for name, value in variables.items()}
+    for block in module.blocks("locals"):
+        for name, value in block.attributes.items():
+            definitions[f"local.{name}"] = value
+    return definitions
+
+
+def build_choice(strings: Collection[str]) -> Expression:
+    """Return a chain of conditionals that can evaluate to each of ``strings``."""
     if len(strings) > _MAX_ALTERNATIVES:
         return (Quoted(UNKNOWN),)
-    tokens = [token for string in strings for token in ("unknown", "?", Quoted(string), ":")]
-    return tuple(tokens[:-1])
+
+    tokens: list[str] = []
+    for string in strings:
+        if tokens:
+            tokens.append(":")
+        tokens += ["unknown", "?", Quoted(string)]
+    return tuple(tokens)
 
 
-def split(tokens: Expression, separator: str) -> list[Expression]:
-    """Split tokens at each ``separator`` outside of brackets."""
-    cuts = [index for index, sign in _outer_signs(tokens) if sign == separator]
-    return [
-        tokens[start + 1 : end]
-        for start, end in zip([-1, *cuts], [*cuts, len(tokens)], strict=True)
-    ]
-
-
-def calls(tokens: Expression, function: str) -> Iterator[list[Expression]]:
+def find_calls(tokens: Expression, function: str) -> Iterator[list[Expression]]:
     """Yield the arguments of each call of ``function`` that is not inside another call of it."""
-    start, depth = None, 0
+    arguments_start = 0
+    depth = 0
     for index, token in enumerate(tokens):
         if isinstance(token, Quoted):
             continue
-        if start is None and tokens[index - 1 : index + 1] == (function, "("):
-            start, depth = index + 1, 1
-        elif start is not None and not (depth := depth + (token in _OPENING) - (token in _CLOSING)):
-            yield split(tokens[start:index], ",")
-            start = None
+
+        if depth == 0:
+            if index > 0 and (tokens[index - 1], token) == (function, "("):
+                arguments_start = index + 1
+                depth = 1
+        elif token in OPENING_BRACKETS:
+            depth += 1
+        elif token in CLOSING_BRACKETS:
+            depth -= 1
+            if depth == 0:
+                yield _split(tokens[arguments_start:index], ",")
 
 
-def _name_of(tokens: Expression) -> str:
-    return "" if any(isinstance(token, Quoted) for token in tokens) else "".join(tokens)
+def _as_name(tokens: Expression) -> str:
+    """Join tokens to a name such as ``var.region``. Return ``""`` if one of them is a string."""
+    if any(isinstance(token, Quoted) for token in tokens):
+        return ""
+    return "".join(tokens)
 
 
-def _outer_signs(tokens: Expression) -> Iterator[tuple[int, str]]:
-    """Yield the words and signs outside of brackets with their indexes, the outermost brackets included."""
+def _outer_symbols(tokens: Expression) -> dict[int, str]:
+    """Return the outermost brackets, and the words and signs outside them, by index."""
+    symbols = {}
     depth = 0
     for index, token in enumerate(tokens):
-        if not isinstance(token, Quoted):
-            depth -= token in _CLOSING
-            if depth <= 0:
-                yield index, token
-            depth += token in _OPENING
+        if isinstance(token, Quoted):
+            continue
+        if token in CLOSING_BRACKETS:
+            depth -= 1
+        if depth <= 0:
+            symbols[index] = token
+        if token in OPENING_BRACKETS:
+            depth += 1
+    return symbols
 
 
-def _assignments(tokens: Expression) -> Iterator[int]:
-    """Yield the index of each ``=`` or ``:`` that follows a key, and is no part of a comparison or conditional."""
-    signs = dict(_outer_signs(tokens))
+def _outline(tokens: Expression) -> list[str]:
+    return list(_outer_symbols(tokens).values())
+
+
+def _is_parenthesized(tokens: Expression) -> bool:
+    return _outer_symbols(tokens) == {0: "(", len(tokens) - 1: ")"}
+
+
+def _split(tokens: Expression, separator: str) -> list[Expression]:
+    """Split tokens at each ``separator`` that is outside brackets."""
+    parts = []
+    start = 0
+    for index, symbol in _outer_symbols(tokens).items():
+        if symbol == separator:
+            parts.append(tokens[start:index])
+            start = index + 1
+    parts.append(tokens[start:])
+    return parts
+
+
+def _find_assignments(tokens: Expression) -> Iterator[int]:
+    """Yield the index of each ``=`` or ``:`` that follows the key of an object's entry."""
+    symbols = _outer_symbols(tokens)
     open_conditionals = 0
-    for index, sign in signs.items():
-        if sign == "?":
+    for index, symbol in symbols.items():
+        if symbol == "?":
             open_conditionals += 1
-        elif sign == ":" and open_conditionals:
+        elif symbol == ":" and open_conditionals:
             open_conditionals -= 1
-        elif (
-            sign in ("=", ":")
-            and index
-            and {signs.get(index - 1), signs.get(index + 1)}.isdisjoint("=!<>")
-        ):
-            yield index
+        elif symbol in ("=", ":") and index > 0:
+            neighbours = (symbols.get(index - 1), symbols.get(index + 1))
+            if _COMPARISON_SIGNS.isdisjoint(neighbours):
+                yield index
 
 
-def _template_parts(template: str) -> Iterator[tuple[str, bool]]:
-    """Yield the literal parts and the code of the interpolations. From a directive such as ``%{ if }`` on, no code."""
-    start = depth = 0
-    for brace in _BRACES.finditer(template):
-        if depth:
+def _split_template(template: str) -> Iterator[tuple[str, bool]]:
+    """Yield each part of a template, and whether it is the code of an interpolation.
+
+    Everything from a directive such as ``%{ if }`` on, and an unclosed interpolation, is yielded as
+    empty code, which evaluates to ``UNKNOWN``.
+    """
+    start = 0
+    depth = 0
+    for brace in _TEMPLATE_BRACE.finditer(template):
+        if depth > 0:
             depth += -1 if brace[0] == "}" else 1
-            if not depth:
+            if depth == 0:
                 yield template[start : brace.start()].strip("~"), True
                 start = brace.end()
-        elif brace[0] in ("${", "%{"):
+        elif brace[0] == "${":
             yield template[start : brace.start()], False
-            if brace[0] == "%{":
-                yield "", True
-                return
-            start, depth = brace.end(), 1
-    yield ("", True) if depth else (template[start:], False)
+            start = brace.end()
+            depth = 1
+        elif brace[0] == "%{":
+            yield template[start : brace.start()], False
+            yield "", True
+            return
+
+    if depth > 0:
+        yield "", True
+    else:
+        yield template[start:], False

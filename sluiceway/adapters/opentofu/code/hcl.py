@@ -1,6 +1,10 @@
-"""Reads the outline of HCL: blocks, attributes, and the tokens of each expression. Nothing is evaluated.
+"""Parses HCL into an outline of blocks and attributes. Expressions stay sequences of tokens.
 
-It never fails, and takes linear time. Code that the tools would refuse gives some outline; they report the error.
+The parser accepts any input and takes linear time. Invalid code gives a best-effort outline,
+because reporting syntax errors is the tool's job.
+
+Tokens come in two forms. An ``Expression`` keeps each template in one piece, as a ``Quoted``
+string. ``flatten`` turns an expression into the lexer's tokens, which also split up templates.
 """
 
 from collections.abc import Iterator
@@ -8,18 +12,19 @@ from dataclasses import dataclass, field
 
 from sluiceway.adapters.opentofu.code.lexer import Kind, Token, scan, starts_template, unescape
 
-_OPENING, _CLOSING = frozenset("([{"), frozenset(")]}")
+OPENING_BRACKETS = frozenset("([{")
+CLOSING_BRACKETS = frozenset(")]}")
 
 
 class Quoted(str):  # noqa: SLOT000 - a subclass of str can't have slots with data
-    """A string or a heredoc, without its quotes and escapes. An interpolation appears in it as it is written."""
+    """The content of a string or heredoc. Escapes are replaced, and interpolations are kept."""
 
     tokens: tuple[Token, ...] = ()
-    """The template with its quotes. Empty for a string that does not come from HCL's native syntax."""
+    """The template's tokens with its quotes. Empty if the string is not from native syntax."""
 
 
 Expression = tuple[str, ...]
-"""The words, signs and :class:`Quoted` strings of an expression. Commas separate the items of an object."""
+"""Words, signs and ``Quoted`` strings. The items of an object are always separated by commas."""
 
 
 @dataclass(slots=True)
@@ -31,14 +36,14 @@ class Block:
     attributes: dict[str, Expression] = field(default_factory=dict, repr=False)
     blocks: list["Block"] = field(default_factory=list, repr=False)
     is_complete: bool = True
-    """Of a file's body: whether the outline holds every token."""
+    """False for the body of a file if the parser had to drop some of its tokens."""
 
     def blocks_of_type(self, *types: str) -> list["Block"]:
-        """Return the blocks of these types that are directly inside this one."""
+        """Return the blocks of these types that are directly inside this block."""
         return [block for block in self.blocks if block.type in types]
 
     def text(self, name: str) -> str:
-        """Return an attribute that is one string or one word, such as ``true``; else nothing."""
+        """Return an attribute that is a single string or word, such as ``true``, or else ``""``."""
         tokens = self.attributes.get(name, ())
         return tokens[0] if len(tokens) == 1 else ""
 
@@ -57,126 +62,155 @@ class Block:
 
 
 def parse(text: str) -> Block:
-    """Return the body of a file."""
+    """Return the body of a file in native syntax."""
     body = Block()
-    opened = [body]
-    head: list[str] = []
-    tokens = tokens_of(text)
+    open_blocks = [body]
+    # The tokens of the current line so far: an attribute's name, or a block's type and labels.
+    header: list[str] = []
+
+    tokens = tokenize(text)
     for token in tokens:
-        sign = _sign(token)
-        if sign == "=" and len(head) == 1:
-            body.is_complete &= head[0] not in opened[-1].attributes
-            opened[-1].attributes[head[0]], sign = _expression(tokens)
-        elif sign == "{":
-            opened.append(Block(head[0] if head else "", tuple(head[1:])))
-            opened[-2].blocks.append(opened[-1])
-        elif sign not in ("\n", "}"):
-            head.append(token)
+        current = open_blocks[-1]
+        symbol = _as_symbol(token)
+        if symbol == "=" and len(header) == 1:
+            name = header[0]
+            if name in current.attributes:
+                body.is_complete = False
+            # The token that ends the expression may also close the block.
+            current.attributes[name], symbol = _read_expression(tokens)
+        elif symbol == "{":
+            block = Block(header[0] if header else "", tuple(header[1:]))
+            current.blocks.append(block)
+            open_blocks.append(block)
+        elif symbol not in ("\n", "}"):
+            header.append(token)
             continue
-        elif head:
+        elif header:
             body.is_complete = False
-        if sign == "}" and len(opened) > 1:
-            opened.pop()
-        elif sign == "}":
-            body.is_complete = False
-        head = []
-    body.is_complete &= not head and len(opened) == 1
+
+        if symbol == "}":
+            if current is body:
+                body.is_complete = False
+            else:
+                open_blocks.pop()
+        header = []
+
+    if header or len(open_blocks) > 1:
+        body.is_complete = False
     return body
 
 
-def _sign(token: str) -> str:
+def _as_symbol(token: str) -> str:
+    """Return ``""`` for a string, so that the string ``"{"`` is not mistaken for a bracket."""
     return "" if isinstance(token, Quoted) else token
 
 
-def _expression(tokens: Iterator[str]) -> tuple[Expression, str]:
-    """Return the expression that comes next, and the sign that ended it."""
+def _read_expression(tokens: Iterator[str]) -> tuple[Expression, str]:
+    """Consume the next expression, and return it with the token that ended it."""
     expression: list[str] = []
     brackets: list[str] = []
-    previous, starts_line = "", False
+    previous = ""
+    starts_line = False
+
     for token in tokens:
-        sign = _sign(token)
-        if not brackets and sign in ("\n", "}"):
-            return tuple(expression), sign
-        if sign == "\n":
+        symbol = _as_symbol(token)
+        if not brackets and symbol in ("\n", "}"):
+            return tuple(expression), symbol
+        if symbol == "\n":
             starts_line = True
             continue
-        if previous == "{" and sign == "for":
+
+        # A line break separates the items of an object, but means nothing in `{ for … }`.
+        if previous == "{" and symbol == "for":
             brackets[-1] = "for"
-        if (
-            starts_line
-            and brackets[-1] == "{"
-            and previous not in ("{", ",")
-            and sign not in ("}", ",")
-        ):
+        is_new_item = starts_line and brackets[-1] == "{"
+        if is_new_item and previous not in ("{", ",") and symbol not in ("}", ","):
             expression.append(",")
-        if sign in _OPENING:
-            brackets.append(sign)
-        elif sign in _CLOSING and brackets:
+
+        if symbol in OPENING_BRACKETS:
+            brackets.append(symbol)
+        elif symbol in CLOSING_BRACKETS and brackets:
             brackets.pop()
         expression.append(token)
-        previous, starts_line = sign, False
+        previous = symbol
+        starts_line = False
+
     return tuple(expression), ""
 
 
-def tokens_of(text: str) -> Iterator[str]:
-    """Yield the words, signs, line ends and strings of ``text``."""
+def tokenize(text: str) -> Iterator[str]:
+    """Yield the words, signs, line breaks and ``Quoted`` strings of ``text``."""
     template: list[Token] = []
-    depth = start = 0
+    content_start = 0
+    depth = 0
+
     for token, end in scan(text):
-        if not template and not starts_template(token):
-            yield token.text
-            continue
         if not template:
-            start = end
+            if not starts_template(token):
+                yield token.text
+                continue
+            content_start = end
+
         template.append(token)
-        depth += (token.kind == "open") - (token.kind == "close")
-        if not depth:
-            yield _quoted(text[start : end - len(token.text)], template)
+        if token.kind == "open":
+            depth += 1
+        elif token.kind == "close":
+            depth -= 1
+
+        if depth == 0:
+            content_end = end - len(token.text)
+            yield _make_quoted(text[content_start:content_end], template)
             template = []
+
+    # The text ends inside a template.
     if template:
-        yield _quoted(text[start:], template)
+        yield _make_quoted(text[content_start:], template)
 
 
-def _quoted(content: str, template: list[Token]) -> Quoted:
-    quoted = Quoted(unescape(content) if template[0].text == '"' else content)
+def _make_quoted(content: str, template: list[Token]) -> Quoted:
+    is_heredoc = template[0].text != '"'
+    quoted = Quoted(content if is_heredoc else unescape(content))
     quoted.tokens = tuple(template)
     return quoted
 
 
+def is_single_string(expression: Expression) -> bool:
+    """Return whether an expression is one string or heredoc and nothing else."""
+    return len(expression) == 1 and isinstance(expression[0], Quoted)
+
+
 def flatten(expression: Expression) -> list[Token]:
-    """Return the tokens of an expression, including those inside its templates."""
+    """Return the lexer's tokens for an expression, including those inside its templates."""
     tokens: list[Token] = []
     for part in expression:
         if not isinstance(part, Quoted):
-            tokens.append(Token(_kind_of(part), part))
+            tokens.append(Token(_classify(part), part))
         elif part.tokens:
             tokens += part.tokens
         else:
-            tokens += [
-                Token("open", '"'),
-                *(token for token, _ in scan(part, is_template=True)),
-                Token("close", '"'),
-            ]
+            tokens.append(Token("open", '"'))
+            tokens += [token for token, _ in scan(part, is_template=True)]
+            tokens.append(Token("close", '"'))
     return tokens
 
 
-def _kind_of(text: str) -> Kind:
-    if text in _OPENING:
+def _classify(text: str) -> Kind:
+    if text in OPENING_BRACKETS:
         return "open"
-    if text in _CLOSING:
+    if text in CLOSING_BRACKETS:
         return "close"
-    return (
-        "word" if len(text) > 1 or text.isalnum() or text == "_" or not text.isascii() else "sign"
-    )
+    if len(text) > 1 or text.isalnum() or text == "_" or not text.isascii():
+        return "word"
+    return "sign"
 
 
-def closing_indexes(tokens: list[Token]) -> dict[int, int]:
-    """Map the index of each opening token to that of its closing one, or to the end if it has none."""
+def match_brackets(tokens: list[Token]) -> dict[int, int]:
+    """Map the index of each opening token to that of its closing token, or to ``len(tokens)``."""
     closing: dict[int, int] = {}
-    opened: list[int] = []
+    unclosed: list[int] = []
     for index, token in enumerate(tokens):
         if token.kind == "open":
-            opened.append(index)
-        elif token.kind == "close" and opened:
-            closing[opened.pop()] = index
-    return closing | dict.fromkeys(opened, len(tokens))
+            unclosed.append(index)
+        elif token.kind == "close" and unclosed:
+            closing[unclosed.pop()] = index
+    return closing | dict.fromkeys(unclosed, len(tokens))

@@ -1,7 +1,11 @@
-"""Finds the block and the argument that a diagnostic points to."""
+"""Finds the block and the argument on the line that one of the tool's diagnostics points to.
+
+The parser keeps no positions. So the file is parsed a second time with a marker at the start of
+each line of interest, and the two outlines are compared.
+"""
 
 import re
-from collections.abc import Collection
+from collections.abc import Collection, Iterator
 from dataclasses import dataclass
 
 from sluiceway.adapters.opentofu.code import hcl
@@ -12,38 +16,59 @@ _MARKER = re.compile(r"sluiceway_line_([0-9]{1,9})_")
 
 @dataclass(frozen=True, slots=True)
 class Location:
-    """The blocks around a line, outermost first, and its argument. ``argument`` is empty in a block's header."""
+    """The place of a line in the outline of its file."""
 
     blocks: tuple[Block, ...]
+    """The blocks around the line, outermost first."""
     argument: str = ""
+    """The argument that the line belongs to. Empty if the line is a block's header."""
 
 
 def locate_lines(code: str, line_numbers: Collection[int]) -> dict[int, Location]:
-    """Return what is written on these lines of a file in native syntax, for those that have a block or an argument.
+    """Return the locations of lines in a file in native syntax, by line number.
 
-    The parser keeps no positions. So a marker is put at the start of each line, and looked for in the outline.
+    A line that is neither a block's header nor part of an argument is left out.
     """
-    marked_code = "\n".join(
-        f"sluiceway_line_{number}_{line.lstrip()}" if number in line_numbers else line
-        for number, line in enumerate(code.split("\n"), 1)
-    )
+    marked_body = hcl.parse(_insert_markers(code, line_numbers))
+    original_body = hcl.parse(code)
+
     locations: dict[int, Location] = {}
-    pending: list[tuple[Block, Block, tuple[Block, ...]]] = [
-        (hcl.parse(marked_code), hcl.parse(code), ())
-    ]
-    while pending:
-        marked, original, path = pending.pop()
-        locations |= dict.fromkeys(_marked_lines(marked.type), Location(path))
+    for marked, path in _pair_blocks(marked_body, original_body):
+        for number in _find_marked_lines(marked.type):
+            locations[number] = Location(path)
+
         for name, expression in marked.attributes.items():
-            if path and (argument := _MARKER.sub("", name)) in original.attributes:
-                locations |= dict.fromkeys(
-                    _marked_lines(name, *expression), Location(path, argument)
-                )
-        if len(marked.blocks) == len(original.blocks):
-            pairs = zip(marked.blocks, original.blocks, strict=True)
-            pending += [(marked_inner, inner, (*path, inner)) for marked_inner, inner in pairs]
+            argument = _MARKER.sub("", name)
+            if path and argument in path[-1].attributes:
+                for number in _find_marked_lines(name, *expression):
+                    locations[number] = Location(path, argument)
     return locations
 
 
-def _marked_lines(*tokens: str) -> list[int]:
-    return [int(number) for token in tokens for number in _MARKER.findall(token)]
+def _insert_markers(code: str, line_numbers: Collection[int]) -> str:
+    lines = code.split("\n")
+    for number, line in enumerate(lines, start=1):
+        if number in line_numbers:
+            lines[number - 1] = f"sluiceway_line_{number}_{line.lstrip()}"
+    return "\n".join(lines)
+
+
+def _pair_blocks(
+    marked_body: Block, original_body: Block
+) -> Iterator[tuple[Block, tuple[Block, ...]]]:
+    """Yield each marked block with the original blocks from the top level down to its own."""
+    pending: list[tuple[Block, tuple[Block, ...]]] = [(marked_body, ())]
+    while pending:
+        marked, path = pending.pop()
+        yield marked, path
+
+        # If a marker has changed the outline, the nested blocks can't be paired.
+        original = path[-1] if path else original_body
+        if len(marked.blocks) == len(original.blocks):
+            for marked_inner, original_inner in zip(marked.blocks, original.blocks, strict=True):
+                pending.append((marked_inner, (*path, original_inner)))
+
+
+def _find_marked_lines(*tokens: str) -> Iterator[int]:
+    for token in tokens:
+        yield from map(int, _MARKER.findall(token))

@@ -1,79 +1,104 @@
-"""The files of a stack: what is wrong with them, and which of them lie outside its directory."""
+"""Lists the files that a stack reads outside its own directory.
+
+After a push, a scan previews only the stacks that read a changed file. A missed file would hide a
+change, so this module lists too much rather than too little.
+"""
 
 import os
 import re
 from collections.abc import Iterator
 from pathlib import Path
 
-from sluiceway.adapters.opentofu.code.hcl import Quoted
-from sluiceway.adapters.opentofu.code.modules import Module, names_in
-from sluiceway.adapters.opentofu.code.sources import possible_modules
+from sluiceway.adapters.opentofu.code.checks import FILE_OPTIONS
+from sluiceway.adapters.opentofu.code.hcl import Block, Quoted
+from sluiceway.adapters.opentofu.code.modules import Module, list_file_names
+from sluiceway.adapters.opentofu.code.sources import find_possible_modules
 from sluiceway.model.stacks import Stack
 
-_FILE_OPTIONS = ("varFiles", "backendConfigFiles")
-_UPWARDS = re.compile(
-    r"""(?:^|["'\s=]|\$\{path\.(?:module|root|cwd)\}/)((?:\./)?\.\.(?:/[^"'\s$*?{\0]*+|$))"""
+# A path that starts with `..`, up to its first interpolation or wildcard.
+_UPWARD_PATH = re.compile(
+    r"""(?: ^ | ["'\s=] | \$\{path\.(?:module|root|cwd)\}/ )
+        (?P<path> (?:\./)? \.\. (?: /[^"'\s$*?{\0]*+ | $ ) )""",
+    re.VERBOSE,
 )
-"""A path that leads out of a module's directory, as far as it is written out."""
 
 
 def list_outside_inputs(stack: Stack, root: Path) -> tuple[str, ...]:
-    """Return globs of what the stack reads outside its directory: too much is claimed rather than too little."""
+    """Return globs, relative to ``root``, of what the stack reads outside its directory."""
     root = root.absolute()
-    globs, own = set(), os.path.normpath(root / stack.path)
-    for path in set(_read(stack, root)):
-        for place in {_from_root(path, root), _from_root(path, root, follow=False)}:
-            if place is not None and not Path(os.path.normpath(root / place)).is_relative_to(own):
-                # What a push took away may have been a file or a directory.
-                globs.update(
-                    [place] if os.path.isfile(path) else [f"{place}/**".removeprefix("./")]  # noqa: PTH113
-                )
-                globs.update([] if os.path.exists(path) else [place])  # noqa: PTH110 - Path's own raises
+    stack_directory = os.path.normpath(root / stack.path)
+
+    globs: set[str] = set()
+    for path in set(_iter_inputs(stack, root)):
+        for relative_path in _relative_to_root(path, root):
+            if not Path(os.path.normpath(root / relative_path)).is_relative_to(stack_directory):
+                globs.update(_make_globs(path, relative_path))
     return tuple(sorted(globs))
 
 
-def _read(stack: Stack, root: Path) -> Iterator[Path]:
-    directory = root / stack.path
-    yield from (
-        directory / name for option in _FILE_OPTIONS for name in stack.options.get(option, ())
-    )
-    modules, searched = possible_modules(stack, root)
-    yield from searched
-    for module in modules:
+def _relative_to_root(path: Path, root: Path) -> set[str]:
+    """Return ``path`` relative to ``root``, both with and without following links.
+
+    A result can start with ``..``, because the root may be a directory of a larger checkout.
+    """
+    relative_paths = set()
+    for resolve in (os.path.realpath, os.path.abspath):
+        try:
+            relative_paths.add(os.path.relpath(resolve(path), resolve(root)))
+        except ValueError:
+            # The string from the code is not a valid path.
+            continue
+    return relative_paths
+
+
+def _make_globs(path: Path, relative_path: str) -> list[str]:
+    if os.path.isfile(path):  # noqa: PTH113 - Path.is_file can raise
+        return [relative_path]
+
+    everything_below = f"{relative_path}/**".removeprefix("./")
+    if os.path.exists(path):  # noqa: PTH110 - Path.exists can raise
+        return [everything_below]
+    # The push may have deleted the path, which was either a file or a directory.
+    return [relative_path, everything_below]
+
+
+def _iter_inputs(stack: Stack, root: Path) -> Iterator[Path]:
+    """Yield the files and directories that a stack may read, inside its directory or outside."""
+    stack_directory = root / stack.path
+    for option in FILE_OPTIONS:
+        for name in stack.options.get(option, ()):
+            yield stack_directory / name
+
+    possible = find_possible_modules(stack, root)
+    yield from possible.parent_directories
+    for module in possible.modules:
         yield module.directory
-        yield from (
-            path
-            for name in names_in(module.directory)
-            if (path := module.directory / name).is_symlink()
-        )
-        for name in _upwards(module):
-            # A bare path counts from the root module, one behind path.module from its own.
-            yield from (module.directory / name, directory / name)
+
+        files = [module.directory / name for name in list_file_names(module.directory)]
+        yield from filter(Path.is_symlink, files)
+
+        # A path is relative to the root module, unless it follows `path.module`. List both.
+        for upward_path in _find_upward_paths(module):
+            yield module.directory / upward_path
+            yield stack_directory / upward_path
 
 
-def _upwards(module: Module) -> Iterator[str]:
-    """Yield the paths that begin with ``..`` in the texts of a module; of one that is put together, the directory."""
+def _find_upward_paths(module: Module) -> Iterator[str]:
+    """Yield the paths that start with ``..``. For a computed path, yield its fixed directory."""
     for body in module.bodies(".."):
-        for block in body.blocks:
-            if block.type not in ("terraform", "module"):
-                texts = [token for _, tokens in block.all_attributes() for token in tokens]
-            else:
-                texts = [
-                    token
-                    for name, tokens in block.attributes.items()
-                    if name != "source"
-                    for token in tokens
-                ]
-            for text in (text for text in texts if isinstance(text, Quoted)):
-                for found in _UPWARDS.finditer(text):
-                    whole = text[found.end() : found.end() + 1] not in ("$", "*", "?", "{")
-                    yield found[1] if whole else found[1].rpartition("/")[0]
+        for string in _iter_strings(body):
+            for match in _UPWARD_PATH.finditer(string):
+                is_computed = string.startswith(("$", "*", "?", "{"), match.end())
+                yield match["path"].rpartition("/")[0] if is_computed else match["path"]
 
 
-def _from_root(path: Path, root: Path, *, follow: bool = True) -> str | None:
-    """Return a path from the root, which may be a directory of a larger checkout; None if it is no path."""
-    resolve = os.path.realpath if follow else os.path.abspath
-    try:
-        return os.path.relpath(resolve(path), resolve(root))
-    except ValueError:
-        return None
+def _iter_strings(body: Block) -> Iterator[str]:
+    """Yield the strings in a file, except for module sources and blocks such as ``backend``."""
+    for block in body.blocks:
+        if block.type in ("terraform", "module"):
+            expressions = [value for name, value in block.attributes.items() if name != "source"]
+        else:
+            expressions = [value for _, value in block.all_attributes()]
+
+        for expression in expressions:
+            yield from (token for token in expression if isinstance(token, Quoted))

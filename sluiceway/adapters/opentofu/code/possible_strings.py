@@ -1,6 +1,11 @@
-"""Works out which strings an expression can give, as far as that is needed to find the files that it names.
+"""Finds all strings that can appear in a value, so that the seal covers the files that it names.
 
-The answer is a superset. A part that can't be worked out is ``UNKNOWN``, which stands for any characters.
+The answer is a superset. It includes every string inside a collection, and follows references
+through all modules of a stack. A part that can't be determined is ``UNKNOWN``, which matches any
+characters.
+
+``evaluator`` answers another question, before the tool has run: which string an expression is,
+within one module.
 """
 
 import os
@@ -13,264 +18,312 @@ from sluiceway.adapters.opentofu.code import hcl
 from sluiceway.adapters.opentofu.code.configuration import (
     Configuration,
     Node,
+    read_steps,
     starts_reference,
-    steps_at,
 )
+from sluiceway.adapters.opentofu.code.evaluator import UNKNOWN
 from sluiceway.adapters.opentofu.code.hcl import Expression
 from sluiceway.adapters.opentofu.code.lexer import TEXT_KINDS, Token, starts_template, text_value
 
-UNKNOWN = "\0"
+__all__ = ["UNKNOWN", "PossibleStrings"]
 
-_MOST = 256
-"""How many strings one template is expanded to. Beyond that its interpolations are unknown."""
-_LONGEST = 1024
-"""How long an interpolated string may be."""
-_DEEPEST = 24
-"""How many references and templates are followed, one inside the other."""
+# Whatever exceeds one of these limits is unknown.
+_MAX_EXPANSIONS = 256
+_MAX_INTERPOLATED_LENGTH = 1024
+_MAX_DEPTH = 24
+_MAX_FORMAT_ARGUMENTS = 8
 
-_FORMAT_ARGUMENTS = 8
-"""How many arguments of ``format`` are put into its string."""
-
-_SELECTING = frozenset(
-    """abspath coalesce coalescelist compact concat distinct element flatten keys lookup merge nonsensitive one
-    pathexpand reverse sensitive setsubtract setunion slice sort tolist tomap toset tostring try values zipmap
-    optional object map list set tuple""".split()  # noqa: SIM905 - a paragraph of names
-)
-"""Functions that return some of the strings that they are given, and the constructors of types."""
-_TESTING = frozenset(
+# Functions that return some of the strings in their arguments, and the constructors of types.
+_SELECTING_FUNCTIONS = frozenset({
+    "abspath", "coalesce", "coalescelist", "compact", "concat", "distinct", "element", "flatten",
+    "keys", "lookup", "merge", "nonsensitive", "one", "pathexpand", "reverse", "sensitive",
+    "setsubtract", "setunion", "slice", "sort", "tolist", "tomap", "toset", "tostring", "try",
+    "values", "zipmap", "optional", "object", "map", "list", "set", "tuple",
+})  # fmt: skip
+_BOOLEAN_FUNCTIONS = frozenset(
     {"alltrue", "anytrue", "can", "contains", "endswith", "fileexists", "startswith"}
 )
 _KEYWORDS = frozenset({"for", "in", "if", "null", "string", "number", "bool", "any"})
-_ARITHMETIC = frozenset("+-*/%")
+_ARITHMETIC_SIGNS = frozenset("+-*/%")
+
+# Besides the strings in its collection, a `for` can bind a name to an index of a list.
+_LIST_INDEXES = frozenset("0123456789")
+
 _FILE_FUNCTION = re.compile(r"templatefile|file(?:exists|set|md5|(?:base64)?(?:sha[0-9]+)?)")
 _FORMAT_VERB = re.compile(r"(%[^A-Za-z%]*+[A-Za-z%]?)")
-_GLOB = re.compile(r"\*\*/|[*?]+|\[[^\]]*+\]|\{[^}]*+\}")
+# `**/`, `*`, `?`, `[abc]` or `{a,b}` in a pattern of `fileset`.
+_WILDCARD = re.compile(r"\*\*/|[*?]+|\[[^\]]*+\]|\{[^}]*+\}")
 
 
 class PossibleStrings:
-    """The strings of a stack's code. ``variables`` has those in the value of each variable of the root module.
+    """The strings in the code of a stack. Paths are relative to the root module, as in the tools.
 
-    Paths are relative to the root module, as the tools have them.
+    ``variables`` has the strings in the value of each variable of the root module.
     """
 
     def __init__(
         self, configuration: Configuration, variables: Mapping[str, set[str]], workspace: str
     ) -> None:
-        self.configuration, self.variables, self.workspace = configuration, variables, workspace
-        self._by_node: dict[Node, set[str]] = {}
+        self.configuration = configuration
+        self.variables = variables
+        self.workspace = workspace
+        self._strings_by_node: dict[Node, set[str]] = {}
 
     def templates(self, node: Node, expression: Expression) -> Iterator[str]:
-        """Yield what each string in an expression of ``node`` can be."""
-        reader = _Reader(self, node, expression, depth=0)
+        """Yield the possible values of each template in an expression of ``node``."""
+        reader = _ExpressionReader(self, node, expression, depth=0)
         for index, token in enumerate(reader.tokens):
             if starts_template(token):
-                yield from reader.template(index)
+                yield from reader.expand_template(index)
 
     def files_read(self, node: Node, expression: Expression, only: str = "") -> Iterator[str]:
-        """Yield each path that ``file()`` and its relatives can be called with, or ``only`` one of them."""
-        reader = _Reader(self, node, expression, depth=0)
-        for index, token in enumerate(reader.tokens):
-            if (
-                reader.is_call(index)
-                and _FILE_FUNCTION.fullmatch(token.text)
-                and only in ("", token.text)
-            ):
-                paths, *others = reader.arguments(
-                    index + 1, count=2 if token.text == "fileset" else 1
-                )
-                if others:
-                    paths = {
-                        f"{path}/{pattern}"
-                        for path, pattern in product(paths, map(_without_globs, others[0]))
-                    }
-                yield from paths
+        """Yield each path that ``file()`` or a related function can be called with.
 
-    def of_node(self, node: Node, depth: int) -> set[str]:
+        ``only`` limits the search to the function of that name.
+        """
+        reader = _ExpressionReader(self, node, expression, depth=0)
+        for index, token in enumerate(reader.tokens):
+            if not reader.is_call(index) or not _FILE_FUNCTION.fullmatch(token.text):
+                continue
+            if only and token.text != only:
+                continue
+
+            if token.text == "fileset":
+                directories, patterns = reader.read_arguments(index, count=2)
+                for directory, pattern in product(directories, _replace_wildcards(patterns)):
+                    yield f"{directory}/{pattern}"
+            else:
+                yield from reader.read_arguments(index, count=1)[0]
+
+    def module_path(self, node: Node) -> str:
+        """Return the value of ``path.module`` in the code of ``node``."""
+        root = self.configuration.modules[()]
+        module = self.configuration.modules[node.scope]
+        if root is None or module is None:
+            return UNKNOWN
+        return os.path.relpath(os.path.realpath(module.directory), os.path.realpath(root.directory))
+
+    def read_node(self, node: Node, depth: int) -> set[str]:
         """Return the strings in the value of a variable, a local, an output or an attribute."""
         if node.kind in ("resource", "data", "ephemeral", "module") and not node.attribute:
             return {UNKNOWN}
         if node.kind == "variable" and not node.scope and node.head[1] not in self.variables:
             return {UNKNOWN}
-        if node not in self._by_node:
-            if depth > _DEEPEST:
+
+        if node not in self._strings_by_node:
+            if depth > _MAX_DEPTH:
                 return {UNKNOWN}
-            self._by_node[node] = set()  # ends a cycle
-            strings = set[str]()
-            for name, expression in self.configuration.attributes(node):
-                if node.kind == "local" or node.attribute or name in ("default", "type", "value"):
-                    reader = _Reader(self, node, expression, depth + 1)
-                    strings |= reader.strings(0, len(reader.tokens))
-            if node.kind == "variable" and node.scope:
-                strings |= self.of_node(self.configuration.argument_of(node), depth + 1)
-            elif node.kind == "variable":
-                strings |= self.variables[node.head[1]]
-            self._by_node[node] = strings
-        return self._by_node[node]
+            # A node that refers to itself finds this placeholder.
+            self._strings_by_node[node] = set()
+            self._strings_by_node[node] = self._collect_strings(node, depth + 1)
+        return self._strings_by_node[node]
 
-    def module_path(self, node: Node) -> str:
-        """Return ``path.module`` of the module that has ``node``."""
-        root, module = self.configuration.modules[()], self.configuration.modules[node.scope]
-        if root is None or module is None:
-            return UNKNOWN
-        return os.path.relpath(os.path.realpath(module.directory), os.path.realpath(root.directory))
+    def _collect_strings(self, node: Node, depth: int) -> set[str]:
+        strings: set[str] = set()
+        for name, expression in self.configuration.attributes(node):
+            # A type can contain defaults, as in `optional(string, "a.txt")`.
+            if node.kind == "local" or node.attribute or name in ("default", "type", "value"):
+                reader = _ExpressionReader(self, node, expression, depth)
+                strings |= reader.read_range(0, len(reader.tokens))
 
-
-def _without_globs(pattern: str) -> str:
-    return _GLOB.sub(UNKNOWN, pattern)
+        if node.kind == "variable" and node.scope:
+            strings |= self.read_node(self.configuration.argument_of(node), depth)
+        elif node.kind == "variable":
+            strings |= self.variables[node.head[1]]
+        return strings
 
 
-def _formatted(specification: str, arguments: Sequence[set[str]]) -> set[str]:
-    """Return what ``format`` can give. From the first verb on that is more than a placeholder, all are unknown."""
-    start, *pieces = _FORMAT_VERB.split(specification)
-    parts, remaining = [{start}], iter(arguments)
-    for verb, text in zip(pieces[::2], pieces[1::2], strict=True):
-        if verb not in ("%s", "%d", "%v"):
-            remaining = iter(())
-        parts += [_bounded(next(remaining, set())), {text}]
-    return _joined(parts)
-
-
-def _bounded(options: set[str]) -> set[str]:
-    """Return what an interpolated value can be; unknown if nothing is known of it, or too much."""
-    is_too_large = len(options) > _MOST or any(len(option) > _LONGEST for option in options)
-    return {UNKNOWN} if is_too_large or not options else options
-
-
-def _joined(parts: Sequence[set[str]]) -> set[str]:
-    """Return each string that has one option of each part."""
-    if prod(len(options) for options in parts if len(options) > 1) > _MOST:
-        return {"".join(next(iter(options)) if len(options) == 1 else UNKNOWN for options in parts)}
-    return {"".join(choice) for choice in product(*parts)}
-
-
-class _Reader:
-    """Reads one expression."""
+class _ExpressionReader:
+    """Finds the strings in one expression. Its methods take indexes into ``tokens``."""
 
     def __init__(
-        self, values: PossibleStrings, node: Node, expression: Expression, depth: int
+        self, stack_strings: PossibleStrings, node: Node, expression: Expression, depth: int
     ) -> None:
-        self._values, self._node, self._depth = values, node, depth
         self.tokens = hcl.flatten(expression)
-        self._closing = hcl.closing_indexes(self.tokens)
-        self._collections = self._find_collections()
-        self._by_name: dict[str, set[str]] = {}
-        self._by_template: dict[int, set[str]] = {}
-
-    def _find_collections(self) -> dict[str, list[int]]:
-        """Map each name that a ``for`` binds to where its collection starts."""
-        collections: dict[str, list[int]] = {}
-        for index, token in enumerate(self.tokens):
-            if token == ("word", "for") and ("word", "in") in (
-                following := self.tokens[index + 1 : index + 5]
-            ):
-                names = following[: following.index(Token("word", "in"))]
-                for name in names[::2]:
-                    collections.setdefault(name.text, []).append(index + len(names) + 2)
-        return collections
+        self._stack_strings = stack_strings
+        self._node = node
+        self._depth = depth
+        self._closing = hcl.match_brackets(self.tokens)
+        self._loop_variables = _find_loop_variables(self.tokens)
+        self._strings_by_loop_variable: dict[str, set[str]] = {}
+        self._strings_by_template: dict[int, set[str]] = {}
 
     def is_call(self, index: int) -> bool:
-        return self.tokens[index].kind == "word" and self.tokens[index + 1 : index + 2] == [
-            ("open", "(")
-        ]
+        following = self.tokens[index + 1 : index + 2]
+        return self.tokens[index].kind == "word" and following == [("open", "(")]
 
-    def arguments(self, bracket: int, count: int) -> Sequence[set[str]]:
-        """Return the strings of the first ``count`` arguments in the bracket at that index."""
-        arguments, start = [], bracket + 1
-        for _ in range(count):
-            end = self._end_of_item(start, ",")
-            arguments.append(self.strings(start, end))
-            start = min(end + 1, self._closing[bracket])
-        return arguments
-
-    def _end_of_item(self, index: int, separator: str) -> int:
-        while index < len(self.tokens) and self.tokens[index].kind != "close":
-            if self.tokens[index] == ("sign", separator):
-                break
-            index = self._closing.get(index, index) + 1
-        return min(index, len(self.tokens))
-
-    def strings(self, start: int, end: int) -> set[str]:
-        """Return the strings in the value of the tokens from ``start`` to ``end``."""
-        if self._depth > _DEEPEST:
+    def read_range(self, start: int, end: int) -> set[str]:
+        """Return the strings in the value of the tokens from ``start`` up to ``end``."""
+        if self._depth > _MAX_DEPTH:
             return {UNKNOWN}
+
         self._depth += 1
-        strings = set[str]()
+        strings: set[str] = set()
         index = start
         while index < end:
             token = self.tokens[index]
             if starts_template(token):
-                strings |= self.template(index)
+                strings |= self.expand_template(index)
                 index = self._closing[index]
             elif self.is_call(index) and token.text not in _KEYWORDS:
-                if token.text not in _SELECTING:
-                    strings |= self._result_of_call(index)
+                # For a selecting function, the loop goes on into the arguments.
+                if token.text not in _SELECTING_FUNCTIONS:
+                    strings |= self._read_call(index)
                     index = self._closing[index + 1]
             elif starts_reference(self.tokens, index):
-                strings |= self._reference(index)
+                strings |= self._read_reference(index)
             elif token.kind == "word" and token.text[0].isdigit():
                 strings.add(token.text)
-            elif token.kind == "sign" and token.text in _ARITHMETIC:
+            elif token.kind == "sign" and token.text in _ARITHMETIC_SIGNS:
                 strings.add(UNKNOWN)
             index += 1
         self._depth -= 1
         return strings
 
-    def _result_of_call(self, index: int) -> set[str]:
-        function = self.tokens[index].text
-        if function == "fileset":
-            return set(map(_without_globs, self.arguments(index + 1, count=2)[1]))
-        if function == "format":
-            specifications, *arguments = self.arguments(index + 1, count=_FORMAT_ARGUMENTS + 1)
-            return {
-                string
-                for specification in specifications
-                for string in _formatted(specification, arguments)
-            }
-        return set() if function in _TESTING else {UNKNOWN}
+    def read_arguments(self, call: int, count: int) -> list[set[str]]:
+        """Return the strings in each of the first ``count`` arguments of a call."""
+        bracket = call + 1
+        start = bracket + 1
+        arguments = []
+        for _ in range(count):
+            end = self._find_item_end(start, separator=",")
+            arguments.append(self.read_range(start, end))
+            start = min(end + 1, self._closing[bracket])
+        return arguments
 
-    def _reference(self, index: int) -> set[str]:
-        name, steps = self.tokens[index].text, steps_at(self.tokens, index + 1, self._closing)
-        # also beside `for path in`
-        is_path = name == "path" and steps[:1] in (("module",), ("root",), ("cwd",))
-        if name in self._collections and not is_path:
-            return self._bound(name)
-        if not steps:
-            return set() if name in _KEYWORDS else {name}  # the key of an object, true or false
-        if name == "path":
-            return {self._values.module_path(self._node) if steps[0] == "module" else "."}
-        if name == "terraform":
-            return {self._values.workspace}
-        references = (
-            [] if name == "count" else self._values.configuration.resolve(self._node, name, steps)
-        )
-        strings = [self._values.of_node(reference.target, self._depth) for reference in references]
-        return set[str]().union(*strings) if strings else {UNKNOWN}
+    def expand_template(self, start: int) -> set[str]:
+        """Return the possible values of the template that opens at ``start``."""
+        if start not in self._strings_by_template:
+            self._strings_by_template[start] = _concatenate(self._read_template_parts(start))
+        return self._strings_by_template[start]
 
-    def _bound(self, name: str) -> set[str]:
-        if name not in self._by_name:
-            self._by_name[name] = set()  # ends a cycle
-            starts = self._collections[name]
-            collections = [self.strings(start, self._end_of_item(start, ":")) for start in starts]
-            # or the index in a list
-            self._by_name[name] = set[str]().union(*collections, map(str, range(10)))
-        return self._by_name[name]
-
-    def template(self, start: int) -> set[str]:
-        """Return the strings that the template at ``start`` can give."""
-        if start not in self._by_template:
-            self._by_template[start] = self._expand(start)
-        return self._by_template[start]
-
-    def _expand(self, start: int) -> set[str]:
-        parts: list[set[str]] = []
+    def _read_template_parts(self, start: int) -> list[set[str]]:
+        parts = []
         index = start + 1
         while index < self._closing[start]:
-            token, end = self.tokens[index], self._closing.get(index, index)
+            token = self.tokens[index]
+            end = self._closing.get(index, index)
             if token.kind in TEXT_KINDS:
                 parts.append({text_value(token)})
+            elif token.text == "${":
+                parts.append(_limit_interpolation(self.read_range(index + 1, end)))
             else:
-                parts.append(
-                    _bounded(self.strings(index + 1, end) if token.text == "${" else set())
-                )
+                # A directive, such as `%{ if … }`.
+                parts.append({UNKNOWN})
             index = end + 1
-        return _joined(parts)
+        return parts
+
+    def _read_call(self, index: int) -> set[str]:
+        function = self.tokens[index].text
+        if function == "fileset":
+            _, patterns = self.read_arguments(index, count=2)
+            return _replace_wildcards(patterns)
+
+        if function == "format":
+            format_strings, *arguments = self.read_arguments(index, _MAX_FORMAT_ARGUMENTS + 1)
+            strings: set[str] = set()
+            for format_string in format_strings:
+                strings |= _expand_format(format_string, arguments)
+            return strings
+
+        return set() if function in _BOOLEAN_FUNCTIONS else {UNKNOWN}
+
+    def _read_reference(self, index: int) -> set[str]:
+        name = self.tokens[index].text
+        steps = read_steps(self.tokens, index + 1, self._closing)
+
+        # `path.module` keeps its meaning in an expression that also has `for path in …`.
+        is_builtin_path = name == "path" and bool(steps) and steps[0] in ("module", "root", "cwd")
+        if name in self._loop_variables and not is_builtin_path:
+            return self._read_loop_variable(name)
+
+        if not steps:
+            # A bare word is a keyword, the key of an object, `true` or `false`.
+            return set() if name in _KEYWORDS else {name}
+        if name == "path":
+            return {self._stack_strings.module_path(self._node) if steps[0] == "module" else "."}
+        if name == "terraform":
+            return {self._stack_strings.workspace}
+        if name == "count":
+            return {UNKNOWN}
+
+        references = self._stack_strings.configuration.resolve(self._node, name, steps)
+        if not references:
+            return {UNKNOWN}
+        strings: set[str] = set()
+        for reference in references:
+            strings |= self._stack_strings.read_node(reference.target, self._depth)
+        return strings
+
+    def _read_loop_variable(self, name: str) -> set[str]:
+        if name not in self._strings_by_loop_variable:
+            # A collection that uses the same name finds this placeholder.
+            self._strings_by_loop_variable[name] = set()
+            strings = set(_LIST_INDEXES)
+            for start in self._loop_variables[name]:
+                strings |= self.read_range(start, self._find_item_end(start, separator=":"))
+            self._strings_by_loop_variable[name] = strings
+        return self._strings_by_loop_variable[name]
+
+    def _find_item_end(self, index: int, separator: str) -> int:
+        """Return the index of the next separator or closing bracket, skipping nested brackets."""
+        while index < len(self.tokens):
+            token = self.tokens[index]
+            if token.kind == "close" or token == ("sign", separator):
+                return index
+            index = self._closing.get(index, index) + 1
+        return len(self.tokens)
+
+
+def _find_loop_variables(tokens: list[Token]) -> dict[str, list[int]]:
+    """Map each name that a ``for`` binds to the indexes at which its collections start."""
+    keyword_in = Token("word", "in")
+    collection_starts: dict[str, list[int]] = {}
+    for index, token in enumerate(tokens):
+        if token != ("word", "for"):
+            continue
+
+        # The longest header is `for key, value in`.
+        header = tokens[index + 1 : index + 5]
+        if keyword_in in header:
+            names_and_commas = header[: header.index(keyword_in)]
+            start = index + len(names_and_commas) + 2
+            for name in names_and_commas[::2]:
+                collection_starts.setdefault(name.text, []).append(start)
+    return collection_starts
+
+
+def _replace_wildcards(patterns: set[str]) -> set[str]:
+    return {_WILDCARD.sub(UNKNOWN, pattern) for pattern in patterns}
+
+
+def _expand_format(format_string: str, arguments: Sequence[set[str]]) -> set[str]:
+    """Return the possible results of a call of ``format``."""
+    prefix, *pieces = _FORMAT_VERB.split(format_string)
+    verbs, literals = pieces[::2], pieces[1::2]
+
+    parts = [{prefix}]
+    remaining = iter(arguments)
+    for verb, literal in zip(verbs, literals, strict=True):
+        # Other verbs can reformat, skip or reorder arguments, so the rest is unknown.
+        if verb not in ("%s", "%d", "%v"):
+            remaining = iter(())
+        parts.append(_limit_interpolation(next(remaining, set())))
+        parts.append({literal})
+    return _concatenate(parts)
+
+
+def _limit_interpolation(strings: set[str]) -> set[str]:
+    """Replace the values of an interpolation with ``UNKNOWN`` if there are none, or too many."""
+    if not strings or len(strings) > _MAX_EXPANSIONS:
+        return {UNKNOWN}
+    if any(len(string) > _MAX_INTERPOLATED_LENGTH for string in strings):
+        return {UNKNOWN}
+    return strings
+
+
+def _concatenate(parts: Sequence[set[str]]) -> set[str]:
+    """Return every string that is made of one alternative of each part."""
+    if prod(len(part) for part in parts if len(part) > 1) > _MAX_EXPANSIONS:
+        parts = [part if len(part) == 1 else {UNKNOWN} for part in parts]
+    return {"".join(combination) for combination in product(*parts)}

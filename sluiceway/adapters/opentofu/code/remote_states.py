@@ -1,4 +1,8 @@
-"""Tells which root modules read each other's state through ``terraform_remote_state``, for ``init``."""
+"""Finds which root modules read each other's state, so that ``init`` can propose ``dependsOn``.
+
+A module reads another state through the data source ``terraform_remote_state``, which repeats the
+backend settings of that state. These are matched against the backends of all root modules.
+"""
 
 import os
 import posixpath
@@ -8,12 +12,14 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import NamedTuple
 
-from sluiceway.adapters.opentofu.code.backends import backend_kind
-from sluiceway.adapters.opentofu.code.evaluator import Scope
+from sluiceway.adapters.opentofu.code.backends import get_backend_type
+from sluiceway.adapters.opentofu.code.evaluator import Evaluator
 from sluiceway.adapters.opentofu.code.hcl import Block, Expression
 from sluiceway.adapters.opentofu.code.modules import Module
 
-_SETTINGS: dict[str, dict[str, str | None]] = {
+# The settings that locate a state, with their defaults, by type of backend. The last setting is
+# the name of the state, and has to be known for a match.
+_STATE_SETTINGS: dict[str, dict[str, str | None]] = {
     "s3": {"bucket": None, "key": None},
     "gcs": {"bucket": None, "prefix": ""},
     "azurerm": {"storage_account_name": None, "container_name": None, "key": None},
@@ -27,133 +33,187 @@ _SETTINGS: dict[str, dict[str, str | None]] = {
     "oci": {"namespace": None, "bucket": None, "key": "terraform.tfstate"},
     "remote": {"organization": None, "name": None},
 }
-"""The settings that locate a state, with their defaults. The last one names the state, and has to be known."""
 
 _MAX_CANDIDATES = 8
 
-
-class _State(NamedTuple):
-    """Where a state is. A setting that the files don't give is None."""
-
-    kind: str
-    settings: tuple[str | None, ...]
-
-    def may_be(self, other: "_State") -> bool:
-        pairs = zip(self.settings, other.settings, strict=True)
-        return all(None in pair or pair[0] == pair[1] for pair in pairs)
+_GUESS_DOUBT = (
+    "check dependsOn: it is guessed from the names of the states, whose whole location is not in "
+    "the code"
+)
 
 
 @dataclass(slots=True)
 class Dependencies:
-    """The paths of the root modules whose state one reads, and what a person should check about them."""
+    """The root modules whose state a module reads, and what the user should check about them."""
 
     paths: list[str] = field(default_factory=list)
     doubts: list[str] = field(default_factory=list)
 
+    def add(self, candidates: list[str], *, is_certain: bool) -> None:
+        """Record the owner of a state that is read, or a doubt if there are several candidates."""
+        if len(candidates) > 1:
+            names = " or ".join(candidates)
+            self.doubts.append(f"it may read the state of {names}: add the right one to dependsOn")
+        elif candidates and candidates[0] not in self.paths:
+            self.paths.append(candidates[0])
+            if not is_certain and _GUESS_DOUBT not in self.doubts:
+                self.doubts.append(_GUESS_DOUBT)
 
-def dependencies(
-    roots: Mapping[str, Module], variables: Mapping[str, Mapping[str, Expression]]
+
+class _State(NamedTuple):
+    """The location of a state."""
+
+    backend_type: str
+    container: tuple[str | None, ...]
+    """The settings other than the name, such as the bucket. An unknown setting is None."""
+    name: str
+
+    def may_share_container(self, other: "_State") -> bool:
+        pairs = zip(self.container, other.container, strict=True)
+        return all(first is None or second is None or first == second for first, second in pairs)
+
+
+class _StateOwners:
+    """The paths of the root modules that write each state."""
+
+    def __init__(self) -> None:
+        self._owners: dict[_State, list[str]] = {}
+        self._states_by_name = defaultdict[tuple[str, str], list[_State]](list)
+
+    def add(self, state: _State, path: str) -> None:
+        if state not in self._owners:
+            self._owners[state] = []
+            self._states_by_name[state.backend_type, state.name].append(state)
+        self._owners[state].append(path)
+
+    def find_candidates(self, state: _State) -> list[str]:
+        """Return the owners of this state, or else those of the states that it could be."""
+        if state in self._owners:
+            return self._owners[state][:_MAX_CANDIDATES]
+
+        same_name = self._states_by_name[state.backend_type, state.name]
+        if len(same_name) > _MAX_CANDIDATES:
+            return []
+        candidates = []
+        for other in filter(state.may_share_container, same_name):
+            candidates += self._owners[other][:_MAX_CANDIDATES]
+        return candidates
+
+    def has_exact_match(self, state: _State) -> bool:
+        return state in self._owners and None not in state.container
+
+
+def find_dependencies(
+    root_modules: Mapping[str, Module], variables: Mapping[str, Mapping[str, Expression]]
 ) -> dict[str, Dependencies]:
-    """Return the dependencies of each of ``roots``, without circles. Both arguments are by path."""
-    scopes = {path: Scope.of(module, variables[path], ".") for path, module in roots.items()}
-    writers = defaultdict[_State, list[str]](list)
-    for path, module in roots.items():
+    """Return the dependencies of each root module, without cycles. All mappings are by path."""
+    evaluators = {}
+    owners = _StateOwners()
+    for path, module in root_modules.items():
+        evaluators[path] = Evaluator.for_module(module, variables[path], root_path=".")
         settings = dict(module.backend.all_attributes()) if module.backend else {}
-        if state := _state(backend_kind(module), settings, scopes[path], module.directory):
-            writers[state].append(path)
-    by_name = defaultdict[tuple[str, str | None], list[_State]](list)
-    for state in writers:
-        by_name[state.kind, state.settings[-1]].append(state)
-
-    result = {path: Dependencies() for path in roots}
-    for path, module in roots.items():
-        for state in dict.fromkeys(_states_read(module, scopes[path])):
-            named = by_name[state.kind, state.settings[-1]]
-            similar = [] if len(named) > _MAX_CANDIDATES else list(filter(state.may_be, named))
-            matches = [state] if state in writers else similar
-            candidates = [
-                writer
-                for match in matches
-                for writer in writers[match][:_MAX_CANDIDATES]
-                if writer != path
-            ]
-            is_certain = matches == [state] and None not in state.settings and len(candidates) == 1
-            _add(result[path], _nearest(candidates, path), is_certain=is_certain)
-    _break_circles(result)
-    return result
-
-
-def _nearest(candidates: list[str], path: str) -> list[str]:
-    """Return the candidates that share the longest parent directory with ``path``."""
-    shared = {candidate: len(posixpath.commonpath([candidate, path])) for candidate in candidates}
-    return [candidate for candidate in candidates if shared[candidate] == max(shared.values())]
-
-
-def _add(dependencies: Dependencies, candidates: list[str], *, is_certain: bool) -> None:
-    if len(candidates) > 1:
-        dependencies.doubts.append(
-            f"it may read the state of {' or '.join(candidates)}: add the right one to dependsOn"
+        state = _locate_state(
+            get_backend_type(module), settings, evaluators[path], module.directory
         )
-    elif candidates and candidates[0] not in dependencies.paths:
-        dependencies.paths.append(candidates[0])
-        doubt = "check dependsOn: it is guessed from the names of the states, whose whole location is not in the code"
-        if not is_certain and doubt not in dependencies.doubts:
-            dependencies.doubts.append(doubt)
+        if state is not None:
+            owners.add(state, path)
+
+    dependencies = {path: Dependencies() for path in root_modules}
+    for path, module in root_modules.items():
+        for state in dict.fromkeys(_find_states_read(module, evaluators[path])):
+            candidates = [owner for owner in owners.find_candidates(state) if owner != path]
+            is_certain = owners.has_exact_match(state) and len(candidates) == 1
+            dependencies[path].add(_select_nearest(candidates, path), is_certain=is_certain)
+
+    _break_cycles(dependencies)
+    return dependencies
 
 
-def _states_read(root: Module, root_scope: Scope) -> Iterator[_State]:
-    for module in root.with_local_modules():
-        blocks = [
-            block
-            for body in module.bodies("terraform_remote_state")
-            for block in body.blocks_of_type("data")
-        ]
-        scope = root_scope if module is root or not blocks else Scope.of(module, {}, ".")
+def _find_states_read(root_module: Module, root_evaluator: Evaluator) -> Iterator[_State]:
+    """Yield the states that a root module and its local modules read."""
+    for module in root_module.with_local_modules():
+        blocks = list(_find_remote_state_blocks(module))
+        if not blocks:
+            continue
+
+        if module is root_module:
+            evaluator = root_evaluator
+        else:
+            evaluator = Evaluator.for_module(module, {}, root_path=".")
         for block in blocks:
-            if block.labels[:1] == ("terraform_remote_state",) and (
-                state := _state_read(block, scope, root.directory)
-            ):
+            state = _locate_remote_state(block, evaluator, root_module.directory)
+            if state is not None:
                 yield state
 
 
-def _state_read(block: Block, scope: Scope, directory: Path) -> _State | None:
-    if scope.string(block.attributes.get("workspace", ())) not in (None, "default"):
-        return None  # the proposed stacks are in the default workspace
-    settings = scope.entries(block.attributes.get("config", ()))
-    settings |= scope.entries(settings.get("workspaces", ()))
-    return _state(
-        scope.string(block.attributes.get("backend", ())) or "", settings, scope, directory
-    )
+def _find_remote_state_blocks(module: Module) -> Iterator[Block]:
+    for body in module.bodies("terraform_remote_state"):
+        for block in body.blocks_of_type("data"):
+            if block.labels and block.labels[0] == "terraform_remote_state":
+                yield block
 
 
-def _state(
-    kind: str, settings: Mapping[str, Expression], scope: Scope, directory: Path
-) -> _State | None:
-    kind = "remote" if kind == "cloud" else kind
-    values = [
-        (scope.string(settings[name]) or None) if name in settings else default
-        for name, default in _SETTINGS.get(kind, {}).items()
-    ]
-    if not values or values[-1] is None or not values[-1].isprintable():
+def _locate_remote_state(block: Block, evaluator: Evaluator, directory: Path) -> _State | None:
+    # All proposed stacks are in the default workspace.
+    workspace = evaluator.evaluate_exactly(block.attributes.get("workspace", ()))
+    if workspace not in (None, "default"):
         return None
-    name = os.path.realpath(directory / values[-1]) if kind == "local" else values[-1].strip("/")
-    return _State(kind, (*values[:-1], name))
+
+    settings = evaluator.read_object(block.attributes.get("config", ()))
+    settings |= evaluator.read_object(settings.get("workspaces", ()))
+    backend_type = evaluator.evaluate_exactly(block.attributes.get("backend", ())) or ""
+    return _locate_state(backend_type, settings, evaluator, directory)
 
 
-def _break_circles(result: Mapping[str, Dependencies]) -> None:
-    """Turn each dependency that closes a circle into a doubt: ``check`` rejects circles."""
-    done: set[str] = set()
-    for first in result:
-        trail = {} if first in done else {first: iter(list(result[first].paths))}
+def _locate_state(
+    backend_type: str, settings: Mapping[str, Expression], evaluator: Evaluator, directory: Path
+) -> _State | None:
+    """Return the state that backend settings describe, or None if its name is unknown."""
+    # The state of a cloud block is read through the remote backend.
+    if backend_type == "cloud":
+        backend_type = "remote"
+    if backend_type not in _STATE_SETTINGS:
+        return None
+
+    values = []
+    for setting, default in _STATE_SETTINGS[backend_type].items():
+        if setting in settings:
+            values.append(evaluator.evaluate_exactly(settings[setting]) or None)
+        else:
+            values.append(default)
+
+    *container, name = values
+    if name is None or not name.isprintable():
+        return None
+    name = os.path.realpath(directory / name) if backend_type == "local" else name.strip("/")
+    return _State(backend_type, tuple(container), name)
+
+
+def _select_nearest(candidates: list[str], path: str) -> list[str]:
+    """Return the candidates that share the longest parent directory with ``path``."""
+    shared_length = {other: len(posixpath.commonpath([other, path])) for other in candidates}
+    longest = max(shared_length.values(), default=0)
+    return [other for other in candidates if shared_length[other] == longest]
+
+
+def _break_cycles(dependencies: Mapping[str, Dependencies]) -> None:
+    """Turn each dependency that closes a cycle into a doubt, because ``check`` rejects cycles."""
+    finished: set[str] = set()
+    for start in dependencies:
+        if start in finished:
+            continue
+
+        # A depth-first search. Each module on the trail maps to its unvisited dependencies.
+        trail = {start: iter(dependencies[start].paths.copy())}
         while trail:
-            path, remaining = next(reversed(trail.items()))
-            dependency = next(remaining, None)
+            path = next(reversed(trail))
+            dependency = next(trail[path], None)
             if dependency is None:
-                done.add(trail.popitem()[0])
+                trail.popitem()
+                finished.add(path)
             elif dependency in trail:
-                result[path].paths.remove(dependency)
-                result[path].doubts.append(
-                    f"it reads the state of {dependency} too, but dependsOn allows no circle"
-                )
-            elif dependency not in done:
-                trail[dependency] = iter(list(result[dependency].paths))
+                doubt = f"it reads the state of {dependency} too, but dependsOn allows no circle"
+                dependencies[path].paths.remove(dependency)
+                dependencies[path].doubts.append(doubt)
+            elif dependency not in finished:
+                trail[dependency] = iter(dependencies[dependency].paths.copy())

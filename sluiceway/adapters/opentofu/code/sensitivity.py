@@ -1,7 +1,12 @@
-"""Tells from the code whether an expression may hold a secret, by following its references through all modules.
+"""Decides from the code whether an expression may contain a secret.
 
-A failed plan has no marks to read, and a provider drops the mark when it copies a value. So this errs towards
-"secret": whatever can't be followed counts as one, and ``nonsensitive()`` changes nothing.
+The tools mark sensitive values in a plan, but a failed plan has no marks to read, and a provider
+drops the mark when it copies a value. So this module follows an expression's references through all
+modules. It errs towards "secret": a reference that can't be followed counts as one, and
+``nonsensitive()`` changes nothing.
+
+``configuration`` also follows references, but answers another question: which code an approval
+covers. It stops at resources, whereas a secret can flow through them.
 """
 
 import os
@@ -11,30 +16,42 @@ from dataclasses import dataclass
 from enum import Flag, auto
 from functools import cached_property
 from pathlib import Path
+from typing import NamedTuple
 
 from sluiceway.adapters.opentofu.code.hcl import Block, Expression, Quoted
 from sluiceway.adapters.opentofu.code.modules import Module, is_local_source, read_installed_modules
 
 SensitiveNames = Callable[[str, str], Container[str] | None]
-"""Takes ``resource`` or ``data`` and a type. Returns the attributes that its provider marks, or None if unknown."""
+"""Takes ``resource`` or ``data`` and a type. Returns the sensitive attributes, if known."""
 
+# A reference such as `data.aws_ami.web[0].id`, or the name of a function that is called.
 _REFERENCE = re.compile(
-    r"""(?<![\w.])(?P<kind>(?:data|ephemeral)\.)?+(?P<root>[^\W\d][\w-]*+)
+    r"""(?<![\w.])
+        (?P<kind>(?:data|ephemeral)\.)?+
+        (?P<root>[^\W\d][\w-]*+)
         (?:\.(?P<name>[\w-]++))?+
-        (?=(?:\[[^\[\]]{0,200}+\]|\.\*|\.[0-9]++)?+\.(?P<attribute>[^\W\d][\w-]*+)|(?P<call>\())?""",
+        # Only look ahead from here, because an index can contain further references.
+        (?=
+            (?:\[[^\[\]]{0,200}+\]|\.\*|\.[0-9]++)?+\.(?P<attribute>[^\W\d][\w-]*+)
+          | (?P<call>\()
+        )?""",
     re.VERBOSE,
 )
-_VERBATIM_FUNCTIONS = frozenset({
-    "can", "coalesce", "coalescelist", "compact", "concat", "element", "flatten", "if", "in", "join", "jsonencode",
-    "keys", "length", "lookup", "merge", "nonsensitive", "one", "tolist", "tomap", "toset", "tostring", "try", "values",
-})  # fmt: skip
-"""Functions whose result holds a string whole or not at all, and the keywords that may precede a parenthesis."""
 
-_NOT_SENT = frozenset(
+# Functions whose result contains a string either unchanged or not at all, and the keywords that
+# can precede a parenthesis.
+_VERBATIM_FUNCTIONS = frozenset({
+    "can", "coalesce", "coalescelist", "compact", "concat", "element", "flatten", "if", "in",
+    "join", "jsonencode", "keys", "length", "lookup", "merge", "nonsensitive", "one", "tolist",
+    "tomap", "toset", "tostring", "try", "values",
+})  # fmt: skip
+
+# The arguments and blocks of a resource that its provider never receives.
+_META_ARGUMENTS = frozenset(
     {"count", "for_each", "depends_on", "provider", "lifecycle", "provisioner", "connection"}
 )
-"""The arguments and blocks of a resource that its provider never gets."""
 
+# The only attributes that are assumed not to be sensitive if the provider's schema is unknown.
 _IDENTIFIERS = frozenset({"id", "arn", "name"})
 
 
@@ -44,16 +61,17 @@ class Traits(Flag):
     NONE = 0
     SECRET = auto()
     TRANSFORMED = auto()
-    """The result of a function, in which masking does not recognise a known secret."""
+    """The result of a function, in which masking can't recognise a known secret."""
     READ = auto()
-    """What a data source reads, which only a successful plan reveals."""
+    """The result of a data source, which only a successful plan reveals."""
     APPLIED = auto()
-    """An attribute of a resource or an ephemeral variable, which a plan may lack."""
+    """An attribute of a resource or an ephemeral variable, which a plan may not contain."""
     EPHEMERAL = auto()
-    """The result of an ephemeral resource, which is stored nowhere."""
+    """The result of an ephemeral resource, which is never stored."""
 
 
 UNTRACEABLE = Traits.SECRET | Traits.TRANSFORMED | Traits.READ | Traits.APPLIED
+"""The traits of a value whose origin can't be found."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -65,208 +83,257 @@ class Value:
     expression: Expression
 
 
-def provider_arguments(module: Module, block: Block) -> Iterator[tuple[str, Value]]:
-    """Yield the arguments that a block hands to its provider. Those of nested blocks have their own names."""
-    attributes = {
-        name: expression for name, expression in block.attributes.items() if name not in _NOT_SENT
-    }
-    sent = Block(
-        attributes=attributes,
-        blocks=[inner for inner in block.blocks if inner.type not in _NOT_SENT],
-    )
-    pending: list[tuple[Block, Expression]] = [(sent, ())]
-    while pending:
-        body, outer = pending.pop()
-        iterated = (*outer, *dynamic_collections(body))
-        yield from (
-            (name, Value(module, block, (*own, *iterated))) for name, own in body.attributes.items()
-        )
-        pending += [(inner, iterated) for inner in body.blocks]
+_Source = Traits | Value
+"""What a reference leads to: traits that are known at once, or another value to follow."""
 
 
-def dynamic_collections(*blocks: Block) -> Expression:
-    """Return what the dynamic blocks among ``blocks`` iterate over, to append to an argument inside them."""
-    dynamic = (block for block in blocks if block.type == "dynamic")
-    return tuple(
-        token for block in dynamic for token in (",", *block.attributes.get("for_each", ()))
-    )
+class _ModuleCall(NamedTuple):
+    """A ``module`` block, identified by the module that contains it and its name."""
+
+    caller: Module
+    name: str
 
 
 class Sensitivity:
-    """The modules of a stack, local and fetched, and the flow of values between them."""
+    """Traces values through the modules of a stack, both local and fetched."""
 
     def __init__(self, root: Module, suffixes: Sequence[str], data_directory: Path) -> None:
-        self.root, self._suffixes, self._data_directory = root, suffixes, data_directory
+        self.root = root
+        self._suffixes = suffixes
+        self._data_directory = data_directory
         self._modules = {os.path.realpath(root.directory): root}
-        self._declarations: dict[Module, dict[tuple[str, ...], list[Block]]] = {}
+        self._indexes: dict[Module, dict[tuple[str, ...], list[Block]]] = {}
 
     @property
     def modules(self) -> list[Module]:
-        """The root module, and each module that it calls, directly or not."""
-        return [self.root, *self._callers]
+        """The root module and all modules that it calls, directly or indirectly."""
+        return [self.root, *self._calls]
 
     def module_at(self, directory: Path) -> Module:
-        """Return the module in a directory, the same object each time."""
+        """Return the module in a directory. The same directory always gives the same object."""
         path = os.path.realpath(directory)
         return self._modules.setdefault(path, Module(Path(path), self._suffixes))
 
-    def declarations(self, module: Module, *key: str) -> list[Block]:
-        """Return the top-level blocks with this type and these labels: the original, and its overrides."""
-        if module not in self._declarations:
-            blocks = self._declarations[module] = {}
-            for body in module.bodies(""):
-                for block in (
-                    *body.blocks,
-                    *(
-                        data
-                        for check in body.blocks_of_type("check")
-                        for data in check.blocks_of_type("data")
-                    ),
-                ):
-                    blocks.setdefault((block.type, *block.labels), []).append(block)
-        return self._declarations[module].get(key, [])
+    def declarations(self, module: Module, *head: str) -> list[Block]:
+        """Return the top-level block with this type and these labels, and its overrides."""
+        if module not in self._indexes:
+            self._indexes[module] = _index_blocks(module)
+        return self._indexes[module].get(head, [])
 
     def trace(self, values: Iterable[Value], sensitive_names: SensitiveNames) -> Traits:
-        """Return the traits of ``values`` and of all that they refer to."""
-        traits, pending = Traits.NONE, list(values)
-        visited: set[tuple[Module, int, Expression]] = set()
+        """Return the combined traits of ``values`` and of everything that they refer to."""
+        traits = Traits.NONE
+        pending = list(values)
+        visited: set[object] = set()
         while pending:
             value = pending.pop()
-            if (key := (value.module, id(value.block), value.expression)) in visited:
+            key = (value.module, id(value.block), value.expression)
+            if key in visited:
                 continue
             visited.add(key)
-            for reference in _REFERENCE.finditer(_source_text(value.expression)):
-                for source in self._sources(value, reference, sensitive_names):
+
+            for reference in _REFERENCE.finditer(_to_source_text(value.expression)):
+                for source in self._follow_reference(value, reference, sensitive_names):
                     if isinstance(source, Traits):
                         traits |= source
                     else:
                         pending.append(source)
         return traits
 
-    def _sources(
-        self, value: Value, reference: re.Match[str], marked: SensitiveNames
-    ) -> Iterable[Traits | Value]:
-        """Return the traits that one reference adds, and the values that it leads to."""
+    def _follow_reference(
+        self, value: Value, reference: re.Match[str], sensitive_names: SensitiveNames
+    ) -> Iterator[_Source]:
         module, block = value.module, value.block
-        root, name, attribute = (
-            reference["root"],
-            reference["name"] or "",
-            reference["attribute"] or "",
-        )
+        own_head = (block.type, *block.labels)
         kind = (reference["kind"] or "resource").rstrip(".")
-        sources: Iterable[Traits | Value] = ()
+        root = reference["root"]
+        name = reference["name"] or ""
+        attribute = reference["attribute"] or ""
+
         if reference["call"] and root not in _VERBATIM_FUNCTIONS:
-            sources = [Traits.TRANSFORMED, Traits.SECRET if root == "sensitive" else Traits.NONE]
+            yield Traits.TRANSFORMED
+            if root == "sensitive":
+                yield Traits.SECRET
         elif kind == "ephemeral":
-            sources = [Traits.SECRET | Traits.EPHEMERAL]
+            yield Traits.SECRET | Traits.EPHEMERAL
         elif root == "var":
-            sources = self._variable(module, name)
+            yield from self._follow_variable(module, name)
         elif root == "local":
-            sources = _named(module, self.declarations(module, "locals"), name)
+            yield from _find_values(module, self.declarations(module, "locals"), name)
         elif root == "module":
-            sources = self._outputs(module, name, attribute)
-        elif root == "each" and name != "key":  # the tools refuse a sensitive key
-            sources = _named(
-                module, self.declarations(module, block.type, *block.labels), "for_each"
-            )
+            yield from self._follow_output(_ModuleCall(module, name), attribute)
+        elif root == "each" and name != "key":
+            # `each.key` is never a secret, because the tools reject sensitive keys.
+            yield from _find_values(module, self.declarations(module, *own_head), "for_each")
         elif root == "self" and block.type in ("resource", "data", "ephemeral"):
-            sources = self._attribute(module, (block.type, *block.labels), name, marked)
+            yield from self._follow_attribute(module, own_head, name, sensitive_names)
         elif self.declarations(module, kind, root, name):
-            sources = self._attribute(module, (kind, root, name), attribute, marked)
-        return sources
+            head = (kind, root, name)
+            yield from self._follow_attribute(module, head, attribute, sensitive_names)
 
-    def _variable(self, module: Module, name: str) -> Iterator[Traits | Value]:
-        yield from map(_declared_traits, self.declarations(module, "variable", name))
-        if module is not self.root and module not in self._callers:
-            yield UNTRACEABLE
-        for caller, call in self._callers.get(module, ()):
-            yield from _named(caller, self.declarations(caller, "module", call), name)
+    def _follow_variable(self, module: Module, name: str) -> Iterator[_Source]:
+        for block in self.declarations(module, "variable", name):
+            yield _read_declared_traits(block)
 
-    def _outputs(self, module: Module, call: str, name: str) -> Iterator[Traits | Value]:
-        callees = [callee for callee, callers in self._callers.items() if (module, call) in callers]
-        if not callees and self.declarations(module, "module", call):
+        if module is not self.root and module not in self._calls:
             yield UNTRACEABLE
+        for call in self._calls.get(module, ()):
+            blocks = self.declarations(call.caller, "module", call.name)
+            yield from _find_values(call.caller, blocks, name)
+
+    def _follow_output(self, call: _ModuleCall, name: str) -> Iterator[_Source]:
+        callees = [module for module, calls in self._calls.items() if call in calls]
+        if not callees and self.declarations(call.caller, "module", call.name):
+            yield UNTRACEABLE
+
         for callee in callees:
-            # With count or for_each, a name that is no output is the key of an instance.
+            # If no output has this name, it is the key of an instance, so any output may be meant.
             outputs = self.declarations(callee, "output", name) or callee.blocks("output")
-            yield from map(_declared_traits, outputs)
-            yield from _named(callee, outputs, "value")
+            yield from map(_read_declared_traits, outputs)
+            yield from _find_values(callee, outputs, "value")
 
-    def _attribute(
-        self, module: Module, key: tuple[str, ...], name: str, marked: SensitiveNames
-    ) -> Iterator[Traits | Value]:
-        """Yield the sources of an attribute of a resource or data source; of all of them if ``name`` is empty."""
-        kind, resource_type = (*key, "")[:2]
-        blocks, sensitive = self.declarations(module, *key), marked(kind, resource_type)
+    def _follow_attribute(
+        self, module: Module, head: tuple[str, ...], name: str, sensitive_names: SensitiveNames
+    ) -> Iterator[_Source]:
+        """Follow an attribute of a resource or data source. An empty name means all attributes."""
+        kind = head[0]
+        resource_type = head[1] if len(head) > 1 else ""
+        sensitive = sensitive_names(kind, resource_type)
+
         yield Traits.READ if kind == "data" else Traits.APPLIED
         if kind == "ephemeral":
             yield Traits.SECRET | Traits.EPHEMERAL
-        # the other stack's marks are lost on the way
-        elif resource_type == "terraform_remote_state":
+        elif _may_be_sensitive(resource_type, name, sensitive):
             yield Traits.SECRET
-        elif sensitive is None:
-            yield Traits.NONE if name in _IDENTIFIERS else Traits.SECRET
-        elif name in sensitive or (sensitive and not name):
-            yield Traits.SECRET
-        # A provider may copy any argument into an attribute that it computes, unless it marks that argument itself.
-        yield from _named(module, blocks, name) or (
-            value
-            for block in blocks
-            for argument, value in provider_arguments(module, block)
-            if not name or argument not in (sensitive or ())
-        )
+
+        blocks = self.declarations(module, *head)
+        configured_values = _find_values(module, blocks, name)
+        if configured_values:
+            yield from configured_values
+            return
+
+        # The provider computes the attribute, and may copy any argument into it. We trust it not
+        # to copy an argument that it marks as sensitive itself.
+        for block in blocks:
+            for argument, value in provider_arguments(module, block):
+                if not name or argument not in (sensitive or ()):
+                    yield value
 
     @cached_property
-    def _callers(self) -> dict[Module, set[tuple[Module, str]]]:
-        """For each module, the modules that call it and the names of those calls."""
-        installed = [
-            (key, entry["Dir"])
-            for key, entry in read_installed_modules(self._data_directory / "modules").items()
-        ]
-        directories = {"": self.root} | {
-            key: self.module_at(self.root.directory / path) for key, path in installed
-        }
-        callers: dict[Module, set[tuple[Module, str]]] = {}
-        for key, module in directories.items():
-            parent, _, call = key.rpartition(".")
-            if key and parent in directories:
-                callers.setdefault(module, set()).add((directories[parent], call))
-        for module in map(
-            self.module_at, [local.directory for local in self.root.with_local_modules()]
-        ):
-            for block in module.blocks("module"):
-                if block.labels and is_local_source(source := block.text("source")):
-                    callers.setdefault(self.module_at(module.directory / source), set()).add(
-                        (module, block.labels[0])
-                    )
-        return callers
+    def _calls(self) -> dict[Module, set[_ModuleCall]]:
+        """The calls of each called module."""
+        calls: dict[Module, set[_ModuleCall]] = {}
+        for callee, call in (*self._find_installed_calls(), *self._find_local_calls()):
+            calls.setdefault(callee, set()).add(call)
+        return calls
+
+    def _find_installed_calls(self) -> Iterator[tuple[Module, _ModuleCall]]:
+        """Yield the calls that ``init`` has recorded, each with the module that it calls."""
+        modules_by_key = {"": self.root}
+        for key, entry in read_installed_modules(self._data_directory / "modules").items():
+            modules_by_key[key] = self.module_at(self.root.directory / entry["Dir"])
+
+        for key, callee in modules_by_key.items():
+            caller_key, _, name = key.rpartition(".")
+            if key and caller_key in modules_by_key:
+                yield callee, _ModuleCall(modules_by_key[caller_key], name)
+
+    def _find_local_calls(self) -> Iterator[tuple[Module, _ModuleCall]]:
+        """Yield the calls whose source is a path. These are known even if ``init`` has failed."""
+        for local_module in self.root.with_local_modules():
+            caller = self.module_at(local_module.directory)
+            for block in caller.blocks("module"):
+                source = block.text("source")
+                if block.labels and is_local_source(source):
+                    callee = self.module_at(caller.directory / source)
+                    yield callee, _ModuleCall(caller, block.labels[0])
 
 
-def _named(module: Module, blocks: Iterable[Block], name: str) -> list[Value]:
+def provider_arguments(module: Module, block: Block) -> Iterator[tuple[str, Value]]:
+    """Yield the arguments that a block passes to its provider, including those of nested blocks."""
+    without_meta_arguments = Block(
+        attributes={
+            name: value for name, value in block.attributes.items() if name not in _META_ARGUMENTS
+        },
+        blocks=[inner for inner in block.blocks if inner.type not in _META_ARGUMENTS],
+    )
+
+    pending: list[tuple[Block, Expression]] = [(without_meta_arguments, ())]
+    while pending:
+        body, outer_collections = pending.pop()
+        collections = outer_collections + dynamic_collections(body)
+        for name, expression in body.attributes.items():
+            yield name, Value(module, block, expression + collections)
+        pending += [(inner, collections) for inner in body.blocks]
+
+
+def dynamic_collections(*blocks: Block) -> Expression:
+    """Return the ``for_each`` of each dynamic block among ``blocks``, each after a comma.
+
+    An argument inside a dynamic block depends on that collection. Append the result to the
+    argument's expression to trace both.
+    """
+    tokens: list[str] = []
+    for block in blocks:
+        if block.type == "dynamic":
+            tokens.append(",")
+            tokens += block.attributes.get("for_each", ())
+    return tuple(tokens)
+
+
+def _index_blocks(module: Module) -> dict[tuple[str, ...], list[Block]]:
+    """Group the top-level blocks, and the data sources of ``check`` blocks, by type and labels."""
+    index: dict[tuple[str, ...], list[Block]] = {}
+    for body in module.bodies(""):
+        blocks = list(body.blocks)
+        for check in body.blocks_of_type("check"):
+            blocks += check.blocks_of_type("data")
+        for block in blocks:
+            index.setdefault((block.type, *block.labels), []).append(block)
+    return index
+
+
+def _find_values(module: Module, blocks: Iterable[Block], name: str) -> list[Value]:
+    """Return the attribute ``name`` of each block that sets it."""
     return [
         Value(module, block, block.attributes[name]) for block in blocks if name in block.attributes
     ]
 
 
-def _declared_traits(block: Block) -> Traits:
-    """Return what a variable or an output says of itself."""
-    is_sensitive, is_ephemeral = (
-        name in block.attributes and block.text(name) != "false"
-        for name in ("sensitive", "ephemeral")
-    )
-    if is_ephemeral:
+def _may_be_sensitive(resource_type: str, attribute: str, sensitive: Container[str] | None) -> bool:
+    if resource_type == "terraform_remote_state":
+        # The other stack's outputs arrive without their marks.
+        return True
+    if sensitive is None:
+        return attribute not in _IDENTIFIERS
+    if not attribute:
+        return bool(sensitive)
+    return attribute in sensitive
+
+
+def _read_declared_traits(block: Block) -> Traits:
+    """Return the traits that a variable or an output declares."""
+    if _may_be_true(block, "ephemeral"):
         return Traits.SECRET | Traits.APPLIED
-    return Traits.SECRET if is_sensitive else Traits.NONE
+    if _may_be_true(block, "sensitive"):
+        return Traits.SECRET
+    return Traits.NONE
 
 
-def _source_text(expression: Expression) -> str:
-    """Return an expression as text, without the strings that interpolate nothing."""
+def _may_be_true(block: Block, attribute: str) -> bool:
+    return attribute in block.attributes and block.text(attribute) != "false"
+
+
+def _to_source_text(expression: Expression) -> str:
+    """Join an expression into text for ``_REFERENCE``. Literal strings are emptied."""
     parts: list[str] = []
     for token in expression:
         if isinstance(token, Quoted):
-            parts.append(f" {token} " if "${" in token or "%{" in token else '""')
+            has_code = "${" in token or "%{" in token
+            parts.append(f" {token} " if has_code else '""')
         else:
-            # Two words need a space between them, and a word after a dot must not have one.
-            is_second_word = parts and parts[-1] != "." and (token[0].isalnum() or token[0] == "_")
-            parts.append(f" {token}" if is_second_word else token)
+            # Two words need a space between them, but a word after a dot must not have one.
+            is_word = token[0].isalnum() or token[0] == "_"
+            needs_space = is_word and bool(parts) and parts[-1] != "."
+            parts.append(f" {token}" if needs_space else token)
     return "".join(parts)

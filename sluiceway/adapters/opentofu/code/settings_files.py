@@ -1,4 +1,8 @@
-"""Finds the var files and backend files of a repo that may be meant for a root module, for ``init``."""
+"""Finds the var files and backend files that may be meant for a root module, for ``init``.
+
+The tools read these files only if a flag names them, so nothing in the code links a file to a
+module. They are matched by their place in the repo, by their name, and by what they set.
+"""
 
 import posixpath
 import re
@@ -7,91 +11,129 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from pathlib import Path
 
 from sluiceway.adapters.layout import path_and_parents
-from sluiceway.adapters.opentofu.code.modules import settings_in
+from sluiceway.adapters.opentofu.code.modules import read_settings
+
+MAX_NAMED_FILES = 6
+"""How many files a comment of ``init`` lists."""
 
 _VAR_FILE = re.compile(r".+\.tfvars(?:\.json)?")
-_LOADED_ANYWAY = re.compile(r"(?:terraform|.*\.auto)\.tfvars(?:\.json)?")
+_AUTO_LOADED_VAR_FILE = re.compile(r"(?:terraform|.*\.auto)\.tfvars(?:\.json)?")
 _BACKEND_SUFFIXES = (".hcl", ".conf", ".config", ".tfvars")
-_STATE_NAMES = frozenset({"key", "prefix", "path", "address", "secret_suffix"})
-"""A backend file with one of these is for a single root module."""
-
-MAX_NAMED = 6
+# A backend file with one of these settings names one state, so it is for a single root module.
+_STATE_NAME_SETTINGS = frozenset({"key", "prefix", "path", "address", "secret_suffix"})
 
 
-class _Index:
-    """Files by the names that they set, below each directory. It keeps few of each, so a lookup takes constant time."""
+class SettingsFiles:
+    """The var files and backend files of a repo.
+
+    ``tree`` has the file names in each directory, and ``root_modules`` the paths of the root
+    modules. A file's owner is the nearest root module at or above its directory.
+    """
+
+    def __init__(
+        self, root: Path, tree: Mapping[str, Sequence[str]], root_modules: Collection[str]
+    ) -> None:
+        self._root = root
+        self._module_names = {posixpath.basename(path) for path in root_modules}
+        self._var_files_by_owner = defaultdict[str, list[str]](list)
+        self._var_files_by_module_name = _FileIndex()
+        self._var_files_by_variable = _FileIndex()
+        self._backend_files_by_owner = defaultdict[str, list[str]](list)
+        self._backend_files_by_setting = _FileIndex()
+
+        for directory, file_names in tree.items():
+            owner = _find_owner(directory, root_modules)
+            for name in file_names:
+                file = f"{directory}/{name}".removeprefix("./")
+                is_auto_loaded = directory == owner and _AUTO_LOADED_VAR_FILE.fullmatch(name)
+                if _is_backend_file(directory, name):
+                    self._add_backend_file(file, owner)
+                elif _VAR_FILE.fullmatch(name) and not is_auto_loaded:
+                    self._add_var_file(file, owner)
+
+    def find_var_files(self, module_path: str, unset_variables: Collection[str]) -> list[str]:
+        """Return the var files that may be meant for a root module, relative to its directory.
+
+        These are its own files, the nearest that are named after it, and the nearest that set one
+        of ``unset_variables``.
+        """
+        module_name = posixpath.basename(module_path)
+        files = [
+            *self._var_files_by_owner[module_path],
+            *self._var_files_by_module_name.find_nearest(module_path, [module_name]),
+            *self._var_files_by_variable.find_nearest(module_path, unset_variables),
+        ]
+        return _make_relative(files, module_path)
+
+    def find_backend_files(self, module_path: str, missing_settings: Collection[str]) -> list[str]:
+        """Return the backend files that may be meant for a root module, relative to its directory.
+
+        These are its own files or, if it has none, the nearest that set a missing setting.
+        """
+        files = self._backend_files_by_owner[module_path]
+        if not files:
+            files = self._backend_files_by_setting.find_nearest(module_path, missing_settings)
+        return _make_relative(files, module_path)
+
+    def _add_var_file(self, file: str, owner: str | None) -> None:
+        stem = posixpath.basename(file).partition(".")[0]
+        if owner is not None:
+            self._var_files_by_owner[owner].append(file)
+        elif stem in self._module_names:
+            self._var_files_by_module_name.add(file, [stem])
+        else:
+            self._var_files_by_variable.add(file, read_settings(self._root / file))
+
+    def _add_backend_file(self, file: str, owner: str | None) -> None:
+        settings = read_settings(self._root / file)
+        if owner is not None:
+            self._backend_files_by_owner[owner].append(file)
+        if owner is None or _STATE_NAME_SETTINGS.isdisjoint(settings):
+            self._backend_files_by_setting.add(file, settings)
+
+
+class _FileIndex:
+    """Files by key and by each directory above them.
+
+    Each entry keeps just one file more than a comment lists, so a lookup takes constant time.
+    """
 
     def __init__(self) -> None:
         self._files = defaultdict[tuple[str, str], list[str]](list)
 
-    def add(self, file: str, names: Iterable[str]) -> None:
-        above = path_and_parents(file)[1:]
-        for files in (self._files[directory, name] for name in names for directory in above):
-            if len(files) <= MAX_NAMED:
-                files.append(file)
+    def add(self, file: str, keys: Iterable[str]) -> None:
+        parents = path_and_parents(file)[1:]
+        for key in keys:
+            for directory in parents:
+                files = self._files[directory, key]
+                if len(files) <= MAX_NAMED_FILES:
+                    files.append(file)
 
-    def nearest(self, path: str, names: Collection[str]) -> list[str]:
-        """Return the files that set one of ``names``, below the nearest directory from ``path`` up that has any."""
+    def find_nearest(self, path: str, keys: Collection[str]) -> list[str]:
+        """Walk up from ``path`` to the first directory with files for ``keys``, and return them."""
         for directory in path_and_parents(path):
-            if files := {file for name in names for file in self._files.get((directory, name), ())}:
+            files: set[str] = set()
+            for key in keys:
+                files.update(self._files.get((directory, key), ()))
+            if files:
                 return sorted(files)
         return []
 
 
-class SettingsFiles:
-    """The files of a repo that a tool reads only if a flag names them. Results count from the root module."""
-
-    def __init__(
-        self, root: Path, tree: Mapping[str, Sequence[str]], roots: Collection[str]
-    ) -> None:
-        self._own_vars = defaultdict[str, list[str]](list)
-        self._own_backends = defaultdict[str, list[str]](list)
-        self._shared_vars, self._shared_backends, self._named_after = _Index(), _Index(), _Index()
-        root_names = {posixpath.basename(path) for path in roots}
-        for path, names in tree.items():
-            owner = next(
-                (directory for directory in path_and_parents(path) if directory in roots), None
-            )
-            for name in names:
-                file = f"{path}/{name}".removeprefix("./")
-                if _is_backend_file(path, name):
-                    self._add_backend_file(file, owner, settings_in(root / file))
-                elif not _VAR_FILE.fullmatch(name) or (
-                    path == owner and _LOADED_ANYWAY.fullmatch(name)
-                ):
-                    continue
-                elif owner is not None:
-                    self._own_vars[owner].append(file)
-                elif (stem := name.partition(".")[0]) in root_names:
-                    self._named_after.add(file, [stem])
-                else:
-                    self._shared_vars.add(file, settings_in(root / file))
-
-    def _add_backend_file(self, file: str, owner: str | None, settings: Collection[str]) -> None:
-        if owner is not None:
-            self._own_backends[owner].append(file)
-        if owner is None or _STATE_NAMES.isdisjoint(settings):
-            self._shared_backends.add(file, settings)
-
-    def var_files(self, path: str, unset: Collection[str]) -> list[str]:
-        """Return the var files in a root module, those named after it, and the nearest that set one of ``unset``."""
-        own = self._own_vars[path]
-        named = self._named_after.nearest(path, [posixpath.basename(path)])
-        return _relative([*own, *named, *self._shared_vars.nearest(path, unset)], path)
-
-    def backend_files(self, path: str, missing: Collection[str]) -> list[str]:
-        """Return the backend files in a root module, or else the nearest that set one of ``missing``."""
-        return _relative(
-            self._own_backends[path] or self._shared_backends.nearest(path, missing), path
-        )
+def _find_owner(directory: str, root_modules: Collection[str]) -> str | None:
+    for path in path_and_parents(directory):
+        if path in root_modules:
+            return path
+    return None
 
 
-def _is_backend_file(path: str, name: str) -> bool:
-    is_named_so = "backend" in name or "backend" in posixpath.basename(path)
-    return name.endswith(".tfbackend") or (
-        is_named_so and name.endswith(_BACKEND_SUFFIXES) and name[0] != "."
-    )
+def _is_backend_file(directory: str, name: str) -> bool:
+    if name.endswith(".tfbackend"):
+        return True
+    mentions_backend = "backend" in name or "backend" in posixpath.basename(directory)
+    return mentions_backend and name.endswith(_BACKEND_SUFFIXES) and not name.startswith(".")
 
 
-def _relative(files: Iterable[str], path: str) -> list[str]:
-    return [posixpath.relpath(f"/{file}", f"/{path}") for file in files]
+def _make_relative(files: Iterable[str], directory: str) -> list[str]:
+    # The leading slashes keep relpath from using the working directory.
+    return [posixpath.relpath(f"/{file}", f"/{directory}") for file in files]

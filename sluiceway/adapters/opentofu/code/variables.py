@@ -1,134 +1,172 @@
-"""The variables of a root module before the tool has run, so that a plan that fails can't print their secrets."""
+"""Reads the values of a root module's variables before the tool has run.
+
+A plan that fails can print a secret without ever reporting it as sensitive, so the secrets must be
+known for masking beforehand. Values come from defaults, ``TF_VAR_*``, var files, and the flags in
+``TF_CLI_ARGS*``.
+"""
 
 import re
 import shlex
 from collections.abc import Iterator, Mapping
 from pathlib import Path
+from typing import NamedTuple
 
 from sluiceway.adapters.encrypted_files import find_encrypted_files
-from sluiceway.adapters.opentofu.code.hcl import Expression, Quoted, tokens_of
-from sluiceway.adapters.opentofu.code.modules import Module, names_in, settings_in
+from sluiceway.adapters.opentofu.code.hcl import Expression, Quoted, is_single_string, tokenize
+from sluiceway.adapters.opentofu.code.modules import Module, list_file_names, read_settings
 from sluiceway.job_log.masking import MaybeSecret
 from sluiceway.model.reasons import Reason
 from sluiceway.model.stacks import Stack
 
+# The flags whose value may be the next word, as in `-var-file prod.tfvars`.
+_FLAGS_WITH_VALUE = ("-var", "-var-file", "-parallelism", "-backend-config")
+
+# The end of an attribute name that suggests a secret. `_wo` marks a write-only attribute.
 _SECRET_NAME = re.compile(
     r"(?:passw(?:or)?d|passphrase|secret|token|(?:private|access|api|secret)_?key)(?:_wo)?$"
 )
-_SECRET_WORDS = ("sensitive", "passw", "passphrase", "secret", "token", "key")
-_WORDS_OF_HCL = frozenset({"true", "false", "null"})
+# A file without any of these words is not searched for hard-coded secrets.
+_SECRET_HINTS = ("sensitive", "passw", "passphrase", "secret", "token", "key")
+_KEYWORD_LITERALS = frozenset({"true", "false", "null"})
 
 
-def parse_cli_args(environment: Mapping[str, str], *variables: str) -> list[tuple[str, str | None]]:
-    """Return the flags that the tool adds from ``TF_CLI_ARGS*``, each with one dash and its value, if it has one.
+class Flag(NamedTuple):
+    """A command-line flag. Its name starts with a single dash."""
 
-    A text that can't be split into words is one flag without a name.
-    """
-    try:
-        words = iter(
-            [word for name in variables for word in shlex.split(environment.get(name, ""))]
-        )
-    except ValueError:
-        return [("", None)]
-    flags: list[tuple[str, str | None]] = []
-    for word in words:
-        name, equals, value = re.sub("^--", "-", word).partition("=")
-        takes_next = name in ("-var", "-var-file", "-parallelism", "-backend-config")
-        flags.append((name, value if equals else next(words, None) if takes_next else None))
-    return flags
+    name: str
+    value: str | None
 
 
 def read_assignments(
     stack: Stack, module: Module, environment: Mapping[str, str]
 ) -> Iterator[tuple[str, Expression]]:
-    """Yield each value that a variable is given, with its name; of two for one name the later one counts."""
-    for block in module.blocks("variable"):
-        if block.labels and "default" in block.attributes:
-            yield block.labels[0], block.attributes["default"]
+    """Yield the name and value of every assignment to a variable. A later assignment wins."""
+    yield from module.variable_defaults()
+
     for name, value in environment.items():
         if name.startswith("TF_VAR_"):
-            yield from _raw(name.removeprefix("TF_VAR_"), value)
-    for flag, text in _plan_flags(stack, module.directory, environment):
-        if flag == "-var-file" and text:
-            yield from settings_in(Path(module.directory, text)).items()
-        elif flag == "-var" and text:
-            yield from _raw(*text.partition("=")[::2])
+            yield from _parse_raw_assignment(name.removeprefix("TF_VAR_"), value)
+
+    for flag in _list_plan_flags(stack, module.directory, environment):
+        if flag.name == "-var-file" and flag.value:
+            yield from read_settings(module.directory / flag.value).items()
+        elif flag.name == "-var" and flag.value:
+            name, _, value = flag.value.partition("=")
+            yield from _parse_raw_assignment(name, value)
+
+
+def _parse_raw_assignment(name: str, value: str) -> Iterator[tuple[str, Expression]]:
+    """Yield a value both as HCL and as a string, since the variable's type decides which it is."""
+    if value.lstrip().startswith(("{", "[")):
+        yield name, tuple(tokenize(value))
+    yield name, (Quoted(value),)
+
+
+def _list_plan_flags(stack: Stack, directory: Path, environment: Mapping[str, str]) -> list[Flag]:
+    """Return the flags of a plan in order, starting with the var files that the tool auto-loads."""
+    names = list_file_names(directory)
+    auto_loaded = [name for name in names if name in ("terraform.tfvars", "terraform.tfvars.json")]
+    auto_loaded += [name for name in names if name.endswith((".auto.tfvars", ".auto.tfvars.json"))]
+
+    flags = [Flag("-var-file", name) for name in auto_loaded]
+    flags += parse_cli_args(environment, "TF_CLI_ARGS", "TF_CLI_ARGS_plan")
+    flags += [Flag("-var-file", name) for name in stack.options.get("varFiles", ())]
+    return flags
+
+
+def parse_cli_args(environment: Mapping[str, str], *variables: str) -> list[Flag]:
+    """Return the flags that the tool takes from these ``TF_CLI_ARGS*`` variables.
+
+    If a variable can't be split into words, the result is a single flag with an empty name.
+    """
+    words = []
+    try:
+        for variable in variables:
+            words += shlex.split(environment.get(variable, ""))
+    except ValueError:
+        return [Flag("", None)]
+
+    flags = []
+    remaining = iter(words)
+    for word in remaining:
+        name, equals, value = re.sub("^--", "-", word).partition("=")
+        if equals:
+            flags.append(Flag(name, value))
+        elif name in _FLAGS_WITH_VALUE:
+            flags.append(Flag(name, next(remaining, None)))
+        else:
+            flags.append(Flag(name, None))
+    return flags
 
 
 def find_encrypted_settings(
     stack: Stack, root: Path, environment: Mapping[str, str]
 ) -> Iterator[Reason]:
-    """Yield a refusal for each var file or backend file that SOPS encrypted. The tool would take one in JSON as is."""
+    """Yield a refusal for each var file or backend file that is encrypted with SOPS.
+
+    The tool would accept such a file if it is JSON, and use the ciphertext as values.
+    """
     directory = root / stack.path
-    names = [
-        text
-        for flag, text in _plan_flags(stack, directory, environment)
-        if flag == "-var-file" and text
-    ]
-    return find_encrypted_files(
-        (directory / name for name in (*names, *stack.options.get("backendConfigFiles", ()))), root
-    )
-
-
-def _plan_flags(
-    stack: Stack, directory: Path, environment: Mapping[str, str]
-) -> list[tuple[str, str | None]]:
-    """Return the flags of a plan in their order, with a ``-var-file`` for each file that the tool loads by itself."""
-    names = names_in(directory)
-    files = [name for name in names if name in ("terraform.tfvars", "terraform.tfvars.json")]
-    files += [name for name in names if name.endswith((".auto.tfvars", ".auto.tfvars.json"))]
-    return [
-        *(("-var-file", name) for name in files),
-        *parse_cli_args(environment, "TF_CLI_ARGS", "TF_CLI_ARGS_plan"),
-        *(("-var-file", name) for name in stack.options.get("varFiles", ())),
-    ]
-
-
-def _raw(name: str, value: str) -> Iterator[tuple[str, Expression]]:
-    """Yield a value from the environment both ways: the variable's type says whether it is HCL or a text."""
-    if value.lstrip().startswith(("{", "[")):
-        yield name, tuple(tokens_of(value))
-    yield name, (Quoted(value),)
+    flags = _list_plan_flags(stack, directory, environment)
+    names = [flag.value for flag in flags if flag.name == "-var-file" and flag.value]
+    names += stack.options.get("backendConfigFiles", ())
+    return find_encrypted_files([directory / name for name in names], root)
 
 
 def collect_known_values(
     stack: Stack, modules: list[Module], environment: Mapping[str, str]
 ) -> tuple[set[str], set[str]]:
-    """Return the texts that are secret, and those of all other variables. The first of ``modules`` is the root."""
-    marked = {
-        block.labels[0]
-        for module in modules
-        for block in module.blocks("variable")
-        if block.labels and "true" in (block.text("sensitive"), block.text("ephemeral"))
-    }
-    secret, plain = set[str](), set[str]()
+    """Return the strings that are secret, and the strings in all other variables.
+
+    The first of ``modules`` is the root module.
+    """
+    sensitive_variables = _find_sensitive_variables(modules)
+    secrets: set[str] = set()
+    other_strings: set[str] = set()
     for name, value in read_assignments(stack, modules[0], environment):
-        if name in marked:
-            secret.update(_texts(value))
+        if name in sensitive_variables:
+            secrets.update(token for token in value if not _is_keyword_literal(token))
         else:
-            plain.update(token for token in value if isinstance(token, Quoted))
-    stated = [
-        pair
-        for module in modules
-        for body in module.bodies(*_SECRET_WORDS)
-        for pair in body.all_attributes()
-    ]
+            other_strings.update(token for token in value if isinstance(token, Quoted))
+
+    for name, value in _iter_suspect_attributes(stack, modules):
+        secrets.update(_find_hard_coded_secrets(name, value))
+
+    return set(map(str, secrets)), set(map(MaybeSecret, other_strings - secrets))
+
+
+def _find_sensitive_variables(modules: list[Module]) -> set[str]:
+    names = set()
+    for module in modules:
+        for block in module.blocks("variable"):
+            if block.labels and "true" in (block.text("sensitive"), block.text("ephemeral")):
+                names.add(block.labels[0])
+    return names
+
+
+def _is_keyword_literal(token: str) -> bool:
+    return token in _KEYWORD_LITERALS and not isinstance(token, Quoted)
+
+
+def _iter_suspect_attributes(
+    stack: Stack, modules: list[Module]
+) -> Iterator[tuple[str, Expression]]:
+    """Yield the attributes of the backend files, and of the code that may contain a secret."""
+    for module in modules:
+        for body in module.bodies(*_SECRET_HINTS):
+            yield from body.all_attributes()
     for name in stack.options.get("backendConfigFiles", ()):
-        stated += settings_in(modules[0].directory / name).items()
-    for name, value in stated:
-        secret.update(_written_secrets(name, value))
-    return set(map(str, secret)), set(map(MaybeSecret, plain - secret))
+        yield from read_settings(modules[0].directory / name).items()
 
 
-def _texts(value: Expression) -> Iterator[str]:
-    """Yield the keys and values of a constant."""
-    return (token for token in value if isinstance(token, Quoted) or token not in _WORDS_OF_HCL)
+def _find_hard_coded_secrets(name: str, value: Expression) -> Iterator[str]:
+    """Yield the strings in an attribute that look like secrets.
 
-
-def _written_secrets(name: str, value: Expression) -> Iterator[str]:
-    """Yield texts in the code that look like secrets: which attributes a provider marks is known only after a plan."""
-    if len(value) == 1 and isinstance(value[0], Quoted) and _SECRET_NAME.search(name):
+    This is a guess, because only a plan shows which attributes a provider marks as sensitive.
+    """
+    if is_single_string(value) and _SECRET_NAME.search(name):
         yield value[0]
-    for at, token in enumerate(value):
-        if isinstance(token, Quoted) and value[max(0, at - 2) : at] == ("sensitive", "("):
-            yield token
+
+    for index in range(2, len(value)):
+        if isinstance(value[index], Quoted) and value[index - 2 : index] == ("sensitive", "("):
+            yield value[index]
