@@ -18,12 +18,10 @@ from sluiceway.dashboard.body.parsing import is_same_body, parse_body, split_lin
 from sluiceway.dashboard.body.rows import TICKED, DashboardRow
 from sluiceway.model.order import sort_by_code_unit
 
-_HISTORY_LAGS = "The issue's edit history does not contain the newest edit yet."
+_HISTORY_LAGS = "The issue's edit history does not have the newest edit yet."
 _HISTORY_TOO_SHORT = "The issue's edit history does not reach back to who ticked this."
 _TICK_REMOVED = "An edit of the issue that may have ticked this was removed from its history."
-_HANDLING_REMOVED = (
-    "An edit of the issue that may have used this tick was removed from its history."
-)
+_HANDLING_REMOVED = "An edit of the issue that may have used it up was removed from its history."
 _NOBODY_TICKED = "No user's edit of the issue ticked this."
 _NO_TICK_IN_HISTORY = "The issue's edit history shows none."
 _TAKEN_BACK = "The tick was taken back."

@@ -57,7 +57,7 @@ class TickerCheck:
         if permission is None:
             return f"There is no account {login} any more."
         if permission.user.kind is not AccountKind.PERSON:
-            return f"{login} is not a user account; only users can approve."
+            return f"{login} is not a user; only users can approve."
         if permission.role < Role.WRITE:
             return f"{login} has no write access to this repository."
 

@@ -370,7 +370,7 @@ def test_lagging_history_attributes_no_tick(edits: Sequence[IssueEdit]) -> None:
     result = find_ticks(A, edits, complete=True)
     assert result.history_lags
     assert [(tick.stack, tick.edit) for tick in result.ticks] == [("a", None)]
-    assert result.ticks[0].problem == "The issue's edit history does not contain the newest edit yet."
+    assert result.ticks[0].problem == "The issue's edit history does not have the newest edit yet."
 
 
 def test_line_ends_make_no_newer_edit() -> None:
