@@ -5,12 +5,15 @@ import sys
 
 
 def main() -> None:
-    """Run the command line. The application is loaded here so that importing this module costs nothing."""
     if sys.argv[1:2] == ["mutate"] and "PYTHONHASHSEED" not in os.environ:
-        # Whether a forgotten sort shows depends on the order of sets, and a seed must give the same result each time.
-        os.execve(sys.executable, sys.orig_argv, {**os.environ, "PYTHONHASHSEED": "0"})  # noqa: S606 - ourselves again
-    from recorder.cli import app  # noqa: PLC0415  # typer is heavy
-    from recorder.sigterm import exit_on_sigterm  # noqa: PLC0415  # as above
+        # Whether a dropped sort is caught depends on the order of sets. Restart with a fixed order,
+        # so that a seed always gives the same result.
+        environment = {**os.environ, "PYTHONHASHSEED": "0"}
+        os.execve(sys.executable, sys.orig_argv, environment)  # noqa: S606
+
+    # These are imported late because typer is slow to load.
+    from recorder.cli import app  # noqa: PLC0415
+    from recorder.sigterm import exit_on_sigterm  # noqa: PLC0415
 
     exit_on_sigterm()
     app()

@@ -1,4 +1,4 @@
-"""The typer application: reads arguments, calls one function, prints one report. No logic."""
+"""The command line of ``sluiceway-recorder``, with the ``tools`` and ``cluster`` commands."""
 
 import json
 import shlex
@@ -24,13 +24,13 @@ app = typer.Typer(
     no_args_is_help=True,
     add_completion=False,
     pretty_exceptions_enable=False,
-    help="Make recordings, on clusters made for them.",
+    help="Record scenarios with the real tools, on throwaway clusters.",
 )
 cluster_app = typer.Typer(
-    no_args_is_help=True, help="Clusters of the recorder's own, which stand until 'down'."
+    no_args_is_help=True, help="Manage throwaway clusters that run until 'down'."
 )
 app.add_typer(cluster_app, name="cluster")
-scenarios.add_to(app)
+scenarios.add_commands(app)
 app.command()(review)
 app.command()(convert)
 app.command()(mutate)
@@ -40,85 +40,86 @@ app.command()(pin)
 @app.command("tools")
 def list_tools(
     names: Annotated[
-        list[str] | None, typer.Argument(help="Tools, as helm or helm=4.2.0; all by default.")
+        list[str] | None, typer.Argument(help="Tools, such as helm or helm=4.2.0. Default: all.")
     ] = None,
-    form: Annotated[Format, typer.Option("--format", help="How to print it.")] = Format.text,
+    output_format: Annotated[
+        Format, typer.Option("--format", help="How to print it.")
+    ] = Format.text,
     install: Annotated[
-        bool, typer.Option("--install", help="Get what is missing from conda-forge, or build.")
+        bool, typer.Option("--install", help="Install missing tools from conda-forge, or build.")
     ] = False,
     build: Annotated[
-        bool, typer.Option("--build", help="Build what is missing, with Go; may take an hour.")
+        bool, typer.Option("--build", help="Build missing tools with Go. May take an hour.")
     ] = False,
     home: scenarios.Home = Path(),
 ) -> None:
-    """Show the tools that scenarios/versions.yaml calls for: where each is, or the command that installs it."""
-    with scenarios.mistakes():
-        needed = (
-            required_tools.for_names(home, names)
-            if names
-            else required_tools.for_all_versions(home)
-        )
-    fine = (
-        installing.install(needed, only_build=not install, guess=bool(names))
-        if install or build
-        else True
-    )
-    results = [(wanted, tools.find(name, wanted)) for name, wanted in needed]
-    if form is Format.json:
-        typer.echo(json.dumps([_as_json(*result) for result in results], indent=2))
+    """Show where each tool in scenarios/versions.yaml is, or the command that installs it."""
+    with scenarios.exit_on_usage_error():
+        if names:
+            requirements = required_tools.for_names(home, names)
+        else:
+            requirements = required_tools.for_all_versions(home)
+
+    succeeded = True
+    if install or build:
+        succeeded = installing.install(requirements, only_build=not install, guess=bool(names))
+
+    results = [(version, tools.find(name, version)) for name, version in requirements]
+    if output_format is Format.json:
+        entries = [_tool_to_json(version, result) for version, result in results]
+        typer.echo(json.dumps(entries, indent=2))
     else:
-        typer.echo("\n".join(_as_text(*result) for result in results))
-    raise typer.Exit(0 if fine else 1)
+        typer.echo("\n".join(_format_tool(version, result) for version, result in results))
+    raise typer.Exit(0 if succeeded else 1)
 
 
 @cluster_app.command()
 def up(
     minor: Annotated[
-        list[str] | None, typer.Option(help="Kubernetes minor, may be repeated; all by default.")
+        list[str] | None, typer.Option(help="A Kubernetes minor version. Repeatable. Default: all.")
     ] = None,
     nodes: Annotated[
-        int, typer.Option(min=0, help="Nodes that stand in, so that pods become ready (local).")
+        int, typer.Option(min=0, help="Simulated nodes, so that pods become ready (local only).")
     ] = 0,
     cluster: Annotated[
-        ClusterKind, typer.Option(help="Containers by kind, or plain local processes.")
+        ClusterKind, typer.Option(help="Containers made by kind, or local processes.")
     ] = "local",
 ) -> None:
-    """Make clusters that stand until 'down', and print how to use each."""
-    with _errors(), scenarios.mistakes():
+    """Start clusters that run until 'down', and print how to use running_cluster."""
+    with _exit_on_cluster_error(), scenarios.exit_on_usage_error():
         minors = (
             minor
             or versions.minors(versions.find_directory(Path()))
             or versions.minors(versions.BUILTIN_DIRECTORY)
         )
-        made = detached.start_clusters(cluster, minors, nodes=nodes)
-    for each in made:
-        typer.echo(f"# {each.context} ({each.server_version})")
-        typer.echo(f"export KUBECONFIG={shlex.quote(str(each.kubeconfig))}")
+        clusters = detached.start_clusters(cluster, minors, nodes=nodes)
+    for running_cluster in clusters:
+        typer.echo(f"# {running_cluster.context} ({running_cluster.server_version})")
+        typer.echo(f"export KUBECONFIG={shlex.quote(str(running_cluster.kubeconfig))}")
 
 
 @cluster_app.command()
 def status() -> None:
-    """Show the clusters that stand."""
-    with _errors():
-        for each in detached.list_clusters():
-            missing = detached.find_stopped(each)
-            state = f"not running: {', '.join(missing)}" if missing else "running"
-            typer.echo(
-                f"{each.name}  {each.server_version or 'not finished'}  {state}  {each.kubeconfig}"
-            )
+    """Show the running clusters."""
+    with _exit_on_cluster_error():
+        for running_cluster in detached.list_clusters():
+            stopped = detached.find_stopped(running_cluster)
+            state = f"not running: {', '.join(stopped)}" if stopped else "running"
+            version = running_cluster.server_version or "not finished"
+            typer.echo(f"{running_cluster.name}  {version}  {state}  {running_cluster.kubeconfig}")
 
 
 @cluster_app.command()
 def down() -> None:
-    """End every cluster that stands, and remove its files."""
-    with _errors():
-        for each in detached.list_clusters():
-            detached.stop_cluster(each)
-            typer.echo(f"ended {each.name}")
+    """Stop all running clusters, and remove their files."""
+    with _exit_on_cluster_error():
+        for running_cluster in detached.list_clusters():
+            detached.stop_cluster(running_cluster)
+            typer.echo(f"ended {running_cluster.name}")
 
 
 @contextmanager
-def _errors() -> Iterator[None]:
+def _exit_on_cluster_error() -> Iterator[None]:
     try:
         yield
     except ClusterError as error:
@@ -126,13 +127,13 @@ def _errors() -> Iterator[None]:
         raise typer.Exit(1) from None
 
 
-def _as_text(wanted: str, result: FoundTool | MissingTool) -> str:
+def _format_tool(wanted: str, result: FoundTool | MissingTool) -> str:
     if isinstance(result, FoundTool):
         return f"{result.tool:<24} {wanted or 'any':<10} {result.version:<10} {result.path}"
     return f"{result.tool:<24} {wanted or 'any':<10} {'missing':<10} {result.advice}"
 
 
-def _as_json(wanted: str, result: FoundTool | MissingTool) -> dict[str, object]:
+def _tool_to_json(wanted: str, result: FoundTool | MissingTool) -> dict[str, object]:
     common: dict[str, object] = {
         "tool": result.tool,
         "wanted": wanted,

@@ -1,4 +1,4 @@
-"""What differs in Sluiceway's own output between two versions of a tool, recording by recording."""
+"""Compares Sluiceway's own output between the recordings of two versions of a tool."""
 
 import json
 from typing import Any
@@ -11,31 +11,33 @@ from sluiceway.model.paths import write_path
 from sluiceway.model.trees import MISSING, changed_paths, get_at_path
 
 
-def compare(scenario: Scenario, one: str, other: str) -> list[str]:
-    """Return a line for each place that differs between the versions ``one`` and ``other`` in ``scenario``.
+def compare(scenario: Scenario, old_version: str, new_version: str) -> list[str]:
+    """Return a line for each value in a scenario's rows that differs between the two versions.
 
-    Raises ``RecordingError`` if one of them has no recording of it, or its replay fails.
+    Raise ``RecordingError`` if a version has no recording, or its replay fails.
     """
-    before, after = (_tree(scenario, version) for version in (one, other))
-    return [
-        f"{scenario.name}: {changed_line(before, after, path)}"
-        for path in changed_paths(before, after)
-    ]
-
-
-def _tree(scenario: Scenario, version: str) -> dict[str, dict[str, Any]]:
-    seen = replay(scenario, store.kept(scenario, version)).seen
-    return {step: {each["stack"]: each for each in stacks} for step, stacks in seen.items()}
+    before = _replay_rows(scenario, old_version)
+    after = _replay_rows(scenario, new_version)
+    paths = changed_paths(before, after)
+    return [f"{scenario.name}: {changed_line(before, after, path)}" for path in paths]
 
 
 def changed_line(before: Any, after: Any, path: KeyPath) -> str:
-    """Return ``path`` with what stands there in both trees."""
-    return f"{write_path(path)}: {_text(before, path)} → {_text(after, path)}"
+    """Format a path with its value in both trees."""
+    return f"{write_path(path)}: {_format_value(before, path)} → {_format_value(after, path)}"
 
 
-def _text(tree: Any, path: KeyPath) -> str:
+def _replay_rows(scenario: Scenario, version: str) -> dict[str, dict[str, Any]]:
+    """Return the rows of a replay, by step and by stack."""
+    rows_by_step = replay(scenario, store.kept(scenario, version)).seen
+    return {step: {row["stack"]: row for row in rows} for step, rows in rows_by_step.items()}
+
+
+def _format_value(tree: Any, path: KeyPath) -> str:
     node = get_at_path(tree, path)
     if node is MISSING:
         return "nothing"
-    # What stands below has lines of its own.
-    return "…" if isinstance(node, dict | list) and node else json.dumps(node, ensure_ascii=False)
+    # The children of a map or list get their own lines.
+    if isinstance(node, dict | list) and node:
+        return "…"
+    return json.dumps(node, ensure_ascii=False)

@@ -1,4 +1,4 @@
-"""The command ``convert``: turns recordings of format 1, each a directory, into files."""
+"""The ``convert`` command, which turns recordings of format 1, each a directory, into files."""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -13,7 +13,7 @@ from sluiceway.recordings import RecordingError
 from sluiceway.recordings.format import MANIFEST, SUFFIX
 from sluiceway.recordings.reading import load_recording
 
-Places = Annotated[
+Directories = Annotated[
     list[Path] | None,
     typer.Argument(
         exists=True,
@@ -23,8 +23,8 @@ Places = Annotated[
 ]
 
 
-def convert(places: Places = None) -> None:
-    """Turn each recording that is a directory into one file with the same texts. Exits 1 when one had to stay.
+def convert(places: Directories = None) -> None:
+    """Convert each recording that is a directory into one file. Exits with 1 if one can't be.
 
     Example: sluiceway-recorder convert recordings
     """
@@ -32,45 +32,44 @@ def convert(places: Places = None) -> None:
         raise typer.BadParameter(
             "there is no directory recordings here: name the one that holds them"
         )
-    found = sorted(
-        {each for place in places or [Path("recordings")] for each in _directories(place.resolve())}
-    )
-    converted = 0
-    for directory in found:
+    directories: set[Path] = set()
+    for search_root in places or [Path("recordings")]:
+        directories.update(_find_old_recordings(search_root.resolve()))
+    if not directories:
+        typer.echo("No recording of format 1 is there.")
+        return
+
+    converted_count = 0
+    for directory in sorted(directories):
         try:
-            _convert(directory)
-            converted += 1
+            _convert_recording(directory)
+            converted_count += 1
         except (RecordingError, OSError) as error:
             typer.echo(f"recorder: not converted: {make_visible(str(error))}", err=True)
-    typer.echo(
-        f"Converted {format_count(converted, 'recording')}."
-        if found
-        else "No recording of format 1 is there."
-    )
-    raise typer.Exit(0 if converted == len(found) else 1)
+    typer.echo(f"Converted {format_count(converted_count, 'recording')}.")
+    raise typer.Exit(0 if converted_count == len(directories) else 1)
 
 
-def _directories(place: Path) -> Iterator[Path]:
-    manifest = place / MANIFEST
-    # The file of a scenario that is called `recording` has the same name.
+def _find_old_recordings(directory: Path) -> Iterator[Path]:
+    manifest = directory / MANIFEST
+    # A format 2 recording of a scenario named "recording" has the same file name.
     if manifest.is_file() and not manifest.read_bytes().startswith(b"format: 2"):
-        yield place
+        yield directory
         return
-    for below in place.iterdir():
-        if below.is_dir() and not below.is_symlink() and not below.name.startswith("."):
-            yield from _directories(below)
+    for child in directory.iterdir():
+        if child.is_dir() and not child.is_symlink() and not child.name.startswith("."):
+            yield from _find_old_recordings(child)
 
 
-def _convert(directory: Path) -> None:
-    recording = replace(
-        load_recording(directory), path=directory.with_name(directory.name + SUFFIX)
-    )
-    if recording.path.exists() and not store.holds(recording):
+def _convert_recording(directory: Path) -> None:
+    file = directory.with_name(directory.name + SUFFIX)
+    recording = replace(load_recording(directory), path=file)
+    if file.exists() and not store.holds(recording):
         raise RecordingError(
-            f"{recording.path} is there already, and differs from {directory}: remove one of them"
+            f"{file} is there already, and differs from {directory}: remove one of them"
         )
-    if added := store.added_files(directory):
+    if extra_files := store.added_files(directory):
         raise RecordingError(
-            f"{added[0]} is no part of the recording, and would be lost: move it away"
+            f"{extra_files[0]} is no part of the recording, and would be lost: move it away"
         )
     store.save(recording)

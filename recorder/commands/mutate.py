@@ -1,14 +1,15 @@
-"""``sluiceway-recorder mutate``: which bugs would the replays miss."""
+"""The ``mutate`` command, which reports the bugs that the replays would miss."""
 
 import json
 import sys
+from collections.abc import Iterable
 from pathlib import Path
 from typing import Annotated
 
 import typer
 
-from recorder.commands.scenarios import Format, Home, mistakes
-from recorder.commands.selection import named_files
+from recorder.commands.scenarios import Format, Home, exit_on_usage_error
+from recorder.commands.selection import find_scenario_files
 from recorder.yaml_lines import ScenarioError
 from sluiceway.commands.context import default_concurrency
 
@@ -21,8 +22,8 @@ def mutate(  # noqa: PLR0913 - options of the command line
         ),
     ] = None,
     *,
-    count: Annotated[int, typer.Option(min=1, help="How many bugs to draw.")] = 100,
-    seed: Annotated[int, typer.Option(help="Another seed draws another sample.")] = 0,
+    count: Annotated[int, typer.Option(min=1, help="How many bugs to plant.")] = 100,
+    seed: Annotated[int, typer.Option(help="The seed of the random sample.")] = 0,
     every_bug: Annotated[
         bool, typer.Option("--all", help="Plant every possible bug, not a sample.")
     ] = False,
@@ -44,43 +45,47 @@ def mutate(  # noqa: PLR0913 - options of the command line
     fail_under: Annotated[
         float, typer.Option(min=0, max=100, help="Exit with 1 below this percentage.")
     ] = 0,
-    form: Annotated[Format, typer.Option("--format", help="How to print it.")] = Format.text,
+    output_format: Annotated[
+        Format, typer.Option("--format", help="How to print it.")
+    ] = Format.text,
     home: Home = Path(),
 ) -> None:
     """Plant one-line bugs in the adapters, in memory, and list those that the replays miss.
 
     Example: sluiceway-recorder mutate sluiceway/adapters/kubectl/pruning --all
     """
-    from recorder.mutation import bugs, report  # noqa: PLC0415 - loads pytest, which the other commands don't need
-    from recorder.mutation.survey import Survey  # noqa: PLC0415 - as above
+    # These imports load pytest, which the other commands don't need.
+    from recorder.mutation import bugs, report  # noqa: PLC0415
+    from recorder.mutation.survey import Survey  # noqa: PLC0415
 
-    with mistakes():
-        scenarios = named_files(home.resolve(), scenario or ())
-        survey = Survey(
-            scenarios, paths or (), exclude or (), jobs=jobs or default_concurrency(), newest=newest
-        )
+    with exit_on_usage_error():
+        scenario_files = find_scenario_files(home.resolve(), scenario or ())
+        jobs = jobs or default_concurrency()
+        survey = Survey(scenario_files, paths or (), exclude or (), jobs=jobs, newest=newest)
         if unreached:
-            statements = survey.unreached()
-            text, document = (
-                report.unreached_lines(statements),
-                report.unreached_document(statements),
-            )
-            typer.echo(json.dumps(document, indent=2) if form is Format.json else "\n".join(text))
+            statements = survey.find_unreached()
+            document = report.unreached_to_json(statements)
+            _print_report(output_format, report.format_unreached(statements), document)
             return
-        possible = survey.bugs()
-        if not possible:
+
+        all_bugs = survey.list_bugs()
+        if not all_bugs:
             raise ScenarioError(
                 "no bug can be planted there; code that only init and check use is left out"
             )
-        chosen = possible if every_bug else bugs.sample(possible, count, seed)
-        label = f"Planting {len(chosen)} of {len(possible)} possible bugs"
-        with typer.progressbar(
-            survey.trials(chosen), len(chosen), label, file=sys.stderr
-        ) as progress:
+        chosen_bugs = all_bugs if every_bug else bugs.sample(all_bugs, count, seed)
+        label = f"Planting {len(chosen_bugs)} of {len(all_bugs)} possible bugs"
+        results = survey.run_trials(chosen_bugs)
+        with typer.progressbar(results, len(chosen_bugs), label, file=sys.stderr) as progress:
             trials = list(progress)
-    text, document = (
-        report.trial_lines(trials, survey.sources.group_of),
-        report.trials_document(trials),
-    )
-    typer.echo(json.dumps(document, indent=2) if form is Format.json else "\n".join(text))
+
+    lines = report.format_trials(trials, survey.sources.group_name)
+    _print_report(output_format, lines, report.trials_to_json(trials))
     raise typer.Exit(1 if report.percent_caught(trials) < fail_under else 0)
+
+
+def _print_report(output_format: Format, lines: Iterable[str], document: object) -> None:
+    if output_format is Format.json:
+        typer.echo(json.dumps(document, indent=2))
+    else:
+        typer.echo("\n".join(lines))

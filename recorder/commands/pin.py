@@ -1,4 +1,8 @@
-"""``sluiceway-recorder pin``: finds in git which scenario each older recording was made from."""
+"""The ``pin`` command, which ties older recordings to the scenario that they were made from.
+
+Newer recordings contain a digest of their scenario's steps. For an older one, git's history shows
+whether the steps are still the same, and the digest is then stored beside the recordings.
+"""
 
 from collections.abc import Iterator
 from functools import cache
@@ -9,8 +13,8 @@ import typer
 from recorder import pins, store
 from recorder.commands.review.git import Index, ReviewError
 from recorder.commands.review.pairs import RecordingName, group_by_recording
-from recorder.commands.scenarios import Home, mistakes
-from recorder.commands.selection import named_files
+from recorder.commands.scenarios import Home, exit_on_usage_error
+from recorder.commands.selection import find_scenario_files
 from recorder.scenarios.model import Scenario, digest_of
 from recorder.versions import versions
 from recorder.yaml_lines import Located, ScenarioError
@@ -21,37 +25,34 @@ from sluiceway.recordings.format import MANIFEST
 
 
 def pin(home: Home = Path()) -> None:
-    """Make older recordings fail too when their scenario's steps change, without recording them again.
+    """Make older recordings fail when their scenario's steps change, without recording again.
 
-    A recording is pinned if git shows that the steps are the same as in the commit that brought it. Exits 1 if one
-    is left over.
+    A recording is pinned if the steps are the same as in the commit that added it. Exits with 1 if
+    any recording can't be pinned.
     """
     home = home.resolve()
-    pinned, left_over = [], []
-    with mistakes(), private_directory() as scratch:
+    pinned = []
+    problems = []
+    with exit_on_usage_error(), private_directory() as scratch:
         history = _History(home, scratch)
-        for scenario, version, recording in _older_recordings(home):
+        for scenario, version, recording in _find_recordings_without_digest(home):
             if digest := pins.scenario_digest(recording):
                 pinned.append((recording, digest))
-            elif problem := history.problem(scenario, version):
-                left_over.append(f"{scenario.tool}/{scenario.name} {version}: {problem}")
-                left_over[-1] += store.how_to_record(scenario, version)
+            elif problem := history.check(scenario, version):
+                advice = store.how_to_record(scenario, version)
+                problems.append(f"{scenario.tool}/{scenario.name} {version}: {problem}{advice}")
             else:
                 pinned.append((recording, scenario.digest))
+
     pins.write(home / "recordings", pinned)
-    typer.echo(
-        "\n".join(
-            [
-                *left_over,
-                f"{format_count(len(pinned), 'recording')} pinned, {len(left_over)} left over.",
-            ]
-        )
-    )
-    raise typer.Exit(1 if left_over else 0)
+    for problem in problems:
+        typer.echo(problem)
+    typer.echo(f"{format_count(len(pinned), 'recording')} pinned, {len(problems)} left over.")
+    raise typer.Exit(1 if problems else 0)
 
 
-def _older_recordings(home: Path) -> Iterator[tuple[Scenario, str, Recording]]:
-    for file in named_files(home, ()):
+def _find_recordings_without_digest(home: Path) -> Iterator[tuple[Scenario, str, Recording]]:
+    for file in find_scenario_files(home, ()):
         scenario = Scenario.load(file)
         for version in versions(home / "scenarios", scenario.tool):
             try:
@@ -75,12 +76,12 @@ class _History:
                     "this clone lacks older commits: run git fetch --unshallow first"
                 )
             self._uncommitted = group_by_recording(self._index.changed() | self._index.staged())
-            self._commits = self._last_recorded()
+            self._commits = self._find_recording_commits()
         except ReviewError as error:
             raise ScenarioError(str(error)) from None
 
-    def problem(self, scenario: Scenario, version: str) -> str:
-        """Return why the recording can't be shown to be of today's ``scenario``; nothing if it can."""
+    def check(self, scenario: Scenario, version: str) -> str:
+        """Return why the recording may be of other steps than today's, or an empty string."""
         name = RecordingName(scenario.tool, version, scenario.name)
         if name not in self._commits or self._uncommitted.get(name, set()) - name.snapshots:
             return "the recording is not committed"
@@ -89,15 +90,16 @@ class _History:
             return f"the scenario was different in {commit[:10]}, which brought the recording"
         return ""
 
-    def _last_recorded(self) -> dict[RecordingName, str]:
-        """Return the last commit that changed each recording. Converting it from format 1 is no change."""
+    def _find_recording_commits(self) -> dict[RecordingName, str]:
+        """Return the last commit that changed each recording, ignoring format conversions."""
         commits: dict[RecordingName, str] = {}
         for commit, files in self._index.history("recordings"):
-            converted = group_by_recording(
-                path for status, path in files if status == "D" and path.endswith(f"/{MANIFEST}")
-            )
-            for name in group_by_recording(path for _, path in files).keys() - converted.keys():
-                commits.setdefault(name, commit)
+            deleted_paths = [path for status, path in files if status == "D"]
+            old_manifests = [path for path in deleted_paths if path.endswith(f"/{MANIFEST}")]
+            converted = group_by_recording(old_manifests)
+            for name in group_by_recording(path for _, path in files):
+                if name not in converted:
+                    commits.setdefault(name, commit)
         return commits
 
     def _read_digest(self, commit: str, file: Path) -> str:
@@ -106,7 +108,8 @@ class _History:
             text = self._index.text_at(commit, file.relative_to(self._index.home).as_posix())
             copy.write_text(text, "utf-8")
             document = Located.load(copy)
-            document.keys()  # raises unless it is a mapping
+            # This raises unless the document is a mapping.
+            document.keys()
         except (ReviewError, ScenarioError, ValueError):
             return ""
         return digest_of(document)

@@ -1,4 +1,4 @@
-"""The recorder's commands that work on scenarios: ``record``, ``sync``, ``compare`` and ``matrix``."""
+"""The commands ``record``, ``sync``, ``compare`` and ``matrix``, and options that others share."""
 
 import json
 import sys
@@ -12,21 +12,21 @@ import typer
 
 from recorder import installing, required_tools, sigterm, tools, versions
 from recorder.clusters.base import ClusterKind
-from recorder.commands.selection import choose
-from recorder.commands.sync import remove_unlisted, unrecorded
+from recorder.commands.selection import load_scenarios
+from recorder.commands.sync import find_unrecorded, remove_unlisted
 from recorder.scenarios.model import Scenario
 from recorder.yaml_lines import ScenarioError
+from sluiceway.model.text import format_count
 from sluiceway.recordings import RecordingError
 
 Names = Annotated[
-    list[str] | None, typer.Argument(help="Scenarios, as prune or kubectl/prune; all by default.")
+    list[str] | None,
+    typer.Argument(help="Scenarios, such as prune or kubectl/prune. Default: all."),
 ]
-Home = Annotated[
-    Path, typer.Option(help="The directory that holds scenarios, examples and recordings.")
-]
+Home = Annotated[Path, typer.Option(help="The directory with scenarios, examples and recordings.")]
 
-MISTAKE = 2
-"""The exit code for a mistake in the command or in a file."""
+USAGE_ERROR = 2
+"""The exit code for a mistake in the command line or in a file."""
 
 
 class Format(StrEnum):
@@ -36,8 +36,7 @@ class Format(StrEnum):
     json = "json"
 
 
-def add_to(app: typer.Typer) -> None:
-    """Add the commands to ``app``."""
+def add_commands(app: typer.Typer) -> None:
     app.command()(record)
     app.command()(sync)
     app.command("compare")(compare_versions)
@@ -47,27 +46,28 @@ def add_to(app: typer.Typer) -> None:
 def record(
     names: Names = None,
     cluster: Annotated[
-        ClusterKind | None, typer.Option(help="Default: as each was recorded, new ones kind.")
+        ClusterKind | None, typer.Option(help="Default: the type used last time, or else kind.")
     ] = None,
     version: Annotated[
-        str | None, typer.Option(help="Only this version, as v1.34.0, of the tool that has it.")
+        str | None, typer.Option(help="Only this version of the tool, such as v1.34.0.")
     ] = None,
     snapshots: Annotated[
-        bool, typer.Option("--snapshots", help="Take the snapshots over too.")
+        bool, typer.Option("--snapshots", help="Update the snapshots too.")
     ] = False,
     home: Home = Path(),
 ) -> None:
-    """Record scenarios anew, as pytest --record-mode=rewrite does.
+    """Record scenarios again, as pytest --record-mode=rewrite does.
 
     Example: sluiceway-recorder record prune --cluster local
     """
-    scenarios, code = _chosen(home, names or (), [version] if version else ())
+    scenarios, load_exit_code = _select(home, names or (), [version] if version else ())
     options = ["--record-mode=rewrite"]
-    options += [f"--cluster={cluster}"] if cluster else []
-    options += ["--snapshot-update"] if snapshots else []
-    raise typer.Exit(
-        _pytest(home, [(scenario, version) for scenario in scenarios], options) or code
-    )
+    if cluster:
+        options.append(f"--cluster={cluster}")
+    if snapshots:
+        options.append("--snapshot-update")
+    exit_code = _run_pytest(home, [(scenario, version) for scenario in scenarios], options)
+    raise typer.Exit(exit_code or load_exit_code)
 
 
 def sync(
@@ -78,105 +78,133 @@ def sync(
 ) -> None:
     """Bring the recordings in line with scenarios/versions.yaml.
 
-    Installs the tools and records what is new, with snapshots. Then removes the versions that are no longer listed.
+    Installs the tools and records what is missing, with snapshots. Then removes the versions that
+    are no longer listed.
     """
-    scenarios, code = _chosen(home)
-    cluster = cluster or ("kind" if isinstance(tools.find("docker"), tools.FoundTool) else "local")
-    with mistakes():
-        due = unrecorded(scenarios)
-        needed = dict.fromkeys(
-            need for pair in due for need in required_tools.for_recording(*pair, cluster)
-        )
+    scenarios, load_exit_code = _select(home)
+    if cluster is None:
+        has_docker = isinstance(tools.find("docker"), tools.FoundTool)
+        cluster = "kind" if has_docker else "local"
+    with exit_on_usage_error():
+        unrecorded = find_unrecorded(scenarios)
+        requirements = []
+        for scenario, version in unrecorded:
+            requirements += required_tools.for_recording(scenario, version, cluster)
         script = versions.script_after_sync(home / "scenarios")
-    typer.echo(f"{len(due)} to record")
-    if not installing.install(needed):
-        raise typer.Exit(1)
-    with mistakes():
-        for need in needed:
-            tools.need(*need)
-    if (
-        failed := _pytest(
-            home, due, ["--record-mode=once", f"--cluster={cluster}", "--snapshot-update"]
-        )
-        or code
-    ):
-        raise typer.Exit(failed)
+    typer.echo(f"{len(unrecorded)} to record")
+    _install_tools(list(dict.fromkeys(requirements)))
+
+    options = ["--record-mode=once", f"--cluster={cluster}", "--snapshot-update"]
+    exit_code = _run_pytest(home, unrecorded, options) or load_exit_code
+    if exit_code:
+        raise typer.Exit(exit_code)
+
     for version in remove_unlisted(scenarios):
         typer.echo(f"removed the recordings and snapshots of {version}")
-    raise typer.Exit(sigterm.run([sys.executable, script], cwd=home).returncode if script else 0)
+    if script:
+        raise typer.Exit(sigterm.run([sys.executable, script], cwd=home).returncode)
 
 
 def compare_versions(
-    one: Annotated[
-        str, typer.Argument(metavar="A", help="A version that is recorded, as v1.34.0.")
+    old_version: Annotated[
+        str, typer.Argument(metavar="A", help="A recorded version, such as v1.34.0.")
     ],
-    other: Annotated[str, typer.Argument(metavar="B", help="Another one of the same tool.")],
+    new_version: Annotated[
+        str, typer.Argument(metavar="B", help="Another version of the same tool.")
+    ],
     names: Names = None,
     home: Home = Path(),
 ) -> None:
-    """Show what differs in Sluiceway's output between two versions of a tool. Exits 1 when something does.
+    """Show how Sluiceway's output differs between two versions of a tool. Exits with 1 if it does.
 
     Example: sluiceway-recorder compare v1.34.0 v1.37.1
     """
-    # the other commands need none of it
-    from recorder.commands.compare import compare  # noqa: PLC0415
+    from recorder.commands.compare import compare  # noqa: PLC0415 - only this command needs it
 
-    scenarios, code = _chosen(home, names or (), [one, other], unlisted=True)
-    compared = []
+    scenarios, exit_code = _select(home, names or (), [old_version, new_version], unlisted=True)
+    differences = []
+    compared_count = 0
     for scenario in scenarios:
         try:
-            compared.append(compare(scenario, one, other))
+            differences += compare(scenario, old_version, new_version)
+            compared_count += 1
         except (RecordingError, ScenarioError) as error:
-            code = _tell(error)
-    if not compared:
-        raise typer.Exit(code)
-    differences = [difference for each in compared for difference in each]
+            _print_error(error)
+            exit_code = USAGE_ERROR
+    if not compared_count:
+        raise typer.Exit(exit_code)
+
     for difference in differences:
         typer.echo(difference)
-    summary = f"{len(differences)} differences" if len(differences) != 1 else "1 difference"
-    typer.echo(
-        f"{summary} in {len(compared)} scenario{'' if len(compared) == 1 else 's'}", err=True
+    summary = (
+        f"{format_count(len(differences), 'difference')} "
+        f"in {format_count(compared_count, 'scenario')}"
     )
-    raise typer.Exit(code or (1 if differences else 0))
+    typer.echo(summary, err=True)
+    raise typer.Exit(exit_code or (1 if differences else 0))
 
 
 def matrix(home: Home = Path()) -> None:
-    """Print a matrix for GitHub Actions, as JSON: a job for each version, with the tools that it needs on kind."""
-    scenarios, _ = _chosen(home)  # a wrong file fails the jobs of its own tool, and stops no other
+    """Print a GitHub Actions matrix: a job for each version, with the tools it needs on kind."""
+    # An invalid scenario fails the jobs of its own tool, and must not stop the others.
+    scenarios, _ = _select(home)
     jobs = []
-    with mistakes():
-        for tool, listed in versions.all_versions(home / "scenarios").items():
-            if own := [scenario for scenario in scenarios if scenario.tool == tool]:
-                jobs += [required_tools.matrix_entry(own, version) for version in listed]
+    with exit_on_usage_error():
+        for tool, tool_versions in versions.all_versions(home / "scenarios").items():
+            tool_scenarios = [scenario for scenario in scenarios if scenario.tool == tool]
+            if tool_scenarios:
+                jobs += [
+                    required_tools.matrix_entry(tool_scenarios, version)
+                    for version in tool_versions
+                ]
     typer.echo(json.dumps({"include": jobs}))
 
 
 @contextmanager
-def mistakes() -> Iterator[None]:
-    """End the command with one sentence at a mistake in it or in a file."""
+def exit_on_usage_error() -> Iterator[None]:
+    """Print a mistake in the command line or in a file as one sentence, and exit."""
     try:
         yield
     except (ScenarioError, tools.MissingToolError) as error:
-        raise typer.Exit(_tell(error)) from None
+        _print_error(error)
+        raise typer.Exit(USAGE_ERROR) from None
 
 
-def _chosen(
-    home: Path, names: Sequence[str] = (), wanted: Sequence[str] = (), *, unlisted: bool = False
+def _select(
+    home: Path,
+    names: Sequence[str] = (),
+    required_versions: Sequence[str] = (),
+    *,
+    unlisted: bool = False,
 ) -> tuple[list[Scenario], int]:
-    """Return the scenarios that are meant, and the exit code so far: a wrong file is told and left out."""
-    with mistakes():
-        scenarios, wrong = choose(home, names, wanted, unlisted=unlisted)
-    return scenarios, max(map(_tell, wrong), default=0)
+    """Return the valid scenarios and an exit code. Invalid ones are reported and left out."""
+    with exit_on_usage_error():
+        scenarios, errors = load_scenarios(home, names, required_versions, unlisted=unlisted)
+    for error in errors:
+        _print_error(error)
+    return scenarios, USAGE_ERROR if errors else 0
 
 
-def _pytest(
+def _install_tools(requirements: Sequence[tuple[str, str]]) -> None:
+    if not installing.install(requirements):
+        raise typer.Exit(1)
+    with exit_on_usage_error():
+        for name, version in requirements:
+            tools.need(name, version)
+
+
+def _run_pytest(
     home: Path, tests: Sequence[tuple[Scenario, str | None]], options: Sequence[str]
 ) -> int:
-    ids = [f"{each.file}::{version}" if version else str(each.file) for each, version in tests]
-    argv = [sys.executable, "-m", "pytest", "-p", "recorder", *options, *ids]
-    return sigterm.run(argv, grace=60, cwd=home).returncode if tests else 0
+    if not tests:
+        return 0
+    test_ids = [
+        f"{scenario.file}::{version}" if version else str(scenario.file)
+        for scenario, version in tests
+    ]
+    argv = [sys.executable, "-m", "pytest", "-p", "recorder", *options, *test_ids]
+    return sigterm.run(argv, grace=60, cwd=home).returncode
 
 
-def _tell(error: Exception) -> int:
+def _print_error(error: Exception) -> None:
     typer.echo(f"recorder: {error}", err=True)
-    return MISTAKE

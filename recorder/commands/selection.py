@@ -1,4 +1,4 @@
-"""Which scenarios a command of the recorder means, by their names and by versions of their tools."""
+"""Selects the scenarios for a command, by name and by the versions of their tools."""
 
 from collections.abc import Sequence
 from pathlib import Path
@@ -9,56 +9,64 @@ from recorder.versions import all_versions, versions
 from recorder.yaml_lines import ScenarioError
 
 
-def choose(
-    home: Path, names: Sequence[str], wanted: Sequence[str], *, unlisted: bool = False
+def load_scenarios(
+    home: Path, names: Sequence[str], required_versions: Sequence[str], *, unlisted: bool = False
 ) -> tuple[list[Scenario], list[ScenarioError]]:
-    """Return the scenarios of these ``names`` (all without) whose tool has every ``wanted`` version.
+    """Return the named scenarios whose tool has the required versions, and the errors of others.
 
-    Beside them come the mistakes of the files that can't be played. Raises ``ScenarioError`` if nothing fits.
-    With ``unlisted``, a version counts too that has recordings but is not in ``versions.yaml``.
+    With ``unlisted``, a version that has recordings counts even if ``versions.yaml`` lacks it.
+    Raise ``ScenarioError`` if no scenario matches.
     """
-    scenarios, mistakes = [], []
-    for file in _with_versions(home, named_files(home.resolve(), names), wanted, unlisted=unlisted):
+    files = find_scenario_files(home.resolve(), names)
+    scenarios = []
+    errors = []
+    for file in _filter_by_versions(home, files, required_versions, unlisted=unlisted):
         try:
             scenario = Scenario.load(file)
             check(scenario, versions(home / "scenarios", scenario.tool))
             scenarios.append(scenario)
         except ScenarioError as error:
-            mistakes.append(error)
-    return scenarios, mistakes
+            errors.append(error)
+    return scenarios, errors
 
 
-def named_files(home: Path, names: Sequence[str]) -> list[Path]:
-    """Return the files of the scenarios of these ``names``, or of all."""
-    found = sorted(
-        file for file in home.glob("scenarios/*/[!.]*") if file.suffix in (".yaml", ".yml")
-    )
-    if not found:
+def find_scenario_files(home: Path, names: Sequence[str]) -> list[Path]:
+    """Return the files of the named scenarios, or of all if there are no names."""
+    candidates = home.glob("scenarios/*/[!.]*")
+    files = sorted(file for file in candidates if file.suffix in (".yaml", ".yml"))
+    if not files:
         raise ScenarioError(f"there are no scenarios in {home}")
-    chosen: list[Path] = []
+    if not names:
+        return files
+
+    named_files = []
     for name in names:
-        matching = [
-            file for file in found if name in (file.stem, f"{file.parent.name}/{file.stem}")
-        ]
-        if not matching:
+        matches = [file for file in files if name in (file.stem, f"{file.parent.name}/{file.stem}")]
+        if not matches:
             raise ScenarioError(f"there is no scenario {name}")
-        chosen += matching
-    return list(dict.fromkeys(chosen)) or found
+        named_files += matches
+    return list(dict.fromkeys(named_files))
 
 
-def _with_versions(
-    home: Path, files: list[Path], wanted: Sequence[str], *, unlisted: bool
+def _filter_by_versions(
+    home: Path, files: list[Path], required_versions: Sequence[str], *, unlisted: bool
 ) -> list[Path]:
-    listed = all_versions(home / "scenarios")
-    has = {file.parent.name: listed.get(file.parent.name, ()) for file in files}
-    there = {(tool, version) for tool in has for version in has[tool]}
-    there |= {(path.parent.name, path.name) for path in home.glob("recordings/*/*") if unlisted}
-    fitting = [
-        file for file in files if all((file.parent.name, version) in there for version in wanted)
-    ]
-    if not fitting:
-        known = "; ".join(f"{tool} {', '.join(each) or 'not at all'}" for tool, each in has.items())
-        raise ScenarioError(
-            f"no tool of these scenarios has {' and '.join(wanted)}: scenarios/versions.yaml lists {known}"
+    listed_versions = all_versions(home / "scenarios")
+    tools = list(dict.fromkeys(file.parent.name for file in files))
+    matching_tools = set()
+    for tool in tools:
+        available_versions = set(listed_versions.get(tool, ()))
+        if unlisted:
+            available_versions.update(path.name for path in (home / "recordings" / tool).glob("*"))
+        if available_versions.issuperset(required_versions):
+            matching_tools.add(tool)
+
+    if not matching_tools:
+        listing = "; ".join(
+            f"{tool} {', '.join(listed_versions.get(tool, ())) or 'not at all'}" for tool in tools
         )
-    return fitting
+        raise ScenarioError(
+            f"no tool of these scenarios has {' and '.join(required_versions)}: "
+            f"scenarios/versions.yaml lists {listing}"
+        )
+    return [file for file in files if file.parent.name in matching_tools]

@@ -1,4 +1,4 @@
-"""Where the recordings and snapshots differ from what ``versions.yaml`` lists."""
+"""Finds and removes differences between the recordings and the versions in ``versions.yaml``."""
 
 import shutil
 from collections.abc import Iterable
@@ -10,36 +10,30 @@ from sluiceway.recordings import RecordingError
 from sluiceway.recordings.reading import find_recording
 
 
-def unrecorded(scenarios: Iterable[Scenario]) -> list[tuple[Scenario, str]]:
-    """Return each scenario with each listed version for which it lacks its recording or its snapshot."""
-    listed = (
-        (each, version)
-        for each in scenarios
-        for version in versions(each.home / "scenarios", each.tool)
-    )
-    return [pair for pair in listed if not _is_recorded(*pair)]
-
-
-def _is_recorded(scenario: Scenario, version: str) -> bool:
-    return (
-        store.snapshot(scenario, version).is_file()
-        and find_recording(store.place(scenario, version)) is not None
-    )
+def find_unrecorded(scenarios: Iterable[Scenario]) -> list[tuple[Scenario, str]]:
+    """Return each scenario and listed version that lacks its recording or its snapshot."""
+    unrecorded = []
+    for scenario in scenarios:
+        for version in versions(scenario.home / "scenarios", scenario.tool):
+            has_snapshot = store.snapshot(scenario, version).is_file()
+            if not has_snapshot or find_recording(store.place(scenario, version)) is None:
+                unrecorded.append((scenario, version))
+    return unrecorded
 
 
 def remove_unlisted(scenarios: Iterable[Scenario]) -> list[str]:
-    """Remove the scenarios' recordings and snapshots of versions that are no longer listed; return those versions."""
+    """Remove the recordings and snapshots of unlisted versions, and return those versions."""
     removed = set()
     for scenario in scenarios:
         listed = versions(scenario.home / "scenarios", scenario.tool)
         for directory in (scenario.home / "recordings" / scenario.tool).glob("v*/"):
-            if directory.name not in listed and _remove(scenario, directory.name):
+            if directory.name not in listed and _remove_recording(scenario, directory.name):
                 removed.add(f"{scenario.tool} {directory.name}")
     return sorted(removed)
 
 
-def _remove(scenario: Scenario, version: str) -> bool:
-    """Remove what the recorder itself put there. Anything else stays, and the test of orphans names it."""
+def _remove_recording(scenario: Scenario, version: str) -> bool:
+    """Remove a recording if the recorder wrote it. The orphan test reports any other file."""
     try:
         recording = store.kept(scenario, version)
     except RecordingError:

@@ -1,4 +1,8 @@
-"""A recording with its snapshots, as bytes: a child may have imported Sluiceway afresh, and then has other classes."""
+"""Packs a recording with its snapshots into bytes, and replays single steps of it.
+
+A child process may import Sluiceway again, and then has different classes than its parent. So a
+case is passed as a pickle, which each process loads with its own classes.
+"""
 
 import pickle
 from dataclasses import replace
@@ -21,18 +25,18 @@ def load(file: Path, version: str) -> tuple[bytes, list[str]]:
         snapshots.read(snapshot),
         snapshots.has_old_format(snapshot),
     )
-    return pickle.dumps(case), [ask.name for ask in scenario.recorded]
+    return pickle.dumps(case), [step.name for step in scenario.recorded]
 
 
 def passes(case: bytes, step: str) -> bool:
-    """Replay one step of ``case``, and tell whether it shows what the snapshots hold."""
-    scenario, recording, expected, old_format = _unpacked(case)
+    """Replay one step of ``case``, and check that it matches the snapshots."""
+    scenario, recording, expected, old_format = _unpack(case)
     try:
         return bool(replay_step(scenario, recording, step, old_format=old_format) == expected[step])
-    except Exception:  # noqa: BLE001 - whatever is raised fails the scenario's test
+    except Exception:  # noqa: BLE001 - any exception would fail the scenario's test
         return False
 
 
 @lru_cache(maxsize=1)
-def _unpacked(case: bytes) -> Any:
+def _unpack(case: bytes) -> Any:
     return pickle.loads(case)  # noqa: S301 - made by load

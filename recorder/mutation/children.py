@@ -1,4 +1,7 @@
-"""Runs functions in forked, confined child processes. A planted bug can do anything, also delete the wrong file."""
+"""Runs functions in forked child processes.
+
+The children are confined, because a planted bug can do anything, such as delete the wrong file.
+"""
 
 import multiprocessing
 import os
@@ -8,26 +11,36 @@ import signal
 import sys
 import tempfile
 import traceback
+from collections import deque
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from multiprocessing.connection import wait
 from multiprocessing.process import BaseProcess
 from pathlib import Path
-from typing import Any, Final, NoReturn, TypeVar
+from typing import Any, Final, NamedTuple, NoReturn, TypeVar
 
 from sluiceway.processes.temp_dirs import disable_core_dumps
 
 _Result = TypeVar("_Result")
 
-_MEMORY: Final = "/dev/shm"  # noqa: S108 - only for a private directory with a random name
-_MOST_MEMORY: Final = 2 * 1024**3
+_MEMORY_DIRECTORY: Final = "/dev/shm"  # noqa: S108 - only as a parent directory
+_MAX_MEMORY_BYTES: Final = 2 * 1024**3
 _WRITE_FLAGS: Final = os.O_WRONLY | os.O_RDWR | os.O_CREAT | os.O_TRUNC
-_CHANGED_PATHS: Final = {
-    "os.chmod": (0,), "os.chown": (0,), "os.link": (0, 1), "os.mkdir": (0,), "os.remove": (0,), "os.rename": (0, 1),
-    "os.rmdir": (0,), "os.symlink": (1,), "os.truncate": (0,), "os.utime": (0,), "shutil.rmtree": (0,),
-}  # fmt: skip
-"""Python's audit events that change files, with the positions of the paths."""
+# Python's audit events that change files, each with the positions of its path arguments.
+_PATH_ARGUMENTS_BY_EVENT: Final = {
+    "os.chmod": (0,),
+    "os.chown": (0,),
+    "os.link": (0, 1),
+    "os.mkdir": (0,),
+    "os.remove": (0,),
+    "os.rename": (0, 1),
+    "os.rmdir": (0,),
+    "os.symlink": (1,),
+    "os.truncate": (0,),
+    "os.utime": (0,),
+    "shutil.rmtree": (0,),
+}
 _REFUSED_EVENTS: Final = frozenset(
     {
         "os.exec",
@@ -44,95 +57,117 @@ _REFUSED_EVENTS: Final = frozenset(
 
 @dataclass(frozen=True)
 class Died:
-    """The result of a child that gave none."""
+    """Takes the place of the result if a child crashed or ran out of time."""
 
     is_timeout: bool
+
+
+class _Child(NamedTuple):
+    task_index: int
+    process: BaseProcess
+    directory: tempfile.TemporaryDirectory[str]
 
 
 def run_in_children(
     tasks: Sequence[Callable[[], _Result]], jobs: int
 ) -> Iterator[tuple[int, _Result | Died]]:
-    """Run each task in a child of its own, ``jobs`` at a time. Yield each task's index and result as it ends."""
-    context = multiprocessing.get_context("fork")
-    waiting = list(enumerate(tasks))[::-1]
-    running: dict[int, tuple[int, BaseProcess, tempfile.TemporaryDirectory[str]]] = {}
+    """Run each task in its own child, ``jobs`` at a time. Yield its index and result at its end."""
+    pending_tasks = deque(enumerate(tasks))
+    children_by_sentinel: dict[int, _Child] = {}
     with tempfile.TemporaryDirectory(prefix="sluiceway-mutate-", dir=_scratch_parent()) as scratch:
         try:
-            while waiting or running:
-                while waiting and len(running) < jobs:
-                    index, task = waiting.pop()
-                    directory = tempfile.TemporaryDirectory(dir=Path(scratch).resolve())
-                    started = context.Process(target=_child, args=(task, Path(directory.name)))
-                    started.start()
-                    running[started.sentinel] = index, started, directory
-                ended = wait(list(running))
-                for index, process, directory in [
-                    running.pop(sentinel) for sentinel in [*running] if sentinel in ended
+            while pending_tasks or children_by_sentinel:
+                while pending_tasks and len(children_by_sentinel) < jobs:
+                    child = _start_child(*pending_tasks.popleft(), Path(scratch))
+                    children_by_sentinel[child.process.sentinel] = child
+
+                ready = wait(list(children_by_sentinel))
+                for sentinel in [
+                    sentinel for sentinel in children_by_sentinel if sentinel in ready
                 ]:
-                    process.join()
-                    with directory as path:
-                        result = _result(process, Path(path))
-                    process.close()
-                    yield index, result
+                    child = children_by_sentinel.pop(sentinel)
+                    yield child.task_index, _collect_result(child)
         finally:
-            for _, process, directory in running.values():
-                process.kill()
-                process.join()
-                directory.cleanup()
-
-
-def _scratch_parent() -> str | None:
-    """Prefer memory to a disk, unless the user chose: much of a replay's time goes into making small files."""
-    return _MEMORY if "TMPDIR" not in os.environ and os.access(_MEMORY, os.W_OK) else None
-
-
-def _result(process: BaseProcess, directory: Path) -> Any:
-    if process.exitcode == 0:
-        return pickle.loads((directory / "result").read_bytes())  # noqa: S301 - our own child wrote it
-    return Died(is_timeout=process.exitcode in (-signal.SIGPROF, -signal.SIGALRM))
+            for child in children_by_sentinel.values():
+                child.process.kill()
+                child.process.join()
+                child.directory.cleanup()
 
 
 def limit_time(cpu_seconds: float) -> None:
-    """End this child after so much more CPU time, or if it sleeps or deadlocks. A busy machine is given its time."""
+    """End this child after that much more CPU time, or after ten times as long on the clock."""
     signal.setitimer(signal.ITIMER_PROF, cpu_seconds)
+    # This catches a deadlock, and is generous because the machine may be busy.
     signal.setitimer(signal.ITIMER_REAL, 10 * cpu_seconds)
 
 
-def _child(task: Callable[[], object], directory: Path) -> NoReturn:
+def _scratch_parent() -> str | None:
+    """Prefer memory to a disk, since a replay spends much of its time creating small files."""
+    if "TMPDIR" not in os.environ and os.access(_MEMORY_DIRECTORY, os.W_OK):
+        return _MEMORY_DIRECTORY
+    return None
+
+
+def _start_child(task_index: int, task: Callable[[], object], scratch: Path) -> _Child:
+    directory = tempfile.TemporaryDirectory(dir=scratch.resolve())
+    context = multiprocessing.get_context("fork")
+    process = context.Process(target=_run_task, args=(task, Path(directory.name)))
+    process.start()
+    return _Child(task_index, process, directory)
+
+
+def _collect_result(child: _Child) -> Any:
+    child.process.join()
+    exit_code = child.process.exitcode
+    child.process.close()
+    with child.directory as path:
+        if exit_code != 0:
+            return Died(is_timeout=exit_code in (-signal.SIGPROF, -signal.SIGALRM))
+        return pickle.loads(Path(path, "result").read_bytes())  # noqa: S301 - our child wrote it
+
+
+def _run_task(task: Callable[[], object], directory: Path) -> NoReturn:
     exit_code = 1
     try:
         _confine(directory)
         (directory / "result").write_bytes(pickle.dumps(task()))
         exit_code = 0
-    except Exception:  # noqa: BLE001 - a fault of the recorder: the parent only learns that the child died
+    except Exception:  # noqa: BLE001 - the parent only learns that the child died
         traceback.print_exc()
     finally:
-        os._exit(exit_code)  # does not wait for threads that a bug left running
+        # Unlike sys.exit, this doesn't wait for threads that a bug left running.
+        os._exit(exit_code)
 
 
 def _confine(directory: Path) -> None:
-    """Allow writes below ``directory`` only, and no process or socket. This stops accidents, not attacks."""
-    for number in (signal.SIGINT, signal.SIGTERM, signal.SIGALRM, signal.SIGPROF):
-        signal.signal(number, signal.SIG_DFL)
+    """Allow no process, no socket, and writes only in ``directory``. This only stops accidents."""
+    for signal_number in (signal.SIGINT, signal.SIGTERM, signal.SIGALRM, signal.SIGPROF):
+        signal.signal(signal_number, signal.SIG_DFL)
     disable_core_dumps()
     with suppress(OSError, ValueError):
-        resource.setrlimit(resource.RLIMIT_DATA, (_MOST_MEMORY, _MOST_MEMORY))
+        resource.setrlimit(resource.RLIMIT_DATA, (_MAX_MEMORY_BYTES, _MAX_MEMORY_BYTES))
+
     sys.dont_write_bytecode = True
     sys.path[:] = [str(Path(entry).absolute()) for entry in sys.path]
     os.chdir(directory)
-    tempfile.tempdir = os.environ["TMPDIR"] = str(directory)
-    inside = f"{directory}{os.sep}"
+    os.environ["TMPDIR"] = str(directory)
+    tempfile.tempdir = str(directory)
+    allowed_prefix = f"{directory}{os.sep}"
 
     def audit(event: str, arguments: tuple[Any, ...]) -> None:
         if event in _REFUSED_EVENTS:
             raise PermissionError(f"a replay may not use {event}")
-        is_write = event == "open" and arguments[2] & _WRITE_FLAGS
-        for position in (0,) if is_write else _CHANGED_PATHS.get(event, ()):
-            path = arguments[position]
-            # it drops ".." too
-            if not isinstance(
-                path, int
-            ) and not f"{os.path.abspath(os.fsdecode(path))}/".startswith(inside):  # noqa: PTH100
-                raise PermissionError(f"a replay may not change {os.fsdecode(path)}")
+        opens_for_writing = event == "open" and arguments[2] & _WRITE_FLAGS
+        positions = (0,) if opens_for_writing else _PATH_ARGUMENTS_BY_EVENT.get(event, ())
+        for position in positions:
+            is_file_descriptor = isinstance(arguments[position], int)
+            if not is_file_descriptor:
+                _check_path(os.fsdecode(arguments[position]), allowed_prefix)
 
     sys.addaudithook(audit)
+
+
+def _check_path(path: str, allowed_prefix: str) -> None:
+    absolute_path = os.path.abspath(path)  # noqa: PTH100 - unlike Path.absolute, it removes ".."
+    if not f"{absolute_path}/".startswith(allowed_prefix):
+        raise PermissionError(f"a replay may not change {path}")

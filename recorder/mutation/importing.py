@@ -1,4 +1,4 @@
-"""Puts changed code into a child process. No file is written."""
+"""Loads changed code into a child process, without writing any file."""
 
 import ast
 import sys
@@ -13,22 +13,25 @@ from recorder.mutation.sources import Source
 OWN_PACKAGES = frozenset({"sluiceway", "recorder"})
 
 
-def compiled(source: Source, tree: ast.Module) -> CodeType:
-    """Compile ``tree`` as the content of ``source``."""
+def compile_tree(source: Source, tree: ast.Module) -> CodeType:
     return compile(tree, str(source.path), "exec", dont_inherit=True)
 
 
-def import_afresh(
+def reimport(
     packages: frozenset[str], replacements: Mapping[Path, Callable[[], CodeType]]
 ) -> ModuleType:
-    """Forget ``packages``, use ``replacements`` for those files from now on, and return the module ``cases`` anew."""
-    original = SourceFileLoader.get_code
+    """Unload ``packages``, and return a fresh import of the module ``cases``.
+
+    From then on, the files in ``replacements`` are imported with the code that it gives for them.
+    """
+    original_get_code = SourceFileLoader.get_code
 
     def get_code(loader: SourceFileLoader, name: str) -> CodeType | None:
         replacement = replacements.get(Path(loader.path).resolve())
-        return replacement() if replacement else original(loader, name)
+        return replacement() if replacement else original_get_code(loader, name)
 
     SourceFileLoader.get_code = get_code  # type: ignore[method-assign, assignment]
-    for name in [name for name in sys.modules if name.partition(".")[0] in packages]:
-        del sys.modules[name]
+    for name in list(sys.modules):
+        if name.partition(".")[0] in packages:
+            del sys.modules[name]
     return import_module("recorder.mutation.cases")

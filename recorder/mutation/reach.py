@@ -1,6 +1,7 @@
 """Measures which recorded steps run each statement, and in which each condition is true or false.
 
-Calls that are compiled into the modules note that. They cost a fraction of what ``sys.settrace`` does.
+The modules are compiled with probes, which are calls that record this. Probes cost a fraction of
+what ``sys.settrace`` does.
 """
 
 import ast
@@ -13,33 +14,35 @@ from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, field
 from functools import _lru_cache_wrapper, cache, partial
 from importlib.machinery import SourceFileLoader
+from itertools import chain
 from pathlib import Path
 from types import CodeType, ModuleType
 from typing import Any, Final, NamedTuple
 
-from recorder.mutation.bugs import is_condition, is_idle
+from recorder.mutation.bugs import has_no_effect, is_condition
 from recorder.mutation.children import Died, limit_time, run_in_children
-from recorder.mutation.importing import compiled, import_afresh
+from recorder.mutation.importing import compile_tree, reimport
 from recorder.mutation.sources import Source
 from recorder.yaml_lines import ScenarioError
 
 Line = tuple[str, int]
 """A module's name, and the first line of a statement in it."""
 
-_PROBE: Final = "__recorder_reached__"
+_LINE_PROBE: Final = "__recorder_reached__"
 _CONDITION_PROBE: Final = "__recorder_tested__"
-_MOST_SECONDS: Final = 120.0
+_MAX_SECONDS_PER_CASE: Final = 120.0
 
 
 class Step(NamedTuple):
-    """One recorded step that passes. ``case`` is from ``cases.load``, and ``seconds`` is its CPU time."""
+    """A recorded step that passes without a planted bug."""
 
     tool: str
     scenario: str
     version: str
     name: str
-    seconds: float
+    cpu_seconds: float
     case: bytes
+    """The scenario and its recording, from ``cases.load``."""
 
     def __str__(self) -> str:
         return f"{self.tool}/{self.scenario} {self.version}, step {self.name}"
@@ -47,213 +50,233 @@ class Step(NamedTuple):
 
 @dataclass
 class Reach:
-    """What the replays run."""
+    """The code that the replays run."""
 
     steps: list[Step] = field(default_factory=list)
     steps_by_line: dict[Line, list[Step]] = field(default_factory=lambda: defaultdict(list))
     steps_by_truth: dict[str, list[Step]] = field(default_factory=lambda: defaultdict(list))
-    at_import: set[Line] = field(default_factory=set)
-    modules: set[str] = field(default_factory=set)
-    """All that the replays import."""
+    import_lines: set[Line] = field(default_factory=set)
+    """The statements that run while a module is imported."""
+    imported_modules: set[str] = field(default_factory=set)
 
-    def has(self, source: Source, line: int) -> bool:
-        """Tell whether any replay runs the statement that starts at ``line``."""
-        return (source.module, line) in self.steps_by_line or (
-            source.module,
-            line,
-        ) in self.at_import
+    def is_reached(self, source: Source, line_number: int) -> bool:
+        """Check whether any replay runs the statement that starts at this line."""
+        line = (source.module, line_number)
+        return line in self.steps_by_line or line in self.import_lines
 
     def steps_where(self, source: Source, condition: ast.expr, *, truth: bool) -> list[Step]:
-        """Return the steps in which ``condition`` had this ``truth`` at least once."""
+        """Return the steps in which ``condition`` had this value at least once."""
         return self.steps_by_truth.get(_truth_key(source, condition, truth=truth), [])
 
-    def unreached(self, source: Source, block: ast.AST) -> Iterator[ast.stmt]:
-        """Yield the outermost statements in ``block`` that no replay runs."""
-        for statements in _blocks(block):
-            for statement in statements:
-                if is_idle(statement) or isinstance(statement, ast.Import | ast.ImportFrom):
-                    continue
-                if self.has(source, statement.lineno) or isinstance(
-                    statement, ast.FunctionDef | ast.ClassDef
-                ):
-                    yield from self.unreached(source, statement)
-                else:
-                    yield statement
+    def find_unreached(self, source: Source, parent: ast.AST) -> Iterator[ast.stmt]:
+        """Yield the outermost statements in ``parent`` that no replay runs."""
+        for statement in chain.from_iterable(_statement_blocks(parent)):
+            if has_no_effect(statement) or isinstance(statement, ast.Import | ast.ImportFrom):
+                continue
+            is_definition = isinstance(statement, ast.FunctionDef | ast.ClassDef)
+            if is_definition or self.is_reached(source, statement.lineno):
+                yield from self.find_unreached(source, statement)
+            else:
+                yield statement
 
 
 def measure(
-    played: Sequence[tuple[Path, str]],
+    recordings: Sequence[tuple[Path, str]],
     sources: Collection[Source],
     packages: frozenset[str],
     jobs: int,
 ) -> Reach:
-    """Replay each scenario's file and version in ``played``. Raises ``ScenarioError`` if one fails without a bug."""
+    """Replay each pair of scenario file and version. Raise ``ScenarioError`` if one fails."""
+    tasks = [
+        partial(_measure_in_child, recordings[start::jobs], sources, packages)
+        for start in range(jobs)
+    ]
     reach = Reach()
     failures: list[str] = []
-    tasks = [
-        partial(_measure_share, played[start::jobs], sources, packages) for start in range(jobs)
-    ]
     for _, result in run_in_children(tasks, jobs):
         if isinstance(result, Died):
             raise ScenarioError(
                 "the replays hang or crash without a planted bug. Run pytest to see where"
             )
-        steps, at_import, modules, failed = result
-        for fields, lines, truths in steps:
-            step = Step(*fields)
+        for measurement in result["steps"]:
+            step = Step(**measurement["step"])
             reach.steps.append(step)
-            for line in lines:
+            for line in measurement["lines"]:
                 reach.steps_by_line[line].append(step)
-            for truth in truths:
-                reach.steps_by_truth[truth].append(step)
-        reach.at_import |= at_import
-        reach.modules |= modules
-        failures += failed
+            for truth_key in measurement["truth_keys"]:
+                reach.steps_by_truth[truth_key].append(step)
+        reach.import_lines |= result["import_lines"]
+        reach.imported_modules |= result["modules"]
+        failures += result["failures"]
+
     if failures:
         heading = f"{len(failures)} replays fail without a planted bug. Make pytest pass first:"
         raise ScenarioError("\n  ".join([heading, *sorted(failures)[:10]]))
     return reach
 
 
-def _measure_share(
-    played: Sequence[tuple[Path, str]], sources: Collection[Source], packages: frozenset[str]
-) -> Any:
-    """Run in a child. Return plain values only: its classes are not the parent's."""
-    lines: set[Line] = set()
-    truths: set[str] = set()
+def _measure_in_child(
+    recordings: Sequence[tuple[Path, str]], sources: Collection[Source], packages: frozenset[str]
+) -> dict[str, Any]:
+    """Replay with probes. The result has only built-in types, as our classes are imported anew."""
+    lines, truth_keys = _install_probes()
+    import_lines = _separate_import_lines()
+    replacements = {source.path: cache(partial(_compile_with_probes, source)) for source in sources}
+    cases = reimport(packages, replacements)
+    caches = _FunctionCaches({source.module for source in sources})
 
-    def note_truth(value: object, if_true: str, if_false: str) -> object:
-        try:
-            truths.add(if_true if value else if_false)
-        except (TypeError, ValueError):  # the last operand of "or" need not have a truth
-            truths.update((if_true, if_false))
-        return value
-
-    setattr(builtins, _PROBE, lines.add)
-    setattr(builtins, _CONDITION_PROBE, note_truth)
-    at_import = _divert_imports()
-    cases = import_afresh(
-        packages, {source.path: cache(partial(_with_probes, source)) for source in sources}
-    )
-    caches = _Caches({source.module for source in sources})
-    steps, failed = [], []
-    for file, version in played:
-        limit_time(_MOST_SECONDS)
+    measurements = []
+    failures = []
+    for file, version in recordings:
+        limit_time(_MAX_SECONDS_PER_CASE)
         label = f"{file.parent.name}/{file.stem} {version}"
         try:
-            case, names = cases.load(file, version)
-        except Exception as error:  # noqa: BLE001 - its classes were imported afresh, so none can be named here
-            failed.append(f"{label}: {str(error).splitlines()[0]}")
+            case, step_names = cases.load(file, version)
+        except Exception as error:  # noqa: BLE001 - the reimported classes are unknown here
+            failures.append(f"{label}: {str(error).splitlines()[0]}")
             continue
-        for name in names:
+
+        for name in step_names:
             caches.clear()
             lines.clear()
-            truths.clear()
-            started = time.process_time()
+            truth_keys.clear()
+            start_time = time.process_time()
             if not cases.passes(case, name):
-                failed.append(f"{label}, step {name}")
+                failures.append(f"{label}, step {name}")
                 break
-            fields = (
-                file.parent.name,
-                file.stem,
-                version,
-                name,
-                time.process_time() - started,
-                case,
+            cpu_seconds = time.process_time() - start_time
+            step = Step(file.parent.name, file.stem, version, name, cpu_seconds, case)
+            measurements.append(
+                {"step": step._asdict(), "lines": list(lines), "truth_keys": list(truth_keys)}
             )
-            steps.append((fields, list(lines), list(truths)))
-    return steps, at_import, set(sys.modules), failed
+
+    return {
+        "steps": measurements,
+        "import_lines": import_lines,
+        "modules": set(sys.modules),
+        "failures": failures,
+    }
 
 
-class _Caches:
-    """The ``functools`` caches of some modules. A step that hits one would not seem to run the function."""
+class _FunctionCaches:
+    """The ``functools`` caches of some modules. A hit would hide that a step needs the code."""
 
     def __init__(self, modules: set[str]) -> None:
         self._modules = modules
         self._module_count = 0
         self._caches: list[Any] = []
-        gc.freeze()  # the search below then skips all that the parent made
+        # Frozen objects are not searched, so each search sees only those that are new.
+        gc.freeze()
 
     def clear(self) -> None:
-        """Empty them."""
         if self._module_count != len(sys.modules):
             self._module_count = len(sys.modules)
-            caches = (
-                candidate for candidate in gc.get_objects() if type(candidate) is _lru_cache_wrapper
-            )
-            self._caches += [cached for cached in caches if cached.__module__ in self._modules]
+            self._caches += [
+                candidate
+                for candidate in gc.get_objects()
+                if type(candidate) is _lru_cache_wrapper and candidate.__module__ in self._modules
+            ]
             gc.freeze()
-        for cached in self._caches:
-            cached.cache_clear()
+        for function_cache in self._caches:
+            function_cache.cache_clear()
 
 
-def _divert_imports() -> set[Line]:
-    """Return a set that gets the lines that run during an import. They count for no step."""
-    at_import: set[Line] = set()
-    original, step_probe = SourceFileLoader.exec_module, getattr(builtins, _PROBE)
+def _install_probes() -> tuple[set[Line], set[str]]:
+    """Define the probes as builtins, and return the sets of lines and truths that they fill."""
+    lines: set[Line] = set()
+    truth_keys: set[str] = set()
+
+    def record_truth(value: object, true_key: str, false_key: str) -> object:
+        try:
+            truth_keys.add(true_key if value else false_key)
+        except (TypeError, ValueError):
+            # The last operand of "or" need not have a truth value.
+            truth_keys.update((true_key, false_key))
+        return value
+
+    setattr(builtins, _LINE_PROBE, lines.add)
+    setattr(builtins, _CONDITION_PROBE, record_truth)
+    return lines, truth_keys
+
+
+def _separate_import_lines() -> set[Line]:
+    """Return a set that collects the lines that run during imports, which count for no step."""
+    import_lines: set[Line] = set()
+    original_exec_module = SourceFileLoader.exec_module
+    step_probe = getattr(builtins, _LINE_PROBE)
     running_imports = 0
 
     def exec_module(loader: SourceFileLoader, module: ModuleType) -> None:
         nonlocal running_imports
         running_imports += 1
-        setattr(builtins, _PROBE, at_import.add)
+        setattr(builtins, _LINE_PROBE, import_lines.add)
         try:
-            original(loader, module)
+            original_exec_module(loader, module)
         finally:
+            # Threads may import at the same time, and finish in any order.
             running_imports -= 1
-            if not running_imports:  # threads may import at the same time, and end in any order
-                setattr(builtins, _PROBE, step_probe)
+            if not running_imports:
+                setattr(builtins, _LINE_PROBE, step_probe)
 
     SourceFileLoader.exec_module = exec_module  # type: ignore[method-assign, assignment]
-    return at_import
+    return import_lines
 
 
-def _truth_key(source: Source, node: ast.expr, *, truth: bool) -> str:
-    return f"{source.module}:{node.lineno}:{node.col_offset}:{node.end_lineno}:{node.end_col_offset}:{truth}"
+def _compile_with_probes(source: Source) -> CodeType:
+    _add_condition_probes(source)
+    _add_line_probes(source, source.tree)
+    return compile_tree(source, source.tree)
 
 
 def _add_condition_probes(source: Source) -> None:
-    def probed(node: ast.expr) -> ast.expr:
-        name = ast.Name(_CONDITION_PROBE, ast.Load())
-        keys = [ast.Constant(_truth_key(source, node, truth=truth)) for truth in (True, False)]
-        call = ast.Call(name, [node, *keys], [])
-        for new_node in (name, *keys, call):
-            ast.copy_location(new_node, node)
-        return call
-
-    for parent in [node for node in ast.walk(source.tree) if not is_idle(node)]:
-        for name in ("test", "ifs", "values"):
-            if (value := getattr(parent, name, None)) and is_condition(parent, name):
-                setattr(
-                    parent,
-                    name,
-                    list(map(probed, value)) if isinstance(value, list) else probed(value),
-                )
+    parents = [node for node in ast.walk(source.tree) if not has_no_effect(node)]
+    for parent in parents:
+        for field_name in ("test", "ifs", "values"):
+            value = getattr(parent, field_name, None)
+            if not value or not is_condition(parent, field_name):
+                continue
+            if isinstance(value, list):
+                setattr(parent, field_name, [_wrap_condition(source, node) for node in value])
+            else:
+                setattr(parent, field_name, _wrap_condition(source, value))
 
 
-def _with_probes(source: Source) -> CodeType:
-    def add_probes(node: ast.AST) -> None:
-        for statements in _blocks(node):
-            for index, statement in reversed(list(enumerate(statements))):
-                add_probes(statement)
-                # Nothing may come before a docstring or a future import.
-                if not is_idle(statement) and getattr(statement, "module", "") != "__future__":
-                    line = ast.Constant((source.module, statement.lineno))  # type: ignore[arg-type]
-                    probe = ast.Expr(ast.Call(ast.Name(_PROBE, ast.Load()), [line], []))
-                    statements.insert(
-                        index, ast.fix_missing_locations(ast.copy_location(probe, statement))
-                    )
-
-    _add_condition_probes(source)
-    add_probes(source.tree)
-    return compiled(source, source.tree)
+def _wrap_condition(source: Source, condition: ast.expr) -> ast.expr:
+    probe_name = ast.Name(_CONDITION_PROBE, ast.Load())
+    keys = [ast.Constant(_truth_key(source, condition, truth=truth)) for truth in (True, False)]
+    call = ast.Call(probe_name, [condition, *keys], [])
+    for new_node in (probe_name, *keys, call):
+        ast.copy_location(new_node, condition)
+    return call
 
 
-def _blocks(node: ast.AST) -> Iterator[list[ast.stmt]]:
-    """Yield the lists of statements directly in ``node``, in the order of the source."""
-    for name in ("body", "handlers", "cases", "orelse", "finalbody"):
-        block = getattr(node, name, [])
-        if name in ("handlers", "cases"):
-            yield from (clause.body for clause in block)
-        else:
-            yield block
+def _add_line_probes(source: Source, parent: ast.AST) -> None:
+    for block in _statement_blocks(parent):
+        probed_block: list[ast.stmt] = []
+        for statement in block:
+            _add_line_probes(source, statement)
+            # Nothing may come before a docstring or a future import.
+            if not has_no_effect(statement) and getattr(statement, "module", "") != "__future__":
+                probed_block.append(_make_line_probe(source, statement))
+            probed_block.append(statement)
+        block[:] = probed_block
+
+
+def _make_line_probe(source: Source, statement: ast.stmt) -> ast.stmt:
+    line = ast.Constant((source.module, statement.lineno))  # type: ignore[arg-type]
+    probe = ast.Expr(ast.Call(ast.Name(_LINE_PROBE, ast.Load()), [line], []))
+    return ast.fix_missing_locations(ast.copy_location(probe, statement))
+
+
+def _truth_key(source: Source, node: ast.expr, *, truth: bool) -> str:
+    span = f"{node.lineno}:{node.col_offset}:{node.end_lineno}:{node.end_col_offset}"
+    return f"{source.module}:{span}:{truth}"
+
+
+def _statement_blocks(node: ast.AST) -> Iterator[list[ast.stmt]]:
+    """Yield the lists of statements directly in ``node``, in source order."""
+    yield getattr(node, "body", [])
+    for clause in (*getattr(node, "handlers", []), *getattr(node, "cases", [])):
+        yield clause.body
+    yield getattr(node, "orelse", [])
+    yield getattr(node, "finalbody", [])

@@ -1,4 +1,4 @@
-"""The reports of ``sluiceway-recorder mutate``."""
+"""Formats the reports of ``sluiceway-recorder mutate`` as text and as JSON."""
 
 import ast
 import os
@@ -9,101 +9,113 @@ from typing import Any, Final
 from recorder.mutation.sources import Source
 from recorder.mutation.trials import Trial
 
-_CONTEXT: Final = 40
-"""How many characters of unchanged code are printed on each side of a change."""
-_WORST_FILES: Final = 10
+# How much unchanged code is printed on each side of a change.
+_CONTEXT_CHARACTERS: Final = 40
+_MAX_LISTED_FILES: Final = 10
 
 
 def percent_caught(trials: Sequence[Trial]) -> float:
-    """Return the share of the bugs that were caught. An unreached bug is not."""
+    """Return the share of caught bugs. An unreached bug counts as not caught."""
     return 100 * sum(trial.outcome == "caught" for trial in trials) / len(trials)
 
 
-def trial_lines(trials: Sequence[Trial], group_of: Callable[[Source], str]) -> Iterator[str]:
-    """Yield each bug that was not caught, the files that have most of them, and the counts by directory."""
-    escaped = [trial for trial in _in_order(trials) if trial.outcome != "caught"]
-    for trial in escaped:
-        yield f"{trial.bug.source.label}:{trial.bug.line}: {trial.outcome}: {_change(*trial.bug.texts)}"
-    by_file = Counter(trial.bug.source.label for trial in escaped)
-    if len(by_file) > 1:
+def format_trials(trials: Sequence[Trial], group_name: Callable[[Source], str]) -> Iterator[str]:
+    """Yield each bug that was not caught, the worst files, and a table by directory."""
+    uncaught = [trial for trial in _sort_trials(trials) if trial.outcome != "caught"]
+    for trial in uncaught:
+        bug = trial.bug
+        change = _format_change(bug.old_code, bug.new_code)
+        yield f"{bug.source.label}:{bug.line}: {trial.outcome}: {change}"
+
+    counts_by_file = Counter(trial.bug.source.label for trial in uncaught)
+    if len(counts_by_file) > 1:
         yield "\nFiles with the most bugs that were not caught:"
-        yield from (f"{count:>6}  {label}" for label, count in by_file.most_common(_WORST_FILES))
-    groups: dict[str, list[Trial]] = defaultdict(list)
+        for label, count in counts_by_file.most_common(_MAX_LISTED_FILES):
+            yield f"{count:>6}  {label}"
+
+    trials_by_group: dict[str, list[Trial]] = defaultdict(list)
     for trial in trials:
-        groups[group_of(trial.bug.source)].append(trial)
+        trials_by_group[group_name(trial.bug.source)].append(trial)
     yield "\n  bugs  caught  missed  unreached  caught %"
-    for group, members in [*sorted(groups.items()), ("total", list(trials))]:
-        counts = Counter(trial.outcome for trial in members)
-        yield (
-            f"{len(members):>6}{counts['caught']:>8}{counts['missed']:>8}{counts['unreached']:>11}"
-            f"{percent_caught(members):>10.1f}  {group}"
-        )
+    for group in sorted(trials_by_group):
+        yield _format_table_row(group, trials_by_group[group])
+    yield _format_table_row("total", trials)
 
 
-def trials_document(trials: Sequence[Trial]) -> dict[str, Any]:
-    """Return every trial, for ``--format json``."""
-    bugs = [
-        {"file": trial.bug.source.label, "line": trial.bug.line}
-        | dict(zip(("old", "new"), trial.bug.texts, strict=True))
-        | {"outcome": trial.outcome}
-        | ({"caughtBy": trial.caught_by} if trial.caught_by else {})
-        for trial in _in_order(trials)
-    ]
-    return {"version": 1, "percentCaught": round(percent_caught(trials), 1), "bugs": bugs}
+def trials_to_json(trials: Sequence[Trial]) -> dict[str, Any]:
+    entries = []
+    for trial in _sort_trials(trials):
+        bug = trial.bug
+        entry = {
+            "file": bug.source.label,
+            "line": bug.line,
+            "old": bug.old_code,
+            "new": bug.new_code,
+            "outcome": trial.outcome,
+        }
+        if trial.caught_by:
+            entry["caughtBy"] = trial.caught_by
+        entries.append(entry)
+    return {"version": 1, "percentCaught": round(percent_caught(trials), 1), "bugs": entries}
 
 
-def unreached_lines(statements: Mapping[Source, Sequence[ast.stmt]]) -> Iterator[str]:
-    """Yield the unreached lines of each file, the file with the most first."""
-    files = unreached_document(statements)["files"]
+def format_unreached(statements: Mapping[Source, Sequence[ast.stmt]]) -> Iterator[str]:
+    """Yield the unreached lines of each file, starting with the file that has the most."""
+    files = unreached_to_json(statements)["files"]
     for file in files:
-        spans = ", ".join(
-            f"{first}-{last}" if last > first else str(first) for first, last in file["spans"]
-        )
-        yield f"{file['lines']:>6}  {file['file']}: {spans}"
-    yield f"{sum(file['lines'] for file in files):>6}  lines that no replay reaches"
+        spans = [f"{first}-{last}" if last > first else str(first) for first, last in file["spans"]]
+        yield f"{file['lines']:>6}  {file['file']}: {', '.join(spans)}"
+    total = sum(file["lines"] for file in files)
+    yield f"{total:>6}  lines that no replay reaches"
 
 
-def unreached_document(statements: Mapping[Source, Sequence[ast.stmt]]) -> dict[str, Any]:
-    """Return the same, for ``--format json``."""
-    spans_by_file = {
-        source.label: _spans(unreached) for source, unreached in statements.items() if unreached
-    }
-    sizes = {
-        file: sum(last - first + 1 for first, last in spans)
-        for file, spans in spans_by_file.items()
-    }
-    ordered = sorted(sizes, key=lambda file: (-sizes[file], file))
-    return {
-        "version": 1,
-        "files": [
-            {"file": file, "lines": sizes[file], "spans": spans_by_file[file]} for file in ordered
-        ],
-    }
+def unreached_to_json(statements: Mapping[Source, Sequence[ast.stmt]]) -> dict[str, Any]:
+    files: list[dict[str, Any]] = []
+    for source, unreached in statements.items():
+        if spans := _merge_line_spans(unreached):
+            line_count = sum(last - first + 1 for first, last in spans)
+            files.append({"file": source.label, "lines": line_count, "spans": spans})
+    files.sort(key=lambda file: (-file["lines"], file["file"]))
+    return {"version": 1, "files": files}
 
 
-def _spans(statements: Iterable[ast.stmt]) -> list[list[int]]:
-    spans: list[list[int]] = []
+def _format_table_row(name: str, trials: Sequence[Trial]) -> str:
+    counts = Counter(trial.outcome for trial in trials)
+    return (
+        f"{len(trials):>6}{counts['caught']:>8}{counts['missed']:>8}{counts['unreached']:>11}"
+        f"{percent_caught(trials):>10.1f}  {name}"
+    )
+
+
+def _merge_line_spans(statements: Iterable[ast.stmt]) -> list[tuple[int, int]]:
+    """Return the first and last line of each run of adjacent statements."""
+    spans: list[tuple[int, int]] = []
     for statement in statements:
-        last = statement.end_lineno or statement.lineno
-        if spans and statement.lineno <= spans[-1][1] + 1:
-            spans[-1][1] = last
-        else:
-            spans.append([statement.lineno, last])
+        first_line = statement.lineno
+        if spans and first_line <= spans[-1][1] + 1:
+            first_line, _ = spans.pop()
+        spans.append((first_line, statement.end_lineno or statement.lineno))
     return spans
 
 
-def _in_order(trials: Iterable[Trial]) -> list[Trial]:
-    return sorted(
-        trials, key=lambda trial: (trial.bug.source.label, trial.bug.line, trial.bug.texts)
-    )
+def _sort_trials(trials: Iterable[Trial]) -> list[Trial]:
+    def position(trial: Trial) -> tuple[str, int, str, str]:
+        bug = trial.bug
+        return bug.source.label, bug.line, bug.old_code, bug.new_code
+
+    return sorted(trials, key=position)
 
 
-def _change(old: str, new: str) -> str:
-    """Return both texts, without what they share far from the change."""
-    start = max(0, len(os.path.commonprefix([old, new])) - _CONTEXT)  # noqa: RUF071 - texts, not paths
-    old, new = old[start:], new[start:]
-    end = max(0, len(os.path.commonprefix([old[::-1], new[::-1]])) - _CONTEXT)  # noqa: RUF071 - as above
-    old, new = (
-        f"{'…' * bool(start)}{text[: len(text) - end]}{'…' * bool(end)}" for text in (old, new)
-    )
+def _format_change(old: str, new: str) -> str:
+    """Return the old and new code, with ``…`` for what they share far from the change."""
+    prefix_length = _common_prefix_length(old, new) - _CONTEXT_CHARACTERS
+    if prefix_length > 0:
+        old, new = f"…{old[prefix_length:]}", f"…{new[prefix_length:]}"
+    suffix_length = _common_prefix_length(old[::-1], new[::-1]) - _CONTEXT_CHARACTERS
+    if suffix_length > 0:
+        old, new = f"{old[:-suffix_length]}…", f"{new[:-suffix_length]}…"
     return f"{old}  →  {new}"
+
+
+def _common_prefix_length(first: str, second: str) -> int:
+    return len(os.path.commonprefix([first, second]))  # noqa: RUF071 - these are not paths

@@ -1,10 +1,10 @@
-"""The Python files that bugs are planted in."""
+"""Finds the Python files in which bugs are planted."""
 
 import ast
 import os
 import re
 import sys
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property
 from pathlib import Path
@@ -16,11 +16,12 @@ from sluiceway.adapters.base import Adapter
 from sluiceway.adapters.registry import BUILT_IN
 
 _PATH_WITH_LINES: Final = re.compile(r"(.+):(\d+)(?:-(\d+))?")
+_ALL_LINES: Final = range(sys.maxsize)
 
 
 @dataclass(frozen=True)
 class Source:
-    """One module. It is read once, so an edit during a run does not shift the lines of the report."""
+    """A module. It is read once, so an edit during a run doesn't shift the report's lines."""
 
     path: Path
 
@@ -34,13 +35,12 @@ class Source:
 
     @cached_property
     def module(self) -> str:
-        """The name that imports it."""
+        """The module's dotted name."""
         parts = self.path.relative_to(self.package_root.parent).with_suffix("").parts
         return ".".join(parts).removesuffix(".__init__")
 
     @cached_property
     def text(self) -> bytes:
-        """The file's content."""
         return self.path.read_bytes()
 
     @cached_property
@@ -51,61 +51,70 @@ class Source:
     @cached_property
     def label(self) -> str:
         """The path as a report prints it."""
-        return (
-            os.path.relpath(self.path) if self.path.is_relative_to(Path.cwd()) else str(self.path)
-        )
+        if self.path.is_relative_to(Path.cwd()):
+            return os.path.relpath(self.path)
+        return str(self.path)
 
 
 class Sources:
-    """The modules of the adapters of some tools, and any other that was asked for."""
+    """The modules of some tools' adapters, and any others that the user names."""
 
     def __init__(self, adapters_by_tool: Mapping[str, Adapter]) -> None:
-        self._by_path: dict[Path, Source] = {}
-        self.roots = sorted(
-            {self._root_of(tool, adapter) for tool, adapter in adapters_by_tool.items()}
-        )
-        """The directories that hold the adapters."""
-        self.of_adapters = [source for root in self.roots for source in self._below(root)]
+        self._sources_by_path: dict[Path, Source] = {}
+        roots = {_find_adapter_root(tool, adapter) for tool, adapter in adapters_by_tool.items()}
+        self._adapter_roots = sorted(roots)
+        self.adapter_sources: list[Source] = []
+        for root in self._adapter_roots:
+            self.adapter_sources += self._load(root)
 
     def select(self, paths: Sequence[str], excluded: Sequence[str]) -> dict[Source, list[range]]:
-        """Return the modules at ``paths``, by default the adapters', each with its chosen lines."""
-        every_line = range(sys.maxsize)
-        selected: dict[Source, list[range]] = (
-            {} if paths else {source: [every_line] for source in self.of_adapters}
-        )
-        for text in paths:
-            match = _PATH_WITH_LINES.fullmatch(text)
-            lines = range(int(match[2]), int(match[3] or match[2]) + 1) if match else every_line
-            for source in self._named(match[1] if match else text):
-                selected.setdefault(source, []).append(lines)
-        left_out = {source for text in excluded for source in self._named(text)}
-        return {source: lines for source, lines in selected.items() if source not in left_out}
+        """Return the modules at ``paths`` with their selected lines, or else all adapters."""
+        selection: dict[Source, list[range]] = {}
+        if not paths:
+            selection = {source: [_ALL_LINES] for source in self.adapter_sources}
+        for argument in paths:
+            path, lines = _split_line_range(argument)
+            for source in self._load_argument(path):
+                selection.setdefault(source, []).append(lines)
 
-    def group_of(self, source: Source) -> str:
-        """Return the heading that ``source`` is counted under: its directory, at most one below the adapters' own."""
-        root = next(
-            (root for root in self.roots if source.path.parent.is_relative_to(root)),
-            source.path.parent,
-        )
-        directory = root.joinpath(*source.path.parent.relative_to(root).parts[:1])
+        for path in excluded:
+            for source in self._load_argument(path):
+                selection.pop(source, None)
+        return selection
+
+    def group_name(self, source: Source) -> str:
+        """Return the directory under which a report counts ``source``, such as its adapter's."""
+        directory = source.path.parent
+        for root in self._adapter_roots:
+            if directory.is_relative_to(root):
+                first_level = directory.relative_to(root).parts[:1]
+                return Source(root.joinpath(*first_level)).label
         return Source(directory).label
 
-    def _named(self, text: str) -> list[Source]:
-        sources = list(self._below(Path(text).resolve()))
+    def _load_argument(self, path: str) -> list[Source]:
+        sources = list(self._load(Path(path).resolve()))
         if not sources:
-            raise ScenarioError(f"{text} is no Python file, and no directory with one")
+            raise ScenarioError(f"{path} is no Python file, and no directory with one")
         return sources
 
-    def _below(self, path: Path) -> Iterator[Source]:
-        files: Iterable[Path] = sorted(path.rglob("*.py")) if path.is_dir() else [path]
+    def _load(self, path: Path) -> Iterator[Source]:
+        files = sorted(path.rglob("*.py")) if path.is_dir() else [path]
         for file in files:
             if file.suffix == ".py" and file.is_file():
-                yield self._by_path.setdefault(file, Source(file))
+                yield self._sources_by_path.setdefault(file, Source(file))
 
-    @staticmethod
-    def _root_of(tool: str, adapter: Adapter) -> Path:
-        if tool in BUILT_IN:
-            return Path(adapters.__file__).resolve().parent
-        return Source(
-            Path(str(sys.modules[type(adapter).__module__].__file__)).resolve()
-        ).package_root
+
+def _split_line_range(argument: str) -> tuple[str, range]:
+    """Split ``FILE``, ``FILE:10`` or ``FILE:10-20`` into the path and its lines."""
+    match = _PATH_WITH_LINES.fullmatch(argument)
+    if match is None:
+        return argument, _ALL_LINES
+    path, first_line, last_line = match.groups()
+    return path, range(int(first_line), int(last_line or first_line) + 1)
+
+
+def _find_adapter_root(tool: str, adapter: Adapter) -> Path:
+    if tool in BUILT_IN:
+        return Path(adapters.__file__).resolve().parent
+    adapter_file = sys.modules[type(adapter).__module__].__file__
+    return Source(Path(str(adapter_file)).resolve()).package_root

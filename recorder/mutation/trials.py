@@ -2,7 +2,7 @@
 
 import gc
 from collections import defaultdict
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from functools import cache, partial
@@ -14,30 +14,36 @@ from typing import Final, Literal
 from recorder.mutation import cases
 from recorder.mutation.bugs import Bug
 from recorder.mutation.children import Died, limit_time, run_in_children
-from recorder.mutation.importing import compiled, import_afresh
+from recorder.mutation.importing import compile_tree, reimport
 from recorder.mutation.reach import Reach, Step
 from recorder.mutation.sources import Source
 from recorder.yaml_lines import ScenarioError
 
 Outcome = Literal["caught", "missed", "unreached"]
 
-_SPARE_SECONDS: Final = 3.0
-"""CPU time that each step gets besides ten times its own, before it counts as a hang. It may have modules to import."""
-_BEHIND_GATE: Final = 3
-"""How many steps are replayed although the bug's gate is shut in them: a dropped condition may have had an effect."""
+# A step hangs if it needs this much CPU time on top of ten times its own. It may have to import.
+_EXTRA_SECONDS: Final = 3.0
+# A few steps are replayed although the bug's gate is closed in them, because evaluating a dropped
+# condition may have had a side effect.
+_STEPS_WITH_CLOSED_GATE: Final = 3
 
 
 @dataclass(frozen=True)
 class Trial:
-    """How one bug fared. ``caught_by`` is the step that failed, ``a hang`` or ``a crash``."""
+    """The result of planting one bug."""
 
     bug: Bug
     outcome: Outcome
     caught_by: str = ""
+    """The step that failed, or ``a hang``, ``a crash`` or ``an import``."""
 
 
-class Trials:
-    """Tries bugs. This process imports all that the replays need, and replays nothing, so its caches stay empty."""
+class TrialRunner:
+    """Tries bugs in forked children.
+
+    This process imports everything that the replays need, so that the children don't have to. It
+    replays nothing itself, so they start with empty caches.
+    """
 
     def __init__(
         self, reach: Reach, packages: frozenset[str], tools_that_use: Callable[[Source], set[str]]
@@ -45,106 +51,115 @@ class Trials:
         self._reach = reach
         self._packages = packages
         self._tools_that_use = tools_that_use
-        for module in sorted(reach.modules):
-            with suppress(ImportError):  # some entries of sys.modules are made by other modules
+        for module in sorted(reach.imported_modules):
+            # Some entries of sys.modules are created by other modules, and can't be imported.
+            with suppress(ImportError):
                 import_module(module)
-        self._functions = _functions_by_file()
-        gc.freeze()  # a collection in a child would copy every page
+        self._functions_by_file = _find_live_functions()
+        # A garbage collection in a child would copy every page of memory.
+        gc.freeze()
 
     def run(self, bugs: Sequence[Bug], jobs: int) -> Iterator[Trial]:
-        """Yield the trial of each bug as it ends."""
-        yield from (
-            Trial(bug, "unreached")
-            for bug in bugs
-            if not self._reach.has(bug.source, bug.statement_line)
-        )
-        reached = [bug for bug in bugs if self._reach.has(bug.source, bug.statement_line)]
-        for index, result in run_in_children([partial(self._try, bug) for bug in reached], jobs):
-            bug = reached[index]
+        """Yield the trial of each bug as soon as it ends."""
+        reached_bugs = []
+        for bug in bugs:
+            if self._reach.is_reached(bug.source, bug.statement_line):
+                reached_bugs.append(bug)
+            else:
+                yield Trial(bug, "unreached")
+
+        tasks = [partial(self._try_in_child, bug) for bug in reached_bugs]
+        for index, result in run_in_children(tasks, jobs):
+            bug = reached_bugs[index]
             if isinstance(result, Died):
                 yield Trial(bug, "caught", "a hang" if result.is_timeout else "a crash")
             elif isinstance(result, Exception):
-                raise ScenarioError(
-                    f"{bug.source.label}:{bug.line}: {bug.texts[1]} can't be planted: {result}"
-                )
+                location = f"{bug.source.label}:{bug.line}"
+                raise ScenarioError(f"{location}: {bug.new_code} can't be planted: {result}")
             else:
                 yield Trial(bug, "caught" if result else "missed", result)
 
-    def _try(self, bug: Bug) -> str | Exception:
-        """Run in a child. Return the first step that fails, or nothing."""
+    def _try_in_child(self, bug: Bug) -> str | Exception:
+        """Return the first step that fails, an empty string if none does, or a compile error."""
         try:
-            code = compiled(bug.source, bug.planted_tree())
+            code = compile_tree(bug.source, bug.plant())
         except (SyntaxError, TypeError, ValueError) as error:
             return error
-        runs_at_import = (
-            not bug.is_in_function
-            or (bug.source.module, bug.statement_line) in self._reach.at_import
-        )
-        steps = self._steps_for(bug, runs_at_import=runs_at_import)
+
+        line = (bug.source.module, bug.statement_line)
+        runs_on_import = not bug.is_in_function or line in self._reach.import_lines
+        steps = self._steps_after_import(bug) if runs_on_import else self._steps_through_gate(bug)
+
         passes = cases.passes
-        if runs_at_import or not _swap_code(self._functions[bug.source.path], code):
-            limit_time(10 * _SPARE_SECONDS)
+        if runs_on_import or not _swap_code(self._functions_by_file[bug.source.path], code):
+            limit_time(10 * _EXTRA_SECONDS)
             try:
-                passes = import_afresh(self._packages, {bug.source.path: lambda: code}).passes
-            except Exception:  # noqa: BLE001 - every test fails then
+                passes = reimport(self._packages, {bug.source.path: lambda: code}).passes
+            except Exception:  # noqa: BLE001 - it would fail every test
                 return "an import"
+
         for step in steps:
-            limit_time(_SPARE_SECONDS + 10 * step.seconds)
+            limit_time(_EXTRA_SECONDS + 10 * step.cpu_seconds)
             if not passes(step.case, step.name):
                 return str(step)
         return ""
 
-    def _steps_for(self, bug: Bug, *, runs_at_import: bool) -> list[Step]:
-        if not runs_at_import:
-            return self._steps_through_gate(bug)
-        # Any step of the tool may read what an import made. Those that run the module are the likeliest to.
-        by_line = self._reach.steps_by_line
-        likely = {
-            step
-            for (module, _), steps in by_line.items()
-            if module == bug.source.module
-            for step in steps
-        }
+    def _steps_after_import(self, bug: Bug) -> list[Step]:
+        """Return all steps of the module's tools, starting with those that run the module."""
+        likely_steps: set[Step] = set()
+        for (module, _), steps in self._reach.steps_by_line.items():
+            if module == bug.source.module:
+                likely_steps.update(steps)
+
         tools = self._tools_that_use(bug.source)
-        others = [step for step in self._reach.steps if step.tool in tools and step not in likely]
-        return [*_cheapest_first(list(likely)), *_cheapest_first(others)]
+        other_steps = [
+            step for step in self._reach.steps if step.tool in tools and step not in likely_steps
+        ]
+        return _sort_by_cost(likely_steps) + _sort_by_cost(other_steps)
 
     def _steps_through_gate(self, bug: Bug) -> list[Step]:
-        reaching = _cheapest_first(self._reach.steps_by_line[bug.source.module, bug.statement_line])
+        """Return the steps that run the bug's line, mainly those in which its gate is open."""
+        steps = _sort_by_cost(self._reach.steps_by_line[bug.source.module, bug.statement_line])
         if bug.gate is None:
-            return reaching
-        truths = (True, False) if bug.gate.truth is None else (bug.gate.truth,)
-        open_in = {
-            step
-            for truth in truths
-            for step in self._reach.steps_where(bug.source, bug.gate.condition, truth=truth)
-        }
-        others = [step for step in reaching if step not in open_in]
-        return [*(step for step in reaching if step in open_in), *others[:_BEHIND_GATE]]
+            return steps
+
+        open_steps: set[Step] = set()
+        for truth in (True, False):
+            if bug.gate.truth in (None, truth):
+                open_steps.update(
+                    self._reach.steps_where(bug.source, bug.gate.condition, truth=truth)
+                )
+        closed_steps = [step for step in steps if step not in open_steps]
+        return [step for step in steps if step in open_steps] + closed_steps[
+            :_STEPS_WITH_CLOSED_GATE
+        ]
 
 
-def _cheapest_first(steps: list[Step]) -> list[Step]:
-    """Order ``steps``. The same step of another version seldom shows more, so those come last."""
-    first: dict[tuple[str, str], Step] = {}
-    by_cost = sorted(steps, key=lambda step: step.seconds)
-    for step in by_cost:
-        first.setdefault((step.scenario, step.name), step)
-    return sorted(by_cost, key=lambda step: first[step.scenario, step.name] is not step)
+def _sort_by_cost(steps: Iterable[Step]) -> list[Step]:
+    """Sort cheapest first, but put other versions of a step last: they seldom show more."""
+    first_versions: dict[tuple[str, str], Step] = {}
+    other_versions = []
+    for step in sorted(steps, key=lambda step: step.cpu_seconds):
+        if (step.scenario, step.name) in first_versions:
+            other_versions.append(step)
+        else:
+            first_versions[step.scenario, step.name] = step
+    return [*first_versions.values(), *other_versions]
 
 
-def _functions_by_file() -> dict[Path, list[FunctionType]]:
-    resolved = cache(lambda filename: Path(filename).resolve())
+def _find_live_functions() -> dict[Path, list[FunctionType]]:
+    resolve = cache(lambda filename: Path(filename).resolve())
     functions = defaultdict(list)
     for candidate in gc.get_objects():
         if type(candidate) is FunctionType:
-            functions[resolved(candidate.__code__.co_filename)].append(candidate)
+            functions[resolve(candidate.__code__.co_filename)].append(candidate)
     return functions
 
 
 def _swap_code(functions: list[FunctionType], module_code: CodeType) -> bool:
-    """Give the live ``functions`` of a module their code from ``module_code``, and tell whether that was possible."""
+    """Replace the code of a module's live functions. Return False if one can't be matched."""
     codes = defaultdict(list)
-    for code in _nested_codes(module_code):
+    for code in _walk_code_objects(module_code):
         codes[code.co_qualname, code.co_firstlineno].append(code)
     for function in functions:
         candidates = codes[function.__code__.co_qualname, function.__code__.co_firstlineno]
@@ -154,8 +169,8 @@ def _swap_code(functions: list[FunctionType], module_code: CodeType) -> bool:
     return bool(functions)
 
 
-def _nested_codes(code: CodeType) -> Iterator[CodeType]:
+def _walk_code_objects(code: CodeType) -> Iterator[CodeType]:
     for constant in code.co_consts:
         if isinstance(constant, CodeType):
             yield constant
-            yield from _nested_codes(constant)
+            yield from _walk_code_objects(constant)

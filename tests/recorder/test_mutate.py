@@ -12,7 +12,7 @@ from pathlib import Path
 
 import pytest
 
-from recorder.mutation.bugs import bugs_in, converters, sample
+from recorder.mutation.bugs import find_bugs, find_converters, sample
 from recorder.mutation.children import Died, limit_time, run_in_children
 from recorder.mutation.sources import Source, Sources
 from recorder.mutation.usage import Usage
@@ -177,12 +177,15 @@ def source_of(tmp_path, text):
 )
 def test_the_bugs_of_a_line(tmp_path, line, changes):
     source = source_of(tmp_path, f"def mask(text: str) -> str: ...\n{line}\n")
-    assert {bug.texts[1] for bug in bugs_in(source, converters([source]))} == changes
+    assert {bug.new_code for bug in find_bugs(source, find_converters([source]))} == changes
 
 
 def test_a_gate_names_the_truth_that_makes_a_bug_matter(tmp_path):
     source = source_of(tmp_path, "if a or b:\n    x = c and d\n    y = e if f else g\n")
-    gates = {bug.texts: bug.gate and (ast.unparse(bug.gate.condition), bug.gate.truth) for bug in bugs_in(source, ())}
+    gates = {
+        (bug.old_code, bug.new_code): bug.gate and (ast.unparse(bug.gate.condition), bug.gate.truth)
+        for bug in find_bugs(source, ())
+    }
 
     assert gates == {
         ("a or b", "a and b"): ("a or b", None),
@@ -202,7 +205,7 @@ def test_a_sample_depends_on_its_seed_and_not_on_line_numbers(tmp_path):
     text = "".join(f"x = a{number} < b\n" for number in range(50))
 
     def drawn(text, seed):
-        return [bug.texts for bug in sample(bugs_in(source_of(tmp_path, text), ()), 5, seed)]
+        return [(bug.old_code, bug.new_code) for bug in sample(find_bugs(source_of(tmp_path, text), ()), 5, seed)]
 
     assert drawn(text, 1) == drawn(f"\n\n{text}", 1) != drawn(text, 2)
 
@@ -211,9 +214,9 @@ def test_a_sample_depends_on_its_seed_and_not_on_line_numbers(tmp_path):
 def test_our_own_proposals_are_left_out_and_pruning_is_not():
     adapters = {tool: find_adapter(tool) for tool in BUILT_IN}
     sources = Sources(adapters)
-    usage = Usage(sources.of_adapters, adapters)
+    usage = Usage(sources.adapter_sources, adapters)
     modules = {definition.source.module.removeprefix("sluiceway.adapters.") for definition in usage.setup_only()}
-    by_module = {source.module.removeprefix("sluiceway.adapters."): source for source in sources.of_adapters}
+    by_module = {source.module.removeprefix("sluiceway.adapters."): source for source in sources.adapter_sources}
 
     assert {"kubectl.proposals.overlays", "helm.chart.proposals", "opentofu.job_steps"} <= modules
     assert not [module for module in modules if ".pruning" in module or ".seal" in module]
