@@ -1,251 +1,266 @@
-"""Finds the workflow files and the steps that run Sluiceway: which command, with which token, on which events."""
+"""Models a workflow and its steps that run Sluiceway: which command, with which token, and when.
+
+A step runs Sluiceway either through the action (``uses``) or as a command line (``run``). The YAML
+is not validated, so every value is checked for its type before it is used.
+"""
 
 import re
-import stat
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
-from pathlib import Path as FilePath
-from typing import Any, Self
+from pathlib import Path
+from typing import Any, NamedTuple, Self
 
 from sluiceway.config.document import Node
-from sluiceway.config.file import MAX_FILE_BYTES
-from sluiceway.model.paths import Path
-from sluiceway.repo_files import is_inside, read_first_bytes, real_path
-from sluiceway.workflows.conditions import holds
+from sluiceway.model.paths import Path as KeyPath
+from sluiceway.workflows.conditions import evaluate_condition
+from sluiceway.workflows.files import DASHBOARD_COMMANDS, is_copy_of_action
 
-OUR_FILES = (".github/workflows/sluiceway.yml", ".github/workflows/sluiceway.yaml")
-"""What `init` calls the workflow: such a file is checked whatever it holds."""
-
-_COMMANDS = (
-    "auto",
-    "scan",
-    "resolve",
-    "apply",
-    "settle",
-    "pr-preview",
-    "pr-comment",
-    "check-github",
-)
-"""The commands for GitHub's jobs."""
-_MENTIONED = re.compile(
-    rf"/sluiceway@|\bsluiceway\s+(?:{'|'.join(_COMMANDS)})\b".encode(), re.IGNORECASE
-)
-_LOCAL_ACTION = re.compile(rb"""uses["']?\s*:\s*["']?(\./[^\s"'#,}]*)""")
+# An action of any owner that is named `sluiceway`.
 _ACTION = re.compile(r"(?:[^@\s/]+/)+sluiceway@", re.IGNORECASE)
-_TYPED = re.compile(
-    r"(?:^|&&|[;|])[ \t]*(?:\w+=[^\s;&|]+[ \t]+)*(?:(?:exec|uv run|uvx|pipx run|python3?(?: -I)? -m)[ \t]+)*"
-    rf"sluiceway[ \t]+({'|'.join(_COMMANDS)})\b([^\n;&|]*)",
-    re.MULTILINE,
+_COMMAND_LINE = re.compile(
+    rf"""(?:^|&&|[;|])[ \t]*
+         (?:\w+=[^\s;&|]+[ \t]+)*                                           # NAME=value
+         (?:(?:exec|uv[ ]run|uvx|pipx[ ]run|python3?(?:[ ]-I)?[ ]-m)[ \t]+)*  # a launcher
+         sluiceway[ \t]+(?P<command>{"|".join(DASHBOARD_COMMANDS)})\b
+         (?P<options>[^\n;&|]*)""",
+    re.MULTILINE | re.VERBOSE,
 )
+
+# `${{ github.token }}` or `${{ secrets.GITHUB_TOKEN }}`.
 _JOB_TOKEN = re.compile(
     r"\s*\$\{\{\s*(?:github\.token|secrets\.GITHUB_TOKEN)\s*\}\}\s*", re.IGNORECASE
 )
-_TOKENS = ("INPUT_TOKEN", "GITHUB_TOKEN")
-_TOKEN_EVENTS = ("push", "schedule", "workflow_dispatch", "issues")
-"""The events on which `auto` does more than `check`."""
-_RUNS_ANYWAY = re.compile(r"\b(?:always|cancelled|failure)\s*\(", re.IGNORECASE)
-_MOST_NEEDS = 100
-"""Of a job that waits for more jobs than this, it is not known when it runs."""
+# A command line takes its token from the first of these that is set.
+_TOKEN_VARIABLES = ("INPUT_TOKEN", "GITHUB_TOKEN")
+
+# On the first group of events, `auto` scans or deploys. On the second, it only runs `check`.
+_DASHBOARD_EVENTS = ("push", "schedule", "workflow_dispatch", "issues")
+_CHECK_EVENTS = ("pull_request", "merge_group")
+
+# With one of these in its condition, a job can run even if a job that it needs was skipped.
+_STATUS_FUNCTION = re.compile(r"\b(?:always|cancelled|failure)\s*\(", re.IGNORECASE)
+_MAX_NEEDED_JOBS = 100
 
 
 @dataclass(frozen=True, slots=True)
 class Step:
-    """A step that runs one of Sluiceway's commands for GitHub. ``command`` is empty where it is none, or not known.
-
-    ``uses`` is the action, empty for a command line. ``job_token`` tells whether the token is surely that of the job.
-    ``conditions`` are those of the step, of its job, and of the jobs that this needs. ``env`` holds the variables of
-    the step, the job and the workflow, by their place.
-    """
+    """A step that runs Sluiceway. A script with several commands gives one ``Step`` for each."""
 
     job: str
-    path: Path
+    index: int
     uses: str
+    """The action, or ``""`` for a command line."""
     command: str
+    """One of the dashboard's commands, or ``""`` if the command is another one or is unknown."""
     options: str
-    job_token: bool
+    uses_job_token: bool
+    """Whether the command certainly gets the job's own token."""
     conditions: tuple[object, ...]
-    env: Mapping[Path, Mapping[str, Any]]
+    """The ``if`` of the step, of its job, and of the jobs that its job needs."""
+    env: Mapping[KeyPath, Mapping[str, Any]]
+    """The ``env`` of the step, of its job and of the workflow, in that order, by path."""
+
+    @property
+    def path(self) -> KeyPath:
+        """The step's place in the workflow."""
+        return ("jobs", self.job, "steps", self.index)
 
     @property
     def starts_tools(self) -> bool:
         """Whether the command previews or deploys."""
-        return (
-            self.command in ("auto", "scan", "apply", "pr-preview")
-            and "--merge" not in self.options
-        )
+        # `scan --merge` only combines the results of shards.
+        if "--merge" in self.options:
+            return False
+        return self.command in ("auto", "scan", "apply", "pr-preview")
 
     def runs_on(self, event: str) -> bool | None:
-        """Return whether the step runs on ``event``, None where that can't be told."""
-        truths = [holds(condition, event) for condition in self.conditions]
-        return False if False in truths else None if None in truths else True
+        """Return whether the step's conditions are true on ``event``, or None if it is unknown."""
+        results = [evaluate_condition(condition, event) for condition in self.conditions]
+        if False in results:
+            return False
+        return None if None in results else True
+
+    def may_run_on(self, event: str) -> bool:
+        """Return False only if the step's conditions are certainly false on ``event``."""
+        return self.runs_on(event) is not False
 
 
 @dataclass(frozen=True, slots=True)
 class Workflow:
-    """A workflow file that was read: its ``events``, and the ``steps`` that run the dashboard's commands."""
+    """A parsed workflow file. ``steps`` has only the steps that run Sluiceway."""
 
     root: Node
     events: Mapping[str, Any]
     steps: tuple[Step, ...]
 
     @classmethod
-    def of(cls, root: Node, top: FilePath) -> Self:
-        """Return the workflow that a document is. ``top`` is the checkout."""
-        on = mapping(root.data).get("on")
-        return cls(
-            root, mapping(on) or dict.fromkeys(texts(on)), tuple(_steps_of(mapping(root.data), top))
-        )
+    def from_document(cls, root: Node, checkout: Path) -> Self:
+        """Build a workflow from its YAML. The checkout is needed to look at local actions."""
+        data = as_mapping(root.data)
+        # `on` is a mapping, a list of events, or a single event.
+        events = as_mapping(data.get("on")) or dict.fromkeys(as_strings(data.get("on")))
+        return cls(root, events, tuple(_find_steps(data, checkout)))
 
     @property
     def data(self) -> Mapping[str, Any]:
-        """All that the file holds."""
-        return mapping(self.root.data)
+        """The whole content of the file."""
+        return as_mapping(self.root.data)
 
     @property
     def jobs(self) -> Mapping[str, Any]:
-        """The jobs by their ids."""
-        return mapping(self.data.get("jobs"))
+        """The jobs by id."""
+        return as_mapping(self.data.get("jobs"))
+
+    @property
+    def is_reusable(self) -> bool:
+        """Whether other workflows can call this one. It then runs on the caller's events."""
+        return "workflow_call" in self.events
+
+    @property
+    def may_scan_on_push(self) -> bool:
+        """Whether a push may start a scan."""
+        return "push" in self.events and self.may_run(("auto", "scan"), "push")
+
+    @property
+    def active_steps(self) -> list[Step]:
+        """The steps that do more than ``sluiceway check`` on some event."""
+        return [step for step in self.steps if self._is_active(step)]
 
     def may_run(self, commands: tuple[str, ...], event: str) -> bool:
-        """Tell whether one of ``commands`` may be run on an event."""
-        return any(
-            step.command in commands and step.runs_on(event) is not False for step in self.steps
-        )
+        """Return whether the conditions may let one of ``commands`` run on ``event``."""
+        return any(step.command in commands and step.may_run_on(event) for step in self.steps)
 
-    def is_at_work(self, step: Step) -> bool:
-        """Tell whether a step surely does more than `check`, which is all that `auto` does on a pull request."""
+    def _is_active(self, step: Step) -> bool:
+        if not step.command:
+            return False
         if step.command != "auto":
-            # A workflow that is called runs on the events of its caller.
-            runs_at_all = (
-                event == "workflow_call" or step.runs_on(event) is not False
-                for event in self.events
-            )
-            return bool(step.command) and any(runs_at_all)
-        runs = [step.runs_on(event) for event in _TOKEN_EVENTS if event in self.events]
-        others = {"pull_request", "merge_group", "workflow_call"} & self.events.keys()
-        no_other = all(
-            event != "workflow_call" and step.runs_on(event) is False for event in others
-        )
-        return True in runs or (None in runs and no_other)
+            return self.is_reusable or any(map(step.may_run_on, self.events))
+
+        results = [step.runs_on(event) for event in _DASHBOARD_EVENTS if event in self.events]
+        if True in results:
+            return True
+
+        # With an unknown condition, the step counts only if it can't be there just for `check`.
+        check_events = [event for event in _CHECK_EVENTS if event in self.events]
+        may_only_check = self.is_reusable or any(map(step.may_run_on, check_events))
+        return None in results and not may_only_check
 
 
-def mapping(value: object) -> Mapping[str, Any]:
-    """Return ``value`` where it is a mapping, else an empty one."""
-    return value if isinstance(value, dict) else {}
+class _Invocation(NamedTuple):
+    """One run of Sluiceway in a step. The fields are those of ``Step``."""
+
+    uses: str
+    command: str
+    options: str
+    uses_job_token: bool
 
 
-def texts(value: object) -> list[str]:
-    """Return the texts of what may be written as one text or as a list."""
-    return [
-        item for item in (value if isinstance(value, list) else [value]) if isinstance(item, str)
-    ]
+def _find_steps(workflow: Mapping[str, Any], checkout: Path) -> Iterator[Step]:
+    jobs = as_mapping(workflow.get("jobs"))
+    for job_id, job in jobs.items():
+        for index, step in enumerate(get_job_steps(job)):
+            env: dict[KeyPath, Mapping[str, Any]] = {
+                ("jobs", job_id, "steps", index, "env"): as_mapping(step.get("env")),
+                ("jobs", job_id, "env"): as_mapping(job.get("env")),
+                ("env",): as_mapping(workflow.get("env")),
+            }
+            for invocation in _find_invocations(step, env, checkout):
+                yield Step(
+                    job=job_id,
+                    index=index,
+                    uses=invocation.uses,
+                    command=invocation.command,
+                    options=invocation.options,
+                    uses_job_token=invocation.uses_job_token,
+                    conditions=(*collect_job_conditions(jobs, job_id), step.get("if", True)),
+                    env=env,
+                )
 
 
-def workflow_files(top: FilePath) -> Iterator[tuple[str, bytes]]:
-    """Yield the name and content of each workflow of the checkout."""
-    try:
-        paths = sorted(
-            path
-            for path in (top / ".github/workflows").iterdir()
-            if path.suffix in (".yml", ".yaml")
-        )
-    except OSError:
-        return
-    for path in paths:
-        if (content := _content(path)) is not None:
-            yield path.relative_to(top).as_posix(), content
+def _find_invocations(
+    step: Mapping[str, Any], env: Mapping[KeyPath, Mapping[str, Any]], checkout: Path
+) -> Iterator[_Invocation]:
+    uses = step.get("uses")
+    script = step.get("run")
+    if isinstance(uses, str) and _is_sluiceway_action(uses, checkout):
+        yield _read_action_inputs(uses, as_mapping(step.get("with")))
+    elif isinstance(script, str):
+        yield from _read_script(script, env)
 
 
-def runs_dashboard(top: FilePath, name: str, content: bytes) -> bool:
-    """Tell, without parsing it, whether a workflow seems to run one of the commands that talk to GitHub."""
-    local = (found.decode("utf-8", "replace") for found in set(_LOCAL_ACTION.findall(content)))
-    return (
-        name in OUR_FILES
-        or bool(_MENTIONED.search(content))
-        or any(_is_our_action(top, used) for used in local)
+def _is_sluiceway_action(uses: str, checkout: Path) -> bool:
+    if _ACTION.match(uses):
+        return True
+    return uses.startswith("./") and is_copy_of_action(checkout, uses)
+
+
+def _read_action_inputs(uses: str, inputs: Mapping[str, Any]) -> _Invocation:
+    command_line = inputs.get("command", "auto")
+    if not isinstance(command_line, str):
+        command_line = ""
+
+    command, _, options = command_line.strip().partition(" ")
+    return _Invocation(
+        uses=uses,
+        command=command if command in DASHBOARD_COMMANDS else "",
+        options=options,
+        uses_job_token="token" not in inputs or _is_job_token(inputs["token"]),
     )
 
 
-def _is_our_action(top: FilePath, used: str) -> bool:
-    """Tell whether ``used``, an action of the repo itself as ``./PATH``, is a copy of Sluiceway's."""
-    if not is_inside(top / used, top):
-        return False
-    directory = real_path(top / used)
-    contents = (_content(directory / name) or b"" for name in ("action.yml", "action.yaml"))
-    return any(re.search(rb"-m sluiceway(?![\w-])", content) for content in contents)
+def _read_script(script: str, env: Mapping[KeyPath, Mapping[str, Any]]) -> Iterator[_Invocation]:
+    # The step's variables override the job's, which override the workflow's.
+    variables: dict[str, Any] = {}
+    for level in reversed(list(env.values())):
+        variables |= level
+    tokens = [variables[name] for name in _TOKEN_VARIABLES if variables.get(name)]
 
+    # A token that the script sets itself may be anybody's.
+    sets_token = any(f"{name}=" in script for name in _TOKEN_VARIABLES)
+    uses_job_token = bool(tokens) and _is_job_token(tokens[0]) and not sets_token
 
-def _content(path: FilePath) -> bytes | None:
-    try:
-        if not stat.S_ISREG(path.lstat().st_mode):
-            return None
-        return read_first_bytes(path, MAX_FILE_BYTES + 1)
-    except (OSError, ValueError):
-        return None
-
-
-def _steps_of(workflow: Mapping[str, Any], top: FilePath) -> Iterator[Step]:
-    """Yield the steps of a workflow that run Sluiceway. ``top`` is the checkout."""
-    for name, job in mapping(workflow.get("jobs")).items():
-        steps = mapping(job).get("steps")
-        for index, step in enumerate(steps if isinstance(steps, list) else ()):
-            if isinstance(step, dict):
-                yield from _commands_of(workflow, name, index, top)
-
-
-def _commands_of(
-    workflow: Mapping[str, Any], name: str, index: int, top: FilePath
-) -> Iterator[Step]:
-    job = workflow["jobs"][name]
-    step = job["steps"][index]
-    at: Path = ("jobs", name, "steps", index)
-    conditions = (*job_conditions(workflow["jobs"], name), step.get("if", True))
-    holders = {at: step, at[:2]: job, (): workflow}
-    env: dict[Path, Mapping[str, Any]] = {
-        (*path, "env"): mapping(it.get("env")) for path, it in holders.items()
-    }
-    uses, run = step.get("uses"), step.get("run")
-    if isinstance(uses, str) and (
-        _ACTION.match(uses) or (uses.startswith("./") and _is_our_action(top, uses))
-    ):
-        inputs = mapping(step.get("with"))
-        given = inputs.get("command", "auto")
-        command, _, options = (given if isinstance(given, str) else "").strip().partition(" ")
-        job_token = "token" not in inputs or _is_job_token(inputs["token"])
-        yield Step(
-            name,
-            at,
-            uses,
-            command if command in _COMMANDS else "",
-            options,
-            job_token,
-            conditions,
-            env,
-        )
-    elif isinstance(run, str):
-        variables = {key: value for level in reversed(env.values()) for key, value in level.items()}
-        token = next(filter(None, map(variables.get, _TOKENS)), None)
-        # A token that the script itself sets may be anybody's.
-        job_token = _is_job_token(token) and not any(f"{key}=" in run for key in _TOKENS)
-        for command, options in _TYPED.findall(run):
-            if "--help" not in options.split():
-                yield Step(name, at, "", command, options, job_token, conditions, env)
+    for command, options in _COMMAND_LINE.findall(script):
+        if "--help" not in options.split():
+            yield _Invocation("", command, options, uses_job_token)
 
 
 def _is_job_token(value: object) -> bool:
     return isinstance(value, str) and bool(_JOB_TOKEN.fullmatch(value))
 
 
-def job_conditions(jobs: Mapping[str, Any], name: str) -> list[object]:
-    """Return the conditions of a job and of all that it needs, directly or not."""
-    found: list[object] = []
-    for one in (queue := [name]):
-        job = mapping(jobs.get(one))
-        found.append(job.get("if", True))
-        if not _RUNS_ANYWAY.search(str(found[-1])):  # else it runs though what it needs was skipped
-            queue += [
-                other for other in dict.fromkeys(texts(job.get("needs"))) if other not in queue
-            ]
-        if len(queue) > _MOST_NEEDS:
+def collect_job_conditions(jobs: Mapping[str, Any], job_id: str) -> list[object]:
+    """Return the ``if`` of a job and of all jobs that it needs, directly or indirectly.
+
+    If it needs too many jobs, the result is a single unknown condition.
+    """
+    conditions: list[object] = []
+    # The list grows while the loop runs.
+    job_ids = [job_id]
+    for current_id in job_ids:
+        job = as_mapping(jobs.get(current_id))
+        condition = job.get("if", True)
+        conditions.append(condition)
+
+        if not _STATUS_FUNCTION.search(str(condition)):
+            needs = dict.fromkeys(as_strings(job.get("needs")))
+            job_ids += [needed for needed in needs if needed not in job_ids]
+        if len(job_ids) > _MAX_NEEDED_JOBS:
             return [None]
-    return found
+    return conditions
+
+
+def get_job_steps(job: object) -> list[Mapping[str, Any]]:
+    """Return all steps of a job. An invalid step is empty, so that the indexes stay right."""
+    steps = as_mapping(job).get("steps")
+    return [as_mapping(step) for step in steps] if isinstance(steps, list) else []
+
+
+def as_mapping(value: object) -> Mapping[str, Any]:
+    """Return ``value`` if it is a mapping, and an empty mapping otherwise."""
+    return value if isinstance(value, dict) else {}
+
+
+def as_strings(value: object) -> list[str]:
+    """Return the strings of a value that may be a single string or a list."""
+    items = value if isinstance(value, list) else [value]
+    return [item for item in items if isinstance(item, str)]

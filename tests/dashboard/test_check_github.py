@@ -4,7 +4,7 @@ import pytest
 
 from sluiceway.dashboard.check_github import probe
 from sluiceway.dashboard.github import issues
-from sluiceway.workflows.checks import NEEDS
+from sluiceway.workflows.permissions import REQUIRED_PERMISSIONS
 from tests.dashboard.github.standin import TOKEN, Fault, graph, state
 
 
@@ -19,7 +19,7 @@ def check(world, ada, monkeypatch):
         monkeypatch.setattr(module, name, value)
     for module in (state, graph):
         monkeypatch.setattr(module, "VERSIONS_KEPT", 8)
-    world.server.state.token(TOKEN, world.server.state.bot, dict(NEEDS["check-github"]))
+    world.server.state.token(TOKEN, world.server.state.bot, dict(REQUIRED_PERMISSIONS["check-github"]))
     return lambda **more: world.command("check-github", GITHUB_ACTOR=ada.login, **more)
 
 
@@ -72,7 +72,7 @@ def test_each_missing_permission_is_named(world, check):
     outcome = check()
 
     assert (outcome.code, len(listed(outcome, "Does not work")), listed(outcome, "Left behind")) == (1, 4, [])
-    assert all(f"`{name}: {level}`" in outcome.out for name, level in NEEDS["check-github"].items())
+    assert all(f"`{name}: {level}`" in outcome.out for name, level in REQUIRED_PERMISSIONS["check-github"].items())
 
 
 def test_what_github_does_not_answer_is_neither_good_nor_bad(world, check):

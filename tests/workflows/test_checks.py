@@ -10,7 +10,7 @@ import pytest
 from sluiceway.commands.init.command import WORKFLOW
 from sluiceway.commands.init.workflow_text import ACTION, workflow_text
 from sluiceway.workflows import check_workflows
-from sluiceway.workflows.checks import NEEDS
+from sluiceway.workflows.permissions import REQUIRED_PERMISSIONS
 from tests.github_actions.workflow import read_workflow
 from tests.strategies import dice_itself, for_all
 
@@ -74,7 +74,7 @@ def test_each_job_that_is_shipped_has_what_its_commands_need_and_no_more(name: s
         (step,) = [step for step in holder["steps"] if step.get("uses") == ACTION]
         command, *options = step.get("with", {}).get("command", "auto").split()
         alone = job == "check" or "--shard" in options
-        assert holder["permissions"] == ({"contents": "read"} if alone else NEEDS[command]), job
+        assert holder["permissions"] == ({"contents": "read"} if alone else REQUIRED_PERMISSIONS[command]), job
 
 
 def test_a_repo_without_workflows_is_fine(tmp_path: Path) -> None:
@@ -224,10 +224,10 @@ def test_rights_as_a_whole(tmp_path: Path, rights: str, said: str) -> None:
     assert told(tmp_path, small(job=rights)) == [said]
 
 
-@pytest.mark.parametrize("command", [name for name, rights in NEEDS.items() if rights])
+@pytest.mark.parametrize("command", [name for name, rights in REQUIRED_PERMISSIONS.items() if rights])
 def test_each_command_needs_its_own_rights(tmp_path: Path, command: str) -> None:
     step = f"{{uses: acme/sluiceway@v1, with: {{command: {command} --x, token: '${{{{ github.token }}}}'}}}}"
-    listed = ", ".join(f"`{name}: {level}`" for name, level in NEEDS[command].items())
+    listed = ", ".join(f"`{name}: {level}`" for name, level in REQUIRED_PERMISSIONS[command].items())
     assert told(tmp_path, small(top="permissions: {}\n", step=step)) == [
         f"2: error: permissions: the job `a` runs `sluiceway {command}`, which can't work without {listed}: add that"
     ]

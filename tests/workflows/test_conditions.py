@@ -1,6 +1,6 @@
 import pytest
 
-from sluiceway.workflows.conditions import holds
+from sluiceway.workflows.conditions import evaluate_condition
 from tests.github_actions.expressions import Expressions
 from tests.strategies import for_each
 
@@ -43,7 +43,7 @@ EVENTS = ("push", "pull_request", "issues", "schedule")
     ]
 )
 def test_a_condition_holds_as_far_as_the_event_tells(condition: object, told: list[bool | None]) -> None:
-    assert [holds(condition, event) for event in EVENTS] == told
+    assert [evaluate_condition(condition, event) for event in EVENTS] == told
 
 
 @pytest.mark.parametrize("event", EVENTS)
@@ -53,4 +53,4 @@ def test_what_is_told_is_what_the_evaluator_of_the_tests_says(event: str) -> Non
         for second in names:
             for text in (f"{first} && {second}", f"{first} || !({second})", f"!({first} && !({second}))"):
                 expected = Expressions({"github": {"event_name": event}}).value(text)
-                assert holds(text, event) is bool(expected), text
+                assert evaluate_condition(text, event) is bool(expected), text

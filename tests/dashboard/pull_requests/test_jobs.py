@@ -7,7 +7,7 @@ import pytest
 import yaml
 
 from sluiceway.commands.init.workflow_text import ACTION, job_steps, workflow_text
-from sluiceway.workflows.checks import NEEDS
+from sluiceway.workflows.permissions import REQUIRED_PERMISSIONS
 from tests.github_actions import shipped
 from tests.github_actions.workflow import WorkflowRun
 from tests.test_examples import parsed
@@ -37,7 +37,7 @@ def test_the_preview_gets_only_the_tools_that_have_an_account_for_it(tmp_path):
     assert not re.search("secrets|checkout", yaml.safe_dump(jobs["pr-comment"]))
     assert (jobs["pr-preview"]["permissions"], jobs["pr-comment"]["permissions"]) == (
         {"contents": "read"},
-        NEEDS["pr-comment"],
+        REQUIRED_PERMISSIONS["pr-comment"],
     )
     assert told(tmp_path, text) == []
 
@@ -85,7 +85,10 @@ def test_check_github_has_the_permissions_of_the_dashboard(tmp_path):
     text = (ROOT / "examples" / "check-github" / "check-github.yml").read_text(encoding="utf-8")
     (job,) = yaml.safe_load(text)["jobs"].values()
 
-    assert (job["permissions"], parsed(job["steps"][0]["with"]["command"].split())["wait"]) == (NEEDS["auto"], 5)
+    assert (job["permissions"], parsed(job["steps"][0]["with"]["command"].split())["wait"]) == (
+        REQUIRED_PERMISSIONS["auto"],
+        5,
+    )
     assert told(tmp_path, text.replace(ACTION, "acme/sluiceway@v1")) == []
 
 
