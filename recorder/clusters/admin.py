@@ -1,6 +1,7 @@
 """What the recorder itself does to its cluster: empties namespaces and reads objects. Nothing of it is recorded."""
 
 import http.client
+import time
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, field
 from functools import cached_property, partial
@@ -77,12 +78,20 @@ class ResourceKind:
         return place if item is None else f"{place}/{quote(item['metadata']['name'])}"
 
 
+@dataclass(frozen=True, slots=True)
+class _Reading:
+    revision: str | None
+    objects: dict[str, Object]
+    seconds: float
+
+
 @dataclass
 class Admin:
     """An administrator of a cluster of the recorder's own."""
 
     kube: ApiClient
     _at_first: set[str] | None = field(default=None, init=False)
+    _last_reading: _Reading | None = field(default=None, init=False)
 
     def reset(self, namespaces: Iterable[str]) -> None:
         """Remove all that earlier takes left, and make ``namespaces`` the only ones besides the system's, empty."""
@@ -119,7 +128,20 @@ class Admin:
         )
 
     def read_objects(self) -> dict[str, Object]:
-        """Return the CRDs, the scenario's namespaces and the objects of ``kinds`` in them, by path."""
+        """Return the CRDs, the scenario's namespaces and the objects of ``kinds`` in them, by path.
+
+        A list tells the revision of the whole store. While that stays the same, the last reading is
+        returned, after as long as it took: callers count on that time for controllers to act.
+        """
+        revision = self.kube.get(_NAMESPACES).get("metadata", {}).get("resourceVersion")
+        if revision and self._last_reading and self._last_reading.revision == revision:
+            time.sleep(self._last_reading.seconds)
+        else:
+            started = time.monotonic()
+            self._last_reading = _Reading(revision, self._list_all(), time.monotonic() - started)
+        return dict(self._last_reading.objects)
+
+    def _list_all(self) -> dict[str, Object]:
         found = {
             f"{_CRDS}/{item['metadata']['name']}": {**item, "kind": "CustomResourceDefinition"}
             for item in self.kube.get(_CRDS)["items"]

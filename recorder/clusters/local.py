@@ -186,6 +186,7 @@ class LocalCluster:
     def _run(self, name: str, argv: list[str]) -> None:
         # HOME is the private directory and nothing else is passed on: no file or variable of the person's counts.
         env = {"HOME": str(self.directory), "PATH": "/usr/bin:/bin", "LC_ALL": "C", "TZ": "UTC"}
+        env["GOGC"] = "400"  # less time for garbage collection, for some more memory
         _made(self._held).start(name, argv, env)
 
     def _fill(self) -> None:

@@ -193,3 +193,16 @@ def test_an_object_that_will_not_go_is_an_error_in_time(monkeypatch: pytest.Monk
     monkeypatch.setattr(admin_module, "TIMEOUT_SECONDS", 0)
     with pytest.raises(AdminError, match="namespace shop is empty: not within 0 seconds"):
         Admin(Tiny({"shop": {"configmaps/a": {}}}, stuck=True)).reset(["shop"])
+
+
+def test_objects_are_read_again_only_after_a_write(monkeypatch: pytest.MonkeyPatch) -> None:
+    cluster = Tiny({"shop": dict(GIVEN)})
+    metadata, get = {"resourceVersion": "1"}, cluster.get
+    monkeypatch.setattr(cluster, "get", lambda path: {**get(path), "metadata": metadata})
+    admin = Admin(cluster)
+    first = admin.read_objects()
+
+    cluster.namespaces["shop"]["configmaps/new"] = {}
+    assert admin.read_objects() == first
+    metadata["resourceVersion"] = "2"
+    assert admin.read_objects().keys() - first.keys() == {f"{NAMESPACES}/shop/configmaps/new"}
