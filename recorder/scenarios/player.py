@@ -90,6 +90,10 @@ class Player(Host):
     _ask: Ask = field(init=False, repr=False)
     _first_stack: Stack = field(init=False, repr=False)
     _exceptions: list[Exception] = field(default_factory=list, init=False, repr=False)
+    _shared: dict[object, Any] = field(default_factory=dict, init=False, repr=False)
+
+    def shared_cache(self, stack: Stack) -> dict[object, Any]:  # noqa: ARG002
+        return self._shared if self._ask.parallel else {}
 
     def play(self, ask: Ask, discovered: Discovered | None = None) -> list[Seen]:
         """Do ``ask`` and return each stack's result. Raises the first exception of an adapter.
@@ -102,6 +106,7 @@ class Player(Host):
     def _play(self, ask: Ask, discovered: Discovered, private: Path) -> list[Seen]:
         stacks = chosen(ask, discovered.stacks)
         self._ask, self._first_stack, self._exceptions = ask, stacks[0], []
+        self._shared = {}
         shapes: dict[str, tuple[str, ...]] = {}
 
         def observe(stack: Stack, preview: Preview | Failure) -> None:
