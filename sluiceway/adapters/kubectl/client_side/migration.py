@@ -168,6 +168,8 @@ def after_migration(migration: Migration, merged: Any, probe: Any) -> Any:
             default = MISSING
         if default is not MISSING and _is_allocated(migration.live, path):
             continue
+        if default is not MISSING and _is_job_label(migration.live, path):
+            default = get_at_path(live, _TEMPLATE + path)  # the probe's have its own name and uid
         actions[place] = _Action(default, whole=path in migration.whole)
         if (
             default is not MISSING
@@ -195,6 +197,10 @@ def _is_allocated(live: LiveObject, path: Path) -> bool:
             get_at_path(live.tree, path), get_at_path(live.tree, _TEMPLATE + path)
         )
     return live.kind == "Service" and not live.group and path[-1] in _ALLOCATED
+
+
+def _is_job_label(live: LiveObject, path: Path) -> bool:
+    return (live.group, live.kind) == ("batch", "Job") and path[:2] == ("metadata", "labels")
 
 
 def _only_when_made(live: LiveObject, path: Path) -> bool:
