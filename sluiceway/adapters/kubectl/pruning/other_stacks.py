@@ -178,7 +178,8 @@ def _advice(place: Workplace, inventory: str, stack: str) -> str:
     if place.repository and inventory == inventory_name("", stack):
         return "; a deploy that gave the repository no name left it: delete that ConfigMap, if none does so any more"
     is_declared = any(other.id == stack for other in (place.stack, *place.neighbours))
-    is_former = any(inventory == inventory_name(name, stack) for name in place.former_repositories)
+    former_names = set(place.former_repositories) - {place.repository}
+    is_former = any(inventory == inventory_name(name, stack) for name in former_names)
     if inventory != inventory_name(place.repository, stack) and not is_former:
         return f"; it is of another repository name. {_IF_RENAMED}" if is_declared else ""
     if not is_declared:
