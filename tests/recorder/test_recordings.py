@@ -179,9 +179,9 @@ def test_no_canary_of_a_secret_reaches_the_job_log(played) -> None:
 def test_no_canary_and_nothing_volatile_is_in_a_snapshot(tool: str) -> None:
     texts = {path: path.read_text("utf-8") for path in HOME.glob(f"scenarios/{tool}/snapshots/*/*")}
     assert texts
-    # An inventory that is not there yet is applied with this constant.
-    constant = r"resourceVersion: \"1\""
-    assert volatile_lines(text.replace(constant, "") for text in texts.values()) == set()
+    # Inputs hold two constants: the version of an inventory that is not there yet, and the time that a manifest states.
+    constants = re.compile(r"""resourceVersion: \\"1\\"|eventTime: '2020-01-01T00:00:00""")
+    assert volatile_lines(constants.sub("", text) for text in texts.values()) == set()
     for path, text in texts.items():
         assert not CANARY.search(text), path
         assert not IN_SECRETS.search(text.replace(MARKER, "CANARY")), path
