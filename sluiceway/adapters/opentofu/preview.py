@@ -8,7 +8,7 @@ from collections import Counter
 from dataclasses import dataclass, field, replace
 
 from sluiceway.adapters.base import Preview, Workplace
-from sluiceway.adapters.errors import StepFailed
+from sluiceway.adapters.errors import StepFailed, UnreadableOutput
 from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.opentofu.errors import failure
 from sluiceway.adapters.opentofu.output.outline import DESTRUCTIVE
@@ -121,6 +121,8 @@ def _code_differs(planner: Planner) -> bool | None:
     """Tell whether the code differs from the state; None if it can't be planned without a refresh."""
     try:
         return planner.code_differs(is_quiet=True)
+    except UnreadableOutput:
+        raise
     except StepFailed:
         return None
 

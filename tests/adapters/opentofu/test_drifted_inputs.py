@@ -37,3 +37,22 @@ def test_the_other_object_is_drift_so_the_replace_needs_the_flag(tofu, monkeypat
     assert [(change.address, change.changed_keys) for change in row.drift] == [("shelf_item.pool", ("size",))]
     assert deploy().outcome == "failed"
     assert deploy(repair_drift=True).outcome == "deployed"
+
+
+def test_drift_check_fails_if_the_plain_plan_is_unreadable(tofu, monkeypatch):  # noqa: F811
+    plan = json.loads(PRINTED["show"])
+    readable = json.dumps(plan | {"resource_drift": plan["resource_changes"]})
+    start = tofu.start
+
+    def start_with_broken_plain_plan(command):
+        if command.argv[1] == "plan":
+            is_plain = "-refresh=false" in command.argv
+            tofu.printed["plan"] = PRINTED["plan"].splitlines()[0] if is_plain else PRINTED["plan"]
+            tofu.printed["show"] = json.dumps(plan | {"format_version": "2.0"}) if is_plain else readable
+        return start(command)
+
+    monkeypatch.setattr(tofu, "start", start_with_broken_plain_plan)
+    row = preview_stack(tofu.job(), NET, drift=True)
+
+    assert not row.hash
+    assert row.reason.kind == "unreadable-output"
