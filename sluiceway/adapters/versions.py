@@ -41,7 +41,7 @@ def parse_version(text: object) -> ToolVersion | None:
     return ToolVersion(match[0], numbers, suffix.startswith(_PRERELEASE_SUFFIXES))
 
 
-def format_version(numbers: VersionNumbers) -> str:
+def format_version(numbers: tuple[int, ...]) -> str:
     return ".".join(str(number) for number in numbers)
 
 

@@ -1,9 +1,18 @@
-"""OpenTofu and Terraform: a root module in one workspace is a stack."""
+"""The adapter for OpenTofu and Terraform. A stack is a root module in one workspace.
+
+``adapter`` is the entry point, and calls ``preview``, ``drift`` and ``deploy``. They use:
+
+- ``init/``: checks a stack and runs ``tofu init`` in a private data directory
+- ``planner`` and ``row``: run the plans, and turn one of them into a row
+- ``commands``, ``output/`` and ``errors``: build command lines, parse output, explain failures
+- ``plan/``: reads the JSON of a saved plan
+- ``seal/``: decides what an approval covers
+- ``job_log/``: decides how much of the tool's output is logged
+- ``code/``: reads the ``.tf`` files without running the tool
+"""
 
 from sluiceway.adapters.opentofu.adapter import OpenTofuAdapter
 
+# The targets of the two entry points in the group `sluiceway.adapters`.
 opentofu = OpenTofuAdapter("opentofu")
-"""What the entry point ``opentofu`` of the group ``sluiceway.adapters`` names."""
-
 terraform = OpenTofuAdapter("terraform")
-"""What the entry point ``terraform`` names."""

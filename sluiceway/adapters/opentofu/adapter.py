@@ -1,4 +1,4 @@
-"""The adapter for root modules, with OpenTofu or Terraform."""
+"""Implements the adapter protocol by passing each call to the module for that step."""
 
 from collections.abc import Mapping, Sequence
 from contextlib import AbstractContextManager
@@ -16,24 +16,23 @@ from sluiceway.processes import Runner
 if TYPE_CHECKING:
     from sluiceway.adapters.recording import RecordingRules
 
-# Each step loads what it needs when it is called: start-up is part of every preview.
+# Each method imports its own module, to keep start-up fast.
 # ruff: noqa: PLC0415, ARG002
 
 
 class OpenTofuAdapter(BuiltInAdapter):
-    """``tool: opentofu`` or ``tool: terraform``. The two differ in little more than the program's name."""
+    """Drives OpenTofu or Terraform, which differ in little more than the program's name."""
 
     def __init__(self, tool: str) -> None:
         self.tool = tool
 
     def options(self) -> Any:
-        """Return the model of the options."""
         from sluiceway.adapters.opentofu.options import RootModuleOptions
 
         return RootModuleOptions
 
     def check_files(self, stack: Stack, root: Path) -> list[FileProblem]:
-        """Return what is wrong with the root module's directory, and with the files that the options name."""
+        """Check the root module's directory, and the files that the options name."""
         from sluiceway.adapters.opentofu.code.checks import check_files
 
         return check_files(stack, root)
@@ -51,7 +50,7 @@ class OpenTofuAdapter(BuiltInAdapter):
         return None if workspace == "default" else Destination("workspace", workspace)
 
     def check_neighbours(self, stack: Stack, earlier: Sequence[Stack]) -> list[FileProblem]:
-        """Return a problem where another stack of the directory has the other one of the two tools."""
+        """Reject a directory whose stacks mix OpenTofu and Terraform."""
         from sluiceway.adapters.opentofu.code.checks import check_tool
 
         return check_tool(stack, earlier)
@@ -59,7 +58,7 @@ class OpenTofuAdapter(BuiltInAdapter):
     def warnings(
         self, stack: Stack, root: Path, environment: Mapping[str, str]
     ) -> list[FileProblem]:
-        """Return the files that SOPS encrypted, and a warning if the stack's backend lacks a required setting."""
+        """Warn about files that SOPS encrypted, and about missing backend settings."""
         from sluiceway.adapters.encrypted_files import as_check_problems
         from sluiceway.adapters.opentofu.code.checks import find_warnings
         from sluiceway.adapters.opentofu.code.variables import find_encrypted_settings
@@ -72,7 +71,8 @@ class OpenTofuAdapter(BuiltInAdapter):
     def require_version(self, runner: Runner, root: Path) -> None:
         tool = TOOLS[self.tool]
         running = runner.start(tool.version_command(root))
-        import sluiceway.adapters.opentofu.preview  # noqa: F401 - loaded while the tool starts, needed right after
+        # The preview comes next, so import it while the tool starts.
+        import sluiceway.adapters.opentofu.preview  # noqa: F401
 
         tool.check_version_output(running.wait())
 
@@ -83,33 +83,38 @@ class OpenTofuAdapter(BuiltInAdapter):
         runner: Runner,
         private: Path,
     ) -> dict[str, Path | Failure]:
-        """Give the stacks the directory in which ``init`` keeps its results for as long as the job lasts."""
-        lasting = private / self.tool
-        lasting.mkdir(parents=True, exist_ok=True)
-        return {stack.id: lasting for stack in stacks}
+        """Create the directory in which ``init`` keeps its results for the whole job."""
+        job_directory = private / self.tool
+        job_directory.mkdir(parents=True, exist_ok=True)
+        return {stack.id: job_directory for stack in stacks}
 
     @returns_failure
     def preview(self, place: Workplace, *, keep: bool = False) -> Preview | Failure:
         """Return what a deploy would change. No object is read if the code equals the state."""
-        from sluiceway.adapters.opentofu.preview import preview
+        with _name_missing_backend_settings(place):
+            if place.checks_drift:
+                from sluiceway.adapters.opentofu.drift import preview_with_drift
 
-        with _explain_partial_backend(place):
+                return preview_with_drift(place, keep=keep)
+
+            from sluiceway.adapters.opentofu.preview import preview
+
             return preview(place, keep=keep)
 
     @returns_failure
     def drift(self, place: Workplace, preview: Preview) -> DriftFound | CannotCheck | Failure:
-        """Return what a refreshing plan would put back, and that plan's preview in the place of ``preview``."""
-        from sluiceway.adapters.opentofu.preview import drift
+        """Return the drift that a refreshing plan would undo, with that plan's preview."""
+        from sluiceway.adapters.opentofu.drift import check_drift
 
-        return drift(place, preview)
+        return check_drift(place, preview)
 
     @returns_failure
     def tool_diff(self, place: Workplace) -> ToolDiff | Failure:
-        """Show the plan as the tool writes it for a person."""
-        from sluiceway.adapters.opentofu.preview import tool_diff
+        """Show the plan in the tool's own text format."""
+        from sluiceway.adapters.opentofu.preview import show_tool_diff
 
-        with _explain_partial_backend(place):
-            return tool_diff(place)
+        with _name_missing_backend_settings(place):
+            return show_tool_diff(place)
 
     @returns_failure
     def deploy(
@@ -119,57 +124,57 @@ class OpenTofuAdapter(BuiltInAdapter):
         *,
         repair_drift: bool = False,
     ) -> Deployed | Failure:
-        """Apply exactly ``plan``. It has refreshed, so it also repairs."""
+        """Apply exactly ``plan``. The plan was refreshed, so it always repairs drift too."""
         from sluiceway.adapters.opentofu.deploy import deploy
 
         return deploy(place, plan)
 
     @returns_failure
     def chance(self, place: Workplace, plan: Plan) -> Failure | None:
-        """Plan once more, and name an object that the code states otherwise each time."""
-        from sluiceway.adapters.opentofu.deploy import chance
+        """Plan again, and fail if a value differs between the two plans."""
+        from sluiceway.adapters.opentofu.deploy import check_plan_is_stable
 
-        return chance(place, plan)
+        check_plan_is_stable(place, plan)
+        return None
 
     def propose(self, root: Path) -> list[Proposal]:
-        """Return the root modules that are for this tool."""
+        """Propose a stack for each root module that uses this tool."""
         from sluiceway.adapters.opentofu.code.proposals import propose_stacks
 
         return propose_stacks(root, self.tool)
 
     def embedded_files(self, root: Path) -> dict[str, str]:
-        """Return the manifests and charts that modules read, each with the path of such a module."""
+        """Map each manifest or chart that a module reads to the path of that module."""
         from sluiceway.adapters.opentofu.code.proposals import find_embedded_files
 
         return find_embedded_files(root, self.tool)
 
     def job_steps(self, top: Path, paths: Sequence[str]) -> JobSteps:
         """Return the steps that give a GitHub job the tool, and an example of credentials."""
-        from sluiceway.adapters.opentofu.job_steps import steps_for
+        from sluiceway.adapters.opentofu.job_steps import build_job_steps
 
-        return steps_for(self.tool, top, paths)
+        return build_job_steps(self.tool, top, paths)
 
     def check_job(self, runner: str, steps: Sequence[Mapping[str, Any]]) -> str:
-        """Return why a GitHub job ends up without the tool; empty where it may have it."""
-        from sluiceway.adapters.opentofu.job_steps import lacks
+        """Return a problem if a GitHub job doesn't install the tool, or an empty string."""
+        from sluiceway.adapters.opentofu.job_steps import check_job_installs_tool
 
-        return lacks(self.tool, runner, steps)
+        return check_job_installs_tool(self.tool, runner, steps)
 
     def reads(self, stack: Stack, root: Path) -> tuple[str, ...]:
-        """Return the local modules, var files and other files that the stack reads outside of its directory."""
+        """Return the modules and files that the stack reads outside its directory."""
         from sluiceway.adapters.opentofu.code.outside_inputs import list_outside_inputs
 
         return list_outside_inputs(stack, root)
 
     def recording_rules(self) -> "RecordingRules":
-        """Return how the tool is recorded."""
-        from sluiceway.adapters.opentofu.recording import rules
+        from sluiceway.adapters.opentofu.recording import build_recording_rules
 
-        return rules(TOOLS[self.tool])
+        return build_recording_rules(TOOLS[self.tool])
 
 
-def _explain_partial_backend(place: Workplace) -> AbstractContextManager[None]:
-    """Add the settings that a partial backend lacks to a failure of `init`."""
+def _name_missing_backend_settings(workplace: Workplace) -> AbstractContextManager[None]:
+    """If ``init`` fails, name the settings that a partial backend lacks."""
     from sluiceway.adapters.opentofu.code.backends import explain_partial_backend
 
-    return amend_failure(lambda failure: explain_partial_backend(place, failure))
+    return amend_failure(lambda failure: explain_partial_backend(workplace, failure))

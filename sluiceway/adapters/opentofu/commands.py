@@ -1,7 +1,6 @@
-"""Every command line of a stack, and the environment that it runs in."""
+"""Builds the command lines of a stack, and the environment in which they run."""
 
 import hashlib
-import re
 import shlex
 from collections.abc import Callable
 from dataclasses import replace
@@ -9,182 +8,217 @@ from functools import cached_property
 from pathlib import Path
 
 from sluiceway.adapters.base import Workplace
+from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.opentofu.code.backends import backend_arguments, get_workspace
 from sluiceway.adapters.opentofu.code.modules import Module
 from sluiceway.adapters.opentofu.code.variables import parse_cli_args
-from sluiceway.adapters.opentofu.tools import ALWAYS, LOGGING, TOOLS
+from sluiceway.adapters.opentofu.tools import AUTOMATION_ENV, LOGGING_VARIABLES, TOOLS
 from sluiceway.adapters.private_files import private_tmpdir_env
-from sluiceway.adapters.versions import (
-    parse_version,
-)
+from sluiceway.adapters.versions import parse_version
 from sluiceway.model.reasons import Reason
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import Command
 from sluiceway.processes.protocol import Sieve
 
-NO_SUCH_WORKSPACE = "Error: Currently selected workspace "
-"""The start of the line with which ``init`` refuses a workspace that does not exist yet."""
+MISSING_WORKSPACE_ERROR = "Error: Currently selected workspace "
+"""How the error starts with which ``init`` rejects a workspace that doesn't exist yet."""
 
-_QUIET = ("-input=false", "-no-color")
-_ADDED = ("TF_CLI_ARGS", "TF_CLI_ARGS_plan", "TF_CLI_ARGS_apply", "TF_CLI_ARGS_show")
-_HARMLESS = ("-parallelism", "-var", "-var-file", "-compact-warnings")
-_SHOW_TAKES_VARIABLES = (1, 15, 0)
-"""The first Terraform that does. Every OpenTofu that is served does, and needs them to decrypt a plan."""
+_AUTOMATION_FLAGS = ("-input=false", "-no-color")
+
+# The tools add the flags in these variables to our command lines.
+_CLI_ARGS_VARIABLES = ("TF_CLI_ARGS", "TF_CLI_ARGS_plan", "TF_CLI_ARGS_apply", "TF_CLI_ARGS_show")
+_ALLOWED_CLI_ARGS = ("-parallelism", "-var", "-var-file", "-compact-warnings")
+
+_FIRST_TERRAFORM_WITH_SHOW_VARIABLES = (1, 15, 0)
 
 
 class Commands:
-    """The commands of one stack."""
+    """The commands of one stack, and the directories that they use."""
 
-    def __init__(self, place: Workplace, sieve: Callable[[], Sieve] | None = None) -> None:
-        if place.built is None:
+    def __init__(self, workplace: Workplace, sieve: Callable[[], Sieve] | None = None) -> None:
+        if workplace.built is None:
             raise TypeError("the stack was not prepared")
-        self.place, self.tool, self.lasting, self._sieve = (
-            place,
-            TOOLS[place.stack.tool],
-            place.built,
-            sieve,
-        )
-        self.modules = Module(place.directory, self.tool.suffixes).with_local_modules()
-        self._variables = tuple(
-            f"-var-file={name}" for name in place.stack.options.get("varFiles", ())
-        )
+        self.workplace = workplace
+        self.tool = TOOLS[workplace.stack.tool]
+        self.job_directory = workplace.built
+        self.root_module = Module(workplace.directory, self.tool.suffixes)
+        self.modules = self.root_module.with_local_modules()
+        """The root module, followed by the local modules that it calls."""
+        self._sieve = sieve
+        var_files = workplace.stack.options.get("varFiles", ())
+        self._var_file_flags = [f"-var-file={name}" for name in var_files]
 
-    def forbidden_flags(self) -> Reason | None:
-        """Return why no command may run: the environment adds flags behind our back, ``-destroy`` for example."""
-        for variable in _ADDED:
-            if any(
-                flag not in _HARMLESS
-                for flag, _ in parse_cli_args(self.place.environment, variable)
-            ):
-                return Reason(
-                    "preparation-failed",
-                    f"{variable} holds a flag that could change what {self.tool.program} plans or applies",
-                    f"Unset it, or keep only {', '.join(_HARMLESS[:-1])} and {_HARMLESS[-1]} in it.",
-                    names={"variable": variable},
-                )
-        return None
+    def check_cli_args(self) -> None:
+        """Raise ``StepFailed`` if the environment would add a flag such as ``-destroy``."""
+        for variable in _CLI_ARGS_VARIABLES:
+            flags = {flag for flag, _ in parse_cli_args(self.workplace.environment, variable)}
+            if flags.issubset(_ALLOWED_CLI_ARGS):
+                continue
+            allowed = f"{', '.join(_ALLOWED_CLI_ARGS[:-1])} and {_ALLOWED_CLI_ARGS[-1]}"
+            reason = Reason(
+                "preparation-failed",
+                f"{variable} holds a flag that could change "
+                f"what {self.tool.program} plans or applies",
+                f"Unset it, or keep only {allowed} in it.",
+                names={"variable": variable},
+            )
+            raise StepFailed(reason)
+
+    def code_contains(self, word: str) -> bool:
+        """Search the text of the root module and its local modules, without parsing it."""
+        return any(word in text for module in self.modules for text in module.files.values())
+
+    # Directories
+
+    @property
+    def module_job_directory(self) -> Path:
+        """A private directory that all stacks of the root module share during the job."""
+        return self.job_directory / _short_digest(self.workplace.stack.path)
 
     @cached_property
-    def home(self) -> Path:
-        """A private directory for all stacks that one ``init`` serves, inside one for all of their directory."""
-        stack = self.place.stack
-        key = _digest([_settings_key(stack), get_workspace(stack, self.place.environment)])
-        return self.lasting / _digest(stack.path) / key
+    def init_directory(self) -> Path:
+        """A private directory for the stacks that can share one ``init``."""
+        stack = self.workplace.stack
+        workspace = get_workspace(stack, self.workplace.environment)
+        return self.module_job_directory / _short_digest([_settings_key(stack), workspace])
 
     @property
-    def data(self) -> Path:
-        """The data directory. It is private, so that the backend and workspace of ``.terraform`` stay as they are."""
-        return self.home / "data"
+    def data_directory(self) -> Path:
+        """Replaces ``.terraform``, so that the user's backend and workspace stay untouched."""
+        return self.init_directory / "data"
 
     @property
-    def fetched_modules(self) -> Path:
+    def fetched_modules_path(self) -> Path:
         """Where fetched modules are kept, relative to the stack's directory.
 
-        Their ``path.module`` gets into values. It has to be the same in each job, and if possible what it is for a
-        person who runs the tool. Stacks with other variables may fetch other versions, and so may other workspaces if
-        the code computes a source or a version.
+        This path becomes ``path.module`` and ends up in values. So it must be the same in every
+        job, and should be the one that users get when they run the tool. But stacks with other
+        variables may fetch other versions, and so may other workspaces if a source is computed.
+        Such stacks get separate directories.
         """
-        stack, key_of = self.place.stack, _settings_key
-        if any(module.has_computed_source for module in self.modules):
-            key_of = _workspace_key
-        key = key_of(stack)
-        siblings = [
-            other
-            for other in self.place.neighbours
-            if other.path == stack.path and other.tool in TOOLS
-        ]
-        is_shared = all(key_of(sibling) == key for sibling in siblings)
-        return Path(".terraform", *(() if is_shared else ("sluiceway", key)), "modules")
+        has_computed_source = any(module.has_computed_source for module in self.modules)
+        get_key = _workspace_key if has_computed_source else _settings_key
+
+        stack = self.workplace.stack
+        key = get_key(stack)
+        for other in self.workplace.neighbours:
+            if other.path == stack.path and other.tool in TOOLS and get_key(other) != key:
+                return Path(".terraform", "sluiceway", key, "modules")
+        return Path(".terraform", "modules")
+
+    # Commands
 
     def init(self, *, in_workspace: bool = True, plugin_cache: Path | None = None) -> Command:
-        """Return ``init``. ``plugin_cache`` takes the place of the user's."""
-        backend = (
-            f"-backend-config={argument}" for argument in backend_arguments(self.place.stack)
-        )
-        command = self._only_variables(self._command("init", *_QUIET, *backend, *self._variables))
+        """Build ``init``. ``plugin_cache`` overrides the user's ``TF_PLUGIN_CACHE_DIR``."""
+        arguments = backend_arguments(self.workplace.stack)
+        backend_flags = [f"-backend-config={argument}" for argument in arguments]
+        command = self._build("init", *_AUTOMATION_FLAGS, *backend_flags, *self._var_file_flags)
+        command = self._filter_cli_args(command, keep_variables=True)
+
         if plugin_cache is not None:
+            command = _unset(command, "TF_PLUGIN_CACHE_DIR")
             tuning = {**command.tuning, "TF_PLUGIN_CACHE_DIR": str(plugin_cache)}
-            command = replace(
-                command, without=(*command.without, "TF_PLUGIN_CACHE_DIR"), tuning=tuning
-            )
+            command = replace(command, tuning=tuning)
+
         if in_workspace:
-            return replace(command, chatter=(NO_SUCH_WORKSPACE,))
+            return replace(command, chatter=(MISSING_WORKSPACE_ERROR,))
         env = {name: value for name, value in command.env.items() if name != "TF_WORKSPACE"}
-        return replace(command, env=env, without=(*command.without, "TF_WORKSPACE"))
+        return _unset(replace(command, env=env), "TF_WORKSPACE")
 
     def plan(
-        self, file: Path, watch: Callable[[str], None], *, refresh: bool, lock: bool
+        self, plan_file: Path, watch: Callable[[str], None], *, refresh: bool, lock: bool
     ) -> Command:
-        """Return the ``plan`` that is saved in ``file``."""
-        flags = (
-            *(() if refresh else ("-refresh=false",)),
-            "-lock-timeout=60s" if lock else "-lock=false",
-        )
-        command = self._command(
-            "plan", *_QUIET, "-json", *flags, f"-out={file}", *self._variables, file=file
-        )
-        return replace(command, watch=watch)
+        flags = [*_AUTOMATION_FLAGS, "-json"]
+        if not refresh:
+            flags.append("-refresh=false")
+        flags.append("-lock-timeout=60s" if lock else "-lock=false")
+        flags += [f"-out={plan_file}", *self._var_file_flags]
+        return replace(self._build("plan", *flags, plan_file=plan_file), watch=watch)
 
-    def show(self, file: Path, version: object, *, as_text: bool = False) -> Command:
-        """Return the ``show`` of a saved plan, for the ``version`` of the tool that made it."""
-        parsed = parse_version(version)
-        takes = self.tool.program == "tofu" or bool(
-            parsed and parsed.numbers >= _SHOW_TAKES_VARIABLES
-        )
-        flags = ("-no-color" if as_text else "-json", *(self._variables if takes else ()))
-        command = replace(self._command("show", *flags, str(file), file=file), shown=as_text)
-        return self._only_variables(command, takes=takes)
+    def show(self, plan_file: Path, tool_version: object, *, as_text: bool = False) -> Command:
+        accepts_variables = self._show_accepts_variables(tool_version)
+        flags = ["-no-color" if as_text else "-json"]
+        if accepts_variables:
+            flags += self._var_file_flags
 
-    def state(self) -> Command:
-        """Return the command that prints the state, for a plan file that we can't look into."""
-        takes = self.tool.program == "tofu"
-        command = self._only_variables(
-            self._command("state", "pull", *(self._variables if takes else ())), takes=takes
-        )
-        return replace(command, without=(*command.without, "TF_CLI_ARGS_state*"))
+        command = self._build("show", *flags, str(plan_file), plan_file=plan_file)
+        command = replace(command, shown=as_text)
+        return self._filter_cli_args(command, keep_variables=accepts_variables)
 
-    def apply(self, file: Path, watch: Callable[[str], None]) -> Command:
-        """Return the ``apply`` of a saved plan. That holds neither its workspace nor ephemeral variables."""
-        command = self._command(
-            "apply", *_QUIET, "-json", "-lock-timeout=5m", *self._variables, str(file), file=file
-        )
+    def apply(self, plan_file: Path, watch: Callable[[str], None]) -> Command:
+        """Build ``apply``. It needs the var files again, as a plan omits ephemeral variables."""
+        flags = [*_AUTOMATION_FLAGS, "-json", "-lock-timeout=5m", *self._var_file_flags]
+        command = self._build("apply", *flags, str(plan_file), plan_file=plan_file)
         return replace(command, watch=watch, writes=True, patient=True)
 
-    def _command(self, *words: str, file: Path | None = None) -> Command:
-        place = self.place
-        env = {**ALWAYS, "TF_DATA_DIR": str(self.data)}
-        if workspace := place.stack.options.get("workspace"):
+    def state_pull(self) -> Command:
+        return self._build_query("state", "pull")
+
+    def providers_schema(self) -> Command:
+        return _unset(self._build_query("providers", "schema", "-json"), "TF_CLI_ARGS_providers*")
+
+    def _show_accepts_variables(self, tool_version: object) -> bool:
+        # Every supported OpenTofu does, and needs them to decrypt a plan.
+        if self.tool.program == "tofu":
+            return True
+        version = parse_version(tool_version)
+        return version is not None and version.numbers >= _FIRST_TERRAFORM_WITH_SHOW_VARIABLES
+
+    def _build_query(self, *arguments: str) -> Command:
+        """Build a command that reads the state. OpenTofu may need variables to open it."""
+        accepts_variables = self.tool.program == "tofu"
+        flags = self._var_file_flags if accepts_variables else []
+        command = self._build(*arguments, *flags)
+        command = self._filter_cli_args(command, keep_variables=accepts_variables)
+        return _unset(command, "TF_CLI_ARGS_state*")
+
+    def _build(self, *arguments: str, plan_file: Path | None = None) -> Command:
+        env = {**AUTOMATION_ENV, "TF_DATA_DIR": str(self.data_directory)}
+        if workspace := self.workplace.stack.options.get("workspace"):
             env["TF_WORKSPACE"] = workspace
-        placeholders = {"<data>": str(self.data), **({f"<{file.name}>": str(file)} if file else {})}
-        tuning = private_tmpdir_env(place.private)
+
+        placeholders = {"<data>": str(self.data_directory)}
+        if plan_file is not None:
+            placeholders[f"<{plan_file.name}>"] = str(plan_file)
+
+        tmpdir_env = private_tmpdir_env(self.workplace.private)
         return Command(
-            (self.tool.program, *words),
-            place.directory,
+            (self.tool.program, *arguments),
+            self.workplace.directory,
             env,
-            without=(*LOGGING, *tuning),
+            without=(*LOGGING_VARIABLES, *tmpdir_env),
             placeholders=placeholders,
             sieve=self._sieve,
-            tuning=tuning,
+            tuning=tmpdir_env,
         )
 
-    def _only_variables(self, command: Command, *, takes: bool = True) -> Command:
-        """Return a command with only those flags of ``TF_CLI_ARGS`` that it knows: the tool adds them to each."""
-        flags = parse_cli_args(self.place.environment, "TF_CLI_ARGS") if takes else []
-        kept = [f"{flag}={value}" for flag, value in flags if re.fullmatch("-var(?:-file)?", flag)]
-        tuning = {**command.tuning, **({"TF_CLI_ARGS": shlex.join(kept)} if kept else {})}
-        return replace(command, without=(*command.without, "TF_CLI_ARGS"), tuning=tuning)
+    def _filter_cli_args(self, command: Command, *, keep_variables: bool) -> Command:
+        """Remove the flags from ``TF_CLI_ARGS`` that ``command`` would reject."""
+        command = _unset(command, "TF_CLI_ARGS")
+        if not keep_variables:
+            return command
+
+        flags = parse_cli_args(self.workplace.environment, "TF_CLI_ARGS")
+        kept_flags = [f"{flag}={value}" for flag, value in flags if flag in ("-var", "-var-file")]
+        if not kept_flags:
+            return command
+        return replace(command, tuning={**command.tuning, "TF_CLI_ARGS": shlex.join(kept_flags)})
+
+
+def _unset(command: Command, variable: str) -> Command:
+    """Keep ``command`` from inheriting an environment variable."""
+    return replace(command, without=(*command.without, variable))
 
 
 def _settings_key(stack: Stack) -> str:
-    """Return a name that is the same for stacks that differ in nothing but their workspace."""
-    return _digest(
-        [stack.env_file, list(stack.options.get("varFiles", ())), backend_arguments(stack)]
-    )
+    """Return a key that is equal for stacks that differ only in their workspace."""
+    var_files = list(stack.options.get("varFiles", ()))
+    return _short_digest([stack.env_file, var_files, backend_arguments(stack)])
 
 
 def _workspace_key(stack: Stack) -> str:
-    return _digest([_settings_key(stack), stack.options.get("workspace")])
+    return _short_digest([_settings_key(stack), stack.options.get("workspace")])
 
 
-def _digest(value: object) -> str:
+def _short_digest(value: object) -> str:
     return hashlib.sha256(ascii(value).encode()).hexdigest()[:12]

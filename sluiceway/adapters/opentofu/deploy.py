@@ -1,5 +1,6 @@
-"""Applies a saved plan, and says exactly what was done."""
+"""Applies a saved plan, and reports what the tool did."""
 
+from collections import defaultdict, deque
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
@@ -8,13 +9,13 @@ from sluiceway.adapters.builtin import expect_type
 from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.input_files import FILES_CHANGED
-from sluiceway.adapters.opentofu.errors import failure, left_behind
-from sluiceway.adapters.opentofu.init.initialise import ReadyStack, initialised
+from sluiceway.adapters.opentofu.errors import describe_state_problems, explain_failure
+from sluiceway.adapters.opentofu.init.initialise import InitialisedStack, initialise
 from sluiceway.adapters.opentofu.job_log.report import report_diagnostics
-from sluiceway.adapters.opentofu.output.messages import Heard
+from sluiceway.adapters.opentofu.output.messages import Messages, Step
 from sluiceway.adapters.opentofu.plan.saved_plan import SavedPlan
-from sluiceway.adapters.opentofu.planner import planning
-from sluiceway.adapters.opentofu.row import preview_of
+from sluiceway.adapters.opentofu.planner import open_planner
+from sluiceway.adapters.opentofu.row import build_preview
 from sluiceway.adapters.private_files import PLAN_CHANGED, file_sha256
 from sluiceway.model.changes import Change
 from sluiceway.model.order import sort_by_code_unit
@@ -24,102 +25,128 @@ from sluiceway.model.text import join_names
 
 _STATE_WOULD_BE_LOST = Reason(
     "preparation-failed",
-    "Nothing was deployed: there is no backend and CI is set, so the state would be gone with this machine",
-    "Add a backend. If this machine keeps the checkout, set localState: true in the stack's options.",
+    "Nothing was deployed: there is no backend and CI is set, "
+    "so the state would be gone with this machine",
+    "Add a backend. If this machine keeps the checkout, "
+    "set localState: true in the stack's options.",
 )
-_CUT_SHORT = (
-    "the apply was cut short: the state may lack what was done, and its lock may be left behind. The next deploy "
-    "names the lock's ID; free it with `{} force-unlock ID`"
+_APPLY_ABORTED = (
+    "the apply was cut short: the state may lack what was done, and its lock may be left behind. "
+    "The next deploy names the lock's ID; free it with `{program} force-unlock ID`"
 )
 
 
-def deploy(place: Workplace, plan: Plan) -> Deployed | Failure:
-    """Apply exactly ``plan``, in the workspace and with the var files that it was made with."""
-    saved = expect_type(plan, SavedPlan)
-    if not saved.refreshed:  # of a stack that is in sync
+def deploy(workplace: Workplace, plan: Plan) -> Deployed:
+    """Apply exactly ``plan``, with the workspace and var files that it was made with."""
+    saved_plan = expect_type(plan, SavedPlan)
+    # A preview keeps the plain plan only if the stack is in sync.
+    if not saved_plan.refreshed:
         return Deployed()
-    with initialised(place) as ready:
-        return _apply(ready, saved)
+
+    with initialise(workplace) as stack:
+        _check_before_apply(stack, saved_plan)
+        return _apply(stack, saved_plan)
 
 
-def _apply(ready: ReadyStack, saved: SavedPlan) -> Deployed | Failure:
-    place = ready.place
-    if ready.loses_state and place.environment.get("CI", "").lower() not in ("", "0", "false"):
-        return Failure(_STATE_WOULD_BE_LOST, refused=True)
-    if file_sha256(saved.file) != saved.digest:
-        return Failure(PLAN_CHANGED, moved=True)
-    if saved.files_changed():
-        return Failure(FILES_CHANGED, moved=True)
-    heard = Heard(ready.log, "5 minutes")
-    command = ready.commands.apply(saved.file, heard.take)
+def _check_before_apply(stack: InitialisedStack, plan: SavedPlan) -> None:
+    is_ci = stack.workplace.environment.get("CI", "").lower() not in ("", "0", "false")
+    if is_ci and stack.has_unintended_local_state:
+        raise StepFailed(Failure(_STATE_WOULD_BE_LOST, refused=True))
+    if file_sha256(plan.file) != plan.digest:
+        raise StepFailed(Failure(PLAN_CHANGED, moved=True))
+    if plan.files_changed():
+        raise StepFailed(Failure(FILES_CHANGED, moved=True))
+
+
+def _apply(stack: InitialisedStack, plan: SavedPlan) -> Deployed:
+    messages = Messages(stack.log, lock_timeout="5 minutes")
+    command = stack.commands.apply(plan.file, messages.read_line)
     try:
-        outcome = place.runner.run(command)
-    except BaseException:  # a second signal: no row is reported any more
-        ready.log.say(_CUT_SHORT.format(ready.commands.tool.program))
+        outcome = stack.workplace.runner.run(command)
+    except BaseException:
+        # After a second signal no row is reported, so only the job log can warn the user.
+        stack.log.write(_APPLY_ABORTED.format(program=stack.commands.tool.program))
         raise
-    report_diagnostics(ready, heard.diagnostics, shown=True)
-    done = tuple(_done(heard.finished, saved.changes))
-    # A tool that was asked to end during its last step finishes it, and has then done all.
-    if succeeded(outcome) or (outcome.exit_code == 0 and heard.complete):
-        return Deployed(done, left_behind(command, heard.diagnostics))
-    failed = failure(command, outcome, heard.diagnostics)
-    return replace(
-        failed,
-        notes=(*failed.notes, *_unfinished(list(heard.begun))),
-        done=done,
-        moved=failed.moved and not (done or heard.begun),
-    )
+
+    report_diagnostics(stack, messages.diagnostics, plan_is_masked=True)
+    done = tuple(_describe_steps(messages.finished_steps, plan.changes))
+
+    # If the tool is interrupted during its last step, it still completes the apply.
+    if succeeded(outcome) or (outcome.exit_code == 0 and messages.is_apply_complete):
+        return Deployed(done, describe_state_problems(command, messages.diagnostics))
+
+    failure = explain_failure(command, outcome, messages.diagnostics)
+    notes = failure.notes
+    if messages.unfinished_addresses:
+        unfinished = join_names(sorted(messages.unfinished_addresses))
+        notes += (f"begun and not finished: {unfinished}. A new preview shows what is left",)
+
+    # "Moved" promises that nothing was changed.
+    moved = failure.moved and not done and not messages.unfinished_addresses
+    raise StepFailed(replace(failure, notes=notes, done=done, moved=moved))
 
 
-def _done(finished: Sequence[tuple[str, str]], changes: Sequence[Change]) -> Iterator[str]:
-    """Yield what the tool reported, by address. A planned update may have turned out to be none."""
-    # The tool reports a deposed object, and each invocation of an action, without what tells it from the others.
-    rows: dict[tuple[str, str], list[str]] = {}
-    for change in reversed(changes):
+def _describe_steps(steps: Sequence[Step], changes: Sequence[Change]) -> Iterator[str]:
+    """Describe the steps that the tool reported. It may skip an update that turns out empty."""
+    row_addresses = _map_steps_to_row_addresses(changes)
+    for step in sort_by_code_unit(steps, key=lambda step: step.address):
+        candidates = row_addresses.get(step)
+        address = candidates.popleft() if candidates else step.address
+        verb = "deleted" if step.action == "delete" else "applied"
+        yield f"{verb} {address}"
+
+
+def _map_steps_to_row_addresses(changes: Sequence[Change]) -> dict[Step, deque[str]]:
+    """Return the row's addresses for the steps that the tool reports under a shorter one.
+
+    The tool omits the key of a deposed object, and the indexes of an action that is invoked twice.
+    """
+    row_addresses: dict[Step, deque[str]] = defaultdict(deque)
+    for change in changes:
+        address = change.address
         if change.type.startswith("action "):
-            rows.setdefault(("invoke", change.address.rstrip("0123456789 ")), []).append(
-                change.address
-            )
+            row_addresses[Step("invoke", address.rstrip("0123456789 "))].append(address)
         elif change.op in ("delete", "replace"):
-            address = (
-                change.address
-                if change.address.endswith("]")
-                else change.address.rsplit(" deposed ", 1)[0]
-            )
-            rows.setdefault(("delete", address), []).append(change.address)
-    for action, address in sort_by_code_unit(finished, key=lambda step: step[1]):
-        named = rows[action, address].pop() if rows.get((action, address)) else address
-        yield f"{'deleted' if action == 'delete' else 'applied'} {named}"
+            # An instance key in brackets could contain the word "deposed" itself.
+            reported = address if address.endswith("]") else address.rsplit(" deposed ", 1)[0]
+            row_addresses[Step("delete", reported)].append(address)
+    return row_addresses
 
 
-def _unfinished(addresses: list[str]) -> Iterator[str]:
-    if addresses:
-        yield f"begun and not finished: {join_names(sorted(addresses))}. A new preview shows what is left"
-
-
-def chance(place: Workplace, plan: Plan) -> Failure | None:
-    """Plan once more, and return why no approval can hold if that states something else."""
+def check_plan_is_stable(workplace: Workplace, plan: Plan) -> None:
+    """Raise ``StepFailed`` if a second plan has other values, so that no approval can match."""
     first = expect_type(plan, SavedPlan)
     try:
-        with planning(place) as planner:
-            modules = planner.ready.commands.modules
-            if any("plantimestamp" in text for module in modules for text in module.files.values()):
-                place.next_second()
-            second = expect_type(preview_of(planner.refreshing_again()).plan, SavedPlan)
+        second = _plan_again(workplace)
     except StepFailed:
-        return None
-    before, after = {**first.stated, **first.inputs}, {**second.stated, **second.inputs}
-    name = next((name for name, value in before.items() if after.get(name, value) != value), None)
-    if name is None:
-        return None
-    if name in first.stated:
+        # The deploy is refused anyway. This check would only have given a better reason.
+        return
+
+    first_values = {**first.sealed_values, **first.sealed_inputs}
+    second_values = {**second.sealed_values, **second.sealed_inputs}
+    for name, value in first_values.items():
+        if name in second_values and second_values[name] != value:
+            raise StepFailed(_explain_unstable(name, is_change=name in first.sealed_values))
+
+
+def _plan_again(workplace: Workplace) -> SavedPlan:
+    with open_planner(workplace) as planner:
+        # `plantimestamp()` only differs if the two plans run in different seconds.
+        if planner.stack.commands.code_contains("plantimestamp"):
+            workplace.next_second()
+        return expect_type(build_preview(planner.repeat_refreshing_plan()).plan, SavedPlan)
+
+
+def _explain_unstable(name: str, *, is_change: bool) -> Reason:
+    if is_change:
         next_step = (
-            "Take plantimestamp(), or the data source that answers otherwise each time, out of its arguments, or name "
-            "that argument in ignore_changes."
+            "Take plantimestamp(), or the data source that answers otherwise each time, "
+            "out of its arguments, or name that argument in ignore_changes."
         )
     else:
-        next_step = "The plan does not state all that the deploy does, so its inputs count. Make this one steady."
+        next_step = (
+            "The plan does not state all that the deploy does, so its inputs count. "
+            "Make this one steady."
+        )
     what = f"Two plans in a row give {name} other values, so no approval of it can hold"
-    return Failure(
-        Reason("tool-error", what, next_step, detail="random-render", names={"object": name})
-    )
+    return Reason("tool-error", what, next_step, detail="random-render", names={"object": name})

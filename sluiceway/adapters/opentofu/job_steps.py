@@ -1,75 +1,83 @@
-"""What a GitHub job needs for OpenTofu or Terraform, which GitHub's runners don't have."""
+"""Writes and checks the steps that install OpenTofu or Terraform in a GitHub job."""
 
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
 from sluiceway.adapters.base import JobSteps
-from sluiceway.adapters.opentofu.code.versions import Version, VersionChoice, choose_version
+from sluiceway.adapters.opentofu.code.versions import VersionChoice, choose_version
 from sluiceway.adapters.opentofu.tools import TOOLS, Tool
-from sluiceway.model.text import make_visible
+from sluiceway.adapters.versions import format_version
+from sluiceway.model.text import join_names, make_visible
 
-_INSTALL = {
+_INSTALL_STEPS = {
     "opentofu": """\
-# <about> The action's wrapper would change what the tool prints.
+# <advice> The action's wrapper would change what the tool prints.
 - uses: opentofu/setup-opentofu@a1320f892987e89d278cc92dc5adc984fb93aca4 # v2.0.2
   with: {tofu_version: <version>, tofu_wrapper: false}
 """,
     "terraform": """\
-# <about> The action's wrapper would change what the tool prints.
+# <advice> The action's wrapper would change what the tool prints.
 - uses: hashicorp/setup-terraform@dfe3c3f87815947d99a8997f908cb6525fc44e9e # v4.0.1
   with: {terraform_version: <version>, terraform_wrapper: false}
 """,
 }
-_CREDENTIALS = """\
-# Here go the credentials of the root modules' backends and providers. For AWS, with `id-token: write` above:
+_CREDENTIALS_EXAMPLE = """\
+# Here go the credentials of the root modules' backends and providers. For AWS, \
+with `id-token: write` above:
 # - uses: aws-actions/configure-aws-credentials@e6de054238d6b7531b4efff3b6587d9aade6a06c # v6.2.3
 #   with: {role-to-assume: "arn:aws:iam::111122223333:role/deploy", aws-region: eu-central-1}
 """
-_MAY_BRING_IT = re.compile(r"tofu|terraform|\b(?:tenv|tfenv|tfswitch)\b", re.IGNORECASE)
-_WITH_TERRAFORM = "ubuntu-22.04"
-_MAX_NAMED = 3
+
+# A step that mentions either tool or a version manager is assumed to install the tool.
+_INSTALL_HINT = re.compile(r"tofu|terraform|\b(?:tenv|tfenv|tfswitch)\b", re.IGNORECASE)
+_RUNNER_WITH_TERRAFORM = "ubuntu-22.04"
+_MAX_NAMES = 3
 
 
-def steps_for(tool: str, top: Path, paths: Sequence[str]) -> JobSteps:
-    """Return the step that installs the version that the root modules at ``paths`` ask for, and example credentials."""
-    choice = choose_version(tool, top, paths)
-    about = (
-        f"This version fits {choice.origin}." if choice.origin else "Name the version that you use."
-    )
-    install = _INSTALL[tool].replace("<about>", about).replace("<version>", _dotted(choice.version))
-    return JobSteps(install, _CREDENTIALS, to_do=" ".join(_to_do(TOOLS[tool], choice)))
+def build_job_steps(tool: str, checkout: Path, paths: Sequence[str]) -> JobSteps:
+    """Return steps that install the version that the root modules at ``paths`` require."""
+    choice = choose_version(tool, checkout, paths)
+    if choice.origin:
+        advice = f"This version fits {choice.origin}."
+    else:
+        advice = "Name the version that you use."
+
+    install = _INSTALL_STEPS[tool].replace("<advice>", advice)
+    install = install.replace("<version>", format_version(choice.version))
+    return JobSteps(install, _CREDENTIALS_EXAMPLE, to_do=_describe_to_do(TOOLS[tool], choice))
 
 
-def _to_do(tool: Tool, choice: VersionChoice) -> Iterator[str]:
-    yield f"For {tool.name}, give the job `dashboard` the credentials of the backends and providers."
-    version = _dotted(choice.version)
-    if choice.version < tool.floor:
-        yield (
-            f"The job installs {version}, as {choice.origin} asks, but Sluiceway needs {_dotted(tool.floor)} or newer: "
-            "upgrade the repo and the workflow."
+def _describe_to_do(tool: Tool, choice: VersionChoice) -> str:
+    version = format_version(choice.version)
+    sentences = [
+        f"For {tool.name}, give the job `dashboard` the credentials of the backends and providers."
+    ]
+    if choice.version < tool.minimum_version:
+        sentences.append(
+            f"The job installs {version}, as {choice.origin} asks, but Sluiceway needs "
+            f"{format_version(tool.minimum_version)} or newer: upgrade the repo and the workflow."
         )
     if choice.incompatible_paths:
-        more = (
-            f" and {len(choice.incompatible_paths) - _MAX_NAMED} more"
-            if choice.incompatible_paths[_MAX_NAMED:]
-            else ""
+        paths = make_visible(join_names(choice.incompatible_paths, _MAX_NAMES))
+        sentences.append(
+            f"Version {version} does not fit {paths}: "
+            "agree on one, or install a version manager such as tenv."
         )
-        names = make_visible(", ".join(choice.incompatible_paths[:_MAX_NAMED]))
-        yield f"Version {version} does not fit {names}{more}: agree on one, or install a version manager such as tenv."
+    return " ".join(sentences)
 
 
-def _dotted(version: Version) -> str:
-    return ".".join(map(str, version))
-
-
-def lacks(tool: str, runner: str, steps: Sequence[Mapping[str, Any]]) -> str:
-    """Return why a job with ``steps`` ends up without ``tool``; empty where it may have it."""
-    said = str([step.get(key) for step in steps for key in ("uses", "with", "run")])
-    if _MAY_BRING_IT.search(said) or (tool, runner) == ("terraform", _WITH_TERRAFORM):
+def check_job_installs_tool(tool: str, runner: str, steps: Sequence[Mapping[str, Any]]) -> str:
+    """Return a problem if nothing suggests that the job gets ``tool``, or an empty string."""
+    if tool == "terraform" and runner == _RUNNER_WITH_TERRAFORM:
         return ""
-    action = _INSTALL[tool].partition("uses: ")[2].partition("@")[0]
+    steps_text = str([step.get(key) for step in steps for key in ("uses", "with", "run")])
+    if _INSTALL_HINT.search(steps_text):
+        return ""
+
+    pinned_action = _INSTALL_STEPS[tool].partition("uses: ")[2]
+    action = pinned_action.partition("@")[0]
     return (
         f"has no step that installs {TOOLS[tool].name}, so each of its stacks fails: add `{action}`"
     )

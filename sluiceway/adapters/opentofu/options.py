@@ -7,6 +7,42 @@ from pydantic import BeforeValidator, Field
 
 from sluiceway.adapters.options import Maybe, Options, text_of
 
+_CREDENTIAL_KEY = re.compile(
+    r"(?:\w*_)?(?:password|secret|token|credentials"
+    r"|(?:access|secret|private|encryption|customer)_key(?:_pem)?)"
+    r"|client_key|client_certificate|http_auth|headers|auth"
+)
+
+# A password in a URL, or a credential in a query or a connection string.
+_CREDENTIAL_IN_VALUE = re.compile(
+    r"://[^/@:\s]*+:[^/@\s]*+@|(?:password|token|secret|\bsig)\"?\s*+=", re.IGNORECASE
+)
+
+
+def _prepare_backend_settings(settings: Any) -> Any:
+    """Reject credentials before another check can quote one, and convert booleans to strings."""
+    if not isinstance(settings, dict):
+        return settings
+
+    rejected = [key for key, value in settings.items() if _is_credential(str(key), str(value))]
+    if rejected:
+        raise ValueError(
+            f"holds a credential in {', '.join(rejected)}, and a command line is no place for one: "
+            "set the backend's environment variable instead"
+        )
+    return {
+        key: str(value).lower() if isinstance(value, bool) else value
+        for key, value in settings.items()
+    }
+
+
+def _is_credential(key: str, value: str) -> bool:
+    # A malformed key is rejected later, and `kms_encryption_key` only names a key.
+    if not re.fullmatch(r"\w+", key) or key == "kms_encryption_key":
+        return False
+    return bool(_CREDENTIAL_KEY.fullmatch(key) or _CREDENTIAL_IN_VALUE.search(value))
+
+
 _Workspace = Annotated[
     str,
     text_of(
@@ -20,53 +56,21 @@ _VarFile = Annotated[
         "the path of a file, relative to the stack's directory, with forward slashes",
     ),
 ]
+# The tools would read a path that contains `=` as a setting.
 _BackendFile = Annotated[
     str,
     text_of(
         r"(?!/)[^=\\\u0000-\u001f]*[^=/\\\u0000-\u001f]",
-        "the path of a file, relative to the stack's directory, with forward slashes and without `=`",
+        "the path of a file, relative to the stack's directory, "
+        "with forward slashes and without `=`",
     ),
 ]
-"""With ``=`` in it the tools would take the path for a setting."""
-
-_CREDENTIAL_KEY = re.compile(
-    r"(?:\w*_)?(?:password|secret|token|credentials|(?:access|secret|private|encryption|customer)_key(?:_pem)?)"
-    r"|client_key|client_certificate|http_auth|headers|auth"
-)
-"""Settings of the backends that hold a credential. ``kms_encryption_key`` is the name of a key, and is allowed."""
-_CREDENTIAL_IN_VALUE = re.compile(
-    r"://[^/@:\s]*+:[^/@\s]*+@|(?:password|token|secret|\bsig)\"?\s*+=", re.IGNORECASE
-)
-
-
-def _without_credentials(settings: Any) -> Any:
-    """Reject credentials before any other check can quote one, and spell booleans as the tools do."""
-    if not isinstance(settings, dict):
-        return settings
-    rejected = [
-        key
-        for key, value in settings.items()
-        if re.fullmatch(r"\w+", str(key))
-        and key != "kms_encryption_key"
-        and (_CREDENTIAL_KEY.fullmatch(str(key)) or _CREDENTIAL_IN_VALUE.search(str(value)))
-    ]
-    if rejected:
-        raise ValueError(
-            f"holds a credential in {', '.join(rejected)}, and a command line is no place for one: "
-            "set the backend's environment variable instead"
-        )
-    return {
-        key: str(value).lower() if isinstance(value, bool) else value
-        for key, value in settings.items()
-    }
-
-
 _BackendKey = Annotated[
     str, text_of(r"[a-z][a-z0-9_]*", "the name of a backend's setting, such as `bucket`")
 ]
 _BackendValue = Annotated[str, text_of(r"[^\u0000-\u001f]*", "text of one line")]
 _BackendSettings = Annotated[
-    dict[_BackendKey, _BackendValue], BeforeValidator(_without_credentials)
+    dict[_BackendKey, _BackendValue], BeforeValidator(_prepare_backend_settings)
 ]
 
 
@@ -83,15 +87,17 @@ class RootModuleOptions(Options):
     )
     backend_config_files: list[_BackendFile] = Field(
         default_factory=list,
-        description="Files for `-backend-config`, which complete a partial backend. Relative to the stack's directory.",
+        description="Files for `-backend-config`, which complete a partial backend. "
+        "Relative to the stack's directory.",
     )
     backend_config: _BackendSettings = Field(
         default_factory=dict,
-        description="Settings that complete a partial backend, passed as `-backend-config=key=value`. They win over "
-        "`backendConfigFiles`. Credentials are rejected: those belong in the environment.",
+        description="Settings that complete a partial backend, passed as "
+        "`-backend-config=key=value`. They win over `backendConfigFiles`. "
+        "Credentials are rejected: those belong in the environment.",
     )
     local_state: bool = Field(
         default=False,
-        description="The state is a file on this machine, and is meant to be. Without it, a root module that has no "
-        "backend is not deployed where `CI` is set.",
+        description="The state is a file on this machine, and is meant to be. "
+        "Without it, a root module that has no backend is not deployed where `CI` is set.",
     )

@@ -1,4 +1,8 @@
-"""Makes a stack's plans and reads them, each at most once."""
+"""Runs and reads the plans of a stack, each at most once.
+
+The plain plan (``-refresh=false``) compares the code with the state, and reads no object. The
+refreshing plan reads every object first. Only the refreshing plan is ever applied.
+"""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -6,104 +10,167 @@ from dataclasses import dataclass, field, replace
 
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.errors import StepFailed, UnreadableOutput
-from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.json_trees import Tree, as_string, load_object
 from sluiceway.adapters.lazy import lazy
 from sluiceway.adapters.opentofu.code.configuration import Configuration
-from sluiceway.adapters.opentofu.errors import failure
-from sluiceway.adapters.opentofu.init.initialise import ReadyStack, initialised
+from sluiceway.adapters.opentofu.errors import require_success
+from sluiceway.adapters.opentofu.init.initialise import InitialisedStack, initialise
 from sluiceway.adapters.opentofu.init.modules import load_configuration
 from sluiceway.adapters.opentofu.job_log.report import report_diagnostics
-from sluiceway.adapters.opentofu.output.messages import Heard
-from sluiceway.adapters.opentofu.plan.changes import Planned, planned_changes
-from sluiceway.adapters.opentofu.plan.saved_plan import changes_a_provider
-from sluiceway.adapters.opentofu.plan.secrets import Secrets
+from sluiceway.adapters.opentofu.output.messages import Messages
+from sluiceway.adapters.opentofu.plan.changes import PlannedChange, read_changes
+from sluiceway.adapters.opentofu.plan.saved_plan import switches_provider
+from sluiceway.adapters.opentofu.plan.secrets import PlanSecrets
 from sluiceway.adapters.opentofu.plan.unstated import configured_modules
-from sluiceway.adapters.opentofu.tools import json_of
+from sluiceway.adapters.opentofu.tools import extract_json
 from sluiceway.adapters.private_files import create_plan_file, file_sha256
-from sluiceway.processes import Command, Outcome
+
+
+@contextmanager
+def open_planner(workplace: Workplace, *, keep: bool = False) -> Iterator["Planner"]:
+    """Initialise a stack and yield its planner. On exit, delete the plan files that aren't kept."""
+    with initialise(workplace) as stack:
+        planner = Planner(stack, keep=keep)
+        try:
+            yield planner
+        finally:
+            for run in planner.runs:
+                if not run.is_kept:
+                    run.file.unlink(missing_ok=True)
+
+
+class Planner:
+    """The plans of one stack. With ``keep``, a deploy follows, so the state is locked to plan."""
+
+    def __init__(self, stack: InitialisedStack, *, keep: bool) -> None:
+        self.stack = stack
+        self.keep = keep
+        self.runs: list[PlanRun] = []
+        self._plain_plan: PlanRun | None = None
+        self._refreshing_plan: PlanRun | None = None
+
+    def plain_plan(self, *, quiet: bool = False) -> "PlanRun":
+        if self._plain_plan is None:
+            self._plain_plan = self._run("plan", refresh=False, quiet=quiet)
+        return self._plain_plan
+
+    def refreshing_plan(self) -> "PlanRun":
+        if self._refreshing_plan is None:
+            run = self._run("plan-refreshed", refresh=True, lock=self.keep)
+            run.report_warnings()
+            self._refreshing_plan = run
+        return self._refreshing_plan
+
+    def repeat_refreshing_plan(self) -> "PlanRun":
+        """Run a refreshing plan that is only compared with an earlier one."""
+        return self._run("plan-again", refresh=True, quiet=True)
+
+    def code_differs_from_state(self, *, quiet: bool = False) -> bool:
+        run = self.plain_plan(quiet=quiet)
+        # The checks are ordered by cost: the second runs `show`, and the third `state pull`.
+        return (
+            run.messages.outline.has_changes or bool(run.content.changes) or self._switches_provider
+        )
+
+    @lazy
+    def _switches_provider(self) -> bool:
+        commands = self.stack.commands
+        if not commands.code_contains("alias"):
+            return False
+        outcome = self.stack.workplace.runner.run(replace(commands.state_pull(), tried=True))
+        return switches_provider(self.plain_plan().file, extract_json(outcome))
+
+    def _run(
+        self, file_name: str, *, refresh: bool, lock: bool = False, quiet: bool = False
+    ) -> "PlanRun":
+        run = PlanRun(self.stack, file_name, refresh=refresh)
+        self.runs.append(run)
+        run.execute(lock=lock, quiet=quiet)
+        return run
 
 
 @dataclass(frozen=True, slots=True)
 class PlanContent:
-    """The content of a plan. ``tree`` is empty if its messages proved that there is nothing to read."""
+    """What ``show -json`` prints for a plan. ``tree`` is empty if ``show`` was not needed."""
 
     tree: Tree = field(repr=False)
-    secrets: Secrets = field(repr=False)
-    changes: list[Planned]
+    secrets: PlanSecrets = field(repr=False)
+    changes: list[PlannedChange]
 
 
 class PlanRun:
-    """One run of ``plan``, and its file. Methods raise :class:`StepFailed`."""
+    """One run of ``plan``, and the file that it wrote."""
 
-    def __init__(self, ready: ReadyStack, name: str, *, refresh: bool, lock: bool = False) -> None:
-        self.ready, self.refreshed, self._lock = ready, refresh, lock
-        self.file = create_plan_file(ready.place.private, name)
-        self.heard = Heard(ready.log, "60 seconds")
+    def __init__(self, stack: InitialisedStack, file_name: str, *, refresh: bool) -> None:
+        self.stack = stack
+        self.refreshed = refresh
+        self.file = create_plan_file(stack.workplace.private, file_name)
+        self.messages = Messages(stack.log, lock_timeout="60 seconds")
         self.digest = ""
-        self.replayed = False
-        """Whether a recording answered, so that the file is empty."""
+        self.is_replayed = False
+        """Whether the output came from a recording. The file is empty then."""
         self.is_kept = False
 
-    def run(self, *, is_quiet: bool = False) -> None:
-        """Make the plan. A quiet one only answers a question, so the job log gets nothing of its failure."""
-        commands = self.ready.commands
-        command = commands.plan(self.file, self.heard.take, refresh=self.refreshed, lock=self._lock)
-        outcome = self.ready.place.runner.run(command)
-        try:
-            self._check_outcome(command, outcome)
-        except StepFailed:
-            if not is_quiet:
-                report_diagnostics(self.ready, self.heard.diagnostics, shown=False)
-            raise
-        self.digest, self.replayed = file_sha256(self.file), outcome.replayed
+    def execute(self, *, lock: bool, quiet: bool) -> None:
+        """Run ``plan``. With ``quiet``, its errors are not written to the job log."""
+        commands = self.stack.commands
+        messages = self.messages
+        command = commands.plan(self.file, messages.read_line, refresh=self.refreshed, lock=lock)
+        outcome = self.stack.workplace.runner.run(command)
 
-    def _check_outcome(self, command: Command, outcome: Outcome) -> None:
-        if self.heard.version is not None:
-            self.ready.commands.tool.check_version(self.heard.version)
-        # A plan that failed may have written half a file, which `show` would print without a word.
-        if not succeeded(outcome):
-            raise StepFailed(failure(command, outcome, self.heard.diagnostics))
+        try:
+            if messages.tool_version is not None:
+                commands.tool.check_version(messages.tool_version)
+            # A failed plan may leave a partial file, which `show` would print without complaint.
+            require_success(command, outcome, messages.diagnostics)
+        except StepFailed:
+            if not quiet:
+                report_diagnostics(self.stack, messages.diagnostics, plan_is_masked=False)
+            raise
+
+        self.digest = file_sha256(self.file)
+        self.is_replayed = outcome.replayed
+
+    def report_warnings(self) -> None:
+        """Log the plan's warnings. The plan is read first, to mask the secrets they may quote."""
+        if self.content.tree:
+            report_diagnostics(self.stack, self.messages.diagnostics, plan_is_masked=True)
 
     @lazy
-    def reading(self) -> PlanContent:
-        """The content of the plan. Reading it masks its secrets."""
-        if self.heard.outline.is_empty and self.heard.version is not None:
-            return PlanContent({}, Secrets({}), [])
+    def content(self) -> PlanContent:
+        """The content of the plan. Reading it masks the plan's secrets in the job log."""
+        if self.messages.outline.is_empty and self.messages.tool_version is not None:
+            return PlanContent({}, PlanSecrets({}), [])
         try:
             return self._show()
         except StepFailed:
-            report_diagnostics(self.ready, self.heard.diagnostics, shown=False)
+            report_diagnostics(self.stack, self.messages.diagnostics, plan_is_masked=False)
             raise
-
-    def report(self) -> None:
-        """Write the plan's warnings to the job log. They may quote secrets, which only its content tells."""
-        if self.reading.tree:
-            report_diagnostics(self.ready, self.heard.diagnostics, shown=True)
 
     @lazy
     def configuration(self) -> Configuration:
         """The code that the plan was made from."""
-        return load_configuration(
-            self.ready.commands, (scope for scope, _ in configured_modules(self.reading.tree))
-        )
+        scopes = [scope for scope, _ in configured_modules(self.content.tree)]
+        return load_configuration(self.stack.commands, scopes)
 
     def _show(self) -> PlanContent:
-        place, commands = self.ready.place, self.ready.commands
-        command = commands.show(self.file, self.heard.version)
-        outcome = place.runner.run(command)
-        if not succeeded(outcome):
-            raise StepFailed(failure(command, outcome))
-        tree = load_object(json_of(outcome), f"stdout of {commands.tool.program} show")
-        secrets = Secrets(tree)
-        place.conceal(secrets.texts)
-        _check_whole(tree)
-        commands.tool.check_version(tree.get("terraform_version"))
-        return PlanContent(tree, secrets, planned_changes(tree, secrets, place.shows))
+        workplace = self.stack.workplace
+        tool = self.stack.commands.tool
+        command = self.stack.commands.show(self.file, self.messages.tool_version)
+        outcome = workplace.runner.run(command)
+        require_success(command, outcome)
+
+        plan = load_object(extract_json(outcome), f"stdout of {tool.program} show")
+        secrets = PlanSecrets(plan)
+        workplace.conceal(secrets.strings)
+
+        _check_complete(plan)
+        tool.check_version(plan.get("terraform_version"))
+        return PlanContent(plan, secrets, read_changes(plan, secrets, workplace.shows))
 
 
-def _check_whole(plan: Tree) -> None:
-    """Raise :class:`UnreadableOutput` unless this is a whole plan in a format that we know."""
+def _check_complete(plan: Tree) -> None:
+    """Raise ``UnreadableOutput`` unless the plan is complete and in a known format."""
     if not as_string(plan.get("format_version")).startswith("1."):
         raise UnreadableOutput("format_version of the plan", "1.x")
     if plan.get("errored") is not False:
@@ -113,69 +180,3 @@ def _check_whole(plan: Tree) -> None:
     for key in ("deferred_changes", "deferred_action_invocations"):
         if plan.get(key):
             raise UnreadableOutput(f"{key} of the plan", "none: a part of the plan is put off")
-
-
-class Planner:
-    """The two plans of a stack. With ``keep`` the refreshing one may be applied, and takes the state's lock."""
-
-    def __init__(self, ready: ReadyStack, *, keep: bool) -> None:
-        self.ready, self.keep = ready, keep
-        self.runs: list[PlanRun] = []
-        self._plain: PlanRun | None = None
-
-    def plain(self, *, is_quiet: bool = False) -> PlanRun:
-        """Return the plan that compares the code with the state. It is never applied: its values may be stale."""
-        if self._plain is None:
-            self._plain = self._run(PlanRun(self.ready, "plan", refresh=False), is_quiet=is_quiet)
-        return self._plain
-
-    @lazy
-    def refreshing(self) -> PlanRun:
-        """The plan that reads every object first, which is what a deploy does."""
-        run = self._run(
-            PlanRun(self.ready, "plan-refreshed", refresh=True, lock=self.keep), is_quiet=False
-        )
-        run.report()
-        return run
-
-    def refreshing_again(self) -> PlanRun:
-        """Return a refreshing plan to compare with one that was kept."""
-        return self._run(PlanRun(self.ready, "plan-again", refresh=True), is_quiet=True)
-
-    def code_differs(self, *, is_quiet: bool = False) -> bool:
-        """Tell whether the code differs from the state."""
-        plain = self.plain(is_quiet=is_quiet)
-        return (
-            plain.heard.outline.has_changes
-            or bool(plain.reading.changes)
-            or self._changes_a_provider
-        )
-
-    @lazy
-    def _changes_a_provider(self) -> bool:
-        commands = self.ready.commands
-        if not any(
-            "alias" in code for module in commands.modules for code in module.files.values()
-        ):
-            return False
-        command = commands.state()
-        outcome = self.ready.place.runner.run(replace(command, tried=True))
-        return changes_a_provider(self.plain().file, json_of(outcome))
-
-    def _run(self, run: PlanRun, *, is_quiet: bool) -> PlanRun:
-        self.runs.append(run)
-        run.run(is_quiet=is_quiet)
-        return run
-
-
-@contextmanager
-def planning(place: Workplace, *, keep: bool = False) -> Iterator[Planner]:
-    """Give a planner for a stack. Afterwards no plan file is left, except one that was kept."""
-    with initialised(place) as ready:
-        planner = Planner(ready, keep=keep)
-        try:
-            yield planner
-        finally:
-            for run in planner.runs:
-                if not run.is_kept:
-                    run.file.unlink(missing_ok=True)

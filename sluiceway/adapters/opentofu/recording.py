@@ -1,15 +1,15 @@
-"""What differs between two runs of OpenTofu or Terraform. Only the recorder loads this."""
+"""Declares what varies between two runs of OpenTofu or Terraform. Only the recorder loads this."""
 
 from sluiceway.adapters.opentofu.tools import Tool
 from sluiceway.adapters.recording import AnyOrder, Fixed, Numbered, RecordingRules
 
 
-def rules(tool: Tool) -> RecordingRules:
-    """Return the rules by which ``tool`` is recorded."""
+def build_recording_rules(tool: Tool) -> RecordingRules:
     return RecordingRules(
         program=tool.program,
         stand_ins=[
             Fixed("time", r'"@?timestamp":"([^"]+)"'),
+            # The error about a locked state says when and by whom it was locked.
             Fixed("time", r"Created: +(\d{4}-[^\\\n]+)"),
             Fixed("who", r"Who: +([^\\\n]+)"),
             Fixed("serial", r'"serial": ?([1-9]\d*)', text="1"),
@@ -18,6 +18,7 @@ def rules(tool: Tool) -> RecordingRules:
             Numbered("id", r"\b[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}\b"),
             Numbered("deposed", r'(?:"deposed":"|deposed object )([0-9a-f]{8})\b'),
         ],
+        # The tools work on objects concurrently, so these parts of the output have no fixed order.
         order=[
             AnyOrder(stream="stdout", lines=r'"type":"(?:planned_change|resource_drift)"'),
             AnyOrder(stream="stdout", lines=r'"type":"diagnostic"'),

@@ -1,93 +1,106 @@
-"""Makes the preview of one plan: its changes, its notes and its seals."""
+"""Builds what a row shows for one plan: its changes, notes and seals.
 
-from collections.abc import Mapping
+A seal needs a key that the row's readers don't know. Unless the user sets one, the key is the
+state's lineage: a random id that only those who can read the state know.
+"""
+
 from dataclasses import replace
 
 from sluiceway.adapters.base import Preview, Workplace
-from sluiceway.adapters.errors import StepFailed
-from sluiceway.adapters.exits import succeeded
+from sluiceway.adapters.errors import UnreadableOutput
 from sluiceway.adapters.opentofu.code.backends import get_workspace
-from sluiceway.adapters.opentofu.errors import failure
-from sluiceway.adapters.opentofu.plan import notes
-from sluiceway.adapters.opentofu.plan.saved_plan import SavedPlan, lineage_in, lineage_of
+from sluiceway.adapters.opentofu.errors import require_success
+from sluiceway.adapters.opentofu.plan.notes import (
+    describe_failing_checks,
+    describe_plan,
+    has_empty_state,
+)
+from sluiceway.adapters.opentofu.plan.saved_plan import SavedPlan, parse_lineage, read_plan_lineage
 from sluiceway.adapters.opentofu.planner import PlanRun
-from sluiceway.adapters.opentofu.seal.approval import Coverage, Sealer, target_of
-from sluiceway.adapters.opentofu.tools import json_of
+from sluiceway.adapters.opentofu.seal.analysis import PlanAnalysis
+from sluiceway.adapters.opentofu.seal.approval import Coverage, compute_coverage, describe_target
+from sluiceway.adapters.opentofu.tools import extract_json
 from sluiceway.model.changes import Diff
-from sluiceway.model.reasons import unreadable
-from sluiceway.model.results import Failure
 from sluiceway.model.sealing import Seals
 
-_NO_STATE = "the key for that is the state's lineage, and there is no state yet. SLUICEWAY_SEAL_KEY can stand in"
+_NO_SEAL_KEY = (
+    "the key for that is the state's lineage, and there is no state yet. "
+    "SLUICEWAY_SEAL_KEY can stand in"
+)
 
 
-def preview_of(run: PlanRun) -> Preview:
-    """Return the preview of a plan. It holds the plan, whose file stays only if the caller keeps it."""
-    place, reading = run.ready.place, run.reading
-    saved = SavedPlan(run.file, run.digest, run.refreshed)
-    if not reading.changes:
-        row_notes = (*run.ready.notes, *notes.failing_checks(reading.tree))
-        return Preview(Diff(place.stack.id), row_notes, plan=saved, seals=Seals({}))
+def build_preview(run: PlanRun) -> Preview:
+    """Return the preview of a plan. Its plan file is still deleted unless the caller keeps it."""
+    workplace = run.stack.workplace
+    plan = run.content.tree
+    saved_plan = SavedPlan(run.file, run.digest, run.refreshed)
+    notes = list(run.stack.notes)
+    if not run.content.changes:
+        notes += describe_failing_checks(plan)
+        return Preview(Diff(workplace.stack.id), tuple(notes), plan=saved_plan, seals=Seals({}))
 
-    sealer = Sealer(place, reading.tree, run.configuration, reading.changes)
-    changes = tuple(planned.change for planned in sealer.changes)
-    workspace = get_workspace(place.stack, _without_secret(place))
-    about_plan = notes.notes(reading.tree, sealer.changes, workspace, sealer.provisioners)
-    row_notes = (*run.ready.notes, *about_plan, *sealer.outputs.notes())
-    target = target_of(place.stack, workspace, reading.tree, sealer.changes)
-    if key := place.seal_key or _lineage(run):
-        coverage = sealer.coverage()
-        seals = replace(Seals.keyed(key, coverage.by_address(), target), varying=coverage.varying)
-        row_notes += (
-            (f"an approval can't cover {'; '.join(coverage.gaps)}",) if coverage.gaps else ()
-        )
+    analysis = PlanAnalysis(workplace, plan, run.configuration, run.content.changes)
+    workspace = _get_public_workspace_name(workplace)
+    notes += describe_plan(plan, analysis.row_changes, workspace, analysis.provisioners)
+    notes += analysis.outputs.describe()
+
+    target = describe_target(workplace.stack, workspace, plan, analysis.row_changes)
+    if seal_key := workplace.seal_key or _read_lineage(run):
+        coverage = compute_coverage(analysis)
+        seals = Seals.keyed(seal_key, coverage.by_address(), target)
+        seals = replace(seals, varying=coverage.varying)
     else:
-        coverage = Coverage(
-            {planned.change.address: planned.stated for planned in sealer.changes}, {}
-        )
-        seals = Seals(None, _NO_STATE, target)
+        coverage = Coverage(analysis.sealed_values, inputs={})
+        seals = Seals(None, _NO_SEAL_KEY, target)
+    if coverage.gaps:
+        notes.append(f"an approval can't cover {'; '.join(coverage.gaps)}")
+
+    changes = tuple(planned.change for planned in analysis.row_changes)
+    saved_plan = replace(
+        saved_plan,
+        changes=changes,
+        sealed_values=coverage.values,
+        sealed_inputs=coverage.inputs,
+        files_changed=coverage.files_changed,
+    )
     return Preview(
-        Diff(place.stack.id, changes),
-        row_notes,
-        plan=replace(
-            saved,
-            changes=changes,
-            stated=coverage.changes,
-            inputs=coverage.inputs,
-            files_changed=coverage.files_changed,
-        ),
+        Diff(workplace.stack.id, changes),
+        tuple(notes),
+        plan=saved_plan,
         shape=tuple(f"{change.op} {change.address}" for change in changes),
         seals=seals,
     )
 
 
-def _without_secret(place: Workplace) -> Mapping[str, str]:
-    """Return the environment as a note may name it: what an env file sets is never shown."""
-    hidden = place.stack.env_file and place.environment.get("TF_WORKSPACE")
-    return {"TF_WORKSPACE": "$TF_WORKSPACE"} if hidden else place.environment
+def _get_public_workspace_name(workplace: Workplace) -> str:
+    """Return the workspace as a note may show it. A value from an env file is never shown."""
+    environment = workplace.environment
+    if workplace.stack.env_file and environment.get("TF_WORKSPACE"):
+        environment = {"TF_WORKSPACE": "$TF_WORKSPACE"}
+    return get_workspace(workplace.stack, environment)
 
 
-def _lineage(run: PlanRun) -> str:
-    """Return the key of the seals: random, known to whoever can read the state, and to no reader of a row."""
-    place, commands = run.ready.place, run.ready.commands
-    lineage = lineage_in(run.file)
-    # Asked of the code as well, so that a replay, which has no plan file, runs the commands that were recorded.
-    if lineage is None or commands.modules[0].settings("encryption"):
-        command = commands.state()
-        outcome = place.runner.run(command)
-        if not succeeded(outcome):
-            raise StepFailed(failure(command, outcome))
-        lineage = lineage_of(json_of(outcome))
-    elif run.replayed:
-        # A recording holds every value in the clear, so there is nothing to guess.
-        return "" if notes.is_first(run.reading.tree) else "replayed"
+def _read_lineage(run: PlanRun) -> str:
+    """Return the state's lineage, and mask it. It is empty if there is no state yet."""
+    lineage = read_plan_lineage(run.file)
+    # A replay has no plan file that would reveal encryption, but must run the recorded commands.
+    if lineage is None or run.stack.commands.root_module.settings("encryption"):
+        lineage = _pull_lineage(run)
+    elif run.is_replayed:
+        # A recording contains all values in plain text, so a public key gives nothing away.
+        return "" if has_empty_state(run.content.tree) else "replayed"
+
+    run.stack.workplace.conceal([lineage])
+    return lineage
+
+
+def _pull_lineage(run: PlanRun) -> str:
+    command = run.stack.commands.state_pull()
+    outcome = run.stack.workplace.runner.run(command)
+    require_success(command, outcome)
+
+    lineage = parse_lineage(extract_json(outcome))
     if lineage is None:
-        raise StepFailed(
-            Failure(
-                unreadable(
-                    f"stdout of {commands.tool.program} state pull", "a state with a lineage"
-                )
-            )
-        )
-    place.conceal([lineage])
+        program = run.stack.commands.tool.program
+        raise UnreadableOutput(f"stdout of {program} state pull", "a state with a lineage")
     return lineage

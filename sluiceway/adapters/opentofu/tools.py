@@ -1,4 +1,4 @@
-"""The two tools: their programs, their files, and the oldest versions that are served."""
+"""Describes the two tools: their programs, their file suffixes and their minimum versions."""
 
 import json
 from dataclasses import dataclass
@@ -6,51 +6,47 @@ from pathlib import Path
 
 from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.exits import abnormal_end_reason
-from sluiceway.adapters.versions import (
-    VersionRequirement,
-    parse_version,
-)
+from sluiceway.adapters.versions import VersionRequirement, parse_version
 from sluiceway.processes import Command, Outcome
 
-ALWAYS = {"TF_IN_AUTOMATION": "1", "CHECKPOINT_DISABLE": "1"}
-"""Set for every command: no advice to run commands by hand, and no call home."""
+AUTOMATION_ENV = {"TF_IN_AUTOMATION": "1", "CHECKPOINT_DISABLE": "1"}
+"""Set for every command. It turns off hints about what to run next, and the update check."""
 
-LOGGING = ("TF_LOG*", "TF_TEMP_LOG_PATH")
-"""Removed for every command: with these the tools write marked values to stderr, or to a file that stays."""
+LOGGING_VARIABLES = ("TF_LOG*", "TF_TEMP_LOG_PATH")
+"""Unset for every command. They make the tools write secrets to stderr or to a lasting file."""
 
 LOCK_FILE = ".terraform.lock.hcl"
 
 
 @dataclass(frozen=True, slots=True)
 class Tool:
-    """One of the two. ``suffixes`` are those of the files that it reads as code."""
+    """OpenTofu or Terraform."""
 
     name: str
     program: str
-    floor: tuple[int, int, int]
+    minimum_version: tuple[int, int, int]
     suffixes: tuple[str, ...]
+    """The suffixes of the files that the tool reads as code."""
 
     def version_command(self, root: Path) -> Command:
-        """Return the command that prints the version."""
-        return Command(
-            (self.program, "version", "-json"), root, ALWAYS, without=(*LOGGING, "TF_CLI_ARGS*")
-        )
+        argv = (self.program, "version", "-json")
+        return Command(argv, root, AUTOMATION_ENV, without=(*LOGGING_VARIABLES, "TF_CLI_ARGS*"))
 
     def check_version_output(self, outcome: Outcome) -> None:
-        """Raise `StepFailed` unless `version_command` printed a supported version."""
+        """Raise ``StepFailed`` unless ``version_command`` printed a supported version."""
         if reason := abnormal_end_reason(outcome, f"{self.program} version", self.program):
             raise StepFailed(reason)
         try:
-            version = json.loads(json_of(outcome))["terraform_version"]
+            version = json.loads(extract_json(outcome))["terraform_version"]
         except (ValueError, LookupError, TypeError, RecursionError):
             version = None
         self.check_version(version)
 
     def check_version(self, terraform_version: object) -> None:
-        """Check the value of `terraform_version`, the key that both tools use in their JSON."""
+        """Check the value of ``terraform_version``, the key that both tools use in their JSON."""
         requirement = VersionRequirement(
             tool=self.name,
-            minimum=self.floor,
+            minimum=self.minimum_version,
             allows_prerelease=True,
             expected_output="terraform_version",
             check_hint=f"Check that the {self.program} on PATH is {self.name}",
@@ -64,10 +60,10 @@ TOOLS = {
     "opentofu": Tool("OpenTofu", "tofu", (1, 11, 0), (".tf", ".tf.json", ".tofu", ".tofu.json")),
     "terraform": Tool("Terraform", "terraform", (1, 14, 0), (".tf", ".tf.json")),
 }
-"""By the value of ``stacks[].tool``."""
+"""The tools by their value of ``stacks[].tool``."""
 
 
-def json_of(outcome: Outcome) -> bytes:
-    """Return the JSON on stdout. OpenTofu 1.12 prints warnings about its CLI configuration there first."""
-    before, brace, rest = (b"\n" + outcome.stdout).partition(b"\n{")
-    return brace + rest if b"Warning: " in before else outcome.stdout
+def extract_json(outcome: Outcome) -> bytes:
+    """Return stdout without the warnings about its CLI settings that OpenTofu 1.12 prints first."""
+    preamble, brace, rest = (b"\n" + outcome.stdout).partition(b"\n{")
+    return brace + rest if b"Warning: " in preamble else outcome.stdout

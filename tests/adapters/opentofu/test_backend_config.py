@@ -8,7 +8,7 @@ from sluiceway.adapters.opentofu.code.backends import describe_state_location, e
 from sluiceway.adapters.opentofu.code.modules import Module
 from sluiceway.adapters.opentofu.commands import Commands
 from sluiceway.adapters.opentofu.options import RootModuleOptions
-from sluiceway.adapters.opentofu.seal.approval import target_of
+from sluiceway.adapters.opentofu.seal.approval import describe_target
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
 from sluiceway.model.stacks import Stack
@@ -27,13 +27,13 @@ def test_settings_follow_the_files_on_the_command_line(tmp_path):
     assert flags == ["-backend-config=prod.hcl", "-backend-config=bucket=b", "-backend-config=key=a=b c"]
 
 
-def test_another_setting_is_another_state_init_and_approval(tmp_path):
+def test_backend_setting_changes_the_state_init_and_approval(tmp_path):
     def identity(**settings):
         place = workplace(tmp_path, backendConfig=settings, backendConfigFiles=["prod.hcl"])
         return (
             describe_state_location(place, Module(place.directory, [".tf"])),
-            Commands(place).home,
-            target_of(place.stack, "default", {}, []),
+            Commands(place).init_directory,
+            describe_target(place.stack, "default", {}, []),
         )
 
     first = identity(key="a", bucket="b")

@@ -26,7 +26,7 @@ POLICY = '{"a": 1, "b": 2}'
         ("input", POLICY, '{"b":2,"a":"*"}', '{"a":3}', True),
     ],
 )
-def test_drift_is_what_the_plan_writes_over(tofu, argument, stored, live, planned, is_drift):  # noqa: F811, PLR0913, PLR0917
+def test_drift_is_what_the_plan_overwrites(tofu, argument, stored, live, planned, is_drift):  # noqa: F811, PLR0913, PLR0917
     (tofu.world.root / "net/main.tf").write_text('resource "terraform_data" "a" { input = local.value }')
     plan = json.loads(PRINTED["show"])
     (entry,) = plan["resource_changes"]

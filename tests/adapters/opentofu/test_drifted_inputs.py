@@ -14,7 +14,7 @@ resource "terraform_data" "a" { triggers_replace = shelf_item.pool.size }
 """
 
 
-def test_the_other_object_is_drift_so_the_replace_needs_the_flag(tofu, monkeypatch):  # noqa: F811
+def test_replace_caused_by_a_drifted_input_needs_repair_drift(tofu, monkeypatch):  # noqa: F811
     (tofu.world.root / "net/main.tf").write_text(CODE)
     plan = json.loads(PRINTED["show"])
     plan["resource_changes"][0]["change"]["actions"] = ["delete", "create"]

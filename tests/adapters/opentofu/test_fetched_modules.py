@@ -26,6 +26,6 @@ def test_workspaces_share_fetched_modules_unless_the_code_computes_a_source(tofu
 
     for stack in stacks:
         with job.host.open_private_directory() as private, job.open_workplace(stack, 1, private) as place:
-            directories.add(Commands(place).fetched_modules.as_posix())
+            directories.add(Commands(place).fetched_modules_path.as_posix())
 
     assert (directories == {".terraform/modules"}) if is_shared else len(directories) == 2

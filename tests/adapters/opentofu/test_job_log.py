@@ -9,11 +9,11 @@ import pytest
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.json_trees import load_object
 from sluiceway.adapters.opentofu.commands import Commands
-from sluiceway.adapters.opentofu.init.initialise import ReadyStack
+from sluiceway.adapters.opentofu.init.initialise import InitialisedStack
 from sluiceway.adapters.opentofu.job_log.report import report_diagnostics
-from sluiceway.adapters.opentofu.job_log.writer import Log
+from sluiceway.adapters.opentofu.job_log.writer import LogWriter
 from sluiceway.adapters.opentofu.output.diagnostics import Diagnostic
-from sluiceway.adapters.opentofu.plan.secrets import Secrets, state_secrets
+from sluiceway.adapters.opentofu.plan.secrets import PlanSecrets, find_state_secrets
 from sluiceway.job_log.gaps import apply_gaps
 from sluiceway.job_log.masking import Masker, MaybeSecret
 from sluiceway.model.stacks import Stack
@@ -70,8 +70,8 @@ class Tool:
         lines = []
         place = Workplace(Stack("app", ".", "opentofu"), self.root, self, self.root, built=self.root / "built")
         fields = {"severity": "error", "summary": "Bad input", "detail": "got QUOTED", "file": file} | fields
-        ready = ReadyStack(place, Commands(place), Log(lines.append, ()))
-        report_diagnostics(ready, [Diagnostic(line=str(line), **fields)], shown=shown)
+        ready = InitialisedStack(place, Commands(place), LogWriter(lines.append, ()))
+        report_diagnostics(ready, [Diagnostic(line=str(line), **fields)], plan_is_masked=shown)
         return "\n".join(lines)
 
 
@@ -107,7 +107,7 @@ def tool(tmp_path):
         ("each.value", False),
     ],
 )
-def test_an_error_is_whole_only_if_its_expression_leads_to_no_secret(tool, expression, is_whole):
+def test_error_is_redacted_if_its_expression_leads_to_a_secret(tool, expression, is_whole):
     code = f'resource "db" "a" {{\nfor_each = {{ a = var.secret }}\nsize = [\n{expression}\n]\n}}'
     assert ("QUOTED" in tool.logged(code, line=4)) == is_whole
 
@@ -135,13 +135,13 @@ def test_an_invalid_literal_beside_a_secret_is_readable(tool):
     assert "QUOTED" in tool.logged(code, line=3, address="db.a")
 
 
-def test_a_withheld_error_names_its_argument(tool):
+def test_redacted_error_names_its_argument(tool):
     code = 'resource "db" "a" {\nsize = var.secret\n}'
     logged = tool.logged(code, line=2, address="db.a", summary='"size" is not valid: QUOTED', detail="")
     assert logged.startswith('Error: "size" is not valid: *** (db.a, case.tf:2)\n  in the argument "size" (the rest')
 
 
-def test_an_error_without_a_place_may_be_that_of_an_ephemeral_resource(tool):
+def test_error_without_a_location_may_quote_an_ephemeral_resource(tool):
     code = 'ephemeral "token" "a" { scope = var.secret }'
     assert "QUOTED" not in tool.logged(code, file="")
     assert "QUOTED" in tool.logged(code, file="", summary="Error acquiring the state lock")
@@ -158,7 +158,7 @@ def test_an_error_without_a_place_may_be_that_of_an_ephemeral_resource(tool):
         ("ephemeral.token.login.value", False, False),
     ],
 )
-def test_a_refused_call_is_whole_if_its_secrets_are_masked_and_is_named_anyway(tool, password, in_plan, in_apply):
+def test_access_error_is_complete_only_if_its_secrets_are_masked(tool, password, in_plan, in_apply):
     for shown, is_whole in ((False, in_plan), (True, in_apply)):
         logged = tool.logged(
             f'resource "db" "a" {{ password = {password} }}', address="db.a", summary=DENIED, shown=shown
@@ -181,19 +181,19 @@ def test_a_warning_and_a_typo_cost_no_command(tool):
 
 
 @pytest.mark.parametrize(("value", "is_whole"), [("secret", False), (MaybeSecret("plain"), True)])
-def test_init_prints_no_function_error_whole_if_a_variable_is_sensitive(value, is_whole):
-    log = Log(print, [value])
+def test_function_errors_of_init_are_cut_if_a_variable_is_sensitive(value, is_whole):
+    log = LogWriter(print, [value])
     lines = ["Error: Error in function call", 'Call to function "cidrhost" failed: QUOTED', "QUOTED", "Error: Other"]
-    kept = [apply_gaps(line, gaps) for line in lines if (gaps := log.sieve(line)) is not None]
+    kept = [apply_gaps(line, gaps) for line in lines if (gaps := log.filter_stderr(line)) is not None]
     assert (any("QUOTED" in line for line in kept), "cidrhost" in kept[1], kept[-1]) == (is_whole, True, lines[-1])
 
 
 def test_an_address_keeps_the_value_of_a_plain_variable_but_not_a_secret():
     masker, lines = Masker(), []
     masker.add([MaybeSecret("prod"), "hunter2"])
-    log = Log(lambda line: lines.append(masker.mask(line)), (), masker.exempt)
-    log.progress('a.prod_db["hunter2"]', "created")
-    log.tell([Diagnostic("error", "Not prod", address='rule.a["prod"]', file="prod.tf", line="1")])
+    log = LogWriter(lambda line: lines.append(masker.mask(line)), (), masker.exempt)
+    log.write_progress('a.prod_db["hunter2"]', "created")
+    log.write_diagnostics([Diagnostic("error", "Not prod", address='rule.a["prod"]', file="prod.tf", line="1")])
     assert lines == ['a.prod_db["***"]: created', 'Error: Not *** (rule.a["prod"], prod.tf:1)']
 
 
@@ -202,7 +202,7 @@ def test_the_secrets_of_a_state_are_its_marked_attributes_and_outputs():
     instance = {"attributes": {"input": {"value": ["open", "marked-1"], "type": []}}, "sensitive_attributes": [path]}
     outputs = {"a": {"value": {"key-2": "value-2"}, "sensitive": True}, "b": {"value": "open"}}
     state = load_object(json.dumps({"resources": [{"instances": [instance]}], "outputs": outputs}), "state")
-    assert state_secrets(state) == {"marked-1", "key-2", "value-2"}
+    assert find_state_secrets(state) == {"marked-1", "key-2", "value-2"}
 
 
 @pytest.mark.parametrize(
@@ -216,6 +216,9 @@ def test_the_secrets_of_a_state_are_its_marked_attributes_and_outputs():
 )
 def test_a_marked_short_word_hides_only_its_copies(values, hides_longer):
     change = {"after": values, "after_sensitive": {"value": True}}
-    secrets, word = Secrets({"resource_changes": [{"change": change}]}), values["value"]
-    assert (secrets.of({}).in_value(word), secrets.of(change).in_value(f"{word}-db")) == (True, True)
-    assert secrets.of({}).in_value(f"{word}-db") == hides_longer
+    secrets, word = PlanSecrets({"resource_changes": [{"change": change}]}), values["value"]
+    assert (secrets.for_object({}).is_secret_value(word), secrets.for_object(change).is_secret_value(f"{word}-db")) == (
+        True,
+        True,
+    )
+    assert secrets.for_object({}).is_secret_value(f"{word}-db") == hides_longer

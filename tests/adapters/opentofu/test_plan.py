@@ -6,16 +6,16 @@ import pytest
 
 from sluiceway.adapters.errors import UnknownStep, UnreadableOutput
 from sluiceway.adapters.json_trees import load_object
-from sluiceway.adapters.opentofu.plan.changes import planned_changes
-from sluiceway.adapters.opentofu.plan.secrets import Secrets
+from sluiceway.adapters.opentofu.plan.changes import read_changes
+from sluiceway.adapters.opentofu.plan.secrets import PlanSecrets
 
 
 def planned(before, after, actions=("update",), **more):
     change = {"actions": actions, "before": before, "after": after, **more}
     entry = {"address": "x_item.a", "type": "x_item", "mode": "managed", "change": change}
     plan = load_object(json.dumps({"resource_changes": [entry]}).encode(), "here")
-    (found,) = planned_changes(plan, Secrets(plan), lambda _path: True)
-    return found
+    (result,) = read_changes(plan, PlanSecrets(plan), lambda _path: True)
+    return result
 
 
 @pytest.mark.parametrize(
@@ -39,10 +39,10 @@ def test_changed_paths(before, after, more, keys):
 @pytest.mark.parametrize(("key", "value"), [("CANARY-KEY", "CANARY-VALUE"), ("k", "v")])
 def test_a_copy_of_a_marked_map_shows_neither_key_nor_value(key, value):
     after = {"tags": {key: value}, "copy": {key: value}, "text": value, "open": "yes"}
-    found = planned({"tags": {}, "copy": {}}, after, after_sensitive={"tags": True}, replace_paths=[["copy", key]])
-    assert found.change.changed_keys == ("copy", "open", "tags", "text")
-    assert [it.path for it in found.change.values] == ["open"]
-    assert "CANARY" not in repr(found.change)
+    result = planned({"tags": {}, "copy": {}}, after, after_sensitive={"tags": True}, replace_paths=[["copy", key]])
+    assert result.change.changed_keys == ("copy", "open", "tags", "text")
+    assert [shown.path for shown in result.change.values] == ["open"]
+    assert "CANARY" not in repr(result.change)
 
 
 @pytest.mark.parametrize(
@@ -56,18 +56,20 @@ def test_a_copy_of_a_marked_map_shows_neither_key_nor_value(key, value):
     ],
 )
 def test_what_forces_a_replace(path, keys):
-    before, after = ({"l": [it], "same": 1, "m": {"k": it}} for it in (1, 2))
-    found = planned(before, after, ("create", "delete"), replace_paths=[path], after_sensitive={"m": True})
-    assert (found.change.op, found.change.replace_keys) == ("replace", keys)
+    before, after = ({"l": [value], "same": 1, "m": {"k": value}} for value in (1, 2))
+    result = planned(before, after, ("create", "delete"), replace_paths=[path], after_sensitive={"m": True})
+    assert (result.change.op, result.change.replace_keys) == ("replace", keys)
 
 
-def test_an_approval_covers_what_the_code_states_and_which_object_goes():
+def test_approval_covers_new_values_and_the_id_of_a_deleted_object():
     def stated(size, computed):
-        return planned({"size": 0, "seen": computed}, {"size": size, "seen": computed}).stated
+        return planned({"size": 0, "seen": computed}, {"size": size, "seen": computed}).sealed_values
 
     assert stated(1, "early") == stated(1, "late")
     assert len({stated(size, "") for size in (1, "1", True, 2**53, 2**53 + 1)}) == 5
-    assert planned({"id": "old"}, None, ["delete"]).stated != planned({"id": "new"}, None, ["delete"]).stated
+    assert (
+        planned({"id": "old"}, None, ["delete"]).sealed_values != planned({"id": "new"}, None, ["delete"]).sealed_values
+    )
 
 
 @pytest.mark.parametrize("steps", [["suspend"], ["update", "delete"], ["read"], []])

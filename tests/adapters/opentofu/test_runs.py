@@ -86,15 +86,15 @@ def test_a_deploy_applies_the_private_plan_in_its_workspace_and_leaves_no_file(t
     assert tofu.does == ["version", "init", "plan", "show", "apply"]
     assert "-refresh=false" not in tofu.asked[-3].argv
     seen = [command_environment(tofu.environment, command) for command in tofu.asked[1:]]
-    assert [it.get("TF_WORKSPACE") for it in seen] == ["prod"] * 4
-    assert ["TF_CLI_ARGS" in it for it in seen] == [False, True, False, True]
-    assert not [name for it in seen for name in it if name.startswith("TF_LOG")]
+    assert [env.get("TF_WORKSPACE") for env in seen] == ["prod"] * 4
+    assert ["TF_CLI_ARGS" in env for env in seen] == [False, True, False, True]
+    assert not [name for env in seen for name in env if name.startswith("TF_LOG")]
     assert all("-var-file=prod.tfvars" in command.argv for command in tofu.asked[1:])
     assert f"-out={tofu.asked[-1].argv[-1]}" in tofu.asked[2].argv
     assert (tofu.modes, Path(tofu.asked[-1].argv[-1]).exists()) == ([0o600], False)
 
 
-def test_the_hash_takes_the_value_and_the_lineage(tofu):
+def test_hash_depends_on_the_value_and_the_lineage(tofu):
     first = tofu.preview().hash
     assert tofu.preview().hash == first
     assert "the-lineage" in tofu.world.concealed
@@ -121,7 +121,7 @@ def test_a_plan_file_that_changed_is_not_applied(tofu):
 
 
 @pytest.mark.parametrize(("options", "outcome"), [({}, "refused"), ({"localState": True}, "deployed")])
-def test_in_ci_a_stack_without_a_backend_has_to_say_so(tofu, options, outcome):
+def test_deploy_in_ci_needs_a_backend_or_local_state(tofu, options, outcome):
     tofu.environment = {"CI": "true"}
     assert tofu.deploy(stack=replace(NET, options=options)).outcome == outcome
     assert ("apply" in tofu.does) == (outcome == "deployed")
@@ -188,7 +188,7 @@ NO_CHANGE = '{"type":"change_summary","changes":{"add":0,"change":0,"remove":0,"
         ([NO_CHANGE.replace('"add":0', '"later":1')], True),
     ],
 )
-def test_show_is_left_out_only_if_the_messages_prove_that_there_is_nothing(tofu, messages, is_shown):
+def test_show_is_skipped_only_if_the_messages_prove_an_empty_plan(tofu, messages, is_shown):
     tofu.printed["plan"] = "\n".join([PRINTED["plan"].splitlines()[0], *messages])
     assert (tofu.preview().state, "show" in tofu.does) == (("pending", True) if is_shown else ("in-sync", False))
 

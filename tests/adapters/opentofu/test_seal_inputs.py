@@ -77,7 +77,7 @@ def test_the_variable_that_chooses_a_provider_in_json_counts(tofu):
     assert hash_with("eu") != hash_with("us")
 
 
-def test_of_an_object_that_is_read_whole_the_attributes_count_that_the_code_names(tofu):
+def test_reading_a_whole_object_covers_the_attributes_named_in_the_code(tofu):
     def hash_with(**values):
         plan = json.loads(PRINTED["show"])
         instance = {"address": "shelf_item.all[0]", "mode": "managed", "index": 0, "values": values}
@@ -117,7 +117,7 @@ def test_moved_names_a_providers_secret_in_a_var_file(tofu):
 
 
 @pytest.mark.parametrize("has_git", [True, False])
-def test_a_path_of_which_nothing_is_known_takes_in_no_stray_file_with_git(tofu, monkeypatch, has_git):
+def test_unknown_path_covers_only_tracked_files(tofu, monkeypatch, has_git):
     def hash_with(files):
         write(tofu, files)
         return tofu.preview().hash

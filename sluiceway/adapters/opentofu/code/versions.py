@@ -177,7 +177,7 @@ def _read_code_constraints(tool: str, directory: Path) -> list[_Constraint]:
     # Terraform. So ignore it too if no supported OpenTofu could satisfy it.
     suggested = [constraint.suggested_version for constraint in required]
     supported: list[Version] = list(_TESTED_VERSIONS[tool])
-    supported += [version for version in suggested if version >= TOOLS[tool].floor]
+    supported += [version for version in suggested if version >= TOOLS[tool].minimum_version]
     if not any(_satisfies(version, required) for version in supported[:_MAX_CANDIDATES]):
         required = _read_required_version(Module(directory, TOFU_SUFFIXES))
 

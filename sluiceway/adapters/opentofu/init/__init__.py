@@ -1,1 +1,1 @@
-"""What ``init`` installs and writes: providers, modules and the lock file."""
+"""Runs ``tofu init``, and manages what it installs: providers, modules and the lock file."""

@@ -1,4 +1,9 @@
-"""Makes a stack ready for its tool: checks what must not be, masks what is known, and runs ``init`` once."""
+"""Prepares a stack for ``plan`` or ``apply``: masks its variables, checks it, and runs ``init``.
+
+``init`` runs once per job for each root module, workspace and set of options. It uses a private
+data directory, because ``.terraform`` would keep the backend's credentials and can serve only one
+backend at a time.
+"""
 
 import json
 import os
@@ -6,168 +11,213 @@ import threading
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, replace
+from pathlib import Path
 
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.errors import StepFailed
-from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.opentofu.code.backends import get_workspace, resolve_backend
 from sluiceway.adapters.opentofu.code.modules import read_text
 from sluiceway.adapters.opentofu.code.shared_states import check_shared_state
 from sluiceway.adapters.opentofu.code.variables import collect_known_values, find_encrypted_settings
-from sluiceway.adapters.opentofu.commands import NO_SUCH_WORKSPACE, Commands
-from sluiceway.adapters.opentofu.errors import failure
-from sluiceway.adapters.opentofu.init.lock_file import LockFile, selections_in
-from sluiceway.adapters.opentofu.init.modules import (
-    keep_fetched_modules,
-    reuse_fetched_modules,
-)
+from sluiceway.adapters.opentofu.commands import MISSING_WORKSPACE_ERROR, Commands
+from sluiceway.adapters.opentofu.errors import require_success
+from sluiceway.adapters.opentofu.init.lock_file import LockFile, read_locked_providers
+from sluiceway.adapters.opentofu.init.modules import keep_fetched_modules, reuse_fetched_modules
 from sluiceway.adapters.opentofu.init.providers import SharedProviders
-from sluiceway.adapters.opentofu.job_log.writer import Log
+from sluiceway.adapters.opentofu.job_log.writer import LogWriter
 from sluiceway.adapters.opentofu.tools import LOCK_FILE
-from sluiceway.model.results import Failure
 from sluiceway.processes import Outcome
 
-_ONE_INIT = threading.Lock()
-"""Each ``init`` links the providers that the earlier ones installed, and two at a time break a plugin cache."""
+# Only one `init` runs at a time. Each one links the providers that earlier ones installed, and
+# concurrent ones corrupt a plugin cache.
+_INIT_LOCK = threading.Lock()
 
-_WROTE_LOCK_FILE = (
+# What the tools print.
+_LOCK_FILE_WRITTEN = (
     b"has created a lock file",
     b"has made some changes to the provider dependency selections",
 )
-_LINK_IN_THE_WAY = "because it is a symlink"
-_WORKSPACES = "terraform.tfstate.d"
-_NOT_FIXED = f"provider versions are not fixed: commit the lock file, {LOCK_FILE}"
-_NOT_ALL_FIXED = (
-    "provider versions are not fixed: the lock file lacks some. Run `{} init`, and commit {}"
+_SYMLINK_ERROR = "because it is a symlink"
+
+# The default paths of the local backend.
+_STATE_FILE = "terraform.tfstate"
+_WORKSPACE_DIRECTORY = "terraform.tfstate.d"
+
+_NO_LOCK_FILE = f"provider versions are not fixed: commit the lock file, {LOCK_FILE}"
+_INCOMPLETE_LOCK_FILE = (
+    "provider versions are not fixed: the lock file lacks some. "
+    "Run `{program} init`, and commit {lock_file}"
 )
 _NO_BACKEND = (
-    "there is no backend, so the state is a file on this machine: in a fresh checkout everything is created again. "
-    "Add a backend, or set localState: true"
+    "there is no backend, so the state is a file on this machine: "
+    "in a fresh checkout everything is created again. Add a backend, or set localState: true"
+)
+_WORKSPACE_FROM_ENVIRONMENT = (
+    "the workspace comes from TF_WORKSPACE in the environment, not from the stack's options"
 )
 
 
 @dataclass(frozen=True, slots=True)
-class ReadyStack:
-    """A stack whose tool can be asked. ``notes`` are for its row."""
+class InitialisedStack:
+    """A stack that is ready for ``plan`` and ``apply``. ``notes`` are shown on its row."""
 
-    place: Workplace
+    workplace: Workplace
     commands: Commands
-    log: Log
+    log: LogWriter
     notes: tuple[str, ...] = ()
 
     @property
-    def loses_state(self) -> bool:
-        """Whether the state lies in the checkout, and nobody said that it is meant to."""
-        return self.commands.modules[0].backend is None and not self.place.stack.options.get(
-            "localState"
-        )
+    def has_unintended_local_state(self) -> bool:
+        """Whether the stack has no backend, and doesn't set ``localState`` to confirm that."""
+        has_backend = self.commands.root_module.backend is not None
+        return not has_backend and not self.workplace.stack.options.get("localState")
 
 
 @contextmanager
-def initialised(place: Workplace) -> Iterator[ReadyStack]:
-    """Give the stack ready to be planned or applied. Raises :class:`StepFailed` if it can't be."""
-    commands = Commands(place, lambda: log.sieve)
-    secret, plain = collect_known_values(place.stack, commands.modules, place.environment)
-    place.conceal(secret)
-    log = Log(place.relay, plain | secret, place.spare)
-    encrypted = next(find_encrypted_settings(place.stack, place.root, place.environment), None)
-    if reason := encrypted or commands.forbidden_flags() or check_shared_state(place):
-        raise StepFailed(Failure(reason))
-    ready, lock_file = (
-        ReadyStack(place, commands, log),
-        LockFile(place.directory, commands.home.parent),
+def initialise(workplace: Workplace) -> Iterator[InitialisedStack]:
+    """Yield the initialised stack. On exit, restore its lock file if ``init`` edited it."""
+    # The log needs the modules that `Commands` reads, so the filter is looked up later.
+    commands = Commands(workplace, sieve=lambda: log.filter_stderr)
+    secret_values, plain_values = collect_known_values(
+        workplace.stack, commands.modules, workplace.environment
     )
-    with lock_file.in_use():
-        notes = _init_once(commands, lock_file)
-        if ready.loses_state:
-            notes += (_NO_BACKEND,)
-        workspace = get_workspace(place.stack, place.environment)
-        if "workspace" not in place.stack.options and workspace != "default":
-            notes += (
-                "the workspace comes from TF_WORKSPACE in the environment, not from the stack's options",
-            )
-        yield replace(ready, notes=notes)
+    workplace.conceal(secret_values)
+    log = LogWriter(workplace.relay, plain_values | secret_values, workplace.spare)
+
+    _check_stack(workplace, commands)
+
+    stack = InitialisedStack(workplace, commands, log)
+    lock_file = LockFile(workplace.directory, commands.module_job_directory)
+    with lock_file.use():
+        _init_once(commands, lock_file)
+        yield replace(stack, notes=tuple(_collect_notes(stack)))
 
 
-def _init_once(commands: Commands, lock_file: LockFile) -> tuple[str, ...]:
-    """Run ``init`` unless this job has, and return its notes. Files in the job's directory keep account."""
-    done, note = commands.home / "initialised", commands.home.parent / "note"
-    if not done.exists():
-        with _ONE_INIT:
-            if not done.exists():
-                commands.home.mkdir(parents=True, exist_ok=True)
-                with lock_file.watching_init():
-                    if unfixed := _init(commands):
-                        note.write_text(unfixed, "utf-8")
-                done.touch()
-    return (read_text(note),) if note.exists() else ()
+def _check_stack(workplace: Workplace, commands: Commands) -> None:
+    encrypted = find_encrypted_settings(workplace.stack, workplace.root, workplace.environment)
+    if reason := next(encrypted, None):
+        raise StepFailed(reason)
+    commands.check_cli_args()
+    if reason := check_shared_state(workplace):
+        raise StepFailed(reason)
 
 
-def _init(commands: Commands) -> str:
-    """Run ``init``, and return a note if it had to choose the version of a provider."""
-    place, providers = commands.place, SharedProviders(commands)
-    had_lock_file, fixed = (place.directory / LOCK_FILE).exists(), _versions(commands)
-    _keep_local_workspaces(place, commands)
+def _collect_notes(stack: InitialisedStack) -> Iterator[str]:
+    note_file = _get_note_file(stack.commands)
+    if note_file.exists():
+        yield read_text(note_file)
+    if stack.has_unintended_local_state:
+        yield _NO_BACKEND
+
+    workplace = stack.workplace
+    workspace = get_workspace(workplace.stack, workplace.environment)
+    if "workspace" not in workplace.stack.options and workspace != "default":
+        yield _WORKSPACE_FROM_ENVIRONMENT
+
+
+def _get_note_file(commands: Commands) -> Path:
+    """Return the file for a note about the lock file, which concerns all stacks of the module."""
+    return commands.module_job_directory / "note"
+
+
+def _init_once(commands: Commands, lock_file: LockFile) -> None:
+    marker = commands.init_directory / "initialised"
+    if marker.exists():
+        return
+    with _INIT_LOCK:
+        # Another thread may have run it while this one waited.
+        if marker.exists():
+            return
+        commands.init_directory.mkdir(parents=True, exist_ok=True)
+        with lock_file.track_edits():
+            _init(commands)
+        marker.touch()
+
+
+def _init(commands: Commands) -> None:
+    """Run ``init``, and save a note if the lock file didn't pin every provider."""
+    providers = SharedProviders(commands)
+    had_lock_file = (commands.workplace.directory / LOCK_FILE).exists()
+    pinned_before = _read_pinned_versions(commands)
+
+    _preconfigure_local_backend(commands)
     reuse_fetched_modules(commands)
-    has_linked = providers.link_known(from_checkout=True)
-    outcomes = _run_init(commands, providers)
-    if has_linked and _LINK_IN_THE_WAY in " ".join(outcomes[-1].stderr.split()):
-        place.relay(
-            "a provider in .terraform does not match the lock file: installing a copy for this run"
-        )
-        providers.link_known(from_checkout=False)
-        outcomes = _run_init(commands, providers)
-    if not succeeded(outcomes[-1]):
-        raise StepFailed(failure(commands.init(), outcomes[-1]))
+    outcomes = _run_with_linked_providers(commands, providers)
+    require_success(commands.init(), outcomes[-1])
     providers.share_installed()
     keep_fetched_modules(commands)
-    if outcomes[-1].replayed:  # no file was written
-        printed = b" ".join(word for outcome in outcomes for word in outcome.stdout.split())
-        has_chosen = any(words in printed for words in _WROTE_LOCK_FILE)
+
+    if outcomes[-1].replayed:
+        # A replay writes no lock file, so only the output shows what `init` did.
+        output = b" ".join(word for outcome in outcomes for word in outcome.stdout.split())
+        chose_versions = any(phrase in output for phrase in _LOCK_FILE_WRITTEN)
     else:
-        has_chosen = not _versions(commands) <= fixed
-    if not has_chosen:
-        return ""
-    return _NOT_ALL_FIXED.format(commands.tool.program, LOCK_FILE) if had_lock_file else _NOT_FIXED
+        chose_versions = not _read_pinned_versions(commands).issubset(pinned_before)
+
+    if chose_versions:
+        note = _NO_LOCK_FILE
+        if had_lock_file:
+            note = _INCOMPLETE_LOCK_FILE.format(program=commands.tool.program, lock_file=LOCK_FILE)
+        _get_note_file(commands).write_text(note, "utf-8")
 
 
-def _run_init(commands: Commands, providers: SharedProviders) -> list[Outcome]:
-    """Run ``init`` in the stack's workspace, whose state may need providers; without it if it does not exist yet."""
-    runner, cache = commands.place.runner, providers.plugin_cache()
-    outcome = runner.run(commands.init(plugin_cache=cache))
-    if outcome.ended != "exited" or NO_SUCH_WORKSPACE not in outcome.stderr:
-        return [outcome]
-    return [outcome, runner.run(commands.init(in_workspace=False, plugin_cache=cache))]
+def _run_with_linked_providers(commands: Commands, providers: SharedProviders) -> list[Outcome]:
+    """Run ``init`` with links to existing providers. Retry if it rejects one of the checkout's."""
+    providers.link_from_job()
+    linked_from_checkout = providers.link_from_checkout()
+    outcomes = _run_in_workspace(commands, providers)
 
-
-def _versions(commands: Commands) -> set[tuple[str, str]]:
-    return {
-        (address, selection.version)
-        for address, selection in selections_in(commands.place.directory).items()
-    }
-
-
-def _keep_local_workspaces(place: Workplace, commands: Commands) -> None:
-    """Tell a new data directory that its local backend is not new, as an earlier ``init`` would have left it.
-
-    Else ``init`` takes the backend's own workspaces for states from before there was one, and wants to move them. If
-    we get a setting wrong, it fails as it does for any backend that changed.
-    """
-    module, directory = commands.modules[0], place.directory
-    file = commands.data / "terraform.tfstate"
-    if module.backend is None or file.exists() or not (directory / _WORKSPACES).is_dir():
-        return
-    kind, settings = resolve_backend(place.stack, module, place.environment)
-    config = {name: settings.get(name) for name in ("path", "workspace_dir")}
-    is_elsewhere = os.path.normpath(config["path"] or "terraform.tfstate") != "terraform.tfstate"
-    has_moved = is_elsewhere and bool(read_text(directory / "terraform.tfstate").strip())
-    if (
-        kind == "local"
-        and os.path.normpath(config["workspace_dir"] or _WORKSPACES) == _WORKSPACES
-        and not has_moved
-    ):
-        file.parent.mkdir(parents=True, exist_ok=True)
-        file.write_text(
-            json.dumps({"version": 3, "backend": {"type": "local", "config": config, "hash": 0}}),
-            "utf-8",
+    unwrapped_stderr = " ".join(outcomes[-1].stderr.split())
+    if linked_from_checkout and _SYMLINK_ERROR in unwrapped_stderr:
+        commands.workplace.relay(
+            "a provider in .terraform does not match the lock file: installing a copy for this run"
         )
+        providers.link_from_job()
+        return _run_in_workspace(commands, providers)
+    return outcomes
+
+
+def _run_in_workspace(commands: Commands, providers: SharedProviders) -> list[Outcome]:
+    """Run ``init`` in the stack's workspace, or without it if the workspace doesn't exist yet.
+
+    The workspace matters because its state may need providers that the code no longer names.
+    """
+    runner = commands.workplace.runner
+    plugin_cache = providers.choose_plugin_cache()
+    outcome = runner.run(commands.init(plugin_cache=plugin_cache))
+    if outcome.ended != "exited" or MISSING_WORKSPACE_ERROR not in outcome.stderr:
+        return [outcome]
+    return [outcome, runner.run(commands.init(in_workspace=False, plugin_cache=plugin_cache))]
+
+
+def _read_pinned_versions(commands: Commands) -> set[tuple[str, str]]:
+    locked_providers = read_locked_providers(commands.workplace.directory)
+    return {(address, locked.version) for address, locked in locked_providers.items()}
+
+
+def _preconfigure_local_backend(commands: Commands) -> None:
+    """Record a ``local`` backend in the new data directory, as an earlier ``init`` would have.
+
+    Otherwise ``init`` mistakes the backend's workspaces for states from before it was configured,
+    and asks to migrate them. If we get a setting wrong, it fails as for any changed backend.
+    """
+    workplace = commands.workplace
+    backend_file = commands.data_directory / "terraform.tfstate"
+    if commands.root_module.backend is None or backend_file.exists():
+        return
+    if not (workplace.directory / _WORKSPACE_DIRECTORY).is_dir():
+        return
+
+    kind, settings = resolve_backend(workplace.stack, commands.root_module, workplace.environment)
+    state_path = os.path.normpath(settings.get("path") or _STATE_FILE)
+    workspace_path = os.path.normpath(settings.get("workspace_dir") or _WORKSPACE_DIRECTORY)
+    if kind != "local" or workspace_path != _WORKSPACE_DIRECTORY:
+        return
+    # A state at the default path really needs a migration if the backend names another path.
+    if state_path != _STATE_FILE and read_text(workplace.directory / _STATE_FILE).strip():
+        return
+
+    config = {name: settings.get(name) for name in ("path", "workspace_dir")}
+    record = {"version": 3, "backend": {"type": "local", "config": config, "hash": 0}}
+    backend_file.parent.mkdir(parents=True, exist_ok=True)
+    backend_file.write_text(json.dumps(record), "utf-8")

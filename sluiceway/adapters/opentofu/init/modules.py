@@ -1,6 +1,8 @@
-"""Keeps fetched modules in the checkout's ``.terraform``, although the data directory is private.
+"""Keeps the modules that ``init`` fetches in the checkout, and loads their code.
 
-``path.module`` is the directory that the manifest ``modules.json`` lists. A private one would be a change in every job.
+``init`` puts modules into the data directory, and lists them in the manifest ``modules.json``. The
+listed directory becomes ``path.module``, which can end up in values. Our data directory has a
+random path, which would cause a change in every job, so the modules are moved to ``.terraform``.
 """
 
 import json
@@ -24,40 +26,73 @@ from sluiceway.repo_files import real_path
 
 
 def reuse_fetched_modules(commands: Commands) -> None:
-    """Before ``init``: tell it which modules the checkout has, so that it fetches only what it would for the user."""
-    shutil.rmtree(commands.data / "modules", ignore_errors=True)
-    if records := read_installed_modules(commands.place.directory / commands.fetched_modules):
-        _write(commands.data / "modules", records)
+    """Before ``init``, copy the checkout's manifest, so that it fetches only missing modules."""
+    private_directory = commands.data_directory / "modules"
+    checkout_directory = commands.workplace.directory / commands.fetched_modules_path
+
+    shutil.rmtree(private_directory, ignore_errors=True)
+    if records := read_installed_modules(checkout_directory):
+        _write_manifest(private_directory, records)
 
 
 def keep_fetched_modules(commands: Commands) -> None:
-    """After ``init``: move what it fetched into the checkout, and correct both manifests."""
-    private, relative = commands.data / "modules", commands.fetched_modules
-    kept, records = commands.place.directory / relative, read_installed_modules(private)
-    fetched = sorted(path for path in private.glob("*") if path.is_dir())
-    if not fetched:
+    """After ``init``, move the fetched modules into the checkout, and update both manifests."""
+    private_directory = commands.data_directory / "modules"
+    packages = sorted(path for path in private_directory.glob("*") if path.is_dir())
+    if not packages:
         return
+
+    relative_path = commands.fetched_modules_path
+    records = read_installed_modules(private_directory)
     for record in records.values():
-        for prefix in (private, real_path(private)):
-            if Path(record["Dir"]).is_relative_to(prefix):
-                record["Dir"] = (relative / Path(record["Dir"]).relative_to(prefix)).as_posix()
-    kept.mkdir(parents=True, exist_ok=True)
-    for package in fetched:
-        _move(package, kept / package.name)
-    _write(kept, records)
-    _write(private, records)
+        for prefix in (private_directory, real_path(private_directory)):
+            directory = Path(record["Dir"])
+            if directory.is_relative_to(prefix):
+                record["Dir"] = (relative_path / directory.relative_to(prefix)).as_posix()
+
+    checkout_directory = commands.workplace.directory / relative_path
+    checkout_directory.mkdir(parents=True, exist_ok=True)
+    for package in packages:
+        _move_package(package, checkout_directory / package.name)
+    _write_manifest(checkout_directory, records)
+    _write_manifest(private_directory, records)
 
 
-def _move(package: Path, target: Path) -> None:
-    """Put a package in place. If the same files are there, they stay: another run may be reading them."""
-    if (
-        target.is_dir()
-        and not target.is_symlink()
-        and not package.is_symlink()
-        and _content(target) == _content(package)
-    ):
+def load_configuration(commands: Commands, scopes: Iterable[Scope]) -> Configuration:
+    """Load the code of the modules at ``scopes``, in which callers must come first."""
+    root = commands.root_module
+    records = read_installed_modules(commands.data_directory / "modules")
+    modules_by_directory = {real_path(module.directory): module for module in commands.modules}
+
+    # The configuration is needed to read the sources, so `modules` is filled after creating it.
+    modules: dict[Scope, Module | None] = {(): root}
+    configuration = Configuration(modules)
+    for scope in scopes:
+        if not scope:
+            continue
+        caller_scope, call_name = scope[:-1], scope[-1]
+        caller = modules[caller_scope]
+        source = configuration.setting(Node(caller_scope, ("module", call_name)), "source")
+
+        if record := records.get(".".join(scope)):
+            directory = real_path(root.directory / record["Dir"])
+        elif caller is not None and is_local_source(source):
+            # A replay has no manifest.
+            directory = real_path(caller.directory / source)
+        else:
+            modules[scope] = None
+            continue
+        module = Module(directory, commands.tool.suffixes)
+        modules[scope] = modules_by_directory.setdefault(directory, module)
+    return configuration
+
+
+def _move_package(package: Path, target: Path) -> None:
+    # An identical target stays in place, because another run may be reading it.
+    if _are_identical_directories(package, target):
         shutil.rmtree(package)
         return
+
     staged = target.with_name(f".{target.name}.{os.getpid()}")
     shutil.move(package, staged)
     if target.is_symlink():
@@ -66,35 +101,12 @@ def _move(package: Path, target: Path) -> None:
     staged.rename(target)
 
 
-def _content(package: Path) -> str:
-    return digest_files(walk_files(package), package)
+def _are_identical_directories(package: Path, target: Path) -> bool:
+    if not target.is_dir() or target.is_symlink() or package.is_symlink():
+        return False
+    return digest_files(walk_files(target), target) == digest_files(walk_files(package), package)
 
 
-def load_configuration(commands: Commands, scopes: Iterable[Scope]) -> Configuration:
-    """Return the code of the modules that ``scopes`` lead to. Each caller has to come before what it calls."""
-    records, root = read_installed_modules(commands.data / "modules"), commands.modules[0]
-    by_directory = {real_path(module.directory): module for module in commands.modules}
-    modules: dict[Scope, Module | None] = {(): root}
-    configuration = Configuration(modules)
-    for scope in filter(None, scopes):
-        caller, source = (
-            modules[scope[:-1]],
-            configuration.setting(Node(scope[:-1], ("module", scope[-1])), "source"),
-        )
-        if record := records.get(".".join(scope)):
-            directory = real_path(root.directory / record["Dir"])
-        elif caller is not None and is_local_source(source):  # a replay has no manifest
-            directory = real_path(caller.directory / source)
-        else:
-            modules[scope] = None
-            continue
-        modules[scope] = by_directory.setdefault(
-            directory, Module(directory, commands.tool.suffixes)
-        )
-    return configuration
-
-
-def _write(directory: Path, records: dict[str, dict[str, Any]]) -> None:
-    write_atomically(
-        directory / MODULES_MANIFEST, json.dumps({"Modules": list(records.values())}).encode()
-    )
+def _write_manifest(directory: Path, records: dict[str, dict[str, Any]]) -> None:
+    manifest = {"Modules": list(records.values())}
+    write_atomically(directory / MODULES_MANIFEST, json.dumps(manifest).encode())

@@ -1,4 +1,8 @@
-"""What can be learnt about a stack's secrets after a command failed: the state's, and which attributes are marked."""
+"""Asks the tool what is secret, after a command has failed.
+
+A failed plan has no JSON with sensitive marks. The state still shows which stored values are
+secret, and the providers' schemas show which attributes always are.
+"""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -9,69 +13,68 @@ from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.json_trees import Tree, as_mapping, get_child, load_object
 from sluiceway.adapters.lazy import lazy
 from sluiceway.adapters.opentofu.commands import Commands
-from sluiceway.adapters.opentofu.plan.secrets import state_secrets
-from sluiceway.adapters.opentofu.tools import json_of
+from sluiceway.adapters.opentofu.plan.secrets import find_state_secrets
+from sluiceway.adapters.opentofu.tools import extract_json
 from sluiceway.processes import Command
 
-_SCHEMAS = {"resource": "resource_schemas", "data": "data_source_schemas"}
+_SCHEMA_KEYS = {"resource": "resource_schemas", "data": "data_source_schemas"}
 
 
-class Hindsight:
-    """Asks the tool, each question at most once. A command that fails only leaves its question unanswered."""
+class SecretLookup:
+    """Looks up secrets on demand. If a command fails, its answer is None: unknown."""
 
     def __init__(self, commands: Commands) -> None:
         self._commands = commands
-        self._names: dict[tuple[str, str], frozenset[str] | None] = {
+        # The built-in `terraform_data` has no sensitive attribute, so it needs no command.
+        self._names_by_type: dict[tuple[str, str], frozenset[str] | None] = {
             ("resource", "terraform_data"): frozenset()
         }
 
-    def state_secrets(self) -> set[str] | None:
-        """Return the strings that the state marks as sensitive, or None if it can't be read."""
-        state = self._ask(self._commands.state())
-        return None if state is None else state_secrets(state)
+    def read_state_secrets(self) -> set[str] | None:
+        """Return the strings that the state marks as sensitive."""
+        state = self._try_command(self._commands.state_pull())
+        return None if state is None else find_state_secrets(state)
 
-    def sensitive_names(self, kind: str, resource_type: str) -> frozenset[str] | None:
-        """Return the attributes and blocks of a type that are or hold a sensitive one; None for an unknown type."""
-        if (kind, resource_type) not in self._names:
-            schemas = (
-                get_child(get_child(provider, _SCHEMAS.get(kind, "")), resource_type)
-                for provider in self._providers
-            )
-            blocks = [get_child(schema, "block") for schema in schemas if schema]
-            names = frozenset(name for block in blocks for name in _sensitive_names(block))
-            self._names[kind, resource_type] = names if blocks else None
-        return self._names[kind, resource_type]
+    def get_sensitive_names(self, kind: str, resource_type: str) -> frozenset[str] | None:
+        """Return the attributes and blocks of a type that are sensitive, or contain such a one."""
+        key = (kind, resource_type)
+        if key not in self._names_by_type:
+            self._names_by_type[key] = self._search_schemas(kind, resource_type)
+        return self._names_by_type[key]
+
+    def _search_schemas(self, kind: str, resource_type: str) -> frozenset[str] | None:
+        blocks = []
+        for provider in self._provider_schemas:
+            schemas = get_child(provider, _SCHEMA_KEYS.get(kind, ""))
+            if schema := get_child(schemas, resource_type):
+                blocks.append(get_child(schema, "block"))
+        if not blocks:
+            return None
+        return frozenset(name for block in blocks for name in _find_sensitive_names(block))
 
     @lazy
-    def _providers(self) -> list[Any]:
-        # takes the same variables, for a backend or an encryption that needs them
-        pull = self._commands.state()
-        argv = (pull.argv[0], "providers", "schema", "-json", *pull.argv[3:])
-        command = replace(pull, argv=argv, without=(*pull.without, "TF_CLI_ARGS_providers*"))
-        return list(as_mapping(get_child(self._ask(command), "provider_schemas")).values())
+    def _provider_schemas(self) -> list[Any]:
+        output = self._try_command(self._commands.providers_schema())
+        return list(as_mapping(get_child(output, "provider_schemas")).values())
 
-    def _ask(self, command: Command) -> Tree | None:
-        outcome = self._commands.place.runner.run(replace(command, tried=True))
+    def _try_command(self, command: Command) -> Tree | None:
+        outcome = self._commands.workplace.runner.run(replace(command, tried=True))
         if not succeeded(outcome):
             return None
         try:
-            # a stack without a state prints nothing
-            return load_object(json_of(outcome).strip() or b"{}", "stdout")
+            # For a stack without a state, the tool prints nothing.
+            return load_object(extract_json(outcome).strip() or b"{}", "stdout")
         except UnreadableOutput:
             return None
 
 
-def _sensitive_names(block: Any) -> Iterator[str]:
-    for name, member in (
-        *as_mapping(get_child(block, "attributes")).items(),
-        *as_mapping(get_child(block, "block_types")).items(),
-    ):
-        nested = list(
-            _sensitive_names(get_child(member, "nested_type") or get_child(member, "block"))
-        )
-        if (
-            nested
-            or get_child(member, "sensitive") is True
-            or get_child(member, "write_only") is True
-        ):
-            yield from (name, *nested)
+def _find_sensitive_names(block: Any) -> Iterator[str]:
+    attributes = as_mapping(get_child(block, "attributes"))
+    block_types = as_mapping(get_child(block, "block_types"))
+    for name, member in (*attributes.items(), *block_types.items()):
+        nested_block = get_child(member, "nested_type") or get_child(member, "block")
+        nested_names = list(_find_sensitive_names(nested_block))
+        is_marked = any(get_child(member, mark) is True for mark in ("sensitive", "write_only"))
+        if is_marked or nested_names:
+            yield name
+            yield from nested_names

@@ -1,4 +1,4 @@
-"""Writes a tool's diagnostics, progress and stderr to the job log, without the values that they quote."""
+"""Writes diagnostics and progress to the job log, and filters stderr, without quoted values."""
 
 import re
 from collections.abc import Callable, Collection, Iterable, Sequence
@@ -9,95 +9,106 @@ from sluiceway.job_log.gaps import LINE_CUT_NOTE, Gap
 from sluiceway.job_log.masking import Masker, MaybeSecret
 from sluiceway.model.text import make_visible
 
-_QUOTES_VALUES = re.compile(
-    r"Check block assertion failed|Mismatch between input and plan variable|Can't change variable when applying"
-    r"|Provider produced (?:inconsistent|invalid)|Provider returned invalid|[\w-]+ provisioner error"
+# The detail of a diagnostic with one of these summaries consists of values or provisioner output.
+_SUMMARY_WITH_VALUES = re.compile(
+    r"Check block assertion failed|Mismatch between input and plan variable"
+    r"|Can't change variable when applying|Provider produced (?:inconsistent|invalid)"
+    r"|Provider returned invalid|[\w-]+ provisioner error"
 )
-"""The summaries whose detail is made of values, or of what a provisioner printed."""
-
 _EXIT_STATUS = re.compile(r"(?:exit|exited with) status [0-9]{1,3}\b")
 
-_BEFORE_VALUES = re.compile(r"(?s)(function returned an inconsistent result).+")
-"""The end of what may be logged of a detail."""
+# The text after this phrase quotes the function's results.
+_INCONSISTENT_RESULT = re.compile(r"(?s)(function returned an inconsistent result).+")
 
+# The parts of a diagnostic on stderr. A snippet is a numbered line of code, or a value below it.
 _SNIPPET = re.compile(r" {0,8}(?:[0-9]+:(?: |$)|[├│])")
 _HEADING = re.compile(
-    r"(?:Error|Warning): (?P<evaluation>Invalid function argument|Error in function call)?"
+    r"(?:Error|Warning): (?P<function_error>Invalid function argument|Error in function call)?"
 )
-_PLACE = re.compile(r"  on .{1,300} line [0-9]")
-_FUNCTION = re.compile(r'Invalid value for "\w+" parameter|Call to function "[\w:-]+" failed')
+_LOCATION = re.compile(r"  on .{1,300} line [0-9]")
+_FAILED_CALL = re.compile(r'Invalid value for "\w+" parameter|Call to function "[\w:-]+" failed')
 _PANIC = re.compile(r"panic: (?!runtime error: )")
 
 
-class Log:
-    """Passes a tool's words on without the ``values`` of variables, which it quotes also where nobody marked them.
+class LogWriter:
+    """Writes to the job log, and masks the values of all variables, sensitive or not.
 
-    The value of a variable that is not sensitive is a :class:`MaybeSecret`. ``exempt`` takes the names within which
-    the job log does not mask those.
+    In ``variable_values``, the value of a variable that is not sensitive is a ``MaybeSecret``.
+    ``exempt`` receives the names inside which the job log must not mask such a value.
     """
 
     def __init__(
         self,
-        relay: Callable[[str], None],
-        values: Collection[str],
+        write: Callable[[str], None],
+        variable_values: Collection[str],
         exempt: Callable[[Iterable[str]], None] = lambda _names: None,
     ) -> None:
-        self.say = relay
-        self._given, self._exempt = values, exempt
-        self._in_function_error = False
+        self.write = write
+        self._variable_values = variable_values
+        self._exempt = exempt
+        self._is_in_function_error = False
 
-    @cached_property
-    def _values(self) -> Masker:
-        values = Masker()
-        values.add(self._given)
-        return values
+    def write_progress(self, address: str, status: str) -> None:
+        visible_address = make_visible(address)
+        self._exempt([visible_address])
+        self.write(f"{visible_address}: {status}")
 
-    def keep_readable(self, names: Iterable[str]) -> None:
-        """Keep addresses and file names whole, as a row prints them. A real secret is masked there too."""
-        names = set(names)
-        self._values.exempt(names)
-        self._exempt(names)
-
-    def progress(self, address: str, words: str) -> None:
-        """Log what is happening to an object."""
-        self._exempt([make_visible(address)])
-        self.say(f"{make_visible(address)}: {words}")
-
-    def tell(self, diagnostics: Iterable[Diagnostic]) -> None:
-        """Write diagnostics to the job log, equal ones once."""
+    def write_diagnostics(self, diagnostics: Iterable[Diagnostic]) -> None:
+        """Write each distinct diagnostic once."""
         for diagnostic in dict.fromkeys(diagnostics):
             self.keep_readable([diagnostic.address, diagnostic.file])
-            place = ", ".join(
-                filter(
-                    None,
-                    (
-                        diagnostic.address,
-                        diagnostic.file and f"{diagnostic.file}:{diagnostic.line}",
-                    ),
-                )
-            )
-            heading = f"{diagnostic.severity.capitalize()}: {self._values.mask(diagnostic.summary)}"
-            detail = _BEFORE_VALUES.sub(r"\1.", diagnostic.detail)
-            if detail and _QUOTES_VALUES.match(diagnostic.summary):
-                detail = " ".join(
-                    [*_EXIT_STATUS.findall(detail)[:1], "(the rest is left out: it holds values)"]
-                )
-            lines = [f"  {line}" for line in self._values.mask(detail).split("\n") if line.strip()]
-            self.say("\n".join([f"{heading} ({place})" if place else heading, *lines]))
+            lines = [self._format_heading(diagnostic)]
+            detail = self._masker.mask(_remove_quoted_values(diagnostic))
+            lines += [f"  {line}" for line in detail.split("\n") if line.strip()]
+            self.write("\n".join(lines))
 
-    def sieve(self, line: str) -> Sequence[Gap] | None:
-        """Tell what is left out of a line of stderr: quoted code and the values that go with it, and variables.
+    def keep_readable(self, names: Iterable[str]) -> None:
+        """Exempt addresses and file names from masking, except for real secrets inside them."""
+        names = set(names)
+        self._masker.exempt(names)
+        self._exempt(names)
 
-        OpenTofu evaluates functions of variables in ``init`` too, and reports their errors as plain text.
+    def filter_stderr(self, line: str) -> Sequence[Gap] | None:
+        """Return the parts to remove from a line of stderr, or None to drop the whole line.
+
+        This removes quoted code, the values printed with it, and the values of variables. It also
+        shortens function errors, because OpenTofu evaluates functions of variables during ``init``.
         """
         if not line.strip() or _SNIPPET.match(line):
             return None
+
         if heading := _HEADING.match(line):
-            has_secrets = not all(isinstance(value, MaybeSecret) for value in self._given)
-            self._in_function_error = has_secrets and bool(heading["evaluation"])
-        elif self._in_function_error and not _PLACE.match(line):
-            function = _FUNCTION.match(line)
-            return [Gap(function.end(), len(line), LINE_CUT_NOTE)] if function else None
+            has_secrets = any(not isinstance(value, MaybeSecret) for value in self._variable_values)
+            self._is_in_function_error = has_secrets and bool(heading["function_error"])
+        elif self._is_in_function_error and not _LOCATION.match(line):
+            failed_call = _FAILED_CALL.match(line)
+            return [Gap(failed_call.end(), len(line), LINE_CUT_NOTE)] if failed_call else None
         elif panic := _PANIC.match(line):
             return [Gap(panic.end() - 1, len(line), LINE_CUT_NOTE)]
-        return self._values.find_gaps(line)
+        return self._masker.find_gaps(line)
+
+    def _format_heading(self, diagnostic: Diagnostic) -> str:
+        heading = f"{diagnostic.severity.capitalize()}: {self._masker.mask(diagnostic.summary)}"
+        location = []
+        if diagnostic.address:
+            location.append(diagnostic.address)
+        if diagnostic.file:
+            location.append(f"{diagnostic.file}:{diagnostic.line}")
+        return f"{heading} ({', '.join(location)})" if location else heading
+
+    @cached_property
+    def _masker(self) -> Masker:
+        masker = Masker()
+        masker.add(self._variable_values)
+        return masker
+
+
+def _remove_quoted_values(diagnostic: Diagnostic) -> str:
+    """Return the detail of a diagnostic without the parts that always contain values."""
+    detail = _INCONSISTENT_RESULT.sub(r"\1.", diagnostic.detail)
+    if not detail or not _SUMMARY_WITH_VALUES.match(diagnostic.summary):
+        return detail
+
+    notice = "(the rest is left out: it holds values)"
+    exit_status = _EXIT_STATUS.search(detail)
+    return f"{exit_status[0]} {notice}" if exit_status else notice

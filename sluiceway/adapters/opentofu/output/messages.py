@@ -1,80 +1,93 @@
-"""What the tools say while they run, and what of it the job log gets.
+"""Reads the messages of ``plan -json`` and ``apply -json`` while the command runs.
 
-With ``-json`` they speak on stdout, one object a line, and most lines hold values: ids, outputs, a provisioner's text.
-So nothing is passed on but diagnostics, without the code that they quote; of progress we tell in words of our own.
+Each line of stdout is one JSON message. Most messages contain values, such as ids, outputs or what
+a provisioner printed, so none is copied to the job log. Diagnostics are collected to be reported
+afterwards, and progress is logged in our own words.
 """
 
 import json
-from typing import Any
+from typing import NamedTuple
 
-from sluiceway.adapters.json_trees import as_mapping, as_string
-from sluiceway.adapters.opentofu.job_log.writer import Log
-from sluiceway.adapters.opentofu.output.diagnostics import Diagnostic, json_diagnostic
-from sluiceway.adapters.opentofu.output.outline import Outline
+from sluiceway.adapters.json_trees import Tree, as_mapping, as_string, get_child
+from sluiceway.adapters.opentofu.job_log.writer import LogWriter
+from sluiceway.adapters.opentofu.output.diagnostics import Diagnostic, parse_json_diagnostic
+from sluiceway.adapters.opentofu.output.outline import PlanOutline
 
-_DOING = {"create": "creating", "update": "updating", "delete": "deleting"}
-_DONE = {"create": "created", "update": "updated", "delete": "deleted"}
+_IN_PROGRESS = {"create": "creating", "update": "updating", "delete": "deleting"}
+_COMPLETED = {"create": "created", "update": "updated", "delete": "deleted"}
 
 
-class Heard:
-    """What one command with ``-json`` said. :meth:`take` gets its lines as they come."""
+class Step(NamedTuple):
+    """One step of an apply. ``action`` is create, update, delete or invoke."""
 
-    def __init__(self, log: Log, lock_wait: str) -> None:
-        self._log, self._lock_wait = log, lock_wait
-        self.version: object = None
+    action: str
+    address: str
+
+
+class Messages:
+    """Collects the messages of one command. ``lock_timeout`` is only used in the job log."""
+
+    def __init__(self, log: LogWriter, lock_timeout: str) -> None:
+        self._log = log
+        self._lock_timeout = lock_timeout
+        self.tool_version: object = None
         self.diagnostics: list[Diagnostic] = []
-        self.finished: list[tuple[str, str]] = []
-        """The action and the address of each step that came to its end; ``invoke`` for an action of Terraform."""
-        self.begun: dict[str, None] = {}
-        """The objects whose step began and did not end well."""
-        self.complete = False
-        self.outline = Outline()
+        self.outline = PlanOutline()
+        self.finished_steps: list[Step] = []
+        self.unfinished_addresses: set[str] = set()
+        """The objects whose step started, and failed or was interrupted."""
+        self.is_apply_complete = False
 
-    def take(self, line: str) -> None:
-        """Take one line of stdout."""
+    def read_line(self, line: str) -> None:
         try:
             message = as_mapping(json.loads(line, parse_int=str, parse_float=str))
         except (ValueError, RecursionError):
             message = {}
-        self.outline.take(message)
-        kind = as_string(message.get("type"))
-        if kind == "version":
-            self.version = message.get("terraform", message.get("tofu"))
-        elif kind == "diagnostic":
-            self.diagnostics.append(json_diagnostic(as_mapping(message.get("diagnostic"))))
-        elif kind == "change_summary":
-            self.complete = as_mapping(message.get("changes")).get("operation") == "apply"
-        elif kind == "state_lock_acquire":
-            self._log.say(f"waiting for the lock on the state, {self._lock_wait} at most")
-        elif kind == "log" and "Interrupt received" in as_string(message.get("@message")):
-            self._log.say(
-                "asked to end: it finishes what it is at, and writes the state. Another signal kills it, which can "
-                "lose the state and leave its lock behind"
-            )
-        elif kind.startswith(("apply_", "action_")):
-            self._step(kind, as_mapping(message.get("hook")))
+        self.outline.add_message(message)
 
-    def _step(self, kind: str, hook: dict[str, Any]) -> None:
-        action, address = (
-            as_string(hook.get("action")),
-            as_string(as_mapping(hook.get("resource")).get("addr")),
-        )
-        if kind == "action_complete":
-            trigger = as_mapping(hook.get("lifecycle"))
-            parts = (
-                as_mapping(hook.get("action")).get("addr"),
-                "for",
-                as_mapping(trigger.get("resource")).get("addr"),
+        message_type = as_string(message.get("type"))
+        if message_type == "version":
+            self.tool_version = message.get("terraform", message.get("tofu"))
+        elif message_type == "diagnostic":
+            self.diagnostics.append(parse_json_diagnostic(as_mapping(message.get("diagnostic"))))
+        elif message_type == "change_summary":
+            self.is_apply_complete = get_child(message.get("changes"), "operation") == "apply"
+        elif message_type == "state_lock_acquire":
+            self._log.write(f"waiting for the lock on the state, {self._lock_timeout} at most")
+        elif message_type == "log" and "Interrupt received" in as_string(message.get("@message")):
+            self._log.write(
+                "asked to end: it finishes what it is at, and writes the state. "
+                "Another signal kills it, which can lose the state and leave its lock behind"
             )
-            address = " ".join(map(as_string, (*parts, trigger.get("trigger_event"))))
-            self.finished.append(("invoke", address))
-            self._log.progress(address, "invoked")
-        elif action not in _DONE or not address:
+        elif message_type == "action_complete":
+            self._record_invocation(as_mapping(message.get("hook")))
+        elif message_type.startswith("apply_"):
+            self._record_progress(message_type, as_mapping(message.get("hook")))
+
+    def _record_invocation(self, hook: Tree) -> None:
+        """Record a Terraform action, under the address that it has on the row."""
+        trigger = as_mapping(hook.get("lifecycle"))
+        action = as_string(get_child(hook.get("action"), "addr"))
+        resource = as_string(get_child(trigger.get("resource"), "addr"))
+        event = as_string(trigger.get("trigger_event"))
+
+        address = f"{action} for {resource} {event}"
+        self.finished_steps.append(Step("invoke", address))
+        self._log.write_progress(address, "invoked")
+
+    def _record_progress(self, message_type: str, hook: Tree) -> None:
+        action = as_string(hook.get("action"))
+        address = as_string(get_child(hook.get("resource"), "addr"))
+        if action not in _COMPLETED or not address:
             return
-        elif kind == "apply_complete":
-            self.finished.append((action, address))
-            self.begun.pop(address, None)
-            self._log.progress(address, _DONE[action])
-        elif kind in ("apply_start", "apply_progress"):
-            self.begun[address] = None
-            self._log.progress(address, f"{'still ' * (kind == 'apply_progress')}{_DOING[action]}")
+
+        if message_type == "apply_start":
+            self.unfinished_addresses.add(address)
+            self._log.write_progress(address, _IN_PROGRESS[action])
+        elif message_type == "apply_progress":
+            self.unfinished_addresses.add(address)
+            self._log.write_progress(address, f"still {_IN_PROGRESS[action]}")
+        elif message_type == "apply_complete":
+            self.unfinished_addresses.discard(address)
+            self.finished_steps.append(Step(action, address))
+            self._log.write_progress(address, _COMPLETED[action])

@@ -1,4 +1,7 @@
-"""Which attributes of an object change: its two sides, what is unknown and what is marked, walked together."""
+"""Finds the attributes of an object that change, by walking its values and marks together.
+
+A path is shown on the row, so it never leads into a sensitive value or through a secret map key.
+"""
 
 from collections.abc import Iterator
 from dataclasses import dataclass, field
@@ -13,122 +16,128 @@ from sluiceway.adapters.json_trees import (
     contains_true,
     get_child,
 )
-from sluiceway.adapters.opentofu.plan.secrets import ObjectSecrets
+from sluiceway.adapters.opentofu.plan.secrets import ObjectSecrets, is_list_index
 from sluiceway.model.paths import Path
 from sluiceway.model.trees import Float
 
 
 class Sides(NamedTuple):
-    """One node of a change, in each of the five trees that the plan has of it."""
+    """The nodes at one path in the five parallel trees of a change."""
 
     before: Any
     after: Any
-    unknown: Any
-    was_marked: Any
-    is_marked: Any
+    after_unknown: Any
+    before_sensitive: Any
+    after_sensitive: Any
 
     @classmethod
-    def of(cls, change: Tree) -> "Sides":
-        """Return the whole object."""
-        return cls(
-            *map(
-                change.get,
-                ("before", "after", "after_unknown", "before_sensitive", "after_sensitive"),
-            )
-        )
+    def from_change(cls, change: Tree) -> "Sides":
+        return cls(*(change.get(name) for name in cls._fields))
 
-    def at(self, key: str | int) -> "Sides":
-        """Return the node below this one."""
-        return Sides(*(get_child(side, key) for side in self))
+    def get_child(self, key: str | int) -> "Sides":
+        return Sides(*(get_child(node, key) for node in self))
 
-    def below(self) -> list[str | int]:
-        """Return the keys of both sides. An unknown attribute is missing from ``after``, and is not removed."""
-        return list(
-            dict.fromkeys(
-                (*child_keys(self.before), *child_keys(self.after), *child_keys(self.unknown))
-            )
-        )
+    def child_keys(self) -> list[str | int]:
+        keys = [key for node in self.values for key in child_keys(node)]
+        return list(dict.fromkeys(keys))
 
-    def is_closed(self) -> bool:
-        """Tell whether a mark ends the path here."""
-        return self.was_marked is True or self.is_marked is True
+    @property
+    def values(self) -> tuple[Any, Any, Any]:
+        """The nodes that show what exists. An unknown attribute is missing from ``after``."""
+        return self.before, self.after, self.after_unknown
+
+    @property
+    def is_sensitive(self) -> bool:
+        return self.before_sensitive is True or self.after_sensitive is True
 
 
 @dataclass(frozen=True, slots=True)
-class Changed:
-    """A path that changes. ``closed``: it ends at a secret. ``only_mark``: both sides have the same value."""
+class ChangedPath:
+    """A path at which an object changes."""
 
     path: Path
     sides: Sides = field(repr=False)
-    closed: bool = False
-    only_mark: bool = False
+    ends_at_secret: bool = False
+    only_mark_changes: bool = False
+    """Whether the value stays the same, and only becomes or stops being sensitive."""
 
     @property
-    def known(self) -> bool:
-        """Whether the plan knows all of the new value."""
-        return not contains_true(self.sides.unknown)
+    def is_known(self) -> bool:
+        """Whether the plan knows the whole new value."""
+        return not contains_true(self.sides.after_unknown)
 
 
-def changed(sides: Sides, secrets: ObjectSecrets, path: Path = ()) -> Iterator[Changed]:
+def find_changed_paths(
+    sides: Sides, secrets: ObjectSecrets, path: Path = ()
+) -> Iterator[ChangedPath]:
     """Yield each path that changes at or below ``path``."""
-    if path and sides.is_closed():
-        yield from _as_a_whole(sides, path)
-    elif path and sides.unknown is True:
-        yield Changed(path, sides)
-    elif not any(isinstance(side, dict | list) for side in sides[:3]):
-        if type(sides.before) is not type(sides.after) or sides.before != sides.after:
-            yield Changed(path, sides)
-    else:
-        yield from _inside(sides, secrets, path)
+    if path and sides.is_sensitive:
+        yield from _compare_sensitive(sides, path)
+    elif path and sides.after_unknown is True:
+        yield ChangedPath(path, sides)
+    elif any(isinstance(node, dict | list) for node in sides.values):
+        yield from _compare_children(sides, secrets, path)
+    elif type(sides.before) is not type(sides.after) or sides.before != sides.after:
+        yield ChangedPath(path, sides)
 
 
-def _inside(sides: Sides, secrets: ObjectSecrets, path: Path) -> Iterator[Changed]:
-    found: list[Changed] = []
-    hidden: list[Changed] = []
-    for key in sides.below():
-        if below := list(changed(sides.at(key), secrets, (*path, key))):
-            # The names of an object's own attributes are the provider's, whatever else is spelled like them.
-            (hidden if path and secrets.in_key(key) else found).extend(below)
-    if hidden:
-        yield Changed(path, sides, closed=True, only_mark=all(it.only_mark for it in hidden))
-    elif path and _is_another_thing(sides, has_leaves=bool(found)):
-        yield Changed(path, sides)
-    yield from found
+def _compare_sensitive(sides: Sides, path: Path) -> Iterator[ChangedPath]:
+    is_unknown = contains_true(sides.after_unknown)
+    if is_unknown or canonical_string(sides.before) != canonical_string(sides.after):
+        yield ChangedPath(path, sides, ends_at_secret=True)
+    elif sides.after is not None and sides.before_sensitive is not sides.after_sensitive:
+        yield ChangedPath(path, sides, ends_at_secret=True, only_mark_changes=True)
 
 
-def _is_another_thing(sides: Sides, *, has_leaves: bool) -> bool:
-    """Tell whether a node changes by itself: a scalar or an empty map or list stands against something else."""
+def _compare_children(sides: Sides, secrets: ObjectSecrets, path: Path) -> Iterator[ChangedPath]:
+    visible: list[ChangedPath] = []
+    below_secret_keys: list[ChangedPath] = []
+    for key in sides.child_keys():
+        changed_paths = list(find_changed_paths(sides.get_child(key), secrets, (*path, key)))
+        # Top-level keys come from the provider's schema, so they are never secret.
+        if changed_paths and path and secrets.is_secret_key(key):
+            below_secret_keys += changed_paths
+        else:
+            visible += changed_paths
+
+    if below_secret_keys:
+        only_marks = all(changed.only_mark_changes for changed in below_secret_keys)
+        yield ChangedPath(path, sides, ends_at_secret=True, only_mark_changes=only_marks)
+    elif path and _node_itself_changes(sides, has_changed_children=bool(visible)):
+        yield ChangedPath(path, sides)
+    yield from visible
+
+
+def _node_itself_changes(sides: Sides, *, has_changed_children: bool) -> bool:
+    """Check for a change of type that the paths of the node's children don't fully show."""
     if type(sides.before) is type(sides.after):
         return False
-    return not has_leaves or any(
-        it is not None and not (isinstance(it, dict | list) and it) for it in sides[:2]
-    )
+    if not has_changed_children:
+        return True
+    return _is_leaf(sides.before) or _is_leaf(sides.after)
 
 
-def _as_a_whole(sides: Sides, path: Path) -> Iterator[Changed]:
-    if contains_true(sides.unknown) or canonical_string(sides.before) != canonical_string(
-        sides.after
-    ):
-        yield Changed(path, sides, closed=True)
-    elif sides.after is not None and sides.was_marked is not sides.is_marked:
-        yield Changed(path, sides, closed=True, only_mark=True)
+def _is_leaf(node: Any) -> bool:
+    """Check for a scalar other than null, or an empty map or list."""
+    if isinstance(node, dict | list):
+        return not node
+    return node is not None
 
 
-def replace_paths(change: Tree, secrets: ObjectSecrets) -> Iterator[Path]:
-    """Yield the paths that force a replace, each ended where a changed path would end."""
-    for written in as_list(change.get("replace_paths")):
-        sides, path = Sides.of(change), list[str | int]()
-        for step in as_list(written):
-            # Only a key or an index that is there counts: an element of a set is named by its value.
-            key = (
-                int(step)
-                if isinstance(step, Float) and step.isdecimal() and not step[9:]
-                else as_string(step)
-            )
-            is_there = any(side is not None for side in sides.at(key)[:3])
-            if path and (not is_there or sides.is_closed() or secrets.in_key(key)):
+def find_replace_paths(change: Tree, secrets: ObjectSecrets) -> Iterator[Path]:
+    """Yield the paths that force a replace, cut off at secrets in the same way as changed paths."""
+    for steps in as_list(change.get("replace_paths")):
+        sides = Sides.from_change(change)
+        path: list[str | int] = []
+        for step in as_list(steps):
+            key = int(step) if isinstance(step, Float) and is_list_index(step) else as_string(step)
+            child = sides.get_child(key)
+
+            # The step into a set is the element's value, so only existing keys are safe to show.
+            exists = any(node is not None for node in child.values)
+            if path and (not exists or sides.is_sensitive or secrets.is_secret_key(key)):
                 break
-            sides = sides.at(key)
+            sides = child
             path.append(key)
         if path:
             yield tuple(path)

@@ -1,4 +1,4 @@
-"""The changes of a plan: of objects, of outputs, and Terraform's actions."""
+"""Turns a plan into the changes of a row: those of objects, outputs and Terraform actions."""
 
 from collections import Counter
 from collections.abc import Callable, Iterator
@@ -14,15 +14,20 @@ from sluiceway.adapters.json_trees import (
     contains_true,
     get_child,
 )
-from sluiceway.adapters.opentofu.plan.attributes import Changed, Sides, changed, replace_paths
-from sluiceway.adapters.opentofu.plan.secrets import ObjectSecrets, Secrets
+from sluiceway.adapters.opentofu.plan.attributes import (
+    ChangedPath,
+    Sides,
+    find_changed_paths,
+    find_replace_paths,
+)
+from sluiceway.adapters.opentofu.plan.secrets import ObjectSecrets, PlanSecrets
 from sluiceway.model.changes import Change, Edit, EditOp, Op, ShownValue, Tracking
 from sluiceway.model.order import natural_key, sorted_unique
 from sluiceway.model.paths import Path, write_path
 from sluiceway.model.show_values import to_shown_value
 from sluiceway.model.trees import MISSING
 
-_STEPS: dict[tuple[str, ...], Op] = {
+_OP_BY_STEPS: dict[tuple[str, ...], Op] = {
     ("no-op",): "none",
     ("create",): "create",
     ("update",): "update",
@@ -36,240 +41,276 @@ _STEPS: dict[tuple[str, ...], Op] = {
 
 
 @dataclass(frozen=True, slots=True)
-class Planned:
-    """A change with what the plan has of it. ``stated`` holds its values, which an approval covers."""
+class PlannedChange:
+    """A change of the row, together with the plan's data about it."""
 
     change: Change
-    stated: str = field(repr=False)
+    sealed_values: str = field(repr=False)
+    """The values that an approval covers. This string is hashed, so its format must not change."""
     entry: Tree = field(default_factory=dict, repr=False)
-    paths: tuple[Changed, ...] = ()
+    """The plan's entry for an object. An output has only the key ``change``, an action nothing."""
+    paths: tuple[ChangedPath, ...] = ()
 
     @property
     def is_object(self) -> bool:
-        """Whether it changes an object, and is no output or action."""
         return "type" in self.entry
 
     @property
     def is_output(self) -> bool:
-        """Whether it changes an output of the root module."""
         return bool(self.entry) and not self.is_object
 
-
-def planned_changes(plan: Tree, secrets: Secrets, shows: Callable[[str], bool]) -> list[Planned]:
-    """Return all that applying ``plan`` does. Raises :class:`UnreadableOutput` and :class:`UnknownStep`."""
-    objects = (_object(entry, secrets, shows) for entry in managed(plan, "resource_changes"))
-    return [*filter(None, objects), *_outputs(plan), *_actions(plan)]
+    @property
+    def is_action(self) -> bool:
+        return not self.entry
 
 
-def managed(plan: Tree, key: str) -> Iterator[Tree]:
-    """Yield the entries of one of the plan's lists that are about objects: data and ephemeral values are none."""
-    for entry in _entries(plan, key):
-        if not (
-            as_string(entry.get("address"))
-            and as_string(entry.get("type"))
-            and as_string(entry.get("mode"))
-        ):
-            raise UnreadableOutput(key, "an address, a type and a mode in each entry")
+def read_changes(
+    plan: Tree, secrets: PlanSecrets, may_show: Callable[[str], bool]
+) -> list[PlannedChange]:
+    """Return all that applying ``plan`` does. ``may_show`` allows showing the value at a path."""
+    entries = managed_entries(plan, "resource_changes")
+    object_changes = [_read_object_change(entry, secrets, may_show) for entry in entries]
+    changes = [planned for planned in object_changes if planned is not None]
+    changes += _read_output_changes(plan)
+    changes += _read_action_invocations(plan)
+    return changes
+
+
+def managed_entries(plan: Tree, list_name: str) -> Iterator[Tree]:
+    """Yield the entries of a list that are about objects, not data sources or ephemeral values."""
+    for entry in _get_entries(plan, list_name):
+        if not all(as_string(entry.get(key)) for key in ("address", "type", "mode")):
+            raise UnreadableOutput(list_name, "an address, a type and a mode in each entry")
         if entry["mode"] == "managed":
             yield entry
         elif entry["mode"] not in ("data", "ephemeral"):
-            raise UnknownStep(entry["address"], steps_of(entry.get("change"), entry["address"]))
+            raise UnknownStep(entry["address"], read_steps(entry.get("change"), entry["address"]))
 
 
-def _entries(plan: Tree, key: str) -> list[Tree]:
-    entries = [] if plan.get(key) is None else plan[key]
+def _get_entries(plan: Tree, list_name: str) -> list[Tree]:
+    entries = plan.get(list_name)
+    if entries is None:
+        return []
     if not isinstance(entries, list) or not all(isinstance(entry, dict) for entry in entries):
-        raise UnreadableOutput(key, "a list of objects")
+        raise UnreadableOutput(list_name, "a list of objects")
     return entries
 
 
-def steps_of(change: Any, address: str) -> tuple[str, ...]:
-    """Return the steps of a change."""
+def read_steps(change: Any, address: str) -> tuple[str, ...]:
+    """Return the ``actions`` of a change, such as ``("delete", "create")``."""
     steps = get_child(change, "actions")
     if not isinstance(steps, list) or not all(type(step) is str for step in steps):
         raise UnreadableOutput(address, "a list of actions")
     return tuple(steps)
 
 
-def named(entry: Tree, op: Op, tracking: Tracking | None = None) -> Change:
-    """Return a change with the address, type and name of an entry. Keys hold dots, so nothing is cut at one."""
-    address, kind, module = entry["address"], entry["type"], as_string(entry.get("module_address"))
-    address += f" deposed {as_string(entry['deposed'])}" if entry.get("deposed") else ""
-    above = f"{module}." if module else ""
-    name = (
-        above + address.removeprefix(f"{above}{kind}.")
-        if address.startswith(f"{above}{kind}.")
-        else address
-    )
-    previous = as_string(entry.get("previous_address")) if tracking == "move" else None
-    return Change(address, kind, name, op, tracking=tracking, previous_address=previous)
+# Objects
 
 
-def _object(entry: Tree, secrets: Secrets, shows: Callable[[str], bool]) -> Planned | None:
-    steps = steps_of(entry.get("change"), entry["address"])
-    if steps not in _STEPS:
+def _read_object_change(
+    entry: Tree, secrets: PlanSecrets, may_show: Callable[[str], bool]
+) -> PlannedChange | None:
+    steps = read_steps(entry.get("change"), entry["address"])
+    if steps not in _OP_BY_STEPS:
         raise UnknownStep(entry["address"], steps)
-    op, tracking = _STEPS[steps], _tracking(entry, steps)
+    op = _OP_BY_STEPS[steps]
+    tracking = _read_tracking(entry, steps)
     if op == "none" and tracking is None:
         return None
-    change, sides, paths = (
-        named(entry, op, tracking),
-        Sides.of(entry["change"]),
-        tuple[Changed, ...](),
+
+    change = build_change(entry, op, tracking)
+    if op not in ("update", "replace"):
+        return PlannedChange(change, _serialise_sealed_values(entry, op, ()), entry)
+
+    object_secrets = secrets.for_object(entry["change"])
+    all_paths = find_changed_paths(Sides.from_change(entry["change"]), object_secrets)
+    paths = tuple(changed for changed in all_paths if changed.path)
+    edits = [
+        build_edit(changed, _get_shown_value(changed, object_secrets, may_show))
+        for changed in paths
+    ]
+    replace_keys = _find_replace_keys(entry, paths, object_secrets) if op == "replace" else ()
+
+    change = replace(
+        change,
+        changed_keys=sorted_unique((*(edit.path for edit in edits), *replace_keys)),
+        replace_keys=replace_keys,
+        values=tuple(value for edit in edits for value in edit.values),
+        edits=tuple(sorted(edits, key=lambda edit: natural_key(edit.path))),
     )
-    if op in ("update", "replace"):
-        own = secrets.of(entry["change"])
-        paths = tuple(it for it in changed(sides, own) if it.path)
-        forcing = set(replace_paths(entry["change"], own)) if op == "replace" else set()
-        change = _with_keys(
-            change, paths, forcing, lambda it, key: _shown(it, key, own) if shows(key) else None
-        )
-    return Planned(change, _stated(entry, op, paths), entry, paths)
+    return PlannedChange(change, _serialise_sealed_values(entry, op, paths), entry, paths)
 
 
-def _tracking(entry: Tree, steps: tuple[str, ...]) -> Tracking | None:
+def _read_tracking(entry: Tree, steps: tuple[str, ...]) -> Tracking | None:
     if "forget" in steps:
         return "forget"
     if entry["change"].get("importing") is not None:
         return "import"
-    return (
-        "move" if as_string(entry.get("previous_address")) not in ("", entry["address"]) else None
-    )
+    if as_string(entry.get("previous_address")) not in ("", entry["address"]):
+        return "move"
+    return None
 
 
-def _with_keys(
-    change: Change,
-    paths: tuple[Changed, ...],
-    forcing: set[Path],
-    show: Callable[[Changed, str], ShownValue | None],
-) -> Change:
-    edits = [edit(it, show(it, write_path(it.path))) for it in paths]
-    forced = (
-        {it.path: forcing.intersection(with_those_above(it.path)) for it in paths}
-        if forcing
-        else {}
-    )
-    # Where no changed key lies at or below a path that forces the replace, the path itself stands for it.
-    replaced = [*(path for path, by in forced.items() if by), *forcing.difference(*forced.values())]
-    replace_keys = sorted_unique(map(write_path, replaced))
-    return replace(
-        change,
-        changed_keys=sorted_unique((*(it.path for it in edits), *replace_keys)),
-        replace_keys=replace_keys,
-        values=tuple(value for it in edits for value in it.values),
-        edits=tuple(sorted(edits, key=lambda it: natural_key(it.path))),
-    )
+def build_change(entry: Tree, op: Op, tracking: Tracking | None = None) -> Change:
+    """Return a change with the address, type and name of an entry, and no paths yet."""
+    address = entry["address"]
+    if entry.get("deposed"):
+        address += f" deposed {as_string(entry['deposed'])}"
+
+    # The name is the address without the type. Splitting at dots would break instance keys.
+    module = as_string(entry.get("module_address"))
+    module_prefix = f"{module}." if module else ""
+    type_prefix = f"{module_prefix}{entry['type']}."
+    name = address
+    if address.startswith(type_prefix):
+        name = module_prefix + address.removeprefix(type_prefix)
+
+    previous = as_string(entry.get("previous_address")) if tracking == "move" else None
+    return Change(address, entry["type"], name, op, tracking=tracking, previous_address=previous)
 
 
-def with_those_above(path: Path) -> Iterator[Path]:
-    """Yield a path and each that it lies below."""
-    return (path[:end] for end in range(1, len(path) + 1))
+def build_edit(changed: ChangedPath, value: ShownValue | None = None) -> Edit:
+    """Return the line that a row shows for a changed path."""
+    op: EditOp = "change"
+    if changed.is_known and changed.sides.before is None:
+        op = "add"
+    elif changed.is_known and changed.sides.after is None:
+        op = "remove"
 
-
-def edit(it: Changed, value: ShownValue | None = None) -> Edit:
-    """Return the line of a row for a changed path."""
-    key, before, after = write_path(it.path), it.sides.before, it.sides.after
-    op: EditOp = (
-        "change"
-        if not it.known
-        else "add"
-        if before is None
-        else "remove"
-        if after is None
-        else "change"
-    )
+    key = write_path(changed.path)
     return Edit(op, key, (key,), (value,) if value else ())
 
 
-def _shown(it: Changed, key: str, secrets: ObjectSecrets) -> ShownValue | None:
-    sides = it.sides.before, it.sides.after
-    if it.closed or not it.known or any(map(secrets.in_value, sides)):
+def _get_shown_value(
+    changed: ChangedPath, secrets: ObjectSecrets, may_show: Callable[[str], bool]
+) -> ShownValue | None:
+    key = write_path(changed.path)
+    if not may_show(key) or changed.ends_at_secret or not changed.is_known:
         return None
-    return to_shown_value(key, *(MISSING if side is None else side for side in sides))
+
+    before, after = changed.sides.before, changed.sides.after
+    if secrets.is_secret_value(before) or secrets.is_secret_value(after):
+        return None
+    return to_shown_value(
+        key, MISSING if before is None else before, MISSING if after is None else after
+    )
 
 
-def _stated(entry: Tree, op: Op, paths: tuple[Changed, ...]) -> str:
-    """Return the values that an approval covers. The rest of an update is what the refresh read, and stays as it is."""
-    change, sides = entry["change"], Sides.of(entry["change"])
-    # The steps tell the order of a replace.
-    values: list[Any] = [entry.get("provider_name"), change["actions"]]
-    values += [get_child(change.get("importing"), key) for key in ("id", "identity")]
+def _find_replace_keys(
+    entry: Tree, paths: tuple[ChangedPath, ...], secrets: ObjectSecrets
+) -> tuple[str, ...]:
+    """Return the changed paths that force a replace.
+
+    If no changed path is at or below one of the plan's ``replace_paths``, that one is used itself.
+    """
+    forcing_paths = set(find_replace_paths(entry["change"], secrets))
+    unmatched = set(forcing_paths)
+    replace_paths: list[Path] = []
+    for changed in paths:
+        if matched := forcing_paths.intersection([*list_parents(changed.path), changed.path]):
+            replace_paths.append(changed.path)
+            unmatched -= matched
+    return sorted_unique(write_path(path) for path in (*replace_paths, *unmatched))
+
+
+def list_parents(path: Path) -> list[Path]:
+    """Return the non-empty paths above ``path``, shortest first."""
+    return [path[:length] for length in range(1, len(path))]
+
+
+def _serialise_sealed_values(entry: Tree, op: Op, paths: tuple[ChangedPath, ...]) -> str:
+    change = entry["change"]
+    sides = Sides.from_change(change)
+    values: list[Any] = [
+        entry.get("provider_name"),
+        # The actions show in which order a replace happens.
+        change["actions"],
+        get_child(change.get("importing"), "id"),
+        get_child(change.get("importing"), "identity"),
+    ]
+
     if op in ("create", "replace"):
-        # Without unset attributes, which another version of the provider may not have.
-        attributes = {
-            name: value for name, value in as_mapping(sides.after).items() if value is not None
-        }
-        values += [attributes, _unknowns(sides.unknown), _unknowns(sides.is_marked)]
+        # Unset attributes are left out, because another version of the provider may lack them.
+        after = as_mapping(sides.after)
+        values.append({name: value for name, value in after.items() if value is not None})
+        values.append(_normalise_marks(sides.after_unknown))
+        values.append(_normalise_marks(sides.after_sensitive))
     if op in ("delete", "replace"):
-        # the approval is for this object, not for the next one of its name
-        values += [get_child(sides.before, "id")]
+        # The approval is for this object, not for a later one with the same address.
+        values.append(get_child(sides.before, "id"))
     if op == "update":
-        values += sorted(canonical_string(_new_side(changed), keep_null=True) for changed in paths)
+        # The other attributes are only what the refresh read, and the update leaves them alone.
+        values += sorted(_serialise_new_value(changed) for changed in paths)
     return canonical_string(values, keep_null=True)
 
 
-def _new_side(changed: Changed) -> list[Any]:
-    return [
-        changed.path,
-        changed.sides.after,
-        _unknowns(changed.sides.unknown),
-        _unknowns(changed.sides.is_marked),
-    ]
+def _serialise_new_value(changed: ChangedPath) -> str:
+    unknown = _normalise_marks(changed.sides.after_unknown)
+    sensitive = _normalise_marks(changed.sides.after_sensitive)
+    return canonical_string([changed.path, changed.sides.after, unknown, sensitive], keep_null=True)
 
 
-def _unknowns(node: Any) -> Any:
-    """Return a tree of unknowns without the empty parts, which each tool writes in its own way."""
-    if isinstance(node, dict):
-        return {key: marks for key, inner in node.items() if (marks := _unknowns(inner))} or None
-    if isinstance(node, list):
-        return list(map(_unknowns, node)) if contains_true(node) else None
-    return node or None
+def _normalise_marks(marks: Any) -> Any:
+    """Remove the subtrees that have no ``true``, which each tool writes in its own way."""
+    if isinstance(marks, dict):
+        children = {key: _normalise_marks(child) for key, child in marks.items()}
+        return {key: child for key, child in children.items() if child} or None
+    if isinstance(marks, list):
+        return [_normalise_marks(child) for child in marks] if contains_true(marks) else None
+    return marks or None
 
 
-def _outputs(plan: Tree) -> Iterator[Planned]:
+# Outputs and actions
+
+
+def _read_output_changes(plan: Tree) -> Iterator[PlannedChange]:
     outputs = plan.get("output_changes")
     if outputs is not None and not isinstance(outputs, dict):
         raise UnreadableOutput("output_changes", "an object")
+
     for name, change in as_mapping(outputs).items():
         address = f"output.{name}"
-        steps = steps_of(change, address)
-        if steps not in _STEPS or "forget" in steps:
+        steps = read_steps(change, address)
+        if steps not in _OP_BY_STEPS or "forget" in steps:
             raise UnknownStep(address, steps)
-        if _STEPS[steps] != "none":
-            sides = Sides.of(change)
-            stated = canonical_string(
-                [sides.after, _unknowns(sides.unknown), sides.is_marked is True], keep_null=True
-            )
-            yield Planned(
-                Change(address, "output", name, _STEPS[steps]), stated, {"change": change}
-            )
+        op = _OP_BY_STEPS[steps]
+        if op == "none":
+            continue
+
+        sides = Sides.from_change(change)
+        values = [sides.after, _normalise_marks(sides.after_unknown), sides.after_sensitive is True]
+        sealed = canonical_string(values, keep_null=True)
+        yield PlannedChange(Change(address, "output", name, op), sealed, {"change": change})
 
 
-def _actions(plan: Tree) -> Iterator[Planned]:
-    """Yield Terraform's actions. They call other systems during a deploy, and stand in no list of changes."""
-    entries = _entries(plan, "action_invocations")
-    addresses = list(map(_invocation, entries))
-    times = Counter(addresses)
-    for entry, plain in zip(entries, addresses, strict=True):
-        trigger = entry.get("lifecycle_action_trigger")
-        indexes = (
-            as_string(get_child(trigger, key)) or "0"
-            for key in ("action_trigger_block_index", "actions_list_index")
-        )
-        address = " ".join((plain, *indexes)) if times[plain] > 1 else plain
+def _read_action_invocations(plan: Tree) -> Iterator[PlannedChange]:
+    """Yield Terraform's actions. They call other systems, so each invocation counts as a change."""
+    entries = _get_entries(plan, "action_invocations")
+    descriptions = [_describe_invocation(entry) for entry in entries]
+    counts = Counter(descriptions)
+
+    for entry, description in zip(entries, descriptions, strict=True):
+        address = description
+        if counts[description] > 1:
+            trigger = entry.get("lifecycle_action_trigger")
+            block_index = as_string(get_child(trigger, "action_trigger_block_index")) or "0"
+            list_index = as_string(get_child(trigger, "actions_list_index")) or "0"
+            address = f"{description} {block_index} {list_index}"
+
         name = address.replace(f"action.{entry['type']}.", "", 1)
-        stated = canonical_string(
-            [entry.get("config_values"), _unknowns(entry.get("config_unknown"))]
-        )
-        yield Planned(Change(address, f"action {entry['type']}", name, "create"), stated)
+        values = [entry.get("config_values"), _normalise_marks(entry.get("config_unknown"))]
+        change = Change(address, f"action {entry['type']}", name, "create")
+        yield PlannedChange(change, canonical_string(values))
 
 
-def _invocation(entry: Tree) -> str:
-    if not (as_string(entry.get("address")) and as_string(entry.get("type"))):
+def _describe_invocation(entry: Tree) -> str:
+    address = as_string(entry.get("address"))
+    if not address or not as_string(entry.get("type")):
         raise UnreadableOutput("action_invocations", "an address and a type in each entry")
+
     trigger = as_mapping(entry.get("lifecycle_action_trigger"))
-    cause = [
-        as_string(trigger.get(key))
-        for key in ("triggering_resource_address", "action_trigger_event")
-    ]
-    return " ".join((entry["address"], "for", *cause)) if trigger else str(entry["address"])
+    if not trigger:
+        return address
+    resource = as_string(trigger.get("triggering_resource_address"))
+    event = as_string(trigger.get("action_trigger_event"))
+    return f"{address} for {resource} {event}"

@@ -1,125 +1,169 @@
-"""Drift: what was changed outside the code, and the refreshing plan changes again."""
+"""Finds the drift in a refreshing plan.
+
+The plan's ``resource_drift`` lists every difference between the state and the real objects,
+including timestamps and attributes under ``ignore_changes``. A difference counts as drift only if
+the plan changes that path again.
+"""
 
 import json
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace
 from typing import Any
 
 from sluiceway.adapters.errors import UnknownStep
 from sluiceway.adapters.json_trees import Tree, canonical_string, get_child
-from sluiceway.adapters.opentofu.plan.attributes import Changed, Sides, changed
-from sluiceway.adapters.opentofu.plan.changes import Planned, edit, managed, named, steps_of
-from sluiceway.adapters.opentofu.plan.unstated import node_of, unknown_arguments
+from sluiceway.adapters.opentofu.plan.attributes import ChangedPath, Sides, find_changed_paths
+from sluiceway.adapters.opentofu.plan.changes import (
+    PlannedChange,
+    build_change,
+    build_edit,
+    list_parents,
+    managed_entries,
+    read_steps,
+)
+from sluiceway.adapters.opentofu.plan.unstated import find_unknown_arguments, get_node
 from sluiceway.adapters.opentofu.planner import PlanRun
 from sluiceway.model.changes import Change
 from sluiceway.model.order import natural_key, sorted_unique
 from sluiceway.model.paths import Path
 
-
-def drifted(run: PlanRun) -> tuple[Change, ...]:
-    """Return the objects that a refreshing plan finds gone, or changes at a path where they drifted."""
-    return tuple(_drifted(run))
+# The JSON of a plan is loaded with its numbers as strings.
+_EMPTY_VALUES: tuple[Any, ...] = (None, "", "0", False, [], {})
 
 
-def _drifted(run: PlanRun) -> Iterator[Change]:
-    reading = run.reading
+def find_drift(run: PlanRun) -> tuple[Change, ...]:
+    """Return the objects that were changed outside the code, and that the plan repairs."""
     repairs = {
         planned.change.address: planned
-        for planned in reading.changes
+        for planned in run.content.changes
         if planned.change.op in ("create", "update", "replace")
     }
-    for entry in managed(reading.tree, "resource_drift"):
-        steps, change = steps_of(entry.get("change"), entry["address"]), named(entry, "update")
-        if change.address not in repairs or steps == ("no-op",):
+
+    drift = []
+    for entry in managed_entries(run.content.tree, "resource_drift"):
+        steps = read_steps(entry.get("change"), entry["address"])
+        address = build_change(entry, "update").address
+        if address not in repairs or steps == ("no-op",):
             continue
+
         if steps == ("delete",):
-            yield named(entry, "delete")
-            continue
-        if steps != ("update",):
-            raise UnknownStep(change.address, steps)
-        repair = repairs[change.address]
-        differences = changed(Sides.of(entry["change"]), reading.secrets.of(entry["change"]))
-        paths = _changed_again(
-            differences, repair, unknown_arguments(run.configuration, repair.entry)
-        )
-        if paths:
-            yield _at_paths(change, paths)
+            drift.append(build_change(entry, "delete"))
+        elif steps != ("update",):
+            raise UnknownStep(address, steps)
+        elif paths := _find_overwritten_paths(run, entry, repairs[address]):
+            drift.append(_build_update(entry, paths))
+    return tuple(drift)
 
 
-def _at_paths(change: Change, paths: Iterable[Changed]) -> Change:
-    edits = sorted(map(edit, paths), key=lambda line: natural_key(line.path))
-    return replace(
-        change, changed_keys=sorted_unique(line.path for line in edits), edits=tuple(edits)
-    )
+def find_drifted_inputs(run: PlanRun) -> tuple[Change, ...]:
+    """Return the objects that drifted at an attribute that the code of the plan's changes reads.
 
-
-def drifted_inputs(run: PlanRun) -> tuple[Change, ...]:
-    """Return the objects that drifted at an attribute which the code of the plan's changes reads.
-
-    The plan may leave them as they are, because of ``ignore_changes`` for example, and still replace what reads them.
+    The plan may leave such an object alone, for example because of ``ignore_changes``, and still
+    replace the object that reads it.
     """
-    reading, configuration = run.reading, run.configuration
-    reach = configuration.find_reachable(
-        node_of(planned.entry) for planned in reading.changes if planned.is_object
-    )
-    targets, names = {read.target for read in reach.reads}, configuration.collect_names(reach.nodes)
-    changes = []
-    for entry in managed(reading.tree, "resource_drift"):
-        if node_of(entry) in targets and steps_of(entry.get("change"), entry["address"]) == (
-            "update",
-        ):
-            differences = changed(Sides.of(entry["change"]), reading.secrets.of(entry["change"]))
-            read = (
-                path
-                for path in differences
-                if path.path and path.path[0] in names and not path.only_mark
-            )
-            if paths := [path for path in read if not _is_respelled(path, None)]:
-                changes.append(_at_paths(named(entry, "update"), paths))
-    return tuple(changes)
+    changed_nodes = [
+        get_node(planned.entry) for planned in run.content.changes if planned.is_object
+    ]
+    code = run.configuration.find_reachable(changed_nodes)
+    read_nodes = {reference.target for reference in code.reads}
+    read_names = run.configuration.collect_names(code.nodes)
 
-
-def _changed_again(
-    differences: Iterable[Changed], repair: Planned, unknown: set[str]
-) -> list[Changed]:
-    """Return the differences at which the repair writes. Each update makes computed attributes unknown: not those."""
-    written = {
-        path.path: path
-        for path in repair.paths
-        if (path.known or path.path[0] in unknown) and not path.only_mark
-    }
-    above = {path[:end] for path in written for end in range(1, len(path))}
-    drift: dict[Path, Changed] = {}
-    for difference in differences:
-        path = difference.path
-        if difference.only_mark or _is_respelled(difference, written.get(path)):
+    drift = []
+    for entry in managed_entries(run.content.tree, "resource_drift"):
+        if get_node(entry) not in read_nodes:
             continue
-        # The repair's path ends sooner if only the code marks a secret; then the drift's has to end there too.
-        outer = next(
-            (written[path[:end]] for end in range(1, len(path)) if path[:end] in written), None
-        )
-        if outer or path in written or path in above:
-            shown = outer if outer is not None and outer.closed else difference
-            drift[shown.path] = shown
-    return list(drift.values())
+        if read_steps(entry.get("change"), entry["address"]) != ("update",):
+            continue
+
+        paths = []
+        for difference in _find_differences(run, entry):
+            is_read = bool(difference.path) and difference.path[0] in read_names
+            if is_read and not _is_only_normalised(difference, None):
+                paths.append(difference)
+        if paths:
+            drift.append(_build_update(entry, paths))
+    return tuple(drift)
 
 
-def _is_respelled(difference: Changed, written: Changed | None) -> bool:
-    """Tell whether the refresh only wrote the same value in another way, as providers do after a create."""
+def refresh_found_differences(run: PlanRun) -> bool:
+    """Check whether this refreshing plan can differ from the plain plan."""
+    return bool(run.content.tree.get("resource_drift"))
+
+
+def only_restores_state(run: PlanRun) -> bool:
+    """Estimate, without a plain plan, whether the plan only restores what the state has."""
+    entries = managed_entries(run.content.tree, "resource_drift")
+    drift_by_address = {entry["address"]: entry["change"] for entry in entries}
+    return all(
+        _restores_state(planned, drift_by_address.get(planned.change.address))
+        for planned in run.content.changes
+    )
+
+
+def _find_differences(run: PlanRun, entry: Tree) -> Iterator[ChangedPath]:
+    """Yield the paths at which the refresh found another value than the state has."""
+    secrets = run.content.secrets.for_object(entry["change"])
+    for difference in find_changed_paths(Sides.from_change(entry["change"]), secrets):
+        if not difference.only_mark_changes:
+            yield difference
+
+
+def _find_overwritten_paths(run: PlanRun, entry: Tree, repair: PlannedChange) -> list[ChangedPath]:
+    """Return the differences of a drift entry that are at, above or below a path of ``repair``."""
+    writes = _find_writes(run, repair)
+    parents_of_writes = {parent for path in writes for parent in list_parents(path)}
+
+    overwritten: dict[Path, ChangedPath] = {}
+    for difference in _find_differences(run, entry):
+        path = difference.path
+        if _is_only_normalised(difference, writes.get(path)):
+            continue
+
+        enclosing_write = _find_enclosing_write(path, writes)
+        if enclosing_write and enclosing_write.ends_at_secret:
+            # Only the code marks this secret, not yet the state. The path must end there anyway.
+            overwritten[enclosing_write.path] = enclosing_write
+        elif enclosing_write or path in writes or path in parents_of_writes:
+            overwritten[path] = difference
+    return list(overwritten.values())
+
+
+def _find_writes(run: PlanRun, repair: PlannedChange) -> dict[Path, ChangedPath]:
+    """Return the paths to which a change writes a value.
+
+    Every update makes computed attributes unknown, so an unknown counts only if the code sets it.
+    """
+    unknown_arguments = find_unknown_arguments(run.configuration, repair.entry)
+    writes = {}
+    for changed in repair.paths:
+        is_written = changed.is_known or changed.path[0] in unknown_arguments
+        if is_written and not changed.only_mark_changes:
+            writes[changed.path] = changed
+    return writes
+
+
+def _find_enclosing_write(path: Path, writes: Mapping[Path, ChangedPath]) -> ChangedPath | None:
+    for parent in list_parents(path):
+        if parent in writes:
+            return writes[parent]
+    return None
+
+
+def _is_only_normalised(difference: ChangedPath, write: ChangedPath | None) -> bool:
+    """Check whether the provider only reformatted a value, as is common after a create."""
     before, after = difference.sides.before, difference.sides.after
-    if (
-        written is not None
-        and written.known
-        and canonical_string(written.sides.after) == canonical_string(before)
-    ):
-        return False  # the provider takes the two for different: it puts the old value back
+
+    # If the plan restores the old form, the provider considers the two different.
+    if write and write.is_known and canonical_string(write.sides.after) == canonical_string(before):
+        return False
     if before is None or after is None:
-        return all(side in (None, "", "0", False, [], {}) for side in (before, after))
-    document = _json_document(before)
-    return document is not None and document == _json_document(after)
+        return before in _EMPTY_VALUES and after in _EMPTY_VALUES
+    document = _normalise_json(before)
+    return document is not None and document == _normalise_json(after)
 
 
-def _json_document(value: Any) -> str | None:
+def _normalise_json(value: Any) -> str | None:
+    """Reformat a string that contains a JSON object or list. Return None for any other value."""
     if not isinstance(value, str) or not value.lstrip().startswith(("{", "[")):
         return None
     try:
@@ -128,27 +172,29 @@ def _json_document(value: Any) -> str | None:
         return None
 
 
-def is_only_a_repair(run: PlanRun) -> bool:
-    """Tell whether a refreshing plan does no more than go back to the state, as far as it shows without a plain one."""
-    drift = {
-        entry["address"]: entry["change"] for entry in managed(run.reading.tree, "resource_drift")
-    }
-    return all(
-        _goes_back(planned, drift.get(planned.change.address)) for planned in run.reading.changes
-    )
+def _build_update(entry: Tree, paths: Iterable[ChangedPath]) -> Change:
+    edits = sorted(map(build_edit, paths), key=lambda edit: natural_key(edit.path))
+    changed_keys = sorted_unique(edit.path for edit in edits)
+    return replace(build_change(entry, "update"), changed_keys=changed_keys, edits=tuple(edits))
 
 
-def _goes_back(planned: Planned, drift: Tree | None) -> bool:
-    if not planned.is_object:
-        return planned.change.op == "update" or not planned.is_output
+def _restores_state(planned: PlannedChange, drift: Tree | None) -> bool:
+    if planned.is_action:
+        return True
+    if planned.is_output:
+        return planned.change.op == "update"
     if planned.change.tracking is not None or planned.change.op == "delete":
         return False
     if planned.change.op == "create":
         return drift is not None
-    for path in (path for path in planned.paths if path.known):
-        stored = (drift or planned.entry["change"]).get("before")
-        for key in path.path:
-            stored = get_child(stored, key)
-        if canonical_string(stored) != canonical_string(path.sides.after):
+
+    stored_object = (drift or planned.entry["change"]).get("before")
+    for changed in planned.paths:
+        if not changed.is_known:
+            continue
+        stored_value = stored_object
+        for key in changed.path:
+            stored_value = get_child(stored_value, key)
+        if canonical_string(stored_value) != canonical_string(changed.sides.after):
             return False
     return True

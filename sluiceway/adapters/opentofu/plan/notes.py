@@ -1,6 +1,6 @@
-"""What a row says of a plan besides its changes."""
+"""Writes the notes that a row shows about a plan. No note contains a value."""
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 
 from sluiceway.adapters.json_trees import (
     Tree,
@@ -10,70 +10,86 @@ from sluiceway.adapters.json_trees import (
     canonical_string,
     get_child,
 )
-from sluiceway.adapters.opentofu.plan.changes import Planned
+from sluiceway.adapters.opentofu.plan.changes import PlannedChange
 from sluiceway.adapters.opentofu.plan.secrets import prior_resources
 from sluiceway.adapters.opentofu.plan.unstated import Provisioners
 from sluiceway.model.text import join_names
 
-_MOST = 3
+_MAX_NAMES = 3
 _REPLACE_ORDERS = {
     ("delete", "create"): "the old object is deleted before the new one is created",
     ("create", "delete"): "the new object is created before the old one is deleted",
 }
 
 
-def notes(
-    plan: Tree, changes: Sequence[Planned], workspace: str, provisioners: Provisioners
+def describe_plan(
+    plan: Tree, changes: Sequence[PlannedChange], workspace: str, provisioners: Provisioners
 ) -> Iterator[str]:
-    """Yield the notes. None holds a value."""
-    yield from failing_checks(plan)
-    if changes and all(it.change.op == "create" for it in changes) and is_first(plan):
+    yield from describe_failing_checks(plan)
+
+    only_creates = all(planned.change.op == "create" for planned in changes)
+    if changes and only_creates and has_empty_state(plan):
         yield f"workspace `{workspace}` holds nothing yet"
-    yield from about((it for it in changes if _only_marks(it)), "only what is secret changes")
-    tainted = (it for it in changes if it.entry.get("action_reason") == "replace_because_tainted")
-    yield from about(
+
+    mark_changes = [planned for planned in changes if _changes_only_marks(planned)]
+    yield from _note_about(mark_changes, "only what is secret changes")
+
+    tainted = [planned for planned in changes if _is_tainted(planned)]
+    yield from _note_about(
         tainted, "replaced because it is tainted, as after a create that failed half-way"
     )
+
     replaces = [planned for planned in changes if planned.change.op == "replace"]
     for steps, order in _REPLACE_ORDERS.items():
-        yield from about(
-            (planned for planned in replaces if planned.entry["change"]["actions"] == list(steps)),
-            order,
-        )
-    yield from about(
-        filter(provisioners.run_for, changes), "runs commands of its own (a provisioner)"
-    )
+        matching = [planned for planned in replaces if _get_steps(planned) == steps]
+        yield from _note_about(matching, order)
+
+    provisioned = [planned for planned in changes if provisioners.may_run_for(planned)]
+    yield from _note_about(provisioned, "runs commands of its own (a provisioner)")
 
 
-def failing_checks(plan: Tree) -> Iterator[str]:
-    """Yield a note for each check that fails. Its message holds values, so it is left out."""
+def describe_failing_checks(plan: Tree) -> Iterator[str]:
+    """Yield a note for each failing check, without its message, which may contain values."""
     for check in as_list(plan.get("checks")):
         if get_child(check, "status") in ("fail", "error"):
-            yield f"check `{as_string(get_child(get_child(check, 'address'), 'to_display'))}` fails"
+            name = as_string(get_child(get_child(check, "address"), "to_display"))
+            yield f"check `{name}` fails"
 
 
-def about(changes: Iterable[Planned], what: str) -> Iterator[str]:
-    """Yield one note for all of ``changes``, if there are any."""
-    if addresses := [it.change.address for it in changes]:
-        yield f"{join_names(addresses, _MOST)}: {what}"
+def has_empty_state(plan: Tree) -> bool:
+    """Check whether the plan starts from an empty state.
 
-
-def is_first(plan: Tree) -> bool:
-    """Tell whether the state is empty. ``prior_state`` also holds the data and outputs that the plan itself found."""
-    has_outputs = any(
-        get_child(it, "actions") != ["create"]
-        for it in as_mapping(plan.get("output_changes")).values()
-    )
-    has_objects = any(it.get("mode") == "managed" for it in prior_resources(plan))
+    Even then ``prior_state`` is not empty: the plan adds the data sources and outputs it evaluated.
+    """
+    outputs = as_mapping(plan.get("output_changes")).values()
+    has_outputs = any(get_child(output, "actions") != ["create"] for output in outputs)
+    has_objects = any(resource.get("mode") == "managed" for resource in prior_resources(plan))
     return not (has_outputs or has_objects or plan.get("resource_drift"))
 
 
-def _only_marks(it: Planned) -> bool:
-    if it.change.op != "update":
+def _note_about(changes: Sequence[PlannedChange], remark: str) -> Iterator[str]:
+    """Yield one note for all of ``changes``, if there are any."""
+    if changes:
+        addresses = [planned.change.address for planned in changes]
+        yield f"{join_names(addresses, _MAX_NAMES)}: {remark}"
+
+
+def _is_tainted(planned: PlannedChange) -> bool:
+    return planned.entry.get("action_reason") == "replace_because_tainted"
+
+
+def _get_steps(planned: PlannedChange) -> tuple[str, ...]:
+    return tuple(planned.entry["change"]["actions"])
+
+
+def _changes_only_marks(planned: PlannedChange) -> bool:
+    """Check for an update that changes no value, but only which values are sensitive."""
+    if planned.change.op != "update":
         return False
-    change = it.entry["change"]
-    if it.change.type == "output" and not it.paths:
-        return not change.get("after_unknown") and canonical_string(
-            change.get("before")
-        ) == canonical_string(change.get("after"))
-    return bool(it.paths) and all(path.only_mark for path in it.paths)
+    if planned.paths:
+        return all(changed.only_mark_changes for changed in planned.paths)
+
+    change = planned.entry["change"]
+    if planned.change.type != "output" or change.get("after_unknown"):
+        return False
+    return canonical_string(change.get("before")) == canonical_string(change.get("after"))

@@ -1,4 +1,8 @@
-"""The plan file. It holds the state, the code and every variable in the clear."""
+"""The plan file that a deploy applies, and what Sluiceway reads from it directly.
+
+The file is a zip archive, unless OpenTofu encrypts it. It contains the state, the code and every
+variable in plain text, so it stays in a private directory and is deleted after use.
+"""
 
 import json
 import zipfile
@@ -14,88 +18,92 @@ from sluiceway.model.changes import Change
 
 @dataclass(frozen=True, slots=True)
 class SavedPlan:
-    """What a deploy applies. ``digest`` is that of the file right after ``plan``.
-
-    ``stated`` are its values by address, and ``inputs`` the other values that an approval covers, by name.
-    """
+    """A plan file, with what is needed to check it before it is applied."""
 
     file: Path
     digest: str = field(repr=False)
+    """The digest of the file, taken right after ``plan`` wrote it."""
     refreshed: bool
     changes: tuple[Change, ...] = ()
-    stated: Mapping[str, str] = field(default_factory=dict, repr=False)
-    inputs: Mapping[str, str] = field(default_factory=dict, repr=False)
+    sealed_values: Mapping[str, str] = field(default_factory=dict, repr=False)
+    """The values of each change that an approval covers, by address."""
+    sealed_inputs: Mapping[str, str] = field(default_factory=dict, repr=False)
+    """The other values that an approval covers, by name."""
     files_changed: Callable[[], bool] = lambda: False
+    """Checks whether a file that the approval covers was edited after the plan."""
 
     def __enter__(self) -> Self:
         return self
 
-    def __exit__(self, *_ended: object) -> None:
+    def __exit__(self, *_exception: object) -> None:
         self.file.unlink(missing_ok=True)
 
 
-def lineage_in(file: Path) -> str | None:
-    """Return the lineage of the state that a plan starts from; None if the file is encrypted, or no plan's zip."""
-    if file.exists() and not file.stat().st_size:
+def read_plan_lineage(plan_file: Path) -> str | None:
+    """Return the lineage of the plan's state, or None if the file is encrypted or unreadable."""
+    if plan_file.exists() and plan_file.stat().st_size == 0:
         return ""
-    state = _member(file, "tfstate")
-    return None if state is None else lineage_of(state)
+    state = _read_embedded_state(plan_file)
+    return None if state is None else parse_lineage(state)
 
 
-def changes_a_provider(file: Path, state: bytes) -> bool:
-    """Tell whether a plan gives an object another provider configuration than ``state`` has.
+def parse_lineage(state: bytes) -> str | None:
+    """Return the lineage, the random id that a state gets when it is first written.
 
-    Without a refresh that is no change. It shows only in the plan's own copy of the state, unless that is encrypted.
+    It is empty if the state was never written, and None if ``state`` is not a state.
     """
-    planned = _providers(_member(file, "tfstate"))
-    return any(
-        planned.get(address, providers) != providers
-        for address, providers in _providers(state).items()
-    )
-
-
-def _providers(state: bytes | None) -> dict[str, set[str]]:
-    """Return the provider configurations of each resource in a state. With ``for_each`` its instances have them."""
+    if not state.strip():
+        return ""
     try:
-        resources = map(as_mapping, as_list(get_child(json.loads(state or b"{}"), "resources")))
-    except (ValueError, RecursionError):
-        return {}
-    return {
-        ascii([resource.get(key) for key in ("module", "type", "name")]): {
-            ascii(
-                (
-                    get_child(instance, "index_key"),
-                    get_child(instance, "provider") or resource.get("provider"),
-                )
-            )
-            for instance in as_list(resource.get("instances"))
-        }
-        for resource in resources
-        if resource.get("mode") == "managed"
-    }
-
-
-def _member(file: Path, name: str) -> bytes | None:
-    try:
-        with zipfile.ZipFile(file) as archive:
-            return archive.read(name)
-    except (OSError, KeyError, EOFError, zipfile.BadZipFile, zlib.error):
-        return None
-
-
-def lineage_of(state: bytes) -> str | None:
-    """Return the lineage of a state: empty for one that was never written, None for what is no state."""
-    try:
-        tree: Any = (
-            json.loads(state, parse_int=str, parse_float=str) if state.strip() else {"lineage": ""}
-        )
+        tree = json.loads(state, parse_int=str, parse_float=str)
     except (ValueError, RecursionError):
         return None
     if not isinstance(get_child(tree, "lineage"), str):
         return None
-    # Before its first write a backend may make one up each time.
-    return (
-        ""
-        if tree.get("serial") == "0" and not tree.get("resources")
-        else as_string(tree["lineage"])
+
+    # Until the first write, a backend may invent a new lineage for each read.
+    if tree.get("serial") == "0" and not tree.get("resources"):
+        return ""
+    return as_string(tree["lineage"])
+
+
+def switches_provider(plan_file: Path, state: bytes) -> bool:
+    """Check whether a plan gives an object a different provider configuration than ``state``.
+
+    A plan without a refresh doesn't list that as a change. It only appears in the plan's own copy
+    of the state, which can't be read if it is encrypted.
+    """
+    planned_providers = _parse_providers(_read_embedded_state(plan_file))
+    return any(
+        planned_providers.get(resource, providers) != providers
+        for resource, providers in _parse_providers(state).items()
     )
+
+
+def _parse_providers(state: bytes | None) -> dict[str, set[str]]:
+    """Map each resource of a state to the provider configurations of its instances."""
+    try:
+        tree: Any = json.loads(state or b"{}")
+    except (ValueError, RecursionError):
+        return {}
+
+    providers_by_resource = {}
+    for resource in map(as_mapping, as_list(get_child(tree, "resources"))):
+        if resource.get("mode") != "managed":
+            continue
+        providers = set()
+        for instance in as_list(resource.get("instances")):
+            # If the provider has `for_each`, each instance names its own configuration.
+            provider = get_child(instance, "provider") or resource.get("provider")
+            providers.add(ascii((get_child(instance, "index_key"), provider)))
+        address = ascii([resource.get(key) for key in ("module", "type", "name")])
+        providers_by_resource[address] = providers
+    return providers_by_resource
+
+
+def _read_embedded_state(plan_file: Path) -> bytes | None:
+    try:
+        with zipfile.ZipFile(plan_file) as archive:
+            return archive.read("tfstate")
+    except (OSError, KeyError, EOFError, zipfile.BadZipFile, zlib.error):
+        return None

@@ -1,4 +1,9 @@
-"""Finds what a deploy does that its plan does not state."""
+"""Finds what a deploy does that its plan doesn't state.
+
+A plan has no value for an argument that is unknown or write-only, and doesn't list the commands of
+provisioners or the results of data sources that are read during the apply. This module finds those
+cases by comparing the plan with the code.
+"""
 
 from collections.abc import Iterator, Sequence
 from typing import Any
@@ -15,182 +20,197 @@ from sluiceway.adapters.opentofu.code.configuration import (
     INSTANCE_KEY,
     Configuration,
     Node,
+    Scope,
     parse_scope,
 )
 from sluiceway.adapters.opentofu.code.hcl import Block, Quoted
-from sluiceway.adapters.opentofu.plan.changes import Planned
+from sluiceway.adapters.opentofu.plan.changes import PlannedChange
 
+# These are not attributes of the object. `//` is a comment in a `.tf.json` file.
 _META_ARGUMENTS = frozenset(
     {"count", "for_each", "provider", "depends_on", "lifecycle", "connection", "//"}
 )
-_RUNS_PROVISIONERS = ("create", "replace", "delete")
+_OPS_WITH_PROVISIONERS = ("create", "replace", "delete")
 
 
-def node_of(entry: Tree) -> Node:
-    """Return the block of an object or a data source, from its entry in a plan."""
+# The code behind a plan
+
+
+def get_node(entry: Tree) -> Node:
+    """Return the node of the code that declares an entry's object or data source."""
+    scope = parse_scope(as_string(entry.get("module_address")))
     kind = "data" if entry.get("mode") == "data" else "resource"
-    return Node(
-        parse_scope(as_string(entry.get("module_address"))),
-        (kind, as_string(entry.get("type")), as_string(entry.get("name"))),
-    )
+    return Node(scope, (kind, as_string(entry.get("type")), as_string(entry.get("name"))))
 
 
-def unknown_arguments(configuration: Configuration, entry: Tree) -> set[str]:
-    """Return the attributes that the code sets and the plan does not know. The provider computes the other unknowns."""
-    blocks, unknown = (
-        configuration.blocks(node_of(entry)),
-        as_mapping(get_child(entry.get("change"), "after_unknown")),
-    )
-    return {name for name, marks in unknown.items() if _sets_unknown(blocks, name, marks)}
+def configured_modules(plan: Tree) -> Iterator[tuple[Scope, Any]]:
+    """Yield the scope and the JSON of each module in the plan, callers first."""
+    pending: list[tuple[Scope, Any]] = [((), get_child(plan.get("configuration"), "root_module"))]
+    while pending:
+        scope, module = pending.pop()
+        yield scope, module
+        for name, call in as_mapping(get_child(module, "module_calls")).items():
+            pending.append(((*scope, name), get_child(call, "module")))
 
 
-def _sets_unknown(blocks: Sequence[Block], name: str, marks: Any) -> bool:
+def configured_resources(plan: Tree) -> Iterator[tuple[str, Tree]]:
+    """Yield the address, without instance keys, and the JSON of each resource and data source."""
+    for scope, module in configured_modules(plan):
+        for resource in map(as_mapping, as_list(get_child(module, "resources"))):
+            yield get_node(resource)._replace(scope=scope).address, resource
+
+
+def find_deferred_reads(plan: Tree) -> Iterator[Node]:
+    """Yield the data sources that are read during the apply, except those inside a ``check``."""
+    for entry in map(as_mapping, as_list(plan.get("resource_changes"))):
+        if entry.get("mode") != "data" or get_child(entry.get("change"), "actions") != ["read"]:
+            continue
+        if entry.get("action_reason") != "read_because_check_nested_block":
+            yield get_node(entry)
+
+
+# Arguments
+
+
+def list_argument_names(configuration: Configuration, node: Node) -> set[str]:
+    """Return the attributes and nested blocks that the code sets for an object."""
+    names: set[str] = set()
+    for block in configuration.blocks(node):
+        names.update(block.attributes)
+        names.update(name for name, _ in _nested_blocks(block))
+    return names
+
+
+def find_unknown_arguments(configuration: Configuration, entry: Tree) -> set[str]:
+    """Return the unknown attributes that the code sets. The provider computes the other ones."""
+    blocks = configuration.blocks(get_node(entry))
+    unknown = as_mapping(get_child(entry.get("change"), "after_unknown"))
+    return {name for name, marks in unknown.items() if _sets_unknown_value(blocks, name, marks)}
+
+
+def _sets_unknown_value(blocks: Sequence[Block], name: str, marks: Any) -> bool:
+    """Check whether ``blocks`` may set a part of the attribute ``name`` that ``marks`` flags."""
     if not contains_true(marks):
         return False
-    # JSON does not tell blocks from attributes, so there `dynamic` may make any block.
-    if not blocks or any(
-        name in block.attributes or "dynamic" in block.attributes for block in blocks
-    ):
+    if not blocks:
         return True
-    inner = [
-        child_block
-        for block in blocks
-        for inner_name, child_block in _inner_blocks(block)
-        if inner_name == name
-    ]
-    elements = marks if isinstance(marks, list) else [marks]
-    if (
-        not inner
-        or any(block.labels for block in inner)
-        or any(element is True for element in elements)
-    ):
-        return bool(inner)
-    return any(
-        _sets_unknown(inner, key, value)
-        for element in elements
-        for key, value in as_mapping(element).items()
-    )
+
+    nested_blocks = []
+    for block in blocks:
+        # In a `.tf.json` file, `dynamic` looks like an attribute, and may generate any block.
+        if name in block.attributes or "dynamic" in block.attributes:
+            return True
+        nested_blocks += [nested for kind, nested in _nested_blocks(block) if kind == name]
+    return bool(nested_blocks) and _blocks_set_unknown_value(nested_blocks, marks)
 
 
-def argument_names(configuration: Configuration, node: Node) -> set[str]:
-    """Return the attributes and nested blocks that the code sets for an object."""
-    blocks = configuration.blocks(node)
-    return {
-        name
-        for block in blocks
-        for name in (*block.attributes, *(name for name, _ in _inner_blocks(block)))
-    }
+def _blocks_set_unknown_value(blocks: Sequence[Block], marks: Any) -> bool:
+    """Check nested blocks of one type, whose ``marks`` are one object or a list of them."""
+    # The marks of labelled blocks are keyed by label, and we don't match those up.
+    if any(block.labels for block in blocks):
+        return True
 
-
-def _inner_blocks(block: Block) -> Iterator[tuple[str, Block]]:
-    for inner in block.blocks:
-        if inner.type == "dynamic" and inner.labels:
-            yield from ((inner.labels[0], content) for content in inner.blocks_of_type("content"))
-        else:
-            yield inner.type, inner
-
-
-def may_have_write_only(configuration: Configuration, entry: Tree) -> bool:
-    """Tell whether the code sets an argument that is null in the plan, as a write-only one always is."""
-    pending = [
-        (block, [get_child(entry.get("change"), "after")], True)
-        for block in configuration.blocks(node_of(entry))
-    ]
-    while pending:
-        block, planned, is_top = pending.pop()
-        for name, expression in block.attributes.items():
-            if is_top and name in _META_ARGUMENTS:
-                continue
-            is_null = expression == ("null",) and not isinstance(expression[0], Quoted)
-            if all(get_child(element, name) is None for element in planned) and not is_null:
+    for element in marks if isinstance(marks, list) else [marks]:
+        if element is True:
+            return True
+        for key, child_marks in as_mapping(element).items():
+            if _sets_unknown_value(blocks, key, child_marks):
                 return True
-            if any(token.endswith("_wo") for token in expression):  # inside an object
-                return True
-        for name, inner in _inner_blocks(block):
-            values = [get_child(element, name) for element in planned]
-            elements = [
-                element for value in values for element in (as_list(value) or [value]) if element
-            ]
-            if elements:
-                pending.append((inner, elements, False))
     return False
 
 
+def may_set_write_only(configuration: Configuration, entry: Tree) -> bool:
+    """Check whether the code sets an argument that is null in the plan, as write-only ones are."""
+    after = get_child(entry.get("change"), "after")
+    return any(
+        _sets_missing_value(block, [after], ignored=_META_ARGUMENTS)
+        for block in configuration.blocks(get_node(entry))
+    )
+
+
+def _sets_missing_value(
+    block: Block, instances: Sequence[Any], ignored: frozenset[str] = frozenset()
+) -> bool:
+    """Compare a block with ``instances``, the plan's values for the blocks of its type."""
+    for name, expression in block.attributes.items():
+        if name in ignored:
+            continue
+        is_set_to_null = expression == ("null",) and not isinstance(expression[0], Quoted)
+        if not is_set_to_null and all(get_child(values, name) is None for values in instances):
+            return True
+        # Inside an object expression, only the conventional suffix reveals a write-only attribute.
+        if any(token.endswith("_wo") for token in expression):
+            return True
+
+    for name, nested_block in _nested_blocks(block):
+        nested_instances: list[Any] = []
+        for values in instances:
+            child = get_child(values, name)
+            nested_instances += filter(None, as_list(child) or [child])
+        if nested_instances and _sets_missing_value(nested_block, nested_instances):
+            return True
+    return False
+
+
+def _nested_blocks(block: Block) -> Iterator[tuple[str, Block]]:
+    """Yield each nested block with its type. A ``dynamic`` block is replaced by its content."""
+    for nested in block.blocks:
+        if nested.type == "dynamic" and nested.labels:
+            for content in nested.blocks_of_type("content"):
+                yield nested.labels[0], content
+        else:
+            yield nested.type, nested
+
+
+# Provisioners
+
+
 class Provisioners:
-    """Tells which changes run commands of their own."""
+    """Finds the changes that run a provisioner, which can execute any command."""
 
     def __init__(self, plan: Tree, configuration: Configuration) -> None:
         self._configuration = configuration
-        self._in_plan = {
+        self._addresses_in_plan = {
             address
             for address, resource in configured_resources(plan)
             if resource.get("provisioners")
         }
-        self._removed = [
-            ".".join(
-                [
-                    *(f"module.{name}" for name in node.scope),
-                    "".join(block.attributes.get("from", ())),
-                ]
-            )
-            for node in configuration.nodes("removed")  # which the plan's JSON leaves out
-            for block in configuration.blocks(node)
-            if _has_provisioner(block)
-        ]
-
-    def run_for(self, planned: Planned) -> bool:
-        """Tell whether a change may run a provisioner."""
-        if not planned.is_object or planned.change.op not in _RUNS_PROVISIONERS:
-            return False
-        node = node_of(planned.entry)
-        if node.address in self._in_plan or any(
-            map(_has_provisioner, self._configuration.blocks(node))
-        ):
-            return True
-        targets = (
-            INSTANCE_KEY.sub("", target).replace("resource.", "") for target in self._removed
-        )
-        own = f"{node.address.replace('resource.', '')}."
-        return planned.change.op == "delete" and any(
-            own.startswith(f"{target}.") for target in targets
-        )
+        # The plan's JSON omits `removed` blocks, so they are read from the code.
+        self._removed_addresses = list(_find_removed_with_provisioner(configuration))
 
     @property
-    def are_in_removed_blocks(self) -> bool:
-        """Whether any ``removed`` block has a provisioner."""
-        return bool(self._removed)
+    def exist_in_removed_blocks(self) -> bool:
+        return bool(self._removed_addresses)
+
+    def may_run_for(self, planned: PlannedChange) -> bool:
+        if not planned.is_object or planned.change.op not in _OPS_WITH_PROVISIONERS:
+            return False
+
+        node = get_node(planned.entry)
+        if node.address in self._addresses_in_plan:
+            return True
+        if any(_has_provisioner(block) for block in self._configuration.blocks(node)):
+            return True
+        return planned.change.op == "delete" and self._is_removed(node)
+
+    def _is_removed(self, node: Node) -> bool:
+        """Check whether a ``removed`` block with a provisioner names the node or its module."""
+        address = node.address.replace("resource.", "")
+        return any(f"{address}.".startswith(f"{removed}.") for removed in self._removed_addresses)
+
+
+def _find_removed_with_provisioner(configuration: Configuration) -> Iterator[str]:
+    """Yield the full address in ``from`` of each ``removed`` block that has a provisioner."""
+    for node in configuration.nodes("removed"):
+        module_prefix = "".join(f"module.{name}." for name in node.scope)
+        for block in configuration.blocks(node):
+            if _has_provisioner(block):
+                address = module_prefix + "".join(block.attributes.get("from", ()))
+                yield INSTANCE_KEY.sub("", address).replace("resource.", "")
 
 
 def _has_provisioner(block: Block) -> bool:
-    return "provisioner" in block.attributes or any(
-        inner.blocks_of_type("provisioner") for inner in block.all_blocks()
-    )
-
-
-def configured_modules(plan: Tree) -> Iterator[tuple[tuple[str, ...], Any]]:
-    """Yield each module of the plan's ``configuration`` with the calls that lead to it, callers first."""
-    pending: list[tuple[tuple[str, ...], Any]] = [
-        ((), get_child(plan.get("configuration"), "root_module"))
-    ]
-    while pending:
-        scope, module = pending.pop()
-        yield scope, module
-        calls = as_mapping(get_child(module, "module_calls"))
-        pending += [((*scope, name), get_child(call, "module")) for name, call in calls.items()]
-
-
-def configured_resources(plan: Tree) -> Iterator[tuple[str, Tree]]:
-    """Yield each resource and data source of the plan's ``configuration``, with its address without instance keys."""
-    for scope, module in configured_modules(plan):
-        for resource in map(as_mapping, as_list(get_child(module, "resources"))):
-            yield node_of(resource)._replace(scope=scope).address, resource
-
-
-def data_read_during_apply(plan: Tree) -> Iterator[Tree]:
-    """Yield the entries of the data sources that the apply reads, except those that only a ``check`` block has."""
-    for entry in map(as_mapping, as_list(plan.get("resource_changes"))):
-        is_read = entry.get("mode") == "data" and get_child(entry.get("change"), "actions") == [
-            "read"
-        ]
-        if is_read and entry.get("action_reason") != "read_because_check_nested_block":
-            yield entry
+    # In a `.tf.json` file, a nested block looks like an attribute.
+    if "provisioner" in block.attributes:
+        return True
+    return any(nested.blocks_of_type("provisioner") for nested in block.all_blocks())

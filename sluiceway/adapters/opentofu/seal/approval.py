@@ -1,21 +1,15 @@
-"""Decides what an approval of a plan covers.
+"""Collects the values and inputs that an approval covers.
 
-If the plan states all that a deploy does, its values are enough. Otherwise everything counts that the plan was made
-from. The code is then read only to take out what differs from job to job; what can't be followed stays in.
+The names and values of the inputs are hashed. Changing any of them, even a name such as "the code",
+invalidates existing approvals.
 """
 
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, field
-from functools import cached_property
 from typing import Any
 
-from sluiceway.adapters.base import Workplace
-from sluiceway.adapters.json_trees import Tree, as_mapping, as_string, canonical_string, get_child
-from sluiceway.adapters.opentofu.code.backends import (
-    backend_arguments,
-    describe_state_location,
-    get_workspace,
-)
+from sluiceway.adapters.json_trees import Tree, as_string, canonical_string
+from sluiceway.adapters.opentofu.code.backends import backend_arguments, describe_state_location
 from sluiceway.adapters.opentofu.code.configuration import Configuration, Node, ReachableCode
 from sluiceway.adapters.opentofu.code.digests import (
     block_digest,
@@ -23,356 +17,181 @@ from sluiceway.adapters.opentofu.code.digests import (
     expression_digest,
     module_digest,
 )
-from sluiceway.adapters.opentofu.code.modules import Module
-from sluiceway.adapters.opentofu.code.possible_strings import PossibleStrings
-from sluiceway.adapters.opentofu.code.variables import read_assignments
-from sluiceway.adapters.opentofu.plan import unstated
-from sluiceway.adapters.opentofu.plan.changes import Planned
-from sluiceway.adapters.opentofu.plan.unstated import Provisioners, node_of
+from sluiceway.adapters.opentofu.plan.changes import PlannedChange
+from sluiceway.adapters.opentofu.plan.unstated import configured_resources, get_node
+from sluiceway.adapters.opentofu.seal.analysis import PlanAnalysis
+from sluiceway.adapters.opentofu.seal.caveats import describe_gaps, describe_varying_inputs
 from sluiceway.adapters.opentofu.seal.files import InputFiles
-from sluiceway.adapters.opentofu.seal.outputs import Outputs
-from sluiceway.adapters.opentofu.seal.values import PlanValues, strings_in
+from sluiceway.adapters.opentofu.seal.values import extract_strings
 from sluiceway.model.stacks import Stack
-from sluiceway.model.text import join_names
-
-_NO_ROOTS = ("provider", "terraform", "check", "variable", "local", "data", "ephemeral", "output")
-"""The blocks whose values go into no object, or only if something refers to them."""
-_CALL_SETTINGS = ("count", "for_each")
-_DIFFERS_BY_MACHINE = ("external", "http")
-_MOST = 4
 
 
 @dataclass(frozen=True, slots=True)
 class Coverage:
-    """What an approval covers. The values of ``changes`` and ``inputs`` are secret.
+    """What an approval covers. ``values`` and ``inputs`` contain secrets."""
 
-    ``changes`` is by address, ``inputs`` by a name for people. ``gaps`` name what can't be covered, and ``varying``
-    what is covered although it may differ from job to job.
-    """
-
-    changes: dict[str, str] = field(repr=False)
+    values: dict[str, str] = field(repr=False)
+    """The values of each change, by address."""
     inputs: dict[str, str] = field(repr=False)
+    """Everything else that is covered, by a name that can be shown to the user."""
     gaps: tuple[str, ...] = ()
+    """Describes what the deploy depends on, but no approval can cover."""
     varying: tuple[str, ...] = ()
+    """Describes what is covered, although it may differ between jobs."""
     files_changed: Callable[[], bool] = lambda: False
-    """Tells whether a covered file was edited since. The apply reads them again, perhaps after a long prompt."""
+    """Checks for a later edit of a covered file. The apply may follow a long prompt."""
 
     def by_address(self) -> dict[str, str]:
-        """Return what is sealed of each change. The inputs go with the first."""
-        first = min(self.changes)
-        return {**self.changes, first: self.changes[first] + digest(sorted(self.inputs.items()))}
+        """Return the string to seal for each change. The inputs are added to the first change."""
+        first_address = min(self.values)
+        inputs_digest = digest(sorted(self.inputs.items()))
+        return {**self.values, first_address: self.values[first_address] + inputs_digest}
 
 
-def target_of(stack: Stack, workspace: str, plan: Tree, changes: Sequence[Planned]) -> str:
-    """Return what an approval covers before there is a key: names that anybody who reads the code knows."""
-    addresses = {node_of(planned.entry).address for planned in changes if planned.is_object}
-    aliases = sorted(
-        (address, key)
-        for address, resource in unstated.configured_resources(plan)
-        if address in addresses
-        and "." in (key := as_string(resource.get("provider_config_key"))).rpartition(":")[2]
+def compute_coverage(analysis: PlanAnalysis) -> Coverage:
+    location = describe_state_location(analysis.workplace, analysis.root_module)
+    inputs = {"the state's location": location}
+    inputs |= analysis.outputs.unlisted_values
+    inputs |= _collect_provider_choice(analysis)
+    inputs |= _collect_provider_settings(analysis)
+
+    # During the apply, a provider may read a file whose path is in a planned value.
+    files = InputFiles(analysis.workplace, analysis.possible_strings)
+    for planned in analysis.objects:
+        after = planned.entry["change"].get("after")
+        files.add_named_by_values(extract_strings(after, with_keys=False))
+
+    if analysis.has_unstated_effects:
+        inputs |= _collect_all_inputs(analysis, files)
+
+    covered_files, untracked_files = files.collect()
+    files_digest = files.checkout.digest(covered_files)
+    inputs["the files"] = files_digest
+
+    untracked_names = sorted(files.checkout.display_name(file) for file in untracked_files)
+    varying = list(describe_varying_inputs(analysis))
+    varying += [f"the untracked file {name}" for name in untracked_names]
+    return Coverage(
+        values=analysis.sealed_values,
+        inputs=inputs,
+        gaps=tuple(describe_gaps(analysis, files)),
+        varying=tuple(varying),
+        files_changed=lambda: files.checkout.digest(covered_files) != files_digest,
     )
+
+
+def describe_target(
+    stack: Stack, workspace: str, plan: Tree, changes: Sequence[PlannedChange]
+) -> str:
+    """Describe where the plan deploys to. It uses public names only, so it needs no seal key."""
     settings: list[Any] = [list(stack.options.get("varFiles", ())), backend_arguments(stack)]
-    settings += [aliases] if aliases else []
-    return ascii([workspace, *settings]) if workspace != "default" or any(settings) else ""
+    if aliases := _find_provider_aliases(plan, changes):
+        settings.append(aliases)
+
+    if workspace == "default" and not any(settings):
+        return ""
+    return ascii([workspace, *settings])
 
 
-class Sealer:
-    """Works out the coverage of one plan."""
-
-    def __init__(
-        self, place: Workplace, plan: Tree, configuration: Configuration, changes: Sequence[Planned]
-    ) -> None:
-        self._place, self._plan, self._configuration = place, plan, configuration
-        self._values = PlanValues(plan)
-        self._objects = [planned for planned in changes if planned.is_object]
-        self._actions = [planned for planned in changes if not planned.entry]
-        self.provisioners = Provisioners(plan, configuration)
-        self.outputs = Outputs(configuration, self._values, changes)
-        self.changes = [*self._objects, *self.outputs.on_row, *self._actions]
-        """The changes that the row lists."""
-
-    def coverage(self) -> Coverage:
-        """Return what an approval of the row covers."""
-        inputs = {
-            "the state's location": describe_state_location(self._place, self._root),
-            **self.outputs.beside_row,
-        }
-        inputs |= self._providers_chosen() | self._providers_configured()
-        files = InputFiles(self._place, self._strings)
-        for planned in self._objects:  # a provider may read these during the apply
-            files.add_named_by_values(
-                strings_in(planned.entry["change"].get("after"), with_keys=False)
-            )
-        if self._is_open:
-            inputs |= self._everything(files)
-        counted, untracked = files.collect()
-        contents = inputs["the files"] = files.digest(counted)
-        names = sorted(map(files.name_of, untracked))
-        varying = (*self._varying(), *(f"the untracked file {name}" for name in names))
-        stated = {planned.change.address: planned.stated for planned in self.changes}
-        return Coverage(
-            stated,
-            inputs,
-            tuple(self._gaps(files)),
-            varying,
-            lambda: files.digest(counted) != contents,
-        )
-
-    @cached_property
-    def _root(self) -> Module:
-        root = self._configuration.modules[()]
-        assert root is not None  # noqa: S101 - only a called module can be unknown
-        return root
-
-    @cached_property
-    def _unstated(self) -> set[Node]:
-        """The blocks for which the apply does something that the plan does not state."""
-        configuration = self._configuration
-        nodes = self.outputs.unknown.union(
-            map(node_of, unstated.data_read_during_apply(self._plan))
-        )
-        for planned in self._objects:
-            writes = planned.change.op in ("create", "update", "replace")
-            if self.provisioners.run_for(planned) or (
-                writes and self._has_unstated_argument(planned.entry)
-            ):
-                nodes.add(node_of(planned.entry))
-            if planned.change.op == "delete" and self.provisioners.are_in_removed_blocks:
-                nodes.update(configuration.nodes("removed"))
-        return nodes.union(configuration.nodes("action") if self._actions else ())
-
-    def _has_unstated_argument(self, entry: Tree) -> bool:
-        configuration = self._configuration
-        return (
-            not configuration.blocks(node_of(entry))
-            or entry["change"].get("after_unknown") is True
-            or bool(unstated.unknown_arguments(configuration, entry))
-            or unstated.may_have_write_only(configuration, entry)
-        )
-
-    @cached_property
-    def _is_open(self) -> bool:
-        """Whether the row has anything that its plan does not state."""
-        return bool(self._unstated or self._actions or self.outputs.has_unsealed_values)
-
-    @cached_property
-    def _deployed(self) -> ReachableCode:
-        """All code whose values can go into an object, an output or a command."""
-        configuration = self._configuration
-        roots = set(self._unstated)
-        for node in configuration.nodes():
-            if (
-                node.kind == "module"
-                and configuration.modules.get((*node.scope, node.head[1])) is not None
-            ):
-                roots.update(node._replace(attribute=name) for name in _CALL_SETTINGS)
-            elif node.kind not in _NO_ROOTS or (node.kind == "output" and not node.scope):
-                roots.add(node)
-        return configuration.find_reachable(roots)
-
-    @cached_property
-    def _only_for_providers(self) -> set[str]:
-        """The variables that only providers and the backend use. Each job may have its own credentials."""
-        used = self._configuration.find_reachable(
-            self._configuration.nodes("provider", "terraform")
-        ).root_variables()
-        return used and used - self._deployed.root_variables()
-
-    def _is_ephemeral(self, variable: str) -> bool:
-        return self._configuration.setting(Node((), ("variable", variable)), "ephemeral") == "true"
-
-    @cached_property
-    def _strings(self) -> PossibleStrings:
-        variables = self._values.variables.items()
-        strings = {
-            name: set(strings_in(value))
-            for name, value in variables
-            if not self._is_ephemeral(name)
-        }
-        return PossibleStrings(
-            self._configuration, strings, get_workspace(self._place.stack, self._place.environment)
-        )
-
-    def _variables(self, names: Iterable[str]) -> dict[str, Any]:
-        return {
-            f"var.{name}": self._values.variables.get(name)
-            for name in names
-            if not self._is_ephemeral(name)
-        }
-
-    def _code(self, reach: ReachableCode) -> str:
-        blocks = {node: self._configuration.blocks(node) for node in reach.nodes}
-        return digest(
-            sorted((node, list(map(block_digest, own))) for node, own in blocks.items() if own)
-        )
-
-    def _everything(self, files: InputFiles) -> dict[str, str]:
-        """Return all that the plan was made from, and add its files to ``files``."""
-        variables = self._variables(self._values.variables.keys() - self._only_for_providers)
-        data = self._values.read_by(
-            read for read in self._deployed.reads if read.target.kind == "data"
-        )
-        behind = self._behind_unstated
-        reads = (read for read in behind.reads if read.target.kind == "resource")
-        objects = self._values.read_by(reads, self._configuration.collect_names(behind.nodes))
-        files.add_modules()
-        files.add_named_by_code(self._deployed.nodes)
-        files.add_named_by_values(strings_in(list(variables.values())), as_commands=True)
-        files.add_named_by_values(strings_in(list(data.values())))
-        modules = self._configuration.modules
-        digests = {
-            module: module_digest(module) for module in set(modules.values()) if module is not None
-        }
-        code = sorted(
-            (scope, digests[module] if module else "") for scope, module in modules.items()
-        )
-        return {"the code": digest(code), **_written(variables | data | objects)}
-
-    @cached_property
-    def _behind_unstated(self) -> ReachableCode:
-        return self._configuration.find_reachable(self._unstated)
-
-    def _providers_chosen(self) -> dict[str, str]:
-        """Return what decides which provider configuration each object uses. The plan's changes don't tell."""
-        roots = set()
-        for node in (node_of(planned.entry) for planned in self._objects):
-            roots.add(node._replace(attribute="provider"))
-            calls = enumerate(node.scope)
-            roots.update(
-                Node(node.scope[:depth], ("module", name), "providers") for depth, name in calls
-            )
-        reach = self._configuration.find_reachable(roots)
-        values = self._variables(reach.root_variables()) | self._values.read_by(reach.reads)
-        return {"the choice of providers": self._code(reach), **_written(values)}
-
-    @cached_property
-    def _behind_providers(self) -> ReachableCode:
-        """The code of the provider blocks, apart from those of providers that no change of the row uses."""
-        used = {planned.entry.get("provider_name") for planned in self._objects}
-        sources: dict[str, set[str]] = {}
-        for provider in map(
-            as_mapping,
-            as_mapping(get_child(self._plan.get("configuration"), "provider_config")).values(),
-        ):
-            sources.setdefault(as_string(provider.get("name")), set()).add(
-                as_string(provider.get("full_name"))
-            )
-        unused = {name for name, full_names in sources.items() if used.isdisjoint(full_names)}
-        nodes = self._configuration.nodes("provider")
-        return self._configuration.find_reachable(
-            node for node in nodes if self._is_open or node.head[1] not in unused
-        )
-
-    @cached_property
-    def _provider_files(self) -> tuple[str, list[str]]:
-        """A digest of the tracked files that the providers' settings name, and the names of the others: credentials."""
-        files = InputFiles(self._place, self._strings)
-        files.add_named_by_code(self._behind_providers.nodes, directories=False)
-        named, untracked = files.collect()
-        return files.digest(named - untracked), list(map(files.name_of, untracked))
-
-    def _providers_configured(self) -> dict[str, str]:
-        """Return the providers' settings, without what only they take from the environment or from a data source."""
-        reach = self._behind_providers
-        if not reach.nodes:
-            return {}
-        in_files = dict(read_assignments(self._place.stack, self._root, {}))
-        own = {
-            name
-            for name in reach.root_variables() & self._only_for_providers
-            if not self._is_ephemeral(name)
-        }
-        settings = [
-            (name, expression_digest(in_files[name])) for name in sorted(own & in_files.keys())
-        ]
-        values = self._variables(reach.root_variables() - own)
-        values |= self._values.read_by(reach.reads and reach.reads & self._deployed.reads)
-        contents, _ = self._provider_files
-        return {
-            "the providers' settings": digest((self._code(reach), settings, contents)),
-            **_written(values),
-        }
-
-    def _from_environment(self, variables: Iterable[str]) -> list[str]:
-        stack, root = self._place.stack, self._root
-        in_files, in_job = (
-            dict(read_assignments(stack, root, {})),
-            dict(read_assignments(stack, root, self._place.environment)),
-        )
-        names = (name for name in variables if in_job.get(name) != in_files.get(name))
-        return sorted(name for name in names if not self._is_ephemeral(name))
-
-    def _gaps(self, files: InputFiles) -> Iterator[str]:
-        """Yield what a deploy of this row depends on and no approval can cover."""
-        behind, configuration = self._behind_unstated, self._configuration
-        if callers := self._values.callers(behind.reads):
-            yield f"who is calling ({join_names(callers, _MOST)})"
-        ephemeral = [node.address for node in behind.nodes if node.kind == "ephemeral"]
-        ephemeral += [f"var.{name}" for name in behind.root_variables() if self._is_ephemeral(name)]
-        if ephemeral:
-            yield f"ephemeral values ({join_names(sorted(set(ephemeral)), _MOST)})"
-        late = {node_of(entry) for entry in unstated.data_read_during_apply(self._plan)}
-        # A policy document is made of its arguments alone.
-        if names := sorted(
-            node.address for node in late if not node.head[1].endswith("_policy_document")
-        ):
-            yield f"what is read during the deploy ({join_names(names, _MOST)})"
-        if names := sorted({node.address for node in behind.nodes if files.may_miss_reads(node)}):
-            yield f"files that are read by a computed path ({join_names(names, _MOST)})"
-        if self.outputs.unsteady:
-            yield f"outputs that follow a value which the provider updates ({join_names(self.outputs.unsteady, _MOST)})"
-        if any(map(self.provisioners.run_for, self._objects)):
-            yield "what commands read from the environment, or from files that the code does not name"
-        of_providers = self._behind_providers.root_variables()
-        variables = self._from_environment(of_providers & self._only_for_providers)
-        variables += filter(self._is_ephemeral, of_providers)
-        nodes = [Node((), ("variable", name)) for name in variables]
-        settings = [
-            node.address for node in nodes if configuration.setting(node, "sensitive") != "true"
-        ]
-        reads = self._behind_providers.reads and self._behind_providers.reads - self._deployed.reads
-        settings += {read.target.address for read in reads if not self._values.callers([read])}
-        settings += self._provider_files[1]
-        if settings:
-            yield f"what only providers take from the environment or read ({join_names(sorted(set(settings)), _MOST)})"
-
-    def _varying(self) -> Iterator[str]:
-        """Yield the covered values that are known to differ between jobs."""
-        changed = [
-            node_of(planned.entry) for planned in self._objects if planned.change.op != "delete"
-        ]
-        changed += [Node((), ("output", planned.change.name)) for planned in self.outputs.on_row]
-        stated = self._configuration.find_reachable(changed)
-        yield from self._values.callers(stated.reads)
-        reach = self._deployed if self._is_open else stated
-        variables = (
-            self._values.variables.keys() - self._only_for_providers
-            if self._is_open
-            else stated.root_variables()
-        )
-        yield from (
-            f"var.{name} from the environment" for name in self._from_environment(variables)
-        )
-        in_files = dict(read_assignments(self._place.stack, self._root, {}))
-        for name in sorted(
-            self._behind_providers.root_variables() & self._only_for_providers & in_files.keys()
-        ):
-            variable = Node((), ("variable", name))
-            if self._configuration.setting(
-                variable, "sensitive"
-            ) == "true" and not self._is_ephemeral(name):
-                yield f"{variable.address} if a var file sets it"
-        data = {read.target for read in reach.reads if read.target.kind == "data"}
-        yield from sorted(node.address for node in data if node.head[1] in _DIFFERS_BY_MACHINE)
-        code = (
-            "".join(value)
-            for node in stated.nodes
-            for _, value in self._configuration.attributes(node)
-        )
-        if any("path.cwd" in expression or "abspath(" in expression for expression in code):
-            yield "the checkout's path (path.cwd or abspath)"
+def _find_provider_aliases(plan: Tree, changes: Sequence[PlannedChange]) -> list[tuple[str, str]]:
+    """Return the address and provider key of each changed resource that uses a provider alias."""
+    addresses = {get_node(planned.entry).address for planned in changes if planned.is_object}
+    aliases = []
+    for address, resource in configured_resources(plan):
+        # The key has the form `[MODULE:]NAME[.ALIAS]`.
+        provider_key = as_string(resource.get("provider_config_key"))
+        has_alias = "." in provider_key.rpartition(":")[2]
+        if has_alias and address in addresses:
+            aliases.append((address, provider_key))
+    return sorted(aliases)
 
 
-def _written(values: dict[str, Any]) -> dict[str, str]:
+def _collect_provider_choice(analysis: PlanAnalysis) -> dict[str, str]:
+    """Return what selects each object's provider configuration, which a change doesn't show."""
+    roots = set()
+    for planned in analysis.objects:
+        node = get_node(planned.entry)
+        roots.add(node._replace(attribute="provider"))
+        for depth, call_name in enumerate(node.scope):
+            roots.add(Node(node.scope[:depth], ("module", call_name), "providers"))
+
+    code = analysis.configuration.find_reachable(roots)
+    values = _read_variables(analysis, code.root_variables()) | analysis.values.resolve(code.reads)
+    code_digest = _digest_blocks(analysis.configuration, code)
+    return {"the choice of providers": code_digest, **_serialise(values)}
+
+
+def _collect_provider_settings(analysis: PlanAnalysis) -> dict[str, str]:
+    """Return the providers' settings, except what only they take from the environment or read."""
+    code = analysis.provider_code
+    if not code.nodes:
+        return {}
+
+    # Of a variable that only providers use, only the assignment in a file is covered.
+    provider_only = code.root_variables() & analysis.provider_only_variables
+    assignments = [
+        (name, expression_digest(analysis.assignments_in_files[name]))
+        for name in sorted(provider_only)
+        if name in analysis.assignments_in_files and not analysis.is_ephemeral(name)
+    ]
+    values = _read_variables(analysis, code.root_variables() - provider_only)
+    values |= analysis.values.resolve(code.reads - analysis.provider_only_reads)
+
+    code_digest = _digest_blocks(analysis.configuration, code)
+    settings_digest = digest((code_digest, assignments, analysis.provider_files.tracked_digest))
+    return {"the providers' settings": settings_digest, **_serialise(values)}
+
+
+def _collect_all_inputs(analysis: PlanAnalysis, files: InputFiles) -> dict[str, str]:
+    """Return the code and values that the plan was made from, and add its files to ``files``."""
+    variable_names = analysis.values.variables.keys() - analysis.provider_only_variables
+    variables = _read_variables(analysis, variable_names)
+
+    data_reads = [read for read in analysis.deployed_code.reads if read.target.kind == "data"]
+    data = analysis.values.resolve(data_reads)
+
+    unstated_code = analysis.unstated_code
+    object_reads = [read for read in unstated_code.reads if read.target.kind == "resource"]
+    names_in_code = analysis.configuration.collect_names(unstated_code.nodes)
+    objects = analysis.values.resolve(object_reads, names_in_code)
+
+    files.add_modules()
+    files.add_named_by_code(analysis.deployed_code.nodes)
+    files.add_named_by_commands(extract_strings(list(variables.values())))
+    files.add_named_by_values(extract_strings(list(data.values())))
+
+    code_digest = _digest_modules(analysis.configuration)
+    return {"the code": code_digest, **_serialise(variables | data | objects)}
+
+
+def _read_variables(analysis: PlanAnalysis, names: Iterable[str]) -> dict[str, Any]:
+    """Return the values of variables by address. A plan has none for an ephemeral variable."""
+    return {
+        f"var.{name}": analysis.values.variables.get(name)
+        for name in names
+        if not analysis.is_ephemeral(name)
+    }
+
+
+def _digest_blocks(configuration: Configuration, code: ReachableCode) -> str:
+    digests = []
+    for node in code.nodes:
+        block_digests = [block_digest(block) for block in configuration.blocks(node)]
+        if block_digests:
+            digests.append((node, block_digests))
+    return digest(sorted(digests))
+
+
+def _digest_modules(configuration: Configuration) -> str:
+    # Several calls can share a module, which is digested only once.
+    modules = {module for module in configuration.modules.values() if module is not None}
+    digests = {module: module_digest(module) for module in modules}
+    by_scope = [
+        (scope, digests[module] if module else "")
+        for scope, module in configuration.modules.items()
+    ]
+    return digest(sorted(by_scope))
+
+
+def _serialise(values: dict[str, Any]) -> dict[str, str]:
     return {name: canonical_string(value, keep_null=True) for name, value in values.items()}

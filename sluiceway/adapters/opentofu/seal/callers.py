@@ -1,10 +1,13 @@
-"""The attributes of data sources that say who is calling. A preview and its deploy may have different roles."""
+"""Lists the attributes of data sources that depend on the caller's identity.
+
+A preview and its deploy may run with different roles, so these attributes can differ between them.
+"""
 
 from typing import Any
 
 _EVERY_ATTRIBUTE = None
 
-_CALLER_ATTRIBUTES: dict[str, tuple[str, ...] | None] = {
+_IDENTITY_ATTRIBUTES: dict[str, tuple[str, ...] | None] = {
     "aws_caller_identity": ("arn", "user_id"),
     "aws_iam_session_context": _EVERY_ATTRIBUTE,
     "aws_eks_cluster_auth": ("token",),
@@ -21,14 +24,18 @@ _CALLER_ATTRIBUTES: dict[str, tuple[str, ...] | None] = {
 }
 
 
-def tells_caller(data_type: str, path: tuple[str, ...]) -> bool:
-    """Tell whether the value at ``path`` of a data source depends on who is calling. An empty path is all of it."""
-    if data_type not in _CALLER_ATTRIBUTES:
+def depends_on_identity(data_type: str, path: tuple[str, ...]) -> bool:
+    """Check the value at ``path`` of a data source. An empty path means any of its attributes."""
+    if data_type not in _IDENTITY_ATTRIBUTES:
         return False
-    attributes = _CALLER_ATTRIBUTES[data_type]
-    return attributes is None or not path or path[0] in attributes
+    attributes = _IDENTITY_ATTRIBUTES[data_type]
+    return attributes is _EVERY_ATTRIBUTE or not path or path[0] in attributes
 
 
-def without_caller(data_type: str, values: dict[str, Any]) -> dict[str, Any]:
-    """Return what a data source read, without the attributes that depend on who is calling."""
-    return {name: value for name, value in values.items() if not tells_caller(data_type, (name,))}
+def remove_identity(data_type: str, attributes: dict[str, Any]) -> dict[str, Any]:
+    """Return the attributes of a data source that are the same for every caller."""
+    return {
+        name: value
+        for name, value in attributes.items()
+        if not depends_on_identity(data_type, (name,))
+    }

@@ -1,80 +1,100 @@
-"""Decides which changed outputs a row lists, and which of their values an approval can hold."""
+"""Decides which changed outputs a row lists, and which of their values an approval covers.
+
+If no object changes, all changed outputs are listed, because other stacks may wait for them.
+Otherwise new outputs only get a note. So do outputs that contain the caller's identity: they change
+for one job and not for the next, and that must not block the deploy of the objects.
+"""
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
 from sluiceway.adapters.json_trees import contains_true
 from sluiceway.adapters.opentofu.code.configuration import Configuration, Node, Reference
-from sluiceway.adapters.opentofu.plan.changes import Planned
-from sluiceway.adapters.opentofu.plan.unstated import argument_names
+from sluiceway.adapters.opentofu.plan.changes import PlannedChange
+from sluiceway.adapters.opentofu.plan.unstated import list_argument_names
 from sluiceway.adapters.opentofu.seal.values import PlanValues
 from sluiceway.model.text import join_names
 
-_MOST = 3
+_MAX_NAMES = 3
 
 
 class Outputs:
-    """The outputs of a plan. Alone they are all listed, because other stacks wait for them.
-
-    Beside changes of objects, new outputs are only named in a note. So are those that hold who is calling: they change
-    for one job and not for the next, which must not keep the objects from being deployed.
-    """
+    """The changed outputs of a plan, grouped by how the row treats them."""
 
     def __init__(
-        self, configuration: Configuration, values: PlanValues, changes: Sequence[Planned]
+        self, configuration: Configuration, values: PlanValues, changes: Sequence[PlannedChange]
     ) -> None:
-        self._configuration, self._values = configuration, values
-        self.on_row: list[Planned] = []
-        self.beside_row: dict[str, str] = {}
-        """What is sealed of the new outputs that are not listed."""
-        self.unknown: set[Node] = set()
+        self._configuration = configuration
+        self._values = values
+        self._objects_change = any(planned.is_object for planned in changes)
+
+        self.listed: list[PlannedChange] = []
+        self.unlisted_values: dict[str, str] = {}
+        """The sealed values of the new outputs that only get a note, by address."""
+        self.unknown_nodes: set[Node] = set()
         """The outputs whose value is known only after the apply."""
-        self.unsteady: list[str] = []
-        """The outputs whose value may be different at each refresh, as the time of the last backup is."""
-        self._with_caller: dict[str, list[str]] = {}
+        self.volatile: list[str] = []
+        """The outputs that may change with each refresh, such as the time of the last backup."""
+        self._identity_sources: dict[str, list[str]] = {}
 
-        is_alone = not any(planned.is_object for planned in changes)
-        reads = self._reads_if_any_varies()
-        callers = {address: names for address in reads if (names := values.callers(reads[address]))}
-        for planned in (planned for planned in changes if planned.is_output):
-            address, stated = planned.change.address, planned.stated
-            is_left_out = address in callers and not is_alone
-            if address in callers:
-                self._with_caller[address] = callers[address]
-            if is_left_out:
-                stated = ""
-            elif self._follows_the_provider(reads.get(address, ())):
-                self.unsteady.append(address)
-                stated = ""
-            elif contains_true(planned.entry["change"].get("after_unknown")):
-                self.unknown.add(Node((), ("output", planned.change.name)))
-            if planned.change.op == "create" and not is_alone:
-                self.beside_row[address] = stated
-            elif not is_left_out:
-                self.on_row.append(replace(planned, stated=stated))
-        self.has_unsealed_values = bool(self.unsteady or (callers and not is_alone))
+        reads_by_output = self._trace_outputs()
+        for planned in changes:
+            if planned.is_output:
+                self._classify(planned, reads_by_output.get(planned.change.address, set()))
 
-    def _reads_if_any_varies(self) -> dict[str, set[Reference]]:
-        """Return what each output reads. That takes a walk for each, so nothing if it could make no difference."""
+        # This includes outputs that don't change in this job, because they may in another.
+        hides_identity = self._objects_change and any(
+            values.find_identity_reads(reads) for reads in reads_by_output.values()
+        )
+        self.has_unsealed_values = bool(self.volatile) or hides_identity
+
+    def describe(self) -> Iterator[str]:
+        """Yield notes about outputs that aren't listed, or that differ between jobs."""
+        if self.unlisted_values:
+            yield f"also adds {join_names(sorted(self.unlisted_values), _MAX_NAMES)}"
+        for address, sources in self._identity_sources.items():
+            names = join_names(sources, _MAX_NAMES)
+            yield f"{address} changes with who is calling, because it holds {names}"
+
+    def _trace_outputs(self) -> dict[str, set[Reference]]:
+        """Return what each root output reads, or nothing if no output reads a varying value.
+
+        Tracing each output separately is costly, so all of them are first traced together.
+        """
+        find_reachable = self._configuration.find_reachable
         nodes = [node for node in self._configuration.nodes("output") if not node.scope]
-        all_reads = self._configuration.find_reachable(nodes).reads
-        if self._values.callers(all_reads) or any(map(self._values.changed_in_refresh, all_reads)):
-            return {
-                node.address: self._configuration.find_reachable([node]).reads for node in nodes
-            }
+        all_reads = find_reachable(nodes).reads
+
+        reads_identity = bool(self._values.find_identity_reads(all_reads))
+        if reads_identity or any(self._values.find_refreshed_names(read) for read in all_reads):
+            return {node.address: find_reachable([node]).reads for node in nodes}
         return {}
 
-    def _follows_the_provider(self, reads: Iterable[Reference]) -> bool:
-        """Tell whether the refresh changed an attribute that is read, and that no argument of its object sets."""
-        return any(
-            changed - argument_names(self._configuration, read.target)
-            for read in reads
-            if (changed := self._values.changed_in_refresh(read))
-        )
+    def _classify(self, planned: PlannedChange, reads: set[Reference]) -> None:
+        address = planned.change.address
+        identity_sources = self._values.find_identity_reads(reads)
+        if identity_sources:
+            self._identity_sources[address] = identity_sources
+        is_hidden = bool(identity_sources) and self._objects_change
 
-    def notes(self) -> Iterator[str]:
-        """Yield what the row says of outputs that it does not list, or that no other job can deploy."""
-        if self.beside_row:
-            yield f"also adds {join_names(sorted(self.beside_row), _MOST)}"
-        for address, names in self._with_caller.items():
-            yield f"{address} changes with who is calling, because it holds {join_names(names, _MOST)}"
+        sealed_values = planned.sealed_values
+        if is_hidden:
+            sealed_values = ""
+        elif self._reads_volatile_attribute(reads):
+            self.volatile.append(address)
+            sealed_values = ""
+        elif contains_true(planned.entry["change"].get("after_unknown")):
+            self.unknown_nodes.add(Node((), ("output", planned.change.name)))
+
+        if planned.change.op == "create" and self._objects_change:
+            self.unlisted_values[address] = sealed_values
+        elif not is_hidden:
+            self.listed.append(replace(planned, sealed_values=sealed_values))
+
+    def _reads_volatile_attribute(self, reads: Iterable[Reference]) -> bool:
+        """Check for an attribute that the refresh changed, and that the code doesn't set."""
+        for read in reads:
+            refreshed = self._values.find_refreshed_names(read)
+            if refreshed and refreshed - list_argument_names(self._configuration, read.target):
+                return True
+        return False
