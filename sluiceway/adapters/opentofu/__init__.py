@@ -4,8 +4,9 @@
 
 - ``init/``: checks a stack and runs ``tofu init`` in a private data directory
 - ``planner`` and ``row``: run the plans, and turn one of them into a row
-- ``commands``, ``output/`` and ``errors``: build command lines, parse output, explain failures
-- ``plan/``: reads the JSON of a saved plan
+- ``commands``: builds the command lines
+- ``output/``, ``diagnostics`` and ``errors``: parse what a command prints, and explain failures
+- ``plan/`` and ``drift_detection``: read the JSON of a saved plan
 - ``seal/``: decides what an approval covers
 - ``job_log/``: decides how much of the tool's output is logged
 - ``code/``: reads the ``.tf`` files without running the tool

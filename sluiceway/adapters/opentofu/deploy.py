@@ -68,7 +68,7 @@ def _apply(stack: InitialisedStack, plan: SavedPlan) -> Deployed:
         stack.log.write(_APPLY_ABORTED.format(program=stack.commands.tool.program))
         raise
 
-    report_diagnostics(stack, messages.diagnostics, plan_is_masked=True)
+    report_diagnostics(stack.commands, stack.log, messages.diagnostics, plan_is_masked=True)
     done = tuple(_describe_steps(messages.finished_steps, plan.changes))
 
     # If the tool is interrupted during its last step, it still completes the apply.

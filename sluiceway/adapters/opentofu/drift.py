@@ -8,7 +8,7 @@ from dataclasses import dataclass, field, replace
 
 from sluiceway.adapters.base import Preview, Workplace
 from sluiceway.adapters.errors import StepFailed, UnreadableOutput
-from sluiceway.adapters.opentofu.plan.drift import (
+from sluiceway.adapters.opentofu.drift_detection import (
     find_drift,
     find_drifted_inputs,
     only_restores_state,

@@ -7,7 +7,7 @@ from pathlib import Path
 from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.exits import abnormal_end_reason, exit_code_reason, succeeded
 from sluiceway.adapters.known_errors import ErrorTables, KnownError
-from sluiceway.adapters.opentofu.output.diagnostics import Diagnostic, parse_plain_diagnostics
+from sluiceway.adapters.opentofu.diagnostics import Diagnostic, parse_plain_diagnostics
 from sluiceway.model.notes import Note, get_note_id
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure

@@ -125,7 +125,7 @@ class PlanRun:
             require_success(command, outcome, messages.diagnostics)
         except StepFailed:
             if not quiet:
-                report_diagnostics(self.stack, messages.diagnostics, plan_is_masked=False)
+                self._report_diagnostics(plan_is_masked=False)
             raise
 
         self.digest = file_sha256(self.file)
@@ -134,7 +134,7 @@ class PlanRun:
     def report_warnings(self) -> None:
         """Log the plan's warnings. The plan is read first, to mask the secrets they may quote."""
         if self.content.tree:
-            report_diagnostics(self.stack, self.messages.diagnostics, plan_is_masked=True)
+            self._report_diagnostics(plan_is_masked=True)
 
     @lazy
     def content(self) -> PlanContent:
@@ -144,7 +144,7 @@ class PlanRun:
         try:
             return self._show()
         except StepFailed:
-            report_diagnostics(self.stack, self.messages.diagnostics, plan_is_masked=False)
+            self._report_diagnostics(plan_is_masked=False)
             raise
 
     @lazy
@@ -152,6 +152,10 @@ class PlanRun:
         """The code that the plan was made from."""
         scopes = [scope for scope, _ in configured_modules(self.content.tree)]
         return load_configuration(self.stack.commands, scopes)
+
+    def _report_diagnostics(self, *, plan_is_masked: bool) -> None:
+        commands, log = self.stack.commands, self.stack.log
+        report_diagnostics(commands, log, self.messages.diagnostics, plan_is_masked=plan_is_masked)
 
     def _show(self) -> PlanContent:
         workplace = self.stack.workplace

@@ -10,9 +10,9 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from sluiceway.adapters.base import Preview, Workplace
+from sluiceway.adapters.opentofu.drift_detection import find_drift, refresh_found_differences
 from sluiceway.adapters.opentofu.errors import require_success
 from sluiceway.adapters.opentofu.output.outline import DESTRUCTIVE_ACTIONS
-from sluiceway.adapters.opentofu.plan.drift import find_drift, refresh_found_differences
 from sluiceway.adapters.opentofu.planner import Planner, PlanRun, open_planner
 from sluiceway.adapters.opentofu.row import build_preview
 from sluiceway.model.changes import Change, Diff

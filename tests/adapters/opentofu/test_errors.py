@@ -4,9 +4,9 @@ from pathlib import Path
 import pytest
 import yaml
 
+from sluiceway.adapters.opentofu.diagnostics import Diagnostic
 from sluiceway.adapters.opentofu.errors import explain_failure
 from sluiceway.adapters.opentofu.job_log.writer import LogWriter
-from sluiceway.adapters.opentofu.output.diagnostics import Diagnostic
 from sluiceway.processes import Command, Outcome
 from sluiceway.processes.streams import StderrFilter
 from tests.adapters.opentofu.examples import PRINTED, explain_example, read_messages

@@ -9,10 +9,9 @@ import pytest
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.json_trees import load_object
 from sluiceway.adapters.opentofu.commands import Commands
-from sluiceway.adapters.opentofu.init.initialise import InitialisedStack
+from sluiceway.adapters.opentofu.diagnostics import Diagnostic
 from sluiceway.adapters.opentofu.job_log.report import report_diagnostics
 from sluiceway.adapters.opentofu.job_log.writer import LogWriter
-from sluiceway.adapters.opentofu.output.diagnostics import Diagnostic
 from sluiceway.adapters.opentofu.plan.secrets import PlanSecrets, find_state_secrets
 from sluiceway.job_log.gaps import apply_gaps
 from sluiceway.job_log.masking import Masker, MaybeSecret
@@ -70,8 +69,8 @@ class Tool:
         lines = []
         place = Workplace(Stack("app", ".", "opentofu"), self.root, self, self.root, built=self.root / "built")
         fields = {"severity": "error", "summary": "Bad input", "detail": "got QUOTED", "file": file} | fields
-        ready = InitialisedStack(place, Commands(place), LogWriter(lines.append, ()))
-        report_diagnostics(ready, [Diagnostic(line=str(line), **fields)], plan_is_masked=shown)
+        log = LogWriter(lines.append, ())
+        report_diagnostics(Commands(place), log, [Diagnostic(line=str(line), **fields)], plan_is_masked=shown)
         return "\n".join(lines)
 
 

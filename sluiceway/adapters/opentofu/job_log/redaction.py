@@ -8,7 +8,7 @@ import re
 from collections.abc import Container
 from dataclasses import replace
 
-from sluiceway.adapters.opentofu.output.diagnostics import Diagnostic
+from sluiceway.adapters.opentofu.diagnostics import Diagnostic
 
 _REDACTION_NOTICE = "(the rest is left out: it may quote a sensitive value)"
 

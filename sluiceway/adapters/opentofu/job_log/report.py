@@ -6,7 +6,8 @@ from dataclasses import dataclass
 
 from sluiceway.adapters.opentofu.code.modules import Module
 from sluiceway.adapters.opentofu.code.sensitivity import Sensitivity, Traits
-from sluiceway.adapters.opentofu.init.initialise import InitialisedStack
+from sluiceway.adapters.opentofu.commands import Commands
+from sluiceway.adapters.opentofu.diagnostics import Diagnostic
 from sluiceway.adapters.opentofu.job_log.redaction import (
     mask_computed_strings,
     never_quotes_values,
@@ -14,7 +15,7 @@ from sluiceway.adapters.opentofu.job_log.redaction import (
 )
 from sluiceway.adapters.opentofu.job_log.secret_lookup import SecretLookup
 from sluiceway.adapters.opentofu.job_log.subjects import Subject, SubjectFinder
-from sluiceway.adapters.opentofu.output.diagnostics import Diagnostic
+from sluiceway.adapters.opentofu.job_log.writer import LogWriter
 
 _EVALUATION_ERROR = re.compile(
     r"Invalid function argument|Error in function call|Duplicate object key"
@@ -29,27 +30,26 @@ _ACCESS_ERROR = re.compile(
 
 
 def report_diagnostics(
-    stack: InitialisedStack, diagnostics: Sequence[Diagnostic], *, plan_is_masked: bool
+    commands: Commands, log: LogWriter, diagnostics: Sequence[Diagnostic], *, plan_is_masked: bool
 ) -> None:
     """Log ``diagnostics``. ``plan_is_masked`` means that the plan's secrets are already masked."""
     if not diagnostics:
         return
-    commands = stack.commands
 
     # Lookups run commands, so they are reserved for errors that could quote a value.
     lookup = SecretLookup(commands)
     needs_lookup = any(_is_error_about_values(diagnostic) for diagnostic in diagnostics)
     state_secrets = lookup.read_state_secrets() if needs_lookup else None
     get_sensitive_names = lookup.get_sensitive_names if needs_lookup else lambda _kind, _type: None
-    stack.workplace.conceal(state_secrets or ())
+    commands.workplace.conceal(state_secrets or ())
 
-    data_directory = stack.workplace.directory / commands.data_directory
+    data_directory = commands.workplace.directory / commands.data_directory
     sensitivity = Sensitivity(commands.root_module, commands.tool.suffixes, data_directory)
     subjects = SubjectFinder(sensitivity, get_sensitive_names, diagnostics)
     masking = _Masking(covers_plan=plan_is_masked, covers_state=state_secrets is not None)
 
-    stack.log.keep_readable(_list_addresses(commands.modules))
-    stack.log.write_diagnostics(
+    log.keep_readable(_list_addresses(commands.modules))
+    log.write_diagnostics(
         _make_safe(diagnostic, subjects, masking) for diagnostic in dict.fromkeys(diagnostics)
     )
 

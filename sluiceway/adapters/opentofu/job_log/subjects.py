@@ -22,7 +22,7 @@ from sluiceway.adapters.opentofu.code.sensitivity import (
     dynamic_collections,
     provider_arguments,
 )
-from sluiceway.adapters.opentofu.output.diagnostics import Diagnostic
+from sluiceway.adapters.opentofu.diagnostics import Diagnostic
 
 _CODE_SUFFIXES = (".tf", ".tofu", ".tf.json", ".tofu.json")
 _MAX_LINE_DIGITS = 9

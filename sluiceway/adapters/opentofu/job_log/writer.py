@@ -4,7 +4,7 @@ import re
 from collections.abc import Callable, Collection, Iterable, Sequence
 from functools import cached_property
 
-from sluiceway.adapters.opentofu.output.diagnostics import Diagnostic
+from sluiceway.adapters.opentofu.diagnostics import Diagnostic
 from sluiceway.job_log.gaps import LINE_CUT_NOTE, Gap
 from sluiceway.job_log.masking import Masker, MaybeSecret
 from sluiceway.model.text import make_visible

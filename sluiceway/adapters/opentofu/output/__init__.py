@@ -1,1 +1,1 @@
-"""Parses what the tools print while they run: JSON messages, errors and warnings."""
+"""Reads the JSON messages that ``plan`` and ``apply`` print while they run."""

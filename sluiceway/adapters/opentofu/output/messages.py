@@ -9,8 +9,8 @@ import json
 from typing import NamedTuple
 
 from sluiceway.adapters.json_trees import Tree, as_mapping, as_string, get_child
+from sluiceway.adapters.opentofu.diagnostics import Diagnostic, parse_json_diagnostic
 from sluiceway.adapters.opentofu.job_log.writer import LogWriter
-from sluiceway.adapters.opentofu.output.diagnostics import Diagnostic, parse_json_diagnostic
 from sluiceway.adapters.opentofu.output.outline import PlanOutline
 
 _IN_PROGRESS = {"create": "creating", "update": "updating", "delete": "deleting"}

@@ -1,4 +1,4 @@
-"""Reads a saved plan: its changes, drift and secrets, and what it leaves unstated.
+"""Reads a saved plan: its changes and secrets, and what it leaves unstated.
 
 In this package, ``plan`` is the JSON that ``show -json`` prints, and an ``entry`` is an item of its
 lists ``resource_changes`` and ``resource_drift``. The ``change`` of an entry has the object's
