@@ -309,7 +309,7 @@ def _pulumi_project(data: bytes) -> Iterator[str]:
 
 def _git_ignore(data: bytes) -> Iterator[str]:
     (room() / ".gitignore").write_bytes(data)
-    yield repr(git_ignore.Rules().with_file(room(), "").ignore("infra/bin/Debug"))
+    yield repr(git_ignore.IgnoreRules().with_file(room(), "").ignores("infra/bin/Debug"))
 
 
 def _charts(data: bytes) -> Iterator[str]:

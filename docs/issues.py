@@ -261,14 +261,14 @@ def _row(recording: str, stack: str, name: str = "", *, drift: bool = False) -> 
 @cache
 def _previewed(recording: str, stack: str, *, drift: bool) -> Row:
     with _opened(recording, "drift" if drift else "preview") as opened:
-        [chosen] = opened.project.chosen([stack])
+        [chosen] = opened.project.select_stacks([stack])
         return _answered(preview_stack(opened.job(), chosen, drift=drift), recording)
 
 
 @cache
 def _deployed(recording: str, stack: str) -> Row:
     with _opened(recording, "deploy") as opened:
-        [chosen] = opened.project.chosen([stack])
+        [chosen] = opened.project.select_stacks([stack])
         row = deploy_stack(opened.job(), chosen, approve=lambda fresh: Approved(fresh.hash or ""))
         return _answered(row, recording)
 

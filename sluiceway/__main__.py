@@ -1,29 +1,33 @@
-"""Where the program starts."""
+"""The entry point of ``sluiceway`` and ``python -m sluiceway``."""
 
 import atexit
 import gc
 import sys
 
+# ruff: noqa: PLC0415 - `--version` imports nothing else, and Ctrl-C during an import is caught
+
+_GC_THRESHOLD = 200_000
+_EXIT_INTERRUPTED = 130
+
 
 def main() -> int:
-    """Do what the command line says, and return the exit code."""
     arguments = sys.argv[1:]
     if arguments == ["--version"]:
-        # The answer must not wait for anything to be imported: scripts ask for it.
-        from sluiceway import __version__  # noqa: PLC0415
+        from sluiceway import __version__
 
-        print(f"sluiceway {__version__}")  # noqa: T201 - what was asked for
+        print(f"sluiceway {__version__}")  # noqa: T201 - this is the command's output
         return 0
-    # Modules and trees are many small objects without cycles: looking through them again and again finds nothing.
-    # A small preview makes some 100,000, and so never looks.
-    gc.set_threshold(200_000)
+
+    # Imports and parsed documents create many small objects without cycles, so frequent garbage
+    # collection only wastes time. A small preview creates about 100,000, and never collects.
+    gc.set_threshold(_GC_THRESHOLD)
     atexit.register(gc.freeze)
     try:
-        from sluiceway.cli import run  # noqa: PLC0415 - see above
+        from sluiceway.cli import run
 
         return run(arguments)
     except KeyboardInterrupt:
-        return 130
+        return _EXIT_INTERRUPTED
 
 
 if __name__ == "__main__":

@@ -159,12 +159,12 @@ def test_a_bug_below_the_commands_shows_no_traceback(
     def broken(_first: str) -> None:
         raise ValueError(CANARY)
 
-    monkeypatch.setattr("sluiceway.cli._program", broken)
+    monkeypatch.setattr("sluiceway.cli.main._build_parser", broken)
     assert run(["check"]) == 1
     assert capsys.readouterr().err == (
         "sluiceway: Sluiceway itself failed (ValueError). Please report it, with the command and the version.\n"
     )
     assert run(["check", "-v"]) == 1
     err = capsys.readouterr().err
-    assert "ValueError\n  sluiceway/cli.py:" in err
+    assert "ValueError\n  sluiceway/cli/main.py:" in err
     assert CANARY not in err

@@ -13,7 +13,8 @@ from recorder.tools import PULUMI_SDK, get_tool
 from recorder.versions import all_versions, outside_tool
 from recorder.yaml_lines import told
 from sluiceway.adapters.registry import BUILT_IN
-from sluiceway.config.discovery import Discovered, key_path
+from sluiceway.config.discovery import Discovered
+from sluiceway.config.file_checks import parse_key_path
 from sluiceway.model.stacks import Stack
 from sluiceway.processes.temp_dirs import private_directory
 from sluiceway.recordings.reading import read_files
@@ -87,7 +88,7 @@ def _discover(scenario: Scenario, index: int, root: Path) -> Discovered:
             getattr(step, "file", "") == workdir.CONFIG for step in scenario.steps[:index]
         )
         lines = [
-            f"{scenario.where(*key_path(it.key))}: at step {index + 1}, {it.key}: {it.problem}"
+            f"{scenario.where(*parse_key_path(it.key))}: at step {index + 1}, {it.key}: {it.problem}"
             if scenario.stacks and not changed and it.file == workdir.CONFIG
             else f"{scenario.where('steps', index)}: {told([it])}"
             for it in wrong.problems

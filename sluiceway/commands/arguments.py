@@ -1,4 +1,4 @@
-"""The options that all commands share, and the exit codes."""
+"""The options that all commands share, the choices of some arguments, and the exit codes."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
@@ -17,7 +17,7 @@ class Format(StrEnum):
 
 
 class SchemaName(StrEnum):
-    """What a schema is of: ``sluiceway.yaml``, what is printed with ``--format json``, or a file of ``--result``."""
+    """The schema of ``sluiceway.yaml``, of ``--format json``, or of a ``--result`` file."""
 
     CONFIG = "config"
     OUTPUT = "output"
@@ -25,7 +25,7 @@ class SchemaName(StrEnum):
 
 
 class DemoCommand(StrEnum):
-    """A command that the tour of ``demo`` shows."""
+    """A command that ``sluiceway demo`` shows."""
 
     PREVIEW = "preview"
     DRIFT = "drift"
@@ -39,52 +39,56 @@ class Exit(IntEnum):
     DONE = 0
     FAILED = 1
     USAGE = 2
+    """The command line or the configuration is invalid."""
     DIFFERENT = 3
+    """With ``--exit-code``: there is something to deploy, and nothing failed."""
 
 
 class UsageProblem(Exception):
-    """The command line can't be followed; the text says why and what would work. Ends with ``Exit.USAGE``."""
+    """The command line is invalid. The message is printed, and the exit code is ``Exit.USAGE``."""
 
 
 @dataclass(frozen=True, slots=True)
 class Arguments:
-    """The options that all commands share. None stands for an option that was not given.
-
-    ``output`` holds ``FORMAT=FILE`` as it was typed, ``replay`` ``FILE[:STEP]``. With ``in_demo``, commands in reports
-    are written as for a repo of one's own. With ``by_tick``, stacks are deployed from the dashboard, and no report
-    gives a command for that.
-    """
+    """The options that all commands share. None means that an option was not given."""
 
     root: Path | None = None
     repository: str | None = None
     format: Format = Format.TEXT
     output: Sequence[str] | None = None
+    """Each ``FORMAT=FILE``, not yet parsed."""
     no_summary: bool = False
     quiet: bool = False
     verbose: bool = False
     concurrency: int | None = None
     no_color: bool = False
     replay: str | None = None
+    """``FILE[:STEP]``, not yet parsed."""
     in_demo: bool = False
+    """Set by ``demo``, whose reports should look like those of a real repo."""
     by_tick: bool = False
+    """Set if stacks are deployed from the dashboard, so that reports suggest no deploy command."""
     environ: Mapping[str, str] = field(default_factory=dict, repr=False)
 
     @property
     def github(self) -> bool:
-        """Whether this runs in a GitHub Actions job, whose log takes commands."""
+        """Whether this is a GitHub Actions job, whose log interprets workflow commands."""
         return self.environ.get("GITHUB_ACTIONS") == "true"
 
     @property
-    def repeated(self) -> tuple[str, ...] | None:
-        """The options that another command has to repeat to speak of the same stacks; None where there is none."""
+    def options_to_repeat(self) -> tuple[str, ...] | None:
+        """The options that a suggested command needs in order to reach the same stacks.
+
+        None means that reports should suggest no command.
+        """
         if self.by_tick:
             return None
         if self.in_demo:
             return ()
-        given = {"--root": self.root, "--repository": self.repository, "--replay": self.replay}
-        return tuple(
-            word
-            for option, value in given.items()
-            if value is not None
-            for word in (option, str(value))
-        )
+
+        values = {"--root": self.root, "--repository": self.repository, "--replay": self.replay}
+        words = []
+        for option, value in values.items():
+            if value is not None:
+                words += [option, str(value)]
+        return tuple(words)

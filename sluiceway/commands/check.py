@@ -1,4 +1,7 @@
-"""``sluiceway check``: all problems of ``sluiceway.yaml``, the files it names, and the workflows. Starts no tool."""
+"""``sluiceway check``: validates ``sluiceway.yaml``, the files that it names, and the workflows.
+
+No tool is started.
+"""
 
 import os
 import sys
@@ -13,8 +16,7 @@ from sluiceway.adapters.registry import find_adapter
 from sluiceway.commands.arguments import Arguments, Exit, Format, UsageProblem
 from sluiceway.commands.output import Output
 from sluiceway.commands.project import ConfigProblems, Project, annotate_problems, open_project
-from sluiceway.config.discovery import key_path
-from sluiceway.config.document import Finding, to_problems
+from sluiceway.config.file_checks import parse_key_path
 from sluiceway.config.reading import read_config
 from sluiceway.git_checkout import default_branch, find_checkout_top
 from sluiceway.job_log.log import JobLog
@@ -22,114 +24,128 @@ from sluiceway.model.order import sorted_unique
 from sluiceway.model.sops import encrypted_file_reason
 from sluiceway.model.stacks import Problem, Stack
 from sluiceway.model.text import format_count
-from sluiceway.processes.env_files import Variables, read_env_file
+from sluiceway.processes.env_files import EnvFileProblem, read_env_file
 from sluiceway.reports.lines import make_line
 from sluiceway.reports.text import problem_lines
 from sluiceway.workflows import Stacks, WorkflowReport, check_workflows
 
 
 def run(args: Arguments, output: Output) -> int:
-    """Report every problem at once; none is ``Exit.DONE``."""
+    """Report all errors and warnings at once. Only errors make the command fail."""
+    errors: list[Problem] = []
+    warnings: list[Problem] = []
+    project = None
     try:
         project = open_project(args)
-    except ConfigProblems as found:
-        project, problems = None, found.problems
-    else:
-        problems = ()
-    workflows = _workflows(args, project)
-    problems += workflows.problems
-    warnings = workflows.warnings
+    except ConfigProblems as error:
+        errors += error.problems
+
     if project:
-        stack_errors, stack_warnings = _stack_findings(args, project)
-        problems = (*stack_errors, *problems)
-        warnings = (*project.warnings, *project.remarks, *stack_warnings, *warnings)
+        stack_errors, stack_warnings = _check_stacks(args, project)
+        errors += stack_errors
+        warnings += [*project.warnings, *project.remarks, *stack_warnings]
+
+    workflow_report = _check_workflows(args, project)
+    errors += workflow_report.problems
+    warnings += workflow_report.warnings
+
     if args.github:
         with JobLog(sys.stderr, github=True) as log:
-            annotate_problems(log, args, "error", problems)
+            annotate_problems(log, args, "error", errors)
             annotate_problems(log, args, "warning", warnings)
-    lines = [*problem_lines(problems), *problem_lines(warnings, "warning")]
-    stacks = project.stacks if project and not problems else ()
-    if project and not problems:
-        lines.append(
-            make_line(
-                f"No problems in {format_count(len(stacks), 'stack')}."
-                if stacks
-                else project.why_no_stacks()
-            )
-        )
-    output.report(args.format, lines, lambda form: _render(form, problems, stacks))
-    return Exit.USAGE if problems else Exit.DONE
+
+    lines = [*problem_lines(errors), *problem_lines(warnings, "warning")]
+    stacks: Sequence[Stack] = ()
+    if project and not errors:
+        stacks = project.stacks
+        lines.append(make_line(_describe_success(project)))
+    output.report(args.format, lines, lambda report_format: _render(report_format, errors, stacks))
+    return Exit.USAGE if errors else Exit.DONE
 
 
-def _stack_findings(
-    args: Arguments, project: Project
-) -> tuple[tuple[Problem, ...], tuple[Problem, ...]]:
-    """Return the errors and the warnings that only ``check`` looks for. A stack without an entry gets only errors."""
-    indexes = {entry.stack.id: entry.index for entry in project.config.entries}
-    reading = cache(
-        lambda: read_config(project.root, find_adapter)
-    )  # only for the lines of findings
-    errors, warnings = list[Problem](), list[Problem]()
+def _check_stacks(args: Arguments, project: Project) -> tuple[list[Problem], list[Problem]]:
+    """Run the checks that other commands skip, and return the errors and the warnings."""
+    entry_indexes = {entry.stack.id: entry.index for entry in project.config.entries}
+    # The file is read again only if a finding needs its line number.
+    reread_config = cache(lambda: read_config(project.root))
+
+    errors: list[Problem] = []
+    warnings: list[Problem] = []
     for stack in project.stacks:
-        for finding in (
-            _findings_of(stack, project.root, args.environ) if stack.origin != "unasked" else ()
-        ):
-            if stack.id in indexes:
-                key = ("stacks", indexes[stack.id], *key_path(finding.key))
-                problems = to_problems(
-                    [Finding(reading().position(key), key, finding.problem)], reading().file
-                )
-                (errors if finding.fails_preview else warnings).extend(problems)
+        if stack.origin == "unasked":
+            continue
+        for finding in _check_stack(stack, project.root, args.environ):
+            if stack.id in entry_indexes:
+                key = ("stacks", entry_indexes[stack.id], *parse_key_path(finding.key))
+                destination = errors if finding.fails_preview else warnings
+                destination += reread_config().locate({key: finding.problem})
             elif finding.fails_preview:
+                # A stack without an entry gets no warnings.
                 errors.append(Problem(stack.path, 0, "", finding.problem))
-    return tuple(sorted(errors, key=lambda error: (error.file, error.line))), tuple(warnings)
+
+    errors.sort(key=lambda error: (error.file, error.line))
+    return errors, warnings
 
 
-def _findings_of(stack: Stack, root: Path, environ: Mapping[str, str]) -> list[FileProblem]:
-    """Return what the adapter warns of. If the env file can't be read here, only errors count: it may hold the rest."""
+def _check_stack(stack: Stack, root: Path, environ: Mapping[str, str]) -> list[FileProblem]:
+    if not stack.env_file:
+        return _ask_adapter(stack, root, environ)
+    env_file = read_env_file(root / stack.env_file)
+    if not isinstance(env_file, EnvFileProblem):
+        return _ask_adapter(stack, root, {**environ, **env_file})
+
+    # The env file can't be read here. Drop the warnings, because it may set what they ask for.
+    findings = []
+    if env_file.is_encrypted:
+        problems = as_check_problems([encrypted_file_reason(stack.env_file)])
+        findings += [replace(problem, key="envFile") for problem in problems]
+    findings += [finding for finding in _ask_adapter(stack, root, environ) if finding.fails_preview]
+    return findings
+
+
+def _ask_adapter(stack: Stack, root: Path, environment: Mapping[str, str]) -> list[FileProblem]:
     adapter: object = find_adapter(stack.tool)
-    variables = read_env_file(root / stack.env_file) if stack.env_file else Variables()
-    environment = {**environ, **variables} if isinstance(variables, Variables) else environ
-    findings = adapter.warnings(stack, root, environment) if isinstance(adapter, Warns) else []
-    if isinstance(variables, Variables):
-        return findings
-    encrypted = as_check_problems(
-        [encrypted_file_reason(stack.env_file or "")] if variables.is_encrypted else []
-    )
-    errors = [finding for finding in findings if finding.fails_preview]
-    return [*(replace(problem, key="envFile") for problem in encrypted), *errors]
+    return adapter.warnings(stack, root, environment) if isinstance(adapter, Warns) else []
 
 
-def _workflows(args: Arguments, project: Project | None) -> WorkflowReport:
-    """Check the workflows of the checkout that the root lies in; their files are named from the root, as all others."""
+def _check_workflows(args: Arguments, project: Project | None) -> WorkflowReport:
+    """Check the workflows of the checkout that contains the root."""
     root = args.root or Path()
     if args.replay is not None or not root.is_dir():
         return WorkflowReport()
+
     top = find_checkout_top(root) or root
-    above = Path(os.path.relpath(os.path.realpath(top), os.path.realpath(root)))
-    found = check_workflows(
-        top, lambda: _branch(args, top), _asked_of_workflows(project) if project else None
-    )
+    needs = _list_workflow_needs(project) if project else None
+    report = check_workflows(top, lambda: _find_default_branch(args, top), needs)
+
+    # Name the files relative to the root, like those of all other problems.
+    top_from_root = Path(os.path.relpath(os.path.realpath(top), os.path.realpath(root)))
     return WorkflowReport(
-        *(tuple(replace(it, file=(above / it.file).as_posix()) for it in some) for some in found)
+        _prefix_files(report.problems, top_from_root), _prefix_files(report.warnings, top_from_root)
     )
 
 
-def _asked_of_workflows(project: Project) -> Stacks:
-    entries = (project.config.entry(stack.id) for stack in project.stacks)
-    environments = sorted_unique(
-        entry.environment for entry in entries if entry and entry.environment
-    )
-    # A stack that was only found is skipped where its tool is missing.
-    return Stacks(
-        sorted_unique(stack.tool for stack in project.stacks if stack.origin == "entry"),
-        environments,
-    )
+def _prefix_files(problems: Sequence[Problem], prefix: Path) -> tuple[Problem, ...]:
+    return tuple(replace(problem, file=(prefix / problem.file).as_posix()) for problem in problems)
 
 
-def _branch(args: Arguments, top: Path) -> str | None:
-    """Return the default branch, by the event of the job where there is one."""
-    from sluiceway.commands.github_run import WorkflowRun  # noqa: PLC0415 - only for a filter of pushes
+def _list_workflow_needs(project: Project) -> Stacks:
+    """Return the tools and GitHub environments that a workflow has to provide."""
+    tools = []
+    environments = []
+    for stack in project.stacks:
+        # A found stack needs no tool, because it is skipped if its tool is missing.
+        if stack.origin == "entry":
+            tools.append(stack.tool)
+        entry = project.config.entry(stack.id)
+        if entry and entry.environment:
+            environments.append(entry.environment)
+    return Stacks(sorted_unique(tools), sorted_unique(environments))
+
+
+def _find_default_branch(args: Arguments, top: Path) -> str | None:
+    """Return the default branch from the job's event, or else from the checkout."""
+    from sluiceway.commands.github_run import WorkflowRun  # noqa: PLC0415 - only for push filters
 
     try:
         branch = WorkflowRun.from_arguments(args).default_branch
@@ -138,14 +154,19 @@ def _branch(args: Arguments, top: Path) -> str | None:
     return branch or default_branch(top)
 
 
-def _render(form: Format, problems: Sequence[Problem], stacks: Sequence[Stack]) -> str:
-    from sluiceway.reports import html, json, junit, markdown  # noqa: PLC0415 - text needs none of them
+def _describe_success(project: Project) -> str:
+    if not project.stacks:
+        return project.why_no_stacks()
+    return f"No problems in {format_count(len(project.stacks), 'stack')}."
 
-    if form is Format.JSON:
-        return json.to_json(json.check_document(problems, stacks))
-    others = {
-        Format.HTML: html.check_html,
-        Format.JUNIT: junit.check_junit,
-        Format.MARKDOWN: markdown.check_markdown,
-    }
-    return others[form](problems, stacks)
+
+def _render(report_format: Format, errors: Sequence[Problem], stacks: Sequence[Stack]) -> str:
+    from sluiceway.reports import html, json, junit, markdown  # noqa: PLC0415 - text needs none
+
+    if report_format is Format.JSON:
+        return json.to_json(json.check_document(errors, stacks))
+    if report_format is Format.HTML:
+        return html.check_html(errors, stacks)
+    if report_format is Format.JUNIT:
+        return junit.check_junit(errors, stacks)
+    return markdown.check_markdown(errors, stacks)

@@ -12,7 +12,7 @@ from typing import Any, TextIO, cast
 from sluiceway import __version__
 from sluiceway.adapters.base import working_directory
 from sluiceway.commands.arguments import Arguments, UsageProblem
-from sluiceway.commands.errors import reason_for, safe_traceback
+from sluiceway.commands.errors import exception_reason, safe_traceback
 from sluiceway.commands.output import Output
 from sluiceway.commands.progress import LogProgress, Progress, TerminalProgress
 from sluiceway.commands.project import Project, annotate_problems, open_project
@@ -50,8 +50,8 @@ def open_context(
 ) -> Iterator["CommandContext"]:
     """Open the project for a command. On exit, no tool or private file is left behind.
 
-    ``command`` and ``names`` are passed to :func:`open_project`. Call this from the main thread,
-    because it installs signal handlers. Raises what :func:`open_project` raises, and
+    ``command`` and ``names`` are passed to ``open_project``. Call this from the main thread,
+    because it installs signal handlers. Raises what ``open_project`` raises, and
     ``PrivateDirectoryError`` if there is no safe place for private files.
     """
     with handle_signals(github=args.github) as signals:
@@ -139,7 +139,7 @@ class CommandContext(Host):
         self.log.write(f"sluiceway: {text}")
 
     def show_waiting(self, stack: Stack, lines: Sequence[str]) -> None:
-        self.progress.waits(stack, lines)
+        self.progress.show_waiting(stack, lines)
 
     def report_exception(self, stack: Stack, error: Exception) -> Reason:
         if self._is_recording_error(error):
@@ -147,7 +147,7 @@ class CommandContext(Host):
             return missing_answer_reason()
         if self.args.verbose:
             self.log.write(f"{stack.id}: {safe_traceback(error)}")
-        return reason_for(error)
+        return exception_reason(error)
 
     def is_interrupted(self) -> bool:
         return interrupted_by() is not None
@@ -248,7 +248,7 @@ def _log_project(args: Arguments, project: Project, log: JobLog) -> None:
 def _read_seal_key(environ: Mapping[str, str]) -> str:
     """Return the user's key for the digests of approved values, or an empty string.
 
-    Raises :class:`UsageProblem` for a short key. Anyone who guesses the key can test guesses of the
+    Raises ``UsageProblem`` for a short key. Anyone who guesses the key can test guesses of the
     values against a hash.
     """
     key = environ.get(SEAL_KEY, "").strip()

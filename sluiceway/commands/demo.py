@@ -1,7 +1,9 @@
-"""``sluiceway demo``: a tour on an example, answered from recordings by the adapters that run the real tools."""
+"""``sluiceway demo``: a tour of the commands that needs no tools.
+
+Each stop of the tour runs a real command with the real adapter, on a recording of the tool.
+"""
 
 import re
-from collections.abc import Iterator
 from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Final
@@ -9,7 +11,6 @@ from typing import Final
 from sluiceway.commands import deploy, diff, preview
 from sluiceway.commands.arguments import Arguments, DemoCommand, Exit
 from sluiceway.commands.context import open_context
-from sluiceway.commands.deploy import Approval
 from sluiceway.commands.output import Output
 from sluiceway.model.rows import Row
 from sluiceway.reports.lines import Line, Span, make_line
@@ -17,143 +18,211 @@ from sluiceway.reports.text import row_lines
 from sluiceway.reports.view import deploy_command
 from sluiceway.runs.deploy import Approved, Decision
 
+# The recordings are `<tool>/<version>/<scenario>.yaml`, in a wheel or else in a source checkout.
 _PACKAGE: Final = Path(__file__).parents[1]
-PACKAGED: Final = _PACKAGE / "demo"
-"""Where a wheel carries the recordings of the tour, as ``<tool>/<version>/<scenario>.yaml``."""
-IN_REPO: Final = _PACKAGE.parent / "recordings"
-"""Where the same recordings lie in the repo of Sluiceway itself."""
+_WHEEL_RECORDINGS: Final = _PACKAGE / "demo"
+_CHECKOUT_RECORDINGS: Final = _PACKAGE.parent / "recordings"
 
 
 @dataclass(frozen=True, slots=True)
 class Stop:
-    """One stop of the tour: ``command`` on ``stack``, answered from step ``step`` of ``scenario``, and why it is shown.
-
-    ``code`` is the exit code that a person would get.
-    """
+    """One stop of the tour, which replays a step of a scenario."""
 
     command: DemoCommand
     scenario: str
     step: str
-    words: str
+    caption: str
     stack: str = "app"
-    code: Exit = Exit.DONE
+    expected_exit: Exit = Exit.DONE
     tool: str = "kubectl"
     repair_drift: bool = False
 
 
-_PREVIEW, _DRIFT, _DIFF, _DEPLOY = (
-    DemoCommand.PREVIEW,
-    DemoCommand.DRIFT,
-    DemoCommand.DIFF,
-    DemoCommand.DEPLOY,
-)
+# pyproject.toml lists these scenarios too, to put their recordings into the wheel.
 TOUR: Final = (
-    Stop(_PREVIEW, "new-stack", "preview", "A first preview: nothing is in the cluster yet."),
-    Stop(_DEPLOY, "deploy", "deploy", "You approve the hash, and exactly that is deployed."),
-    Stop(_PREVIEW, "named-lines", "preview", "One line per change, with the values that showValues lists."),
-    Stop(_PREVIEW, "changed-secret", "preview", "A Secret changed: its values are never shown."),
-    Stop(_DIFF, "demo-diff", "diff", "The tool's own diff shows values, except a Secret's."),
-    Stop(_DRIFT, "drift-changed", "drift", "Someone changed the cluster by hand: this shows what, and who."),
-    Stop(_PREVIEW, "prune", "preview", "A manifest was removed: its object will be deleted."),
-    Stop(_PREVIEW, "conflict", "preview", "An autoscaler owns a field: here is what to do.", code=Exit.FAILED),
     Stop(
-        _PREVIEW, "dependencies-nested", "preview", "A Helm release from nested local charts.",
-        "charts/worker", tool="helm",
+        caption="A first preview: nothing is in the cluster yet.",
+        command=DemoCommand.PREVIEW,
+        scenario="new-stack",
+        step="preview",
     ),
     Stop(
-        _PREVIEW, "lost-empty-map", "preview", "An empty selector lets everyone in. helm's diff plugin misses it.",
-        "charts/web", tool="helm",
+        caption="You approve the hash, and exactly that is deployed.",
+        command=DemoCommand.DEPLOY,
+        scenario="deploy",
+        step="deploy",
     ),
     Stop(
-        _DRIFT, "drift", "drift", "Someone changed objects of a release with kubectl.", "charts/web", tool="helm",
+        caption="One line per change, with the values that showValues lists.",
+        command=DemoCommand.PREVIEW,
+        scenario="named-lines",
+        step="preview",
     ),
     Stop(
-        _DEPLOY, "drift-repaired", "deploy", "A deploy with --repair-drift restores them.", "charts/web",
-        tool="helm", repair_drift=True,
+        caption="A Secret changed: its values are never shown.",
+        command=DemoCommand.PREVIEW,
+        scenario="changed-secret",
+        step="preview",
     ),
     Stop(
-        _PREVIEW, "drift-replaces", "preview", "OpenTofu: the code resizes a database, but a deploy would do more.",
-        "shop", tool="opentofu", code=Exit.FAILED,
+        caption="The tool's own diff shows values, except a Secret's.",
+        command=DemoCommand.DIFF,
+        scenario="demo-diff",
+        step="diff",
     ),
     Stop(
-        _DRIFT, "drift-replaces", "drift", "Someone moved it to another zone, and moving it back replaces it.",
-        "shop", tool="opentofu",
+        caption="Someone changed the cluster by hand: this shows what, and who.",
+        command=DemoCommand.DRIFT,
+        scenario="drift-changed",
+        step="drift",
     ),
     Stop(
-        _PREVIEW, "waiting-delete", "preview",
-        "Pulumi, with no sluiceway.yaml: the code is unchanged, but a failed replacement left an object to delete.",
-        "shop:dev", tool="pulumi",
+        caption="A manifest was removed: its object will be deleted.",
+        command=DemoCommand.PREVIEW,
+        scenario="prune",
+        step="preview",
     ),
-)  # fmt: skip
+    Stop(
+        caption="An autoscaler owns a field: here is what to do.",
+        command=DemoCommand.PREVIEW,
+        scenario="conflict",
+        step="preview",
+        expected_exit=Exit.FAILED,
+    ),
+    Stop(
+        caption="A Helm release from nested local charts.",
+        command=DemoCommand.PREVIEW,
+        tool="helm",
+        stack="charts/worker",
+        scenario="dependencies-nested",
+        step="preview",
+    ),
+    Stop(
+        caption="An empty selector lets everyone in. helm's diff plugin misses it.",
+        command=DemoCommand.PREVIEW,
+        tool="helm",
+        stack="charts/web",
+        scenario="lost-empty-map",
+        step="preview",
+    ),
+    Stop(
+        caption="Someone changed objects of a release with kubectl.",
+        command=DemoCommand.DRIFT,
+        tool="helm",
+        stack="charts/web",
+        scenario="drift",
+        step="drift",
+    ),
+    Stop(
+        caption="A deploy with --repair-drift restores them.",
+        command=DemoCommand.DEPLOY,
+        tool="helm",
+        stack="charts/web",
+        scenario="drift-repaired",
+        step="deploy",
+        repair_drift=True,
+    ),
+    Stop(
+        caption="OpenTofu: the code resizes a database, but a deploy would do more.",
+        command=DemoCommand.PREVIEW,
+        tool="opentofu",
+        stack="shop",
+        scenario="drift-replaces",
+        step="preview",
+        expected_exit=Exit.FAILED,
+    ),
+    Stop(
+        caption="Someone moved it to another zone, and moving it back replaces it.",
+        command=DemoCommand.DRIFT,
+        tool="opentofu",
+        stack="shop",
+        scenario="drift-replaces",
+        step="drift",
+    ),
+    Stop(
+        caption="Pulumi, with no sluiceway.yaml: the code is unchanged, but a failed "
+        "replacement left an object to delete.",
+        command=DemoCommand.PREVIEW,
+        tool="pulumi",
+        stack="shop:dev",
+        scenario="waiting-delete",
+        step="preview",
+    ),
+)
 
 
 def run(args: Arguments, output: Output, command: DemoCommand | None) -> int:
-    """Show the tour, or only the stops of ``command``. Fails where one does not end as it should."""
-    codes = []
+    """Show the tour, or only the stops of ``command``. Fail if a stop ends unexpectedly."""
     stops = [stop for stop in TOUR if command in (None, stop.command)]
-    for number, stop in enumerate(stops):
-        output.lines(_opening(stop, first=not number))
-        place = _newest(stop) / stop.scenario
-        its_args = replace(args, replay=f"{place}:{stop.step}", in_demo=True, quiet=True)
-        codes.append(_run_stop(its_args, output, stop))
-    output.lines(_closing())
-    return Exit.DONE if codes == [stop.code for stop in stops] else Exit.FAILED
+    exit_code = Exit.DONE
+    for index, stop in enumerate(stops):
+        if index > 0:
+            output.lines([make_line("")])
+        output.lines(_opening_lines(stop))
+        if _run_stop(args, output, stop) != stop.expected_exit:
+            exit_code = Exit.FAILED
+    output.lines(_closing_lines())
+    return exit_code
 
 
-def _newest(stop: Stop) -> Path:
-    """Return the directory of the newest version that has the recording of ``stop``."""
-    tool = (PACKAGED if PACKAGED.is_dir() else IN_REPO) / stop.tool
-    versions = [file.parent for file in tool.glob(f"*/{stop.scenario}.yaml")]
-    return max(
-        versions,
-        key=lambda version: [int(it) for it in re.findall(r"\d+", version.name)],
-        default=tool,
-    )
+def _run_stop(demo_args: Arguments, output: Output, stop: Stop) -> int:
+    recording = _find_newest_version(stop) / stop.scenario
+    args = replace(demo_args, replay=f"{recording}:{stop.step}", in_demo=True, quiet=True)
 
-
-def _run_stop(args: Arguments, output: Output, stop: Stop) -> int:
     if stop.command is DemoCommand.DIFF:
         return diff.run(args, output, stop.stack)
     if stop.command is DemoCommand.DEPLOY:
         with open_context(args, output, stop.command) as context:
             request = deploy.Request((stop.stack,), repair_drift=stop.repair_drift)
-            return deploy.deploy_approved(context, request, _ShowAndApprove(context, {}))
+            return deploy.deploy_approved(context, request, _DemoApprover(context, hashes={}))
     drift = stop.command is DemoCommand.DRIFT
     return preview.run(args, output, [stop.stack], drift=drift, exit_code=False)
 
 
-class _ShowAndApprove(Approval):
-    """Approves the row that it shows, as a person would who has looked at it."""
+def _find_newest_version(stop: Stop) -> Path:
+    """Return the directory of the newest tool version that has the stop's recording."""
+    recordings = _WHEEL_RECORDINGS if _WHEEL_RECORDINGS.is_dir() else _CHECKOUT_RECORDINGS
+    tool_directory = recordings / stop.tool
+    versions = [file.parent for file in tool_directory.glob(f"*/{stop.scenario}.yaml")]
+    return max(versions, key=_parse_version, default=tool_directory)
+
+
+def _parse_version(directory: Path) -> list[int]:
+    return [int(number) for number in re.findall(r"\d+", directory.name)]
+
+
+class _DemoApprover(deploy.Approver):
+    """Shows a row and the command that deploys it, and approves it without asking."""
 
     def __call__(self, row: Row) -> Decision:
-        """Show ``row`` and the command that deploys it, and approve it."""
-        self.seen.add(row.stack)
-        self.context.output.lines(
-            [*row_lines(row), make_line(""), _typed(deploy_command(row)), make_line("")]
-        )
+        self.shown_ids.add(row.stack)
+        blank = make_line("")
+        self.context.output.lines([*row_lines(row), blank, _prompt(deploy_command(row)), blank])
         return Approved(row.hash or "")
 
 
-def _opening(stop: Stop, *, first: bool) -> Iterator[Line]:
-    if not first:
-        yield make_line("")
-    yield make_line(f"# {stop.words}", hang=2)
-    before = DemoCommand.DRIFT if stop.repair_drift else DemoCommand.PREVIEW
-    command = before if stop.command is DemoCommand.DEPLOY else stop.command
-    yield _typed(f"sluiceway {command} {stop.stack}")
-    yield make_line("")
+def _opening_lines(stop: Stop) -> list[Line]:
+    command = stop.command
+    if command is DemoCommand.DEPLOY:
+        # A deploy starts with the command that shows the hash.
+        command = DemoCommand.DRIFT if stop.repair_drift else DemoCommand.PREVIEW
+    return [_comment(stop.caption), _prompt(f"sluiceway {command} {stop.stack}"), make_line("")]
 
 
-def _closing() -> Iterator[Line]:
-    yield make_line("")
-    words = (
-        "# All this was replayed from recordings of the real tools; only the times are made up. "
-    )
-    yield make_line(f"{words}No tool ran, and nothing changed.", hang=2)
-    yield make_line(
-        "# In your own repo, run `sluiceway init` and then `sluiceway preview`.", hang=2
-    )
+def _closing_lines() -> list[Line]:
+    return [
+        make_line(""),
+        _comment(
+            "All this was replayed from recordings of the real tools; only the times are made up. "
+            "No tool ran, and nothing changed."
+        ),
+        _comment("In your own repo, run `sluiceway init` and then `sluiceway preview`."),
+    ]
 
 
-def _typed(command: str) -> Line:
+def _comment(text: str) -> Line:
+    return make_line(f"# {text}", hang=2)
+
+
+def _prompt(command: str) -> Line:
     return make_line(Span(f"$ {command}", "head"), copyable=True)

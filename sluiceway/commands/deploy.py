@@ -1,4 +1,4 @@
-"""``sluiceway deploy``: deploys what was approved, by a hash on the command line or by a yes on the terminal."""
+"""``sluiceway deploy``: deploys what the user approves, with ``--hash`` or at a prompt."""
 
 import os
 import re
@@ -27,147 +27,167 @@ from sluiceway.runs.deploy import (
     deploy_stacks,
 )
 
-DECLINED = "Nothing was deployed: the answer was no."
 _HASH = re.compile(r"[0-9a-f]{16}")
 _POLL_SECONDS = 0.1
-
-
-@dataclass
-class Approval:
-    """Decides whether a fresh row is approved: by the ``given`` hashes, else by asking.
-
-    ``seen`` are the ids of the rows that were shown to the person, ``unasked`` of those that nobody could be asked
-    about.
-    """
-
-    context: CommandContext
-    given: dict[str, str]
-    seen: set[str] = field(default_factory=set)
-    unasked: set[str] = field(default_factory=set)
-
-    def __call__(self, row: Row) -> Decision:
-        """Return the hash that was approved for ``row``, or why none was. What is in sync needs no hash."""
-        if row.stack in self.given:
-            return Approved(self.given[row.stack])
-        if row.state == "in-sync":
-            return Approved(row.hash or "")
-        terminal = self._terminal()
-        if terminal is None:
-            self.unasked.add(row.stack)
-            command = deploy_command(row, options=self.context.args.repeated or ())
-            return Declined(
-                f"Nothing was deployed: without a terminal to ask on, a deploy needs the hash: {command}"
-            )
-        self.seen.add(row.stack)
-        with self.context.progress.paused():
-            terminal.lines(row_lines(row))
-            yes = terminal.lost is None and _confirm(terminal, f"Deploy {make_visible(row.stack)}?")
-        if interrupted_by() is not None:
-            return Declined(INTERRUPTED)
-        return Approved(row.hash or "") if yes else Declined(DECLINED)
-
-    def _terminal(self) -> Output | None:
-        """Return where the row is shown and the question asked: never on a stdout that holds JSON or Markdown."""
-        if sys.stdin is None or not sys.stdin.isatty():
-            return None
-        if self.context.args.format is Format.TEXT and sys.stdout.isatty():
-            return self.context.output
-        return Output.on(sys.stderr, self.context.args) if sys.stderr.isatty() else None
+_MAX_ANSWER_BYTES = 1024
 
 
 @dataclass(frozen=True, slots=True)
 class Request:
-    """What is to be deployed: stack ids, hashes as they were typed, and options. ``minutes`` limits each deploy.
-
-    ``wait`` is None where each stack's options decide.
-    """
+    """The arguments of ``sluiceway deploy``."""
 
     names: tuple[str, ...]
     hashes: tuple[str, ...] = ()
+    """Each ``[ID=]HASH``, not yet parsed."""
     repair_drift: bool = False
     minutes: float | None = None
+    """The time limit of each stack's deploy."""
     wait: bool | None = None
+    """None leaves it to the options of each stack."""
 
 
 def run(args: Arguments, output: Output, request: Request) -> int:
-    """Deploy the stacks of ``request`` in the order of ``dependsOn``, and report how each ended."""
+    """Deploy the stacks in the order of ``dependsOn``, and report the outcome of each."""
     with open_context(args, output, "deploy", request.names) as context:
-        given = hashes(request.hashes, request.names, context.project.id_of)
-        return deploy_approved(context, request, Approval(context, given))
+        hashes = parse_hashes(request.hashes, request.names, context.project.resolve_id)
+        return deploy_approved(context, request, Approver(context, hashes))
 
 
-def deploy_approved(context: CommandContext, request: Request, approval: Approval) -> int:
-    """Deploy what ``approval`` approves, and return the exit code."""
-    stacks = context.project.chosen(request.names)
-    context.progress.expect(len(stacks))
+def deploy_approved(context: CommandContext, request: Request, approver: "Approver") -> int:
+    """Deploy the stacks that ``approver`` approves, and return the exit code."""
+    stacks = context.project.select_stacks(request.names)
+    context.progress.set_total(len(stacks))
     options = DeployOptions(
-        approval, repair_drift=request.repair_drift, minutes=request.minutes, hashes=approval.given
+        approver, repair_drift=request.repair_drift, minutes=request.minutes, hashes=approver.hashes
     )
+
     with context.signals.deferred():
-        deployed = deploy_stacks(
-            replace(context.job(), wait=request.wait), stacks, options, progress=context.progress
-        )
+        job = replace(context.job(), wait=request.wait)
+        results = deploy_stacks(job, stacks, options, progress=context.progress)
         if not request.repair_drift:
-            deployed = (_with_repair_hint(row, approval.given.get(row.stack)) for row in deployed)
-        rows = report(context, deployed, "deploy", lambda row: row.stack in approval.seen)
+            results = (_add_repair_hint(row, approver.hashes.get(row.stack)) for row in results)
+        rows = report(context, results, "deploy", lambda row: row.stack in approver.shown_ids)
+
     outcomes = {row.outcome for row in rows}
     if outcomes <= {"deployed", "in-sync"}:
         return Exit.DONE
-    return Exit.USAGE if approval.unasked and not outcomes & {"failed", "moved"} else Exit.FAILED
+    if approver.lacked_hash and outcomes.isdisjoint({"failed", "moved"}):
+        return Exit.USAGE
+    return Exit.FAILED
 
 
-def _with_repair_hint(row: Row, given: str | None) -> Row:
-    """Name the flag where a hash was given in vain: a stack that only drifted is in sync for a plain preview."""
-    if row.outcome != "in-sync" or given in (None, row.hash):
-        return row
-    return replace(
-        row, notes=(*row.notes, f"Nothing was deployed, and drift was not checked. {REPAIR_HINT}")
-    )
-
-
-def hashes(
-    given: Sequence[str], names: Sequence[str], id_of: Callable[[str], str]
+def parse_hashes(
+    values: Sequence[str], names: Sequence[str], resolve_id: Callable[[str], str]
 ) -> dict[str, str]:
-    """Return the approved hash of each stack id: ``HASH`` for the one of ``names``, or ``ID=HASH``.
+    """Return the approved hash of each stack id, from the ``values`` of ``--hash``.
 
-    Split at the last ``=``: an id may hold one. Raises :class:`UsageProblem` for anything else.
+    A value is ``ID=HASH``, or only ``HASH`` if there is one stack. Anything else raises
+    ``UsageProblem``.
     """
-    names = [id_of(name) for name in names]
-    found: dict[str, str] = {}
-    for text in given:
-        name, equals, digest = text.rpartition("=")
+    stack_ids = [resolve_id(name) for name in names]
+    hashes: dict[str, str] = {}
+    for value in values:
+        # Split at the last `=`, because an id may contain one.
+        name, separator, digest = value.rpartition("=")
         if not _HASH.fullmatch(digest):
             raise UsageProblem(
                 "--hash takes the 16 characters 0-9 and a-f that `preview` or `drift` showed"
             )
-        if not equals and len(set(names)) != 1:
+        if not separator and len(set(stack_ids)) != 1:
             raise UsageProblem(f"--hash {digest}: several stacks need --hash ID=HASH for each")
-        name = id_of(name) if equals else names[0]
-        if name not in names:
+
+        stack_id = resolve_id(name) if separator else stack_ids[0]
+        if stack_id not in stack_ids:
             raise UsageProblem(
-                f"--hash {make_visible(text)}: {make_visible(name)} is not among the stacks to deploy: name it too"
+                f"--hash {make_visible(value)}: {make_visible(stack_id)} is not among the stacks "
+                "to deploy: name it too"
             )
-        if found.get(name, digest) != digest:
+        if stack_id in hashes and hashes[stack_id] != digest:
             raise UsageProblem(
-                f"--hash: two hashes for {make_visible(name)}: give the one that was approved"
+                f"--hash: two hashes for {make_visible(stack_id)}: give the one that was approved"
             )
-        found[name] = digest
-    return found
+        hashes[stack_id] = digest
+    return hashes
+
+
+@dataclass
+class Approver:
+    """Decides which hash is approved for a fresh row. It asks the user if none was given."""
+
+    context: CommandContext
+    hashes: dict[str, str]
+    """The hashes from the command line, by stack id."""
+    shown_ids: set[str] = field(default_factory=set)
+    """The stacks whose changes were shown at a prompt, so the report needn't repeat them."""
+    lacked_hash: bool = False
+    """Whether a stack had no hash, and there was no terminal to ask on."""
+
+    def __call__(self, row: Row) -> Decision:
+        if row.stack in self.hashes:
+            return Approved(self.hashes[row.stack])
+        # Without changes there is nothing to approve.
+        if row.state == "in-sync":
+            return Approved(row.hash or "")
+
+        terminal = self._find_terminal()
+        if terminal is not None:
+            return self._ask(terminal, row)
+
+        self.lacked_hash = True
+        command = deploy_command(row, options=self.context.args.options_to_repeat or ())
+        return Declined(
+            "Nothing was deployed: without a terminal to ask on, a deploy needs the hash: "
+            f"{command}"
+        )
+
+    def _find_terminal(self) -> Output | None:
+        """Return the stream for the prompt. It is stdout only if the report there is text."""
+        args = self.context.args
+        if sys.stdin is None or not sys.stdin.isatty():
+            return None
+        if args.format is Format.TEXT and sys.stdout.isatty():
+            return self.context.output
+        if sys.stderr.isatty():
+            return Output.for_stream(sys.stderr, args)
+        return None
+
+    def _ask(self, terminal: Output, row: Row) -> Decision:
+        self.shown_ids.add(row.stack)
+        with self.context.progress.paused():
+            terminal.lines(row_lines(row))
+            was_shown = terminal.stream_error is None
+            is_confirmed = was_shown and _confirm(terminal, f"Deploy {make_visible(row.stack)}?")
+
+        if interrupted_by() is not None:
+            return Declined(INTERRUPTED)
+        if not is_confirmed:
+            return Declined("Nothing was deployed: the answer was no.")
+        return Approved(row.hash or "")
 
 
 def _confirm(terminal: Output, question: str) -> bool:
-    """Ask ``question`` and return whether the answer is yes. What was typed before it stood there answers nothing.
-
-    It polls, since a read that waits for a line would not notice a signal that is deferred.
-    """
-    descriptor = sys.stdin.fileno()
-    termios.tcflush(descriptor, termios.TCIFLUSH)
+    """Ask ``question``, and return whether the answer is yes."""
+    stdin = sys.stdin.fileno()
+    # Discard what was typed before the question appeared.
+    termios.tcflush(stdin, termios.TCIFLUSH)
     terminal.text(f"{question} [y/N] ")
+
+    # Poll, because a blocking read would not notice a deferred signal.
     while interrupted_by() is None:
-        if select.select([descriptor], [], [], _POLL_SECONDS)[0]:
-            return os.read(descriptor, 1024).decode("utf-8", "replace").strip().lower() in {
-                "y",
-                "yes",
-            }
+        readable, _, _ = select.select([stdin], [], [], _POLL_SECONDS)
+        if readable:
+            answer = os.read(stdin, _MAX_ANSWER_BYTES).decode("utf-8", "replace")
+            return answer.strip().lower() in {"y", "yes"}
     terminal.text("\n")
     return False
+
+
+def _add_repair_hint(row: Row, approved_hash: str | None) -> Row:
+    """Suggest ``--repair-drift`` if the hash probably came from ``drift``.
+
+    Without that flag, a stack that has only drifted is in sync, so its hash goes unused.
+    """
+    if row.outcome != "in-sync" or approved_hash in (None, row.hash):
+        return row
+    hint = f"Nothing was deployed, and drift was not checked. {REPAIR_HINT}"
+    return replace(row, notes=(*row.notes, hint))

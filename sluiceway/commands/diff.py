@@ -1,4 +1,4 @@
-"""``sluiceway diff``: the tool's own diff, for a person."""
+"""``sluiceway diff``: prints the tool's own diff of one stack."""
 
 from sluiceway.commands.arguments import Arguments, Exit
 from sluiceway.commands.context import open_context
@@ -8,15 +8,15 @@ from sluiceway.runs.diff import diff_stack
 
 
 def run(args: Arguments, output: Output, name: str) -> int:
-    """Show the tool's diff of stack ``name`` on stdout, live; differences are no failure."""
+    """Stream the diff of the stack ``name`` to stdout. Differences don't make the command fail."""
     with open_context(args, output, "diff", [name]) as context:
-        (stack,) = context.project.chosen([name])
+        (stack,) = context.project.select_stacks([name])
         with context.signals.deferred():
-            shown = diff_stack(context.job(), stack)
-            if isinstance(shown, Failure):
-                for line in (shown.reason.text, *shown.notes):
+            result = diff_stack(context.job(), stack)
+            if isinstance(result, Failure):
+                for line in (result.reason.text, *result.notes):
                     context.log.write(f"sluiceway: {stack.id}: {line}")
                 return Exit.FAILED
-            if not shown.differs and not args.quiet:
+            if not result.differs and not args.quiet:
                 context.log.write(f"{stack.id}: no differences")
     return Exit.DONE

@@ -1,4 +1,4 @@
-"""The GitHub Actions workflow run that a command is part of, read from the runner's environment."""
+"""The GitHub Actions workflow run that a command is part of, read from the job's environment."""
 
 import json
 import re
@@ -10,88 +10,86 @@ from typing import Any, Self
 from sluiceway.commands.arguments import Arguments, UsageProblem
 from sluiceway.model.text import make_visible
 
-PUBLIC = "https://github.com"
-_RUN, _NUMBER = r"[0-9]{1,18}", r"[0-9]{1,9}"
-_ATTEMPT = re.compile(rf"/actions/runs/({_RUN})/attempts/({_NUMBER})\Z")
+_DEFAULT_SERVER = "https://github.com"
+_RUN_ID = r"[0-9]{1,18}"
+_ATTEMPT_NUMBER = r"[0-9]{1,9}"
+_ATTEMPT_URL = re.compile(rf"/actions/runs/({_RUN_ID})/attempts/({_ATTEMPT_NUMBER})\Z")
 
 
 @dataclass(frozen=True, slots=True)
 class Attempt:
-    """One attempt of a workflow run: re-running gives the same run another one."""
+    """One attempt of a workflow run. A re-run keeps the run's id and gets the next number."""
 
     run: int
     number: int
 
     @classmethod
     def from_url(cls, url: str) -> Self | None:
-        """Return the attempt whose page this is, as :attr:`WorkflowRun.url` writes it."""
-        found = _ATTEMPT.search(url)
-        return cls(int(found[1]), int(found[2])) if found else None
+        """Parse a URL in the form of ``WorkflowRun.url``."""
+        match = _ATTEMPT_URL.search(url)
+        return cls(run=int(match[1]), number=int(match[2])) if match else None
 
 
 @dataclass(frozen=True, slots=True)
 class WorkflowRun:
-    """A workflow run. ``attempt`` is None outside of one. ``payload`` is the event's, empty where there is none.
-
-    ``default_branch`` is empty, and ``fork`` unknown, where the event doesn't tell, as on a schedule.
-    """
+    """A workflow run and the event that started it."""
 
     repository: str
-    server: str = PUBLIC
+    server: str = _DEFAULT_SERVER
     attempt: Attempt | None = None
+    """None outside of GitHub Actions."""
     sha: str = ""
     event: str = ""
     ref: str = ""
     payload: Mapping[str, Any] = field(default_factory=dict, repr=False)
+    """The event's JSON, or empty if there is none."""
     fork: bool = False
+    """Also False if the event doesn't describe the repository, as on a schedule."""
     default_branch: str = ""
+    """Empty if the event doesn't describe the repository."""
 
     @classmethod
     def from_arguments(cls, args: Arguments) -> Self:
-        """Read the run from the environment. Raises :class:`UsageProblem` for what can't be read."""
+        """Read the run from the environment. Raises ``UsageProblem`` for an invalid variable."""
         environ = args.environ
-        run, number = environ.get("GITHUB_RUN_ID", ""), environ.get("GITHUB_RUN_ATTEMPT", "1")
-        if run and not (re.fullmatch(_RUN, run) and re.fullmatch(_NUMBER, number)):
-            raise UsageProblem("GITHUB_RUN_ID and GITHUB_RUN_ATTEMPT are numbers")
-        payload = _payload(environ.get("GITHUB_EVENT_PATH", ""))
+        attempt = _read_attempt(environ)
+        payload = _read_payload(environ.get("GITHUB_EVENT_PATH", ""))
         match payload.get("repository"):
-            case {"fork": bool(fork), "default_branch": str(branch)}:
+            case {"fork": bool(fork), "default_branch": str(default_branch)}:
                 pass
             case _:
-                fork, branch = False, ""
+                fork, default_branch = False, ""
+
         return cls(
             repository=args.repository or environ.get("GITHUB_REPOSITORY", ""),
-            server=environ.get("GITHUB_SERVER_URL", PUBLIC).rstrip("/"),
-            attempt=Attempt(int(run), int(number)) if run else None,
+            server=environ.get("GITHUB_SERVER_URL", _DEFAULT_SERVER).rstrip("/"),
+            attempt=attempt,
             sha=environ.get("GITHUB_SHA", ""),
             event=environ.get("GITHUB_EVENT_NAME", ""),
             ref=environ.get("GITHUB_REF", ""),
             payload=payload,
             fork=fork,
-            default_branch=branch,
+            default_branch=default_branch,
         )
 
     @property
     def repository_url(self) -> str:
-        """The repository's page."""
         return f"{self.server}/{self.repository}"
 
     @property
     def id(self) -> str:
-        """The id of the run as text, empty outside of one."""
+        """The run's id, or an empty string outside of a run."""
         return str(self.attempt.run) if self.attempt else ""
 
     @property
     def url(self) -> str:
-        """The page of this attempt, empty outside of a run."""
-        return (
-            f"{self.repository_url}/actions/runs/{self.id}/attempts/{self.attempt.number}"
-            if self.attempt
-            else ""
-        )
+        """The page of this attempt, or an empty string outside of a run."""
+        if self.attempt is None:
+            return ""
+        return f"{self.repository_url}/actions/runs/{self.id}/attempts/{self.attempt.number}"
 
     def require_attempt(self) -> Attempt:
-        """Return the attempt. Raises :class:`UsageProblem` outside of a workflow run: there a deploy has no owner."""
+        """Return the attempt, or raise ``UsageProblem``: each deployment record needs one."""
         if self.attempt is None:
             raise UsageProblem(
                 "this command works in a GitHub Actions job only: GITHUB_RUN_ID is not set"
@@ -99,7 +97,17 @@ class WorkflowRun:
         return self.attempt
 
 
-def _payload(path: str) -> Mapping[str, Any]:
+def _read_attempt(environ: Mapping[str, str]) -> Attempt | None:
+    run_id = environ.get("GITHUB_RUN_ID", "")
+    number = environ.get("GITHUB_RUN_ATTEMPT", "1")
+    if not run_id:
+        return None
+    if not re.fullmatch(_RUN_ID, run_id) or not re.fullmatch(_ATTEMPT_NUMBER, number):
+        raise UsageProblem("GITHUB_RUN_ID and GITHUB_RUN_ATTEMPT are numbers")
+    return Attempt(run=int(run_id), number=int(number))
+
+
+def _read_payload(path: str) -> Mapping[str, Any]:
     if not path:
         return {}
     try:

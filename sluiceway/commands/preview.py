@@ -1,4 +1,4 @@
-"""``sluiceway preview`` and ``sluiceway drift``: what a deploy would change, and what changed outside the code."""
+"""``sluiceway preview`` and ``sluiceway drift``, which is a preview plus a drift check."""
 
 from collections.abc import Sequence
 
@@ -12,25 +12,27 @@ from sluiceway.runs.preview import preview_stacks
 def run(
     args: Arguments, output: Output, names: Sequence[str], *, drift: bool, exit_code: bool
 ) -> int:
-    """Report the row of each of the stacks ``names`` (all where none is named), with ``drift`` what drifted too.
+    """Report a row for each stack in ``names``, or for all stacks if ``names`` is empty.
 
-    With ``exit_code``, a difference where nothing failed ends with :attr:`Exit.DIFFERENT`.
+    With ``exit_code``, return ``Exit.DIFFERENT`` if a stack has changes and none failed.
     """
     command = "drift" if drift else "preview"
     with open_context(args, output, command, names) as context:
-        stacks = context.project.chosen(names)
-        context.progress.expect(len(stacks))
+        stacks = context.project.select_stacks(names)
+        context.progress.set_total(len(stacks))
         with context.signals.deferred():
-            previewed = preview_stacks(
-                context.job(), stacks, drift=drift, progress=context.progress
-            )
-            rows = report(context, previewed, command, strict=exit_code)
-    seen = [row for row in rows if not row.skipped]
-    # Most likely the wrong directory or machine: nothing was looked at, so nothing is known to be well.
-    if context.project.config.file is None and not (seen if exit_code else rows):
+            results = preview_stacks(context.job(), stacks, drift=drift, progress=context.progress)
+            rows = report(context, results, command, strict=exit_code)
+
+    # With neither a config file nor a result, this is probably the wrong directory or machine.
+    # Exiting with 0 would claim that everything is in sync.
+    previewed = [row for row in rows if not row.skipped]
+    has_results = bool(previewed if exit_code else rows)
+    if context.project.config.file is None and not has_results:
         return Exit.USAGE
+
     if any(row.failed for row in rows):
         return Exit.FAILED
-    return (
-        Exit.DIFFERENT if exit_code and any(row.state != "in-sync" for row in seen) else Exit.DONE
-    )
+    if exit_code and any(row.state != "in-sync" for row in previewed):
+        return Exit.DIFFERENT
+    return Exit.DONE

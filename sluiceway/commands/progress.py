@@ -1,4 +1,4 @@
-"""Shows progress on stderr: which stacks are at work, for how long, and how many are done."""
+"""Shows progress on stderr: which stacks are running, for how long, and how many are done."""
 
 import time
 from collections.abc import Iterator, Sequence
@@ -17,136 +17,138 @@ if TYPE_CHECKING:
     from rich.console import RenderableType
     from rich.live import Live
 
-_SPINNER = "-\\|/"
-_MOST_AWAITED = 5
-_STATE_WORDS = {"in-sync": "in sync", "preview-failed": "preview failed"}
+# ruff: noqa: PLC0415 - rich is slow to import, and only a terminal needs it
+
+_SPINNER_FRAMES = "-\\|/"
+_SPINNER_FRAMES_PER_SECOND = 8
+_MAX_WAITING_LINES = 5
+_STATE_LABELS = {"in-sync": "in sync", "preview-failed": "preview failed"}
 
 
 class Progress(Observer):
-    """Shows nothing, as ``--quiet`` asks; the base of those that show something."""
+    """The base class. It shows nothing, and is used for ``--quiet``."""
 
     def __init__(self) -> None:
-        self._total = self._done = 0
-        self._lock = RLock()
-        """Held while the terminal is somebody else's."""
+        self._total = 0
+        self._done = 0
+        self._screen_lock = RLock()
 
-    def expect(self, count: int) -> None:
-        """Count up to ``count`` stacks from now on."""
-        self._total, self._done = count, 0
+    def set_total(self, count: int) -> None:
+        """Start counting from zero up to ``count`` stacks."""
+        self._total = count
+        self._done = 0
 
-    def waits(self, stack: Stack, lines: Sequence[str]) -> None:
-        """Show what the deploy of ``stack`` waits for now."""
+    def show_waiting(self, stack: Stack, lines: Sequence[str]) -> None:
+        """Show what the deploy of ``stack`` is waiting for."""
 
     @contextmanager
     def paused(self) -> Iterator[None]:
-        """Keep the terminal free for a row or a question."""
-        with self._lock:
+        """Keep the terminal free while a row or a prompt is written."""
+        with self._screen_lock:
             yield
 
     def close(self) -> None:
-        """Show nothing any more."""
+        """Stop showing progress."""
 
-    def _count(self) -> str:
+    def _format_count(self) -> str:
         return f"{self._done} of {self._total} done" if self._total > 1 else ""
 
 
-def _awaited(lines: Sequence[str]) -> list[str]:
-    more = [f"waiting for {len(lines) - _MOST_AWAITED} more"] if lines[_MOST_AWAITED:] else []
-    return [*map(make_visible, lines[:_MOST_AWAITED]), *more]
-
-
 class LogProgress(Progress):
-    """For a log: a line when work on a stack starts, one ``every`` so many seconds, and one when it ends."""
+    """Logs a line when a stack starts, a reminder every ``interval`` seconds, and its result."""
 
-    def __init__(self, log: JobLog, every: float = 30.0) -> None:
+    def __init__(self, log: JobLog, interval: float = 30.0) -> None:
         super().__init__()
         self._log = log
-        self._every = every
-        self._counting = Lock()
-        self._over: dict[str, Event] = {}
-        self._awaited: dict[str, list[str]] = {}
+        self._interval = interval
+        self._count_lock = Lock()
+        self._finished_events: dict[str, Event] = {}
+        self._waiting_lines: dict[str, list[str]] = {}
 
     def begin(self, stack: Stack) -> None:
-        """Say that work on ``stack`` starts."""
-        self._log.write(f"{make_visible(stack.id)}: started")
-        over = self._over[stack.id] = Event()
-        Thread(target=self._remind, args=(stack, over), daemon=True).start()
+        self._write(stack, "started")
+        finished = Event()
+        self._finished_events[stack.id] = finished
+        Thread(target=self._remind_until, args=(stack, finished), daemon=True).start()
 
-    def waits(self, stack: Stack, lines: Sequence[str]) -> None:
-        """Say what is waited for, as far as that is news."""
-        before, self._awaited[stack.id] = self._awaited.get(stack.id, []), _awaited(lines)
-        for line in self._awaited[stack.id]:
-            if line not in before:
-                self._log.write(f"{make_visible(stack.id)}: {line}")
+    def show_waiting(self, stack: Stack, lines: Sequence[str]) -> None:
+        """Log the lines that are new since the last call."""
+        previous_lines = self._waiting_lines.get(stack.id, [])
+        self._waiting_lines[stack.id] = _limit_waiting_lines(lines)
+        for line in self._waiting_lines[stack.id]:
+            if line not in previous_lines:
+                self._write(stack, line)
 
     def end(self, stack: Stack, row: Row) -> None:
-        """Say how work on ``stack`` ended, and how long it took."""
-        self._over.pop(stack.id, Event()).set()
-        self._awaited.pop(stack.id, None)
-        ended = row.shown_state
-        with self._counting:
+        if finished := self._finished_events.pop(stack.id, None):
+            finished.set()
+        self._waiting_lines.pop(stack.id, None)
+
+        state = _STATE_LABELS.get(row.shown_state, row.shown_state)
+        message = f"{state} after {format_duration(row.seconds)}"
+        with self._count_lock:
             self._done += 1
-            count = self._count() and f" ({self._count()})"
-            self._log.write(
-                f"{make_visible(stack.id)}: {_STATE_WORDS.get(ended, ended)} after {format_duration(row.seconds)}{count}"  # noqa: E501
-            )
+            if count := self._format_count():
+                message += f" ({count})"
+            self._write(stack, message)
 
     def close(self) -> None:
-        """Remind of no stack any more."""
-        with self._lock:
-            for over in list(self._over.values()):
-                over.set()
+        with self._screen_lock:
+            for finished in list(self._finished_events.values()):
+                finished.set()
 
-    def _remind(self, stack: Stack, over: Event) -> None:
-        began = time.monotonic()
-        while not over.wait(self._every):
-            with self._lock:
-                if not over.is_set():
-                    self._log.write(
-                        f"{make_visible(stack.id)}: still at work after {format_duration(time.monotonic() - began)}"
-                    )
+    def _remind_until(self, stack: Stack, finished: Event) -> None:
+        start = time.monotonic()
+        while not finished.wait(self._interval):
+            with self._screen_lock:
+                # The stack may have finished while this thread waited for the lock.
+                if not finished.is_set():
+                    duration = format_duration(time.monotonic() - start)
+                    self._write(stack, f"still at work after {duration}")
+
+    def _write(self, stack: Stack, message: str) -> None:
+        self._log.write(f"{make_visible(stack.id)}: {message}")
 
 
 class TerminalProgress(Progress):
-    """For a terminal: a line with a clock for each stack at work, at its foot. It is the job log's stream too."""
+    """Animates a status line for each running stack at the bottom of the terminal.
+
+    It is also the job log's stream, so that log lines appear above the status lines.
+    """
 
     def __init__(self, stream: TextIO) -> None:
-        from rich.console import Console  # noqa: PLC0415 - rich is slow to import, and only a terminal needs it
+        from rich.console import Console
 
         super().__init__()
         self.encoding = stream.encoding
         self.flush = stream.flush
         self._console = Console(file=stream)
-        self._first_began = 0.0
-        self._began: dict[str, float] = {}
-        self._awaited: dict[str, list[str]] = {}
+        self._first_start_time = 0.0
+        self._start_times: dict[str, float] = {}
+        self._waiting_lines: dict[str, list[str]] = {}
         self._display: Live | None = None
 
     def begin(self, stack: Stack) -> None:
-        """Show ``stack`` at work."""
         with self.paused():
-            self._first_began = self._first_began or time.monotonic()
-            self._began[stack.id] = time.monotonic()
+            self._first_start_time = self._first_start_time or time.monotonic()
+            self._start_times[stack.id] = time.monotonic()
 
-    def waits(self, stack: Stack, lines: Sequence[str]) -> None:
-        """Show what is waited for below the line of ``stack``."""
-        self._awaited[stack.id] = _awaited(lines)
+    def show_waiting(self, stack: Stack, lines: Sequence[str]) -> None:
+        self._waiting_lines[stack.id] = _limit_waiting_lines(lines)
 
     def end(self, stack: Stack, row: Row) -> None:  # noqa: ARG002 - the row is reported on stdout
-        """Show ``stack`` no more."""
         with self.paused():
-            self._began.pop(stack.id, None)
-            self._awaited.pop(stack.id, None)
+            self._start_times.pop(stack.id, None)
+            self._waiting_lines.pop(stack.id, None)
             self._done += 1
 
     def close(self) -> None:
-        """Take the lines away for good."""
         with self.paused():
-            self._began.clear()
+            self._start_times.clear()
 
     def write(self, text: str) -> None:
-        """Write whole lines above those at the foot."""
-        with self._lock:
+        """Write complete lines above the status lines."""
+        with self._screen_lock:
             if self._display is None:
                 self._console.file.write(text)
             else:
@@ -154,38 +156,63 @@ class TerminalProgress(Progress):
 
     @contextmanager
     def paused(self) -> Iterator[None]:
-        """Take the lines away, and draw those of the stacks at work afterwards."""
-        from rich.live import Live  # noqa: PLC0415 - as above
-
-        with self._lock:
+        """Erase the status lines, and draw them again afterwards if any stack is running."""
+        with self._screen_lock:
             if self._display is not None:
                 self._display.stop()
                 self._display = None
             try:
                 yield
             finally:
-                # A new one each time: started again, rich's display wipes as many lines as it had drawn before,
-                # whatever was written there since.
-                if self._began and self._display is None:
-                    self._display = Live(
-                        console=self._console, get_renderable=self._lines, transient=True, vertical_overflow="crop",
-                        redirect_stdout=False, redirect_stderr=False, refresh_per_second=10,
-                    )  # fmt: skip
-                    self._display.start(refresh=True)
+                if self._start_times and self._display is None:
+                    self._start_display()
 
-    def _lines(self) -> "RenderableType":
-        from rich.text import Text  # noqa: PLC0415 - as above
+    def _start_display(self) -> None:
+        from rich.live import Live
 
-        now, lines = time.monotonic(), []
-        count = [(self._count(), self._first_began)] if self._count() else []
-        for name, began in (*count, *self._began.items()):
-            clock = (
-                f"{_SPINNER[int(now * 8) % len(_SPINNER)]} {timedelta(seconds=int(now - began))} "
-            )
-            shown, room = make_visible(name), self._console.width - len(clock)
-            # A name that is too long keeps its end, where paths differ.
-            lines.append(
-                clock + (shown if len(shown) <= room else f"...{shown[-max(room - 3, 1) :]}")
-            )
-            lines += (f"    {line}" for line in self._awaited.get(name, ()))
+        # A stopped display can't be reused. When restarted, it erases as many lines as it drew
+        # last, even if other output has been written there since.
+        self._display = Live(
+            console=self._console,
+            get_renderable=self._render,
+            transient=True,
+            vertical_overflow="crop",
+            redirect_stdout=False,
+            redirect_stderr=False,
+            refresh_per_second=10,
+        )
+        self._display.start(refresh=True)
+
+    def _render(self) -> "RenderableType":
+        from rich.text import Text
+
+        now = time.monotonic()
+        lines = []
+        if count := self._format_count():
+            lines.append(self._format_status(count, self._first_start_time, now))
+        # This runs on rich's thread, so iterate over a copy.
+        for stack_id, start_time in list(self._start_times.items()):
+            lines.append(self._format_status(stack_id, start_time, now))
+            lines += [f"    {line}" for line in self._waiting_lines.get(stack_id, ())]
         return Text("\n".join(lines), no_wrap=True, overflow="crop")
+
+    def _format_status(self, label: str, start_time: float, now: float) -> str:
+        frame = int(now * _SPINNER_FRAMES_PER_SECOND) % len(_SPINNER_FRAMES)
+        elapsed = timedelta(seconds=int(now - start_time))
+        prefix = f"{_SPINNER_FRAMES[frame]} {elapsed} "
+        return prefix + _truncate_start(make_visible(label), self._console.width - len(prefix))
+
+
+def _limit_waiting_lines(lines: Sequence[str]) -> list[str]:
+    limited = [make_visible(line) for line in lines[:_MAX_WAITING_LINES]]
+    if len(lines) > _MAX_WAITING_LINES:
+        limited.append(f"waiting for {len(lines) - _MAX_WAITING_LINES} more")
+    return limited
+
+
+def _truncate_start(label: str, width: int) -> str:
+    """Shorten a label to ``width``. Keep its end, because that is where paths differ."""
+    if len(label) <= width:
+        return label
+    kept_length = max(width - len("..."), 1)
+    return f"...{label[-kept_length:]}"

@@ -1,4 +1,4 @@
-"""Opens the repo that a command works on, and finds its stacks by what a person typed."""
+"""Opens the repo that a command works on, and looks up the stacks that the user named."""
 
 import os
 from collections.abc import Iterable, Sequence
@@ -15,137 +15,158 @@ from sluiceway.job_log.log import JobLog, Level
 from sluiceway.model.stacks import Problem, Stack
 from sluiceway.model.text import format_count, make_visible
 
-_LISTED = 20
+if TYPE_CHECKING:
+    from sluiceway.recordings import Replay
+
+_MAX_LISTED_IDS = 20
 
 
 class ConfigProblems(Exception):
-    """The repo's ``sluiceway.yaml``, or what it names, has problems: nothing runs."""
+    """``sluiceway.yaml`` or the files of a stack are invalid, so nothing may run."""
 
     def __init__(self, problems: Sequence[Problem]) -> None:
         super().__init__(format_count(len(problems), "problem"))
         self.problems = tuple(problems)
-        is_ours = any(problem.key or problem.file in CONFIG_NAMES for problem in problems)
-        self.where = (
-            "what sluiceway.yaml says" if is_ours else "the files of stacks that were found"
-        )
+        if any(problem.key or problem.file in CONFIG_NAMES for problem in problems):
+            self.where = "what sluiceway.yaml says"
+        else:
+            self.where = "the files of stacks that were found"
 
 
 @dataclass(frozen=True, slots=True)
 class Project:
-    """A repo whose ``sluiceway.yaml`` has no problem. ``repository`` is its ``owner/name``, or empty."""
+    """A repo with a valid configuration."""
 
     root: Path
     repository: str
+    """``owner/name``, or empty if it is unknown."""
     config: Config
     stacks: tuple[Stack, ...]
     warnings: tuple[Problem, ...]
     replay: "Replay | None"
-    """What answers in the place of the tools, with ``--replay``."""
+    """With ``--replay``, the recording that answers instead of the tools."""
     remarks: tuple[Problem, ...] = ()
+    """Minor warnings, which only ``check`` prints."""
     ignored: tuple[str, ...] = ()
+    """The ids that ``ignore`` excludes."""
 
-    def chosen(self, names: Sequence[str]) -> tuple[Stack, ...]:
-        """Return the stacks with these ids, all where none is named; an unknown one raises :class:`UsageProblem`.
+    def select_stacks(self, names: Sequence[str]) -> tuple[Stack, ...]:
+        """Return the named stacks, or all stacks. Raises ``UsageProblem`` for an unknown name."""
+        if not names:
+            return self.stacks
 
-        Who names a stack that was found asks for it, as an entry does.
-        """
-        known = {stack.id: stack for stack in self.stacks}
-        names = [self.id_of(name) for name in names]
+        stacks_by_id = {stack.id: stack for stack in self.stacks}
+        selected = {}
         for name in names:
-            if name not in known:
-                raise UsageProblem(self._unknown(name))
-        return (
-            tuple(replace(known[name], origin="entry") for name in dict.fromkeys(names))
-            if names
-            else self.stacks
-        )
+            stack_id = self.resolve_id(name)
+            if stack_id not in stacks_by_id:
+                raise UsageProblem(self._describe_unknown_stack(stack_id))
+            # A found stack that the user names must not be skipped, so it counts as declared.
+            selected[stack_id] = replace(stacks_by_id[stack_id], origin="entry")
+        return tuple(selected.values())
 
-    def id_of(self, name: str) -> str:
-        """Return the id that is meant by ``name``: itself, else without the ``./`` and ``/`` that a shell adds."""
-        path, colon, second = name.rpartition(":")
-        spellings = (name, _as_path(name), f"{_as_path(path)}{colon}{second}")
+    def resolve_id(self, name: str) -> str:
+        """Return the id that ``name`` means. Shell completion may have added ``./`` or ``/``."""
+        path, colon, stack_name = name.rpartition(":")
+        candidates = (name, _normalize_path(name), _normalize_path(path) + colon + stack_name)
         ids = {stack.id for stack in self.stacks}
-        return next((one for one in spellings if one in ids or one in self.ignored), name)
-
-    def _unknown(self, name: str) -> str:
-        from difflib import get_close_matches  # noqa: PLC0415 - only for a slip
-
-        said = f"there is no stack {make_visible(name)}"
-        ids = [stack.id for stack in self.stacks]
-        if name in self.ignored:
-            return f"stack {make_visible(name)} is left out by `ignore` in {self.config.file}: take it out of there first"  # noqa: E501
-        if not ids:
-            return f"{said}. {self.why_no_stacks()}"
-        if near := get_close_matches(name, ids, n=3, cutoff=0.5):
-            return f"{said}; did you mean {' or '.join(map(make_visible, near))}?"
-        more = (
-            ""
-            if len(ids) <= _LISTED
-            else f" and {len(ids) - _LISTED} more (`sluiceway stacks` lists them)"
-        )
-        return f"{said}; there are: {', '.join(map(make_visible, ids[:_LISTED]))}{more}"
+        for candidate in candidates:
+            if candidate in ids or candidate in self.ignored:
+                return candidate
+        return name
 
     def why_no_stacks(self) -> str:
-        """Return a sentence that says why there are no stacks."""
-        if self.config.file is None and self.remarks:
-            first = self.remarks[0]
-            return f"No stacks: there is no sluiceway.yaml, and {make_visible(first.file)} {make_visible(first.problem)}."  # noqa: E501
+        """Return a sentence that explains why the project has no stacks."""
         if self.config.file is None:
-            root = self.root.absolute()
-            above = _above(root)
-            way = (
-                f"there is one in {above}: name that with --root"
-                if above
-                else "`sluiceway init` writes one"
+            return self._describe_missing_config()
+
+        if self.config.entries:
+            cause = "all that it declares are ignored"
+        elif self.ignored:
+            cause = "all that were found are ignored"
+        else:
+            cause = "it declares none"
+        return f"No stacks in {self.config.file}: {cause}."
+
+    def _describe_missing_config(self) -> str:
+        if self.remarks:
+            remark = self.remarks[0]
+            cause = f"{make_visible(remark.file)} {make_visible(remark.problem)}"
+            return f"No stacks: there is no sluiceway.yaml, and {cause}."
+
+        root = self.root.absolute()
+        if parent := _find_parent_with_config(root):
+            advice = f"there is one in {parent}: name that with --root"
+        else:
+            advice = "`sluiceway init` writes one"
+        return f"No stacks: there is no sluiceway.yaml in {root}; {advice}."
+
+    def _describe_unknown_stack(self, name: str) -> str:
+        from difflib import get_close_matches  # noqa: PLC0415 - only a typo needs it
+
+        if name in self.ignored:
+            return (
+                f"stack {make_visible(name)} is left out by `ignore` in {self.config.file}: "
+                "take it out of there first"
             )
-            return f"No stacks: there is no sluiceway.yaml in {root}; {way}."
-        ignored = "all that it declares are ignored" if self.config.entries else "it declares none"
-        if self.ignored and not self.config.entries:
-            ignored = "all that were found are ignored"
-        return f"No stacks in {self.config.file}: {ignored}."
 
+        problem = f"there is no stack {make_visible(name)}"
+        ids = [stack.id for stack in self.stacks]
+        if not ids:
+            return f"{problem}. {self.why_no_stacks()}"
+        if suggestions := get_close_matches(name, ids, n=3, cutoff=0.5):
+            return f"{problem}; did you mean {' or '.join(map(make_visible, suggestions))}?"
 
-def _as_path(typed: str) -> str:
-    return typed and str(PurePosixPath(typed))
-
-
-def _above(root: Path) -> Path | None:
-    """Return the next directory above ``root`` that has a ``sluiceway.yaml``, in the same checkout."""
-    top = find_checkout_top(root)
-    places = [place for place in root.resolve().parents if top and place.is_relative_to(top)]
-    return next(
-        (place for place in places if any((place / name).is_file() for name in CONFIG_NAMES)), None
-    )
+        listed = ", ".join(map(make_visible, ids[:_MAX_LISTED_IDS]))
+        if len(ids) > _MAX_LISTED_IDS:
+            listed += f" and {len(ids) - _MAX_LISTED_IDS} more (`sluiceway stacks` lists them)"
+        return f"{problem}; there are: {listed}"
 
 
 def open_project(args: Arguments, command: str = "", names: Sequence[str] = ()) -> Project:
-    """Return the project that ``args`` name; ``command`` is the step that is looked for in a recording.
+    """Read the repo that ``args`` point to.
 
-    A command that works on the stacks ``names`` alone may get a project without those that are found.
-    Raises :class:`Problems` with all that is wrong with it, and :class:`UsageProblem` for a wrong ``--replay``.
+    ``command`` selects the step of a recording. If ``names`` are all declared in the config file,
+    the project may lack the found stacks. Raises ``ConfigProblems`` for an invalid repo, and
+    ``UsageProblem`` for an invalid ``--replay``.
     """
-    replay = None if args.replay is None else _open_replay(args, args.replay, command)
-    given = (
-        args.environ.get("GITHUB_REPOSITORY", "") if args.repository is None else args.repository
-    )
-    root, name = (replay.root, replay.repository) if replay else (args.root or Path(), given)
-    found = discover(root, wanted=names)
-    if not isinstance(found, Discovered):
-        raise ConfigProblems(found)
-    config, warnings = found.config, found.warnings
-    if config.file is None and found.stacks and replay is None and (above := _above(root)):
-        said = f"is not here, and the one in {above} is not read: if it is for these stacks, name that with --root"
-        warnings += (Problem(CONFIG_NAMES[0], 0, "", said),)
+    replay = None
+    root = args.root or Path()
+    repository = args.repository
+    if args.replay is not None:
+        replay = _open_replay(args, args.replay, command)
+        root = replay.root
+        repository = replay.repository
+    elif repository is None:
+        repository = args.environ.get("GITHUB_REPOSITORY", "")
+
+    discovered = discover(root, wanted=names)
+    if not isinstance(discovered, Discovered):
+        raise ConfigProblems(discovered)
+
+    warnings = discovered.warnings
+    if discovered.config.file is None and discovered.stacks and replay is None:
+        warnings += _warn_of_config_in_parent(root)
+
     return Project(
-        root,
-        name or config.repository,
-        config,
-        found.stacks,
-        warnings,
-        replay,
-        found.remarks,
-        found.ignored,
+        root=root,
+        repository=repository or discovered.config.repository,
+        config=discovered.config,
+        stacks=discovered.stacks,
+        warnings=warnings,
+        replay=replay,
+        remarks=discovered.remarks,
+        ignored=discovered.ignored,
     )
+
+
+def annotate_problems(
+    log: JobLog, args: Arguments, level: Level, problems: Iterable[Problem]
+) -> None:
+    """Log each problem with its file and line, in a form that GitHub or an editor can link."""
+    for problem in problems:
+        message = f"{problem.key}: {problem.problem}" if problem.key else problem.problem
+        log.annotate(level, message, _to_workspace_path(args, problem.file), problem.line or None)
 
 
 def _open_replay(args: Arguments, recording: str, command: str) -> "Replay":
@@ -153,7 +174,8 @@ def _open_replay(args: Arguments, recording: str, command: str) -> "Replay":
         raise UsageProblem(
             "--replay brings its own files and repository: leave out --root and --repository"
         )
-    from sluiceway.recordings import RecordingError, Replay  # noqa: PLC0415 - only a replay needs them
+
+    from sluiceway.recordings import RecordingError, Replay  # noqa: PLC0415 - only for replays
 
     try:
         return Replay.open(recording, action=command, timed=args.in_demo)
@@ -161,29 +183,39 @@ def _open_replay(args: Arguments, recording: str, command: str) -> "Replay":
         raise UsageProblem(f"--replay: {make_visible(str(error))}") from None
 
 
-def annotate_problems(
-    log: JobLog, args: Arguments, level: Level, problems: Iterable[Problem]
-) -> None:
-    """Write each problem so that GitHub Actions shows it at its line, or elsewhere so that an editor links it."""
-    for problem in problems:
-        key = f"{problem.key}: " if problem.key else ""
-        log.annotate(
-            level,
-            f"{key}{problem.problem}",
-            _workspace_path(args, problem.file),
-            problem.line or None,
-        )
+def _warn_of_config_in_parent(root: Path) -> tuple[Problem, ...]:
+    parent = _find_parent_with_config(root)
+    if parent is None:
+        return ()
+    warning = (
+        f"is not here, and the one in {parent} is not read: if it is for these stacks, "
+        "name that with --root"
+    )
+    return (Problem(CONFIG_NAMES[0], 0, "", warning),)
 
 
-def _workspace_path(args: Arguments, file: str) -> str:
-    """Return ``file`` of the root as GitHub knows it: from the top of the checkout. One elsewhere stays as it is."""
-    top = args.environ.get("GITHUB_WORKSPACE")
-    if not args.github or not top:
+def _find_parent_with_config(root: Path) -> Path | None:
+    """Return the nearest parent of ``root`` in the same checkout that has a ``sluiceway.yaml``."""
+    top = find_checkout_top(root)
+    if top is None:
+        return None
+    for parent in root.resolve().parents:
+        if parent.is_relative_to(top) and any((parent / name).is_file() for name in CONFIG_NAMES):
+            return parent
+    return None
+
+
+def _normalize_path(path: str) -> str:
+    return str(PurePosixPath(path)) if path else ""
+
+
+def _to_workspace_path(args: Arguments, file: str) -> str:
+    """In a GitHub job, make ``file`` relative to the workspace, as annotations require."""
+    workspace = args.environ.get("GITHUB_WORKSPACE")
+    if not args.github or not workspace:
         return file
-    place = (args.root or Path()).absolute() / file
-    known = Path(os.path.relpath(os.path.realpath(place), os.path.realpath(top))).as_posix()
-    return file if known.startswith("../") else known
 
-
-if TYPE_CHECKING:
-    from sluiceway.recordings import Replay
+    real_path = os.path.realpath((args.root or Path()).absolute() / file)
+    relative_path = Path(os.path.relpath(real_path, os.path.realpath(workspace))).as_posix()
+    is_outside = relative_path.startswith("../")
+    return file if is_outside else relative_path

@@ -1,8 +1,12 @@
-"""Reports rows: on stdout, in the files of ``--output``, and in a GitHub job as annotations and the step's summary."""
+"""Reports rows on stdout and in the ``--output`` files.
 
-from collections.abc import Callable, Iterable, Iterator, Sequence
+In a GitHub Actions job, it also writes annotations and the step's summary.
+"""
+
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import partial
+from itertools import chain
 from pathlib import Path
 
 from sluiceway.commands.arguments import Format
@@ -16,146 +20,75 @@ from sluiceway.reports.lines import Line, as_text
 from sluiceway.reports.text import block_lines, closing_lines, late_note_lines
 from sluiceway.reports.view import describe_losses
 
-SUMMARY_LIMIT = 1024 * 1024
-"""Bytes that GitHub takes of one step's summary; of more it shows nothing at all."""
-_MOST_NAMED = 10
+MAX_SUMMARY_BYTES = 1024 * 1024
+"""GitHub's limit for one step. It shows nothing at all of a larger summary."""
+_MAX_LISTED_STACKS = 10
 
 
-def report(  # noqa: PLR0913 - what is reported, and how
+def report(  # noqa: PLR0913 - the last three are optional
     context: CommandContext,
     rows: Iterable[Row],
     command: str,
-    shown: Callable[[Row], bool] = lambda _row: False,
+    was_shown: Callable[[Row], bool] = lambda _row: False,
     *,
     strict: bool = False,
     before: Sequence[Row] = (),
 ) -> list[Row]:
-    """Report the ``rows`` of ``command`` and return them all. Text is written as rows come, all else at the end.
+    """Report ``rows`` and return them. Text is written as they arrive, other formats at the end.
 
-    ``shown`` tells whether a row's changes were just shown to the person. ``strict`` makes a difference a failure in
-    formats that have one. ``before`` are rows that were reported already: the files hold those too, unless ``rows`` has
-    a newer one.
+    ``was_shown`` returns whether the user has just seen a row's changes at a prompt. With
+    ``strict``, a difference is a failure in JUnit. ``before`` are the rows of an earlier report of
+    this command, which the files include unless ``rows`` replaces them.
     """
     args = context.args
-    found = _write_rows(context, rows, shown) if args.format is Format.TEXT else list(rows)
-    shared = build_sharing_notes({row.stack: row.footprint for row in (*before, *found)})
-    found = [
-        replace(row, notes=replace_sharing_note(row.notes, shared[row.stack]))
-        if row.stack in shared
-        else row
-        for row in found
-    ]
-    render = partial(_render, command=command, options=args.repeated, strict=strict)
-    if args.format is Format.TEXT:
-        _write(context, [*late_note_lines(shared), *closing_lines(found, args.repeated)])
+    is_text = args.format is Format.TEXT
+    new_rows = _stream_rows(context, rows, was_shown) if is_text else list(rows)
+
+    # Objects that several stacks claim can be detected only when all rows are known.
+    sharing_notes = build_sharing_notes({row.stack: row.footprint for row in (*before, *new_rows)})
+    new_rows = [_add_sharing_note(row, sharing_notes) for row in new_rows]
+
+    options = args.options_to_repeat
+    render = partial(_render, command=command, options=options, strict=strict)
+    if is_text:
+        _write_lines(context, [*late_note_lines(sharing_notes), *closing_lines(new_rows, options)])
     else:
-        context.output.text(render(found, args.format))
-    new = {row.stack for row in found}
-    context.output.write_files(
-        partial(render, [*(row for row in before if row.stack not in new), *found])
-    )
+        context.output.text(render(new_rows, args.format))
+
+    new_ids = {row.stack for row in new_rows}
+    earlier_rows = [row for row in before if row.stack not in new_ids]
+    context.output.write_files(partial(render, earlier_rows + new_rows))
+
     if args.github:
-        _annotate(context.log, found, pending=command != "deploy" and not args.quiet)
-        add_summary(context, found, command)
+        _annotate_failures(context.log, new_rows)
+        _annotate_excused_stacks(context.log, new_rows)
+        if command != "deploy" and not args.quiet:
+            _annotate_losses(context.log, new_rows)
+        add_summary(context, new_rows, command)
     elif not args.quiet:
-        _point_to_the_log(context, found)
-    return found
-
-
-def _render(
-    rows: Sequence[Row], form: Format, *, command: str, options: Sequence[str] | None, strict: bool
-) -> str:
-    if form is Format.TEXT:
-        blocks = block_lines((row, False) for row in rows)
-        return as_text(line for lines in (*blocks, closing_lines(rows, options)) for line in lines)
-    from sluiceway.reports import json  # noqa: PLC0415 - text needs none of them
-
-    if form is Format.JSON:
-        return json.to_json(json.rows_document(rows))
-    from sluiceway.reports import html, junit, markdown  # noqa: PLC0415 - nor does JSON need these
-
-    match form:
-        case Format.MARKDOWN:
-            return markdown.rows_markdown(rows, options)
-        case Format.HTML:
-            return html.rows_html(rows, options, command)
-        case Format.JUNIT:
-            return junit.rows_junit(rows, options, command, strict=strict)
-
-
-def _write_rows(
-    context: CommandContext, rows: Iterable[Row], shown: Callable[[Row], bool]
-) -> list[Row]:
-    found: list[Row] = []
-
-    def kept() -> Iterator[tuple[Row, bool]]:
-        for row in rows:
-            found.append(row)
-            yield row, shown(row)
-
-    for block in block_lines(kept()):
-        _write(context, block)
-    return found
-
-
-def _write(context: CommandContext, lines: Iterable[Line]) -> None:
-    with context.progress.paused():
-        context.output.lines(lines)
-
-
-def _annotate(log: JobLog, rows: Sequence[Row], *, pending: bool) -> None:
-    """Write an annotation for each failure, and with ``pending`` one for all that a deploy would take away.
-
-    GitHub shows ten of a kind in a step, so one has to do for what did not fail.
-    """
-    for row in rows:
-        for reason in (row.reason, row.drift_reason):
-            if reason is not None and row.failed:
-                log.annotate("error", make_visible(f"{row.stack}: {reason.text}"))
-    if excused := [make_visible(row.stack) for row in rows if row.excused]:
-        said = (
-            "Found, and not looked at in full; their rows say how to set them up or to ignore them"
-        )
-        log.annotate("notice", f"{said}: {_listed(excused)}")
-    lost = (
-        [
-            f"{make_visible(row.stack)} ({describe_losses(row)})"
-            for row in rows
-            if describe_losses(row)
-        ]
-        if pending
-        else []
-    )
-    if lost:
-        log.annotate("notice", f"A deploy would delete or replace objects: {_listed(lost)}")
-
-
-def _listed(stacks: Sequence[str]) -> str:
-    more = (
-        [format_count(len(stacks) - _MOST_NAMED, "more stack")] if len(stacks) > _MOST_NAMED else []
-    )
-    return ", ".join((*stacks[:_MOST_NAMED], *more))
+        _explain_job_log(context.log, new_rows)
+    return new_rows
 
 
 def add_summary(context: CommandContext, rows: Sequence[Row], command: str) -> None:
-    """Add the report of ``rows`` to what the step's summary holds, unless there is none or it is not wanted.
+    """Append a report to the summary of the GitHub Actions step, if there is one.
 
-    One that can't be written is said and no failure: the report is on stdout.
+    An error is only logged, because the same report is on stdout.
     """
     args = context.args
-    name = args.environ.get("GITHUB_STEP_SUMMARY")
-    if not (name and args.github) or args.no_summary or args.in_demo:
+    summary_file = args.environ.get("GITHUB_STEP_SUMMARY")
+    if not summary_file or not args.github or args.no_summary or args.in_demo:
         return
-    from sluiceway.reports.markdown import summary_markdown  # noqa: PLC0415 - only in a GitHub job
+
+    from sluiceway.reports.markdown import summary_markdown  # noqa: PLC0415 - only on GitHub
 
     try:
-        with Path(name).open("ab") as file:
-            before = "\n" if file.tell() else ""
-            text = summary_markdown(
-                rows, command, args.repeated, SUMMARY_LIMIT - file.tell() - len(before)
-            )
-            if text:
-                file.write(f"{before}{text}".encode("utf-8", "backslashreplace"))
+        with Path(summary_file).open("ab") as file:
+            separator = "\n" if file.tell() else ""
+            free_bytes = MAX_SUMMARY_BYTES - file.tell() - len(separator)
+            summary = summary_markdown(rows, command, args.options_to_repeat, free_bytes)
+            if summary:
+                file.write(f"{separator}{summary}".encode("utf-8", "backslashreplace"))
             else:
                 context.log.write(
                     "sluiceway: the summary of this step is full: this report is not in it"
@@ -164,10 +97,103 @@ def add_summary(context: CommandContext, rows: Sequence[Row], command: str) -> N
         context.log.write(f"sluiceway: the summary of this step can't be written: {error.strerror}")
 
 
-def _point_to_the_log(context: CommandContext, rows: Sequence[Row]) -> None:
-    """Say what a reason means by the job log, where there is no job."""
-    stack = next((row.stack for row in rows if row.reason and JOB_LOG in row.reason.text), None)
-    if stack is not None:
-        context.log.write(
-            f'sluiceway: the job log is stderr: see the lines above that begin with "{make_visible(stack)} |".'
+def _stream_rows(
+    context: CommandContext, rows: Iterable[Row], was_shown: Callable[[Row], bool]
+) -> list[Row]:
+    """Write each row as text as soon as it arrives, and return all rows."""
+    collected: list[Row] = []
+
+    def collect_rows() -> Iterator[tuple[Row, bool]]:
+        for row in rows:
+            collected.append(row)
+            yield row, was_shown(row)
+
+    for block in block_lines(collect_rows()):
+        _write_lines(context, block)
+    return collected
+
+
+def _write_lines(context: CommandContext, lines: Iterable[Line]) -> None:
+    with context.progress.paused():
+        context.output.lines(lines)
+
+
+def _add_sharing_note(row: Row, notes_by_stack: Mapping[str, str]) -> Row:
+    if row.stack not in notes_by_stack:
+        return row
+    return replace(row, notes=replace_sharing_note(row.notes, notes_by_stack[row.stack]))
+
+
+def _render(
+    rows: Sequence[Row],
+    report_format: Format,
+    *,
+    command: str,
+    options: Sequence[str] | None,
+    strict: bool,
+) -> str:
+    if report_format is Format.TEXT:
+        blocks = block_lines((row, False) for row in rows)
+        return as_text(chain(*blocks, closing_lines(rows, options)))
+
+    if report_format is Format.JSON:
+        from sluiceway.reports import json  # noqa: PLC0415 - text doesn't need it
+
+        return json.to_json(json.rows_document(rows))
+
+    from sluiceway.reports import html, junit, markdown  # noqa: PLC0415 - nor does JSON need these
+
+    match report_format:
+        case Format.MARKDOWN:
+            return markdown.rows_markdown(rows, options)
+        case Format.HTML:
+            return html.rows_html(rows, options, command)
+        case Format.JUNIT:
+            return junit.rows_junit(rows, options, command, strict=strict)
+
+
+def _annotate_failures(log: JobLog, rows: Sequence[Row]) -> None:
+    for row in rows:
+        for reason in (row.reason, row.drift_reason):
+            if row.failed and reason is not None:
+                log.annotate("error", make_visible(f"{row.stack}: {reason.text}"))
+
+
+def _annotate_excused_stacks(log: JobLog, rows: Sequence[Row]) -> None:
+    """Write one notice for all found stacks that aren't set up, which is not a failure."""
+    stack_ids = [make_visible(row.stack) for row in rows if row.excused]
+    if stack_ids:
+        log.annotate(
+            "notice",
+            "Found, and not looked at in full; their rows say how to set them up or to ignore "
+            f"them: {_join_stacks(stack_ids)}",
         )
+
+
+def _annotate_losses(log: JobLog, rows: Sequence[Row]) -> None:
+    """Write one notice for all deletes and replacements. GitHub shows only ten notices a step."""
+    descriptions = []
+    for row in rows:
+        if losses := describe_losses(row):
+            descriptions.append(f"{make_visible(row.stack)} ({losses})")  # noqa: PERF401 - clearer
+    if descriptions:
+        listed = _join_stacks(descriptions)
+        log.annotate("notice", f"A deploy would delete or replace objects: {listed}")
+
+
+def _join_stacks(stacks: list[str]) -> str:
+    listed = stacks[:_MAX_LISTED_STACKS]
+    if len(stacks) > _MAX_LISTED_STACKS:
+        listed.append(format_count(len(stacks) - _MAX_LISTED_STACKS, "more stack"))
+    return ", ".join(listed)
+
+
+def _explain_job_log(log: JobLog, rows: Sequence[Row]) -> None:
+    """Outside of GitHub, explain the term "job log" once if a reason uses it."""
+    for row in rows:
+        if row.reason and JOB_LOG in row.reason.text:
+            log.write(
+                "sluiceway: the job log is stderr: see the lines above that begin with "
+                f'"{make_visible(row.stack)} |".'
+            )
+            return

@@ -1,6 +1,8 @@
-"""The keys of ``sluiceway.yaml`` as pydantic models: their rules, defaults, and the descriptions that an editor shows.
+"""The keys of ``sluiceway.yaml`` as pydantic models, with their rules and defaults.
 
-A rule returns its value normalised, or raises ``ValueError`` with the problem.
+The descriptions and the docstrings of the models are for users: they go into the JSON Schema, which
+editors show, and into the docs. A ``_check`` function returns its value in normal form, or raises
+``ValueError`` with a message for the user.
 """
 
 import re
@@ -12,172 +14,191 @@ from sluiceway.adapters.options import Line, Maybe, Minutes, Options, Text, Whol
 from sluiceway.config.document import printable
 
 REPOSITORY = r"[A-Za-z0-9._-]+(?:/[A-Za-z0-9._-]+)+"
-"""``OWNER/NAME``; some hosts have groups between the two."""
+"""``OWNER/NAME``. Some hosts have groups between the two."""
 
-_CONTROL = re.compile("[\x00-\x1f\x7f-\x9f\u2028\u2029\ud800-\udfff]")
-_DRIVE = re.compile(r"[A-Za-z]:/")
-_SHOWS_ALL = re.compile(r"""[*.\[\]"]*""")
+_TIME_ZONE = r"[A-Za-z0-9_+-]+(?:/[A-Za-z0-9_+-]+)*"
+_LOGIN = r"[A-Za-z0-9][A-Za-z0-9_-]{0,99}"
+_CONTROL_CHARACTER = re.compile("[\x00-\x1f\x7f-\x9f\u2028\u2029\ud800-\udfff]")
+_WINDOWS_DRIVE = re.compile(r"[A-Za-z]:/")
+_UNSUPPORTED_GLOB_SYNTAX = re.compile(r"[{}\[\]]|^!")
+_ONLY_WILDCARDS = re.compile(r"""[*.\[\]"]*""")
 _ROLES = ("write", "maintain", "admin")
+_MAX_LABEL_LENGTH = 50
+"""GitHub's limit."""
 
 
 def repo_path(value: str) -> str:
-    """Return a path below the root of the repo, without a leading ``./`` and a trailing ``/``; ``.`` is the root."""
+    """Check a path in the repo, and strip a leading ``./`` and a trailing ``/``."""
     if not value:
         raise ValueError("is empty: write `.` for the root of the repo")
-    if _CONTROL.search(value):
-        raise ValueError("holds a control character or a line break: take it out")
+    _reject_control_characters(value)
     if "\\" in value:
         raise ValueError("holds a backslash: write forward slashes")
-    if value.startswith("/") or _DRIVE.match(value):
+    if value.startswith("/") or _WINDOWS_DRIVE.match(value):
         raise ValueError("is absolute: write it relative to the root of the repo")
-    if ".." in value.split("/"):
+
+    segments = value.split("/")
+    if ".." in segments:
         raise ValueError("holds `..`: write it relative to the root of the repo")
-    plain = "/".join(name for name in value.split("/") if name not in ("", ".")) or "."
-    if plain != (value.removeprefix("./").rstrip("/") or "."):
-        raise ValueError(f"is not written plainly: write `{printable(plain)}`")
-    return plain
+
+    normalized = "/".join(segment for segment in segments if segment not in ("", ".")) or "."
+    stripped = value.removeprefix("./").rstrip("/") or "."
+    if stripped != normalized:
+        raise ValueError(f"is not written plainly: write `{printable(normalized)}`")
+    return normalized
 
 
-def _file_path(value: str) -> str:
-    """Return the path of a file below the root of the repo."""
-    plain = repo_path(value)
-    if plain == "." or value.endswith("/"):
+def _reject_control_characters(value: str) -> None:
+    if _CONTROL_CHARACTER.search(value):
+        raise ValueError("holds a control character or a line break: take it out")
+
+
+def _check_file_path(value: str) -> str:
+    path = repo_path(value)
+    if path == "." or value.endswith("/"):
         raise ValueError("names a directory, expected a file")
-    return plain
+    return path
 
 
-def _glob(value: str) -> str:
-    """Return a glob over stack ids or paths; see ``sluiceway.model.globs``."""
-    if bad := re.search(r"[{}\[\]]|^!", value):
+def _check_glob(value: str) -> str:
+    """Check a glob of stack ids or paths, in the syntax of ``sluiceway.model.globs``."""
+    if unsupported := _UNSUPPORTED_GLOB_SYNTAX.search(value):
         raise ValueError(
-            f"holds `{bad.group()}`, which no glob here knows: only `*`, `**` and `?` are special"
+            f"holds `{unsupported.group()}`, which no glob here knows: "
+            "only `*`, `**` and `?` are special"
         )
-    plain = repo_path(value)
-    if any("**" in name and name != "**" for name in plain.split("/")):
+    glob = repo_path(value)
+    if any("**" in segment and segment != "**" for segment in glob.split("/")):
         raise ValueError(
             "has `**` beside other characters: `**` stands alone between slashes, `*` within a name"
         )
-    return plain
+    return glob
 
 
-def _input_glob(value: str) -> str:
-    """Return a glob over the files of the checkout, of which the root may be a directory: it may begin with ``../``."""
-    rest = re.sub(r"^(?:\.\./)+", "", value)
-    if ".." in rest.split("/") or (rest != value and rest in ("", ".")):
+def _check_input_glob(value: str) -> str:
+    """Check a glob that may start with ``../``, since the root may be below the checkout's top."""
+    glob = re.sub(r"^(?:\.\./)+", "", value)
+    parent_steps = value.removesuffix(glob)
+    if ".." in glob.split("/") or (parent_steps and glob in ("", ".")):
         raise ValueError(
             "takes `..` only at its start, and before a name: write it as `../../modules/**`"
         )
-    return value.removesuffix(rest) + _glob(rest)
+    return parent_steps + _check_glob(glob)
 
 
-def _shown_value(value: str) -> str:
-    """Return a glob over property paths; it must name something."""
-    if _CONTROL.search(value):
-        raise ValueError("holds a control character or a line break: take it out")
+def _check_value_glob(value: str) -> str:
+    """Check a glob of ``showValues``. It must name a field, so that it can't reveal everything."""
+    _reject_control_characters(value)
     if "**" in value:
         raise ValueError(
             "holds `**`: `*` stands for one name, so that a list shows what it names and no more"
         )
-    if _SHOWS_ALL.fullmatch(value):
+    if _ONLY_WILDCARDS.fullmatch(value):
         raise ValueError(
             "names nothing, so it would show every value of some depth: name a property"
         )
     return value
 
 
-def _time_zone(value: str) -> str:
-    """Return the name of a time zone that this machine's IANA database holds."""
-    from zoneinfo import ZoneInfo, ZoneInfoNotFoundError, available_timezones  # noqa: PLC0415 - few files set it
+def _check_time_zone(value: str) -> str:
+    import zoneinfo  # noqa: PLC0415 - few files set a time zone
 
     try:
-        ZoneInfo(value)
-    except (ZoneInfoNotFoundError, ValueError, OSError):
-        if available_timezones() or not re.fullmatch(
-            r"[A-Za-z0-9_+-]+(?:/[A-Za-z0-9_+-]+)*", value
-        ):
+        zoneinfo.ZoneInfo(value)
+    except (zoneinfo.ZoneInfoNotFoundError, ValueError, OSError):
+        # A machine without a time zone database can only check the form of the name.
+        if zoneinfo.available_timezones() or not re.fullmatch(_TIME_ZONE, value):
             raise ValueError(
                 "expected the name of an IANA time zone, such as `UTC` or `Europe/Berlin`"
             ) from None
     return value
 
 
-def _role(value: str) -> str:
-    """Return the least right on the repo that may tick."""
+def _check_role(value: str) -> str:
     if value not in _ROLES:
         raise ValueError("expected `write`, `maintain` or `admin`, or a list of logins")
     return value
 
 
-def _login(value: str) -> str:
-    """Return a GitHub login."""
+def _check_login(value: str) -> str:
     if value in _ROLES:
         raise ValueError(f"is a right and no login: write `tickers: {value}`, without a list")
     if value.startswith("@"):
         raise ValueError("starts with `@`: write the login alone")
-    if not re.fullmatch(r"[A-Za-z0-9][A-Za-z0-9_-]{0,99}", value):
+    if not re.fullmatch(_LOGIN, value):
         raise ValueError("expected a GitHub login: letters, digits and `-`")
     return value
 
 
-def _logins(value: list[str]) -> list[str]:
-    """Return who may tick; a list of nobody would be a stack that can't be deployed."""
-    if not value:
+def _check_logins(logins: list[str]) -> list[str]:
+    if not logins:
         raise ValueError(
             "lists nobody: to turn deploys off, write `deploys: false` at the top of the file"
         )
-    return value
+    return logins
 
 
-def _label(value: str) -> str:
-    """Return the name of a GitHub label."""
-    if _CONTROL.search(value) or not value.strip() or "," in value or len(value) > 50:  # noqa: PLR2004 - GitHub's limit
+def _check_label(value: str) -> str:
+    is_one_line = value.strip() and not _CONTROL_CHARACTER.search(value)
+    if not is_one_line or "," in value or len(value) > _MAX_LABEL_LENGTH:
         raise ValueError(
-            "expected the name of a label: one line of at most 50 characters, without a comma"
+            f"expected the name of a label: one line of at most {_MAX_LABEL_LENGTH} characters, "
+            "without a comma"
         )
     return value
 
 
-_RELATIVE = r"(?!/)(?!(?:.*/)?\.\.(?:/|$))[^\\\u0000-\u001f]+"
+# The pattern after a check function is for the JSON Schema, and only approximates the function.
+_NOT_ABSOLUTE = r"(?!/)"
+_NOT_NEGATED = r"(?!!)"
+_NO_PARENT_SEGMENT = r"(?!(?:.*/)?\.\.(?:/|$))"
+_NOT_BLANK = r"(?=.*\S)"
+_LINE_CHARACTER = r"[^\u0000-\u001f\u007f-\u009f]"
+_PATH = _NOT_ABSOLUTE + _NO_PARENT_SEGMENT + r"[^\\\u0000-\u001f]+"
+_GLOB = _NOT_ABSOLUTE + _NOT_NEGATED + _NO_PARENT_SEGMENT + r"[^\\{}\[\]\u0000-\u001f]+"
 
-StackPath = Annotated[str, Text(repo_path, _RELATIVE)]
-FilePath = Annotated[str, Text(_file_path, _RELATIVE)]
-Glob = Annotated[str, Text(_glob, r"(?!/)(?!!)(?!(?:.*/)?\.\.(?:/|$))[^\\{}\[\]\u0000-\u001f]+")]
-InputGlob = Annotated[
-    str, Text(_input_glob, r"(?:\.\./)*(?!/)(?!!)(?!(?:.*/)?\.\.(?:/|$))[^\\{}\[\]\u0000-\u001f]+")
-]
-ValueGlob = Annotated[str, Text(_shown_value, r"(?!.*\*\*)(?![*.\[\]\"]*$)[^\u0000-\u001f]+")]
+StackPath = Annotated[str, Text(repo_path, _PATH)]
+FilePath = Annotated[str, Text(_check_file_path, _PATH)]
+Glob = Annotated[str, Text(_check_glob, _GLOB)]
+InputGlob = Annotated[str, Text(_check_input_glob, r"(?:\.\./)*" + _GLOB)]
+ValueGlob = Annotated[str, Text(_check_value_glob, r"(?!.*\*\*)(?![*.\[\]\"]*$)[^\u0000-\u001f]+")]
 Name = Annotated[str, text_of(r"[A-Za-z0-9._-]+", "letters, digits, `.`, `_` and `-`")]
 Id = Annotated[str, text_of(r"[A-Za-z0-9._/:@+-]+", "letters, digits and `. _ / : @ + -`")]
 Environment = Annotated[
-    str, text_of(r"(?=.*\S)[^\u0000-\u001f\u007f-\u009f]{1,255}", "one line, at most 255 long")
+    str, text_of(_NOT_BLANK + _LINE_CHARACTER + "{1,255}", "one line, at most 255 long")
+]
+Title = Annotated[
+    str, text_of(_NOT_BLANK + _LINE_CHARACTER + "{1,256}", "one line, at most 256 long")
 ]
 Repository = Annotated[str, text_of(REPOSITORY, "OWNER/NAME")]
-Login = Annotated[str, Text(_login, r"(?!(?:write|maintain|admin)$)[A-Za-z0-9][A-Za-z0-9_-]{0,99}")]
-TimeZone = Annotated[str, Text(_time_zone, r"[A-Za-z0-9_+-]+(?:/[A-Za-z0-9_+-]+)*")]
-Label = Annotated[str, Text(_label, r"(?=.*\S)[^,\u0000-\u001f]{1,50}")]
-Title = Annotated[
-    str, text_of(r"(?=.*\S)[^\u0000-\u001f\u007f-\u009f]{1,256}", "one line, at most 256 long")
+Login = Annotated[str, Text(_check_login, r"(?!(?:write|maintain|admin)$)" + _LOGIN)]
+TimeZone = Annotated[str, Text(_check_time_zone, _TIME_ZONE)]
+Label = Annotated[str, Text(_check_label, _NOT_BLANK + r"[^,\u0000-\u001f]{1,50}")]
+
+# Some keys have two forms. A tag selects the form, so that pydantic reports only its errors.
+STRING_TAG = "<text>"
+LIST_TAG = "<list>"
+MAPPING_TAG = "<mapping>"
+
+
+def _choose_tickers_tag(value: Any) -> str:
+    return LIST_TAG if isinstance(value, list) else STRING_TAG
+
+
+def _choose_ignore_tag(value: Any) -> str:
+    return MAPPING_TAG if isinstance(value, (dict, Options)) else STRING_TAG
+
+
+_Role = Annotated[
+    Literal["write", "maintain", "admin"], BeforeValidator(_check_role), Tag(STRING_TAG)
 ]
-
-# A tag in angle brackets is dropped from the path of a problem: it names a form, no key of the file.
-TEXT, LIST, MAPPING = "<text>", "<list>", "<mapping>"
-
-
-def _ticker_form(value: Any) -> str:
-    return LIST if isinstance(value, list) else TEXT
-
-
-def _ignore_form(value: Any) -> str:
-    return MAPPING if isinstance(value, (dict, Options)) else TEXT
-
-
-Tickers = Annotated[
-    Annotated[Literal["write", "maintain", "admin"], BeforeValidator(_role), Tag(TEXT)]
-    | Annotated[
-        list[Login], AfterValidator(_logins), Field(json_schema_extra={"minItems": 1}), Tag(LIST)
-    ],
-    Discriminator(_ticker_form),
+_Logins = Annotated[
+    list[Login],
+    AfterValidator(_check_logins),
+    Field(json_schema_extra={"minItems": 1}),
+    Tag(LIST_TAG),
 ]
+Tickers = Annotated[_Role | _Logins, Discriminator(_choose_tickers_tag)]
 
 
 class StackDrift(Options):
@@ -252,6 +273,12 @@ class IgnoredKeys(Options):
 
     glob: Glob = Field(description="A glob of stack ids.")
     reason: Line = Field(description="Why they are skipped.")
+
+
+IgnoreItem = Annotated[
+    Annotated[Glob, Tag(STRING_TAG)] | Annotated[IgnoredKeys, Tag(MAPPING_TAG)],
+    Discriminator(_choose_ignore_tag),
+]
 
 
 class DriftKeys(Options):
@@ -331,12 +358,7 @@ class FileKeys(Options):
         default=[], description="The stacks of this repo, and settings of those that are found."
     )
     drift: DriftKeys = Field(default=DriftKeys(), description="Drift settings for all stacks.")
-    ignore: list[
-        Annotated[
-            Annotated[Glob, Tag(TEXT)] | Annotated[IgnoredKeys, Tag(MAPPING)],
-            Discriminator(_ignore_form),
-        ]
-    ] = Field(
+    ignore: list[IgnoreItem] = Field(
         default=[],
         description="Stacks to skip: globs of ids, or mappings with `glob` and `reason`.",
         examples=[["sandbox/**", {"glob": "legacy/*", "reason": "Moves to Helm first"}]],

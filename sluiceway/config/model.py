@@ -8,27 +8,32 @@ from sluiceway.config.keys import DashboardKeys, FileKeys, ScanKeys, StackKeys
 from sluiceway.model.globs import glob_matches
 from sluiceway.model.stacks import Stack
 
-Tickers = Literal["write", "maintain", "admin"] | tuple[str, ...]
-"""The least right that a person needs to deploy from the dashboard, or the logins of those who may."""
+Role = Literal["write", "maintain", "admin"]
+Tickers = Role | tuple[str, ...]
+"""Who may deploy from the dashboard: everyone with at least this role, or these logins."""
 
 
 @dataclass(frozen=True, slots=True)
 class Entry:
-    """One item of ``stacks``. ``index`` is its place in the list; ``tickers`` are the file's where it sets none."""
+    """One item of ``stacks``."""
 
     index: int
+    """The position in the list."""
     stack: Stack
     environment: str | None = None
     tickers: Tickers = "write"
+    """The entry's own ``tickers``, or else the top-level ones."""
 
 
 @dataclass(frozen=True, slots=True)
 class Config:
-    """All of ``sluiceway.yaml``. ``file`` is its name, None when the repo has none; ``ignore`` holds globs of ids."""
+    """The content of ``sluiceway.yaml``."""
 
     file: str | None = None
+    """The file's name, or None if the repo has no such file."""
     entries: tuple[Entry, ...] = ()
     ignore: tuple[str, ...] = ()
+    """Globs of stack ids."""
     deploys: bool = True
     tickers: Tickers = "write"
     scan: ScanKeys = field(default_factory=ScanKeys)
@@ -36,29 +41,22 @@ class Config:
     repository: str = ""
     former_repositories: tuple[str, ...] = ()
     drift: bool = False
-    """Whether scans check the drift of a stack that says nothing itself."""
+    """Whether scans check for drift in the stacks that have no setting of their own."""
 
     def ignores(self, stack_id: str) -> bool:
-        """Tell whether the stack of this id gets no row and no preview."""
         return any(glob_matches(glob, stack_id) for glob in self.ignore)
 
     def entry(self, stack_id: str) -> Entry | None:
-        """Return the entry of the stack with this id, or None."""
         return next((entry for entry in self.entries if entry.stack.id == stack_id), None)
 
 
-def stack_id(path: str, name: str | None, given: str | None = None) -> str:
-    """Return a stack's id: the one that was given, else ``path`` or ``path:name``."""
-    return given or (f"{path}:{name}" if name else path)
-
-
 def build_config(file: str, keys: FileKeys) -> Config:
-    """Return what the file's keys say, without its entries."""
+    """Return the top-level settings as a ``Config`` without entries."""
     return Config(
         file=file,
         ignore=tuple(item if isinstance(item, str) else item.glob for item in keys.ignore),
         deploys=keys.deploys,
-        tickers=_tickers(keys.tickers),
+        tickers=_freeze_tickers(keys.tickers),
         scan=keys.scan,
         dashboard=keys.dashboard,
         repository=keys.repository or "",
@@ -68,12 +66,15 @@ def build_config(file: str, keys: FileKeys) -> Config:
 
 
 def build_entry(
-    index: int, keys: StackKeys, tool: str, options: Mapping[str, Any], for_all: FileKeys
+    index: int, keys: StackKeys, tool: str, options: Mapping[str, Any], file_keys: FileKeys
 ) -> Entry:
-    """Return one entry, with what the file says ``for_all`` stacks where the entry says nothing itself."""
-    own_drift = keys.drift.enabled if keys.drift else None
+    """Return one entry. Settings that it omits are taken from the top-level ``file_keys``."""
+    drift_enabled = file_keys.drift.enabled
+    if keys.drift and keys.drift.enabled is not None:
+        drift_enabled = keys.drift.enabled
+
     stack = Stack(
-        id=stack_id(keys.path, keys.name, keys.id),
+        id=keys.id or make_stack_id(keys.path, keys.name),
         path=keys.path,
         tool=tool,
         options=options,
@@ -82,11 +83,17 @@ def build_entry(
         preview_timeout=keys.preview_timeout,
         deploy_timeout=keys.deploy_timeout,
         depends_on=tuple(dict.fromkeys(keys.depends_on)),
-        drift_enabled=for_all.drift.enabled if own_drift is None else own_drift,
+        drift_enabled=drift_enabled,
         env_file=keys.env_file,
     )
-    return Entry(index, stack, keys.environment, _tickers(keys.tickers or for_all.tickers))
+    tickers = _freeze_tickers(keys.tickers or file_keys.tickers)
+    return Entry(index=index, stack=stack, environment=keys.environment, tickers=tickers)
 
 
-def _tickers(given: Literal["write", "maintain", "admin"] | list[str]) -> Tickers:
-    return tuple(given) if isinstance(given, list) else given
+def make_stack_id(path: str, name: str | None) -> str:
+    """Return the id of a stack whose entry doesn't set one."""
+    return f"{path}:{name}" if name else path
+
+
+def _freeze_tickers(tickers: Role | list[str]) -> Tickers:
+    return tuple(tickers) if isinstance(tickers, list) else tickers

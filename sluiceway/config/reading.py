@@ -1,290 +1,355 @@
-"""Reads ``sluiceway.yaml`` and collects all that is wrong with it: a problem in one place hides none in another."""
+"""Reads and validates ``sluiceway.yaml``.
 
-from collections.abc import Callable, Mapping
-from contextlib import suppress
+Validation goes on after a problem, so that one run reports as many problems as possible. An entry
+with an invalid key is still compared with the other entries, and its files are still checked.
+"""
+
+from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from functools import cache
-from pathlib import Path as FilePath
+from pathlib import Path
 from typing import Any, TypeVar
 
 from pydantic import BaseModel, ValidationError
 
-from sluiceway.adapters.base import Adapter
 from sluiceway.adapters.registry import ALWAYS_SEARCHED_TOOLS, find_adapter, known_tools
+from sluiceway.config.conflicts import Draft, check_dependencies, check_unique, make_drafts
 from sluiceway.config.document import (
     WHOLE_FILE,
     Finding,
     Node,
     Position,
     find_position,
-    nearest,
     parse,
     printable,
+    suggest_name,
     to_problems,
 )
-from sluiceway.config.entries import Draft, check_dependencies, check_unique, drafts_of
 from sluiceway.config.file import CONFIG_NAMES, read_source
 from sluiceway.config.keys import FileKeys, StackKeys
-from sluiceway.config.model import Config, build_config, build_entry
-from sluiceway.config.search import Search
-from sluiceway.config.validation_errors import findings_of, keys_of
-from sluiceway.model.paths import Path
+from sluiceway.config.model import Config, Entry, build_config, build_entry
+from sluiceway.config.search import AdapterLookup, Search
+from sluiceway.config.validation_errors import explain_validation_error, list_keys
+from sluiceway.model.paths import Path as KeyPath
 from sluiceway.model.stacks import Problem, Stack
 
-Find = Callable[[str], Adapter | None]
-_MOST_NAMED = 8
-Model = TypeVar("Model", bound=BaseModel)
+_MAX_LISTED_NAMES = 8
+_Model = TypeVar("_Model", bound=BaseModel)
 
 
 @dataclass(frozen=True)
 class PartialEntry:
-    """The valid keys of an entry that has a problem, so that its files can be checked all the same.
-
-    The options are as they are written, without wrong items of lists. ``moved`` maps the path of each item behind such
-    a one to its path in the file.
-    """
+    """The valid keys of an invalid entry, which are enough to check its files."""
 
     index: int
     stack: Stack
-    moved: Mapping[Path, Path]
+    """Its options are as written in the file, minus invalid options and invalid list items."""
+    paths_in_file: Mapping[KeyPath, KeyPath]
+    """Dropping list items shifts the later ones. This maps their new paths to the original ones."""
 
 
 @dataclass
 class Reading:
-    """A config file as far as it could be read. ``config`` holds the entries that nothing is wrong with."""
+    """The result of reading a config file, which may be invalid."""
 
     file: str
     config: Config
+    """Contains only the valid entries."""
     search: Search
     findings: list[Finding] = field(default_factory=list)
     root: Node | None = None
-    partial: list[PartialEntry] = field(default_factory=list)
+    partial_entries: list[PartialEntry] = field(default_factory=list)
 
-    def add(self, path: Path, problem: str, file: str | None = None, line: int = 0) -> None:
-        """Add what is wrong at ``path``; ``file`` and ``line`` name another place than the config file."""
+    @property
+    def all_entries(self) -> list[Entry | PartialEntry]:
+        return [*self.config.entries, *self.partial_entries]
+
+    @property
+    def has_stacks_key(self) -> bool:
+        return self.root is not None and "stacks" in self.root.children
+
+    @property
+    def problems(self) -> tuple[Problem, ...]:
+        return to_problems(self.findings, self.file)
+
+    def add(self, path: KeyPath, problem: str, file: str | None = None, line: int = 0) -> None:
+        """Add a finding for a key. Pass ``file`` and ``line`` if the problem is in another file."""
         self.findings.append(Finding(self.position(path), path, problem, file, line))
 
-    def position(self, path: Path) -> Position:
-        """Return where the key or item at ``path`` stands in the file, or the nearest one above it."""
+    def locate(self, messages: Mapping[KeyPath, str]) -> tuple[Problem, ...]:
+        """Return each message as a problem at the line of its key, without adding a finding."""
+        findings = [Finding(self.position(path), path, text) for path, text in messages.items()]
+        return to_problems(findings, self.file)
+
+    def position(self, path: KeyPath) -> Position:
         return find_position(self.root, path) if self.root else WHOLE_FILE
 
-    def wrong_paths(self) -> set[Path]:
-        """Return the path of each finding so far, and of all that holds it."""
+    def invalid_paths(self) -> set[KeyPath]:
+        """Return the path of each finding so far, and all parents of those paths."""
         return {
             finding.path[:length]
             for finding in self.findings
             for length in range(len(finding.path) + 1)
         }
 
-    @property
-    def lists_stacks(self) -> bool:
-        """Whether the file has the key ``stacks``."""
-        return self.root is not None and "stacks" in self.root.children
 
-    @property
-    def problems(self) -> tuple[Problem, ...]:
-        """All that is wrong, in the order of the file."""
-        return to_problems(self.findings, self.file)
+def read_config(root: Path, find: AdapterLookup = find_adapter) -> Reading:
+    """Read the config file in ``root``. Bad content becomes findings, and never an exception.
 
-
-def read_config(root: FilePath, find: Find = find_adapter) -> Reading:
-    """Read the config file in ``root``; never raises for what it holds.
-
-    Other files are read only for what it says of stacks that are found. A repo without the file has an empty config.
-    ``find`` gives the adapter of a tool.
+    A repo without the file has an empty config. Other files are read only if an entry refers to a
+    stack that has to be found.
     """
-    source, search = read_source(root), Search(root, ALWAYS_SEARCHED_TOOLS, find)
+    search = Search(root, ALWAYS_SEARCHED_TOOLS, find)
+    source = read_source(root)
     if source is None:
         return Reading(CONFIG_NAMES[0], Config(), search)
     name, text = source
     if isinstance(text, Finding):
-        return Reading(name, Config(), search, [text])
-    node, findings = parse(text)
-    reading = Reading(name, Config(file=name), search, findings, node)
-    if node is not None and isinstance(node.data, dict):
-        named = (
-            entry.get("tool")
-            for entry in _items(node.data.get("stacks"))
-            if isinstance(entry, dict)
-        )
-        reading.search = Search(
-            root, (*ALWAYS_SEARCHED_TOOLS, *(tool for tool in named if isinstance(tool, str))), find
-        )
-        _validate(reading, node, cache(find))
-    elif node is not None:
-        reading.add((), f"expected a mapping. Known keys: {', '.join(keys_of(FileKeys))}")
+        return Reading(name, Config(), search, findings=[text])
+
+    document, findings = parse(text)
+    reading = Reading(name, Config(file=name), search, findings=findings, root=document)
+    if document is None:
+        return reading
+    if not isinstance(document.data, dict):
+        reading.add((), f"expected a mapping. Known keys: {', '.join(list_keys(FileKeys))}")
+        return reading
+
+    reading.search = Search(root, (*ALWAYS_SEARCHED_TOOLS, *_list_named_tools(document)), find)
+    _validate(reading, document, cache(find))
     return reading
 
 
-def _validate(reading: Reading, root: Node, find: Find) -> None:
-    """Add all that is wrong with the document to ``reading``, and fill in its config with all that is right."""
-    keys = _validated(reading, root, FileKeys, root.data, ())
-    stacks = _items(root.data.get("stacks"))
+def _list_named_tools(document: Node) -> list[str]:
+    return [
+        entry["tool"]
+        for entry in _as_list(document.data.get("stacks"))
+        if isinstance(entry, dict) and isinstance(entry.get("tool"), str)
+    ]
+
+
+def _validate(reading: Reading, document: Node, find: AdapterLookup) -> None:
+    """Add the document's problems to ``reading``, and fill its config with the valid parts."""
+    # Validate each key by itself.
+    file_keys = _validate_or_report(reading, document, FileKeys, document.data, ())
+    raw_entries = _as_list(document.data.get("stacks"))
     options = [
-        _options(reading, root, ("stacks", index), entry, find)
-        for index, entry in enumerate(stacks)
+        _validate_options(reading, document, ("stacks", index), raw_entry, find)
+        for index, raw_entry in enumerate(raw_entries)
     ]
-    wrong = reading.wrong_paths()
-    globs = [
-        item
-        for index, item in enumerate(_items(root.data.get("ignore")))
-        if ("ignore", index) not in wrong
-    ]
-    # In a file with too many problems, wrong globs that were not reported are left among those.
-    for_all = keys or _if_valid(FileKeys, {"ignore": globs}) or FileKeys()
-    config = build_config(reading.file, for_all)
+    invalid_paths = reading.invalid_paths()
+    top_level_keys = file_keys or _salvage_ignore(document, invalid_paths)
+    reading.config = build_config(reading.file, top_level_keys)
 
-    drafts = drafts_of(stacks, wrong)
-    all_known = len(drafts) == len(stacks) and all(draft.id for draft in drafts)
-    tools = {draft.index: _tool(reading, stacks[draft.index], draft) for draft in drafts}
-    named = {(tools[draft.index], draft.place) for draft in drafts}
+    # Check the entries against the repo and against each other.
+    drafts = make_drafts(raw_entries, invalid_paths)
+    tools = {
+        draft.index: _resolve_tool(reading, raw_entries[draft.index], draft) for draft in drafts
+    }
+    _check_conflicts(reading, drafts, tools, entry_count=len(raw_entries))
 
-    def found() -> list[str]:
-        everything = reading.search.everywhere
-        return [
-            it.id
-            for it in everything
-            if it.is_stack and (it.tool, (it.path, it.seen.name)) not in named
-        ]
+    # Keep the valid keys of invalid entries, unless the entry as a whole was rejected.
+    invalid_paths = reading.invalid_paths()
+    rejected_paths = {finding.path for finding in reading.findings}
+    for draft in drafts:
+        if draft.key_path in invalid_paths and draft.key_path not in rejected_paths:
+            raw_entry = raw_entries[draft.index]
+            if partial := _salvage_entry(raw_entry, tools[draft.index], draft, invalid_paths):
+                reading.partial_entries.append(partial)
 
-    for path, problem in (
-        *check_unique(drafts, lambda path: reading.position(path).line),
-        *check_dependencies(drafts, config.ignores, found, all_known=all_known),
-    ):
-        reading.add(path, problem)
-
-    wrong = reading.wrong_paths()
-    reported = {finding.path for finding in reading.findings}
-    hurt = [draft for draft in drafts if draft.at in wrong and draft.at not in reported]
-    reading.partial = [
-        it
-        for draft in hurt
-        if (it := _partial(stacks[draft.index], tools[draft.index], draft, wrong))
-    ]
-    models = keys.stacks if keys else [_if_valid(StackKeys, entry) for entry in stacks]
-    right = [
-        (index, model)
-        for index, model in enumerate(models)
-        if model and ("stacks", index) not in wrong
-    ]
-    entries = tuple(
-        build_entry(index, model, tools[index], options[index], for_all) for index, model in right
-    )
-    reading.config = replace(config, entries=entries)
+    # Build the valid entries.
+    entries = []
+    for index, raw_entry in enumerate(raw_entries):
+        if ("stacks", index) in invalid_paths:
+            continue
+        keys = file_keys.stacks[index] if file_keys else _validate_quietly(StackKeys, raw_entry)
+        if keys is not None:
+            entries.append(build_entry(index, keys, tools[index], options[index], top_level_keys))
+    reading.config = replace(reading.config, entries=tuple(entries))
 
 
-def _tool(reading: Reading, entry: dict[str, Any], draft: Draft) -> str:
-    """Return the tool that an entry names, else that of the stack found there. Without one, the entry has a problem."""
-    if "tool" in entry:
-        return entry["tool"] if isinstance(entry["tool"], str) else ""
-    if draft.place is None:
+def _validate_options(
+    reading: Reading, document: Node, entry_path: KeyPath, raw_entry: Any, find: AdapterLookup
+) -> dict[str, Any]:
+    """Validate an entry's options by its tool's model, and return those that are not defaults."""
+    if not isinstance(raw_entry, dict):
+        return {}
+    options_path = (*entry_path, "options")
+    if "options" in raw_entry and "tool" not in raw_entry:
+        reading.add(options_path, "options are a tool's: they need `tool` beside them")
+
+    tool = raw_entry.get("tool")
+    if not isinstance(tool, str):
+        return {}
+    adapter = find(tool)
+    if adapter is None:
+        reading.add((*entry_path, "tool"), _describe_unknown_tool(tool))
+        return {}
+
+    model: type[BaseModel] = adapter.options()
+    if reading.findings:
+        _explain_misplaced_options(reading, entry_path, raw_entry, list_keys(model))
+
+    raw_options = raw_entry.get("options", {})
+    if not isinstance(raw_options, dict):
+        return {}
+    options = _validate_or_report(reading, document, model, raw_options, options_path)
+    return options.model_dump(by_alias=True, exclude_defaults=True) if options else {}
+
+
+def _describe_unknown_tool(tool: str) -> str:
+    tools = list(known_tools())
+    suggestion = suggest_name(tool, tools)
+    ending = f"; did you mean `{suggestion}`?" if suggestion else "."
+    return f"no tool has the name `{printable(tool)}`{ending} Known tools: {', '.join(tools)}"
+
+
+def _explain_misplaced_options(
+    reading: Reading, entry_path: KeyPath, raw_entry: dict[str, Any], option_keys: list[str]
+) -> None:
+    """Replace "unknown key" for an option outside of ``options``, the most common mistake."""
+    misplaced_paths = {
+        (*entry_path, key)
+        for key in raw_entry
+        if key in option_keys and key not in list_keys(StackKeys)
+    }
+    if not misplaced_paths:
+        return
+
+    for index, finding in enumerate(reading.findings):
+        if finding.path in misplaced_paths:
+            example = f"options: {{{finding.path[-1]}: …}}"
+            problem = f"is an option of the tool: write it under `options` as `{example}`"
+            reading.findings[index] = finding._replace(problem=problem)
+
+
+def _resolve_tool(reading: Reading, raw_entry: dict[str, Any], draft: Draft) -> str:
+    """Return the entry's ``tool``, or else the tool of the stack that is found at its path.
+
+    An empty string means that the entry is invalid.
+    """
+    if "tool" in raw_entry:
+        return raw_entry["tool"] if isinstance(raw_entry["tool"], str) else ""
+    if draft.location is None:
         return ""
-    path, name = draft.place
-    seen = reading.search.at(path)
-    tools = {it.seen.name: it.tool for it in seen if it.is_stack}
-    if name is not None and name in tools:
-        return tools[name]
-    if why := next(
-        (it.seen for it in seen if not it.is_stack and it.seen.name in ("", name)), None
-    ):
-        reading.add(draft.at, f"names no stack that was found: {printable(why.file)} {why.problem}")
-    elif tools:
-        there = ", ".join([*tools][:_MOST_NAMED]) + (", …" if len(tools) > _MOST_NAMED else "")
-        wrong = "is required" if name is None else "no stack of this name was found"
-        reading.add((*draft.at, "name"), f"{wrong}. Name one of those that are there: {there}")
+
+    path, name = draft.location
+    results = reading.search.search_directory(path)
+    tools_by_name = {result.sighting.name: result.tool for result in results if result.is_stack}
+    if name in tools_by_name:
+        return tools_by_name[name]
+
+    for result in results:
+        sighting = result.sighting
+        if not result.is_stack and sighting.name in ("", name):
+            cause = f"{printable(sighting.file)} {sighting.problem}"
+            reading.add(draft.key_path, f"names no stack that was found: {cause}")
+            return ""
+
+    if tools_by_name:
+        reading.add((*draft.key_path, "name"), _describe_unknown_name(name, list(tools_by_name)))
     else:
         reading.add(
-            (*draft.at, "tool"),
+            (*draft.key_path, "tool"),
             "is required: the tool that deploys the stack, since none was found there",
         )
     return ""
 
 
-def _items(value: Any) -> list[Any]:
-    return value if isinstance(value, list) else []
+def _describe_unknown_name(name: str | None, found_names: list[str]) -> str:
+    listed = ", ".join(found_names[:_MAX_LISTED_NAMES])
+    if len(found_names) > _MAX_LISTED_NAMES:
+        listed += ", …"
+    problem = "is required" if name is None else "no stack of this name was found"
+    return f"{problem}. Name one of those that are there: {listed}"
 
 
-def _validated(
-    reading: Reading, root: Node, model: type[Model], data: Any, at: Path
-) -> Model | None:
+def _check_conflicts(
+    reading: Reading, drafts: list[Draft], tools: Mapping[int, str], entry_count: int
+) -> None:
+    declared = {(tools[draft.index], draft.location) for draft in drafts}
+
+    def list_found_ids() -> list[str]:
+        return [
+            result.id
+            for result in reading.search.all_results
+            if result.is_stack
+            and (result.tool, (result.path, result.sighting.name)) not in declared
+        ]
+
+    all_ids_known = len(drafts) == entry_count and all(draft.id for draft in drafts)
+    conflicts = list(check_unique(drafts, lambda path: reading.position(path).line))
+    conflicts += check_dependencies(
+        drafts, reading.config.ignores, list_found_ids, all_ids_known=all_ids_known
+    )
+    for path, problem in conflicts:
+        reading.add(path, problem)
+
+
+def _salvage_ignore(document: Node, invalid_paths: set[KeyPath]) -> FileKeys:
+    """Return the defaults plus the valid items of ``ignore``, which the later checks need."""
+    items = _as_list(document.data.get("ignore"))
+    valid_items = [
+        item for index, item in enumerate(items) if ("ignore", index) not in invalid_paths
+    ]
+    # This can still fail, because the number of reported problems is limited.
+    return _validate_quietly(FileKeys, {"ignore": valid_items}) or FileKeys()
+
+
+def _salvage_entry(
+    raw_entry: dict[str, Any], tool: str, draft: Draft, invalid_paths: set[KeyPath]
+) -> PartialEntry | None:
+    """Return the valid keys of an invalid entry, or None if they don't identify a stack."""
+
+    def is_valid(*segments: str | int) -> bool:
+        return (*draft.key_path, *segments) not in invalid_paths
+
+    if draft.id is None or draft.location is None or not tool or not is_valid("tool"):
+        return None
+
+    raw_options = raw_entry["options"] if isinstance(raw_entry.get("options"), dict) else {}
+    options: dict[str, Any] = {}
+    paths_in_file: dict[KeyPath, KeyPath] = {}
+    for key, value in raw_options.items():
+        if is_valid("options", key):
+            options[key] = value
+            continue
+
+        # A list is kept if the problem is in some of its items.
+        items = _as_list(value)
+        valid_indexes = [index for index in range(len(items)) if is_valid("options", key, index)]
+        if len(valid_indexes) < len(items):
+            options[key] = [items[index] for index in valid_indexes]
+            for new_index, index in enumerate(valid_indexes):
+                paths_in_file["options", key, new_index] = ("options", key, index)
+
+    stack = Stack(
+        id=draft.id,
+        path=draft.location.path,
+        tool=tool,
+        options=options,
+        name=draft.location.name,
+        env_file=raw_entry.get("envFile") if is_valid("envFile") else None,
+    )
+    return PartialEntry(draft.index, stack, paths_in_file)
+
+
+def _validate_or_report(
+    reading: Reading, document: Node, model: type[_Model], data: Any, path: KeyPath
+) -> _Model | None:
     try:
         return model.model_validate(data)
     except ValidationError as error:
-        reading.findings += findings_of(error, model, root, at)
+        reading.findings += explain_validation_error(error, model, document, path)
         return None
 
 
-def _if_valid(model: type[Model], data: Any) -> Model | None:
-    with suppress(ValidationError):
+def _validate_quietly(model: type[_Model], data: Any) -> _Model | None:
+    try:
         return model.model_validate(data)
-    return None
-
-
-def _options(reading: Reading, root: Node, at: Path, entry: Any, find: Find) -> dict[str, Any]:
-    """Return the options of an entry as its tool's model reads them, without those that have their default."""
-    if not isinstance(entry, dict):
-        return {}
-    tool, given = entry.get("tool"), entry.get("options", {})
-    if "options" in entry and "tool" not in entry:
-        reading.add((*at, "options"), "options are a tool's: they need `tool` beside them")
-    if not isinstance(tool, str):
-        return {}
-    adapter = find(tool)
-    if adapter is None:
-        reading.add((*at, "tool"), _unknown_tool(tool))
-        return {}
-    model: type[BaseModel] = adapter.options()
-    if reading.findings:
-        _point_to_options(reading, at, entry, keys_of(model))
-    options = (
-        _validated(reading, root, model, given, (*at, "options"))
-        if isinstance(given, dict)
-        else None
-    )
-    return options.model_dump(by_alias=True, exclude_defaults=True) if options else {}
-
-
-def _unknown_tool(tool: str) -> str:
-    known = known_tools()
-    near = nearest(tool, list(known))
-    meant = f"; did you mean `{near}`?" if near else "."
-    return f"no tool has the name `{printable(tool)}`{meant} Known tools: {', '.join(known)}"
-
-
-def _point_to_options(
-    reading: Reading, at: Path, entry: dict[str, Any], options: list[str]
-) -> None:
-    """Say of an option that stands beside ``options`` where it belongs: the likeliest slip in this file."""
-    slips = {(*at, key) for key in entry if key in options and key not in keys_of(StackKeys)}
-    for place, finding in enumerate(reading.findings if slips else []):
-        if finding.path in slips:
-            problem = f"is an option of the tool: write it under `options` as `options: {{{finding.path[-1]}: …}}`"
-            reading.findings[place] = finding._replace(problem=problem)
-
-
-def _partial(
-    entry: dict[str, Any], tool: str, draft: Draft, wrong: set[Path]
-) -> PartialEntry | None:
-    """Return the valid keys of an entry, or None where its problems hide which stack it is."""
-    if draft.id is None or draft.place is None or not tool or (*draft.at, "tool") in wrong:
+    except ValidationError:
         return None
-    at, given = (*draft.at, "options"), entry.get("options")
-    options: dict[str, Any] = {}
-    moved: dict[Path, Path] = {}
-    for key, value in given.items() if isinstance(given, dict) else ():
-        kept = [index for index in range(len(_items(value))) if (*at, key, index) not in wrong]
-        if (*at, key) not in wrong:
-            options[key] = value
-        elif len(kept) < len(_items(value)):
-            options[key] = [value[index] for index in kept]
-            moved.update(
-                {
-                    ("options", key, place): ("options", key, index)
-                    for place, index in enumerate(kept)
-                }
-            )
-    env_file = None if (*draft.at, "envFile") in wrong else entry.get("envFile")
-    path, name = draft.place
-    return PartialEntry(
-        draft.index, Stack(draft.id, path, tool, options, name, env_file=env_file), moved
-    )
+
+
+def _as_list(value: Any) -> list[Any]:
+    return value if isinstance(value, list) else []

@@ -1,121 +1,140 @@
-"""Searches a repo for the stacks that need no entry, by asking the adapters that find theirs. Starts no tool."""
+"""Searches a repo for stacks that need no entry in ``sluiceway.yaml``.
+
+An adapter that implements ``FindsStacks`` names marker files, such as ``Pulumi.yaml``. The search
+walks the repo, and asks the adapters about each directory that contains a marker.
+"""
 
 import os
-from collections.abc import Callable, Iterable, Iterator
-from contextlib import suppress
-from dataclasses import dataclass
+from collections import deque
+from collections.abc import Callable, Collection, Iterable, Iterator
+from dataclasses import dataclass, replace
 from functools import cached_property
 from pathlib import Path
 
 from sluiceway.adapters.base import Adapter, FindsStacks, Sighting
-from sluiceway.config.git_ignore import Rules
+from sluiceway.config.git_ignore import IgnoreRules
 from sluiceway.config.keys import repo_path
 from sluiceway.model.order import sort_by_code_unit
 
-MOST = 200_000
-"""Directories that are searched, at most."""
+AdapterLookup = Callable[[str], Adapter | None]
+"""Returns the adapter of a tool, or None for an unknown tool."""
 
-_NEVER = frozenset({".git", ".hg", ".terraform", "node_modules", "__pycache__"})
-_NOT_OURS = frozenset({".git", "pyvenv.cfg", "CACHEDIR.TAG"})
-"""What marks a directory as another repo's checkout, a virtual environment, or a cache."""
+MAX_DIRECTORIES = 200_000
+
+_SKIPPED_DIRECTORIES = frozenset({".git", ".hg", ".terraform", "node_modules", "__pycache__"})
+_FOREIGN_DIRECTORY_MARKERS = frozenset({".git", "pyvenv.cfg", "CACHEDIR.TAG"})
+"""A directory with one of these is another repo's checkout, a virtual environment or a cache."""
 
 
 @dataclass(frozen=True, slots=True)
-class Found:
-    """What the adapter of ``tool`` saw in the directory ``path``."""
+class SearchResult:
+    """A stack, or a problem, that the adapter of ``tool`` found in the directory ``path``."""
 
     tool: str
     path: str
-    seen: Sighting
+    sighting: Sighting
 
     @property
     def id(self) -> str:
-        """The id that it has as a stack. That of a whole project ends in its colon, so that ``path:*`` matches it."""
-        return f"{self.path}:{self.seen.name}"
+        """The stack's id. Without a name it still has the colon, so that ``path:*`` matches it."""
+        return f"{self.path}:{self.sighting.name}"
 
     @property
     def is_stack(self) -> bool:
-        """Whether it is a stack, and does not just look like one."""
-        return not self.seen.problem
+        return not self.sighting.problem
 
 
 class Search:
-    """The search of one repo with the adapters of ``tools``. Nothing is looked at until it is asked for, or twice."""
+    """A lazy search of one repo with the adapters of ``tools``. Results are cached."""
 
-    def __init__(
-        self, root: Path, tools: Iterable[str], find: Callable[[str], Adapter | None]
-    ) -> None:
-        self._root, self._tools, self._find = root, tuple(dict.fromkeys(tools)), find
-        self._seen: dict[str, list[Found]] = {}
-        self.gave_up = False
-        """Whether :attr:`everywhere` ended after :data:`MOST` directories."""
+    def __init__(self, root: Path, tools: Iterable[str], find: AdapterLookup) -> None:
+        self._root = root
+        self._tools = tuple(dict.fromkeys(tools))
+        self._find_adapter = find
+        self._results_by_path: dict[str, list[SearchResult]] = {}
+        self.reached_limit = False
+        """Whether ``all_results`` stopped after ``MAX_DIRECTORIES``."""
+
+    @cached_property
+    def all_results(self) -> list[SearchResult]:
+        """The results of the whole repo, sorted by id."""
+        markers = {name for finder in self._finders.values() for name in finder.marks}
+        if not markers:
+            return []
+
+        results: list[SearchResult] = []
+        for count, (path, names) in enumerate(_walk_directories(self._root)):
+            if count >= MAX_DIRECTORIES:
+                self.reached_limit = True
+                break
+            if not markers.isdisjoint(names):
+                results += self.search_directory(path)
+        return sort_by_code_unit(results, key=lambda result: result.id)
+
+    def search_directory(self, path: str) -> list[SearchResult]:
+        """Return the results of one directory, even of one that ``all_results`` skips."""
+        if path in self._results_by_path:
+            return self._results_by_path[path]
+
+        results = [
+            SearchResult(tool, path, sighting)
+            for tool, finder in self._finders.items()
+            for sighting in finder.find(path, self._root)
+        ]
+        if results and not _is_valid_stack_path(path):
+            results = [_reject_directory_name(results[0])]
+        self._results_by_path[path] = results
+        return results
 
     @cached_property
     def _finders(self) -> dict[str, FindsStacks]:
-        adapters: dict[str, object] = {tool: self._find(tool) for tool in self._tools}
-        return {
-            tool: adapter for tool, adapter in adapters.items() if isinstance(adapter, FindsStacks)
-        }
-
-    def at(self, path: str) -> list[Found]:
-        """Return what is in the directory ``path``, also where :attr:`everywhere` does not look."""
-        if path not in self._seen:
-            seen = (
-                Found(tool, path, it)
-                for tool, one in self._finders.items()
-                for it in one.find(path, self._root)
-            )
-            self._seen[path] = (
-                [*seen] if _is_written_plainly(path) else [*map(_without_id, seen)][:1]
-            )
-        return self._seen[path]
-
-    @cached_property
-    def everywhere(self) -> list[Found]:
-        """All that is in the repo's own directories, by id."""
-        marks = {name for finder in self._finders.values() for name in finder.marks}
-        found: list[Found] = []
-        for count, (path, names) in enumerate(_directories(self._root) if marks else ()):
-            if count >= MOST:
-                self.gave_up = True
-                break
-            if not marks.isdisjoint(names):
-                found += self.at(path)
-        return sort_by_code_unit(found, key=lambda it: it.id)
+        finders = {}
+        for tool in self._tools:
+            adapter: object = self._find_adapter(tool)
+            if isinstance(adapter, FindsStacks):
+                finders[tool] = adapter
+        return finders
 
 
-def _is_written_plainly(path: str) -> bool:
-    with suppress(ValueError):
+def _is_valid_stack_path(path: str) -> bool:
+    try:
         return repo_path(path) == path
-    return False
+    except ValueError:
+        return False
 
 
-def _without_id(found: Found) -> Found:
-    problem = "lies in a directory whose name can't be part of an id, so it has no row: rename the directory"
-    return Found(found.tool, found.path, Sighting("", found.seen.file, problem, harmless=True))
+def _reject_directory_name(result: SearchResult) -> SearchResult:
+    problem = (
+        "lies in a directory whose name can't be part of an id, so it has no row: "
+        "rename the directory"
+    )
+    return replace(result, sighting=Sighting("", result.sighting.file, problem, harmless=True))
 
 
-def _directories(root: Path) -> Iterator[tuple[str, dict[str, os.DirEntry[str]]]]:
-    """Yield each directory with its entries by name, the upper ones first; no link is followed.
+def _walk_directories(root: Path) -> Iterator[tuple[str, Collection[str]]]:
+    """Yield each directory with the names in it, breadth first and without following links.
 
-    Left out is what holds other people's code or copies of ours: a checkout elsewhere would not have those stacks.
+    Dependencies, caches and whatever git ignores are skipped, because another checkout of the repo
+    would not have the stacks in them.
     """
-    level = [("", Rules())]
-    while level:
-        below: list[tuple[str, Rules]] = []
-        for prefix, above in level:
-            try:
-                with os.scandir(f"{root}/{prefix}") as listing:
-                    entries = {entry.name: entry for entry in listing}
-                folders = [
-                    name for name, entry in entries.items() if entry.is_dir(follow_symlinks=False)
-                ]
-            except OSError:
-                continue
-            if prefix and not _NOT_OURS.isdisjoint(entries):
-                continue
-            yield prefix[:-1] or ".", entries
-            rules = above.with_file(root, prefix) if folders and ".gitignore" in entries else above
-            paths = (f"{prefix}{name}" for name in sorted(folders) if name not in _NEVER)
-            below += [(f"{path}/", rules) for path in paths if not rules.ignore(path)]
-        level = below
+    queue = deque([("", IgnoreRules())])
+    while queue:
+        prefix, rules = queue.popleft()
+        try:
+            with os.scandir(f"{root}/{prefix}") as listing:
+                entries = {entry.name: entry for entry in listing}
+            subdirectories = [
+                name for name, entry in entries.items() if entry.is_dir(follow_symlinks=False)
+            ]
+        except OSError:
+            continue
+        if prefix and not _FOREIGN_DIRECTORY_MARKERS.isdisjoint(entries):
+            continue
+
+        yield prefix.removesuffix("/") or ".", entries
+
+        if subdirectories and ".gitignore" in entries:
+            rules = rules.with_file(root, prefix)
+        for name in sorted(subdirectories):
+            if name not in _SKIPPED_DIRECTORIES and not rules.ignores(prefix + name):
+                queue.append((f"{prefix}{name}/", rules))

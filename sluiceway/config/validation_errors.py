@@ -1,85 +1,27 @@
-"""Puts pydantic's validation errors into our words. They name keys and types, never a value."""
+"""Rewrites pydantic's validation errors as findings with a position and a hint.
+
+The messages name keys and types. They never quote a string value, which could be a secret.
+"""
 
 from collections.abc import Iterator, Mapping
 from typing import Any, get_args
 
 from pydantic import BaseModel, ValidationError
 from pydantic.fields import FieldInfo
+from pydantic_core import ErrorDetails
 
-from sluiceway.adapters.options import found
-from sluiceway.config.document import Finding, Node, find_position, nearest, node_at
-from sluiceway.config.keys import LIST, MAPPING, TEXT
+from sluiceway.adapters.options import found as describe_type
+from sluiceway.config.document import Finding, Node, find_node, find_position, suggest_name
+from sluiceway.config.keys import LIST_TAG, MAPPING_TAG, STRING_TAG
 from sluiceway.model.paths import Path, Segment
 
-MOST = 1000
-"""Problems of one mapping that are reported one by one; a file with more of them is no config file."""
+MAX_FINDINGS = 1000
+"""For one model. Further errors are only counted."""
 
-_LONGEST_QUOTED = 40
-
-
-def findings_of(
-    error: ValidationError, model: type[BaseModel], root: Node, at: Path = ()
-) -> list[Finding]:
-    """Return a finding for each thing that ``model`` refused of the node at ``at``, with the place in the file."""
-    findings = [
-        _finding(dict(detail), model, root, at) for detail in error.errors(include_url=False)[:MOST]
-    ]
-    if (more := error.error_count() - MOST) > 0:
-        findings.append(findings[-1]._replace(path=at, problem=f"and {more} problems more"))
-    return findings
-
-
-def _unknown_key(name: Segment, known: list[str]) -> str:
-    """Say that ``name`` is no key here, what it may have meant, and all keys that are known here."""
-    near = nearest(str(name), known)
-    meant = f"; did you mean `{near}`?" if near else "."
-    return f"unknown key{meant} Known here: {', '.join(known) or 'none'}"
-
-
-def keys_of(model: type[BaseModel]) -> list[str]:
-    """Return the keys of ``model`` as the file spells them, in their own order."""
-    return [field.alias or name for name, field in model.model_fields.items()]
-
-
-def _finding(detail: dict[str, Any], model: type[BaseModel], root: Node, at: Path) -> Finding:
-    below = _without_tags(detail["loc"], key=detail["type"] == "extra_forbidden")
-    path = (*at, *below)
-    return Finding(
-        find_position(root, path), path, _words(detail, model, below, node_at(root, path))
-    )
-
-
-def _without_tags(loc: tuple[Segment, ...], *, key: bool) -> Path:
-    """Return the path without the names of forms. Its last part may be a ``key`` of the file, whatever it is called."""
-    last = loc[-1:] if key else ()
-    return (
-        *(
-            part
-            for part in loc[: len(loc) - len(last)]
-            if part not in (TEXT, LIST, MAPPING, "[key]")
-        ),
-        *last,
-    )
-
-
-def _words(detail: dict[str, Any], model: type[BaseModel], path: Path, node: Node | None) -> str:
-    kind, value, facts = detail["type"], detail["input"], detail.get("ctx", {})
-    if kind == "missing":
-        return f"is required: {_lower(_description(model, path))}"
-    if kind == "extra_forbidden":
-        inside = _model_at(model, path[:-1])
-        return _unknown_key(path[-1], keys_of(inside) if inside else [])
-    if kind == "value_error":
-        return str(facts["error"])
-    if kind in ("model_type", "dict_type"):
-        return _mapping(value, path, _model_at(model, path))
-    expected = _EXPECTED.get(kind)
-    if expected is None:
-        return _lower(str(detail["msg"]))
-    return f"expected {expected}, found {found(value)}{_hint(kind, value, node)}"
-
-
-_EXPECTED: Mapping[str, str] = {
+_MAX_QUOTED_LENGTH = 40
+_NOT_KEYS = (STRING_TAG, LIST_TAG, MAPPING_TAG, "[key]")
+"""pydantic puts these into the location of an error, but they don't appear in the file."""
+_EXPECTED_TYPES: Mapping[str, str] = {
     "string_type": "text",
     "bool_type": "true or false",
     "int_type": "a whole number",
@@ -87,63 +29,132 @@ _EXPECTED: Mapping[str, str] = {
 }
 
 
-def _hint(kind: str, value: Any, node: Node | None) -> str:
-    if kind == "string_type" and isinstance(value, (bool, int, float)):
-        written = node.written if node else ""
-        return (
-            f': write it in quotes, `"{written}"`'
-            if 0 < len(written) <= _LONGEST_QUOTED
-            else ": write it in quotes"
-        )
-    if kind == "bool_type" and isinstance(value, str):
+def explain_validation_error(
+    error: ValidationError, model: type[BaseModel], root: Node, model_path: Path = ()
+) -> list[Finding]:
+    """Return a finding for each error of ``model``, which validated the node at ``model_path``."""
+    findings = []
+    for details in error.errors(include_url=False)[:MAX_FINDINGS]:
+        relative_path = _read_path(details)
+        path = (*model_path, *relative_path)
+        problem = _describe_error(details, model, relative_path, find_node(root, path))
+        findings.append(Finding(find_position(root, path), path, problem))
+
+    omitted = error.error_count() - MAX_FINDINGS
+    if omitted > 0:
+        findings.append(Finding(findings[-1].position, model_path, f"and {omitted} problems more"))
+    return findings
+
+
+def list_keys(model: type[BaseModel]) -> list[str]:
+    """Return the keys of ``model`` as they are spelled in the file."""
+    return [field.alias or name for name, field in model.model_fields.items()]
+
+
+def _read_path(details: ErrorDetails) -> Path:
+    location = details["loc"]
+    if details["type"] == "extra_forbidden":
+        # The last segment is the user's unknown key, even if it looks like a tag.
+        return (*_drop_tags(location[:-1]), location[-1])
+    return _drop_tags(location)
+
+
+def _drop_tags(location: Path) -> Path:
+    return tuple(segment for segment in location if segment not in _NOT_KEYS)
+
+
+def _describe_error(
+    details: ErrorDetails, model: type[BaseModel], path: Path, node: Node | None
+) -> str:
+    value = details["input"]
+    match details["type"]:
+        case "missing":
+            return f"is required: {_as_clause(_find_description(model, path))}"
+        case "extra_forbidden":
+            return _describe_unknown_key(path[-1], _list_keys_at(model, path[:-1]))
+        case "value_error":
+            return str(details["ctx"]["error"])
+        case "model_type" | "dict_type":
+            return _describe_expected_mapping(value, path, _list_keys_at(model, path))
+        case error_type if error_type in _EXPECTED_TYPES:
+            hint = _make_type_hint(error_type, value, node)
+            return f"expected {_EXPECTED_TYPES[error_type]}, found {describe_type(value)}{hint}"
+        case _:
+            return _as_clause(details["msg"])
+
+
+def _describe_unknown_key(key: Segment, known_keys: list[str]) -> str:
+    suggestion = suggest_name(str(key), known_keys)
+    ending = f"; did you mean `{suggestion}`?" if suggestion else "."
+    return f"unknown key{ending} Known here: {', '.join(known_keys) or 'none'}"
+
+
+def _describe_expected_mapping(value: Any, path: Path, known_keys: list[str]) -> str:
+    problem = f"expected a mapping, found {describe_type(value)}"
+    if isinstance(value, bool) and path:
+        # For example, `drift: true` has to be `drift: {enabled: true}`.
+        if "enabled" in known_keys:
+            example = f"enabled: {describe_type(value)}"
+        else:
+            example = f"{known_keys[0]}: …" if known_keys else "…"
+        return f"{problem}: write `{path[-1]}: {{{example}}}`"
+    if known_keys:
+        return f"{problem}. Known keys: {', '.join(known_keys)}"
+    return problem
+
+
+def _make_type_hint(error_type: str, value: Any, node: Node | None) -> str:
+    if error_type == "string_type" and isinstance(value, (bool, int, float)):
+        if node and 0 < len(node.source) <= _MAX_QUOTED_LENGTH:
+            return f': write it in quotes, `"{node.source}"`'
+        return ": write it in quotes"
+    if error_type == "bool_type" and isinstance(value, str):
         return ": write true or false, without quotes"
-    if kind == "list_type" and isinstance(value, (str, dict)):
+    if error_type == "list_type" and isinstance(value, (str, dict)):
         return ": put it behind `- ` on a line of its own"
     return ""
 
 
-def _mapping(value: Any, path: Path, model: type[BaseModel] | None) -> str:
-    keys = keys_of(model) if model else []
-    if isinstance(value, bool) and path:
-        form = (
-            f"enabled: {found(value)}"
-            if "enabled" in keys
-            else f"{next(iter(keys), '')}: …".lstrip(": ")
-        )
-        return f"expected a mapping, found {found(value)}: write `{path[-1]}: {{{form}}}`"
-    known = f". Known keys: {', '.join(keys)}" if keys else ""
-    return f"expected a mapping, found {found(value)}{known}"
+def _find_description(model: type[BaseModel], path: Path) -> str:
+    parent = _find_model(model, path[:-1])
+    field = _find_field(parent, path[-1]) if parent else None
+    if field and field.description:
+        return field.description
+    return "it has no default"
 
 
-def _description(model: type[BaseModel], path: Path) -> str:
-    inside = _model_at(model, path[:-1])
-    field = _field(inside, path[-1]) if inside else None
-    return (field.description if field else None) or "it has no default"
+def _list_keys_at(model: type[BaseModel], path: Path) -> list[str]:
+    nested_model = _find_model(model, path)
+    return list_keys(nested_model) if nested_model else []
 
 
-def _model_at(model: type[BaseModel], path: Path) -> type[BaseModel] | None:
-    """Return the model whose keys stand at ``path``, or None where there is none."""
-    inside: type[BaseModel] | None = model
-    for segment in path:
-        if isinstance(segment, int):
-            continue
-        field = _field(inside, segment) if inside else None
-        inside = next(_models_in(field.annotation), None) if field else None
-    return inside
+def _find_model(model: type[BaseModel], path: Path) -> type[BaseModel] | None:
+    """Return the nested model that validates the mapping at ``path``, or None."""
+    keys = [segment for segment in path if not isinstance(segment, int)]
+    for key in keys:
+        field = _find_field(model, key)
+        nested_model = next(_walk_models(field.annotation), None) if field else None
+        if nested_model is None:
+            return None
+        model = nested_model
+    return model
 
 
-def _field(model: type[BaseModel], key: Segment) -> FieldInfo | None:
-    return next(
-        (field for name, field in model.model_fields.items() if (field.alias or name) == key), None
-    )
+def _find_field(model: type[BaseModel], key: Segment) -> FieldInfo | None:
+    for name, field in model.model_fields.items():
+        if (field.alias or name) == key:
+            return field
+    return None
 
 
-def _models_in(annotation: Any) -> Iterator[type[BaseModel]]:
+def _walk_models(annotation: Any) -> Iterator[type[BaseModel]]:
+    """Yield the models in a type annotation, such as the one in ``list[StackKeys]``."""
     if isinstance(annotation, type) and issubclass(annotation, BaseModel):
         yield annotation
-    for part in get_args(annotation):
-        yield from _models_in(part)
+    for argument in get_args(annotation):
+        yield from _walk_models(argument)
 
 
-def _lower(sentence: str) -> str:
+def _as_clause(sentence: str) -> str:
+    """Drop the capital letter and the full stop, so that the sentence can follow a colon."""
     return sentence[:1].lower() + sentence[1:].removesuffix(".")

@@ -11,7 +11,7 @@ from sluiceway.adapters.kubectl.manifests.encrypted import in_manifests
 from sluiceway.adapters.kubectl.manifests.rendering import from_kustomize
 from sluiceway.adapters.kubernetes.ciphertext import ALLOW_ANNOTATION, undeclared_sops_reason
 from sluiceway.adapters.registry import find_adapter
-from sluiceway.commands.init.proposals import proposed
+from sluiceway.commands.init.proposals import propose_stacks
 from sluiceway.model.sops import contains_ciphertext, is_encrypted_file
 from sluiceway.model.stacks import Stack
 from sluiceway.processes.env_files import EnvFileProblem, parse_env
@@ -171,7 +171,7 @@ def test_init_lists_what_it_leaves_out(tmp_path: Path) -> None:
     write(tmp_path / "chart", {**CHART, "values-prod.yaml": "values.yaml", "secrets.yaml": "values.yaml"})
     write(tmp_path / "generated", kustomization("secretGenerator: [{name: a, envs: [x]}]", "token.env"))
     write(tmp_path, {"plain/a.yaml": "whole-secret.yaml", "operator/a.yaml": "sops-secret.yaml"})
-    proposals = [proposal for _tool, proposal in proposed(tmp_path)]
+    proposals = [proposal for _tool, proposal in propose_stacks(tmp_path)]
     assert {proposal.path: "SOPS" in proposal.unsure for proposal in proposals if not proposal.left_out} == {
         "chart": True,
         "operator": False,

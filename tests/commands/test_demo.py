@@ -33,7 +33,7 @@ def tour(program: Program, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> T
     monkeypatch.setattr(demo, "TOUR", STOPS)
 
     def shown(*command: str, recordings: Path = tmp_path / "recordings") -> Ended:
-        monkeypatch.setattr(demo, "_newest", lambda _stop: recordings)
+        monkeypatch.setattr(demo, "_find_newest_version", lambda _stop: recordings)
         return program("demo", *command)
 
     return shown
@@ -64,7 +64,7 @@ def test_one_command_of_it(tour: Tour, command: DemoCommand) -> None:
     ended = tour(command)
     assert ended.code == 0
     first, *_ = (stop for stop in STOPS if stop.command is command)
-    assert ended.out.startswith(f"# {first.words}\n")
+    assert ended.out.startswith(f"# {first.caption}\n")
     assert sum(line.startswith("# ") for line in ended.out.splitlines()) == 3
 
 
@@ -114,8 +114,8 @@ def test_a_recording_that_is_not_there_is_named(tour: Tour, tmp_path: Path) -> N
 
 
 def test_the_tour_takes_the_newest_version_that_is_recorded(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(demo, "PACKAGED", tmp_path)
+    monkeypatch.setattr(demo, "_WHEEL_RECORDINGS", tmp_path)
     for version, name in (("v4.3.0", "drift"), ("v4.10.0", "drift"), ("v4.11.0", "other")):
         (tmp_path / "helm" / version).mkdir(parents=True)
         (tmp_path / "helm" / version / f"{name}.yaml").touch()
-    assert demo._newest(Stop(DemoCommand.DRIFT, "drift", "drift", "", tool="helm")).name == "v4.10.0"
+    assert demo._find_newest_version(Stop(DemoCommand.DRIFT, "drift", "drift", "", tool="helm")).name == "v4.10.0"

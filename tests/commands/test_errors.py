@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from sluiceway.commands.errors import reason_for, safe_traceback
+from sluiceway.commands.errors import exception_reason, safe_traceback
 from sluiceway.commands.output import Output
 from sluiceway.model.changes import Diff
 from sluiceway.model.hashing import diff_hash
@@ -32,15 +32,15 @@ def test_only_our_own_frames_and_no_text() -> None:
 
 
 def test_what_the_machine_refused_is_no_bug() -> None:
-    reason = reason_for(OSError(errno.ENOSPC, CANARY, CANARY))
+    reason = exception_reason(OSError(errno.ENOSPC, CANARY, CANARY))
     assert reason.kind == "preparation-failed"
     assert reason.what == "The machine refused a file or a process: No space left on device"
     assert CANARY not in repr(reason)
 
 
 def test_all_else_is() -> None:
-    assert reason_for(OSError(CANARY)).kind == "internal-error"
-    assert CANARY not in repr(reason_for(KeyError(CANARY)))
+    assert exception_reason(OSError(CANARY)).kind == "internal-error"
+    assert CANARY not in repr(exception_reason(KeyError(CANARY)))
 
 
 @pytest.mark.parametrize("command", ["check", "preview"])

@@ -54,10 +54,10 @@ def test_a_stream_that_is_lost_is_written_to_no_more() -> None:
     with Path("/dev/full").open("w") as full:
         output = Output(full)
         output.text("x")
-        lost = output.lost
+        lost = output.stream_error
         output.text("y")
         assert lost is not None
-        assert output.lost is lost
+        assert output.stream_error is lost
 
 
 @pytest.fixture

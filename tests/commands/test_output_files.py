@@ -113,7 +113,7 @@ def test_a_place_that_can_not_be_looked_at_is_told_before_anything_runs(
     def refused(_path: Path) -> int:
         raise PermissionError(13, "Permission denied")
 
-    monkeypatch.setattr(module, "_mode", refused)
+    monkeypatch.setattr(module, "_read_mode", refused)
     ended = program("preview", "--output=html=closed/report.html")
     assert (ended.code, program.adapter.asked) == (2, [])
     assert "html=closed/report.html: this can't be written: Permission denied; name another file" in ended.err

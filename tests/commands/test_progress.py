@@ -47,7 +47,7 @@ def test_plain_lines() -> None:
 
 def test_long_work_gives_signs_of_life_but_not_into_a_question_or_after_its_end() -> None:
     log = io.StringIO()
-    plain = LogProgress(JobLog(log, github=False), every=0.005)
+    plain = LogProgress(JobLog(log, github=False), interval=0.005)
     with plain.paused():
         plain.begin(WEB)
         time.sleep(0.03)
@@ -65,7 +65,7 @@ def test_long_work_gives_signs_of_life_but_not_into_a_question_or_after_its_end(
 def test_plain_lines_count_several_stacks() -> None:
     log = io.StringIO()
     plain = LogProgress(JobLog(log, github=False))
-    plain.expect(2)
+    plain.set_total(2)
     plain.end(WEB, ROW)
     plain.end(DB, ROW)
     assert [text[-15:] for text in log.getvalue().splitlines()] == ["s (1 of 2 done)", "s (2 of 2 done)"]
@@ -73,7 +73,7 @@ def test_plain_lines_count_several_stacks() -> None:
 
 def test_live_says_how_many_of_several_are_done(screen: Screen) -> None:
     live = TerminalProgress(screen)
-    live.expect(2)
+    live.set_total(2)
     live.begin(WEB)
     live.begin(DB)
     with live.paused():
@@ -179,13 +179,13 @@ def test_the_log_says_what_is_waited_for_when_that_is_news() -> None:
     log = io.StringIO()
     plain = LogProgress(JobLog(log, github=False))
     for lines in (["a", "b"], ["a", "b"], ["a", "c\n"], list("abcdefg")):
-        plain.waits(WEB, lines)
+        plain.show_waiting(WEB, lines)
     assert log.getvalue().replace("web: ", "").splitlines() == [*"ab", "c\\n", *"bcde", "waiting for 2 more"]
 
 
 def test_a_terminal_shows_what_is_waited_for_below_its_stack(screen: Screen) -> None:
     live = TerminalProgress(screen)
-    live.waits(WEB, ["waiting for [bold]it"])
+    live.show_waiting(WEB, ["waiting for [bold]it"])
     live.begin(WEB)
     live.close()
     assert re.search(r"web *\n    waiting for \[bold\]it", plain_text(screen))

@@ -49,7 +49,7 @@ def test_it_can_be_declined_and_is_none_elsewhere(
 
 
 def test_it_is_kept_below_what_github_takes(program: Program, summary: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(module, "SUMMARY_LIMIT", 400)
+    monkeypatch.setattr(module, "MAX_SUMMARY_BYTES", 400)
     errs = [program("preview").err for _ in range(7)]
     assert ["the summary of this step is full" in err for err in (errs[0], errs[-1])] == [False, True]
     assert summary.read_text().count("## sluiceway preview") > 1

@@ -8,15 +8,15 @@ import pytest
 
 from sluiceway.config import document
 from sluiceway.config.document import (
-    DEEPEST,
-    LONGEST,
+    MAX_DEPTH,
+    MAX_PRINTED_LENGTH,
     Finding,
     Position,
+    find_node,
     find_position,
-    node_at,
     parse,
+    parse_scalar,
     printable,
-    scalar,
     to_problems,
 )
 from sluiceway.model.stacks import Problem
@@ -74,8 +74,8 @@ def test_a_scalar_reads_as_yaml_1_2_reads_it(written: str, value: object) -> Non
 
 
 def test_a_number_of_many_digits_is_no_whole_number() -> None:
-    assert scalar("9" * 5000) == float("inf")
-    assert scalar("0x" + "f" * 5000) == float("inf")
+    assert parse_scalar("9" * 5000) == float("inf")
+    assert parse_scalar("0x" + "f" * 5000) == float("inf")
 
 
 def test_lists_and_mappings_nest() -> None:
@@ -101,7 +101,7 @@ def test_what_is_not_there_stands_where_it_would_belong() -> None:
     node, _ = parse("a:\n  - b: 1\n")
     assert node is not None
     assert find_position(node, ("a", 0, "missing", "deeper")) == find_position(node, ("a", 0))
-    assert node_at(node, ("a", 0, "missing", "deeper")) is None
+    assert find_node(node, ("a", 0, "missing", "deeper")) is None
 
 
 def test_anchors_and_aliases() -> None:
@@ -210,8 +210,10 @@ def test_what_was_pasted_is_named_where_it_stands(text: str, place: str, cause: 
 
 
 def test_nesting_has_a_limit() -> None:
-    assert data("[" * DEEPEST + "]" * DEEPEST)
-    assert told("- " * (DEEPEST + 1) + "a") == [f"1:{2 * DEEPEST + 1} is nested more than {DEEPEST} deep: nest it less"]
+    assert data("[" * MAX_DEPTH + "]" * MAX_DEPTH)
+    assert told("- " * (MAX_DEPTH + 1) + "a") == [
+        f"1:{2 * MAX_DEPTH + 1} is nested more than {MAX_DEPTH} deep: nest it less"
+    ]
 
 
 @for_each(["[", "[\n", "- ", "{a: ", "? "])
@@ -220,9 +222,9 @@ def test_endless_nesting_is_refused(opening: str) -> None:
     assert "nested" in problem
 
 
-@pytest.mark.parametrize("most", [2000, pytest.param(document.MOST_NODES, marks=pytest.mark.slow)])
+@pytest.mark.parametrize("most", [2000, pytest.param(document.MAX_NODES, marks=pytest.mark.slow)])
 def test_a_bomb_is_refused_fast(most: int, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(document, "MOST_NODES", most)
+    monkeypatch.setattr(document, "MAX_NODES", most)
     levels = "".join(f"{at}: &{at} [{', '.join([f'*{before}'] * 10)}]\n" for before, at in pairwise("abcdefghi"))
     keys = ", ".join(f"k{at}: 1" for at in range(1000))
     begun = time.process_time()
@@ -281,4 +283,4 @@ def test_a_problem_of_another_file_names_it_and_keeps_its_turn() -> None:
 
 def test_text_of_a_file_is_made_fit_for_one_line() -> None:
     assert printable("é a\nb\x1b[0m\u2028") == "é a\\nb\\x1b[0m\\u2028"
-    assert printable("x" * 300) == "x" * (LONGEST - 1) + "…"
+    assert printable("x" * 300) == "x" * (MAX_PRINTED_LENGTH - 1) + "…"

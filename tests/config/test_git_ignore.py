@@ -5,15 +5,15 @@ from random import Random
 
 import pytest
 
-from sluiceway.config.git_ignore import Rules
+from sluiceway.config.git_ignore import IgnoreRules
 
 
 def ignored(root, path):
     """Walk down to ``path`` as the search does."""
-    rules, prefix = Rules(), ""
+    rules, prefix = IgnoreRules(), ""
     for name in path.split("/"):
         rules = rules.with_file(root, prefix)
-        if rules.ignore(prefix + name):
+        if rules.ignores(prefix + name):
             return True
         prefix += f"{name}/"
     return False

@@ -10,7 +10,7 @@ from sluiceway.config import validation_errors
 from sluiceway.config.keys import DashboardKeys, FileKeys, ScanKeys, StackKeys
 from sluiceway.config.model import Config, Entry
 from sluiceway.config.reading import read_config
-from sluiceway.config.validation_errors import keys_of
+from sluiceway.config.validation_errors import list_keys
 from sluiceway.model.stacks import Problem, Stack
 from tests.fakes import FakeAdapter
 
@@ -246,7 +246,7 @@ stacks:
     ("text", "line"), [("".join(f"key{at}: 1\n" for at in range(15)), 10), (f"ignore: [{'1, ' * 15}]", 1)]
 )
 def test_too_many_problems_are_counted(told, monkeypatch, text, line):
-    monkeypatch.setattr(validation_errors, "MOST", 10)
+    monkeypatch.setattr(validation_errors, "MAX_FINDINGS", 10)
     assert told(text)[10:] == [f"{line} : and 5 problems more"]
 
 
@@ -276,7 +276,7 @@ dashboard: {{showValues: ["**{canary}"], timeZone: {canary}}}
 
 
 WORDS = (
-    *(key for model in (FileKeys, StackKeys, KubectlOptions) for key in keys_of(model)),
+    *(key for model in (FileKeys, StackKeys, KubectlOptions) for key in list_keys(model)),
     *("enabled", "glob", "showValues", "kubectl", "helm", "web", ".", "..", "~", "true", "1", "-1", "1e999", "0x1"),
     *("<<", "", "*a", "&a", "!x", "é", "'", "\x1b", "\ud800", "\u2028", "#", "\t"),
 )

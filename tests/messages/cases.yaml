@@ -102,10 +102,10 @@ problems:
   - says: "Globs that match nothing, which are warnings:"
     files:
       sluiceway.yaml: |
-        ignore: ["gone*"]
+        ignore: ["gone*", web]
         dashboard: {showValues: [/spec/replicas]}
         stacks:
-          - {path: web, tool: kubectl}
+          - {path: web, name: prod, tool: kubectl}
       web/a.yaml: ""
   - says: "The options of a Helm stack:"
     files:

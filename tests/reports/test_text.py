@@ -3,7 +3,7 @@ from dataclasses import replace
 
 import pytest
 
-from sluiceway.commands.deploy import hashes
+from sluiceway.commands.deploy import parse_hashes
 from sluiceway.model.changes import Change, Holder, ShownValue
 from sluiceway.model.reasons import Reason
 from sluiceway.model.rows import Row
@@ -160,7 +160,7 @@ def test_deploy_takes_the_hashes_of_that_command() -> None:
     several = [replace(PENDING, stack="web"), replace(PENDING, stack="db=1", hash="f" * 16)]
     words = shlex.split(deploy_command(*several))
     given_hashes = [words[index + 1] for index, word in enumerate(words) if word == "--hash"]
-    assert hashes(given_hashes, words[2:4], str) == {"web": HASH, "db=1": "f" * 16}
+    assert parse_hashes(given_hashes, words[2:4], str) == {"web": HASH, "db=1": "f" * 16}
 
 
 def test_too_many_stacks_get_a_command_template() -> None:

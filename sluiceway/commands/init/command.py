@@ -1,9 +1,9 @@
-"""``sluiceway init``: a workflow and a first ``sluiceway.yaml``. Writes two files, and commits nothing."""
+"""``sluiceway init``: writes a first ``sluiceway.yaml`` and a workflow, and lists next steps."""
 
 import os
 import re
 import shlex
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping
 from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
@@ -11,7 +11,13 @@ from pathlib import Path
 from sluiceway.adapters.base import JobSteps
 from sluiceway.commands.arguments import Arguments, Exit, UsageProblem
 from sluiceway.commands.init.config_text import config_text
-from sluiceway.commands.init.proposals import Proposed, proposed, tools_in_use
+from sluiceway.commands.init.proposals import (
+    Proposals,
+    has_pruning_stack,
+    list_stacks,
+    list_tools_in_use,
+    propose_stacks,
+)
 from sluiceway.commands.init.workflow_text import ACTION, BRANCH, job_steps, workflow_text
 from sluiceway.commands.output import Output, write_atomically
 from sluiceway.config.file import CONFIG_NAMES
@@ -22,110 +28,130 @@ from sluiceway.repo_files import is_inside
 
 WORKFLOW = ".github/workflows/sluiceway.yml"
 
-_ACTION = re.compile(r"[A-Za-z0-9][A-Za-z0-9_-]*/[A-Za-z0-9._-]+@[A-Za-z0-9._/-]+")
-_PROTECT = (
-    "Protect the default branch. Under Settings > Environments, create `sluiceway-dashboard` and let only that branch "
-    "deploy to it. Keep all credentials there, and none in the repository's secrets: any branch can read those. "
-    "A private repository on GitHub Free can't have this: there, anyone who can push a branch can deploy, whatever "
-    "`tickers` says."
+_ACTION_REFERENCE = re.compile(r"[A-Za-z0-9][A-Za-z0-9_-]*/[A-Za-z0-9._-]+@[A-Za-z0-9._/-]+")
+_PROTECT_CREDENTIALS = (
+    "Protect the default branch. Under Settings > Environments, create `sluiceway-dashboard` and "
+    "let only that branch deploy to it. Keep all credentials there, and none in the repository's "
+    "secrets: any branch can read those. A private repository on GitHub Free can't have this: "
+    "there, anyone who can push a branch can deploy, whatever `tickers` says."
 )
 
 
-def run(args: Arguments, output: Output, *, force: bool, action: str | None) -> int:
-    """Write both files, or none: one that is there and no ``force`` raise :class:`UsageProblem`."""
-    root = args.root or Path()
-    if action is not None and not _ACTION.fullmatch(action):
-        raise UsageProblem(f"--action {make_visible(action)}: it takes OWNER/NAME@REF")
-    if not root.is_dir():
-        raise UsageProblem(f"--root {make_visible(str(root))}: there is no such directory")
-    top = find_checkout_top(root)
-    workflow = Target(top or root, WORKFLOW)
-    found = [
-        target
-        for target in (workflow, *(Target(root, name) for name in CONFIG_NAMES))
-        if target.exists
-    ]
-    if found and not force:
-        shown = " and ".join(target.shown for target in found)
-        is_there, it = ("is there", "it") if len(found) == 1 else ("are there", "them")
-        raise UsageProblem(
-            f"{shown} {is_there} already: move {it} away, or write over {it} with --force"
-        )
-    there = [target.name for target in found]
-    if there[-len(CONFIG_NAMES) :] == [*CONFIG_NAMES]:
-        raise UsageProblem(f"{' and '.join(CONFIG_NAMES)} are both there: keep one of the two")
-    branch = default_branch(top) if top else None
-    below = root.resolve().relative_to(top).as_posix() if top else "."
-    origin = origin_name(top) if top else ""
-    repository = origin if re.fullmatch(REPOSITORY, origin) else ""
-    proposals = proposed(root)
-    config = Target(root, next((name for name in CONFIG_NAMES if name in there), CONFIG_NAMES[0]))
-    steps = job_steps(top or root, _paths(proposals, below))
-    _write(
-        {
-            config: config_text(proposals, repository),
-            workflow: workflow_text(action, branch or BRANCH, below, steps),
-        },
-    )
-    _say_what_was_written(output, [config, workflow], proposals, repository)
-    _say_dashboard_steps(output, root, _left_to_do(workflow.shown, action, branch, steps.values()))
-    return Exit.DONE
-
-
 @dataclass(frozen=True, slots=True)
-class Target:
-    """A file to be written: ``name`` below ``base``, which it must not lead out of."""
+class _Target:
+    """A file to write. It must stay inside ``base``, even through links."""
 
     base: Path
     name: str
 
     @property
     def path(self) -> Path:
-        """Where it is."""
         return self.base / self.name
 
     @property
-    def shown(self) -> str:
-        """Where it is, from here."""
+    def label(self) -> str:
+        """The path for messages, relative to the current directory."""
         return make_visible(os.path.relpath(self.path))
 
     @property
     def exists(self) -> bool:
-        """Whether something is there, be it a link to nowhere."""
+        """True also for a broken link."""
         return os.path.lexists(self.path)
 
 
-def _paths(proposals: Proposed, below: str) -> dict[str, list[str]]:
-    """Return the paths of each tool's stacks, from the top of the checkout."""
-    paths: dict[str, list[str]] = {tool: [] for tool in tools_in_use(proposals)}
-    for tool, one in proposals:
-        if not one.left_out:
-            paths[tool].append(Path(below, one.path).as_posix())
+def run(args: Arguments, output: Output, *, force: bool, action: str | None) -> int:
+    """Write both files or neither. Existing files are overwritten only with ``force``."""
+    root = args.root or Path()
+    if action is not None and not _ACTION_REFERENCE.fullmatch(action):
+        raise UsageProblem(f"--action {make_visible(action)}: it takes OWNER/NAME@REF")
+    if not root.is_dir():
+        raise UsageProblem(f"--root {make_visible(str(root))}: there is no such directory")
+
+    top = find_checkout_top(root)
+    workflow_file = _Target(top or root, WORKFLOW)
+    config_files = [_Target(root, name) for name in CONFIG_NAMES]
+    if not force:
+        _refuse_to_overwrite([workflow_file, *config_files])
+    config_file = _choose_config_file(config_files)
+
+    branch = default_branch(top) if top else None
+    root_from_top = root.resolve().relative_to(top).as_posix() if top else "."
+    origin = origin_name(top) if top else ""
+    repository = origin if re.fullmatch(REPOSITORY, origin) else ""
+
+    proposals = propose_stacks(root)
+    steps = job_steps(top or root, _group_paths_by_tool(proposals, root_from_top))
+    _write_all(
+        {
+            config_file: config_text(proposals, repository),
+            workflow_file: workflow_text(action, branch or BRANCH, root_from_top, steps),
+        }
+    )
+
+    output.text(f"Wrote {config_file.label}\nWrote {workflow_file.label}\n\n")
+    for line in _describe_stacks(config_file, proposals, repository):
+        output.text(f"{line}\n")
+
+    output.text("\nFor the dashboard on GitHub:\n")
+    tasks = _list_dashboard_tasks(root, workflow_file, action, branch, steps.values())
+    for number, task in enumerate(tasks, 1):
+        output.text(f"  {number}. {task}\n")
+    return Exit.DONE
+
+
+def _refuse_to_overwrite(targets: list[_Target]) -> None:
+    existing = [target.label for target in targets if target.exists]
+    if not existing:
+        return
+    verb, pronoun = ("is", "it") if len(existing) == 1 else ("are", "them")
+    raise UsageProblem(
+        f"{' and '.join(existing)} {verb} there already: move {pronoun} away, "
+        f"or write over {pronoun} with --force"
+    )
+
+
+def _choose_config_file(candidates: list[_Target]) -> _Target:
+    """Return the config file that exists, or else the one with the usual name."""
+    existing = [candidate for candidate in candidates if candidate.exists]
+    if len(existing) > 1:
+        raise UsageProblem(f"{' and '.join(CONFIG_NAMES)} are both there: keep one of the two")
+    return existing[0] if existing else candidates[0]
+
+
+def _group_paths_by_tool(proposals: Proposals, root_from_top: str) -> dict[str, list[str]]:
+    """Return the paths of each tool's stacks, relative to the top of the checkout."""
+    paths: dict[str, list[str]] = {tool: [] for tool in list_tools_in_use(proposals)}
+    for tool, proposal in list_stacks(proposals):
+        paths[tool].append(Path(root_from_top, proposal.path).as_posix())
     return paths
 
 
-def _write(texts: Mapping[Target, str]) -> None:
-    """Write all of ``texts`` or none; what was there before stands again where one of them can't be written."""
-    before: dict[Path, bytes | None] = {}
-    for target in texts:
-        _check_place(target)
-    for target, text in texts.items():
+def _write_all(contents: Mapping[_Target, str]) -> None:
+    """Write all files. If one fails, restore the others."""
+    for target in contents:
+        _prepare_target(target)
+
+    backups: dict[Path, bytes | None] = {}
+    for target, content in contents.items():
         path = target.path
         try:
-            before[path] = path.read_bytes() if path.exists() else None
-            write_atomically(path, text.encode())
+            backups[path] = path.read_bytes() if path.exists() else None
+            write_atomically(path, content.encode())
         except OSError as error:
-            _undo(before)
-            raise _unwritten(path, error) from None
+            _restore(backups)
+            raise _write_problem(path, error) from None
 
 
-def _check_place(target: Target) -> None:
+def _prepare_target(target: _Target) -> None:
+    """Create the file's directory, and reject a path that is unsafe to write."""
     path = target.path
     try:
         path.parent.mkdir(parents=True, exist_ok=True)
     except OSError as error:
-        raise _unwritten(path, error) from None
-    if (path.is_symlink() and not path.exists()) or not is_inside(path, target.base):
+        raise _write_problem(path, error) from None
+
+    is_broken_link = path.is_symlink() and not path.exists()
+    if is_broken_link or not is_inside(path, target.base):
         raise UsageProblem(
             f"{make_visible(str(path))} is a link that leads nowhere, or out of the repo: remove it"
         )
@@ -133,8 +159,8 @@ def _check_place(target: Target) -> None:
         raise UsageProblem(f"{make_visible(str(path))} is no file: move it away")
 
 
-def _undo(before: Mapping[Path, bytes | None]) -> None:
-    for path, content in before.items():
+def _restore(backups: Mapping[Path, bytes | None]) -> None:
+    for path, content in backups.items():
         with suppress(OSError):
             if content is None:
                 path.unlink(missing_ok=True)
@@ -142,53 +168,64 @@ def _undo(before: Mapping[Path, bytes | None]) -> None:
                 write_atomically(path, content)
 
 
-def _unwritten(path: Path, error: OSError) -> UsageProblem:
+def _write_problem(path: Path, error: OSError) -> UsageProblem:
     return UsageProblem(
         f"{make_visible(str(path))} can't be written: {error.strerror}; nothing was written"
     )
 
 
-def _root_option(root: Path) -> str:
-    way = os.path.relpath(root)
-    return "" if way == "." else f" --root {shlex.quote(make_visible(way))}"
+def _describe_stacks(config_file: _Target, proposals: Proposals, repository: str) -> Iterator[str]:
+    """Yield the lines that say what was found, and what to do next."""
+    file = config_file.label
+    count = len(list_stacks(proposals))
+    if count < len(proposals):
+        yield f"{format_count(count, 'stack')} found; {file} says what was left out, and why."
+    else:
+        yield f"{format_count(count, 'stack')} found."
 
+    notices = [notice for _tool, proposal in proposals for notice in proposal.notices]
+    yield from map(make_visible, dict.fromkeys(notices))
 
-def _say_what_was_written(
-    output: Output, targets: Sequence[Target], proposals: Proposed, repository: str
-) -> None:
-    for target in targets:
-        output.text(f"Wrote {target.shown}\n")
-    shown, at = targets[0].shown, _root_option(targets[0].base)
-    count = sum(not one.left_out for _tool, one in proposals)
-    left_out = f"; {shown} says what was left out, and why" if count < len(proposals) else ""
-    output.text(f"\n{format_count(count, 'stack')} found{left_out}.\n")
-    for notice in dict.fromkeys(
-        notice for _tool, proposal in proposals for notice in proposal.notices
-    ):
-        output.text(f"{make_visible(notice)}\n")
-    first = "look through" if count else "declare your stacks in"
-    output.text(f"Next: {first} {shown}, then run `sluiceway preview{at}`. It changes nothing.\n")
-    if not repository and any(
-        one.options.get("prune") for _tool, one in proposals if not one.left_out
-    ):
-        output.text(
-            f"Before you deploy, set `repository: OWNER/NAME` in {shown}: prune tells repos apart by it.\n"
+    task = f"look through {file}" if count else f"declare your stacks in {file}"
+    preview = _format_command("preview", config_file.base)
+    yield f"Next: {task}, then run `{preview}`. It changes nothing."
+
+    if not repository and has_pruning_stack(proposals):
+        yield (
+            f"Before you deploy, set `repository: OWNER/NAME` in {file}: "
+            "prune tells repos apart by it."
         )
 
 
-def _left_to_do(
-    workflow: str, action: str | None, branch: str | None, steps: Iterable[JobSteps]
+def _list_dashboard_tasks(
+    root: Path,
+    workflow_file: _Target,
+    action: str | None,
+    branch: str | None,
+    steps: Iterable[JobSteps],
 ) -> Iterator[str]:
+    file = workflow_file.label
     if not action:
-        yield f"In {workflow}, put the repository that holds Sluiceway's action in place of {ACTION}."
-    yield "If the action's repository is private, allow its use there: Settings > Actions > General > Access."
+        yield f"In {file}, put the repository that holds Sluiceway's action in place of {ACTION}."
+    yield (
+        "If the action's repository is private, allow its use there: "
+        "Settings > Actions > General > Access."
+    )
     if not branch:
-        yield f"Which branch is the default one can't be told here: if it isn't {BRANCH}, put its name in {workflow}."
-    yield _PROTECT
-    yield from dict.fromkeys(one.to_do for one in steps if one.to_do)
+        yield (
+            f"Which branch is the default one can't be told here: if it isn't {BRANCH}, "
+            f"put its name in {file}."
+        )
+    yield _PROTECT_CREDENTIALS
+    yield from dict.fromkeys(tool_steps.to_do for tool_steps in steps if tool_steps.to_do)
+    yield (
+        f"Run `{_format_command('check', root)}`, and commit both files. "
+        "The first run makes the dashboard issue."
+    )
 
 
-def _say_dashboard_steps(output: Output, root: Path, to_do: Iterable[str]) -> None:
-    last = f"Run `sluiceway check{_root_option(root)}`, and commit both files. The first run makes the dashboard issue."
-    output.text("\nFor the dashboard on GitHub:\n")
-    output.text("".join(f"  {number}. {step}\n" for number, step in enumerate([*to_do, last], 1)))
+def _format_command(name: str, root: Path) -> str:
+    relative_root = os.path.relpath(root)
+    if relative_root == ".":
+        return f"sluiceway {name}"
+    return f"sluiceway {name} --root {shlex.quote(make_visible(relative_root))}"

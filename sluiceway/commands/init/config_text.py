@@ -1,31 +1,38 @@
-"""Composes the ``sluiceway.yaml`` that ``init`` writes."""
+"""Composes the ``sluiceway.yaml`` that ``init`` writes.
+
+The file is assembled as text, because PyYAML can't write comments.
+"""
 
 import re
 import sys
 import textwrap
 from collections import defaultdict
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable
 from pathlib import PurePosixPath
 from typing import Any
 
 import yaml
 
-from sluiceway.adapters.base import FindsStacks, Proposal
+from sluiceway.adapters.base import FindsStacks, Proposal, SuggestsValues
 from sluiceway.adapters.layout import SAMPLE_REASON
 from sluiceway.adapters.registry import find_adapter
 from sluiceway.commands.init.proposals import (
-    USUAL_TOOL,
-    Proposed,
-    ignored,
-    tools_in_use,
-    usual_values,
+    DEFAULT_TOOL,
+    Proposals,
+    has_pruning_stack,
+    list_stacks,
+    list_tools_in_use,
 )
 from sluiceway.model.text import make_visible
 
-_WIDTH = 118
-_MOST_NAMED = 6
-_HEAD = "# What Sluiceway previews and deploys. All keys: docs/configuration.md of Sluiceway.\n"
-_REPOSITORY = "# prune tells this repo's objects from those of other repos by this name. Spell it as GitHub does.\n"
+_COMMENT_WIDTH = 118
+_MAX_LISTED_PATHS = 6
+
+_HEADER = "# What Sluiceway previews and deploys. All keys: docs/configuration.md of Sluiceway.\n"
+_REPOSITORY_COMMENT = (
+    "# prune tells this repo's objects from those of other repos by this name. "
+    "Spell it as GitHub does.\n"
+)
 _NO_STACKS = """\
 # Nothing here looks like a stack. Declare one like this, in place of the line below:
 # stacks:
@@ -53,68 +60,60 @@ scan:
 # Everyone with write access may deploy by a tick on the dashboard. To narrow that:
 # tickers: maintain
 """
-_SHOWN = """\
+_SHOW_VALUES = """\
 dashboard:
   # Rows show these values as `old → new`; all others stay hidden.
   showValues:
 """
 
 
-class _Dumper(yaml.SafeDumper):
-    """Also quotes what is a number only for YAML 1.2, which the file is read as: ``09``, ``1e3``."""
-
-
-_Dumper.add_implicit_resolver(
-    "tag:yaml.org,2002:float", re.compile(r"[-+.0-9eEo]*[0-9.]$"), list("-+0123456789")
-)
-
-
-def config_text(proposals: Proposed, repository: str) -> str:
-    """Return the file: the stacks with their options explained once, what is left out and why, and the settings."""
-    kept = [(tool, one) for tool, one in proposals if not one.left_out]
-    explained = _comment(dict.fromkeys(line for _tool, one in kept for line in one.explained))
-    stacks = f"{explained}stacks:\n" + "\n".join(_entry(tool, one) for tool, one in kept)
-    tools = tools_in_use(proposals)
-    left_out = _comment(_left_out([one for _tool, one in proposals if one.left_out]))
-    globs = [{"glob": glob, "reason": SAMPLE_REASON} for glob in ignored(proposals)]
-    ignore = "ignore:\n" + textwrap.indent(_dumped(globs), "  ") if globs else ""
-    values = usual_values(proposals)
-    shown = _SHOWN + textwrap.indent(yaml.safe_dump(values), "    ") if values else ""
-    name = f"repository: {repository}\n" if repository else "# repository: OWNER/NAME\n"
-    prunes = (
-        any(one.options.get("prune") for _tool, one in kept) if kept else tools[0] == USUAL_TOOL
-    )
-    parts = [
-        _HEAD,
-        _REPOSITORY + name if prunes else "",
-        stacks if kept else _no_stacks(tools[0]),
-        left_out,
-        ignore,
+def config_text(proposals: Proposals, repository: str) -> str:
+    """Return the file's text. ``repository`` is empty if the repo's name is unknown."""
+    sections = [
+        _HEADER,
+        _repository_section(proposals, repository),
+        _stacks_section(proposals),
+        _left_out_section(proposals),
+        _ignore_section(proposals),
+        _SETTINGS,
+        _show_values_section(proposals),
     ]
-    return "\n".join(filter(None, [*parts, _SETTINGS, shown]))
+    return "\n".join(section for section in sections if section)
 
 
-def _no_stacks(tool: str) -> str:
-    """Return an empty list of stacks, with an example for ``tool``."""
-    if tool == USUAL_TOOL:
+def _repository_section(proposals: Proposals, repository: str) -> str:
+    """Only ``prune`` needs the key. The example stack of the default tool prunes too."""
+    if list_stacks(proposals):
+        is_needed = has_pruning_stack(proposals)
+    else:
+        is_needed = list_tools_in_use(proposals)[0] == DEFAULT_TOOL
+
+    if not is_needed:
+        return ""
+    if not repository:
+        return _REPOSITORY_COMMENT + "# repository: OWNER/NAME\n"
+    return _REPOSITORY_COMMENT + f"repository: {repository}\n"
+
+
+def _stacks_section(proposals: Proposals) -> str:
+    stacks = list_stacks(proposals)
+    if not stacks:
+        return _format_example(list_tools_in_use(proposals)[0])
+
+    explanations = [line for _tool, proposal in stacks for line in proposal.explained]
+    entries = [_format_entry(tool, proposal) for tool, proposal in stacks]
+    return _format_comment(dict.fromkeys(explanations)) + "stacks:\n" + "\n".join(entries)
+
+
+def _format_example(tool: str) -> str:
+    """Return an empty list of stacks, with an example for ``tool`` in a comment."""
+    if tool == DEFAULT_TOOL:
         return _NO_STACKS
     name = "#     name: prod\n" if isinstance(find_adapter(tool), FindsStacks) else ""
     return _NO_STACKS_OF_TOOL.format(name=name, tool=make_visible(tool))
 
 
-def _dumped(items: list[dict[str, Any]]) -> str:
-    plain = all(str(value).isprintable() for item in items for value in item.values())
-    return yaml.dump(
-        items,
-        Dumper=_Dumper,
-        sort_keys=False,
-        allow_unicode=plain,
-        default_flow_style=None,
-        width=sys.maxsize,
-    )
-
-
-def _entry(tool: str, proposal: Proposal) -> str:
+def _format_entry(tool: str, proposal: Proposal) -> str:
     keys = {
         "path": proposal.path,
         "name": proposal.name,
@@ -122,25 +121,80 @@ def _entry(tool: str, proposal: Proposal) -> str:
         "dependsOn": list(proposal.depends_on),
         "options": dict(proposal.options),
     }
-    given = [{key: value for key, value in keys.items() if value}]
-    doubts = _comment(f"{line[:1].upper()}{line[1:]}." for line in proposal.unsure.splitlines())
-    return textwrap.indent(doubts + _dumped(given), "  ")
+    entry = {key: value for key, value in keys.items() if value}
+    doubts = [f"{line[:1].upper()}{line[1:]}." for line in proposal.unsure.splitlines()]
+    return textwrap.indent(_format_comment(doubts) + _dump_list([entry]), "  ")
 
 
-def _left_out(proposals: list[Proposal]) -> Iterator[str]:
-    by_reason = defaultdict[str, set[PurePosixPath]](set)
-    for one in proposals:
-        by_reason[one.left_out].add(PurePosixPath(one.path))
-    if by_reason:
-        yield "Left out. If you deploy one of these, add it above."
-    for why, paths in by_reason.items():
-        names = [str(path) for path in sorted(paths) if paths.isdisjoint(path.parents[:-1])]
-        more = f" and {len(names) - _MOST_NAMED} more" if len(names) > _MOST_NAMED else ""
-        yield f"- {', '.join(names[:_MOST_NAMED])}{more}: {why}"
+def _left_out_section(proposals: Proposals) -> str:
+    paths_by_reason = defaultdict[str, set[PurePosixPath]](set)
+    for _tool, proposal in proposals:
+        if proposal.left_out:
+            paths_by_reason[proposal.left_out].add(PurePosixPath(proposal.path))
+    if not paths_by_reason:
+        return ""
+
+    lines = ["Left out. If you deploy one of these, add it above."]
+    lines += [f"- {_join_paths(paths)}: {reason}" for reason, paths in paths_by_reason.items()]
+    return _format_comment(lines)
 
 
-def _comment(lines: Iterable[str]) -> str:
+def _join_paths(paths: set[PurePosixPath]) -> str:
+    # Omit a path if one of its parents is listed. The last parent is `.`, which doesn't count.
+    outermost = [str(path) for path in sorted(paths) if paths.isdisjoint(path.parents[:-1])]
+    listed = ", ".join(outermost[:_MAX_LISTED_PATHS])
+    if len(outermost) > _MAX_LISTED_PATHS:
+        listed += f" and {len(outermost) - _MAX_LISTED_PATHS} more"
+    return listed
+
+
+def _ignore_section(proposals: Proposals) -> str:
+    """Ignore the samples that the search would find even without an entry."""
+    globs = dict.fromkeys(proposal.ignore for _tool, proposal in proposals if proposal.ignore)
+    if not globs:
+        return ""
+    items = [{"glob": glob, "reason": SAMPLE_REASON} for glob in globs]
+    return "ignore:\n" + textwrap.indent(_dump_list(items), "  ")
+
+
+def _show_values_section(proposals: Proposals) -> str:
+    globs: list[str] = []
+    for tool in list_tools_in_use(proposals):
+        adapter: object = find_adapter(tool)
+        if isinstance(adapter, SuggestsValues):
+            globs += adapter.usual_values()
+    if not globs:
+        return ""
+    return _SHOW_VALUES + textwrap.indent(yaml.safe_dump(list(dict.fromkeys(globs))), "    ")
+
+
+def _format_comment(lines: Iterable[str]) -> str:
     wrapper = textwrap.TextWrapper(
-        _WIDTH, "# ", "#   ", break_long_words=False, break_on_hyphens=False
+        width=_COMMENT_WIDTH,
+        initial_indent="# ",
+        subsequent_indent="#   ",
+        break_long_words=False,
+        break_on_hyphens=False,
     )
     return "".join(f"{wrapper.fill(make_visible(line))}\n" for line in lines)
+
+
+def _dump_list(items: list[dict[str, Any]]) -> str:
+    is_printable = all(str(value).isprintable() for item in items for value in item.values())
+    return yaml.dump(
+        items,
+        Dumper=_Dumper,
+        sort_keys=False,
+        allow_unicode=is_printable,
+        default_flow_style=None,
+        width=sys.maxsize,
+    )
+
+
+class _Dumper(yaml.SafeDumper):
+    """Also quotes strings like ``09`` and ``1e3``, which are numbers in YAML 1.2 but not in 1.1."""
+
+
+_Dumper.add_implicit_resolver(
+    "tag:yaml.org,2002:float", re.compile(r"[-+.0-9eEo]*[0-9.]$"), list("-+0123456789")
+)

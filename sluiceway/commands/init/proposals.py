@@ -1,225 +1,260 @@
-"""Collects the stacks that the adapters propose, and leaves out those that ``check`` would refuse."""
+"""Collects the stacks that the adapters propose for a repo, and decides which to leave out.
+
+Each adapter sees only its own kind of files. This module resolves what they can't know: that
+another tool deploys the same files, or that a directory is only a test or an example. A proposal
+that is left out stays in the list with its reason, so that ``init`` can name it in a comment.
+"""
 
 from collections.abc import Mapping
 from dataclasses import replace
 from pathlib import Path
 
-from sluiceway.adapters.base import EmbedsFiles, FindsStacks, Proposal, Proposes, SuggestsValues
+from sluiceway.adapters.base import EmbedsFiles, FindsStacks, Proposal, Proposes
 from sluiceway.adapters.layout import SAMPLE_REASON, find_sample_directory, path_and_parents
 from sluiceway.adapters.registry import find_adapter, known_tools
 from sluiceway.config.keys import repo_path
-from sluiceway.config.search import Found, Search
+from sluiceway.config.search import Search, SearchResult
 from sluiceway.model.globs import make_glob
 from sluiceway.model.stacks import Stack
 
-Proposed = list[tuple[str, Proposal]]
-"""Proposals, each with its tool."""
-USUAL_TOOL = "kubectl"
+Proposals = list[tuple[str, Proposal]]
+"""Pairs of a tool and one of its proposals."""
+
+DEFAULT_TOOL = "kubectl"
 """For a repo that shows no sign of any tool."""
 
 
-def proposed(root: Path) -> Proposed:
-    """Return the stacks that the files look like and what is left out, by path; one path is one tool's."""
-    adapters: dict[str, object] = {tool: find_adapter(tool) for tool in known_tools()}
-    embedding = {
-        tool: adapter for tool, adapter in adapters.items() if isinstance(adapter, EmbedsFiles)
+def propose_stacks(root: Path) -> Proposals:
+    """Return the proposals for a repo, sorted by path. A path has stacks of only one tool."""
+    code_adapters: dict[str, EmbedsFiles] = {}
+    manifest_adapters: dict[str, object] = {}
+    for tool in known_tools():
+        adapter: object = find_adapter(tool)
+        if isinstance(adapter, EmbedsFiles):
+            code_adapters[tool] = adapter
+        else:
+            manifest_adapters[tool] = adapter
+
+    # Programs and root modules come first, because they may deploy the manifests next to them.
+    programs = _propose_found_stacks(root)
+    stackless_projects = _map_paths_to_tools([pair for pair in programs if pair[1].left_out])
+    programs += _ask_adapters(code_adapters, root, earlier=programs)
+
+    manifests = _ask_adapters(manifest_adapters, root, earlier=programs)
+    if list_stacks(manifests):
+        manifests = _leave_out_embedded(manifests, root, code_adapters)
+        program_tools = stackless_projects | _map_paths_to_tools(list_stacks(programs))
+        manifests = _warn_of_enclosing_programs(manifests, program_tools)
+
+    proposals = _leave_out_samples(programs + manifests, root)
+    proposals = _leave_out_project_inputs(proposals, stackless_projects)
+    proposals = sorted(proposals, key=lambda pair: pair[1].path)
+    proposals = _warn_of_duplicate_applications(proposals)
+    return _drop_missing_dependencies(proposals)
+
+
+def list_stacks(proposals: Proposals) -> Proposals:
+    """Return the proposals that are not left out."""
+    return [(tool, proposal) for tool, proposal in proposals if not proposal.left_out]
+
+
+def has_pruning_stack(proposals: Proposals) -> bool:
+    return any(proposal.options.get("prune") for _tool, proposal in list_stacks(proposals))
+
+
+def list_tools_in_use(proposals: Proposals) -> list[str]:
+    """Return the tools of the stacks. Without stacks, guess from the files that were left out."""
+    with_stacks = {tool for tool, _proposal in list_stacks(proposals)}
+    with_notices = {tool for tool, proposal in proposals if proposal.notices}
+    with_code = {
+        tool for tool, _proposal in proposals if isinstance(find_adapter(tool), EmbedsFiles)
     }
-    proposals = _searched(root)
-    projects = {
-        proposal.path: tool
-        for tool, proposal in proposals
-        if proposal.left_out and proposal.path != "."
-    }
-    # Programs and root modules come first, because they may deploy the manifests that lie in their directories.
-    proposals += _proposed_by(embedding, root, proposals)
-    programs = {
-        proposal.path: tool
-        for tool, proposal in proposals
-        if not proposal.left_out and proposal.path != "."
-    }
-    others = _proposed_by(
-        {tool: adapters[tool] for tool in adapters if tool not in embedding}, root, proposals
+    return sorted(with_stacks or with_notices or with_code or {DEFAULT_TOOL})
+
+
+def _propose_found_stacks(root: Path) -> Proposals:
+    """Propose entries even for found stacks, so that a job fails if it can't preview them."""
+    results = Search(root, known_tools(), find_adapter).all_results
+    return [(result.tool, _propose_search_result(result, root)) for result in results]
+
+
+def _propose_search_result(result: SearchResult, root: Path) -> Proposal:
+    tool = result.tool
+    explanation = (
+        f"Stacks of {tool} are found without an entry too. With one, a missing tool or login fails."
     )
-    if any(not proposal.left_out for _tool, proposal in others):
-        others = _without_embedded(others, root, embedding)
-        others = [(tool, _within(proposal, projects | programs)) for tool, proposal in others]
-    proposals = _without_samples(root, proposals + others)
-    proposals = _without_parts_of(projects, proposals)
-    return _related(sorted(proposals, key=lambda pair: pair[1].path))
+    proposal = Proposal(result.path, {}, name=result.sighting.name, explained=(explanation,))
+
+    if not result.is_stack:
+        reason = f"files of {tool} that make no stack; `sluiceway check` says why"
+        notice = f"Some files of {tool} make no stack: `sluiceway check` says what they lack."
+        return replace(proposal, left_out=reason, notices=(notice,))
+    if problem := _find_problem(tool, proposal, root):
+        return replace(proposal, unsure=f"`sluiceway check` names a file of it that {problem}")
+    return proposal
 
 
-def tools_in_use(proposals: Proposed) -> list[str]:
-    """Return the tools of the stacks. If there is none, return the tools whose files were left out."""
-    for tools in (
-        {tool for tool, proposal in proposals if not proposal.left_out},
-        {tool for tool, proposal in proposals if proposal.notices},
-        {tool for tool, proposal in proposals if isinstance(find_adapter(tool), EmbedsFiles)},
-    ):
-        if tools:
-            return sorted(tools)
-    return [USUAL_TOOL]
-
-
-def _proposed_by(adapters: Mapping[str, object], root: Path, earlier: Proposed) -> Proposed:
-    """Return what ``adapters`` propose at paths that are not an earlier stack's."""
-    proposals: Proposed = []
+def _ask_adapters(adapters: Mapping[str, object], root: Path, earlier: Proposals) -> Proposals:
+    """Return the adapters' proposals for the paths that have no stack yet."""
+    proposals: Proposals = []
     for tool, adapter in adapters.items():
-        taken = {
-            proposal.path for _tool, proposal in (*earlier, *proposals) if not proposal.left_out
-        }
-        proposals += [
-            (tool, replace(proposal, left_out=proposal.left_out or _refused(root, tool, proposal)))
-            for proposal in (adapter.propose(root) if isinstance(adapter, Proposes) else [])
-            if proposal.path not in taken
-        ]
+        if not isinstance(adapter, Proposes):
+            continue
+        used_paths = {proposal.path for _tool, proposal in list_stacks(earlier + proposals)}
+        for proposal in adapter.propose(root):
+            if proposal.path not in used_paths:
+                reason = proposal.left_out or _find_problem(tool, proposal, root)
+                proposals.append((tool, replace(proposal, left_out=reason)))
     return proposals
 
 
-def _without_embedded(
-    proposals: Proposed, root: Path, adapters: Mapping[str, EmbedsFiles]
-) -> Proposed:
-    """Leave out the stacks whose files another tool's code reads: two owners would undo each other's deploys."""
-    reasons = {
-        path: f"read by the {tool} code in {reader}, which probably deploys it"
-        for tool, adapter in adapters.items()
-        for path, reader in adapter.embedded_files(root).items()
-    }
-    below = {
-        parent: reason for path, reason in reasons.items() for parent in path_and_parents(path)
-    }
-
-    def left_out(proposal: Proposal) -> str:
-        return proposal.left_out or (below if proposal.options.get("recursive") else reasons).get(
-            proposal.path, ""
-        )
-
-    return [(tool, replace(proposal, left_out=left_out(proposal))) for tool, proposal in proposals]
-
-
-def _without_parts_of(projects: Mapping[str, str], proposals: Proposed) -> Proposed:
-    """Leave out the stacks if all lie in or directly above ``projects`` that have no stack: they are their inputs."""
-    parents = {path_and_parents(path)[1] for path in projects} - {"."}
-
-    def is_part(path: str) -> bool:
-        return path in parents or not projects.keys().isdisjoint(path_and_parents(path))
-
-    stacks = [(tool, proposal) for tool, proposal in proposals if not proposal.left_out]
-    is_program = any(
-        isinstance(find_adapter(tool), (FindsStacks, EmbedsFiles)) for tool, _proposal in stacks
-    )
-    if is_program or not all(is_part(proposal.path) for _tool, proposal in stacks):
-        return proposals
-    reason = "files in or beside a project that has no stack yet, and whose program may deploy them"
-    return [
-        (tool, replace(proposal, left_out=proposal.left_out or reason))
-        for tool, proposal in proposals
-    ]
-
-
-def usual_values(proposals: Proposed) -> list[str]:
-    """Return what ``dashboard.showValues`` usually has for the tools in use."""
-    adapters: list[object] = [find_adapter(tool) for tool in tools_in_use(proposals)]
-    suggesting = [adapter for adapter in adapters if isinstance(adapter, SuggestsValues)]
-    return list(dict.fromkeys(glob for adapter in suggesting for glob in adapter.usual_values()))
-
-
-def _searched(root: Path) -> Proposed:
-    """Return the stacks that are found without an entry. They get one, so that a job that can't preview them fails."""
-    results = Search(root, known_tools(), find_adapter).everywhere
-    return [(result.tool, _from_search(root, result)) for result in results]
-
-
-def _from_search(root: Path, result: Found) -> Proposal:
-    tool = result.tool
-    explained = (
-        f"Stacks of {tool} are found without an entry too. With one, a missing tool or login fails.",
-    )
-    proposal = Proposal(result.path, {}, name=result.seen.name, explained=explained)
-    if not result.is_stack:
-        left_out = f"files of {tool} that make no stack; `sluiceway check` says why"
-        notice = f"Some files of {tool} make no stack: `sluiceway check` says what they lack."
-        return replace(proposal, left_out=left_out, notices=(notice,))
-    problem = _refused(root, tool, proposal)
-    return (
-        replace(proposal, unsure=f"`sluiceway check` names a file of it that {problem}")
-        if problem
-        else proposal
-    )
-
-
-def _within(proposal: Proposal, programs: dict[str, str]) -> Proposal:
-    """Warn that a stack in the directory of a program or a root module may be a part of that."""
-    path = next((path for path in path_and_parents(proposal.path) if path in programs), None)
-    if path is None:
-        return proposal
-    doubt = f"lies in {path}, and {programs[path]} may deploy it from there: if so, take it out"
-    return replace(proposal, unsure="\n".join([doubt, *proposal.unsure.splitlines()]))
-
-
-def _refused(root: Path, tool: str, proposal: Proposal) -> str:
+def _find_problem(tool: str, proposal: Proposal, root: Path) -> str:
+    """Return the first problem that ``check`` would report for the stack, or an empty string."""
     try:
         repo_path(proposal.path).encode()
     except ValueError:
         return "a name that can't be written as a path"
+
     adapter = find_adapter(tool)
     if adapter is None or not (root / proposal.path).is_dir():
         return ""
-    problems = adapter.check_files(
-        Stack(proposal.path, proposal.path, tool, proposal.options, proposal.name or None), root
+    stack = Stack(
+        id=proposal.path,
+        path=proposal.path,
+        tool=tool,
+        options=proposal.options,
+        name=proposal.name or None,
     )
+    problems = adapter.check_files(stack, root)
     return problems[0].problem if problems else ""
 
 
-def _without_samples(root: Path, proposals: Proposed) -> Proposed:
+def _map_paths_to_tools(proposals: Proposals) -> dict[str, str]:
+    """Omit the root, because every other path would count as a part of it."""
+    return {proposal.path: tool for tool, proposal in proposals if proposal.path != "."}
+
+
+def _leave_out_embedded(
+    proposals: Proposals, root: Path, adapters: Mapping[str, EmbedsFiles]
+) -> Proposals:
+    """Leave out stacks whose files another tool's code reads. Two owners would undo each other."""
+    reasons = {}
+    for tool, adapter in adapters.items():
+        for path, reader in adapter.embedded_files(root).items():
+            reasons[path] = f"read by the {tool} code in {reader}, which probably deploys it"
+
+    # A recursive stack also includes the files in its subdirectories.
+    recursive_reasons = {}
+    for path, reason in reasons.items():
+        recursive_reasons.update(dict.fromkeys(path_and_parents(path), reason))
+
+    updated = []
+    for tool, proposal in proposals:
+        applicable = recursive_reasons if proposal.options.get("recursive") else reasons
+        updated.append((tool, _leave_out(proposal, applicable.get(proposal.path, ""))))
+    return updated
+
+
+def _warn_of_enclosing_programs(
+    proposals: Proposals, program_tools: Mapping[str, str]
+) -> Proposals:
+    """Warn that a stack in the directory of a program or root module may be a part of it."""
+    updated = []
+    for tool, proposal in proposals:
+        enclosing = [path for path in path_and_parents(proposal.path) if path in program_tools]
+        if not enclosing:
+            updated.append((tool, proposal))
+            continue
+        path = enclosing[0]
+        doubt = (
+            f"lies in {path}, and {program_tools[path]} may deploy it from there: "
+            "if so, take it out"
+        )
+        updated.append((tool, _add_doubt(proposal, doubt)))
+    return updated
+
+
+def _leave_out_samples(proposals: Proposals, root: Path) -> Proposals:
     """Leave out tests, docs and examples, unless the repo has nothing else."""
-    above = {
+    sample_directories = {
         proposal.path: find_sample_directory(root, proposal.path) for _tool, proposal in proposals
     }
-    in_use = (
-        proposal for _tool, proposal in proposals if proposal.notices or not proposal.left_out
-    )
-    if all(above[proposal.path] for proposal in in_use):
-        return proposals
-    return [
-        (tool, _sample(tool, proposal, above[proposal.path]) if above[proposal.path] else proposal)
-        for tool, proposal in proposals
+    paths_in_use = [
+        proposal.path for _tool, proposal in proposals if proposal.notices or not proposal.left_out
     ]
+    if all(sample_directories[path] for path in paths_in_use):
+        return proposals
+
+    updated = []
+    for tool, proposal in proposals:
+        if directory := sample_directories[proposal.path]:
+            updated.append((tool, _leave_out_sample(tool, proposal, directory)))
+        else:
+            updated.append((tool, proposal))
+    return updated
 
 
-def ignored(proposals: Proposed) -> list[str]:
-    """Return the globs that leave out the samples which would be found without an entry."""
-    return list(dict.fromkeys(one.ignore for _tool, one in proposals if one.ignore))
+def _leave_out_sample(tool: str, proposal: Proposal, directory: str) -> Proposal:
+    # A stack that needs no entry has to be ignored explicitly.
+    glob = ""
+    if isinstance(find_adapter(tool), FindsStacks):
+        glob = make_glob(directory) + (":*" if proposal.path == directory else "/**")
+    return Proposal(directory, {}, left_out=SAMPLE_REASON, ignore=glob)
 
 
-def _sample(tool: str, proposal: Proposal, above: str) -> Proposal:
-    glob = make_glob(above) + (":*" if proposal.path == above else "/**")
-    is_found = isinstance(find_adapter(tool), FindsStacks)
-    return Proposal(above, {}, left_out=SAMPLE_REASON, ignore=glob if is_found else "")
+def _leave_out_project_inputs(
+    proposals: Proposals, stackless_projects: Mapping[str, str]
+) -> Proposals:
+    """Leave out all stacks if each one is in, or directly above, a project that has no stack.
+
+    In such a repo, the manifests are probably inputs of those projects' programs.
+    """
+    parents = {path_and_parents(path)[1] for path in stackless_projects} - {"."}
+    for tool, proposal in list_stacks(proposals):
+        if isinstance(find_adapter(tool), (FindsStacks, EmbedsFiles)):
+            return proposals
+        is_in_project = any(path in stackless_projects for path in path_and_parents(proposal.path))
+        if not is_in_project and proposal.path not in parents:
+            return proposals
+
+    reason = "files in or beside a project that has no stack yet, and whose program may deploy them"
+    return [(tool, _leave_out(proposal, reason)) for tool, proposal in proposals]
 
 
-def _related(found: Proposed) -> Proposed:
-    """Say where two tools seem to deploy one application, and let no stack depend on one that is left out."""
-    kept = {one.path for _tool, one in found if not one.left_out}
-    first: dict[str, tuple[str, str]] = {}
-    related: Proposed = []
-    for tool, one in found:
-        holders = [
-            first.setdefault(name, (tool, one.path))
-            for name in sorted(one.applications)
-            if not one.left_out
-        ]
-        twins = [
-            f"may be the same application as {path}: if so, keep one"
-            for other, path in holders
-            if other != tool
-        ]
-        unsure = "\n".join([*twins[:1], *one.unsure.splitlines()])
-        related.append(
-            (
-                tool,
-                replace(
-                    one, unsure=unsure, depends_on=tuple(sorted(kept.intersection(one.depends_on)))
-                ),
-            )
-        )
-    return related
+def _warn_of_duplicate_applications(proposals: Proposals) -> Proposals:
+    """Warn if a stack seems to deploy the same application as an earlier one of another tool."""
+    first_deployers: dict[str, tuple[str, str]] = {}
+    updated = []
+    for tool, proposal in proposals:
+        applications = [] if proposal.left_out else sorted(proposal.applications)
+        duplicates = []
+        for application in applications:
+            first_tool, first_path = first_deployers.setdefault(application, (tool, proposal.path))
+            if first_tool != tool:
+                duplicates.append(first_path)
+
+        if duplicates:
+            doubt = f"may be the same application as {duplicates[0]}: if so, keep one"
+            updated.append((tool, _add_doubt(proposal, doubt)))
+        else:
+            updated.append((tool, proposal))
+    return updated
+
+
+def _drop_missing_dependencies(proposals: Proposals) -> Proposals:
+    """Remove dependencies on stacks that are left out, which ``check`` would reject."""
+    stack_paths = {proposal.path for _tool, proposal in list_stacks(proposals)}
+    updated = []
+    for tool, proposal in proposals:
+        depends_on = sorted(stack_paths.intersection(proposal.depends_on))
+        updated.append((tool, replace(proposal, depends_on=tuple(depends_on))))
+    return updated
+
+
+def _leave_out(proposal: Proposal, reason: str) -> Proposal:
+    """Set the reason, unless the proposal has one already."""
+    return replace(proposal, left_out=proposal.left_out or reason)
+
+
+def _add_doubt(proposal: Proposal, doubt: str) -> Proposal:
+    return replace(proposal, unsure="\n".join([doubt, *proposal.unsure.splitlines()]))

@@ -177,7 +177,7 @@ def _deploy(step: Step, gate: Gate) -> DeployResult:
     stack = step.stacks[approval.stack]
 
     progress = step.context.progress
-    progress.expect(1)
+    progress.set_total(1)
     progress.begin(stack)
     row = deploy_stack(
         step.job,

@@ -187,7 +187,7 @@ class _Forecaster:
 
         existing = [old_stacks[stack.id] for stack in stacks if stack.id in old_stacks]
         base_stacks = self._filter.select(existing) if self._base else []
-        context.progress.expect(len(stacks) + len(base_stacks))
+        context.progress.set_total(len(stacks) + len(base_stacks))
         with context.signals.deferred():
             merged_previews = self._preview(self._merged, stacks)
             if base_stacks:

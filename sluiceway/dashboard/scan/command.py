@@ -159,7 +159,7 @@ def preview_for_dashboard(
         return stack.drift_enabled if drift is None else drift
 
     stacks_by_id = {stack.id: stack for stack in stacks}
-    context.progress.expect(len(stacks))
+    context.progress.set_total(len(stacks))
     for with_drift in (False, True):
         group = [stack for stack in stacks if checks_drift(stack) is with_drift]
         for row in preview_stacks(job, group, drift=with_drift, progress=context.progress):

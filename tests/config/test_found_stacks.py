@@ -133,7 +133,7 @@ def test_other_peoples_code_and_copies_are_not_searched_unless_an_entry_names_th
 
 
 def test_a_search_ends_at_its_limit_and_says_so(repo, monkeypatch):
-    monkeypatch.setattr(search, "MOST", 4)
+    monkeypatch.setattr(search, "MAX_DIRECTORIES", 4)
     found = repo(files=pulumi_project("a/b/c", "dev"))
     assert list(origins(found)) == ["infra:dev", "infra:prod"]
     assert "the others were not searched" in said(found.warnings)[0]
