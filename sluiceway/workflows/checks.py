@@ -23,7 +23,7 @@ from sluiceway.workflows.triggers import check_event_filters, check_pull_request
 # second one.
 _PLACEHOLDER_OWNERS = ("your.org/", "your-org/")
 
-_EMPTY_FILE = "is empty: put a workflow there, docs/dashboard.md shows one, or remove the file"
+_EMPTY_FILE = "is empty: add a workflow (see docs/dashboard.md) or remove the file"
 
 _Findings = list[tuple[Level, Finding]]
 
@@ -93,15 +93,12 @@ def _check_dashboard_workflow(
     file: str, workflow: Workflow, get_default_branch: Callable[[], str | None]
 ) -> Iterator[Remark]:
     if not isinstance(workflow.root.data, dict):
-        message = "expected a mapping with `on` and `jobs`: docs/dashboard.md shows a workflow"
+        message = "expected a mapping with `on` and `jobs`: see docs/dashboard.md for an example"
         yield Remark("error", (), message)
         return
 
     if "on" not in workflow.data and (workflow.steps or file in DEFAULT_FILES):
-        message = (
-            "has no `on`, without which nothing starts it: docs/dashboard.md shows which events it "
-            "takes"
-        )
+        message = "has no `on`, so it never runs: add the events that docs/dashboard.md lists"
         yield Remark("error", (), message)
 
     yield from _check_placeholder(workflow)
@@ -123,8 +120,8 @@ def _check_placeholder(workflow: Workflow) -> Iterator[Remark]:
     lines = [find_position(workflow.root, (*step.path, "uses")).line for step in others]
     other_lines = "".join(f" and in line {line}" for line in lines)
     message = (
-        f"`{printable(first.uses)}` stands for the repository that holds Sluiceway's action: "
-        f"write yours there{other_lines}, as OWNER/NAME@REF"
+        f"`{printable(first.uses)}` is a placeholder: replace it here{other_lines} with the "
+        "repository of Sluiceway's action, as OWNER/NAME@REF"
     )
     yield Remark("error", (*first.path, "uses"), message)
 
@@ -134,17 +131,17 @@ def _check_environment_variables(step: Step) -> Iterator[Remark]:
     if step.uses:
         remedy = "set it only for a step that needs it"
     else:
-        remedy = "name it INPUT_TOKEN, which no tool gets"
+        remedy = "rename it to INPUT_TOKEN, which is not passed on"
 
     for env_path, variables in step.env.items():
         for name, value in variables.items():
             # A command line takes its token from INPUT_TOKEN.
             is_own_token = name == "INPUT_TOKEN" and not step.uses
             if name == "GITHUB_TOKEN" and value:
-                message = f"reaches every tool that Sluiceway starts: {remedy}"
+                message = f"is passed to every tool that Sluiceway starts: {remedy}"
                 yield Remark("warning", (*env_path, name), message)
             elif name.startswith("INPUT_") and not is_own_token:
-                message = "reaches no tool, as it begins with INPUT_: give it another name"
+                message = "is not passed to any tool, because it starts with INPUT_: rename it"
                 yield Remark("warning", (*env_path, name), message)
 
 

@@ -51,7 +51,7 @@ def _check_required_permissions(
 
     job = f"the job `{printable(job_id)}`"
     commands = " and ".join(dict.fromkeys(f"`sluiceway {step.command}`" for step in steps))
-    remedy = f"state those for {commands}, {_format_permissions(required)}"
+    remedy = f"for {commands}, set {_format_permissions(required)}"
 
     path: KeyPath
     if "permissions" in workflow.jobs[job_id]:
@@ -61,19 +61,19 @@ def _check_required_permissions(
     else:
         if not workflow.is_reusable:
             message = (
-                f"{job} states no permissions and gets the repo's default, too few or too many: "
-                f"{remedy}"
+                f"{job} sets no permissions, so it gets the repo's default, which may be too few "
+                f"or too many: {remedy}"
             )
             yield Remark("warning", ("jobs", job_id), message)
         return
 
     granted = _get_permissions(workflow, job_id)
     if granted == "write-all":
-        yield Remark("warning", path, f"gives {job} every right there is: {remedy}")
+        yield Remark("warning", path, f"gives {job} every permission: {remedy}")
         return
 
     missing = _find_missing_permissions(required, granted)
-    problem = f"can't work without {_format_permissions(missing)}: add that"
+    problem = f"can't work without {_format_permissions(missing)}: add what is missing"
     if "write" in missing.values():
         yield Remark("error", path, f"{job} runs {commands}, which {problem}")
     elif missing:
@@ -115,8 +115,8 @@ def _check_read_only(workflow: Workflow, job_id: str) -> Iterator[Remark]:
 
     if may_write:
         message = (
-            f"the job `{printable(job_id)}` runs what a pull request holds, with a token that may "
-            "write: give it `contents: read` alone, and `pr-comment` a job of its own"
+            f"the job `{printable(job_id)}` runs a pull request's code with a token that may have "
+            "write access: give it only `contents: read`, and move `pr-comment` to a separate job"
         )
         yield Remark("warning", ("jobs", job_id), message)
 

@@ -84,9 +84,9 @@ def _check_review(workflow: Workflow, job_id: str) -> Iterator[Remark]:
 
     if "environment" in job and has_concurrency and not is_reviewed_earlier:
         message = (
-            "without reviewers, which most private repos can't have, lets each push deploy at "
-            "once; with them, one that is not answered holds up all later deploys: review in a job "
-            "before this one, as examples/ci does"
+            "lets every push deploy at once if it has no reviewers, and most private repos can't "
+            "have any. If it has reviewers, an unanswered review holds up all later deploys: "
+            "move the review to an earlier job, as examples/ci does"
         )
         yield Remark("warning", ("jobs", job_id, "environment"), message)
 
@@ -96,7 +96,7 @@ def _check_dependabot(workflow: Workflow, job_id: str) -> Iterator[Remark]:
     job_text = str([workflow.jobs[job_id], collect_job_conditions(workflow.jobs, job_id)])
     if _SECRET.search(job_text) and not _BOT_CHECK.search(job_text):
         message = (
-            "needs a secret, and fails on Dependabot's pull requests, which get none: "
+            "needs a secret, so it fails on Dependabot's pull requests, which get no secrets: "
             "add `github.actor != 'dependabot[bot]'` to its `if`"
         )
         yield Remark("warning", ("jobs", job_id), message)
@@ -108,8 +108,8 @@ def _check_pushes(job_id: str, job: object, branch: str) -> Iterator[Remark]:
     pushing_steps = [index for index, step in enumerate(steps) if _pushes_to(step, branch)]
     if pushing_steps and _keeps_default_checkout(steps, branch):
         message = (
-            "pushes with the job's own token, for which GitHub starts no scan: use an app's token, "
-            "or end with `gh workflow run` of the dashboard's workflow"
+            "pushes with the job's own token, so GitHub starts no scan: use an app's token, or "
+            "start the dashboard's workflow afterwards with `gh workflow run`"
         )
         yield Remark("warning", ("jobs", job_id, "steps", pushing_steps[0]), message)
 

@@ -84,15 +84,16 @@ def _check_merge_queue(workflow: Workflow, repo: RepoContext) -> Iterator[Remark
     if "merge_group" not in workflow.events:
         if check_steps and repo.has_merge_queue:
             message = (
-                "leaves out `merge_group`, so as a required check this never reports in the merge "
-                "queue: add it, and let only the job that checks run on it"
+                "does not include `merge_group`, so as a required check this workflow never "
+                "reports in the merge queue: add the event, and run only the check job on it"
             )
             yield Remark("warning", ("on",), message)
         return
 
     if check_steps and not any(step.may_run_on("merge_group") for step in check_steps):
         message = (
-            "is skipped in a merge queue, which counts as passed: let it run on `merge_group` too"
+            "skips the job in a merge queue, which counts as passed: "
+            "let it run on `merge_group` too"
         )
         yield Remark("warning", ("jobs", check_steps[0].job, "if"), message)
 
@@ -100,8 +101,8 @@ def _check_merge_queue(workflow: Workflow, repo: RepoContext) -> Iterator[Remark
     for step in workflow.active_steps:
         if step.job not in check_jobs and step.runs_on("merge_group"):
             message = (
-                "starts in a merge queue, with its rights and credentials, on code that isn't "
-                "merged: list the events that it is for in its `if`"
+                "runs in a merge queue, with its permissions and credentials, on code that isn't "
+                "merged: use its `if` to limit it to the events that it needs"
             )
             yield Remark("warning", ("jobs", step.job), message)
 
@@ -159,8 +160,8 @@ def _check_environments(workflow: Workflow, environments: Sequence[str]) -> Iter
         else:
             setting = "an `environment`"
         message = (
-            f"deploys stacks of {', '.join(names)}, but an environment's rules hold back only a "
-            f"job that names it: give the job {setting}"
+            f"deploys stacks of {', '.join(names)}, but an environment's protection rules apply "
+            f"only to jobs that name it: give the job {setting}"
         )
         yield Remark("warning", ("jobs", step.job), message)
 
@@ -177,7 +178,7 @@ def _check_job_names(jobs: Mapping[str, Any]) -> Iterator[Remark]:
     for job_id, job in jobs.items():
         _, _, name_expression = str(job.get("name", "")).partition("${{")
         if "if" in job and "matrix." in name_expression:
-            message = "shows as it is written wherever the job is skipped: give it a fixed name"
+            message = "is shown unexpanded when the job is skipped: give the job a fixed name"
             yield Remark("warning", ("jobs", job_id, "name"), message)
 
 
@@ -187,8 +188,9 @@ def _check_actions_pinned(jobs: Mapping[str, Any]) -> Iterator[Remark]:
         for index, step in enumerate(get_job_steps(job)):
             if _is_unpinned_action(step.get("uses")):
                 message = (
-                    "is no full commit, unlike those in the other workflows, and where the repo "
-                    "demands one nothing starts: name each action here by its commit"
+                    "is not pinned to a full commit hash, unlike the actions in the other "
+                    "workflows. If the repo requires pinning, this workflow won't start: "
+                    "pin each of its actions"
                 )
                 yield Remark("warning", ("jobs", job_id, "steps", index, "uses"), message)
                 return

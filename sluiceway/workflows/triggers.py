@@ -20,8 +20,8 @@ def check_pull_request_target(workflow: Workflow) -> Iterator[Remark]:
         return
 
     message = (
-        f"Sluiceway doesn't run on {event}, which gives a stranger's branch the repo's token: "
-        "use pull_request"
+        f"Sluiceway doesn't run on {event}, which gives the repo's token to pull requests "
+        "from forks: use pull_request"
     )
     steps = [step for step in workflow.steps if step.command]
     if any(step.runs_on(event) for step in steps):
@@ -31,7 +31,7 @@ def check_pull_request_target(workflow: Workflow) -> Iterator[Remark]:
     uncertain_jobs = [f"`{printable(step.job)}`" for step in steps if step.may_run_on(event)]
     if uncertain_jobs:
         jobs = " or ".join(dict.fromkeys(uncertain_jobs))
-        yield Remark("warning", ("on", event), f"{message}, if {jobs} runs on it")
+        yield Remark("warning", ("on", event), f"{message} if {jobs} runs on this event")
 
 
 def check_event_filters(
@@ -48,7 +48,7 @@ def _check_issue_types(workflow: Workflow) -> Iterator[Remark]:
     # Without `types`, every change to an issue starts the workflow.
     types = _get_filter(workflow, "issues", "types")
     if types and "edited" not in types and workflow.may_run(("auto", "resolve"), "issues"):
-        message = "leaves out `edited`, so that no tick starts anything: add it"
+        message = "does not include `edited`, so ticking a box starts nothing: add it"
         yield Remark("warning", ("on", "issues", "types"), message)
 
 
@@ -60,8 +60,8 @@ def _check_pull_request_types(workflow: Workflow) -> Iterator[Remark]:
     # GitHub reports a new base branch as `edited`, which is not among the default types.
     if "edited" not in _get_filter(workflow, event, "types"):
         message = (
-            "starts no preview when a pull request is aimed at the default branch later: "
-            "give it `types: [opened, synchronize, reopened, edited]`"
+            "starts no preview when a pull request's base is changed to the default branch: "
+            "set `types: [opened, synchronize, reopened, edited]`"
         )
         yield Remark("warning", ("on", event), message)
 
@@ -81,14 +81,15 @@ def _check_branch_filter(
 
     is_listed = any(_matches_branch(pattern, branch) for pattern in patterns)
     if key == "branches" and not is_listed:
-        remedy = "name it"
+        remedy = "add it to the list"
     elif key == "branches-ignore" and is_listed:
-        remedy = "take it out"
+        remedy = "remove it from the list"
     else:
         return
 
     message = (
-        f"leaves out `{printable(branch)}`, the default branch, which the dashboard shows: {remedy}"
+        f"excludes the default branch `{printable(branch)}`, so pushes to it don't update the "
+        f"dashboard: {remedy}"
     )
     yield Remark("warning", ("on", "push", key), message)
 

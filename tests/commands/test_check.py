@@ -118,7 +118,7 @@ def test_advice_on_a_workflow_stops_nothing(program: Program) -> None:
     ended = program("check")
     assert ended.code == 0
     first, last = ended.out.splitlines()
-    assert first.startswith(f"{WORKFLOW}:3: warning: jobs.a: the job `a` states no permissions")
+    assert first.startswith(f"{WORKFLOW}:3: warning: jobs.a: the job `a` sets no permissions")
     assert last == "No problems in 2 stacks."
     assert program("check", "--format", "json").json == {"version": 1, "problems": [], "stacks": ["db", "web"]}
 
@@ -150,10 +150,10 @@ def test_the_default_branch_is_asked_of_the_event_before_the_checkout(
     rights = "contents: read, issues: write, deployments: write, actions: read"
     text = f"on: {{push: {{branches: [main]}}}}\npermissions: {{{rights}}}\n{ADVICE.partition(chr(10))[2]}"
     lay(program.root, text, git="ref: refs/heads/trunk\n")
-    assert "leaves out `trunk`" in program("check").out
+    assert "excludes the default branch `trunk`" in program("check").out
     event = program.root / "event.json"
     event.write_text('{"repository": {"fork": false, "default_branch": "main"}}')
     monkeypatch.setenv("GITHUB_EVENT_PATH", str(event))
     assert program("check").out == "No problems in 2 stacks.\n"
     event.write_text("[" * 100_000)
-    assert "leaves out `trunk`" in program("check").out
+    assert "excludes the default branch `trunk`" in program("check").out

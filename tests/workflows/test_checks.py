@@ -63,8 +63,8 @@ def test_the_placeholder_is_one_problem_that_names_each_line(name: str) -> None:
     assert ([one.line for one in found.problems], found.warnings) == (lines[:1], ())
     also = "".join(f" and in line {line}" for line in lines[1:])
     assert found.problems[0].problem == (
-        f"`{ACTION}` stands for the repository that holds Sluiceway's action: write yours "
-        f"there{also}, as OWNER/NAME@REF"
+        f"`{ACTION}` is a placeholder: replace it here{also} with the repository of Sluiceway's action, "
+            "as OWNER/NAME@REF"
     )
 
 
@@ -89,10 +89,10 @@ def test_a_repo_without_workflows_is_fine(tmp_path: Path) -> None:
         ("on: [", "2: error: is not YAML: a value is missing: write it, and close the `[` or `{` before it"),
         ("on: [push\njobs: {}", "1: error: is not YAML: a `[` without its `]`, or a missing comma"),
         ("on:\n\tpush:", "2: error: is not YAML: a tab, `@`, `%` or backquote can't start a value: indent with"),
-        ("", "1: error: is empty: put a workflow there, docs/dashboard.md shows one, or remove the file"),
+        ("", "1: error: is empty: add a workflow (see docs/dashboard.md) or remove the file"),
         ("# later\n", "1: error: is empty: "),
-        ("- push\n", "1: error: expected a mapping with `on` and `jobs`: docs/dashboard.md shows a workflow"),
-        ("jobs: {}\n", "1: error: has no `on`, without which nothing starts it: "),
+        ("- push\n", "1: error: expected a mapping with `on` and `jobs`: see docs/dashboard.md for an example"),
+        ("jobs: {}\n", "1: error: has no `on`, so it never runs: "),
         ("[" * 40 + "]" * 40, f"1: warning: {'[0]' * 32}: is nested more than 32 deep: nest it less"),
         ("on: push".encode("utf-16"), "1: warning: is saved as UTF-16: save it as UTF-8"),
     ],
@@ -168,13 +168,13 @@ def test_what_is_odd_and_may_be_right_passes(tmp_path: Path, text: str) -> None:
 def test_a_workflow_for_strangers_is_refused_where_it_surely_runs(tmp_path: Path) -> None:
     text = changed(SHIPPED, "  pull_request:", "  pull_request_target:")
     text = text.replace("== 'pull_request'", "== 'pull_request_target'")
-    why = "Sluiceway doesn't run on pull_request_target, which gives a stranger's branch the repo's token"
+    why = "Sluiceway doesn't run on pull_request_target, which gives the repo's token to pull requests from forks"
     said = f"{why}: use pull_request"
     line = line_of(text, "  pull_request_target:")
     assert told(tmp_path, text) == [f"{line}: error: on.pull_request_target: {said}"]
     perhaps = changed(text, "github.event_name == 'pull_request_target' ||", "vars.ON ||")
     assert told(tmp_path, perhaps) == [
-        f"{line}: warning: on.pull_request_target: {said}, if `check` runs on it",
+        f"{line}: warning: on.pull_request_target: {said} if `check` runs on this event",
     ]
     assert told(tmp_path, "on: pull_request_target\njobs: {a: {steps: [{uses: a/sluiceway@v1}]}}\n") == [
         f"1: error: on.pull_request_target: {said}"
@@ -191,7 +191,7 @@ def test_a_job_that_lacks_a_right_to_write_is_refused(tmp_path: Path, right: str
     assert told(tmp_path, text) == [
         (
             f"{line}: error: jobs.dashboard.permissions: the job `dashboard` runs `sluiceway auto`, which can't work "
-            f"without `{right}`: add that"
+            f"without `{right}`: add what is missing"
         )
     ]
 
@@ -202,7 +202,7 @@ def test_a_right_to_read_is_advised_as_a_public_repo_needs_none(tmp_path: Path, 
     assert told(tmp_path, small(top=f"permissions: {{{rights}}}\n")) == [
         (
             "2: warning: permissions: the job `a` runs `sluiceway auto`, which in a private repo can't work without "
-            f"`{right}`: add that"
+            f"`{right}`: add what is missing"
         )
     ]
 
@@ -211,13 +211,13 @@ def test_a_right_to_read_is_advised_as_a_public_repo_needs_none(tmp_path: Path, 
     ("rights", "said"),
     [
         ("    permissions: {}\n", (f"5: error: jobs.a.permissions: the job `a` runs `sluiceway auto`, which can't work "
-         f"without {ALL}: add that")),
+         f"without {ALL}: add what is missing")),
         ("    permissions: read-all\n", ("5: error: jobs.a.permissions: the job `a` runs `sluiceway auto`, which can't "
-         "work without `issues: write`, `deployments: write`: add that")),
-        ("    permissions: write-all\n", ("5: warning: jobs.a.permissions: gives the job `a` every right there is: "
-         f"state those for `sluiceway auto`, {ALL}")),
-        ("", ("3: warning: jobs.a: the job `a` states no permissions and gets the repo's default, too few or too many: "
-         f"state those for `sluiceway auto`, {ALL}")),
+         "work without `issues: write`, `deployments: write`: add what is missing")),
+        ("    permissions: write-all\n", ("5: warning: jobs.a.permissions: gives the job `a` every permission: "
+            f"for `sluiceway auto`, set {ALL}")),
+        ("", ("3: warning: jobs.a: the job `a` sets no permissions, so it gets the repo's default, which may be "
+            f"too few or too many: for `sluiceway auto`, set {ALL}")),
     ],
 )  # fmt: skip
 def test_rights_as_a_whole(tmp_path: Path, rights: str, said: str) -> None:
@@ -228,15 +228,15 @@ def test_rights_as_a_whole(tmp_path: Path, rights: str, said: str) -> None:
 def test_each_command_needs_its_own_rights(tmp_path: Path, command: str) -> None:
     step = f"{{uses: acme/sluiceway@v1, with: {{command: {command} --x, token: '${{{{ github.token }}}}'}}}}"
     listed = ", ".join(f"`{name}: {level}`" for name, level in REQUIRED_PERMISSIONS[command].items())
-    assert told(tmp_path, small(top="permissions: {}\n", step=step)) == [
-        f"2: error: permissions: the job `a` runs `sluiceway {command}`, which can't work without {listed}: add that"
-    ]
+    expected = (
+        f"2: error: permissions: the job `a` runs `sluiceway {command}`, which can't work without {listed}: "
+        "add what is missing"
+    )
+    assert told(tmp_path, small(top="permissions: {}\n", step=step)) == [expected]
     typed = (
         f"run: pip install . && python -m sluiceway {command}\n        env: {{INPUT_TOKEN: '${{{{ github.token }}}}'}}"
     )
-    assert told(tmp_path, small(top="permissions: {}\n", step=typed)) == [
-        f"2: error: permissions: the job `a` runs `sluiceway {command}`, which can't work without {listed}: add that"
-    ]
+    assert told(tmp_path, small(top="permissions: {}\n", step=typed)) == [expected]
 
 
 @pytest.mark.parametrize("condition", ["always()", "${{ !cancelled() }}", "failure() || success()"])
@@ -262,7 +262,7 @@ def test_several_commands_of_a_job_are_told_together(tmp_path: Path) -> None:
     assert told(tmp_path, small(top="permissions: {contents: read, issues: write}\n", step=step)) == [
         (
             "2: error: permissions: the job `a` runs `sluiceway resolve` and `sluiceway settle`, which can't work "
-            "without `deployments: write`, `actions: read`: add that"
+            "without `deployments: write`, `actions: read`: add what is missing"
         )
     ]
 
@@ -280,10 +280,10 @@ def test_a_token_for_tools_is_advised_against(tmp_path: Path, place: str) -> Non
     line = line_of(text, variables)
     assert told(tmp_path, text) == [
         (
-            f"{line}: warning: {at}env.GITHUB_TOKEN: reaches every tool that Sluiceway starts: set it only for a step "
-            "that needs it"
+            f"{line}: warning: {at}env.GITHUB_TOKEN: is passed to every tool that Sluiceway starts: set it only "
+            "for a step that needs it"
         ),
-        f"{line}: warning: {at}env.INPUT_CHART: reaches no tool, as it begins with INPUT_: give it another name",
+        f"{line}: warning: {at}env.INPUT_CHART: is not passed to any tool, because it starts with INPUT_: rename it",
     ]
     assert told(tmp_path, changed(text, "on: push", "on: pull_request")) == []
     for command in ("resolve", "settle", "scan --merge rows.json"):
@@ -294,8 +294,8 @@ def test_on_a_command_line_the_token_is_a_variable(tmp_path: Path) -> None:
     step = "run: sluiceway scan\n        env: {GITHUB_TOKEN: '${{ github.token }}'}"
     assert told(tmp_path, small(top=f"permissions: {{{RIGHTS}}}\n", step=step)) == [
         (
-            "8: warning: jobs.a.steps[0].env.GITHUB_TOKEN: reaches every tool that Sluiceway starts: name it "
-            "INPUT_TOKEN, which no tool gets"
+            "8: warning: jobs.a.steps[0].env.GITHUB_TOKEN: is passed to every tool that Sluiceway starts: rename it "
+            "to INPUT_TOKEN, which is not passed on"
         )
     ]
     assert told(tmp_path, small(top=f"permissions: {{{RIGHTS}}}\n", step=step.replace("GITHUB_", "INPUT_"))) == []
@@ -307,7 +307,7 @@ def test_on_a_command_line_the_token_is_a_variable(tmp_path: Path) -> None:
 def test_ticks_are_edits(tmp_path: Path, types: str, *, fine: bool) -> None:
     text = changed(SHIPPED, "    types: [edited]", f"    types: {types}")
     line = line_of(text, "    types: ")
-    said = [f"{line}: warning: on.issues.types: leaves out `edited`, so that no tick starts anything: add it"]
+    said = [f"{line}: warning: on.issues.types: does not include `edited`, so ticking a box starts nothing: add it"]
     assert told(tmp_path, text) == ([] if fine else said)
 
 
@@ -335,11 +335,11 @@ def test_pushes_of_the_default_branch_are_scanned(
 ) -> None:
     text = changed(SHIPPED, "branches: [main]", filter_)
     ignoring = filter_.startswith("branches-ignore")
-    key, ending = ('["branches-ignore"]', "take it out") if ignoring else (".branches", "name it")
+    key, ending = ('["branches-ignore"]', "remove it from") if ignoring else (".branches", "add it to")
     said = [
         (
-            f"{line_of(text, filter_)}: warning: on.push{key}: leaves out `{branch}`, the default branch, which the "
-            f"dashboard shows: {ending}"
+            f"{line_of(text, filter_)}: warning: on.push{key}: excludes the default branch `{branch}`, so pushes to "
+            f"it don't update the dashboard: {ending} the list"
         )
     ]
     assert told(tmp_path, text, branch=branch) == ([] if fine else said)
@@ -422,5 +422,5 @@ def test_previews_need_the_event_of_a_new_base(tmp_path: Path) -> None:
     job = "    permissions: {contents: read}\n"
     (warning,) = told(tmp_path, small(on="pull_request", job=job, step=step))
 
-    assert warning.endswith("give it `types: [opened, synchronize, reopened, edited]`")
+    assert warning.endswith("set `types: [opened, synchronize, reopened, edited]`")
     assert told(tmp_path, small(on="{pull_request: {types: [opened, edited]}}", job=job, step=step)) == []

@@ -174,7 +174,7 @@ def test_init_proposes_root_modules_for_the_tool_that_was_used(tmp_path):
     found = {it.path: it for it in terraform.propose(tmp_path)}
     assert {path: bool(it.left_out) for path, it in found.items()} == {"cloud": False, "loose": True, "net": False}
     assert "backendConfigFiles: prod.tfbackend" in found["net"].unsure
-    assert "varFiles names them: prod.tfvars" in found["net"].unsure
+    assert "varFiles lists them: prod.tfvars" in found["net"].unsure
     assert [(it.path, "no backend" in it.unsure) for it in opentofu.propose(tmp_path)] == [
         ("locked", True),
         ("own", False),

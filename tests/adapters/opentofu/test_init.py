@@ -152,12 +152,12 @@ def test_shared_files_are_hinted_at_if_they_set_what_is_missing(tmp_path):
     assert {proposal.path: proposal.unsure.splitlines() for proposal in terraform.propose(tmp_path)} == {
         "apps/db": [
             "one of these may be meant for options.backendConfigFiles: prod.tfbackend",
-            "these are read only if options.varFiles names them: ../../vars/prod/db.tfvars",
+            "these files are ignored unless options.varFiles lists them: ../../vars/prod/db.tfvars",
         ],
         "apps/web": [
             "the s3 backend lacks bucket: complete it with options.backendConfig or options.backendConfigFiles",
             "one of these may be meant for options.backendConfigFiles: ../backends/prod.hcl",
-            "these are read only if options.varFiles names them: ../tfvars/prod.tfvars",
+            "these files are ignored unless options.varFiles lists them: ../tfvars/prod.tfvars",
         ],
     }
 
@@ -285,7 +285,7 @@ def test_dependencies_make_no_circle_and_odd_names_stay_text(tmp_path):
     files = {"a.tf": reading("top", "top", "b"), "1.10/a.tf": reading("b", "c"), "c: #d/a.tf": reading("c", "top")}
     repo = Initialised(tmp_path, files | {"1.10/x\nstacks: 1.tfvars": "", os.fsdecode(b"1.10/\xff.tfvars"): ""})
     assert repo.dependencies == {".": ["1.10"], "1.10": ["c: #d"]}
-    assert "allows no circle" in repo.comments
+    assert "allows no cycles" in repo.comments
 
 
 def test_a_path_that_no_file_can_have_is_skipped(tmp_path):

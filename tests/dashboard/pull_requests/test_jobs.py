@@ -78,7 +78,7 @@ def test_check_reports_too_many_or_too_few_permissions(tmp_path):
 
     assert "error: jobs" in few
     assert "`pull-requests: write`" in few
-    assert "the job `pr-preview` runs what a pull request holds, with a token that may write" in many
+    assert "the job `pr-preview` runs a pull request's code with a token that may have write access" in many
 
 
 def test_check_github_has_the_permissions_of_the_dashboard(tmp_path):

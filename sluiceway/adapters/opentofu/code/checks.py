@@ -33,7 +33,7 @@ def check_tool(stack: Stack, earlier: Sequence[Stack]) -> list[FileProblem]:
         if other.tool in TOOLS and other.tool != stack.tool:
             message = (
                 f"{other.id} in the same directory has tool: {other.tool}, and they share a lock "
-                "file: give both one tool"
+                "file: use the same tool for both"
             )
             return [FileProblem("tool", message)]
     return []
@@ -63,7 +63,7 @@ def _check_code(stack: Stack, root: Path) -> Iterator[FileProblem]:
     for name in code_files:
         file = directory / name
         if os.path.isfile(file) and file.stat().st_size > MAX_FILE_BYTES:  # noqa: PTH113 - Path.is_file can raise
-            message = f"{name} is larger than {MAX_FILE_MIB} MiB, and is not read: split it"
+            message = f"{name} is larger than {MAX_FILE_MIB} MiB, so it is not read: split it"
             yield FileProblem("path", message)
 
 
@@ -73,10 +73,10 @@ def _explain_missing_code(stack: Stack, file_names: Sequence[str]) -> str:
     elif UNIT_FILES.intersection(file_names):
         remedy = "Terragrunt is not supported"
     else:
-        remedy = "name the directory of a root module"
+        remedy = "set path to the directory of a root module"
 
     patterns = ", ".join(f"*{suffix}" for suffix in TOOLS[stack.tool].suffixes)
-    return f"{stack.path} holds no file of code ({patterns}): {remedy}"
+    return f"{stack.path} contains no code files ({patterns}): {remedy}"
 
 
 def _check_file_options(stack: Stack, root: Path) -> Iterator[FileProblem]:
@@ -85,6 +85,8 @@ def _check_file_options(stack: Stack, root: Path) -> Iterator[FileProblem]:
             key = f"options.{option}[{index}]"
             file = root / stack.path / name
             if not is_inside(file, root):
-                yield FileProblem(key, f"{name} lies outside the repo: name a file inside it")
+                yield FileProblem(key, f"{name} is outside the repo: use a file inside it")
             elif not os.path.isfile(file):  # noqa: PTH113 - Path.is_file can raise
-                yield FileProblem(key, f"{name} is no file: the path counts from {stack.path}")
+                yield FileProblem(
+                    key, f"{name} is not a file: the path is relative to {stack.path}"
+                )

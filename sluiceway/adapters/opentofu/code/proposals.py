@@ -38,7 +38,7 @@ _CLOUD_BACKENDS = ("cloud", "remote")
 _OPENTOFU_PROVIDER = re.compile(r'provider\s+"\w+\.opentofu\.org/')
 
 # Why a directory is left out.
-_NOT_A_ROOT_MODULE = "code of OpenTofu or Terraform with neither a backend nor a lock file"
+_NOT_A_ROOT_MODULE = "OpenTofu or Terraform code with neither a backend nor a lock file"
 _TERRAGRUNT_UNIT = "run by Terragrunt, which is not supported"
 _TERRAGRUNT_MODULE = (
     "modules that Terragrunt calls, or that have no backend settings of their own. As a stack, "
@@ -51,7 +51,8 @@ _NO_BACKEND_DOUBT = (
     "machine"
 )
 _TERRAGRUNT_DOUBT = (
-    "a source in Terragrunt's files could not be worked out: if Terragrunt calls this, take it out"
+    "a source in Terragrunt's files could not be evaluated: if Terragrunt calls this module, "
+    "remove this stack"
 )
 _VAR_FILES_EXPLANATION = (
     "varFiles: each environment needs a stack of its own, with a name, and its own workspace or "
@@ -219,7 +220,7 @@ def _build_proposal(
         notices.append(_PARTIAL_BACKEND_NOTICE)
     if var_files:
         names = _format_files(var_files)
-        comments.append(f"these are read only if options.varFiles names them: {names}")
+        comments.append(f"these files are ignored unless options.varFiles lists them: {names}")
         explanations.append(_VAR_FILES_EXPLANATION)
     comments += dependencies.doubts
 
@@ -251,7 +252,7 @@ def _find_backend_doubts(path: str, module: Module, settings_files: SettingsFile
     settings = dict(module.backend.all_attributes())
     has_many_workspaces = "name" not in settings and ("tags" in settings or "prefix" in settings)
     if backend_type in _CLOUD_BACKENDS and has_many_workspaces:
-        yield "its code does not name one workspace: set options.workspace, in one stack for each"
+        yield "its code selects several workspaces: add a stack with options.workspace for each"
 
     backend_files = settings_files.find_backend_files(path, partial.missing if partial else ())
     if backend_files and backend_type != "cloud":

@@ -37,8 +37,8 @@ _STATE_SETTINGS: dict[str, dict[str, str | None]] = {
 _MAX_CANDIDATES = 8
 
 _GUESS_DOUBT = (
-    "check dependsOn: it is guessed from the names of the states, whose whole location is not in "
-    "the code"
+    "check dependsOn: it is guessed from the names of the states, because the code does not give "
+    "their full location"
 )
 
 
@@ -212,7 +212,7 @@ def _break_cycles(dependencies: Mapping[str, Dependencies]) -> None:
                 trail.popitem()
                 finished.add(path)
             elif dependency in trail:
-                doubt = f"it reads the state of {dependency} too, but dependsOn allows no circle"
+                doubt = f"it reads the state of {dependency} too, but dependsOn allows no cycles"
                 dependencies[path].paths.remove(dependency)
                 dependencies[path].doubts.append(doubt)
             elif dependency not in finished:
