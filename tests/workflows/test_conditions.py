@@ -42,12 +42,12 @@ EVENTS = ("push", "pull_request", "issues", "schedule")
         ("!" * 10_000 + "true", [None] * 4),
     ]
 )
-def test_a_condition_holds_as_far_as_the_event_tells(condition: object, told: list[bool | None]) -> None:
-    assert [evaluate_condition(condition, event) for event in EVENTS] == told
+def test_condition_is_evaluated_from_the_event_name(condition: object, expected: list[bool | None]) -> None:
+    assert [evaluate_condition(condition, event) for event in EVENTS] == expected
 
 
 @pytest.mark.parametrize("event", EVENTS)
-def test_what_is_told_is_what_the_evaluator_of_the_tests_says(event: str) -> None:
+def test_results_match_the_reference_evaluator(event: str) -> None:
     names = [f"github.event_name {sign} '{name}'" for sign in ("==", "!=") for name in EVENTS]
     for first in names:
         for second in names:

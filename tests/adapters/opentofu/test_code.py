@@ -1,4 +1,4 @@
-"""What is told from the files alone: problems, inputs, secrets, shared states, and proposals."""
+"""What is read from the files, without the tool: problems, inputs, secrets, shared states, and proposals."""
 
 from dataclasses import replace
 
@@ -18,6 +18,11 @@ def stack(name, path="net", **options):
     return Stack(name, path, "opentofu", options)
 
 
+def fake_environment(stack):
+    """Treat the name of a stack's env file as the only variable that it sets."""
+    return {stack.env_file: "x"} if stack.env_file else {}
+
+
 def backend(kind, settings=""):
     return f'terraform {{\n  backend "{kind}" {{\n{settings}\n  }}\n}}\n'
 
@@ -25,13 +30,13 @@ def backend(kind, settings=""):
 def test_a_var_file_behind_a_link_out_of_the_repo_is_a_problem(tmp_path):
     lay({"far.tfvars": "", "repo/net/a.tf": "", "repo/net/v": {"link": "../../far.tfvars"}, "repo/w": ""}, tmp_path)
     problems = opentofu.check_files(stack("net", varFiles=["../w", "v", "none"]), tmp_path / "repo")
-    assert [(it.key, "outside" in it.problem) for it in problems] == [
+    assert [(problem.key, "outside" in problem.problem) for problem in problems] == [
         ("options.varFiles[1]", True),
         ("options.varFiles[2]", False),
     ]
 
 
-def test_a_push_concerns_a_stack_through_modules_var_files_links_and_files(tmp_path):
+def test_stack_reads_modules_var_files_links_and_files_outside_its_directory(tmp_path):
     files = {
         "net/main.tf": 'module "a" { source = "../modules/a" }\n# module "no" { source = "../no" }\n'
         'module "far" { source = "example.test/acme/far/aws" }\n'
@@ -74,7 +79,7 @@ BELOW_MODULES = ("modules/**", "modules/db/**", "modules/net/**", "shared/**")
         ('"git::https://git.example/${var.unset}"', ()),
     ],
 )
-def test_a_source_with_a_variable_claims_all_that_it_can_be(tmp_path, source, expected):
+def test_source_with_a_variable_claims_every_possible_module(tmp_path, source, expected):
     files = {
         "net/main.tf": f'module "m" {{ source = {source} }}\nvariable "kind" {{ default = "net" }}\n'
         'locals {\n kind = var.kind\n fixed = "db"\n circle = local.circle\n}',
@@ -103,10 +108,10 @@ def test_secrets_are_known_before_the_tool_runs(tmp_path):
     assert plain == {"plain"}
 
 
-A, B = stack("a"), stack("b")
+STACK_A, STACK_B = stack("a"), stack("b")
 WITH_FILES = stack("a", varFiles=["a"]), stack("b", varFiles=["b"])
 WITH_BACKENDS = stack("a", backendConfigFiles=["a"]), stack("b", backendConfigFiles=["b"])
-APART = A, stack("b", "db")
+APART = STACK_A, stack("b", "db")
 BUCKET = 'bucket = "b"\n'
 AS_JSON = '{"terraform":{"backend":{"s3":{"key":"k","bucket":"b"}}}}'
 GCS = {"net/a.tf": backend("gcs")}
@@ -121,11 +126,15 @@ SAME_SETTINGS = {"net/a": SETTINGS["net/a"], "net/b": 'env = "a"\nkey = "a"\nreg
     ("stacks", "files", "shared"),
     [
         (WITH_FILES, {"net/a.tf": "", **SETTINGS}, True),
-        ((A, stack("b", workspace="default")), {"net/a.tf": ""}, True),
-        ((A, stack("b", workspace="b")), {"net/a.tf": ""}, False),
-        ((A, replace(B, env_file="TF_WORKSPACE")), {"net/a.tf": ""}, False),
-        ((A, replace(B, env_file="TF_HTTP_ADDRESS")), {"net/a.tf": backend("http")}, False),
-        ((A, replace(B, env_file="TF_HTTP_PASSWORD")), {"net/a.tf": backend("http", 'address = "a"')}, True),
+        ((STACK_A, stack("b", workspace="default")), {"net/a.tf": ""}, True),
+        ((STACK_A, stack("b", workspace="b")), {"net/a.tf": ""}, False),
+        ((STACK_A, replace(STACK_B, env_file="TF_WORKSPACE")), {"net/a.tf": ""}, False),
+        ((STACK_A, replace(STACK_B, env_file="TF_HTTP_ADDRESS")), {"net/a.tf": backend("http")}, False),
+        (
+            (STACK_A, replace(STACK_B, env_file="TF_HTTP_PASSWORD")),
+            {"net/a.tf": backend("http", 'address = "a"')},
+            True,
+        ),
         (APART, dict.fromkeys(("net/a.tf", "db/a.tf"), backend("s3")), False),
         (APART, dict.fromkeys(("net/a.tf", "db/a.tf"), backend("s3", BUCKET)), False),
         (APART, {"net/a.tf": TAGGED.format("net"), "db/a.tf": TAGGED.format("db")}, False),
@@ -149,11 +158,11 @@ SAME_SETTINGS = {"net/a": SETTINGS["net/a"], "net/b": 'env = "a"\nkey = "a"\nreg
         ),
     ],
 )
-def test_two_stacks_of_one_state_name_each_other(tmp_path, stacks, files, shared):
+def test_stacks_that_share_a_state_name_each_other(tmp_path, stacks, files, shared):
     lay(files, tmp_path)
-    for own, other in (stacks, stacks[::-1]):
-        place = Workplace(own, tmp_path, FakeRunner(), tmp_path, neighbours=(other,))
-        reason = check_shared_state(replace(place, environment_of=lambda it: {it.env_file: "x"} if it.env_file else {}))
+    for current, other in (stacks, stacks[::-1]):
+        workplace = Workplace(current, tmp_path, FakeRunner(), tmp_path, neighbours=(other,))
+        reason = check_shared_state(replace(workplace, environment_of=fake_environment))
         assert (reason and reason.names["stack"]) == (other.id if shared else None)
 
 
@@ -171,11 +180,15 @@ def test_init_proposes_root_modules_for_the_tool_that_was_used(tmp_path):
         "loose/main.tf": '# backend "s3" {}',
     }
     lay(files, tmp_path)
-    found = {it.path: it for it in terraform.propose(tmp_path)}
-    assert {path: bool(it.left_out) for path, it in found.items()} == {"cloud": False, "loose": True, "net": False}
-    assert "backendConfigFiles: prod.tfbackend" in found["net"].unsure
-    assert "varFiles lists them: prod.tfvars" in found["net"].unsure
-    assert [(it.path, "no backend" in it.unsure) for it in opentofu.propose(tmp_path)] == [
+    proposals = {proposal.path: proposal for proposal in terraform.propose(tmp_path)}
+    assert {path: bool(proposal.left_out) for path, proposal in proposals.items()} == {
+        "cloud": False,
+        "loose": True,
+        "net": False,
+    }
+    assert "backendConfigFiles: prod.tfbackend" in proposals["net"].unsure
+    assert "varFiles lists them: prod.tfvars" in proposals["net"].unsure
+    assert [(proposal.path, "no backend" in proposal.unsure) for proposal in opentofu.propose(tmp_path)] == [
         ("locked", True),
         ("own", False),
     ]

@@ -13,13 +13,13 @@ from tests.adapters.opentofu.test_hcl import PIECES
 
 @pytest.fixture
 def digest(tmp_path_factory):
-    def of(files):
+    def digest_files(files):
         directory = tmp_path_factory.mktemp("module")
         for name, text in ({"main.tf": files} if isinstance(files, str) else files).items():
             (directory / name).write_bytes(text.encode())
         return module_digest(Module(directory, (".tf", ".tf.json")))
 
-    return of
+    return digest_files
 
 
 def local(expression):
@@ -77,9 +77,9 @@ def test_layout_does_not_count(digest, first, second):
 
 
 def test_the_lexer_drops_nothing_but_blanks_and_comments():
-    chance = random.Random(3)  # noqa: S311 - seeded
+    rng = random.Random(3)  # noqa: S311 - seeded
     for _ in range(2000):
-        text = "".join(chance.choices([*PIECES, " ", "*/", "1.", "é", "\r"], k=12))
+        text = "".join(rng.choices([*PIECES, " ", "*/", "1.", "é", "\r"], k=12))
         offset = 0
         for token, end in scan(text):
             dropped = text[offset : end - len(token.text)].lstrip(" \r")
@@ -92,6 +92,6 @@ def test_the_lexer_drops_nothing_but_blanks_and_comments():
 @pytest.mark.slow
 @pytest.mark.parametrize("piece", ['"${', "[", "{a=", "a.b,", '"a",'])
 def test_time_is_linear(digest, piece):
-    began = time.process_time()
+    start = time.process_time()
     assert digest(local(piece * 100_000))
-    assert time.process_time() - began < 10
+    assert time.process_time() - start < 10

@@ -11,7 +11,7 @@ from sluiceway.workflows.permissions import REQUIRED_PERMISSIONS
 from tests.github_actions import shipped
 from tests.github_actions.workflow import WorkflowRun
 from tests.test_examples import parsed
-from tests.workflows.test_checks import ROOT, told
+from tests.workflows.test_checks import ROOT, run_check
 
 
 def commented_in(*tools, root="."):
@@ -39,7 +39,7 @@ def test_the_preview_gets_only_the_tools_that_have_an_account_for_it(tmp_path):
         {"contents": "read"},
         REQUIRED_PERMISSIONS["pr-comment"],
     )
-    assert told(tmp_path, text) == []
+    assert run_check(tmp_path, text) == []
 
 
 def test_without_such_a_tool_the_jobs_have_no_secret():
@@ -74,7 +74,7 @@ def test_check_reports_too_many_or_too_few_permissions(tmp_path):
     text = commented_in("kubectl").replace("      pull-requests: write # the comment\n", "")
     before, _, after = text.rpartition("contents: read # the checkout\n")
 
-    few, many = told(tmp_path, f"{before}pull-requests: write\n{after}")
+    few, many = run_check(tmp_path, f"{before}pull-requests: write\n{after}")
 
     assert "error: jobs" in few
     assert "`pull-requests: write`" in few
@@ -89,7 +89,7 @@ def test_check_github_has_the_permissions_of_the_dashboard(tmp_path):
         REQUIRED_PERMISSIONS["auto"],
         5,
     )
-    assert told(tmp_path, text.replace(ACTION, "acme/sluiceway@v1")) == []
+    assert run_check(tmp_path, text.replace(ACTION, "acme/sluiceway@v1")) == []
 
 
 def test_the_docs_show_the_policy_of_the_example():
