@@ -57,7 +57,7 @@ class Commands:
             allowed = f"{', '.join(_ALLOWED_CLI_ARGS[:-1])} and {_ALLOWED_CLI_ARGS[-1]}"
             reason = Reason(
                 "preparation-failed",
-                f"{variable} holds a flag that could change "
+                f"{variable} contains a flag that could change "
                 f"what {self.tool.program} plans or applies",
                 f"Unset it, or keep only {allowed} in it.",
                 names={"variable": variable},

@@ -26,13 +26,13 @@ from sluiceway.model.text import join_names
 _STATE_WOULD_BE_LOST = Reason(
     "preparation-failed",
     "Nothing was deployed: there is no backend and CI is set, "
-    "so the state would be gone with this machine",
+    "so the state would be lost with this machine",
     "Add a backend. If this machine keeps the checkout, "
     "set localState: true in the stack's options.",
 )
 _APPLY_ABORTED = (
-    "the apply was cut short: the state may lack what was done, and its lock may be left behind. "
-    "The next deploy names the lock's ID; free it with `{program} force-unlock ID`"
+    "the apply was aborted: the state may be missing some changes, and may still be locked. "
+    "The next deploy prints the lock's ID; release it with `{program} force-unlock ID`"
 )
 
 
@@ -79,7 +79,7 @@ def _apply(stack: InitialisedStack, plan: SavedPlan) -> Deployed:
     notes = failure.notes
     if messages.unfinished_addresses:
         unfinished = join_names(sorted(messages.unfinished_addresses))
-        notes += (f"begun and not finished: {unfinished}. A new preview shows what is left",)
+        notes += (f"started but not finished: {unfinished}. A new preview shows what is left",)
 
     # "Moved" promises that nothing was changed.
     moved = failure.moved and not done and not messages.unfinished_addresses
@@ -140,13 +140,13 @@ def _plan_again(workplace: Workplace) -> SavedPlan:
 def _explain_unstable(name: str, *, is_change: bool) -> Reason:
     if is_change:
         next_step = (
-            "Take plantimestamp(), or the data source that answers otherwise each time, "
-            "out of its arguments, or name that argument in ignore_changes."
+            "Remove plantimestamp(), or the data source whose result keeps changing, "
+            "from its arguments. Or add that argument to ignore_changes."
         )
     else:
         next_step = (
-            "The plan does not state all that the deploy does, so its inputs count. "
-            "Make this one steady."
+            "The plan does not show everything that the deploy does, so an approval also covers "
+            "its inputs. Make this input the same in every plan."
         )
-    what = f"Two plans in a row give {name} other values, so no approval of it can hold"
+    what = f"Two plans in a row give {name} different values, so it can't be approved"
     return Reason("tool-error", what, next_step, detail="random-render", names={"object": name})

@@ -38,7 +38,7 @@ def explain_failure(
 
     if reason := abnormal_end_reason(outcome, f"{program} {subcommand}", program):
         if subcommand == "apply" and outcome.ended == "interrupted":
-            reason = replace(reason, next_step="Preview again: that shows what is left.")
+            reason = replace(reason, next_step="Preview again to see what is left.")
         failure = Failure(reason)
     else:
         failure = _explain_first_error(command, outcome, errors)
@@ -112,11 +112,11 @@ def _describe_abandoned_lock(command: Command, outcome: Outcome) -> Iterator[str
     if not takes_lock or outcome.exit_code in (None, 0, 1):
         return
 
-    lost_state = ", and the state may lack what was done" if subcommand == "apply" else ""
+    lost_state = ", and may be missing some changes" if subcommand == "apply" else ""
     yield (
-        f"{program} {subcommand} did not end in order: "
-        f"the lock on the state may be left behind{lost_state}. The next deploy "
-        f"names the lock's ID in the job log; free it with `{program} force-unlock ID`"
+        f"{program} {subcommand} was killed or crashed: "
+        f"the state may still be locked{lost_state}. The next deploy "
+        f"prints the lock's ID in the job log; release it with `{program} force-unlock ID`"
     )
 
 

@@ -1,8 +1,10 @@
-# Errors of OpenTofu and Terraform that Sluiceway explains. The first entry that fits the tool's first error counts.
+# The errors of OpenTofu and Terraform that Sluiceway explains. Only a command's first error is
+# matched, except by entries with `noted`.
 #
 # ../known_errors.py explains the format.
 # A pattern is matched against the error's summary, a line break, and its detail.
-# {tool} is the program, {object} the error's address, {at} " at <address>, <file>:<line>" as far as that is known.
+# {tool} is the program, and {object} is the error's address.
+# {at} is " at <address>, <file>:<line>", without the parts that are unknown.
 
 phrases:
   object: [an object]
@@ -12,19 +14,20 @@ errors:
     pattern: Failed to (?:save|persist) state
     noted: true
     commands: [apply]
-    what: "{tool} changed objects and could not save the state"
+    what: "{tool} changed objects but could not save the state"
     next: >-
-      Keep errored.tfstate from the stack's directory before this machine is gone, and upload it with
+      Save errored.tfstate from the stack's directory before this machine is gone, and upload it with
       `{tool} state push errored.tfstate`. Don't deploy again before that.
 
   - id: lock-not-released
     pattern: Error releasing the state lock
     noted: true
     detail: state-locked
-    what: "{tool} could not give back the lock on the state"
-    next: Free it with `{tool} force-unlock ID`. The next deploy names the ID in the job log.
+    what: "{tool} could not release the lock on the state"
+    next: Release it with `{tool} force-unlock ID`. The next deploy prints the ID in the job log.
 
-  - id: wrong-key # OpenTofu calls this a problem with the lock
+  # OpenTofu reports this as a locking error, so it has to come before state-locked.
+  - id: wrong-key
     pattern: <anything>decryption failed
     detail: state-unreadable
     what: The state can't be decrypted
@@ -33,7 +36,7 @@ errors:
   - id: state-encrypted
     pattern: <anything>This state file is encrypted
     detail: state-unreadable
-    what: The state is encrypted, and the code names no key for it
+    what: The state is encrypted, but the code configures no key for it
     next: Add the encryption block, or set TF_ENCRYPTION.
 
   - id: state-newer
@@ -51,14 +54,14 @@ errors:
   - id: no-state
     pattern: <anything>Unsupported state file format
     detail: state-unreadable
-    what: What the backend holds is no state that {tool} can read
-    next: If OpenTofu encrypted it, use that tool and its key. Else restore it from a backup, or from the backend's history.
+    what: The backend's content is not a state that {tool} can read
+    next: If OpenTofu encrypted it, use that tool and its key. Otherwise restore it from a backup, or from the backend's history.
 
   - id: state-locked
     pattern: Error acquiring the state lock\n<anything>(?:Lock Info:|resource temporarily unavailable)
     detail: state-locked
     what: The state is locked by another run
-    next: Wait for that run. If it died, free the lock with `{tool} force-unlock ID`; the job log has the ID and its holder.
+    next: Wait for that run. If it died, release the lock with `{tool} force-unlock ID`. The job log shows the ID and the lock's owner.
 
   - id: no-credentials
     pattern: No valid credential sources found
@@ -75,13 +78,13 @@ errors:
   - id: lock-denied
     pattern: 'Error acquiring the state lock\n<anything>(?:StatusCode: 403\b|AccessDenied)'
     detail: denied
-    what: The job's credentials may not lock the state, so nothing was applied
-    next: A deploy needs to write the state and its lock. Run it with a role that may; a preview only reads.
+    what: The job's credentials are not allowed to lock the state, so nothing was applied
+    next: A deploy needs to write the state and its lock. Use a role with those permissions. A preview only needs to read.
 
   - id: state-denied
     pattern: '(?:Error (?:refreshing|loading)(?: the)? state|Failed to (?:get existing workspaces|load state))<anything>StatusCode: 403\b'
     detail: denied
-    what: The job's credentials may not read the state
+    what: The job's credentials are not allowed to read the state
     next: Allow them to list the backend's bucket and to read the state's object. The job log names the refused call.
 
   - id: denied
@@ -112,7 +115,7 @@ errors:
   - id: variable-invalid
     pattern: Invalid value for (?:input )?variable
     what: A variable's value{at} does not fit its type or its validation
-    next: Correct the value. The job log says what is wrong with it.
+    next: Correct the value. See the job log for details.
 
   - id: checksum
     pattern: <anything>match any of the checksums (?:previously )?recorded
@@ -121,7 +124,7 @@ errors:
     what: A provider does not match the checksums in the lock file
     next: >-
       If the lock file was made on another platform, run `{tool} providers lock -platform=linux_amd64` and commit it.
-      Else find out who changed the provider's package.
+      Otherwise find out who changed the provider's package.
 
   - id: lock-file-behind
     pattern: <anything>locked provider (?P<provider>[\w.:/-]{1,200}) \S+ does not match configured version
@@ -135,13 +138,13 @@ errors:
     kind: preparation-failed
     detail: not-initialised
     what: The provider {provider} can't be found
-    next: Check its source and version in required_providers, and that this machine reaches its registry or mirror.
+    next: Check its source and version in required_providers, and that this machine can reach its registry or mirror.
 
   - id: module-missing
     pattern: Unreadable module directory
     kind: preparation-failed
-    what: The directory of a module that the code calls is not there
-    next: Correct its source, or check out the submodule that holds it. The job log names the module.
+    what: The directory of a module that the code calls does not exist
+    next: Correct its source, or check out the submodule that contains it. The job log names the module.
 
   - id: backend-changed
     pattern: Backend configuration changed
@@ -154,17 +157,17 @@ errors:
     pattern: <anything>(?:asking for state migration action|Can't ask approval for state migration)
     kind: preparation-failed
     detail: not-initialised
-    what: The stack's directory holds a state of its own, and the code names a backend
+    what: The stack's directory contains a local state, but the code configures a backend
     next: >-
       Nothing was moved. If that state is the real one, move it with `{tool} init -migrate-state`. If it is left over,
-      take terraform.tfstate and terraform.tfstate.d out of the directory.
+      remove terraform.tfstate and terraform.tfstate.d from the directory.
 
   - id: backend-not-initialised
     pattern: Backend initialization required
     kind: preparation-failed
     detail: not-initialised
     what: The backend is not the one that `{tool} init` set up
-    next: It changed during the run, or TF_CLI_ARGS_init turns it off. Take out -backend=false, and run it again.
+    next: It changed during the run, or TF_CLI_ARGS_init turns it off. Remove -backend=false, and run it again.
 
   - id: not-initialised
     pattern: Required plugins are not installed|Inconsistent dependency lock file
@@ -178,7 +181,7 @@ errors:
   - id: condition-failed
     pattern: (?:Resource (?:pre|post)condition|Module output value precondition) failed
     detail: condition-failed
-    what: A condition of the code fails{at}
+    what: A condition in the code fails{at}
     next: Its message is in the job log.
 
   - id: import-missing
@@ -191,23 +194,23 @@ errors:
     pattern: Unable to find remote state
     detail: needs-earlier-object
     what: The state that {object} reads does not exist
-    next: Deploy the stack that writes it, and name that one in dependsOn.
+    next: Deploy the stack that writes it, and add that stack to dependsOn.
 
   - id: protected
     pattern: (?:Resource i|I)nstance cannot be destroyed\n(?:Resource (?:instance )?(?P<object>[^\n]{1,500}?) has (?:lifecycle\.)?prevent_destroy)?
     detail: protected
-    what: The plan would destroy {object}, which prevent_destroy holds
-    next: Take prevent_destroy out first, or keep the object.
+    what: The plan would destroy {object}, which is protected by prevent_destroy
+    next: Remove prevent_destroy first, or keep the object.
 
   - id: changed-while-applying
     pattern: Provider produced inconsistent final plan|Error in function call
     commands: [apply]
     detail: changed-while-applying
     what: A file or a value that the code reads{at} changed since the plan
-    next: Preview again. Some objects may be out already.
+    next: Preview again. Some objects may already be deployed.
 
   - id: other-workspace
     pattern: The plan file describes changes to (?s:.){0,300}workspace
     kind: internal-error
-    what: The plan was to be applied in another workspace than it was made in, so nothing was applied
+    what: The plan was made for a different workspace, so nothing was applied
     next: Please report it, with the command and the version.

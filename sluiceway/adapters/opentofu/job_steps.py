@@ -63,7 +63,7 @@ def _describe_to_do(tool: Tool, choice: VersionChoice) -> str:
         paths = make_visible(join_names(choice.incompatible_paths, _MAX_NAMES))
         sentences.append(
             f"Version {version} does not fit {paths}: "
-            "agree on one, or install a version manager such as tenv."
+            "use one version everywhere, or install a version manager such as tenv."
         )
     return " ".join(sentences)
 

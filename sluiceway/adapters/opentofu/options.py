@@ -27,8 +27,8 @@ def _prepare_backend_settings(settings: Any) -> Any:
     rejected = [key for key, value in settings.items() if _is_credential(str(key), str(value))]
     if rejected:
         raise ValueError(
-            f"holds a credential in {', '.join(rejected)}, and a command line is no place for one: "
-            "set the backend's environment variable instead"
+            f"has a credential in {', '.join(rejected)}, which would be visible on the command "
+            "line: set the backend's environment variable instead"
         )
     return {
         key: str(value).lower() if isinstance(value, bool) else value
@@ -79,11 +79,11 @@ class RootModuleOptions(Options):
 
     workspace: Maybe[_Workspace] = Field(
         None,
-        description="The workspace, passed as `TF_WORKSPACE`. One that does not exist yet is made.",
+        description="The workspace, passed as `TF_WORKSPACE`. It is created if it does not exist.",
     )
     var_files: list[_VarFile] = Field(
         default_factory=list,
-        description="Files for `-var-file`, relative to the stack's directory. A later one wins.",
+        description="Files for `-var-file`, relative to the stack's directory. Later files override earlier ones.",
     )
     backend_config_files: list[_BackendFile] = Field(
         default_factory=list,
@@ -93,11 +93,11 @@ class RootModuleOptions(Options):
     backend_config: _BackendSettings = Field(
         default_factory=dict,
         description="Settings that complete a partial backend, passed as "
-        "`-backend-config=key=value`. They win over `backendConfigFiles`. "
+        "`-backend-config=key=value`. They override `backendConfigFiles`. "
         "Credentials are rejected: those belong in the environment.",
     )
     local_state: bool = Field(
         default=False,
-        description="The state is a file on this machine, and is meant to be. "
-        "Without it, a root module that has no backend is not deployed where `CI` is set.",
+        description="Confirms that the state is meant to be a file on this machine. "
+        "Without it, a root module that has no backend is not deployed if `CI` is set.",
     )

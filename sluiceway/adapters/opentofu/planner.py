@@ -183,4 +183,4 @@ def _check_complete(plan: Tree) -> None:
         raise UnreadableOutput("complete of the plan", "true")
     for key in ("deferred_changes", "deferred_action_invocations"):
         if plan.get(key):
-            raise UnreadableOutput(f"{key} of the plan", "none: a part of the plan is put off")
+            raise UnreadableOutput(f"{key} of the plan", "none, but a part of the plan is deferred")

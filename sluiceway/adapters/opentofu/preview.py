@@ -24,9 +24,7 @@ from sluiceway.model.rows import field_paths
 from sluiceway.model.text import join_names
 
 _MAX_NAMES = 3
-_ONLY_STATE_CHANGES = (
-    "what the code changes was done outside it already: a deploy only brings the state up to date"
-)
+_ONLY_STATE_CHANGES = "the objects already match the changed code: a deploy only updates the state"
 
 
 def preview(workplace: Workplace, *, keep: bool) -> Preview:
@@ -109,7 +107,7 @@ def _describe_overwritten_drift(drift: Sequence[Change]) -> str:
         paths = join_names(field_paths(change.changed_keys, change.edits), _MAX_NAMES)
         descriptions.append(f"{change.address} ({paths or 'deleted'})")
     objects = join_names(descriptions, _MAX_NAMES)
-    return f"this deploy also writes over what was changed outside the code: {objects}"
+    return f"this deploy also overwrites changes made outside the code: {objects}"
 
 
 def show_tool_diff(workplace: Workplace) -> ToolDiff:

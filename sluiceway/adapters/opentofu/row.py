@@ -23,10 +23,7 @@ from sluiceway.adapters.opentofu.tools import extract_json
 from sluiceway.model.changes import Diff
 from sluiceway.model.sealing import Seals
 
-_NO_SEAL_KEY = (
-    "the key for that is the state's lineage, and there is no state yet. "
-    "SLUICEWAY_SEAL_KEY can stand in"
-)
+_NO_SEAL_KEY = "the stack has no state yet. Set SLUICEWAY_SEAL_KEY to cover them"
 
 
 def build_preview(run: PlanRun) -> Preview:

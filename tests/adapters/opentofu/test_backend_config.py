@@ -67,7 +67,7 @@ def test_a_failed_init_names_the_missing_settings(tmp_path, options, detail, add
     ],
 )
 def test_a_credential_is_rejected_and_not_quoted(key, value):
-    with pytest.raises(ValidationError, match=f"holds a credential in {key}") as error:
+    with pytest.raises(ValidationError, match=f"has a credential in {key}") as error:
         RootModuleOptions.model_validate({"backendConfig": {key: value}})
     assert "CANARY" not in str(error.value)
 

@@ -41,7 +41,7 @@ def test_the_account_counts_and_the_role_does_not(tofu, use, is_named):
         return tofu.preview()
 
     assert row().hash == row(role="deploy").hash != row(account="2").hash
-    assert any("can't cover who is calling" in note for note in row().notes) == is_named
+    assert any("can't cover the caller's identity" in note for note in row().notes) == is_named
 
 
 OUTPUT = 'resource "terraform_data" "a" {}\noutput "caller" { value = data.aws_caller_identity.me.arn }'
@@ -108,7 +108,7 @@ def test_a_file_that_is_edited_during_the_prompt_is_not_deployed(tofu):
 
 def test_an_ephemeral_setting_of_a_provider_is_named_on_the_row(tofu):
     arrange(tofu, 'variable "role" { ephemeral = true }\nprovider "aws" { role = var.role }')
-    assert "only providers take from the environment or read (var.role)" in tofu.preview().notes[-1]
+    assert "inputs that only providers use (var.role)" in tofu.preview().notes[-1]
 
 
 FRAGMENTS = [

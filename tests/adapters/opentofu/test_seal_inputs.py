@@ -104,7 +104,7 @@ def test_an_untracked_file_of_a_provider_is_named_as_not_covered(tofu, monkeypat
     code = 'resource "terraform_data" "a" {}\nprovider "terraform" { account = file("account.txt") }'
     write(tofu, {"main.tf": code, "account.txt": "1"})
 
-    assert "or read (account.txt)" in gaps(tofu.preview())
+    assert "only providers use (account.txt)" in gaps(tofu.preview())
 
 
 def test_moved_names_a_providers_secret_in_a_var_file(tofu):

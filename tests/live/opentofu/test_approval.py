@@ -59,7 +59,7 @@ def test_what_differs_from_job_to_job_is_left_out_and_named_on_the_row(repo: Tof
 
     previewed = repo.preview(TF_VAR_token="one", TF_VAR_session=str(repo.machine / "bin"))  # noqa: S106
     assert "can't cover ephemeral values (var.token)" in previewed.notes
-    assert "only providers take from the environment or read (var.session)" in previewed.notes
+    assert "inputs that only providers use (var.session)" in previewed.notes
 
     other_job = {"TF_VAR_token": "two", "TF_VAR_session": str(repo.temporary)}
     moved = repo.deploy(previewed.row["hash"], TF_VAR_build="2", **other_job)

@@ -142,7 +142,7 @@ def preview_as_a_reader(repo: TofuRepo, aws: Moto) -> str:
     with aws.checking_permissions():
         refused = repo.deploy(pending.row["hash"], **reader)
     assert (refused.row["outcome"], refused.row["reason"]["detail"]) == ("failed", "denied")
-    assert "may not lock the state" in refused.row["reason"]["text"]
+    assert "not allowed to lock the state" in refused.row["reason"]["text"]
     assert "S3: PutObject" in refused.err
     assert (objects(aws), bucket(aws)) == (before[0], {STATE: before[1][STATE]})
     return str(pending.row["hash"])

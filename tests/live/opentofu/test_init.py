@@ -118,7 +118,7 @@ def test_a_lock_file_from_another_platform_stays_as_it_is(packed: TofuRepo, pack
     answer = packed.put_out()
 
     assert (lock_file.read_bytes(), list(packed.items())) == (committed, ["db"])
-    assert "not fixed" not in answer.notes
+    assert "not pinned" not in answer.notes
 
 
 @pytest.mark.parametrize("with_cache", [False, True])

@@ -110,7 +110,7 @@ def test_a_deploy_keeps_ignored_values_and_shows_what_it_puts_back(repo: TofuRep
 
     previewed = repo.preview()
     assert shown(previewed.row) == {"key": ("update", {"size"}), "app": ("update", {"size"})}
-    assert "also writes over what was changed outside the code: shelf_item.app (size)" in previewed.notes
+    assert "also overwrites changes made outside the code: shelf_item.app (size)" in previewed.notes
     assert repo.drift().drift == {"shelf_item.app": ["size"]}
     deployed = repo.deploy(previewed.row["hash"])
 
@@ -150,7 +150,7 @@ def test_a_change_that_was_made_by_hand_already_only_updates_the_state(repo: Tof
     repo.module(item("db", size=2))
     before = repo.items()
 
-    assert "only brings the state up to date" in repo.preview().notes
+    assert "only updates the state" in repo.preview().notes
     assert repo.deploy(None).row["outcome"] == "deployed"
     assert (repo.items(), list(repo.state()), repo.state()["shelf_item.db"]["size"]) == (before, ["shelf_item.db"], 2)
 

@@ -43,14 +43,14 @@ _SYMLINK_ERROR = "because it is a symlink"
 _STATE_FILE = "terraform.tfstate"
 _WORKSPACE_DIRECTORY = "terraform.tfstate.d"
 
-_NO_LOCK_FILE = f"provider versions are not fixed: commit the lock file, {LOCK_FILE}"
+_NO_LOCK_FILE = f"provider versions are not pinned: commit the lock file, {LOCK_FILE}"
 _INCOMPLETE_LOCK_FILE = (
-    "provider versions are not fixed: the lock file lacks some. "
+    "provider versions are not pinned: some are missing from the lock file. "
     "Run `{program} init`, and commit {lock_file}"
 )
 _NO_BACKEND = (
     "there is no backend, so the state is a file on this machine: "
-    "in a fresh checkout everything is created again. Add a backend, or set localState: true"
+    "a fresh checkout would create everything again. Add a backend, or set localState: true"
 )
 _WORKSPACE_FROM_ENVIRONMENT = (
     "the workspace comes from TF_WORKSPACE in the environment, not from the stack's options"

@@ -109,6 +109,6 @@ def _remove_quoted_values(diagnostic: Diagnostic) -> str:
     if not detail or not _SUMMARY_WITH_VALUES.match(diagnostic.summary):
         return detail
 
-    notice = "(the rest is left out: it holds values)"
+    notice = "(the rest is left out: it contains values)"
     exit_status = _EXIT_STATUS.search(detail)
     return f"{exit_status[0]} {notice}" if exit_status else notice

@@ -53,11 +53,11 @@ class Messages:
         elif message_type == "change_summary":
             self.is_apply_complete = get_child(message.get("changes"), "operation") == "apply"
         elif message_type == "state_lock_acquire":
-            self._log.write(f"waiting for the lock on the state, {self._lock_timeout} at most")
+            self._log.write(f"waiting for the lock on the state, for up to {self._lock_timeout}")
         elif message_type == "log" and "Interrupt received" in as_string(message.get("@message")):
             self._log.write(
-                "asked to end: it finishes what it is at, and writes the state. "
-                "Another signal kills it, which can lose the state and leave its lock behind"
+                "interrupted: the tool is finishing its current steps and saving the state. "
+                "Another signal kills it, which can lose the state and leave it locked"
             )
         elif message_type == "action_complete":
             self._record_invocation(as_mapping(message.get("hook")))

@@ -29,14 +29,14 @@ def describe_plan(
 
     only_creates = all(planned.change.op == "create" for planned in changes)
     if changes and only_creates and has_empty_state(plan):
-        yield f"workspace `{workspace}` holds nothing yet"
+        yield f"workspace `{workspace}` is still empty"
 
     mark_changes = [planned for planned in changes if _changes_only_marks(planned)]
-    yield from _note_about(mark_changes, "only what is secret changes")
+    yield from _note_about(mark_changes, "only the sensitive marks change, not the values")
 
     tainted = [planned for planned in changes if _is_tainted(planned)]
     yield from _note_about(
-        tainted, "replaced because it is tainted, as after a create that failed half-way"
+        tainted, "replaced because it is tainted, for example after a failed create"
     )
 
     replaces = [planned for planned in changes if planned.change.op == "replace"]
@@ -45,7 +45,7 @@ def describe_plan(
         yield from _note_about(matching, order)
 
     provisioned = [planned for planned in changes if provisioners.may_run_for(planned)]
-    yield from _note_about(provisioned, "runs commands of its own (a provisioner)")
+    yield from _note_about(provisioned, "runs a provisioner, which can execute commands")
 
 
 def describe_failing_checks(plan: Tree) -> Iterator[str]:

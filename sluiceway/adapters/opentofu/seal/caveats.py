@@ -15,7 +15,9 @@ _MACHINE_DEPENDENT_DATA_SOURCES = ("external", "http")
 def describe_gaps(analysis: PlanAnalysis, files: InputFiles) -> Iterator[str]:
     """Yield what the deploy depends on, but no approval can cover."""
     code = analysis.unstated_code
-    yield from _describe_gap("who is calling", analysis.values.find_identity_reads(code.reads))
+    yield from _describe_gap(
+        "the caller's identity", analysis.values.find_identity_reads(code.reads)
+    )
 
     ephemeral = {node.address for node in code.nodes if node.kind == "ephemeral"}
     ephemeral.update(f"var.{name}" for name in code.root_variables() if analysis.is_ephemeral(name))
@@ -27,20 +29,20 @@ def describe_gaps(analysis: PlanAnalysis, files: InputFiles) -> Iterator[str]:
         for node in find_deferred_reads(analysis.plan)
         if not node.head[1].endswith("_policy_document")
     }
-    yield from _describe_gap("what is read during the deploy", sorted(deferred_reads))
+    yield from _describe_gap("data sources that are read during the deploy", sorted(deferred_reads))
 
     file_readers = {node.address for node in code.nodes if files.may_miss_reads(node)}
     yield from _describe_gap("files that are read by a computed path", sorted(file_readers))
 
     yield from _describe_gap(
-        "outputs that follow a value which the provider updates", analysis.outputs.volatile
+        "outputs of values that the provider keeps updating", analysis.outputs.volatile
     )
 
     if any(analysis.provisioners.may_run_for(planned) for planned in analysis.objects):
         yield "what commands read from the environment, or from files that the code does not name"
 
     yield from _describe_gap(
-        "what only providers take from the environment or read",
+        "inputs that only providers use",
         sorted(_find_uncovered_provider_inputs(analysis)),
     )
 

@@ -54,7 +54,7 @@ class Outputs:
             yield f"also adds {join_names(sorted(self.unlisted_values), _MAX_NAMES)}"
         for address, sources in self._identity_sources.items():
             names = join_names(sources, _MAX_NAMES)
-            yield f"{address} changes with who is calling, because it holds {names}"
+            yield f"{address} depends on the caller's identity, because it contains {names}"
 
     def _trace_outputs(self) -> dict[str, set[Reference]]:
         """Return what each root output reads, or nothing if no output reads a varying value.
