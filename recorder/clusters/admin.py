@@ -1,19 +1,24 @@
-"""What the recorder itself does to its cluster: empties namespaces and reads objects. Nothing of it is recorded."""
+"""Resets and reads a cluster on behalf of the recorder. None of these requests is recorded.
+
+Many takes share one cluster, and each must find it as the first one did. A reset therefore deletes
+everything that earlier takes created. It empties a namespace object by object, and keeps the
+namespace itself if the next take needs it and it is unmodified.
+"""
 
 import http.client
 import time
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
-from functools import cached_property, partial
+from functools import cached_property
 from typing import Any, Protocol
 from urllib.parse import quote
 
-from recorder.clusters.api import wait_until as wait_for_cluster
+from recorder.clusters import api
 from recorder.clusters.base import ClusterError
 from recorder.clusters.client import AdminError
 
 TIMEOUT_SECONDS = 90.0
-"""How long a namespace may take to become empty, ready or settled, in seconds."""
+"""How long a namespace may take to become empty, ready or settled."""
 
 POLL_SECONDS = 0.1
 
@@ -24,20 +29,21 @@ SYSTEM_NAMESPACES = {
     "kube-system",
     "local-path-storage",
 }
-_GIVEN = {("ConfigMap", "kube-root-ca.crt"), ("ServiceAccount", "default")}
-"""What the controllers put into every namespace."""
 
-_TELLING = {"Event", "Lease"}
-"""Kinds that only tell what happened, or that someone is there: they never come to rest."""
+_DEFAULT_OBJECTS = {("ConfigMap", "kube-root-ca.crt"), ("ServiceAccount", "default")}
+"""The kind and name of each object that the controllers create in every namespace."""
 
-_NOT_SWEPT = {"CSINode", "CustomResourceDefinition", "IPAddress", "Namespace", "Node"}
-"""Kinds without a namespace that the cluster looks after itself, or that a reset removes last."""
+_IGNORED_KINDS = {"Event", "Lease"}
+"""Kinds that only report activity, and so never stop changing."""
 
-_AUTOMATIC = "kube-aggregator.kubernetes.io/automanaged"
-"""The label of an APIService that comes and goes with its CRD."""
+_UNSWEPT_KINDS = {"CSINode", "CustomResourceDefinition", "IPAddress", "Namespace", "Node"}
+"""Cluster-scoped kinds that the cluster manages itself, or that a reset deletes last."""
 
-_NO_PODS = {"key": "sluiceway-recorder/no-pods", "effect": "NoSchedule"}
-"""A taint beside the cordon, which every DaemonSet tolerates."""
+_AUTOMANAGED_LABEL = "kube-aggregator.kubernetes.io/automanaged"
+"""The label of an APIService that the server creates and deletes together with its CRD."""
+
+_NO_PODS_TAINT = {"key": "sluiceway-recorder/no-pods", "effect": "NoSchedule"}
+"""Keeps DaemonSets off a cordoned node, since they tolerate the cordon itself."""
 
 _NODES = "/api/v1/nodes"
 _NAMESPACES = "/api/v1/namespaces"
@@ -47,39 +53,38 @@ Object = dict[str, Any]
 
 
 class ApiClient(Protocol):
-    """What the administrator asks of an API server (``recorder.clusters.client.Kube``)."""
+    """The part of ``KubeClient`` that ``Admin`` uses."""
 
     def get(self, path: str) -> Any:
-        """Return the answer to a GET; raise ``AdminError`` when it is no success."""
+        """Return the response body. Raise ``AdminError`` if the request fails."""
         ...
 
     def send(
         self, method: str, path: str, body: object = None, *, content_type: str = "application/json"
     ) -> int:
-        """Make a request that writes, and return its status."""
+        """Send a write request and return its HTTP status."""
         ...
 
 
 @dataclass(frozen=True, slots=True)
 class ResourceKind:
-    """A kind of object: where its API is (``/apis/apps/v1``) and what it is called there."""
+    """A kind that the server serves, such as ``/apis/apps/v1``, ``deployments``, ``Deployment``."""
 
-    api: str
+    api_path: str
     plural: str
     name: str
 
-    def path(self, namespace: str, item: Object | None = None) -> str:
-        """Return the path of all objects of the kind in ``namespace`` (empty for none), or of ``item``."""
-        place = (
-            f"{self.api}/namespaces/{namespace}/{self.plural}"
-            if namespace
-            else f"{self.api}/{self.plural}"
-        )
-        return place if item is None else f"{place}/{quote(item['metadata']['name'])}"
+    def collection_path(self, namespace: str) -> str:
+        """Return the URL path of the kind's objects. ``namespace`` is empty if it has none."""
+        if namespace:
+            return f"{self.api_path}/namespaces/{namespace}/{self.plural}"
+        return f"{self.api_path}/{self.plural}"
 
 
 @dataclass(frozen=True, slots=True)
 class _Reading:
+    """All objects at one ``revision`` of the cluster, and how long it took to list them."""
+
     revision: str | None
     objects: dict[str, Object]
     seconds: float
@@ -87,203 +92,225 @@ class _Reading:
 
 @dataclass
 class Admin:
-    """An administrator of a cluster of the recorder's own."""
+    """Administers a cluster that the recorder created."""
 
     kube: ApiClient
-    _at_first: set[str] | None = field(default=None, init=False)
+    _initial_paths: set[str] | None = field(default=None, init=False)
     _last_reading: _Reading | None = field(default=None, init=False)
 
     def reset(self, namespaces: Iterable[str]) -> None:
-        """Remove all that earlier takes left, and make ``namespaces`` the only ones besides the system's, empty."""
+        """Delete what earlier takes left, so that only the empty ``namespaces`` remain.
+
+        The system's own namespaces are kept.
+        """
         wanted = list(namespaces)
-        self._sweep()
-        found = {
-            item["metadata"]["name"]: item["metadata"]
-            for item in self.kube.get(_NAMESPACES)["items"]
-        }
-        there = [name for name in found if name not in SYSTEM_NAMESPACES]
-        kept = [name for name in there if name in wanted and _is_plain(found[name])]
-        crds = self._names(_CRDS)
-        kinds = self._kinds() if crds else self.kinds
-        for name in there:
-            _wait_until_empty(f"namespace {name}", partial(self._empty, name, kinds))
-        for place, name in [
-            *((_CRDS, name) for name in crds),
-            *((_NAMESPACES, name) for name in there),
-        ]:
-            if place == _CRDS or name not in kept:
-                self._remove(place, name)
+        self._sweep_outside_namespaces()
+
+        existing = self._read_namespaces()
+        reusable = [name for name in existing if name in wanted and _is_unmodified(existing[name])]
+        crd_names = self._list_names(_CRDS)
+        kinds = self._discover_kinds() if crd_names else self.kinds
+
+        for name in existing:
+            self._empty_namespace(name, kinds)
+        for name in crd_names:
+            self._delete_and_wait(_CRDS, name)
+        for name in existing:
+            if name not in reusable:
+                self._delete_and_wait(_NAMESPACES, name)
+
         for name in wanted:
-            if name not in kept:
-                self._create(name)
+            if name not in reusable:
+                self._create_namespace(name)
 
     def allow_pods(self, *, allowed: bool) -> None:
-        """Uncordon the nodes, or cordon them: then workloads look as they do in a cluster without nodes."""
-        wait_until(
-            f"the nodes are {'uncordoned' if allowed else 'cordoned'}",
-            lambda: all(
-                self._allow_pods_on(node, allowed=allowed)
-                for node in self.kube.get(_NODES)["items"]
-            ),
-        )
+        """Uncordon or cordon all nodes.
+
+        With cordoned nodes, workloads look as they do in a cluster that has no nodes.
+        """
+
+        def update_nodes() -> bool:
+            nodes = self.kube.get(_NODES)["items"]
+            return all(self._set_schedulable(node, schedulable=allowed) for node in nodes)
+
+        state = "uncordoned" if allowed else "cordoned"
+        wait_until(f"the nodes are {state}", update_nodes)
 
     def read_objects(self) -> dict[str, Object]:
-        """Return the CRDs, the scenario's namespaces and the objects of ``kinds`` in them, by path.
+        """Return the CRDs, the scenario's namespaces and their objects of ``kinds``, by path.
 
-        A list tells the revision of the whole store. While that stays the same, the last reading is
-        returned, after as long as it took: callers count on that time for controllers to act.
+        If nothing in the cluster has changed, the previous reading is reused. The call still takes
+        as long as that reading did, because callers rely on this time for controllers to act.
         """
+        # The resource version of any list is the revision of the whole cluster.
         revision = self.kube.get(_NAMESPACES).get("metadata", {}).get("resourceVersion")
         if revision and self._last_reading and self._last_reading.revision == revision:
             time.sleep(self._last_reading.seconds)
         else:
             started = time.monotonic()
-            self._last_reading = _Reading(revision, self._list_all(), time.monotonic() - started)
+            objects = self._list_all_objects()
+            self._last_reading = _Reading(revision, objects, time.monotonic() - started)
         return dict(self._last_reading.objects)
 
-    def _list_all(self) -> dict[str, Object]:
-        found = {
-            f"{_CRDS}/{item['metadata']['name']}": {**item, "kind": "CustomResourceDefinition"}
-            for item in self.kube.get(_CRDS)["items"]
-        }
-        for namespace in self.kube.get(_NAMESPACES)["items"]:
-            if (name := namespace["metadata"]["name"]) not in SYSTEM_NAMESPACES:
-                found[f"{_NAMESPACES}/{name}"] = {**namespace, "kind": "Namespace"}
-                found |= {
-                    kind.path(name, item): item for kind, item in self._objects(name, self.kinds)
-                }
-        return found
-
     def patch(self, path: str, change: Object) -> bool:
-        """Merge ``change`` into the object at ``path``; return whether the server took it."""
-        return (
-            self.kube.send("PATCH", path, change, content_type="application/merge-patch+json")
-            == http.client.OK
-        )
+        """Merge ``change`` into the object at ``path``. Return whether the server accepted it."""
+        status = self.kube.send("PATCH", path, change, content_type="application/merge-patch+json")
+        return status == http.client.OK
 
     @cached_property
     def kinds(self) -> list[ResourceKind]:
-        """The kinds that a namespace can hold, while there are no custom ones."""
-        return self._kinds()
+        """The namespaced kinds, discovered once while the cluster has no CRDs."""
+        return self._discover_kinds()
 
     @cached_property
-    def _cluster_kinds(self) -> list[ResourceKind]:
-        return [kind for kind in self._kinds(namespaced=False) if kind.name not in _NOT_SWEPT]
+    def _cluster_scoped_kinds(self) -> list[ResourceKind]:
+        kinds = self._discover_kinds(namespaced=False)
+        return [kind for kind in kinds if kind.name not in _UNSWEPT_KINDS]
 
-    def _sweep(self) -> None:
-        """Delete the objects without a namespace, or in ``default``, that the first take did not find there."""
-        found = {
-            kind.path(namespace, item): item
-            for namespace, kinds in (("", self._cluster_kinds), ("default", self.kinds))
-            for kind, item in self._objects(namespace, kinds)
-        }
-        if self._at_first is None:
-            self._at_first = set(found)
-        for path, item in found.items():
-            if (
-                path not in self._at_first
-                and not _is_given(item)
-                and _AUTOMATIC not in item["metadata"].get("labels", {})
-            ):
-                self._delete(path, item)
+    def _sweep_outside_namespaces(self) -> None:
+        """Delete cluster-scoped objects and those in ``default``, if a take created them."""
+        objects = self._list_objects("", self._cluster_scoped_kinds)
+        objects |= self._list_objects("default", self.kinds)
+        if self._initial_paths is None:
+            self._initial_paths = set(objects)
 
-    def _allow_pods_on(self, node: Object, *, allowed: bool) -> bool:
-        metadata, spec = node["metadata"], node["spec"]
-        if spec.get("unschedulable", False) != allowed:
-            return True
-        others = [taint for taint in spec.get("taints", []) if taint["key"] != _NO_PODS["key"]]
-        wanted = {
-            "unschedulable": not allowed,
-            "taints": others if allowed else [*others, _NO_PODS],
-        }
-        change = {"metadata": {"resourceVersion": metadata["resourceVersion"]}, "spec": wanted}
-        return self.patch(f"{_NODES}/{metadata['name']}", change)
+        for path, obj in objects.items():
+            if path in self._initial_paths or _is_default_object(obj):
+                continue
+            if _AUTOMANAGED_LABEL not in obj["metadata"].get("labels", {}):
+                self._force_delete(path, obj)
 
-    def _names(self, path: str) -> list[str]:
-        return [item["metadata"]["name"] for item in self.kube.get(path)["items"]]
+    def _empty_namespace(self, namespace: str, kinds: list[ResourceKind]) -> None:
+        # A controller that is still working may create an object again, so the namespace must be
+        # found empty twice in a row.
+        was_empty = False
 
-    def _kinds(self, *, namespaced: bool = True) -> list[ResourceKind]:
-        groups = self.kube.get("/apis")["groups"]
-        apis = [
-            "/api/v1",
-            *(f"/apis/{group['preferredVersion']['groupVersion']}" for group in groups),
-        ]
-        return [
-            ResourceKind(api, found["name"], found["kind"])
-            for api in apis
-            for found in self.kube.get(api)["resources"]
-            if found["namespaced"] == namespaced
-            and {"list", "delete"} <= set(found["verbs"])
-            and found["kind"] not in _TELLING
-        ]
+        def stays_empty() -> bool:
+            nonlocal was_empty
+            is_empty = self._delete_contents(namespace, kinds) == 0
+            empty_twice = was_empty and is_empty
+            was_empty = is_empty
+            return empty_twice
 
-    def _objects(
-        self, namespace: str, kinds: list[ResourceKind]
-    ) -> Iterator[tuple[ResourceKind, Object]]:
-        for kind in kinds:
-            for item in self.kube.get(kind.path(namespace))["items"]:
-                yield kind, {**item, "kind": kind.name}
+        wait_until(f"namespace {namespace} is empty", stays_empty)
 
-    def _empty(self, namespace: str, kinds: list[ResourceKind]) -> bool:
-        """Delete what is in ``namespace``; return whether nothing was."""
-        left = [
-            (kind, item) for kind, item in self._objects(namespace, kinds) if not _is_given(item)
-        ]
-        for kind, item in left:
-            self._delete(kind.path(namespace, item), item)
-        return not left
+    def _delete_contents(self, namespace: str, kinds: list[ResourceKind]) -> int:
+        """Delete all but the default objects of ``namespace``, and return how many there were."""
+        deleted = 0
+        for path, obj in self._list_objects(namespace, kinds).items():
+            if not _is_default_object(obj):
+                self._force_delete(path, obj)
+                deleted += 1
+        return deleted
 
-    def _delete(self, path: str, item: Object) -> None:
-        self.kube.send("DELETE", path, {"propagationPolicy": "Background", "gracePeriodSeconds": 0})
-        if item["metadata"].get("finalizers"):
+    def _force_delete(self, path: str, obj: Object) -> None:
+        options = {"propagationPolicy": "Background", "gracePeriodSeconds": 0}
+        self.kube.send("DELETE", path, options)
+        if obj["metadata"].get("finalizers"):
             self.patch(path, {"metadata": {"finalizers": None}})
 
-    def _remove(self, place: str, name: str) -> None:
-        self.kube.send("DELETE", f"{place}/{name}")
-        wait_until(f"{name} is gone", lambda: name not in self._names(place))
+    def _delete_and_wait(self, collection_path: str, name: str) -> None:
+        self.kube.send("DELETE", f"{collection_path}/{name}")
+        wait_until(f"{name} is gone", lambda: name not in self._list_names(collection_path))
 
-    def _create(self, namespace: str) -> None:
-        body = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": namespace}}
-        status = self.kube.send("POST", _NAMESPACES, body)
+    def _create_namespace(self, name: str) -> None:
+        manifest = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}}
+        status = self.kube.send("POST", _NAMESPACES, manifest)
         if status != http.client.CREATED:
-            raise AdminError(f"the API server answered {status} to a new namespace {namespace}")
+            raise AdminError(f"the API server answered {status} to a new namespace {name}")
+
         wait_until(
-            f"namespace {namespace} is ready",
-            lambda: is_furnished(item for _, item in self._objects(namespace, self.kinds)),
+            f"namespace {name} is ready",
+            lambda: has_default_objects(self._list_objects(name, self.kinds).values()),
         )
 
+    def _set_schedulable(self, node: Object, *, schedulable: bool) -> bool:
+        """Return False if the patch was rejected, for example because the node just changed."""
+        metadata, spec = node["metadata"], node["spec"]
+        is_schedulable = not spec.get("unschedulable", False)
+        if is_schedulable == schedulable:
+            return True
 
-def is_furnished(objects: Iterable[Object]) -> bool:
-    """Tell whether the ``objects`` of a namespace hold what the controllers put into every new one."""
-    return sum(map(_is_given, objects)) == len(_GIVEN)
+        taints = [
+            taint for taint in spec.get("taints", []) if taint["key"] != _NO_PODS_TAINT["key"]
+        ]
+        if not schedulable:
+            taints.append(_NO_PODS_TAINT)
+        change = {
+            "metadata": {"resourceVersion": metadata["resourceVersion"]},
+            "spec": {"unschedulable": not schedulable, "taints": taints},
+        }
+        return self.patch(f"{_NODES}/{metadata['name']}", change)
+
+    def _list_all_objects(self) -> dict[str, Object]:
+        objects = {}
+        for crd in self.kube.get(_CRDS)["items"]:
+            name = crd["metadata"]["name"]
+            objects[f"{_CRDS}/{name}"] = {**crd, "kind": "CustomResourceDefinition"}
+
+        for name, namespace in self._read_namespaces().items():
+            objects[f"{_NAMESPACES}/{name}"] = {**namespace, "kind": "Namespace"}
+            objects |= self._list_objects(name, self.kinds)
+        return objects
+
+    def _read_namespaces(self) -> dict[str, Object]:
+        """Return the namespaces by name, without the system's own."""
+        namespaces = {}
+        for namespace in self.kube.get(_NAMESPACES)["items"]:
+            name = namespace["metadata"]["name"]
+            if name not in SYSTEM_NAMESPACES:
+                namespaces[name] = namespace
+        return namespaces
+
+    def _list_names(self, collection_path: str) -> list[str]:
+        return [obj["metadata"]["name"] for obj in self.kube.get(collection_path)["items"]]
+
+    def _list_objects(self, namespace: str, kinds: list[ResourceKind]) -> dict[str, Object]:
+        """Return the objects by path. Each gets its ``kind``, which list items lack."""
+        objects = {}
+        for kind in kinds:
+            collection_path = kind.collection_path(namespace)
+            for obj in self.kube.get(collection_path)["items"]:
+                path = f"{collection_path}/{quote(obj['metadata']['name'])}"
+                objects[path] = {**obj, "kind": kind.name}
+        return objects
+
+    def _discover_kinds(self, *, namespaced: bool = True) -> list[ResourceKind]:
+        """Return the kinds whose objects can be listed and deleted."""
+        api_paths = ["/api/v1"]
+        for group in self.kube.get("/apis")["groups"]:
+            api_paths.append(f"/apis/{group['preferredVersion']['groupVersion']}")
+
+        kinds = []
+        for api_path in api_paths:
+            for resource in self.kube.get(api_path)["resources"]:
+                if resource["namespaced"] != namespaced or resource["kind"] in _IGNORED_KINDS:
+                    continue
+                if {"list", "delete"} <= set(resource["verbs"]):
+                    kinds.append(ResourceKind(api_path, resource["name"], resource["kind"]))
+        return kinds
 
 
-def wait_until(what: str, done: Callable[[], bool]) -> None:
-    """Ask ``done`` until it says so; raise ``AdminError`` that names ``what`` when that takes too long."""
+def has_default_objects(objects: Iterable[Object]) -> bool:
+    """Check that a namespace's ``objects`` include all that the controllers create in a new one."""
+    return sum(_is_default_object(obj) for obj in objects) == len(_DEFAULT_OBJECTS)
+
+
+def wait_until(description: str, is_done: Callable[[], bool]) -> None:
+    """Poll ``is_done``. On a timeout, raise an ``AdminError`` that starts with ``description``."""
     try:
-        wait_for_cluster(what, done, seconds=TIMEOUT_SECONDS, pause=POLL_SECONDS)
+        api.wait_until(description, is_done, seconds=TIMEOUT_SECONDS, pause=POLL_SECONDS)
     except ClusterError as error:
         raise AdminError(str(error)) from None
 
 
-def _wait_until_empty(what: str, empty: Callable[[], bool]) -> None:
-    # Twice in a row, because a controller that was still at work may have put something back.
-    readings = [False]
-
-    def emptied() -> bool:
-        readings.append(empty())
-        return readings[-2:] == [True, True]
-
-    wait_until(f"{what} is empty", emptied)
+def _is_unmodified(namespace: Object) -> bool:
+    """Check that a namespace looks like a new one, whose only label is its name."""
+    metadata = namespace["metadata"]
+    if "annotations" in metadata or "deletionTimestamp" in metadata:
+        return False
+    return len(metadata.get("labels", {})) <= 1
 
 
-def _is_plain(namespace: Object) -> bool:
-    """Tell whether a namespace's metadata is that of a new one, whose only label is its name."""
-    return (
-        len(namespace.get("labels", {})) <= 1
-        and not {"annotations", "deletionTimestamp"} & namespace.keys()
-    )
-
-
-def _is_given(item: Object) -> bool:
-    return (item["kind"], item["metadata"]["name"]) in _GIVEN
+def _is_default_object(obj: Object) -> bool:
+    return (obj["kind"], obj["metadata"]["name"]) in _DEFAULT_OBJECTS

@@ -1,4 +1,4 @@
-"""The few requests the recorder itself makes to its API server."""
+"""A minimal client for setting up a local API server, and a helper that waits for a cluster."""
 
 import contextlib
 import http.client
@@ -13,18 +13,15 @@ from recorder.clusters.base import ClusterError
 from sluiceway.processes.signals import interrupted_by
 
 REQUEST_SECONDS = 30.0
-"""How long one request may take, in seconds."""
-
 POLL_SECONDS = 0.05
-"""How long to wait between two looks, in seconds."""
 
 
 class Api:
-    """The API server on loopback at ``port``, known by the certificate in ``ca_file``, spoken to with ``token``.
+    """A client of the API server that listens on loopback at ``port``.
 
-    Every request raises ``ClusterError`` when there is no answer within ``REQUEST_SECONDS``.
-    The certificate is checked although this is loopback: it is what tells our own server from a stranger's that
-    took the port, and only our own may see the token.
+    The server's certificate is verified against ``ca_file`` even on loopback: another program may
+    have taken the port, and must not see the token. A request raises ``ClusterError`` if there is
+    no response within ``REQUEST_SECONDS``.
     """
 
     def __init__(self, port: int, ca_file: Path, token: str) -> None:
@@ -34,69 +31,74 @@ class Api:
 
     @property
     def address(self) -> str:
-        """The address as a kubeconfig gives it."""
+        """The server's URL, as written in a kubeconfig."""
         return f"https://127.0.0.1:{self.port}"
 
     def get(self, path: str) -> tuple[int, Any]:
-        """Return the status of a GET and its JSON body, None for another body."""
+        """Return the HTTP status and the body, which is None unless it is JSON."""
         return self._request("GET", path, None)
 
     def post(self, path: str, body: object) -> Any:
-        """Create ``body`` and return the answer; a ``ClusterError`` with the status for any that is no success."""
-        status, answer = self._request("POST", path, body)
+        """Return the response body. Raise ``ClusterError`` if the server rejects the request."""
+        status, response_body = self._request("POST", path, body)
         if status not in (http.client.OK, http.client.CREATED):
             raise ClusterError(f"the API server answered {status} to a POST to {path}")
-        return answer
+        return response_body
 
     def exists(self, path: str) -> bool:
-        """Return whether a GET of ``path`` succeeds; no for a server that can't be reached (yet)."""
+        """Check whether a GET of ``path`` succeeds. An unreachable server counts as False."""
         try:
-            return self.get(path)[0] == http.client.OK
+            status, _ = self.get(path)
         except ClusterError:
             return False
+        return status == http.client.OK
 
     def _request(self, method: str, path: str, body: object) -> tuple[int, Any]:
+        headers = {"Authorization": f"Bearer {self._token}", "Content-Type": "application/json"}
+        payload = None if body is None else json.dumps(body)
         try:
-            return self._answer(method, path, body)
+            with contextlib.closing(self._connect()) as connection:
+                connection.request(method, path, payload, headers)
+                response = connection.getresponse()
+                return response.status, _read_json(response)
         except (OSError, http.client.HTTPException) as error:
             raise ClusterError(
                 f"the API server did not answer a {method} of {path} ({type(error).__name__})"
             ) from None
 
-    def _answer(self, method: str, path: str, body: object) -> tuple[int, Any]:
-        context = ssl.create_default_context(cafile=str(self.ca_file))
-        headers = {"Authorization": f"Bearer {self._token}", "Content-Type": "application/json"}
-        # Straight to loopback: a proxy of the environment is not asked.
-        connection = http.client.HTTPSConnection(
-            "127.0.0.1", self.port, timeout=REQUEST_SECONDS, context=context
+    def _connect(self) -> http.client.HTTPSConnection:
+        tls = ssl.create_default_context(cafile=str(self.ca_file))
+        # Unlike urllib, http.client ignores the proxy variables of the environment.
+        return http.client.HTTPSConnection(
+            "127.0.0.1", self.port, timeout=REQUEST_SECONDS, context=tls
         )
-        with contextlib.closing(connection):
-            connection.request(method, path, None if body is None else json.dumps(body), headers)
-            response = connection.getresponse()
-            return response.status, _json(response)
 
 
-def _json(response: http.client.HTTPResponse) -> Any:
+def _read_json(response: http.client.HTTPResponse) -> Any:
     content = response.read()
-    return (
-        json.loads(content) if response.headers.get_content_type() == "application/json" else None
-    )
+    if response.headers.get_content_type() != "application/json":
+        return None
+    return json.loads(content)
 
 
 def wait_until(
-    what: str,
-    done: Callable[[], bool],
+    description: str,
+    is_done: Callable[[], bool],
     *,
     seconds: float,
     pause: float = POLL_SECONDS,
     check: Callable[[], None] = lambda: None,
 ) -> None:
-    """Wait until ``done``; after ``seconds`` a ``ClusterError`` that names ``what``. ``check`` may raise earlier."""
+    """Poll ``is_done`` for at most ``seconds``.
+
+    On a timeout or an interrupt, raise a ``ClusterError`` that starts with ``description``.
+    ``check`` runs after each poll, and can end the wait early by raising.
+    """
     deadline = time.monotonic() + seconds
-    while not done():
+    while not is_done():
         check()
         if interrupted_by():
-            raise ClusterError(f"{what}: interrupted")
+            raise ClusterError(f"{description}: interrupted")
         if time.monotonic() > deadline:
-            raise ClusterError(f"{what}: not within {seconds:g} seconds")
+            raise ClusterError(f"{description}: not within {seconds:g} seconds")
         time.sleep(pause)

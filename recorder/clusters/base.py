@@ -1,66 +1,65 @@
-"""What a cluster of the recorder is.
+"""The interface that kind clusters and local clusters share.
 
-The recorder makes its own clusters and reads no ``KUBECONFIG`` from outside at all.
+The recorder deletes objects freely, so it only uses clusters that it created. It never reads the
+user's ``KUBECONFIG``.
 """
 
 from pathlib import Path
 from typing import Literal, Protocol, get_args
 
 ClusterKind = Literal["kind", "local"]
-"""Where to record: clusters of the kind CLI on Docker (the reference), or plain processes on loopback."""
+"""How a cluster runs: in Docker by the kind CLI (the reference), or as processes on loopback."""
 
 KINDS: tuple[ClusterKind, ...] = get_args(ClusterKind)
 
 
 class ClusterError(Exception):
-    """A cluster could not be made or kept, or is not the recorder's own. The message says what to do."""
+    """A cluster failed to start, broke down, or is not the recorder's own."""
 
 
 class Cluster(Protocol):
-    """A cluster that the recorder made and will throw away."""
+    """A throwaway cluster that the recorder created."""
 
     @property
-    def kind(self) -> ClusterKind:
-        """What it is made of."""
-        ...
+    def kind(self) -> ClusterKind: ...
 
     @property
     def minor(self) -> str:
-        """Its Kubernetes minor, ``1.34``."""
+        """The Kubernetes minor version, such as ``1.34``."""
         ...
 
     @property
     def server_version(self) -> str:
-        """The version its API server gives, ``v1.34.4``."""
+        """The version that the API server reports, such as ``v1.34.4``."""
         ...
 
     @property
     def context(self) -> str:
-        """The context's name in its kubeconfig."""
+        """The name of the context in the kubeconfig."""
         ...
 
     @property
     def directory(self) -> Path:
-        """Its private directory, which goes away with it."""
+        """A private directory that is removed with the cluster."""
         ...
 
     @property
     def kubeconfig(self) -> Path:
-        """The kubeconfig of its admin, a private file in its directory."""
+        """The administrator's kubeconfig, a private file in ``directory``."""
         ...
 
     def environment(self) -> dict[str, str]:
-        """Return what a tool's environment must hold to reach it: ``KUBECONFIG`` alone."""
+        """Return the variables that point a tool at the cluster, which is only ``KUBECONFIG``."""
         ...
 
     def check(self) -> None:
-        """Raise ``ClusterError`` unless it still runs and its kubeconfig still leads to it and nowhere else."""
+        """Raise ``ClusterError`` if the cluster has stopped or its kubeconfig points elsewhere."""
         ...
 
 
 class DetachableCluster(Cluster, Protocol):
-    """A cluster that can outlive the command that made it."""
+    """A cluster that can outlive the command that created it."""
 
     def detach(self) -> None:
-        """Let it outlive this process."""
+        """Keep the cluster running after this process exits."""
         ...

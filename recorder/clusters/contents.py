@@ -1,4 +1,4 @@
-"""What a new local cluster holds beside the control plane's own objects: as kind's does, and what tests ask for."""
+"""Creates objects in a new local cluster: those that kind's clusters have, and users for tests."""
 
 import http.client
 from collections.abc import Mapping, Sequence
@@ -6,95 +6,98 @@ from typing import Any
 
 from recorder.clusters.api import Api, wait_until
 
-RIGHTS_SECONDS = 10.0
-"""How long the rights of a new user may take to count, in seconds."""
+PERMISSIONS_SECONDS = 10.0
+"""How long the permissions of a new user may take to come into effect."""
 
-DEFAULT_NAMESPACE = (
+DEFAULT_OBJECT_PATHS = (
     "/api/v1/namespaces/default/serviceaccounts/default",
     "/api/v1/namespaces/default/configmaps/kube-root-ca.crt",
     "/api/v1/namespaces/default/services/kubernetes",
 )
-"""What the controllers put into the namespace ``default`` soon after the start."""
+"""The objects that the controllers create in the namespace ``default`` soon after they start."""
 
-_RBAC = "rbac.authorization.k8s.io"
-_USERS = "kube-system"
+_RBAC_GROUP = "rbac.authorization.k8s.io"
+_USER_NAMESPACE = "kube-system"
 
 
 def create_storage_class(api: Api) -> None:
-    """Create the default StorageClass ``standard``, word for word kind's; nothing provisions volumes for it."""
-    api.post(
-        "/apis/storage.k8s.io/v1/storageclasses",
-        {
-            "metadata": {
-                "name": "standard",
-                "annotations": {"storageclass.kubernetes.io/is-default-class": "true"},
-            },
-            "provisioner": "rancher.io/local-path",
-            "reclaimPolicy": "Delete",
-            "volumeBindingMode": "WaitForFirstConsumer",
+    """Create a copy of kind's default StorageClass. Nothing provisions volumes for it."""
+    storage_class = {
+        "metadata": {
+            "name": "standard",
+            "annotations": {"storageclass.kubernetes.io/is-default-class": "true"},
         },
-    )
+        "provisioner": "rancher.io/local-path",
+        "reclaimPolicy": "Delete",
+        "volumeBindingMode": "WaitForFirstConsumer",
+    }
+    api.post("/apis/storage.k8s.io/v1/storageclasses", storage_class)
 
 
-def create_node(api: Api, name: str) -> str:
-    """Create the node ``name``, big enough for every example, and return its name; kwok plays its kubelet."""
+def create_node(api: Api, name: str) -> None:
+    """Create a node that is large enough for every example. kwok simulates its kubelet."""
     resources = {"cpu": "32", "memory": "256Gi", "pods": "110"}
-    api.post(
-        "/api/v1/nodes",
-        {
-            "metadata": {
-                "name": name,
-                "annotations": {"kwok.x-k8s.io/node": "fake"},
-                "labels": {"kubernetes.io/hostname": name, "kubernetes.io/os": "linux"},
-            },
-            "status": {"allocatable": resources, "capacity": resources},
+    node = {
+        "metadata": {
+            "name": name,
+            "annotations": {"kwok.x-k8s.io/node": "fake"},
+            "labels": {"kubernetes.io/hostname": name, "kubernetes.io/os": "linux"},
         },
-    )
-    return name
+        "status": {"allocatable": resources, "capacity": resources},
+    }
+    api.post("/api/v1/nodes", node)
 
 
-def node_ready(api: Api, name: str) -> bool:
-    """Return whether pods can be scheduled to the node ``name``."""
+def is_node_ready(api: Api, name: str) -> bool:
+    """Check whether pods can be scheduled to the node."""
     status, node = api.get(f"/api/v1/nodes/{name}")
     if status != http.client.OK or node["spec"].get("taints"):
         return False
-    conditions = {
-        condition["type"]: condition["status"] for condition in node["status"].get("conditions", ())
-    }
-    return conditions.get("Ready") == "True"
+
+    for condition in node["status"].get("conditions", ()):
+        if condition["type"] == "Ready":
+            return bool(condition["status"] == "True")
+    return False
 
 
 def create_user(api: Api, name: str, rules: Sequence[Mapping[str, Any]]) -> str:
-    """Create the service account ``name`` with the cluster-wide RBAC ``rules``, and return a token of its."""
-    api.post(f"/api/v1/namespaces/{_USERS}/serviceaccounts", {"metadata": {"name": name}})
-    api.post(f"/apis/{_RBAC}/v1/clusterroles", {"metadata": {"name": name}, "rules": rules})
-    api.post(
-        f"/apis/{_RBAC}/v1/clusterrolebindings",
-        {
-            "metadata": {"name": name},
-            "roleRef": {"apiGroup": _RBAC, "kind": "ClusterRole", "name": name},
-            "subjects": [{"kind": "ServiceAccount", "namespace": _USERS, "name": name}],
-        },
-    )
+    """Create a service account with the cluster-wide RBAC ``rules``, and return a token for it."""
+    accounts_path = f"/api/v1/namespaces/{_USER_NAMESPACE}/serviceaccounts"
+    binding = {
+        "metadata": {"name": name},
+        "roleRef": {"apiGroup": _RBAC_GROUP, "kind": "ClusterRole", "name": name},
+        "subjects": [{"kind": "ServiceAccount", "namespace": _USER_NAMESPACE, "name": name}],
+    }
+    api.post(accounts_path, {"metadata": {"name": name}})
+    api.post(f"/apis/{_RBAC_GROUP}/v1/clusterroles", {"metadata": {"name": name}, "rules": rules})
+    api.post(f"/apis/{_RBAC_GROUP}/v1/clusterrolebindings", binding)
+
     if rules:
-        # The server's authorizer learns of a role a moment after it was created.
+        # The server's authorizer sees a new role only after a short delay.
         wait_until(
-            f"the rights of {name}", lambda: _allowed(api, name, rules[0]), seconds=RIGHTS_SECONDS
+            f"the rights of {name}",
+            lambda: _is_allowed(api, name, rules[0]),
+            seconds=PERMISSIONS_SECONDS,
         )
-    answer = api.post(f"/api/v1/namespaces/{_USERS}/serviceaccounts/{name}/token", {"spec": {}})
-    token: str = answer["status"]["token"]
+
+    response = api.post(f"{accounts_path}/{name}/token", {"spec": {}})
+    token: str = response["status"]["token"]
     return token
 
 
-def _allowed(api: Api, name: str, rule: Mapping[str, Any]) -> bool:
-    asked = {
-        "group": rule["apiGroups"][0],
-        "resource": rule["resources"][0],
-        "verb": rule["verbs"][0],
-        "name": next(iter(rule.get("resourceNames", ())), ""),
-    }
+def _is_allowed(api: Api, name: str, rule: Mapping[str, Any]) -> bool:
+    """Ask the server whether the user may do the first thing that ``rule`` permits."""
+    resource_names = rule.get("resourceNames") or [""]
     review = {
-        "spec": {"user": f"system:serviceaccount:{_USERS}:{name}", "resourceAttributes": asked}
+        "spec": {
+            "user": f"system:serviceaccount:{_USER_NAMESPACE}:{name}",
+            "resourceAttributes": {
+                "group": rule["apiGroups"][0],
+                "resource": rule["resources"][0],
+                "verb": rule["verbs"][0],
+                "name": resource_names[0],
+            },
+        }
     }
-    answer = api.post("/apis/authorization.k8s.io/v1/subjectaccessreviews", review)
-    return bool(answer["status"]["allowed"])
+    response = api.post("/apis/authorization.k8s.io/v1/subjectaccessreviews", review)
+    return bool(response["status"]["allowed"])

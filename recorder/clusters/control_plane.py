@@ -1,4 +1,4 @@
-"""The command lines of a local control plane, and the files it starts from (as envtest and kubeadm start them)."""
+"""The command lines and input files of a local control plane, modelled on envtest and kubeadm."""
 
 import base64
 import secrets
@@ -8,145 +8,155 @@ from pathlib import Path
 from recorder.clusters import kubeconfig
 from recorder.clusters.kubeconfig import write_private
 
-SERVICE_RANGE = "10.96.0.0/16"
-"""kind's range of cluster IPs: its first address is printed by every dry run of a Service."""
+SERVICE_IP_RANGE = "10.96.0.0/16"
+"""The same range as kind's, because every dry run of a Service prints its first address."""
 
 ADMIN = "admin"
-CONTROLLERS = "system:kube-controller-manager"
-SCHEDULER = "system:kube-scheduler"
-NODES = "nodes"
+_CONTROLLER_USER = "system:kube-controller-manager"
+_SCHEDULER_USER = "system:kube-scheduler"
+_KWOK_USER = "nodes"
 
 _MASTERS = "system:masters"
-# The controllers would else speak as a service account each, made one after the other: four seconds of every start.
-_GROUPS = {ADMIN: _MASTERS, CONTROLLERS: _MASTERS, SCHEDULER: "", NODES: _MASTERS}
+_GROUP_BY_USER = {
+    ADMIN: _MASTERS,
+    # Otherwise each controller would need its own service account. Creating those one after the
+    # other adds four seconds to every start.
+    _CONTROLLER_USER: _MASTERS,
+    _SCHEDULER_USER: "",
+    _KWOK_USER: _MASTERS,
+}
 
-# Relative to the working directory: a unix socket needs no free port, nobody else can reach it, and its path can't be
-# longer than the system allows. etcd insists on the form host:port; the names are those of the socket files.
-_ETCD = "unix://etcd:0"
-_ETCD_PEER = "unix://etcd-peer:0"
+# etcd listens on Unix sockets, which need no free port and which other users can't reach. Their
+# paths are relative to the working directory, to stay under the system's length limit. etcd
+# requires the form host:port, and uses it as the file name.
+_ETCD_CLIENT_URL = "unix://etcd:0"
+_ETCD_PEER_URL = "unix://etcd-peer:0"
 
 _P256_ORDER = 0xFFFFFFFF00000000FFFFFFFFFFFFFFFFBCE6FAADA7179E84F3B9CAC2FC632551
-_EC_KEY_HEAD = bytes.fromhex("30310201010420")  # SEQUENCE { INTEGER 1, OCTET STRING of 32 bytes,
-_EC_KEY_TAIL = bytes.fromhex("a00a06082a8648ce3d030107")  # [0] OBJECT IDENTIFIER prime256v1 }
+
+# The DER bytes before and after the 32 bytes of a private key:
+# SEQUENCE { INTEGER 1, OCTET STRING <key>, [0] OBJECT IDENTIFIER prime256v1 }
+_EC_KEY_PREFIX = bytes.fromhex("30310201010420")
+_EC_KEY_SUFFIX = bytes.fromhex("a00a06082a8648ce3d030107")
 
 
 @dataclass(frozen=True, slots=True)
 class Layout:
-    """The files of one control plane, all in its private ``directory``."""
+    """The paths of a control plane's files in its private ``directory``."""
 
     directory: Path
 
     @property
     def ca_file(self) -> Path:
-        """The certificate that the API server makes for itself when it first starts, with the one that signed it."""
+        """The certificate that the API server generates on its first start, and its issuer."""
         return self.directory / "certs" / "apiserver.crt"
 
     @property
     def service_account_key(self) -> Path:
-        """The private key that signs the tokens of service accounts."""
+        """The private key that signs service account tokens."""
         return self.directory / "service-account.key"
 
     @property
-    def tokens(self) -> Path:
-        """The tokens of the users below, in the API server's CSV."""
+    def token_file(self) -> Path:
+        """The API server's CSV file of users and their tokens."""
         return self.directory / "tokens.csv"
 
     def kubeconfig(self, user: str) -> Path:
-        """Return where the kubeconfig of ``user`` is; the admin's is the one to be used."""
-        return self.directory / (
-            "kubeconfig" if user == ADMIN else f"{user.replace(':', '-')}.kubeconfig"
-        )
+        if user == ADMIN:
+            return self.directory / "kubeconfig"
+        return self.directory / f"{user.replace(':', '-')}.kubeconfig"
 
 
 def write_secrets(layout: Layout) -> dict[str, str]:
-    """Write what the API server needs before it starts; return the token of each user.
+    """Write the token file and the service account key. Return the token of each user.
 
-    Tokens and a hand-made key rather than certificates: they need neither openssl nor a library for cryptography.
+    Users get tokens because certificates would need openssl or a cryptography library.
     """
-    tokens = {user: secrets.token_urlsafe(32) for user in _GROUPS}
-    rows = [f'{tokens[user]},{user},{user},"{group}"' for user, group in _GROUPS.items()]
-    write_private(layout.tokens, "\n".join(rows) + "\n")
+    tokens = {user: secrets.token_urlsafe(32) for user in _GROUP_BY_USER}
+    rows = [f'{tokens[user]},{user},{user},"{group}"\n' for user, group in _GROUP_BY_USER.items()]
+    write_private(layout.token_file, "".join(rows))
     write_private(layout.service_account_key, generate_ec_key())
     return tokens
 
 
 def generate_ec_key() -> str:
-    """Return a new P-256 private key in PEM (SEC 1): a random number and the name of its curve, nothing to compute."""
-    number = 1 + secrets.randbelow(_P256_ORDER - 1)
-    der = _EC_KEY_HEAD + number.to_bytes(32, "big") + _EC_KEY_TAIL
+    """Return a new P-256 private key in PEM (SEC 1).
+
+    Such a key is only a random number and the name of its curve, so it needs no library.
+    """
+    private_number = 1 + secrets.randbelow(_P256_ORDER - 1)
+    der = _EC_KEY_PREFIX + private_number.to_bytes(32, "big") + _EC_KEY_SUFFIX
     body = base64.encodebytes(der).decode("ascii")
     return f"-----BEGIN EC PRIVATE KEY-----\n{body}-----END EC PRIVATE KEY-----\n"
 
 
 def write_kubeconfigs(layout: Layout, *, context: str, server: str, tokens: dict[str, str]) -> None:
-    """Write the kubeconfig of each user. Everyone knows the server by the certificate it made for itself."""
+    """Write a kubeconfig for each user, which trusts the server's own certificate."""
     for user, token in tokens.items():
         path = layout.kubeconfig(user)
         kubeconfig.write(path, context=context, server=server, ca_file=layout.ca_file, token=token)
 
 
 def etcd_command(binary: Path) -> list[str]:
-    """Return etcd's command line. Its data is thrown away, so it need not wait for the disk."""
     return [
         str(binary),
         "--data-dir=etcd",
+        # The data is thrown away, so etcd need not wait for the disk.
         "--unsafe-no-fsync",
-        f"--listen-client-urls={_ETCD}",
-        f"--advertise-client-urls={_ETCD}",
-        f"--listen-peer-urls={_ETCD_PEER}",
-        f"--initial-advertise-peer-urls={_ETCD_PEER}",
-        f"--initial-cluster=default={_ETCD_PEER}",
+        f"--listen-client-urls={_ETCD_CLIENT_URL}",
+        f"--advertise-client-urls={_ETCD_CLIENT_URL}",
+        f"--listen-peer-urls={_ETCD_PEER_URL}",
+        f"--initial-advertise-peer-urls={_ETCD_PEER_URL}",
+        f"--initial-cluster=default={_ETCD_PEER_URL}",
     ]
 
 
 def apiserver_command(binary: Path, layout: Layout, *, port: int) -> list[str]:
-    """Return kube-apiserver's command line, serving on loopback at ``port``."""
     return [
         str(binary),
-        f"--etcd-servers={_ETCD}",
+        f"--etcd-servers={_ETCD_CLIENT_URL}",
         f"--secure-port={port}",
         "--bind-address=127.0.0.1",
         "--advertise-address=127.0.0.1",
-        # The endpoints of the Service "kubernetes" may not be a loopback address, and no pod ever calls it.
+        # The Service "kubernetes" may not have a loopback endpoint, and no pod ever calls it.
         "--endpoint-reconciler-type=none",
         f"--cert-dir={layout.ca_file.parent}",
         f"--service-account-key-file={layout.service_account_key}",
         f"--service-account-signing-key-file={layout.service_account_key}",
         "--service-account-issuer=https://kubernetes.default.svc",
-        f"--token-auth-file={layout.tokens}",
+        f"--token-auth-file={layout.token_file}",
         "--authorization-mode=Node,RBAC",
         "--enable-admission-plugins=NodeRestriction",
         "--allow-privileged=true",
-        f"--service-cluster-ip-range={SERVICE_RANGE}",
+        f"--service-cluster-ip-range={SERVICE_IP_RANGE}",
     ]
 
 
 def controller_manager_command(binary: Path, layout: Layout) -> list[str]:
-    """Return kube-controller-manager's command line: it serves nothing, so that it needs no port."""
     return [
         str(binary),
-        f"--kubeconfig={layout.kubeconfig(CONTROLLERS)}",
+        f"--kubeconfig={layout.kubeconfig(_CONTROLLER_USER)}",
         f"--service-account-private-key-file={layout.service_account_key}",
         f"--root-ca-file={layout.ca_file}",
-        f"--service-cluster-ip-range={SERVICE_RANGE}",
-        # kwok's heartbeat comes every ten minutes or a little later (tried). A node that was given up once keeps its
-        # pods from being ready for ever, so none is.
+        f"--service-cluster-ip-range={SERVICE_IP_RANGE}",
+        # kwok sends a heartbeat only about every ten minutes. Once a node has been marked as
+        # unreachable, its pods never become ready again.
         "--node-monitor-grace-period=240h",
         "--leader-elect=false",
+        # Port 0 turns off serving, so no free port is needed.
         "--secure-port=0",
     ]
 
 
 def scheduler_command(binary: Path, layout: Layout) -> list[str]:
-    """Return kube-scheduler's command line: it serves nothing either."""
     return [
         str(binary),
-        f"--kubeconfig={layout.kubeconfig(SCHEDULER)}",
+        f"--kubeconfig={layout.kubeconfig(_SCHEDULER_USER)}",
         "--leader-elect=false",
         "--secure-port=0",
     ]
 
 
 def kwok_command(binary: Path, layout: Layout) -> list[str]:
-    """Return kwok's command line: it plays the kubelet of every node, so that pods become ready without running."""
-    return [str(binary), f"--kubeconfig={layout.kubeconfig(NODES)}", "--manage-all-nodes=true"]
+    """Return the command that simulates every kubelet, so pods become ready without running."""
+    return [str(binary), f"--kubeconfig={layout.kubeconfig(_KWOK_USER)}", "--manage-all-nodes=true"]

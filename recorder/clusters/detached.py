@@ -1,6 +1,7 @@
-"""Clusters that outlive the command that made them: ``recorder cluster up``, ``status`` and ``down``.
+"""Clusters that outlive their command, for ``cluster up``, ``cluster status`` and ``cluster down``.
 
-Each has a private directory of its own, with all that is needed to end it again, from its very start on.
+Each cluster has a directory in the user's cache. From the moment the first process starts, that
+directory lists what is running, so that even a partly started cluster can be stopped later.
 """
 
 import json
@@ -16,15 +17,16 @@ from recorder.clusters.identity import Identity
 from recorder.clusters.kubeconfig import replace_private
 from recorder.clusters.start import open_clusters
 
-STATE = "cluster.json"
-"""What a finished cluster is, in its directory."""
+_STATE_FILE = "cluster.json"
+"""Describes a cluster. It is written once the cluster is ready."""
 
 
 @dataclass(frozen=True, slots=True)
 class DetachedCluster:
-    """A cluster in its ``directory``. ``context`` and the rest are empty while it is not finished.
+    """A cluster as described by the files in its ``directory``.
 
-    ``processes`` are by name, the one that ends the others first; kind's run in Docker and are not among them.
+    ``processes`` starts with the keeper, and does not include kind's containers. ``kind``,
+    ``context`` and ``server_version`` are empty until the cluster is ready.
     """
 
     directory: Path
@@ -35,74 +37,74 @@ class DetachedCluster:
 
     @property
     def name(self) -> str:
-        """What it is called in a report, ``local-1.34``."""
+        """The name that is shown to the user, such as ``local-1.34``."""
         return self.directory.name
 
     @property
     def kubeconfig(self) -> Path:
-        """The kubeconfig of its admin."""
         return self.directory / "kubeconfig"
-
-
-def clusters_directory(environment: Mapping[str, str] = os.environ) -> Path:
-    """Return the folder of all standing clusters: ``${XDG_CACHE_HOME:-~/.cache}/sluiceway/clusters``."""
-    cache = environment.get("XDG_CACHE_HOME")
-    return (Path(cache) if cache else Path.home() / ".cache") / "sluiceway" / "clusters"
 
 
 def start_clusters(
     cluster_kind: str, minors: Sequence[str], *, nodes: int
 ) -> list[DetachedCluster]:
-    """Make a cluster of each minor that stands until ``down``; all of them or none (``ClusterError``)."""
-    with open_clusters(
-        cluster_kind, minors, nodes=nodes, directory=clusters_directory()
-    ) as clusters:
+    """Start and detach a cluster for each minor. If one fails, none is left running."""
+    directory = clusters_directory()
+    with open_clusters(cluster_kind, minors, nodes=nodes, directory=directory) as clusters:
         for cluster in clusters:
-            _write(cluster)
+            _write_state(cluster)
         for cluster in clusters:
             cluster.detach()
-    return [_read(cluster.directory) for cluster in clusters]
+    return [_read_state(cluster.directory) for cluster in clusters]
 
 
 def list_clusters() -> list[DetachedCluster]:
-    """Return every cluster that stands, in order of name."""
-    places = clusters_directory().iterdir() if clusters_directory().exists() else ()
-    return [_read(place) for place in sorted(places)]
+    """Return all detached clusters, sorted by name."""
+    parent = clusters_directory()
+    if not parent.exists():
+        return []
+    return [_read_state(directory) for directory in sorted(parent.iterdir())]
 
 
-def find_stopped(standing: DetachedCluster) -> list[str]:
-    """Return the names of what no longer runs of ``standing``."""
-    if standing.kind == "kind":
-        return [] if kind.name_of(standing.context) in kind.list_clusters() else [standing.context]
-    return [name for name, process in standing.processes.items() if not process.alive]
+def find_stopped(cluster: DetachedCluster) -> list[str]:
+    """Return the names of the processes that have exited, or the context if kind's is gone."""
+    if cluster.kind == "kind":
+        exists = kind.cluster_name(cluster.context) in kind.list_clusters()
+        return [] if exists else [cluster.context]
+    return [name for name, process in cluster.processes.items() if not process.alive]
 
 
-def stop_cluster(standing: DetachedCluster) -> None:
-    """End ``standing`` and remove its directory. ``ClusterError`` when that fails."""
-    left = [
-        name
-        for name, process in standing.processes.items()
-        if not identity.terminate(process, seconds=process_group.CLOSE_SECONDS)
-    ]
-    if left:
-        raise ClusterError(f"could not end {', '.join(left)} of {standing.name}")
-    if standing.kind == "kind":
-        kind.delete(kind.name_of(standing.context), standing.kubeconfig)
-    shutil.rmtree(standing.directory, ignore_errors=True)
+def stop_cluster(cluster: DetachedCluster) -> None:
+    """Stop the cluster and remove its directory. Raise ``ClusterError`` if it can't be stopped."""
+    still_running = []
+    for name, process in cluster.processes.items():
+        if not identity.terminate(process, seconds=process_group.CLOSE_SECONDS):
+            still_running.append(name)
+    if still_running:
+        raise ClusterError(f"could not end {', '.join(still_running)} of {cluster.name}")
+
+    if cluster.kind == "kind":
+        kind.delete_cluster(kind.cluster_name(cluster.context), cluster.kubeconfig)
+    shutil.rmtree(cluster.directory, ignore_errors=True)
 
 
-def _write(cluster: DetachableCluster) -> None:
+def clusters_directory(environment: Mapping[str, str] = os.environ) -> Path:
+    """Return ``${XDG_CACHE_HOME:-~/.cache}/sluiceway/clusters``."""
+    cache_home = environment.get("XDG_CACHE_HOME") or Path.home() / ".cache"
+    return Path(cache_home, "sluiceway", "clusters")
+
+
+def _write_state(cluster: DetachableCluster) -> None:
     state = {
         "kind": cluster.kind,
         "context": cluster.context,
         "server_version": cluster.server_version,
     }
-    replace_private(cluster.directory / STATE, json.dumps(state, indent=2) + "\n")
+    replace_private(cluster.directory / _STATE_FILE, json.dumps(state, indent=2) + "\n")
 
 
-def _read(place: Path) -> DetachedCluster:
-    state = place / STATE
-    content = json.loads(state.read_text(encoding="utf-8")) if state.exists() else {}
-    return DetachedCluster(
-        place, identity.read_identities(place / process_group.PROCESSES_FILE), **content
-    )
+def _read_state(directory: Path) -> DetachedCluster:
+    state_file = directory / _STATE_FILE
+    state = json.loads(state_file.read_text(encoding="utf-8")) if state_file.exists() else {}
+    processes = identity.read_identities(directory / process_group.PROCESSES_FILE)
+    return DetachedCluster(directory, processes, **state)

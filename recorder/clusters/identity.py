@@ -1,4 +1,8 @@
-"""Who a process is: its id and when it started, so that an id given to another process is not mistaken for it."""
+"""Identifies a process by its pid and its start time.
+
+The system reuses pids, so a pid that was saved earlier may now belong to an unrelated process.
+Comparing the start time as well ensures that no signal is sent to that process.
+"""
 
 import contextlib
 import json
@@ -12,92 +16,104 @@ from pathlib import Path
 
 from recorder.clusters.kubeconfig import replace_private
 
-END_SECONDS = 20.0
-"""How long an asked process may take to end before it is killed, in seconds."""
+TERMINATE_SECONDS = 20.0
+"""How long a process may take to exit after SIGTERM before it is killed."""
+
+_POLL_SECONDS = 0.02
+
+# Positions in /proc/PID/stat, counted from the first field after the command name.
+_STATE_FIELD = 0
+_START_TIME_FIELD = 19
 
 
 @dataclass(frozen=True, slots=True)
 class Identity:
-    """A process: its id, and its start as the system tells it (opaque; equal only for the same process)."""
+    """A process. ``started`` is an opaque start time that is only compared for equality."""
 
     pid: int
     started: str
 
     @property
     def alive(self) -> bool:
-        """Whether this very process still runs."""
-        return start_of(self.pid) == self.started
-
-
-def write_identities(path: Path, processes: Mapping[str, Identity]) -> None:
-    """Write who ``processes`` are to ``path``, whole or not at all."""
-    content = (
-        json.dumps({name: asdict(process) for name, process in processes.items()}, indent=2) + "\n"
-    )
-    replace_private(path, content)
-
-
-def read_identities(path: Path) -> dict[str, Identity]:
-    """Read what ``write`` wrote; nobody when there is no such file."""
-    try:
-        content = json.loads(path.read_text(encoding="utf-8"))
-    except FileNotFoundError:
-        return {}
-    return {name: Identity(**process) for name, process in content.items()}
+        return _read_start_time(self.pid) == self.started
 
 
 def identify(pid: int) -> Identity | None:
-    """Return the identity of the process ``pid``, or None when there is none."""
-    started = start_of(pid)
+    """Return the identity of a process, or None if it is not running."""
+    started = _read_start_time(pid)
     return None if started is None else Identity(pid, started)
 
 
-def start_of(pid: int) -> str | None:
-    """Return when process ``pid`` started, or None when it is gone (or has ended and only waits for its parent)."""
-    if Path("/proc/self/stat").exists():
-        return _start_from_proc(pid)
-    return _start_from_ps(pid)
-
-
-def _start_from_proc(pid: int) -> str | None:
-    try:
-        stat = Path(f"/proc/{pid}/stat").read_text(encoding="utf-8", errors="replace")
-    except (FileNotFoundError, ProcessLookupError):
-        return None
-    # The command's name stands in brackets and may itself hold brackets and blanks: count from its end.
-    state, *fields = stat.rpartition(")")[2].split()
-    return None if state in "ZX" else f"{_boot()}/{fields[18]}"
-
-
-def _boot() -> str:
-    with contextlib.suppress(FileNotFoundError):
-        return Path("/proc/sys/kernel/random/boot_id").read_text(encoding="ascii").strip()
-    return ""
-
-
-def _start_from_ps(pid: int) -> str | None:
-    argv = ["ps", "-o", "stat=,lstart=", "-p", str(pid)]
-    result = subprocess.run(argv, capture_output=True, text=True, timeout=10, check=False)
-    state, _, started = result.stdout.strip().partition(" ")
-    return None if not state or state.startswith("Z") else started.strip()
-
-
-def terminate(process: Identity, *, seconds: float = END_SECONDS) -> bool:
-    """Ask ``process`` to end, kill it after ``seconds``; return whether it is gone. A stranger is left alone."""
-    for number in (signal.SIGTERM, signal.SIGKILL):
+def terminate(process: Identity, *, seconds: float = TERMINATE_SECONDS) -> bool:
+    """Send SIGTERM, and SIGKILL after ``seconds``. Return whether the process is gone."""
+    for signal_number in (signal.SIGTERM, signal.SIGKILL):
         if not process.alive:
             return True
         with contextlib.suppress(ProcessLookupError):
-            os.kill(process.pid, number)
-        if _gone(process, seconds):
+            os.kill(process.pid, signal_number)
+        if _wait_for_exit(process, seconds):
             return True
     return False
 
 
-def _gone(process: Identity, seconds: float) -> bool:
+def write_identities(path: Path, processes: Mapping[str, Identity]) -> None:
+    """Save ``processes`` atomically."""
+    entries = {name: asdict(process) for name, process in processes.items()}
+    replace_private(path, json.dumps(entries, indent=2) + "\n")
+
+
+def read_identities(path: Path) -> dict[str, Identity]:
+    """Load saved processes. A missing file means that there are none."""
+    try:
+        entries = json.loads(path.read_text(encoding="utf-8"))
+    except FileNotFoundError:
+        return {}
+    return {name: Identity(**fields) for name, fields in entries.items()}
+
+
+def _wait_for_exit(process: Identity, seconds: float) -> bool:
     deadline = time.monotonic() + seconds
     while process.alive:
         if time.monotonic() > deadline:
             return False
-        time.sleep(0.02)
+        time.sleep(_POLL_SECONDS)
     return True
+
+
+def _read_start_time(pid: int) -> str | None:
+    """Return None if the process is gone or is a zombie."""
+    if Path("/proc/self/stat").exists():
+        return _read_start_time_from_proc(pid)
+    return _read_start_time_from_ps(pid)
+
+
+def _read_start_time_from_proc(pid: int) -> str | None:
+    try:
+        stat = Path(f"/proc/{pid}/stat").read_text(encoding="utf-8", errors="replace")
+    except (FileNotFoundError, ProcessLookupError):
+        return None
+
+    # The command name is in parentheses, and may itself contain parentheses and spaces.
+    fields = stat.rpartition(")")[2].split()
+    is_zombie_or_dead = fields[_STATE_FIELD] in ("Z", "X")
+    if is_zombie_or_dead:
+        return None
+
+    # The start time counts from the last boot, so it is only unique together with the boot id.
+    return f"{_read_boot_id()}/{fields[_START_TIME_FIELD]}"
+
+
+def _read_boot_id() -> str:
+    try:
+        return Path("/proc/sys/kernel/random/boot_id").read_text(encoding="ascii").strip()
+    except FileNotFoundError:
+        return ""
+
+
+def _read_start_time_from_ps(pid: int) -> str | None:
+    argv = ["ps", "-o", "stat=,lstart=", "-p", str(pid)]
+    result = subprocess.run(argv, capture_output=True, text=True, timeout=10, check=False)
+    state, _, started = result.stdout.strip().partition(" ")
+    if not state or state.startswith("Z"):
+        return None
+    return started.strip()

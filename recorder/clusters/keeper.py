@@ -1,21 +1,24 @@
-"""The process that owns a cluster's processes, so that none of them outlives the one that asked for them.
+"""The helper process behind a ``ProcessGroup``. It starts the group's processes and cleans up.
 
-It is run by file path and speaks JSON lines on its stdin and stdout. When stdin ends, because its holder is done or
-was killed in whatever way, it ends every process it started and removes the cluster's directory. Being their parent
-it can't hit a stranger's process: a pid is not given away again before its parent has read how it ended.
+The keeper reads requests as JSON lines from stdin, and answers each with one line on stdout. Stdin
+closes when the recorder is done or is killed. The keeper then kills every process that it started,
+runs the cleanup command and removes the group's directory. It can't kill an unrelated process by
+mistake, because the system does not reuse a pid until the parent has read the exit status.
 
-Requests, each answered by one line:
+Requests and their responses:
 
-- ``{"start": name, "argv": [...], "env": {...}}``: ``{"pid": n}`` or ``{"error": reason}``
-- ``{"stop": name}``, which must have been started: ``{}``
-- ``{"poll": true}``: ``{"ended": {name: exit code}}``
-- ``{"afterwards": argv, "env": {...}}``, a command to run when all of them are ended: ``{}``
-- ``{"detach": true}``: ``{}``, and from then on SIGTERM ends the keeper instead of the end of stdin
-- ``{"leave": true}``: ``{}``, and the keeper ends without ending or removing anything
+- ``{"start": name, "argv": [...], "env": {...}}`` returns ``{"pid": n}`` or ``{"error": reason}``.
+- ``{"stop": name}`` kills a process that was started.
+- ``{"poll": true}`` returns ``{"exit_codes": {name: code}}`` for the processes that have exited.
+- ``{"cleanup": argv, "env": {...}}`` sets the cleanup command.
+- ``{"detach": true}`` makes the keeper wait for SIGTERM instead of the end of stdin.
+- ``{"abandon": true}`` makes the keeper exit without killing or removing anything.
 
-Its last line is ``{"afterwards": exit code}``, None when there was nothing to run.
+A request without a result returns ``{}``. After cleaning up, the keeper prints
+``{"cleanup_exit_code": code}``, with null if there was no cleanup command.
 
-Only the standard library, and nothing of this package: it must start fast, and from any directory.
+This file is run by its path and imports only the standard library, so that it starts quickly and
+from any directory.
 """
 
 import contextlib
@@ -28,147 +31,164 @@ import sys
 from pathlib import Path
 from typing import Any, NoReturn
 
-END_SECONDS = 10.0
-"""How long an ended process may take to be gone, in seconds."""
+EXIT_SECONDS = 10.0
+"""How long a killed process may take to exit."""
 
-AFTERWARDS_SECONDS = 120.0
-"""How long the command that is run afterwards may take, in seconds."""
+CLEANUP_SECONDS = 120.0
+"""How long the cleanup command may take."""
 
-TIMED_OUT = 124
-"""The exit code that stands for a command that did not end in time (as ``timeout`` gives it)."""
+_TIMEOUT_EXIT_CODE = 124
+"""Reported if the cleanup command times out. The program ``timeout`` uses the same code."""
+
+_STDIN, _STDOUT, _STDERR = 0, 1, 2
+
+
+def main() -> None:
+    """Serve the group whose directory is the only argument."""
+    # The recorder handles Ctrl-C and a closing terminal, and decides when the keeper exits.
+    signal.signal(signal.SIGINT, signal.SIG_IGN)
+    signal.signal(signal.SIGHUP, signal.SIG_IGN)
+    signal.signal(signal.SIGTERM, _exit_on_signal)
+
+    keeper = Keeper(Path(sys.argv[1]))
+    try:
+        keeper.serve()
+    finally:
+        signal.signal(signal.SIGTERM, signal.SIG_IGN)
+        if not keeper.abandoned:
+            _respond({"cleanup_exit_code": keeper.close()})
 
 
 class Keeper:
-    """Holds the processes of one cluster directory by name."""
+    """The parent of the processes that run in one directory."""
 
     def __init__(self, directory: Path) -> None:
-        self.directory = directory
-        self.processes: dict[str, subprocess.Popen[bytes]] = {}
-        self.afterwards: tuple[list[str], dict[str, str]] | None = None
-        self.left = False
+        self.abandoned = False
+        self._directory = directory
+        self._processes: dict[str, subprocess.Popen[bytes]] = {}
+        self._cleanup_command: tuple[list[str], dict[str, str]] | None = None
 
-    def answer(self, request: dict[str, Any]) -> dict[str, Any]:
-        """Do what ``request`` asks and return the answer."""
+    def serve(self) -> None:
+        """Handle requests until stdin closes, or until one detaches or abandons the group."""
+        for line in sys.stdin:
+            request = json.loads(line)
+            _respond(self._handle(request))
+
+            if "abandon" in request:
+                self.abandoned = True
+                return
+            if "detach" in request:
+                _release_standard_streams()
+                # Only the SIGTERM handler ends this loop.
+                while True:
+                    signal.pause()
+
+    def close(self) -> int | None:
+        """Kill the processes and remove the directory. Return the cleanup command's exit code."""
+        _kill(list(self._processes.values()))
+        exit_code = self._run_cleanup_command()
+        shutil.rmtree(self._directory, ignore_errors=True)
+        return exit_code
+
+    def _handle(self, request: dict[str, Any]) -> dict[str, Any]:
         if "start" in request:
             return self._start(request["start"], request["argv"], request["env"])
-        if "stop" in request:
-            end([self.processes.pop(request["stop"])])
-        if "afterwards" in request:
-            self.afterwards = (request["afterwards"], request["env"])
         if "poll" in request:
-            codes = {name: process.poll() for name, process in self.processes.items()}
-            return {"ended": {name: code for name, code in codes.items() if code is not None}}
+            return {"exit_codes": self._poll()}
+
+        if "stop" in request:
+            _kill([self._processes.pop(request["stop"])])
+        elif "cleanup" in request:
+            self._cleanup_command = (request["cleanup"], request["env"])
         return {}
 
     def _start(self, name: str, argv: list[str], env: dict[str, str]) -> dict[str, Any]:
-        if name in self.processes:
+        if name in self._processes:
             return {"error": "it was started already"}
-        with (self.directory / f"{name}.log").open("ab") as log:
+
+        with (self._directory / f"{name}.log").open("ab") as log:
             try:
-                # A session of its own, so that whatever it starts is ended with it.
                 process = subprocess.Popen(
                     argv,
-                    cwd=self.directory,
+                    cwd=self._directory,
                     env=env,
                     stdin=subprocess.DEVNULL,
                     stdout=log,
                     stderr=log,
+                    # In its own session, the process can be killed together with its children.
                     start_new_session=True,
                 )
             except OSError as error:
                 return {"error": error.strerror}
-        self.processes[name] = process
+
+        self._processes[name] = process
         return {"pid": process.pid}
 
-    def close(self) -> int | None:
-        """End every process, run what comes afterwards, remove the directory; return that command's exit code."""
-        end(list(self.processes.values()))
-        code = self._run_afterwards()
-        shutil.rmtree(self.directory, ignore_errors=True)
-        return code
+    def _poll(self) -> dict[str, int]:
+        exit_codes = {}
+        for name, process in self._processes.items():
+            exit_code = process.poll()
+            if exit_code is not None:
+                exit_codes[name] = exit_code
+        return exit_codes
 
-    def _run_afterwards(self) -> int | None:
-        if self.afterwards is None:
+    def _run_cleanup_command(self) -> int | None:
+        if self._cleanup_command is None:
             return None
-        argv, env = self.afterwards
+
+        argv, env = self._cleanup_command
         try:
-            return subprocess.run(
+            result = subprocess.run(
                 argv,
                 env=env,
                 stdin=subprocess.DEVNULL,
                 stdout=subprocess.DEVNULL,
                 stderr=subprocess.DEVNULL,
-                timeout=AFTERWARDS_SECONDS,
+                timeout=CLEANUP_SECONDS,
                 check=False,
-            ).returncode
+            )
         except subprocess.TimeoutExpired:
-            return TIMED_OUT
+            return _TIMEOUT_EXIT_CODE
+        return result.returncode
 
 
-def end(processes: list["subprocess.Popen[bytes]"]) -> None:
-    """Kill ``processes`` and wait until they are gone. There is nothing to save in a cluster that is thrown away."""
+def _kill(processes: list["subprocess.Popen[bytes]"]) -> None:
+    """Kill ``processes`` and wait for them. They get no grace period, since their data is lost."""
     for process in processes:
-        # One whose end has been read has no pid any more: it may be a stranger's.
+        # Once the exit status has been read, the pid may belong to an unrelated process.
         if process.poll() is None:
             os.killpg(process.pid, signal.SIGKILL)
-            end_session(process.pid)
+            _kill_session(process.pid)
+
     for process in processes:
         with contextlib.suppress(subprocess.TimeoutExpired):
-            process.wait(END_SECONDS)
+            process.wait(EXIT_SECONDS)
 
 
-def end_session(leader: int) -> None:
-    """Kill what ``leader`` started in process groups of their own, as Pulumi does its plugins. Needs ``/proc``."""
+def _kill_session(session_id: int) -> None:
+    """Kill children in their own process groups, such as Pulumi's plugins. This needs ``/proc``."""
     for entry in Path("/proc").glob("[0-9]*"):
         with contextlib.suppress(OSError):
-            if os.getsid(int(entry.name)) == leader:
-                os.kill(int(entry.name), signal.SIGKILL)
+            pid = int(entry.name)
+            if os.getsid(pid) == session_id:
+                os.kill(pid, signal.SIGKILL)
 
 
-def serve(keeper: Keeper) -> None:
-    """Answer requests until stdin ends, until told to leave, or until SIGTERM once detached."""
-    for line in sys.stdin:
-        request = json.loads(line)
-        say(keeper.answer(request))
-        if "leave" in request:
-            keeper.left = True
-            return
-        if "detach" in request:
-            leave_streams()
-            while True:
-                signal.pause()
-
-
-def say(answer: dict[str, Any]) -> None:
-    """Write ``answer`` as one line, without a buffer that could be left over when the holder is gone."""
+def _respond(response: dict[str, Any]) -> None:
+    # The write is unbuffered, so that nothing is left to flush at exit if the recorder is gone.
     with contextlib.suppress(BrokenPipeError):
-        os.write(1, (json.dumps(answer) + "\n").encode())
+        os.write(_STDOUT, (json.dumps(response) + "\n").encode())
 
 
-def leave_streams() -> None:
-    """Let go of the holder's streams, so that whoever reads them to their end is not kept waiting."""
+def _release_standard_streams() -> None:
+    """Close the streams inherited from the recorder, so that their readers see end of file."""
     null = os.open(os.devnull, os.O_RDWR)
-    for descriptor in range(3):
+    for descriptor in (_STDIN, _STDOUT, _STDERR):
         os.dup2(null, descriptor)
 
 
-def _terminated(_signal: int, _frame: object) -> NoReturn:
+def _exit_on_signal(_signal_number: int, _frame: object) -> NoReturn:
     raise SystemExit(0)
-
-
-def main() -> None:
-    """Keep the cluster in the directory that the only argument names."""
-    # The holder decides when this ends: a Ctrl-C or a closing terminal is for the holder.
-    signal.signal(signal.SIGINT, signal.SIG_IGN)
-    signal.signal(signal.SIGHUP, signal.SIG_IGN)
-    signal.signal(signal.SIGTERM, _terminated)
-    keeper = Keeper(Path(sys.argv[1]))
-    try:
-        serve(keeper)
-    finally:
-        signal.signal(signal.SIGTERM, signal.SIG_IGN)
-        if not keeper.left:
-            say({"afterwards": keeper.close()})
 
 
 if __name__ == "__main__":

@@ -1,4 +1,4 @@
-"""A cluster of the kind CLI on Docker: the reference to record on."""
+"""A cluster that the kind CLI runs in Docker. This is the reference for recordings."""
 
 import json
 import os
@@ -6,40 +6,42 @@ import secrets
 import subprocess
 from collections.abc import Mapping, Sequence
 from pathlib import Path
-from types import TracebackType
 from typing import Literal, Self
 
-from recorder import tools
+from recorder import tools, versions
 from recorder.clusters.api import wait_until
 from recorder.clusters.base import ClusterError
 from recorder.clusters.kubeconfig import check_server, read_server
 from recorder.clusters.process_group import ProcessGroup
 from recorder.tools import MissingTool, MissingToolError
-from recorder.versions import find_directory, images
 
 CREATE_SECONDS = 900.0
-"""How long a cluster may take, in seconds, with the pull of its node image."""
+"""How long creating a cluster may take, including the pull of its node image."""
 
 COMMAND_SECONDS = 60.0
-"""How long any other command may take, in seconds."""
+"""How long any other command may take."""
 
 READY_SECONDS = 20
-"""How long the node may take to be ready when kind has ended its own wait, in seconds."""
+"""How long the node may take to become ready after kind has stopped waiting for it."""
 
 TAIL_LINES = 15
-"""How much of kind's log an error shows, in lines."""
+"""How many lines of kind's log an error shows."""
 
-_CREATE = "kind-create"
-_WITHOUT = ("KUBECONFIG", "KIND_CLUSTER_NAME", "KIND_EXPERIMENTAL_PROVIDER")
+_CREATE_PROCESS = "kind-create"
+
+_REMOVED_VARIABLES = ("KUBECONFIG", "KIND_CLUSTER_NAME", "KIND_EXPERIMENTAL_PROVIDER")
+"""Variables of the user that would point kind at another cluster or container engine."""
 
 
 class KindCluster:
-    """A cluster of Kubernetes ``minor`` (``1.34``) with one node, under a name of its own.
+    """A single-node cluster of Kubernetes ``minor``, with a unique name.
 
-    A context manager: on entry it is ready to be used, on every way out it is deleted, also when this process is
-    killed. ``directory`` is where its kubeconfig goes (it must not exist yet); a temporary one when it is not given.
-    The node image comes from the ``versions.yaml`` that applies in ``home``.
-    Raises ``ClusterError`` when no Docker engine answers, a tool is missing, kind fails, or the node is not ready.
+    Use it as a context manager. The cluster is ready on entry, and is deleted on exit or if this
+    process is killed. Entering raises ``ClusterError`` if Docker is not running, a tool is missing,
+    kind fails, or the node does not become ready.
+
+    ``directory`` receives the kubeconfig and must not exist yet; the default is a temporary one.
+    The node image comes from the ``versions.yaml`` that applies to the project in ``home``.
     """
 
     kind: Literal["kind"] = "kind"
@@ -48,161 +50,174 @@ class KindCluster:
         self.minor = minor
         self.name = f"sluiceway-{minor.replace('.', '-')}-{secrets.token_hex(3)}"
         self.server_version = ""
-        self._place = directory
-        self._images = images(find_directory(home))
-        self._server = ""
-        self._held: ProcessGroup | None = None
+        self._requested_directory = directory
+        self._images = versions.images(versions.find_directory(home))
+        self._server_url = ""
+        self._group: ProcessGroup | None = None
         self._directory: Path | None = None
+
+    def __enter__(self) -> Self:
+        image = self._find_image()
+        kind, kubectl = find_kind_programs(self.minor)
+        try:
+            self._create(kind, image)
+            version_info = json.loads(self._run_kubectl(kubectl, ["version", "--output=json"]))
+            self.server_version = version_info["serverVersion"]["gitVersion"]
+            self._wait_for_node(kubectl)
+        except BaseException:
+            self.close()
+            raise
+        return self
+
+    def __exit__(self, *_exc_info: object) -> None:
+        self.close()
 
     @property
     def context(self) -> str:
-        """The context's name in the kubeconfig, as kind gives it."""
         return f"kind-{self.name}"
 
     @property
     def directory(self) -> Path:
-        """The private directory that holds the kubeconfig."""
         if self._directory is None:
             raise ValueError("the cluster is not there: use it inside its with block")
         return self._directory
 
     @property
     def kubeconfig(self) -> Path:
-        """The kubeconfig of the admin, in the private directory."""
         return self.directory / "kubeconfig"
 
     def environment(self) -> dict[str, str]:
-        """Return what a tool's environment must hold to reach the cluster."""
         return {"KUBECONFIG": str(self.kubeconfig)}
 
-    def __enter__(self) -> Self:
-        image = self._images.get(self.minor)
-        if image is None:
-            raise ClusterError(
-                f"no node image is pinned for Kubernetes {self.minor}: choose one of {', '.join(self._images)}, "
-                "or add it to images in scenarios/versions.yaml"
-            )
-        kind, kubectl = find_kind_programs(self.minor)
-        try:
-            self._create(kind, image)
-            versions = json.loads(self._ask(kubectl, "version", "--output=json"))
-            self.server_version = versions["serverVersion"]["gitVersion"]
-            self._need_ready_node(kubectl)
-        except BaseException:
-            self.close()
-            raise
-        return self
-
-    def __exit__(
-        self,
-        kind: type[BaseException] | None,
-        error: BaseException | None,
-        traceback: TracebackType | None,
-    ) -> None:
-        self.close()
+    def check(self) -> None:
+        """Raise ``ClusterError`` if the kubeconfig points at another cluster."""
+        check_server(self.kubeconfig, context=self.context, server=self._server_url)
 
     def close(self) -> None:
-        """Delete the cluster and its private directory. May be called again."""
-        held, self._held = self._held, None
-        if held is not None:
-            try:
-                held.close()
-            except ClusterError as error:
-                raise ClusterError(
-                    f"{error}: delete it with 'kind delete cluster --name {self.name}'"
-                ) from None
+        """Delete the cluster and its directory. Further calls do nothing."""
+        group = self._group
+        if group is None:
+            return
+
+        self._group = None
+        try:
+            group.close()
+        except ClusterError as error:
+            raise ClusterError(
+                f"{error}: delete it with 'kind delete cluster --name {self.name}'"
+            ) from None
 
     def detach(self) -> None:
-        """Let the cluster outlive this process."""
-        if self._held is not None:
-            self._held.abandon()
-            self._held = None
+        """Keep the cluster running after this process exits."""
+        if self._group is not None:
+            self._group.abandon()
+            self._group = None
 
-    def check(self) -> None:
-        """Raise ``ClusterError`` when the kubeconfig leads anywhere else than to the cluster that was made here."""
-        check_server(self.kubeconfig, context=self.context, server=self._server)
+    def _find_image(self) -> str:
+        if self.minor not in self._images:
+            raise ClusterError(
+                f"no node image is pinned for Kubernetes {self.minor}: choose one of "
+                f"{', '.join(self._images)}, or add it to images in scenarios/versions.yaml"
+            )
+        return self._images[self.minor]
 
     def _create(self, kind: Path, image: str) -> None:
-        held = self._held = ProcessGroup(self._place)
-        self._directory = held.directory
-        name, kubeconfig = f"--name={self.name}", f"--kubeconfig={self.kubeconfig}"
-        # Said before it is created, so that half a cluster is deleted too.
-        held.run_on_close([str(kind), "delete", "cluster", name, kubeconfig], _environment())
-        argv = [str(kind), "create", "cluster", name, f"--image={image}", kubeconfig, "--wait=120s"]
-        held.start(_CREATE, argv, _environment())
-        wait_until(
-            f"the kind cluster {self.name}", lambda: bool(held.exit_codes()), seconds=CREATE_SECONDS
-        )
-        code = held.exit_codes()[_CREATE]
-        if code:
-            # Nothing of a stack was in this cluster yet that its log could quote.
-            lines = held.read_log(_CREATE).splitlines()
-            # kind says what failed first, and then all that the failed command printed.
-            errors = [line for line in lines[:-TAIL_LINES] if line.startswith("ERROR: ")]
-            tail = "\n".join(errors[:1] + lines[-TAIL_LINES:])
-            raise ClusterError(
-                f"kind could not make the cluster {self.name} (exit code {code}); its log ends:\n{tail}"
-            )
-        self._server = read_server(self.kubeconfig, context=self.context)
+        group = ProcessGroup(self._requested_directory)
+        self._group = group
+        self._directory = group.directory
+        name_flag = f"--name={self.name}"
+        kubeconfig_flag = f"--kubeconfig={self.kubeconfig}"
 
-    def _need_ready_node(self, kubectl: Path) -> None:
-        # When its --wait runs out, kind warns and exits with 0.
-        try:
-            self._ask(
-                kubectl,
-                "wait",
-                "nodes",
-                "--all",
-                "--for=condition=Ready",
-                f"--timeout={READY_SECONDS}s",
+        # The cleanup is set first, so that a partly created cluster is deleted too.
+        delete_argv = [str(kind), "delete", "cluster", name_flag, kubeconfig_flag]
+        group.run_on_close(delete_argv, _build_environment())
+
+        flags = [name_flag, f"--image={image}", kubeconfig_flag, "--wait=120s"]
+        group.start(_CREATE_PROCESS, [str(kind), "create", "cluster", *flags], _build_environment())
+        wait_until(
+            f"the kind cluster {self.name}",
+            lambda: _CREATE_PROCESS in group.exit_codes(),
+            seconds=CREATE_SECONDS,
+        )
+
+        exit_code = group.exit_codes()[_CREATE_PROCESS]
+        if exit_code:
+            # The log is safe to show, because nothing has been deployed to the cluster yet.
+            excerpt = _excerpt_log(group.read_log(_CREATE_PROCESS))
+            raise ClusterError(
+                f"kind could not make the cluster {self.name} (exit code {exit_code}); "
+                f"its log ends:\n{excerpt}"
             )
+        self._server_url = read_server(self.kubeconfig, context=self.context)
+
+    def _wait_for_node(self, kubectl: Path) -> None:
+        # If kind's own --wait times out, kind only prints a warning and exits with 0.
+        flags = ["--all", "--for=condition=Ready", f"--timeout={READY_SECONDS}s"]
+        try:
+            self._run_kubectl(kubectl, ["wait", "nodes", *flags])
         except ClusterError:
             raise ClusterError(
                 f"kind made the cluster {self.name}, but its node is not ready: "
                 "see https://kind.sigs.k8s.io/docs/user/known-issues/, or use --cluster=local"
             ) from None
 
-    def _ask(self, kubectl: Path, *arguments: str) -> str:
-        private = {"KUBERC": "off", "KUBECACHEDIR": str(self.directory / "cache")}
-        return _output([str(kubectl), *arguments], _environment() | self.environment() | private)
+    def _run_kubectl(self, kubectl: Path, arguments: Sequence[str]) -> str:
+        isolation = {"KUBERC": "off", "KUBECACHEDIR": str(self.directory / "cache")}
+        environment = _build_environment() | self.environment() | isolation
+        return _run([str(kubectl), *arguments], environment)
 
 
 def find_kind_programs(minor: str) -> tuple[Path, Path]:
-    """Return kind and a kubectl for ``minor``; raise ``ClusterError`` without them, or without Docker."""
+    """Return the paths of kind and kubectl. Raise ``ClusterError`` without them or Docker."""
     need_docker()
-    return _need("kind", tools.FLOORS["kind"]), _need("kubectl", minor)
+    return _find_program("kind", tools.FLOORS["kind"]), _find_program("kubectl", minor)
 
 
 def need_docker() -> None:
-    """Raise ``ClusterError`` unless a Docker engine answers: an installed client alone makes no cluster."""
+    """Raise ``ClusterError`` unless a Docker engine responds. The client alone is not enough."""
     if isinstance(tools.find("docker"), MissingTool):
         raise ClusterError(
             "kind needs Docker, and no Docker engine answers: start it, or use --cluster=local"
         )
 
 
-def name_of(context: str) -> str:
-    """Return the name of the kind cluster that ``context`` belongs to."""
+def cluster_name(context: str) -> str:
+    """Return the name of the cluster for which kind created ``context``."""
     return context.removeprefix("kind-")
 
 
 def list_clusters() -> list[str]:
-    """Return the names of all kind clusters of this Docker engine."""
-    return _run("get", "clusters").split()
+    """Return the names of all kind clusters in the Docker engine."""
+    return _run_kind(["get", "clusters"]).split()
 
 
-def delete(name: str, kubeconfig: Path) -> None:
-    """Delete the kind cluster ``name``, and its entries in ``kubeconfig``."""
-    _run("delete", "cluster", f"--name={name}", f"--kubeconfig={kubeconfig}")
+def delete_cluster(name: str, kubeconfig: Path) -> None:
+    """Delete a cluster and its entries in ``kubeconfig``."""
+    _run_kind(["delete", "cluster", f"--name={name}", f"--kubeconfig={kubeconfig}"])
 
 
-def _run(*arguments: str) -> str:
-    return _output([str(_need("kind", tools.FLOORS["kind"])), *arguments], _environment())
+def _excerpt_log(log: str) -> str:
+    """Return the end of kind's log, preceded by the first error if that is further up.
+
+    kind prints the error first, and then the whole output of the command that failed.
+    """
+    lines = log.splitlines()
+    excerpt = lines[-TAIL_LINES:]
+    for line in lines[:-TAIL_LINES]:
+        if line.startswith("ERROR: "):
+            excerpt.insert(0, line)
+            break
+    return "\n".join(excerpt)
 
 
-def _output(argv: Sequence[str], environment: Mapping[str, str]) -> str:
-    """Run ``argv`` and return its stdout; ``ClusterError`` when it fails or takes longer than ``COMMAND_SECONDS``."""
-    name = f"{Path(argv[0]).name} {argv[1]}"
+def _run_kind(arguments: Sequence[str]) -> str:
+    kind = _find_program("kind", tools.FLOORS["kind"])
+    return _run([str(kind), *arguments], _build_environment())
+
+
+def _run(argv: Sequence[str], environment: Mapping[str, str]) -> str:
+    """Return the command's stdout. Raise ``ClusterError`` if it fails or times out."""
+    command_name = f"{Path(argv[0]).name} {argv[1]}"
     try:
         result = subprocess.run(
             argv,
@@ -214,13 +229,14 @@ def _output(argv: Sequence[str], environment: Mapping[str, str]) -> str:
             check=False,
         )
     except subprocess.TimeoutExpired:
-        raise ClusterError(f"{name}: not within {COMMAND_SECONDS:g} seconds") from None
+        raise ClusterError(f"{command_name}: not within {COMMAND_SECONDS:g} seconds") from None
+
     if result.returncode:
-        raise ClusterError(f"{name} failed (exit code {result.returncode})")
+        raise ClusterError(f"{command_name} failed (exit code {result.returncode})")
     return result.stdout
 
 
-def _need(name: str, wanted: str) -> Path:
+def _find_program(name: str, wanted: str) -> Path:
     try:
         return tools.need(name, wanted).path
     except MissingToolError as error:
@@ -229,5 +245,5 @@ def _need(name: str, wanted: str) -> Path:
         ) from None
 
 
-def _environment() -> dict[str, str]:
-    return {name: value for name, value in os.environ.items() if name not in _WITHOUT}
+def _build_environment() -> dict[str, str]:
+    return {name: value for name, value in os.environ.items() if name not in _REMOVED_VARIABLES}

@@ -1,11 +1,15 @@
-"""A Kubernetes control plane of plain processes on loopback: no Docker, no root, ready in seconds."""
+"""A Kubernetes control plane that runs as plain processes on loopback.
+
+It needs neither Docker nor root, and is ready in seconds. etcd, the API server, the controllers and
+the scheduler are real. Nodes are optional and simulated by kwok, so pods never actually run.
+"""
 
 import contextlib
 import secrets
 import socket
-from collections.abc import Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping
+from functools import partial
 from pathlib import Path
-from types import TracebackType
 from typing import Any, Literal, Self, TypeVar
 
 from recorder import tools
@@ -18,20 +22,22 @@ from recorder.clusters.process_group import ProcessGroup
 from recorder.tools import MissingToolError
 
 READY_SECONDS = 90.0
-"""How long each step of a start may take, in seconds. A quiet machine needs 3 to 5 for all of them."""
+"""How long each step of the start may take. On an idle machine, all of them take 3 to 5 seconds."""
 
 PORT_TRIES = 3
-"""How often a start is tried when another program takes the port between its choice and its use."""
+"""How many ports the API server tries, since another program may take one before it is bound."""
 
 PORTS = range(20000, 32768)
-"""Where the API server's port is chosen: below those that systems give to outgoing connections, so that it is still
-free when the server is started again."""
+"""Below the ports of outgoing connections, so that a port is still free after a restart."""
 
 TAIL_LINES = 15
-"""How much of a log an error shows, in lines."""
+"""How many lines of a log an error shows."""
 
-APISERVER, ETCD, KWOK = "kube-apiserver", "etcd", "kwok"
-CONTROLLER_MANAGER, SCHEDULER = "kube-controller-manager", "kube-scheduler"
+ETCD = "etcd"
+APISERVER = "kube-apiserver"
+CONTROLLER_MANAGER = "kube-controller-manager"
+SCHEDULER = "kube-scheduler"
+KWOK = "kwok"
 
 _PORT_TAKEN = "address already in use"
 
@@ -39,12 +45,13 @@ T = TypeVar("T")
 
 
 class LocalCluster:
-    """A control plane of Kubernetes ``minor`` (``1.34``), with ``nodes`` nodes played by kwok (none by default).
+    """A control plane of Kubernetes ``minor``, with as many simulated nodes as ``nodes`` says.
 
-    A context manager: on entry it is ready to be used; on every way out its processes are ended and its private
-    directory is removed, also when this process is killed. ``directory`` is that directory (it must not exist yet);
-    a temporary one when it is not given. Raises ``ClusterError`` when a tool is missing, when a process dies, and
-    when one is not ready in time.
+    Use it as a context manager. The cluster is ready on entry. Its processes and its directory are
+    removed on exit, or if this process is killed. Entering raises ``ClusterError`` if a tool is
+    missing, or if a process exits or is not ready in time.
+
+    ``directory`` must not exist yet. By default, a temporary directory is used.
     """
 
     kind: Literal["local"] = "local"
@@ -53,41 +60,12 @@ class LocalCluster:
         self.minor = minor
         self.nodes = nodes
         self.server_version = ""
-        self._place = directory
+        self._requested_directory = directory
         self._binaries: dict[str, Path] = {}
-        self._held: ProcessGroup | None = None
+        self._group: ProcessGroup | None = None
         self._layout: Layout | None = None
         self._api: Api | None = None
         self._ready = False
-
-    @property
-    def context(self) -> str:
-        """The context's name in the kubeconfig."""
-        return f"sluiceway-local-{self.minor}"
-
-    @property
-    def directory(self) -> Path:
-        """The private directory that holds everything of the cluster."""
-        return _made(self._layout).directory
-
-    @property
-    def kubeconfig(self) -> Path:
-        """The kubeconfig of the admin, in the private directory."""
-        return _made(self._layout).kubeconfig(ADMIN)
-
-    @property
-    def api(self) -> Api:
-        """The API server, spoken to as the admin."""
-        return _made(self._api)
-
-    @property
-    def processes(self) -> dict[str, Identity]:
-        """Who each of its processes is, by name; the first is the keeper, which ends the others with itself."""
-        return _made(self._held).identities
-
-    def environment(self) -> dict[str, str]:
-        """Return what a tool's environment must hold to reach the cluster."""
-        return {"KUBECONFIG": str(self.kubeconfig)}
 
     def __enter__(self) -> Self:
         self._binaries = find_local_programs(self.minor, self.nodes)
@@ -98,49 +76,71 @@ class LocalCluster:
             raise
         return self
 
-    def __exit__(
-        self,
-        kind: type[BaseException] | None,
-        error: BaseException | None,
-        traceback: TracebackType | None,
-    ) -> None:
+    def __exit__(self, *_exc_info: object) -> None:
         self.close()
 
-    def close(self) -> None:
-        """End every process and remove the private directory. May be called again."""
-        if self._held is not None:
-            self._held.close()
-            self._held = None
+    @property
+    def context(self) -> str:
+        return f"sluiceway-local-{self.minor}"
 
-    def detach(self) -> None:
-        """Let the cluster outlive this process: from here on a SIGTERM to its keeper ends it."""
-        _made(self._held).detach()
-        self._held = None
+    @property
+    def directory(self) -> Path:
+        return _require_started(self._layout).directory
+
+    @property
+    def kubeconfig(self) -> Path:
+        return _require_started(self._layout).kubeconfig(ADMIN)
+
+    @property
+    def api(self) -> Api:
+        """A client that is authenticated as the administrator."""
+        return _require_started(self._api)
+
+    @property
+    def processes(self) -> dict[str, Identity]:
+        """The processes by name. The first is the keeper, and a SIGTERM to it stops them all."""
+        return _require_started(self._group).identities
+
+    def environment(self) -> dict[str, str]:
+        return {"KUBECONFIG": str(self.kubeconfig)}
 
     def check(self) -> None:
-        """Raise ``ClusterError`` when a process has ended by itself, or the kubeconfig leads anywhere else."""
+        """Raise ``ClusterError`` if a process has exited or the kubeconfig points elsewhere."""
         self._check_processes()
         kubeconfig.check_server(self.kubeconfig, context=self.context, server=self.api.address)
 
+    def close(self) -> None:
+        """Kill the processes and remove the directory. Further calls do nothing."""
+        if self._group is not None:
+            self._group.close()
+            self._group = None
+
+    def detach(self) -> None:
+        """Keep the cluster running after this process exits, until its keeper gets a SIGTERM."""
+        _require_started(self._group).detach()
+        self._group = None
+
     def stop_apiserver(self) -> None:
-        """End kube-apiserver; what it stored stays."""
-        _made(self._held).stop(APISERVER)
+        """Kill the API server. Its data remains in etcd."""
+        _require_started(self._group).stop(APISERVER)
 
     def start_apiserver(self) -> None:
-        """Start kube-apiserver, after ``stop_apiserver`` on the same port, and wait until it is ready."""
-        argv = control_plane.apiserver_command(
-            self._binaries[APISERVER], _made(self._layout), port=self.api.port
+        """Start the API server and wait until it is ready. A restart uses the same port."""
+        layout = _require_started(self._layout)
+        self._start_process(
+            APISERVER,
+            control_plane.apiserver_command(self._binaries[APISERVER], layout, port=self.api.port),
         )
-        self._run(APISERVER, argv)
-        self._wait(APISERVER, "/readyz")
+        self._wait_until(APISERVER, partial(self.api.exists, "/readyz"))
 
     def user_kubeconfig(self, name: str, rules: Iterable[Mapping[str, Any]]) -> Path:
-        """Make a service account with these cluster-wide RBAC ``rules`` and no others; return its kubeconfig.
+        """Create a service account with only these permissions, and return its kubeconfig.
 
-        ``rules`` are a ClusterRole's, ``[{"apiGroups": [""], "resources": ["secrets"], "verbs": ["get"]}]``.
+        ``rules`` are the rules of a ClusterRole, such as
+        ``{"apiGroups": [""], "resources": ["secrets"], "verbs": ["get"]}``.
         """
         token = contents.create_user(self.api, name, [dict(rule) for rule in rules])
-        layout = _made(self._layout)
+        layout = _require_started(self._layout)
         path = layout.kubeconfig(f"user-{name}")
         kubeconfig.write(
             path, context=self.context, server=self.api.address, ca_file=layout.ca_file, token=token
@@ -148,105 +148,106 @@ class LocalCluster:
         return path
 
     def _start(self) -> None:
-        self._held = ProcessGroup(self._place)
-        self._layout = Layout(self._held.directory)
+        self._group = ProcessGroup(self._requested_directory)
+        self._layout = Layout(self._group.directory)
         tokens = control_plane.write_secrets(self._layout)
-        self._run(ETCD, control_plane.etcd_command(self._binaries[ETCD]))
-        self._start_apiserver_on_free_port(tokens[ADMIN])
-        self.server_version = self.api.get("/version")[1]["gitVersion"]
+
+        self._start_process(ETCD, control_plane.etcd_command(self._binaries[ETCD]))
+        self._start_apiserver_on_free_port(self._layout.ca_file, tokens[ADMIN])
+        _, version_info = self.api.get("/version")
+        self.server_version = version_info["gitVersion"]
+
         control_plane.write_kubeconfigs(
             self._layout, context=self.context, server=self.api.address, tokens=tokens
         )
         self._start_controllers(self._layout)
-        self._fill()
+        self._populate()
+
         self.check()
         self._ready = True
 
-    def _start_apiserver_on_free_port(self, token: str) -> None:
-        for tries_left in reversed(range(PORT_TRIES)):
-            self._api = Api(find_free_port(), _made(self._layout).ca_file, token)
+    def _start_apiserver_on_free_port(self, ca_file: Path, token: str) -> None:
+        for attempt in range(1, PORT_TRIES + 1):
+            self._api = Api(find_free_port(), ca_file, token)
             try:
                 self.start_apiserver()
                 break
             except ClusterError:
-                # Another program may have taken the port between its choice and its use.
-                if not tries_left or _PORT_TAKEN not in _made(self._held).read_log(APISERVER):
+                if attempt == PORT_TRIES or not self._was_port_taken():
                     raise
                 self.stop_apiserver()
 
+    def _was_port_taken(self) -> bool:
+        return _PORT_TAKEN in _require_started(self._group).read_log(APISERVER)
+
     def _start_controllers(self, layout: Layout) -> None:
-        self._run(
+        binaries = self._binaries
+        self._start_process(
             CONTROLLER_MANAGER,
-            control_plane.controller_manager_command(self._binaries[CONTROLLER_MANAGER], layout),
+            control_plane.controller_manager_command(binaries[CONTROLLER_MANAGER], layout),
         )
-        self._run(SCHEDULER, control_plane.scheduler_command(self._binaries[SCHEDULER], layout))
+        self._start_process(SCHEDULER, control_plane.scheduler_command(binaries[SCHEDULER], layout))
         if self.nodes:
-            self._run(KWOK, control_plane.kwok_command(self._binaries[KWOK], layout))
+            self._start_process(KWOK, control_plane.kwok_command(binaries[KWOK], layout))
 
-    def _run(self, name: str, argv: list[str]) -> None:
-        # HOME is the private directory and nothing else is passed on: no file or variable of the person's counts.
+    def _start_process(self, name: str, argv: list[str]) -> None:
+        # None of the user's variables or configuration files may affect the cluster.
         env = {"HOME": str(self.directory), "PATH": "/usr/bin:/bin", "LC_ALL": "C", "TZ": "UTC"}
-        env["GOGC"] = "400"  # less time for garbage collection, for some more memory
-        _made(self._held).start(name, argv, env)
+        # Go spends less time collecting garbage this way, at the cost of some memory.
+        env["GOGC"] = "400"
+        _require_started(self._group).start(name, argv, env)
 
-    def _fill(self) -> None:
+    def _populate(self) -> None:
+        """Create the storage class and the nodes, and wait until the cluster can be used."""
         contents.create_storage_class(self.api)
-        names = [
-            contents.create_node(self.api, f"{self.context}-node-{number + 1}")
-            for number in range(self.nodes)
-        ]
-        # A recording that begins before the controllers have made these would race their start.
-        for path in contents.DEFAULT_NAMESPACE:
-            self._wait(path, path)
-        for name in names:
-            self._wait_for_node(name)
+        node_names = [f"{self.context}-node-{number}" for number in range(1, self.nodes + 1)]
+        for name in node_names:
+            contents.create_node(self.api, name)
 
-    def _wait_for_node(self, name: str) -> None:
-        def ready() -> bool:
-            return contents.node_ready(self.api, name)
+        # A recording that began before these objects exist would race with the controllers.
+        for path in contents.DEFAULT_OBJECT_PATHS:
+            self._wait_until(path, partial(self.api.exists, path))
+        for name in node_names:
+            self._wait_until(f"node {name}", partial(contents.is_node_ready, self.api, name))
 
-        wait_until(f"node {name}", ready, seconds=READY_SECONDS, check=self._check_processes)
-
-    def _wait(self, what: str, path: str) -> None:
-        def there() -> bool:
-            return self.api.exists(path)
-
-        wait_until(what, there, seconds=READY_SECONDS, check=self._check_processes)
+    def _wait_until(self, description: str, is_done: Callable[[], bool]) -> None:
+        wait_until(description, is_done, seconds=READY_SECONDS, check=self._check_processes)
 
     def _check_processes(self) -> None:
-        held = _made(self._held)
-        for name, code in held.exit_codes().items():
-            # Once the cluster is handed out, a log may quote what was sent to it.
-            tail = "" if self._ready else "; its log ends:\n" + _tail(held.read_log(name))
-            raise ClusterError(f"{name} of {self.context} ended by itself (exit code {code}){tail}")
+        group = _require_started(self._group)
+        for name, exit_code in group.exit_codes().items():
+            message = f"{name} of {self.context} ended by itself (exit code {exit_code})"
+            # Once the cluster is in use, its logs may quote the objects that were sent to it.
+            if not self._ready:
+                last_lines = group.read_log(name).splitlines()[-TAIL_LINES:]
+                message += "; its log ends:\n" + "\n".join(last_lines)
+            raise ClusterError(message)
 
 
 def find_local_programs(minor: str, nodes: int) -> dict[str, Path]:
-    """Return the programs of a control plane by name; raise ``ClusterError`` when one is missing."""
-    names = [ETCD, APISERVER, CONTROLLER_MANAGER, SCHEDULER, *([KWOK] if nodes else [])]
+    """Return the path of each program by name. Raise ``ClusterError`` if one is missing."""
+    wanted_versions = {ETCD: "", APISERVER: minor, CONTROLLER_MANAGER: minor, SCHEDULER: minor}
+    if nodes:
+        wanted_versions[KWOK] = ""
+
     try:
-        return {
-            name: tools.need(name, minor if name.startswith("kube-") else "").path for name in names
-        }
+        return {name: tools.need(name, wanted).path for name, wanted in wanted_versions.items()}
     except MissingToolError as error:
         raise ClusterError(f"a local cluster of {minor} can't be made: {error}") from None
 
 
-def _made(part: T | None) -> T:
-    if part is None:
-        raise ValueError("the cluster is not there: use it inside its with block")
-    return part
-
-
-def _tail(log: str) -> str:
-    return "\n".join(log.splitlines()[-TAIL_LINES:])
-
-
 def find_free_port() -> int:
-    """Return a port on loopback that nobody listens on."""
+    """Return a random port that is currently free on loopback."""
     for _ in range(PORT_TRIES * len(PORTS)):
         port = secrets.choice(PORTS)
         with socket.socket() as probe, contextlib.suppress(OSError):
             probe.bind(("127.0.0.1", port))
             return port
     raise ClusterError(f"no port from {PORTS[0]} to {PORTS[-1]} is free on loopback")
+
+
+def _require_started(attribute: T | None) -> T:
+    """Return an attribute that is None until the cluster has started."""
+    if attribute is None:
+        raise ValueError("the cluster is not there: use it inside its with block")
+    return attribute

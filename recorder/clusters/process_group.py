@@ -1,4 +1,9 @@
-"""Processes held through a keeper: started, asked after and ended with their holder."""
+"""A group of processes that are cleaned up even if the recorder is killed.
+
+A killed process can't clean up after itself. So a ``ProcessGroup`` starts its processes through a
+helper process, the keeper, which kills them as soon as its pipe to the recorder closes. The module
+``keeper`` describes the protocol between the two.
+"""
 
 import contextlib
 import json
@@ -14,137 +19,148 @@ from typing import Any
 from recorder.clusters import identity, keeper
 from recorder.clusters.base import ClusterError
 
-CLOSE_SECONDS = 2 * keeper.END_SECONDS + keeper.AFTERWARDS_SECONDS
-"""How long the keeper may take to end everything it holds, in seconds."""
+CLOSE_SECONDS = 2 * keeper.EXIT_SECONDS + keeper.CLEANUP_SECONDS
+"""How long the keeper may take to kill its processes and run the cleanup command."""
 
 PROCESSES_FILE = "processes.json"
-"""The file in the directory that says who the processes are."""
+"""The file that lists a group's processes, so that another program can stop them."""
 
-_NO_KEEPER = "the process that keeps the cluster has ended"
+_KEEPER_EXITED = "the process that keeps the cluster has ended"
 
 
 class ProcessGroup:
-    """The processes of one cluster and its private directory, which go away together.
+    """Named processes and their private directory, which are removed together.
 
-    ``directory`` is that directory, which must not exist yet; a temporary one when it is None. Every process is
-    owned by a keeper that ends them when this process ends, in whatever way: see ``keeper``.
+    ``directory`` must not exist yet. By default, a temporary directory is used.
     """
 
     def __init__(self, directory: Path | None = None) -> None:
-        self.directory = _new_directory(directory)
+        self.directory = _create_directory(directory)
+        self.identities: dict[str, identity.Identity] = {}
+        """The processes by name. The first is the keeper, and a SIGTERM to it stops them all."""
+
         self._keeper = subprocess.Popen(
             [sys.executable, "-I", "-S", keeper.__file__, str(self.directory)],
             stdin=subprocess.PIPE,
             stdout=subprocess.PIPE,
             text=True,
-            # A Ctrl-C in the terminal reaches the holder alone, which then ends the keeper in order.
+            # Ctrl-C must reach only the recorder, which then shuts the keeper down.
             start_new_session=True,
         )
-        self._asking = threading.Lock()
+        self._request_lock = threading.Lock()
         self._closed = False
-        self.identities: dict[str, identity.Identity] = {}
-        """Who each process is, by name; the first is the keeper, and a SIGTERM to it ends the others too."""
-        self._note("keeper", self._keeper.pid)
+        self._register("keeper", self._keeper.pid)
 
     def start(self, name: str, argv: Sequence[str], env: Mapping[str, str]) -> None:
-        """Start the process ``name`` in the directory; its output goes to ``<name>.log`` there."""
-        answer = self._ask({"start": name, "argv": list(argv), "env": dict(env)})
-        if "error" in answer:
-            raise ClusterError(f"{name} could not be started: {answer['error']}")
-        self._note(name, answer["pid"])
+        """Start a process in the directory, with its output going to ``<name>.log``."""
+        response = self._request({"start": name, "argv": list(argv), "env": dict(env)})
+        if "error" in response:
+            raise ClusterError(f"{name} could not be started: {response['error']}")
+        self._register(name, response["pid"])
 
     def stop(self, name: str) -> None:
-        """End the process ``name``, which was started, and wait until it is gone."""
-        self._ask({"stop": name})
+        """Kill a process that was started, and wait until it is gone."""
+        self._request({"stop": name})
         self.identities.pop(name, None)
 
     def run_on_close(self, argv: Sequence[str], env: Mapping[str, str]) -> None:
-        """Have ``argv`` run when everything is ended, whatever ends it."""
-        self._ask({"afterwards": list(argv), "env": dict(env)})
+        """Set a cleanup command that runs after the processes are killed, however that happens."""
+        self._request({"cleanup": list(argv), "env": dict(env)})
 
     def exit_codes(self) -> dict[str, int]:
-        """Return the processes that ended by themselves, with their exit codes (minus a signal's number)."""
-        codes: dict[str, int] = self._ask({"poll": True})["ended"]
+        """Return the exit code of each process that exited by itself. A signal's is negative."""
+        codes: dict[str, int] = self._request({"poll": True})["exit_codes"]
         return codes
 
     def read_log(self, name: str) -> str:
-        """Return what the process ``name`` has printed so far."""
+        """Return what a process has printed so far."""
         return (self.directory / f"{name}.log").read_text(encoding="utf-8", errors="replace")
 
     def detach(self) -> None:
-        """Let the processes outlive this one: from here on a SIGTERM to the keeper ends it and all of them."""
-        self._ask({"detach": True})
-        self._let_go()
+        """Keep the processes running after this one exits, until the keeper gets a SIGTERM."""
+        self._request({"detach": True})
+        self._release_keeper()
 
     def abandon(self) -> None:
-        """Let the directory outlive this process, and what ``afterwards`` would do be done by somebody else."""
-        self._ask({"leave": True})
-        self._keeper.wait(keeper.END_SECONDS)
-        self._let_go()
+        """Let the keeper exit without removing the directory or running the cleanup command."""
+        self._request({"abandon": True})
+        self._keeper.wait(keeper.EXIT_SECONDS)
+        self._release_keeper()
 
     def close(self) -> None:
-        """End every process, run what comes afterwards, remove the directory. ``ClusterError`` when that fails.
+        """Kill the processes, run the cleanup command and remove the directory.
 
-        Nothing happens when it was closed already, or is not this process's to close any more.
+        Raise ``ClusterError`` if the cleanup command fails. Do nothing if the group is already
+        closed, detached or abandoned.
         """
         if self._closed:
             return
         self._closed = True
-        last = self._last_words()
+
+        cleanup_exit_code = self._shut_down_keeper()
+
+        # If the keeper itself was killed, its processes and the directory are still there.
         for process in self.identities.values():
-            # Only found alive when the keeper itself was killed.
             identity.terminate(process, seconds=1)
         shutil.rmtree(self.directory, ignore_errors=True)
-        if last.get("afterwards"):
-            raise ClusterError(f"what ends the cluster failed (exit code {last['afterwards']})")
 
-    def _last_words(self) -> dict[str, Any]:
+        if cleanup_exit_code:
+            raise ClusterError(f"what ends the cluster failed (exit code {cleanup_exit_code})")
+
+    def _shut_down_keeper(self) -> int | None:
+        """Return the exit code of the cleanup command, if the keeper reports one."""
         try:
-            # This closes the keeper's stdin, which is what ends it.
-            said, _ = self._keeper.communicate(timeout=CLOSE_SECONDS)
+            # This closes the keeper's stdin, which makes it clean up and exit.
+            output, _ = self._keeper.communicate(timeout=CLOSE_SECONDS)
         except subprocess.TimeoutExpired:
             self._keeper.kill()
-            said, _ = self._keeper.communicate()
-        words: dict[str, Any] = json.loads(said.splitlines()[-1]) if said else {}
-        return words
+            output, _ = self._keeper.communicate()
 
-    def _note(self, name: str, pid: int) -> None:
-        """Keep who ``name`` is, also in the directory: with that, what stands can be ended by another program."""
+        if not output:
+            return None
+        exit_code: int | None = json.loads(output.splitlines()[-1]).get("cleanup_exit_code")
+        return exit_code
+
+    def _register(self, name: str, pid: int) -> None:
         process = identity.identify(pid)
         if process is not None:
             self.identities[name] = process
         identity.write_identities(self.directory / PROCESSES_FILE, self.identities)
 
-    def _let_go(self) -> None:
+    def _release_keeper(self) -> None:
         for stream in (self._keeper.stdin, self._keeper.stdout):
             if stream is not None:
                 with contextlib.suppress(BrokenPipeError):
                     stream.close()
-        # Nobody's child to wait for any more; this silences Popen's warning about it.
+
+        # Without a return code, Popen would warn that nobody waited for the process.
         self._keeper.returncode = 0
         self._closed = True
 
-    def _ask(self, request: Mapping[str, Any]) -> dict[str, Any]:
+    def _request(self, request: Mapping[str, Any]) -> dict[str, Any]:
         stdin, stdout = self._keeper.stdin, self._keeper.stdout
         if stdin is None or stdout is None:
-            raise ClusterError(_NO_KEEPER)
-        # Several threads may use one cluster; an answer must reach the one that asked.
-        with self._asking:
+            raise ClusterError(_KEEPER_EXITED)
+
+        # Threads may share a group, and each must read the response to its own request.
+        with self._request_lock:
             try:
                 stdin.write(json.dumps(request) + "\n")
                 stdin.flush()
                 line = stdout.readline()
             except BrokenPipeError:
                 line = ""
+
         if not line:
-            raise ClusterError(_NO_KEEPER)
-        answer: dict[str, Any] = json.loads(line)
-        return answer
+            raise ClusterError(_KEEPER_EXITED)
+        response: dict[str, Any] = json.loads(line)
+        return response
 
 
-def _new_directory(directory: Path | None) -> Path:
+def _create_directory(directory: Path | None) -> Path:
     if directory is None:
         return Path(tempfile.mkdtemp(prefix="sluiceway-cluster-"))
+
     directory.parent.mkdir(parents=True, exist_ok=True)
     try:
         directory.mkdir(mode=0o700)

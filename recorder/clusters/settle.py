@@ -1,114 +1,138 @@
-"""Waits until a cluster has come to rest, so that two readings of it are the same."""
+"""Waits until the controllers of a cluster have finished their work.
 
-from collections import deque
+Controllers keep changing objects for a moment after each write. A tool that reads the cluster
+during that time prints something different in every take, so the recorder waits for them first.
+"""
 
-from recorder.clusters.admin import Admin, Object, is_furnished, wait_until
+from collections import Counter, deque
+
+from recorder.clusters.admin import Admin, Object, has_default_objects, wait_until
 from recorder.clusters.client import AdminError
 
 READINGS = 3
-"""How many readings in a row must be the same."""
+"""How many consecutive readings of the cluster must be equal."""
+
+_REPLICATED_KINDS = ("Deployment", "ReplicaSet", "StatefulSet")
+_WORKLOAD_KINDS = (*_REPLICATED_KINDS, "DaemonSet")
+
+_FINAL_CRD_CONDITIONS = {("Established", "True"), ("NamesAccepted", "False")}
+"""The type and status of each condition which shows that a CRD was accepted or rejected."""
 
 
 def settle(admin: Admin, *, ready: bool = False) -> dict[str, Object]:
-    """Wait until every controller has done its work, and return the objects as they are then, by path.
+    """Wait until the cluster stops changing, and return its objects by path.
 
-    ``ready`` waits for the pods too, where there are nodes for them. Raises ``AdminError`` when it takes too long.
+    With ``ready``, also wait for pods to become ready, which requires nodes. On a timeout, raise an
+    ``AdminError`` that lists the objects which have not settled.
     """
     readings: deque[dict[str, Object]] = deque(maxlen=READINGS)
 
-    def at_rest() -> bool:
-        readings.append(objects := admin.read_objects())
-        return readings.count(objects) == READINGS and not find_unsettled(
-            list(objects.values()), ready=ready
-        )
+    def is_settled() -> bool:
+        objects = admin.read_objects()
+        readings.append(objects)
+        is_stable = readings.count(objects) == READINGS
+        return is_stable and not find_unsettled(list(objects.values()), ready=ready)
+
+    description = "waiting for the controllers"
+    if ready:
+        description += " and for ready pods"
 
     try:
-        wait_until(
-            "waiting for the controllers and for ready pods"
-            if ready
-            else "waiting for the controllers",
-            at_rest,
-        )
+        wait_until(description, is_settled)
     except AdminError as error:
         if not readings:
             raise
-        changing = [item for path, item in readings[-1].items() if readings[0].get(path) != item]
-        busy = find_unsettled(list(readings[-1].values()), ready=ready) or changing
-        raise AdminError(
-            "\n  ".join([str(error), *(f"{it['kind']} {it['metadata']['name']}" for it in busy)])
-        ) from None
+        oldest, newest = readings[0], readings[-1]
+        unsettled = find_unsettled(list(newest.values()), ready=ready)
+        if not unsettled:
+            unsettled = [obj for path, obj in newest.items() if oldest.get(path) != obj]
+        names = "".join(f"\n  {obj['kind']} {obj['metadata']['name']}" for obj in unsettled)
+        raise AdminError(f"{error}{names}") from None
     return readings[-1]
 
 
 def find_unsettled(objects: list[Object], *, ready: bool = False) -> list[Object]:
-    """Return the ``objects`` that the controllers have yet to see as they are, make replicas of, or delete.
+    """Return the objects that a controller has yet to observe, scale or delete.
 
-    One that waits for a finalizer is at rest: nobody but its owner can go on. A rollout whose pods can't become ready
-    (there are no nodes) is at rest when each of its ReplicaSets has what it was given. With ``ready`` it is so only
-    when it is over: every replica is of the newest template, and ready.
+    Without nodes, no pod becomes ready and a rollout stalls. It counts as settled once each of its
+    ReplicaSets has the pods that were assigned to it. With ``ready``, a rollout must be complete.
     """
-    given = _given(objects)
-    return [
-        item
-        for item in objects
-        if not (
-            _is_seen(item, objects)
-            and _has_replicas(item, given)
-            and (not ready or _has_ready_replicas(item))
-        )
-    ]
+    assigned_replicas = _count_assigned_replicas(objects)
+    unsettled = []
+    for obj in objects:
+        is_settled = _is_observed(obj, objects) and _is_scaled(obj, assigned_replicas)
+        if is_settled and ready:
+            is_settled = _is_rolled_out(obj)
+        if not is_settled:
+            unsettled.append(obj)
+    return unsettled
 
 
-def _is_seen(item: Object, objects: list[Object]) -> bool:
-    kind, metadata, status = item["kind"], item["metadata"], item.get("status", {})
+def _count_assigned_replicas(objects: list[Object]) -> Counter[str]:
+    """Sum the desired replicas of all ReplicaSets by the uid of their owner."""
+    replicas: Counter[str] = Counter()
+    for obj in objects:
+        if obj["kind"] == "ReplicaSet":
+            for owner in obj["metadata"].get("ownerReferences", []):
+                replicas[owner["uid"]] += obj["spec"].get("replicas", 1)
+    return replicas
+
+
+def _is_observed(obj: Object, objects: list[Object]) -> bool:
+    """Check that the object's controller has reacted to its latest version."""
+    kind = obj["kind"]
+    metadata = obj["metadata"]
+    status = obj.get("status", {})
+    is_being_deleted = "deletionTimestamp" in metadata
+
     if kind == "Namespace":
-        inside = (it for it in objects if it["metadata"].get("namespace") == metadata["name"])
-        return "deletionTimestamp" in metadata or is_furnished(inside)
+        return is_being_deleted or _is_populated(metadata["name"], objects)
     if kind == "CustomResourceDefinition":
-        ends = {("Established", "True"), ("NamesAccepted", "False")}
-        return any((it["type"], it["status"]) in ends for it in status.get("conditions") or [])
-    if "deletionTimestamp" in metadata and not metadata.get("finalizers"):
+        return any(
+            (condition["type"], condition["status"]) in _FINAL_CRD_CONDITIONS
+            for condition in status.get("conditions") or []
+        )
+
+    # An object with a finalizer stays until someone removes that, so it can count as settled.
+    if is_being_deleted and not metadata.get("finalizers"):
         return False
     if kind in ("Job", "ResourceQuota"):
         return bool(status)
-    if kind in (*_REPLICATED, "DaemonSet") and "observedGeneration" not in status:
-        return False
-    observed = status.get("observedGeneration", metadata.get("generation"))
-    return bool(observed == metadata.get("generation"))
+    if "observedGeneration" not in status:
+        return kind not in _WORKLOAD_KINDS
+    return bool(status["observedGeneration"] == metadata.get("generation"))
 
 
-_REPLICATED = ("Deployment", "ReplicaSet", "StatefulSet")
+def _is_populated(namespace: str, objects: list[Object]) -> bool:
+    contents = [obj for obj in objects if obj["metadata"].get("namespace") == namespace]
+    return has_default_objects(contents)
 
 
-def _given(objects: list[Object]) -> dict[str, int]:
-    """Return how many replicas the ReplicaSets of each owner are given together, by the owner's uid."""
-    given: dict[str, int] = {}
-    for item in objects:
-        for owner in (
-            item["metadata"].get("ownerReferences", []) if item["kind"] == "ReplicaSet" else []
-        ):
-            given[owner["uid"]] = given.get(owner["uid"], 0) + item["spec"].get("replicas", 1)
-    return given
-
-
-def _has_replicas(item: Object, given: dict[str, int]) -> bool:
-    # A StatefulSet makes its next pod only when the one before is ready.
-    if item["kind"] not in ("Deployment", "ReplicaSet"):
+def _is_scaled(obj: Object, assigned_replicas: Counter[str]) -> bool:
+    """Check that a Deployment or ReplicaSet has created its pods, or has failed to."""
+    # A StatefulSet is not checked, since it creates a pod only when the previous one is ready.
+    if obj["kind"] not in ("Deployment", "ReplicaSet"):
         return True
-    if any(it["type"] == "ReplicaFailure" for it in item["status"].get("conditions", [])):
+
+    status = obj["status"]
+    if any(condition["type"] == "ReplicaFailure" for condition in status.get("conditions", [])):
         return True
-    own = item["spec"].get("replicas", 1)
-    wanted = given.get(item["metadata"]["uid"]) if item["kind"] == "Deployment" else own
-    return bool(item["status"].get("replicas", 0) == wanted)
+
+    if obj["kind"] == "Deployment":
+        # This is None until the Deployment has a ReplicaSet.
+        desired = assigned_replicas.get(obj["metadata"]["uid"])
+    else:
+        desired = obj["spec"].get("replicas", 1)
+    return bool(status.get("replicas", 0) == desired)
 
 
-def _has_ready_replicas(item: Object) -> bool:
-    if item["kind"] not in _REPLICATED:
+def _is_rolled_out(obj: Object) -> bool:
+    """Check that every replica is ready and, in a Deployment, has the newest template."""
+    if obj["kind"] not in _REPLICATED_KINDS:
         return True
-    wanted, status = item["spec"].get("replicas", 1), item["status"]
-    counts = [
-        "replicas",
-        "readyReplicas",
-        *(["updatedReplicas"] if item["kind"] == "Deployment" else []),
-    ]
-    return all(status.get(count, 0) == wanted for count in counts)
+
+    counters = ["replicas", "readyReplicas"]
+    if obj["kind"] == "Deployment":
+        counters.append("updatedReplicas")
+    desired = obj["spec"].get("replicas", 1)
+    return all(obj["status"].get(counter, 0) == desired for counter in counters)

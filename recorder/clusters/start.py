@@ -1,4 +1,4 @@
-"""Starts clusters of either kind."""
+"""Opens kind clusters and local clusters through one interface."""
 
 from collections.abc import Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
@@ -18,11 +18,11 @@ def open_cluster(
     directory: Path | None = None,
     home: Path = Path(),
 ) -> AbstractContextManager[DetachableCluster]:
-    """Return a context manager that makes a cluster of ``minor``, and throws it away at the end.
+    """Return a context manager that creates a cluster of Kubernetes ``minor`` and deletes it.
 
-    ``nodes`` is how many nodes stand in so that pods become ready; kind always brings its own. ``directory`` is where
-    its files go, a temporary one when it is None. ``ClusterError`` for a kind that is not offered, and on entry when
-    the cluster can't be made. ``home`` holds the ``scenarios/versions.yaml`` with kind's images.
+    ``nodes`` is the number of simulated nodes in a local cluster; kind always has one real node.
+    ``directory`` receives the cluster's files, and is a temporary one by default. ``home`` is the
+    project whose ``scenarios/versions.yaml`` lists kind's node images.
     """
     if kind == "kind":
         return KindCluster(minor, directory=directory, home=home)
@@ -39,16 +39,16 @@ def open_clusters(
     nodes: int = 0,
     directory: Path | None = None,
 ) -> Iterator[list[DetachableCluster]]:
-    """Make a cluster of each of ``minors`` side by side, in that order; all of them or none.
+    """Create a cluster for each of ``minors`` concurrently. If one fails, delete the others.
 
-    ``directory`` is the parent of their directories (``<kind>-<minor>``); the rest is as for ``open_cluster``.
+    Each cluster gets the subdirectory ``<kind>-<minor>`` of ``directory``.
     """
-    places = [None if directory is None else directory / f"{kind}-{minor}" for minor in minors]
-    made = [
-        open_cluster(kind, minor, nodes=nodes, directory=place)
-        for minor, place in zip(minors, places, strict=True)
-    ]
+    managers = []
+    for minor in minors:
+        subdirectory = None if directory is None else directory / f"{kind}-{minor}"
+        managers.append(open_cluster(kind, minor, nodes=nodes, directory=subdirectory))
+
     with ExitStack() as stack:
-        with ThreadPoolExecutor(max(len(made), 1)) as pool:
-            entered = [pool.submit(stack.enter_context, cluster) for cluster in made]
-        yield [each.result() for each in entered]
+        with ThreadPoolExecutor(max(len(managers), 1)) as pool:
+            futures = [pool.submit(stack.enter_context, manager) for manager in managers]
+        yield [future.result() for future in futures]

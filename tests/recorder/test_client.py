@@ -124,10 +124,10 @@ def test_a_server_that_does_not_answer_is_an_error_in_time(
 
 def test_a_client_certificate_of_a_kubeconfig_is_a_private_file(tmp_path: Path) -> None:
     data = base64.b64encode(b"a certificate").decode()
-    written = Path(kube_module._file({"client-key-data": data}, "client-key", tmp_path))
+    written = Path(kube_module._ensure_file({"client-key-data": data}, "client-key", tmp_path))
     assert written.read_bytes() == b"a certificate"
     assert written.stat().st_mode & 0o777 == 0o600
-    assert kube_module._file({"client-key": "/elsewhere"}, "client-key", tmp_path) == "/elsewhere"
+    assert kube_module._ensure_file({"client-key": "/elsewhere"}, "client-key", tmp_path) == "/elsewhere"
 
 
 def test_a_get_is_repeated_a_few_times_while_the_server_is_busy(

@@ -66,14 +66,14 @@ def test_a_process_that_does_not_listen_is_killed() -> None:
 
 
 def test_ps_tells_the_same_where_there_is_no_proc(sleeper: "subprocess.Popen[bytes]") -> None:
-    started = identity._start_from_ps(sleeper.pid)
+    started = identity._read_start_time_from_ps(sleeper.pid)
     assert started
-    assert identity._start_from_ps(sleeper.pid) == started
+    assert identity._read_start_time_from_ps(sleeper.pid) == started
 
     sleeper.kill()
     sleeper.wait()
 
-    assert identity._start_from_ps(sleeper.pid) is None
+    assert identity._read_start_time_from_ps(sleeper.pid) is None
 
 
 def test_a_name_with_brackets_and_blanks_is_no_trouble(tmp_path: Path) -> None:

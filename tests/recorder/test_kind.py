@@ -76,7 +76,7 @@ def test_the_variables_that_lead_kind_elsewhere_are_not_passed_on(
     monkeypatch.setenv("DOCKER_HOST", "unix:///run/docker.sock")
     machine.with_kind()
 
-    environment = kind._environment()
+    environment = kind._build_environment()
 
     assert "DOCKER_HOST" in environment
     assert not {"KUBECONFIG", "KIND_CLUSTER_NAME", "KIND_EXPERIMENTAL_PROVIDER"} & set(environment)
