@@ -1,7 +1,8 @@
-"""Builds tools that are missing from their Go modules, into the asset cache.
+"""Builds a missing tool from its Go module into the asset cache.
 
-Most are built in a module made for them alone: a module that is not the main one keeps none of its replacements, and
-Kubernetes' own point into its repository, so that its staging modules are replaced by their releases instead.
+Most tools are built as a dependency of an empty, temporary module. Go ignores the ``replace``
+directives of a dependency. That matters for Kubernetes, whose directives point at the staging
+modules in its repository, so those modules are replaced with their published releases instead.
 """
 
 import json
@@ -17,171 +18,238 @@ from recorder import sigterm, tools
 from recorder.tools import FoundTool
 
 BUILD_SECONDS = 3600.0
-"""How long one command of Go may take, in seconds: a slow machine needs half an hour for an API server."""
+"""How long one Go command may take. A slow machine needs half an hour for an API server."""
 
-KUBERNETES = "k8s.io/kubernetes"
-CRANE = "github.com/google/go-containerregistry"
-OPENTOFU = "github.com/opentofu/opentofu"
-PULUMI = "github.com/pulumi/pulumi"
-TIME = "github.com/hashicorp/terraform-provider-time"
-SHELF = Path(__file__).parent / "providers" / "source"
+_KUBERNETES = "k8s.io/kubernetes"
+_CRANE = "github.com/google/go-containerregistry"
+_OPENTOFU = "github.com/opentofu/opentofu"
+_PULUMI = "github.com/pulumi/pulumi"
+_TIME_PROVIDER = "github.com/hashicorp/terraform-provider-time"
+
+_STRIP_SYMBOLS = "-s -w"
 
 
 class BuildError(Exception):
-    """A tool could not be built. The message says which, at which step, and what to do."""
+    """A tool could not be built or installed."""
 
 
 @dataclass(frozen=True, slots=True)
 class Recipe:
-    """How the release ``version`` (without v; ``1.34`` is its newest patch) is built from ``package`` of ``module``.
-
-    ``variable`` is the one that the linker sets to the version; without, the source knows it. ``source`` is the
-    directory of a module that the recorder brings itself. ``beside`` are programs that the tool looks for in its own
-    directory.
-    """
+    """How to build one version of a tool from a ``package`` of a Go ``module``."""
 
     tool: str
     version: str
+    """The version without ``v``. A prefix such as ``1.34`` means its newest patch."""
     module: str
     package: str
-    variable: str = ""
+    version_variable: str = ""
+    """The variable that the linker sets to the version, unless the source contains the version."""
     source: Path | None = None
-    beside: tuple["Recipe", ...] = ()
+    """The module's directory, if the recorder includes its source."""
+    companions: tuple["Recipe", ...] = ()
+    """Programs that the tool expects to find in its own directory."""
 
 
-_HELPERS = (
-    Recipe("etcd", "3.6.13", "go.etcd.io/etcd/server/v3", "go.etcd.io/etcd/server/v3"),
+_HELPER_RECIPES = (
     Recipe(
-        "kwok",
-        "0.7.0",
-        "sigs.k8s.io/kwok",
-        "sigs.k8s.io/kwok/cmd/kwok",
-        "sigs.k8s.io/kwok/pkg/consts.Version",
+        tool="etcd",
+        version="3.6.13",
+        module="go.etcd.io/etcd/server/v3",
+        package="go.etcd.io/etcd/server/v3",
     ),
-    Recipe("kind", "0.33.0", "sigs.k8s.io/kind", "sigs.k8s.io/kind"),
-    Recipe("crane", "0.22.1", CRANE, f"{CRANE}/cmd/crane", f"{CRANE}/cmd/crane/cmd.Version"),
-    Recipe("rclone", "1.73.3", "github.com/rclone/rclone", "github.com/rclone/rclone"),
     Recipe(
-        "provider-shelf",
-        tools.PROVIDERS["provider-shelf"],
-        "example.test/acme/shelf",
-        ".",
-        source=SHELF,
+        tool="kwok",
+        version="0.7.0",
+        module="sigs.k8s.io/kwok",
+        package="sigs.k8s.io/kwok/cmd/kwok",
+        version_variable="sigs.k8s.io/kwok/pkg/consts.Version",
     ),
-    Recipe("provider-time", tools.PROVIDERS["provider-time"], TIME, TIME),
+    Recipe(tool="kind", version="0.33.0", module="sigs.k8s.io/kind", package="sigs.k8s.io/kind"),
+    Recipe(
+        tool="crane",
+        version="0.22.1",
+        module=_CRANE,
+        package=f"{_CRANE}/cmd/crane",
+        version_variable=f"{_CRANE}/cmd/crane/cmd.Version",
+    ),
+    Recipe(
+        tool="rclone",
+        version="1.73.3",
+        module="github.com/rclone/rclone",
+        package="github.com/rclone/rclone",
+    ),
+    Recipe(
+        tool="provider-shelf",
+        version=tools.PROVIDERS["provider-shelf"],
+        module="example.test/acme/shelf",
+        package=".",
+        source=Path(__file__).parent / "providers" / "source",
+    ),
+    Recipe(
+        tool="provider-time",
+        version=tools.PROVIDERS["provider-time"],
+        module=_TIME_PROVIDER,
+        package=_TIME_PROVIDER,
+    ),
 )
-_YAML_HOST = Recipe(
-    "pulumi-language-yaml", "1.36.0", f"{PULUMI}-yaml", f"{PULUMI}-yaml/cmd/pulumi-language-yaml"
+
+_PULUMI_YAML_HOST = Recipe(
+    tool="pulumi-language-yaml",
+    version="1.36.0",
+    module=f"{_PULUMI}-yaml",
+    package=f"{_PULUMI}-yaml/cmd/pulumi-language-yaml",
 )
 
 
-def recipe_for(tool: str, wanted: str) -> Recipe | None:
-    """Return the recipe of a ``tool`` in the version ``wanted`` (as for ``tools.find``), None when there is none."""
-    if wanted and tool in ("kubectl", *tools.CONTROL_PLANE):
+def find_recipe(tool: str, wanted: str) -> Recipe | None:
+    """Return the recipe for the ``wanted`` version of a tool, or None if it can't be built."""
+    for recipe in _HELPER_RECIPES:
+        if recipe.tool == tool and tools.satisfies(recipe.version, wanted):
+            return recipe
+
+    # The other tools can be built in any version, but one must be given.
+    if not wanted:
+        return None
+    if tool == "kubectl" or tool in tools.CONTROL_PLANE:
         return Recipe(
-            tool,
-            wanted,
-            KUBERNETES,
-            f"{KUBERNETES}/cmd/{tool}",
-            "k8s.io/component-base/version.gitVersion",
+            tool=tool,
+            version=wanted,
+            module=_KUBERNETES,
+            package=f"{_KUBERNETES}/cmd/{tool}",
+            version_variable="k8s.io/component-base/version.gitVersion",
         )
-    if wanted and tool in ("opentofu", "tofu"):
-        return Recipe(tool, wanted, OPENTOFU, "./cmd/tofu")
-    if wanted and tool == "pulumi":
-        module, variable = f"{PULUMI}/pkg/v3", f"{PULUMI}/sdk/v3/go/common/version.Version"
-        return Recipe(tool, wanted, module, f"{module}/cmd/pulumi", variable, beside=(_YAML_HOST,))
-    if wanted and tool == "helm":
-        module = f"helm.sh/helm/v{tools.version_numbers(wanted)[0]}"
+    if tool in ("opentofu", "tofu"):
+        return Recipe(tool=tool, version=wanted, module=_OPENTOFU, package="./cmd/tofu")
+    if tool == "pulumi":
         return Recipe(
-            tool, wanted, module, f"{module}/cmd/helm", f"{module}/internal/version.version"
+            tool=tool,
+            version=wanted,
+            module=f"{_PULUMI}/pkg/v3",
+            package=f"{_PULUMI}/pkg/v3/cmd/pulumi",
+            version_variable=f"{_PULUMI}/sdk/v3/go/common/version.Version",
+            companions=(_PULUMI_YAML_HOST,),
         )
-    return next(
-        (each for each in _HELPERS if each.tool == tool and tools.satisfies(each.version, wanted)),
-        None,
-    )
+    if tool == "helm":
+        major = tools.version_numbers(wanted)[0]
+        module = f"helm.sh/helm/v{major}"
+        return Recipe(
+            tool=tool,
+            version=wanted,
+            module=module,
+            package=f"{module}/cmd/helm",
+            version_variable=f"{module}/internal/version.version",
+        )
+    return None
 
 
 def build(recipe: Recipe, environment: Mapping[str, str] = os.environ) -> FoundTool:
-    """Build ``recipe`` into the asset cache and return it. Raises ``BuildError``; then nothing is in the cache."""
-    folder = tools.cache_directory(environment) / tools.TOOLS[recipe.tool].folder
-    folder.mkdir(parents=True, exist_ok=True)
-    # Beside its target, so that what was built is moved into place in one step.
-    with tempfile.TemporaryDirectory(prefix=".build-", dir=folder) as directory:
-        made = Path(directory) / recipe.tool
-        _Go(recipe, Path(directory), environment).build(made)
-        said = tools.read_version(recipe.tool, made, environment)
-        if said is None or not tools.satisfies(said, recipe.version):
-            raise BuildError(
-                f"{recipe.tool} v{recipe.version} was built, but says it is {said or 'nothing'}"
-            )
-        target = folder / f"v{said}" / tools.TOOLS[recipe.tool].program
+    """Build a tool into the asset cache. On failure, raise ``BuildError`` and cache nothing."""
+    tool = tools.TOOLS[recipe.tool]
+    cache = tools.cache_directory(environment) / tool.folder
+    cache.mkdir(parents=True, exist_ok=True)
+
+    # The build runs inside the cache, so that its result can be moved into place atomically.
+    with tempfile.TemporaryDirectory(prefix=".build-", dir=cache) as scratch_name:
+        scratch = Path(scratch_name)
+        executable = scratch / recipe.tool
+        _GoBuilder(recipe, scratch, environment).build(executable)
+        version = _check_version(recipe, executable, environment)
+
+        for companion in recipe.companions:
+            module_directory = scratch / f"module-of-{companion.tool}"
+            module_directory.mkdir()
+            _GoBuilder(companion, module_directory, environment).build(scratch / companion.tool)
+
         if recipe.tool in tools.PROVIDERS:
             target = tools.provider_path(recipe.tool, environment)
-        for other in recipe.beside:
-            module = Path(directory, f"module-of-{other.tool}")
-            module.mkdir()
-            _Go(other, module, environment).build(made.with_name(other.tool))
+        else:
+            target = cache / f"v{version}" / tool.program
         target.parent.mkdir(parents=True, exist_ok=True)
-        for other in recipe.beside:
-            made.with_name(other.tool).replace(target.with_name(other.tool))
-        made.replace(target)
-    return FoundTool(recipe.tool, f"v{said}", target, str(folder))
+
+        # The tool is moved last, so that it is never found without its companions.
+        for companion in recipe.companions:
+            (scratch / companion.tool).replace(target.with_name(companion.tool))
+        executable.replace(target)
+
+    return FoundTool(tool=recipe.tool, version=f"v{version}", path=target, place=str(cache))
 
 
-class _Go:
-    """Go, at work on one recipe in a directory of its own."""
+def _check_version(recipe: Recipe, executable: Path, environment: Mapping[str, str]) -> str:
+    """Return the version that a new executable reports, which must match its recipe."""
+    version = tools.read_version(recipe.tool, executable, environment)
+    if version is None or not tools.satisfies(version, recipe.version):
+        raise BuildError(
+            f"{recipe.tool} v{recipe.version} was built, but says it is {version or 'nothing'}"
+        )
+    return version
+
+
+class _GoBuilder:
+    """Runs the Go commands of one recipe in a scratch directory."""
 
     def __init__(self, recipe: Recipe, directory: Path, environment: Mapping[str, str]) -> None:
+        go = shutil.which("go", path=environment.get("PATH", ""))
+        if go is None:
+            raise BuildError(
+                f"{recipe.tool} can't be built: go is not on PATH. "
+                "Get it from https://go.dev/doc/install"
+            )
+
+        self._go = go
         self._recipe = recipe
         self._directory = directory
-        # A workspace of the person's would take the place of the module that is made here.
+        # A Go workspace of the user would override the temporary module.
         self._environment = {**environment, "GOWORK": "off"}
-        found = shutil.which("go", path=environment.get("PATH", ""))
-        if found is None:
-            raise BuildError(
-                f"{recipe.tool} can't be built: go is not on PATH. Get it from https://go.dev/doc/install"
-            )
-        self._go = found
 
     def build(self, target: Path) -> None:
-        """Build the recipe's package to ``target``."""
         recipe = self._recipe
         if recipe.source:
-            self._build_in_place(recipe.source, "-s -w", target)
+            self._build_as_main_module(recipe.source, _STRIP_SYMBOLS, target)
             return
+
         self._run("mod", "init", "build.invalid/build")
-        module = json.loads(
-            self._run("mod", "download", "-json", f"{recipe.module}@v{recipe.version}")
-        )
-        if recipe.module == OPENTOFU:
-            self._build_in_place(Path(module["Dir"]), f"-s -w -X {OPENTOFU}/version.dev=no", target)
-            return
-        if recipe.module == KUBERNETES:
-            self._run("mod", "edit", *self._replacements(module))
-        self._run("get", f"{recipe.package}@{module['Version']}")
-        flags = f"-s -w -X {recipe.variable}={module['Version']}" if recipe.variable else "-s -w"
+        output = self._run("mod", "download", "-json", f"{recipe.module}@v{recipe.version}")
+        download = json.loads(output)
+
+        if recipe.module == _OPENTOFU:
+            linker_flags = f"{_STRIP_SYMBOLS} -X {_OPENTOFU}/version.dev=no"
+            self._build_as_main_module(Path(download["Dir"]), linker_flags, target)
+        else:
+            self._build_as_dependency(download, target)
+
+    def _build_as_main_module(self, source: Path, linker_flags: str, target: Path) -> None:
+        """Build inside ``source``, so that its ``replace`` directives and its go.sum apply."""
+        options = ["-trimpath", "-buildvcs=false", f"-ldflags={linker_flags}", "-o", str(target)]
+        self._run("build", "-C", str(source), *options, self._recipe.package)
+
+    def _build_as_dependency(self, download: Mapping[str, str], target: Path) -> None:
+        recipe = self._recipe
+        if recipe.module == _KUBERNETES:
+            self._replace_staging_modules(download)
+        self._run("get", f"{recipe.package}@{download['Version']}")
+
+        linker_flags = _STRIP_SYMBOLS
+        if recipe.version_variable:
+            linker_flags += f" -X {recipe.version_variable}={download['Version']}"
         if recipe.module == "helm.sh/helm/v3":
-            # As Helm's own build does. Without it, Helm 3 renders charts for Kubernetes 1.20.
-            minor = tools.version_numbers(
-                self._run("list", "-m", "-f={{.Version}}", "k8s.io/client-go")
-            )[1]
-            flags += f" -X {recipe.module}/pkg/chartutil.k8sVersionMinor={minor}"
-        self._run("build", "-trimpath", f"-ldflags={flags}", "-o", str(target), recipe.package)
+            # Helm's own build sets this too. Without it, Helm 3 renders charts for Kubernetes 1.20.
+            client_version = self._run("list", "-m", "-f={{.Version}}", "k8s.io/client-go")
+            minor = tools.version_numbers(client_version)[1]
+            linker_flags += f" -X {recipe.module}/pkg/chartutil.k8sVersionMinor={minor}"
 
-    def _build_in_place(self, source: Path, flags: str, target: Path) -> None:
-        """Build with ``source`` as the main module, which keeps its replacements and its go.sum."""
-        options = ("-trimpath", "-buildvcs=false", f"-ldflags={flags}")
-        self._run("build", "-C", str(source), *options, "-o", str(target), self._recipe.package)
+        options = ["-trimpath", f"-ldflags={linker_flags}", "-o", str(target)]
+        self._run("build", *options, recipe.package)
 
-    def _replacements(self, module: Mapping[str, str]) -> Sequence[str]:
-        """Return Kubernetes' staging modules as flags, each replaced by its release: v1.34.4 gives v0.34.4."""
-        content = json.loads(self._run("mod", "edit", "-json", module["GoMod"]))
-        release = "v0." + module["Version"].partition(".")[2]
-        names = [replaced["Old"]["Path"] for replaced in content["Replace"]]
-        return [f"-replace={name}={name}@{release}" for name in names]
+    def _replace_staging_modules(self, download: Mapping[str, str]) -> None:
+        """Use the release of each staging module. For Kubernetes v1.34.4, that is v0.34.4."""
+        go_mod = json.loads(self._run("mod", "edit", "-json", download["GoMod"]))
+        minor_and_patch = download["Version"].partition(".")[2]
+        modules = [directive["Old"]["Path"] for directive in go_mod["Replace"]]
+        flags = [f"-replace={module}={module}@v0.{minor_and_patch}" for module in modules]
+        self._run("mod", "edit", *flags)
 
     def _run(self, *arguments: str) -> str:
-        """Run Go and return its stdout; its stderr goes to the person, who may wait for long."""
+        """Run Go and return its stdout. Its stderr goes to the user, to show progress."""
         try:
             result = sigterm.run(
                 [self._go, *arguments],
@@ -192,13 +260,15 @@ class _Go:
                 timeout=BUILD_SECONDS,
             )
         except subprocess.TimeoutExpired:
-            raise BuildError(
-                self._failed(arguments, f"not within {BUILD_SECONDS:g} seconds")
-            ) from None
+            raise self._error(arguments, f"not within {BUILD_SECONDS:g} seconds") from None
+
         if result.returncode:
-            raise BuildError(self._failed(arguments, f"exit code {result.returncode}"))
+            raise self._error(arguments, f"exit code {result.returncode}")
         return result.stdout
 
-    def _failed(self, arguments: Sequence[str], how: str) -> str:
-        step = " ".join(arguments[:2] if arguments[0] == "mod" else arguments[:1])
-        return f"{self._recipe.tool} v{self._recipe.version} could not be built: go {step} failed ({how})"
+    def _error(self, arguments: Sequence[str], cause: str) -> BuildError:
+        subcommand = f"mod {arguments[1]}" if arguments[0] == "mod" else arguments[0]
+        return BuildError(
+            f"{self._recipe.tool} v{self._recipe.version} could not be built: "
+            f"go {subcommand} failed ({cause})"
+        )

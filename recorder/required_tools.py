@@ -1,4 +1,4 @@
-"""Which tools recording takes, derived from ``versions.yaml`` and the scenarios."""
+"""Works out which tools recording requires, from ``versions.yaml`` and the scenarios."""
 
 import re
 from collections.abc import Iterable, Sequence
@@ -12,80 +12,114 @@ from recorder.services.catalog import SERVICES
 from recorder.yaml_lines import ScenarioError
 
 Requirement = tuple[str, str]
-"""A tool and the version wanted of it, as ``tools.find`` takes them."""
+"""A tool's name and its wanted version, as the arguments of ``tools.find``."""
+
+# A command-line argument such as `helm`, `helm=4` or `helm=v4.2.0`.
+_TOOL_ARGUMENT = re.compile(r"(?P<tool>\w[\w.-]*)(?:=v?(?P<version>\d+(?:\.\d+){0,2}))?")
 
 
 def for_all_versions(home: Path) -> list[Requirement]:
-    """Return the tools for every version that applies in ``home``, on either kind of cluster."""
-    scenarios = versions.find_directory(home)
-    needed = [(tool, version[1:]) for tool, version in versions.all_tools(scenarios)]
-    order = list(dict(needed))
-    needed.sort(key=lambda need: (order.index(need[0]), tools.version_numbers(need[1])))
-    needed += _helpers(tools.PLUGIN, "crane") if "helm" in order else []
-    needed += _helpers(*tools.PROVIDERS, "rclone") if set(mirror.TOOLS) & set(order) else []
-    needed += _helpers(tools.PULUMI_SDK) if pulumi_home.TOOL in order else []
-    if minors := versions.minors(scenarios):
-        needed += _of_cluster("local", minors) + _of_cluster("kind", minors)
-    return list(dict.fromkeys(needed))
+    """Return the tools that record every version of the project in ``home``, on any cluster."""
+    directory = versions.find_directory(home)
+    wanted_by_tool: dict[str, list[str]] = {}
+    for tool, version in versions.all_tools(directory):
+        wanted_by_tool.setdefault(tool, []).append(version.removeprefix("v"))
+
+    requirements = []
+    for tool, wanted_versions in wanted_by_tool.items():
+        wanted_versions.sort(key=tools.version_numbers)
+        requirements += [(tool, wanted) for wanted in wanted_versions]
+
+    if "helm" in wanted_by_tool:
+        requirements += _for_helpers(tools.PLUGIN, "crane")
+    if any(tool in wanted_by_tool for tool in mirror.TOOLS):
+        requirements += _for_helpers(*tools.PROVIDERS, "rclone")
+    if pulumi_home.TOOL in wanted_by_tool:
+        requirements += _for_helpers(tools.PULUMI_SDK)
+
+    minors = versions.minors(directory)
+    if minors:
+        requirements += _for_cluster("local", minors)
+        requirements += _for_cluster("kind", minors)
+    return list(dict.fromkeys(requirements))
 
 
-def for_names(home: Path, names: Iterable[str]) -> list[Requirement]:
-    """Return the tools that ``names`` mean: ``helm=4.2.0`` is that one, ``helm`` each that ``home`` calls for."""
-    needed: list[Requirement] = []
-    for name in names:
-        match = re.fullmatch(r"(\w[\w.-]*)(?:=v?(\d+(?:\.\d+){0,2}))?", name)
+def for_names(home: Path, arguments: Iterable[str]) -> list[Requirement]:
+    """Return the tools that command-line arguments name.
+
+    ``helm=4.2.0`` means that version, and ``helm`` means each version that the project uses.
+    """
+    requirements: list[Requirement] = []
+    for argument in arguments:
+        match = _TOOL_ARGUMENT.fullmatch(argument)
         if match is None:
-            raise ScenarioError(f"{name} names no tool: write it as helm or helm=4.2.0")
-        if match[2]:
-            needed.append((match[1], match[2]))
+            raise ScenarioError(f"{argument} names no tool: write it as helm or helm=4.2.0")
+
+        if match["version"]:
+            requirements.append((match["tool"], match["version"]))
         else:
-            needed += [need for need in for_all_versions(home) if need[0] == name] or _helpers(name)
-    return needed
+            listed = [(tool, wanted) for tool, wanted in for_all_versions(home) if tool == argument]
+            requirements += listed or _for_helpers(argument)
+    return requirements
 
 
-def for_recording(scenario: Scenario, version: str, cluster: str) -> list[Requirement]:
-    """Return the tools that recording ``scenario`` with ``version`` on that kind of ``cluster`` takes."""
-    needed = [(tool, its[1:]) for tool, its in tools_of(scenario, version).values()]
-    needed += _helpers(tools.PLUGIN) if "helm" in dict(needed) else []
-    needed += _helpers(*providers_of(scenario))
-    needed += _helpers(
-        *sorted({SERVICES[name].process[0] for name in scenario.services} - {"python"})
-    )
-    if scenario.needs_cluster and (
-        minor := versions.server_minor(scenario.home / "scenarios", scenario.tool, version)
-    ):
-        needed += _of_cluster(cluster, [minor])
-        if cluster == "kind":  # a kubectl asks whether the node is ready
-            kubectl = versions.outside_tool(
-                scenario.home / "scenarios", "kubectl", scenario.tool, version
-            )
-            needed.append(("kubectl", kubectl[1][1:] if kubectl else minor))
-    return needed
+def for_recording(scenario: Scenario, version: str, cluster_kind: str) -> list[Requirement]:
+    """Return the tools that record ``scenario`` with one ``version`` of its tool."""
+    requirements = []
+    for tool, tool_version in tools_of(scenario, version).values():
+        requirements.append((tool, tool_version.removeprefix("v")))
+
+    if any(tool == "helm" for tool, _ in requirements):
+        requirements += _for_helpers(tools.PLUGIN)
+    requirements += _for_helpers(*providers_of(scenario))
+
+    service_programs = {SERVICES[name].process[0] for name in scenario.services}
+    requirements += _for_helpers(*sorted(service_programs - {"python"}))
+
+    if scenario.needs_cluster:
+        requirements += _for_scenario_cluster(scenario, version, cluster_kind)
+    return requirements
 
 
 def matrix_entry(scenarios: Sequence[Scenario], version: str) -> dict[str, str]:
-    """Return a workflow's matrix entry for recording one tool's ``scenarios`` with ``version`` on kind.
+    """Return the workflow matrix entry that records one tool's ``scenarios`` on kind.
 
-    It has the version of each program under the name that the scenarios use, and under ``needs`` all the tools.
+    The entry has the version of each program under the name that the scenarios use for it. Its
+    ``needs`` are the arguments for ``tools --install``.
     """
-    programs = {
-        name: its for each in scenarios for name, (_, its) in tools_of(each, version).items()
-    }
-    needed = dict.fromkeys(
-        tools.format_requirement(*need)
-        for each in scenarios
-        for need in for_recording(each, version, "kind")
-    )
-    return {**programs, "tool": scenarios[0].tool, "version": version, "needs": " ".join(needed)}
+    entry = {}
+    install_arguments = []
+    for scenario in scenarios:
+        for program, (_, program_version) in tools_of(scenario, version).items():
+            entry[program] = program_version
+        for tool, wanted in for_recording(scenario, version, "kind"):
+            install_arguments.append(tools.format_requirement(tool, wanted))
+
+    needs = " ".join(dict.fromkeys(install_arguments))
+    return {**entry, "tool": scenarios[0].tool, "version": version, "needs": needs}
 
 
-def _of_cluster(cluster: str, minors: Sequence[str]) -> list[Requirement]:
-    if cluster == "kind":
-        return _helpers("docker", "kind")
-    return [(name, minor) for name in tools.CONTROL_PLANE for minor in minors] + _helpers(
-        "etcd", "kwok"
-    )
+def _for_scenario_cluster(scenario: Scenario, version: str, cluster_kind: str) -> list[Requirement]:
+    directory = scenario.home / "scenarios"
+    minor = versions.server_minor(directory, scenario.tool, version)
+    if minor is None:
+        return []
+
+    requirements = _for_cluster(cluster_kind, [minor])
+    if cluster_kind == "kind":
+        # The recorder uses kubectl to wait for kind's node.
+        kubectl = versions.outside_tool(directory, "kubectl", scenario.tool, version)
+        wanted = kubectl.version.removeprefix("v") if kubectl else minor
+        requirements.append(("kubectl", wanted))
+    return requirements
 
 
-def _helpers(*names: str) -> list[Requirement]:
+def _for_cluster(cluster_kind: str, minors: Sequence[str]) -> list[Requirement]:
+    if cluster_kind == "kind":
+        return _for_helpers("docker", "kind")
+    control_plane = [(name, minor) for name in tools.CONTROL_PLANE for minor in minors]
+    return control_plane + _for_helpers("etcd", "kwok")
+
+
+def _for_helpers(*names: str) -> list[Requirement]:
     return [(name, tools.FLOORS.get(name, "")) for name in names]

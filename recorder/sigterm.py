@@ -1,65 +1,82 @@
-"""On SIGTERM the recorder cleans up, and leaves no program behind that it was just starting.
+"""Turns SIGTERM into ``SystemExit``, so that the recorder cleans up before it exits.
 
-Python raises a handler's exception wherever the main thread is. Inside of ``subprocess.run`` that can be after the
-program was started and before anybody is there to end it, so that :func:`run` holds the exception back that long.
+Python raises a signal handler's exception wherever the main thread happens to be. Inside
+``subprocess.run``, that can be just after the child has started and before anything would kill it.
+``run`` therefore defers the exception until the child can be killed.
 """
 
 import signal
 import subprocess
 from collections.abc import Sequence
 from contextlib import suppress
+from dataclasses import dataclass
 from typing import Any
 
+_SIGNAL_EXIT_BASE = 128
+"""By convention, a process that is stopped by a signal exits with this plus the signal's number."""
 
-class _Mark:
-    """``starting`` stands while a program is started; ``asked`` is the signal that came meanwhile, 0 for none."""
 
-    starting = False
-    asked = 0
+@dataclass
+class _Deferral:
+    """Whether signals are being deferred, and the signal that arrived in the meantime."""
+
+    active: bool = False
+    pending_signal: int | None = None
+
+
+_deferral = _Deferral()
 
 
 def exit_on_sigterm() -> None:
-    """Let SIGTERM raise ``SystemExit`` in the main thread, so that what was begun is cleaned up."""
-    signal.signal(signal.SIGTERM, _leave)
+    """Make SIGTERM raise ``SystemExit`` in the main thread."""
+    signal.signal(signal.SIGTERM, _handle_signal)
 
 
 def run(
     argv: Sequence[str], *, timeout: float | None = None, grace: float = 0, **options: Any
 ) -> "subprocess.CompletedProcess[str]":
-    """Do what ``subprocess.run`` does with text; for the main thread. ``timeout`` is seconds, None for ever.
+    """Run a program like ``subprocess.run(text=True)``. Call this only from the main thread.
 
-    With ``grace``, a program that must end gets SIGINT and so many seconds to clean up before it is killed.
+    On any exception, the program is killed. With ``grace``, it first gets SIGINT and that many
+    seconds to clean up.
     """
-    _Mark.starting = True
+    _deferral.active = True
     try:
         process = subprocess.Popen(argv, text=True, **options)
     except BaseException:
-        _started()
+        _stop_deferring()
         raise
+
     with process:
         try:
-            _started()
+            _stop_deferring()
             stdout, stderr = process.communicate(timeout=timeout)
         except BaseException:
             try:
                 if grace:
-                    process.send_signal(signal.SIGINT)
-                    with suppress(subprocess.TimeoutExpired):
-                        process.wait(grace)
+                    _interrupt(process, grace)
             finally:
                 process.kill()
             raise
     return subprocess.CompletedProcess(argv, process.returncode, stdout, stderr)
 
 
-def _started() -> None:
-    """Let the handler raise again, and make up for what it held back."""
-    asked, _Mark.asked, _Mark.starting = _Mark.asked, 0, False
-    if asked:
-        raise SystemExit(128 + asked)
+def _interrupt(process: "subprocess.Popen[str]", grace: float) -> None:
+    process.send_signal(signal.SIGINT)
+    with suppress(subprocess.TimeoutExpired):
+        process.wait(grace)
 
 
-def _leave(number: int, _frame: object) -> None:
-    if not _Mark.starting:
-        raise SystemExit(128 + number)
-    _Mark.asked = number
+def _stop_deferring() -> None:
+    """Let the handler raise again, and raise for a signal that was deferred."""
+    _deferral.active = False
+    signal_number = _deferral.pending_signal
+    if signal_number is not None:
+        _deferral.pending_signal = None
+        raise SystemExit(_SIGNAL_EXIT_BASE + signal_number)
+
+
+def _handle_signal(signal_number: int, _frame: object) -> None:
+    if not _deferral.active:
+        raise SystemExit(_SIGNAL_EXIT_BASE + signal_number)
+    _deferral.pending_signal = signal_number

@@ -1,6 +1,8 @@
-"""Where tools of each version are found: the asset cache, ``KUBEBUILDER_ASSETS``, ``PATH``.
+"""Finds a wanted version of a tool in the asset cache, in ``KUBEBUILDER_ASSETS`` or on ``PATH``.
 
-A version is what the tool says when it is run, never what a folder is called.
+Each candidate is run and asked for its version, because the name of its directory may be wrong.
+A wanted version is a string in one of four forms: exact (``1.34.0``), a prefix (``1.34``), a
+minimum (``>=3.15.11``), or empty for any version.
 """
 
 import os
@@ -17,153 +19,33 @@ from recorder.rules.loading import declared_variables, rules_of
 from sluiceway.processes.temp_dirs import private_directory
 
 VERSION_SECONDS = 20.0
-"""How long a tool may take to say its version, in seconds."""
-
-_VERSION = re.compile(r"\bv?(\d+\.\d+\.\d+)(?!\.?\d)")
-_SHORT_VERSION = re.compile(r"(?<![\w.])v?(\d+\.\d+)(?!\.?\d)")
-_NO_UPDATE_CHECK = {"CHECKPOINT_DISABLE": "1", "PULUMI_SKIP_UPDATE_CHECK": "1"}
-
-
-class MissingToolError(Exception):
-    """A tool is not there in the version that is wanted. The message says where it was looked for, how to get it."""
-
-
-@dataclass(frozen=True, slots=True)
-class Tool:
-    """A program: its folder in the asset cache, the arguments that make it say its version, and its download page."""
-
-    program: str
-    folder: str
-    arguments: tuple[str, ...]
-    home: str
-
-
-@dataclass(frozen=True, slots=True)
-class FoundTool:
-    """A tool that was found, with the version it gave itself (``v1.34.0``), and the place it lies in.
-
-    ``path`` is the executable; for the plugin of Helm the plugin's directory, whose parent is ``HELM_PLUGINS``.
-    """
-
-    tool: str
-    version: str
-    path: Path
-    place: str
-
-
-@dataclass(frozen=True, slots=True)
-class MissingTool:
-    """A tool that was not found: ``looked`` names each place, with what lay there instead."""
-
-    tool: str
-    wanted: str
-    looked: tuple[str, ...]
-    home: str
-
-    @property
-    def command(self) -> str | None:
-        """The command that installs it; None for Docker, whose engine is part of the system."""
-        if self.tool == "docker":
-            return None
-        return f"sluiceway-recorder tools --install {format_requirement(self.tool, self.wanted)}"
-
-    @property
-    def advice(self) -> str:
-        """Where it was looked for, and how to get it."""
-        looked = f"looked in {'; '.join(self.looked)}."
-        if self.tool not in TOOLS:
-            return f"{looked} Put it on PATH, or if conda-forge has it under that name, run: {self.command}"
-        return (
-            f"{looked} Run: {self.command}" if self.command else f"{looked} Get it from {self.home}"
-        )
-
-    def __str__(self) -> str:
-        name = f"{self.tool} {self.wanted}".rstrip()
-        return f"{name} was not found: {self.advice}"
-
-
-_RELEASES = "https://kubernetes.io/releases/download/"
-
-PLUGIN = "helm-diff"
-"""Helm's diff plugin: a directory, not an executable on PATH."""
-
-PLUGIN_WANTED = ">=3.15.11"
-"""The plugin that recordings are made with: the adapter's floor, or later."""
-
-PLUGIN_FOLDER = "diff"
-"""What the plugin's directory is called in one of ``HELM_PLUGINS``."""
+"""How long a tool may take to print its version."""
 
 CONTROL_PLANE = ("kube-apiserver", "kube-controller-manager", "kube-scheduler")
 
-_PLUGIN_EXECUTABLE = Path("bin", "diff")
+PLUGIN = "helm-diff"
+"""Helm's diff plugin, which is a directory rather than an executable on ``PATH``."""
+
+PLUGIN_WANTED = ">=3.15.11"
+"""The oldest version of the plugin that the Helm adapter supports."""
+
+PLUGIN_FOLDER = "diff"
+"""The name of the plugin's directory inside ``HELM_PLUGINS``."""
 
 PROVIDERS = {"provider-shelf": "1.0.0", "provider-time": "0.14.2"}
-"""The providers of OpenTofu and Terraform. They can't be asked for their version: their place in the mirror says it."""
+"""The test providers of OpenTofu and Terraform, with their versions."""
 
 MIRROR = "terraform-providers"
-"""The folder of the asset cache that holds them, laid out as a filesystem mirror."""
-
-PULUMI_SDK = "pulumi-sdk"
-"""A Python that has the package ``pulumi``. It runs the recorder's plugins for Pulumi."""
+"""The folder of the asset cache that contains those providers, laid out as a filesystem mirror."""
 
 AWS_PROVIDER = "provider-aws"
-"""HashiCorp's provider, for the live tests. conda-forge lays it out as a filesystem mirror of its own."""
+"""HashiCorp's AWS provider, for the live tests. conda-forge installs it as a separate mirror."""
+
+PULUMI_SDK = "pulumi-sdk"
+"""A Python with the package ``pulumi``, which runs the recorder's plugins for Pulumi."""
 
 MOTO = "moto"
-"""A Python that has the package ``moto``, which stands in for AWS in the live tests."""
-
-_MOTO_VERSION = ("-I", "-c", "from importlib.metadata import version; print(version('moto'))")
-_MOTO = Tool("python", MOTO, _MOTO_VERSION, "PyPI: the package moto, in a virtual environment")
-_SDK_VERSION = ("-I", "-c", "from importlib.metadata import version; print(version('pulumi'))")
-_SDK = Tool(
-    "python", PULUMI_SDK, _SDK_VERSION, "PyPI: the package pulumi, in a virtual environment"
-)
-_TOFU = Tool("tofu", "opentofu", ("version",), "https://opentofu.org/docs/intro/install/")
-
-TOOLS: dict[str, Tool] = {
-    tool.program: tool
-    for tool in (
-        Tool("kubectl", "kubectl", ("version", "--client", "--output=json"), _RELEASES),
-        Tool("helm", "helm", ("version", "--short"), "https://helm.sh/docs/intro/install/"),
-        Tool(
-            PLUGIN, "helm-plugins", ("version",), "https://github.com/databus23/helm-diff#install"
-        ),
-        *(Tool(name, "kubernetes", ("--version",), _RELEASES) for name in CONTROL_PLANE),
-        Tool("etcd", "etcd", ("--version",), "https://etcd.io/docs/latest/install/"),
-        Tool("kwok", "kwok", ("--version",), "https://kwok.sigs.k8s.io/docs/user/installation/"),
-        # Asked for its engine's version: a client alone is of no use.
-        Tool(
-            "docker",
-            "docker",
-            ("info", "--format={{.ServerVersion}}"),
-            "https://docs.docker.com/engine/install/",
-        ),
-        Tool(
-            "kind",
-            "kind",
-            ("version",),
-            "https://kind.sigs.k8s.io/docs/user/quick-start/#installation",
-        ),
-        Tool(
-            "crane", "crane", ("version",), "https://github.com/google/go-containerregistry#crane"
-        ),
-        Tool("rclone", "rclone", ("version",), "https://rclone.org/install/"),
-        Tool(
-            "terraform",
-            "terraform",
-            ("version",),
-            "https://developer.hashicorp.com/terraform/install",
-        ),
-        _TOFU,
-        Tool("pulumi", "pulumi", ("version",), "https://www.pulumi.com/docs/install/"),
-        Tool(AWS_PROVIDER, AWS_PROVIDER, (), "conda-forge: the package terraform-provider-aws"),
-        *(
-            Tool(name, MIRROR, (), "its source, with Go: https://go.dev/doc/install")
-            for name in PROVIDERS
-        ),
-    )
-} | {"opentofu": _TOFU, PULUMI_SDK: _SDK, MOTO: _MOTO}
-"""The tools that the recorder knows, by name."""
+"""A Python with the package ``moto``, which is the fake AWS of the live tests."""
 
 FLOORS = {
     PLUGIN: PLUGIN_WANTED,
@@ -171,188 +53,331 @@ FLOORS = {
     "kwok": ">=0.7.0",
     "kind": ">=0.33.0",
     "crane": ">=0.20.0",
-}
-FLOORS |= {
     "rclone": ">=1.65.0",
     PULUMI_SDK: "3.272.0",
     AWS_PROVIDER: "6.46.0",
     MOTO: "5.2.7",
     **PROVIDERS,
 }
-"""What is wanted of the tools that help to record, whose versions ``versions.yaml`` does not list."""
+"""The wanted version of each helper tool. ``versions.yaml`` lists only the recorded tools."""
+
+# A version of three numbers, or else of two, with no further number after it.
+_FULL_VERSION = re.compile(r"\bv?(\d+\.\d+\.\d+)(?!\.?\d)")
+_SHORT_VERSION = re.compile(r"(?<![\w.])v?(\d+\.\d+)(?!\.?\d)")
+
+_NO_UPDATE_CHECK = {"CHECKPOINT_DISABLE": "1", "PULUMI_SKIP_UPDATE_CHECK": "1"}
+_GO_ARCHITECTURES = {"x86_64": "amd64", "aarch64": "arm64"}
+_AWS_PROVIDER_GLOB = "*/plugins/registry.terraform.io/hashicorp/aws/*/*/terraform-provider-*"
+_KUBERNETES_RELEASES = "https://kubernetes.io/releases/download/"
 
 
-def format_requirement(name: str, wanted: str) -> str:
-    """Return a tool as the command line takes it: ``helm=4.2.0``, or the name alone where a floor is wanted."""
-    return f"{name}={wanted}" if wanted[:1].isdigit() else name
+@dataclass(frozen=True, slots=True)
+class Tool:
+    """How to find a tool and ask it for its version."""
+
+    program: str
+    folder: str
+    """The tool's folder in the asset cache."""
+    version_arguments: tuple[str, ...]
+    home: str
+    """Where a user can get the tool, usually a URL."""
 
 
-def find(
-    name: str, wanted: str = "", environment: Mapping[str, str] = os.environ
-) -> FoundTool | MissingTool:
-    """Look for the tool ``name`` and return where it is, or where it was looked for.
-
-    ``wanted`` is a whole version (``1.34.0``), the start of one (``1.34``: any patch of it), a floor (``>=3.15.11``)
-    or empty for any. The first place that has one wins: in the cache the highest version, on PATH the first.
-    """
-    tool = get_tool(name)
-    looked: list[str] = []
-    for place, candidates in _places(tool, environment):
-        others: list[str] = []
-        for path in candidates:
-            version = read_version(name, path, environment)
-            if version is not None and satisfies(version, wanted):
-                return FoundTool(name, f"v{version}", path, place)
-            others.append(f"v{version}" if version else "one that does not answer")
-        looked.append(f"{place} ({', '.join(others) or 'none'})")
-    return MissingTool(name, wanted, tuple(looked), tool.home)
+def _python_with(package: str, *, folder: str) -> Tool:
+    script = f"from importlib.metadata import version; print(version('{package}'))"
+    home = f"PyPI: the package {package}, in a virtual environment"
+    return Tool("python", folder, ("-I", "-c", script), home)
 
 
-def get_tool(name: str) -> Tool:
-    """Return the tool ``name``: one that the recorder knows, or one of another package."""
-    return TOOLS.get(name) or Tool(rules_of(name).program or name, name, (), "whoever makes it")
+_PROGRAMS = (
+    Tool("kubectl", "kubectl", ("version", "--client", "--output=json"), _KUBERNETES_RELEASES),
+    Tool("helm", "helm", ("version", "--short"), "https://helm.sh/docs/intro/install/"),
+    Tool(PLUGIN, "helm-plugins", ("version",), "https://github.com/databus23/helm-diff#install"),
+    *(Tool(name, "kubernetes", ("--version",), _KUBERNETES_RELEASES) for name in CONTROL_PLANE),
+    Tool("etcd", "etcd", ("--version",), "https://etcd.io/docs/latest/install/"),
+    Tool("kwok", "kwok", ("--version",), "https://kwok.sigs.k8s.io/docs/user/installation/"),
+    # Docker is asked for the engine's version, because the client alone is not enough.
+    Tool(
+        "docker",
+        "docker",
+        ("info", "--format={{.ServerVersion}}"),
+        "https://docs.docker.com/engine/install/",
+    ),
+    Tool(
+        "kind", "kind", ("version",), "https://kind.sigs.k8s.io/docs/user/quick-start/#installation"
+    ),
+    Tool("crane", "crane", ("version",), "https://github.com/google/go-containerregistry#crane"),
+    Tool("rclone", "rclone", ("version",), "https://rclone.org/install/"),
+    Tool(
+        "terraform", "terraform", ("version",), "https://developer.hashicorp.com/terraform/install"
+    ),
+    Tool("tofu", "opentofu", ("version",), "https://opentofu.org/docs/intro/install/"),
+    Tool("pulumi", "pulumi", ("version",), "https://www.pulumi.com/docs/install/"),
+    Tool(AWS_PROVIDER, AWS_PROVIDER, (), "conda-forge: the package terraform-provider-aws"),
+    *(
+        Tool(name, MIRROR, (), "its source, with Go: https://go.dev/doc/install")
+        for name in PROVIDERS
+    ),
+)
+
+TOOLS = {tool.program: tool for tool in _PROGRAMS}
+"""The tools that the recorder knows, by name. For most, the name is that of the program."""
+
+TOOLS["opentofu"] = TOOLS["tofu"]
+TOOLS[PULUMI_SDK] = _python_with("pulumi", folder=PULUMI_SDK)
+TOOLS[MOTO] = _python_with("moto", folder=MOTO)
+
+_version_cache: dict[tuple[str, int, int], str] = {}
+"""The version of each executable by its path, modification time and size."""
+
+
+class MissingToolError(Exception):
+    """The wanted version of a tool was not found. The message says how to get it."""
+
+
+@dataclass(frozen=True, slots=True)
+class FoundTool:
+    """The result of a successful search."""
+
+    tool: str
+    version: str
+    """The version that the tool reported, such as ``v1.34.0``."""
+    path: Path
+    """The executable, or for Helm's plugin its directory."""
+    place: str
+    """The cache folder or environment variable through which the tool was found."""
+
+
+@dataclass(frozen=True, slots=True)
+class MissingTool:
+    """The result of a failed search."""
+
+    tool: str
+    wanted: str
+    looked: tuple[str, ...]
+    """Each place that was searched, with the other versions that it has."""
+    home: str
+
+    @property
+    def command(self) -> str | None:
+        """The command that installs the tool. The recorder can't install Docker."""
+        if self.tool == "docker":
+            return None
+        return f"sluiceway-recorder tools --install {format_requirement(self.tool, self.wanted)}"
+
+    @property
+    def advice(self) -> str:
+        """A message that says where the recorder looked, and how to get the tool."""
+        searched = f"looked in {'; '.join(self.looked)}."
+        if self.tool not in TOOLS:
+            return (
+                f"{searched} Put it on PATH, or if conda-forge has it under that name, "
+                f"run: {self.command}"
+            )
+        if self.command:
+            return f"{searched} Run: {self.command}"
+        return f"{searched} Get it from {self.home}"
+
+    def __str__(self) -> str:
+        name = f"{self.tool} {self.wanted}".rstrip()
+        return f"{name} was not found: {self.advice}"
 
 
 def need(name: str, wanted: str = "", environment: Mapping[str, str] = os.environ) -> FoundTool:
-    """Return what ``find`` finds; raises ``MissingToolError`` when there is nothing."""
+    """Find a tool like ``find``, but raise ``MissingToolError`` if it is missing."""
     result = find(name, wanted, environment)
     if isinstance(result, MissingTool):
         raise MissingToolError(str(result))
     return result
 
 
-def satisfies(version: str, wanted: str) -> bool:
-    """Return whether ``version`` (without v) is what ``wanted`` asks for; see ``find``."""
-    if wanted.startswith(">="):
-        return version_numbers(version) >= version_numbers(wanted[2:])
-    asked = version_numbers(wanted)
-    return version_numbers(version)[: len(asked)] == asked
+def find(
+    name: str, wanted: str = "", environment: Mapping[str, str] = os.environ
+) -> FoundTool | MissingTool:
+    """Search for the ``wanted`` version of a tool, and return the first match.
+
+    In the cache, the highest version is tried first.
+    """
+    tool = get_tool(name)
+    searched = []
+    for place, candidates in _list_candidates(tool, environment):
+        other_versions = []
+        for path in candidates:
+            version = read_version(name, path, environment)
+            if version is None:
+                other_versions.append("one that does not answer")
+            elif satisfies(version, wanted):
+                return FoundTool(tool=name, version=f"v{version}", path=path, place=place)
+            else:
+                other_versions.append(f"v{version}")
+        searched.append(f"{place} ({', '.join(other_versions) or 'none'})")
+    return MissingTool(tool=name, wanted=wanted, looked=tuple(searched), home=tool.home)
+
+
+def get_tool(name: str) -> Tool:
+    """Return a known tool, or describe the tool of a third-party adapter."""
+    if name in TOOLS:
+        return TOOLS[name]
+    program = rules_of(name).program or name
+    return Tool(program=program, folder=name, version_arguments=(), home="whoever makes it")
 
 
 def read_version(name: str, path: Path, environment: Mapping[str, str] = os.environ) -> str | None:
-    """Run the tool ``name`` at ``path``; return the version it says (without v), None when it says none in time.
+    """Return the version of the tool at ``path`` without the ``v``, or None if it reports none.
 
-    What it said is remembered for as long as its file stays the same; that it said nothing is not.
+    A version is cached until the file changes. A failure is not cached.
     """
-    executable = path / _PLUGIN_EXECUTABLE if name == PLUGIN else path
+    executable = path / "bin" / "diff" if name == PLUGIN else path
     try:
-        status = executable.stat()
+        stat = executable.stat()
     except OSError:
         return None
+
+    # Providers can't be asked for their version. Their path in the mirror determines it.
     if name in PROVIDERS:
         return PROVIDERS[name] if os.access(executable, os.X_OK) else None
     if name == AWS_PROVIDER:
         return path.parents[1].name
-    key = (str(executable), status.st_mtime_ns, status.st_size)
+
+    cache_key = (str(executable), stat.st_mtime_ns, stat.st_size)
+    if cache_key in _version_cache:
+        return _version_cache[cache_key]
+
     if name in TOOLS:
-        version = _said.get(key) or _ask_version(executable, TOOLS[name].arguments, environment)
+        version = _run_version_command(executable, TOOLS[name].version_arguments, environment)
     else:
-        version = _said.get(key) or _ask_other_tool(name, executable, environment)
+        version = _read_third_party_version(name, executable, environment)
     if version is not None:
-        _said[key] = version
+        _version_cache[cache_key] = version
     return version
 
 
-_said: dict[tuple[str, int, int], str] = {}
+def satisfies(version: str, wanted: str) -> bool:
+    if wanted.startswith(">="):
+        return version_numbers(version) >= version_numbers(wanted)
+    prefix = version_numbers(wanted)
+    return version_numbers(version)[: len(prefix)] == prefix
 
 
-def _ask_other_tool(name: str, executable: Path, environment: Mapping[str, str]) -> str | None:
-    """Ask a tool of another package in the two usual ways, with the variables that its adapter declares."""
-    with private_directory() as state:
-        variables = {**environment, **declared_variables(rules_of(name), state)}
-        return _ask_version(executable, ["--version"], variables) or _ask_version(
-            executable, ["version"], variables
-        )
+def version_numbers(version: str) -> tuple[int, ...]:
+    """Return the numbers in ``version``. As a sort key, this puts v4.10 after v4.3."""
+    return tuple(int(number) for number in re.findall(r"\d+", version))
 
 
-def _ask_version(
+def is_pinned(wanted: str) -> bool:
+    """Check whether ``wanted`` is a version or a prefix, rather than a minimum or empty."""
+    return wanted[:1].isdigit()
+
+
+def format_requirement(name: str, wanted: str) -> str:
+    """Return the argument for ``tools --install``, such as ``helm=4.2.0`` or ``etcd``."""
+    return f"{name}={wanted}" if is_pinned(wanted) else name
+
+
+def cache_directory(environment: Mapping[str, str] = os.environ) -> Path:
+    """Return the asset cache, ``${XDG_CACHE_HOME:-~/.cache}/sluiceway/assets``."""
+    cache_home = environment.get("XDG_CACHE_HOME") or Path.home() / ".cache"
+    return Path(cache_home, "sluiceway", "assets")
+
+
+def provider_source(name: str) -> str:
+    """Return a test provider's source address.
+
+    It includes a host, so that OpenTofu and Terraform resolve it to the same provider.
+    """
+    return f"example.test/acme/{name.removeprefix('provider-')}"
+
+
+def provider_path(name: str, environment: Mapping[str, str] = os.environ) -> Path:
+    """Return the path in the mirror of a test provider's executable for this machine."""
+    version = PROVIDERS[name]
+    architecture = _GO_ARCHITECTURES.get(platform.machine(), platform.machine())
+    directory = cache_directory(environment) / MIRROR / provider_source(name) / version
+    return directory / f"{sys.platform}_{architecture}" / f"terraform-{name}_v{version}"
+
+
+def _list_candidates(
+    tool: Tool, environment: Mapping[str, str]
+) -> Iterator[tuple[str, list[Path]]]:
+    """Yield each place to search, in order, with the paths there that may be the tool."""
+    cache = cache_directory(environment) / tool.folder
+    if tool.program in PROVIDERS:
+        yield str(cache), _keep_existing([provider_path(tool.program, environment)])
+    elif tool.program == AWS_PROVIDER:
+        yield str(cache), sorted(cache.glob(_AWS_PROVIDER_GLOB))
+    elif tool.program == PLUGIN:
+        # `helm plugin install` names the plugin's directory after its repository.
+        names = [PLUGIN_FOLDER, PLUGIN]
+        yield "HELM_PLUGINS", _search_helm_plugins(names, environment)
+        yield str(cache), _search_cache(cache, names)
+    else:
+        yield str(cache), _search_cache(cache, [tool.program, f"bin/{tool.program}"])
+        assets = environment.get("KUBEBUILDER_ASSETS")
+        yield "KUBEBUILDER_ASSETS", _keep_existing([Path(assets, tool.program)]) if assets else []
+        yield "PATH", _search_path(tool.program, environment)
+
+
+def _search_cache(cache: Path, names: Sequence[str]) -> list[Path]:
+    """Return each ``<cache>/<version>/<name>`` that exists, with the highest version first."""
+    directories = [path for path in cache.glob("*") if re.match(r"v?\d", path.name)]
+    directories.sort(key=lambda directory: version_numbers(directory.name), reverse=True)
+    return _keep_existing(directory / name for directory in directories for name in names)
+
+
+def _search_helm_plugins(names: Sequence[str], environment: Mapping[str, str]) -> list[Path]:
+    candidates = []
+    for directory in environment.get("HELM_PLUGINS", "").split(os.pathsep):
+        if directory:
+            candidates += [Path(directory, name) for name in names]
+    return _keep_existing(candidates)
+
+
+def _search_path(program: str, environment: Mapping[str, str]) -> list[Path]:
+    """Return every match on ``PATH``, since a later one may have the wanted version."""
+    matches = []
+    for directory in environment.get("PATH", "").split(os.pathsep):
+        match = shutil.which(program, path=directory)
+        if match and match not in matches:
+            matches.append(match)
+    return [Path(match).absolute() for match in matches]
+
+
+def _keep_existing(paths: Iterable[Path]) -> list[Path]:
+    return [path for path in paths if path.exists()]
+
+
+def _read_third_party_version(
+    name: str, executable: Path, environment: Mapping[str, str]
+) -> str | None:
+    """Try the two usual version commands, with the variables that the tool's adapter declares."""
+    with private_directory() as state_directory:
+        variables = {**environment, **declared_variables(rules_of(name), state_directory)}
+        for argument in ("--version", "version"):
+            version = _run_version_command(executable, [argument], variables)
+            if version is not None:
+                return version
+    return None
+
+
+def _run_version_command(
     executable: Path, arguments: Sequence[str], environment: Mapping[str, str]
 ) -> str | None:
+    variables = {**environment, **_NO_UPDATE_CHECK}
+    variables.pop("KUBECONFIG", None)
     try:
         result = subprocess.run(
             [str(executable), *arguments],
             stdin=subprocess.DEVNULL,
             capture_output=True,
-            env={name: value for name, value in environment.items() if name != "KUBECONFIG"}
-            | _NO_UPDATE_CHECK,
+            env=variables,
             timeout=VERSION_SECONDS,
             check=False,
         )
     except (OSError, subprocess.TimeoutExpired):
         return None
-    said = (result.stdout or result.stderr).decode("utf-8", "replace")
-    match = _VERSION.search(said) or _SHORT_VERSION.search(said)
-    return match[1] if match and result.returncode == 0 else None
+    if result.returncode != 0:
+        return None
 
-
-def cache_directory(environment: Mapping[str, str] = os.environ) -> Path:
-    """Return the folder of the tools kept for the recorder: ``${XDG_CACHE_HOME:-~/.cache}/sluiceway/assets``."""
-    cache = environment.get("XDG_CACHE_HOME")
-    return (Path(cache) if cache else Path.home() / ".cache") / "sluiceway" / "assets"
-
-
-def provider_source(name: str) -> str:
-    """Return a provider's source address. With a host in it, both tools take it for the same provider."""
-    return f"example.test/acme/{name.removeprefix('provider-')}"
-
-
-def provider_path(name: str, environment: Mapping[str, str] = os.environ) -> Path:
-    """Return where the mirror keeps a provider for this machine."""
-    machine = {"x86_64": "amd64", "aarch64": "arm64"}.get(platform.machine(), platform.machine())
-    folder = cache_directory(environment) / MIRROR / provider_source(name) / PROVIDERS[name]
-    return folder / f"{sys.platform}_{machine}" / f"terraform-{name}_v{PROVIDERS[name]}"
-
-
-def _places(tool: Tool, environment: Mapping[str, str]) -> Iterator[tuple[str, list[Path]]]:
-    folder = cache_directory(environment) / tool.folder
-    if tool.program in PROVIDERS:
-        yield str(folder), _existing([provider_path(tool.program, environment)])
-        return
-    if tool.program == AWS_PROVIDER:
-        yield (
-            str(folder),
-            sorted(
-                folder.glob(
-                    "*/plugins/registry.terraform.io/hashicorp/aws/*/*/terraform-provider-*"
-                )
-            ),
-        )
-        return
-    if tool.program == PLUGIN:
-        yield "HELM_PLUGINS", _plugins(environment.get("HELM_PLUGINS", ""))
-        yield str(folder), _in_versions(folder, PLUGIN_FOLDER, PLUGIN)
-        return
-    yield str(folder), _in_versions(folder, tool.program, f"bin/{tool.program}")
-    assets = environment.get("KUBEBUILDER_ASSETS")
-    yield "KUBEBUILDER_ASSETS", _existing([Path(assets, tool.program)] if assets else [])
-    on_path = (
-        shutil.which(tool.program, path=entry)
-        for entry in environment.get("PATH", "").split(os.pathsep)
-    )
-    yield "PATH", [Path(path).absolute() for path in dict.fromkeys(on_path) if path]
-
-
-def _in_versions(folder: Path, *leaves: str) -> list[Path]:
-    """Return ``<folder>/<version>/<leaf>`` of every version there is, with v or without, the highest first."""
-    named = [path for path in folder.glob("*") if re.match(r"v?\d", path.name)]
-    versions = sorted(named, key=lambda version: version_numbers(version.name), reverse=True)
-    return _existing(version / leaf for version in versions for leaf in leaves)
-
-
-def _plugins(paths: str) -> list[Path]:
-    """Return where the plugin may lie: `helm plugin install` names its directory after the repository."""
-    return _existing(
-        Path(path, name)
-        for path in paths.split(os.pathsep)
-        if path
-        for name in (PLUGIN_FOLDER, PLUGIN)
-    )
-
-
-def _existing(paths: Iterable[Path]) -> list[Path]:
-    return [path for path in paths if path.exists()]
-
-
-def version_numbers(version: str) -> tuple[int, ...]:
-    """Return the numbers of ``version``, to sort by: v4.10 comes after v4.3."""
-    return tuple(int(number) for number in re.findall(r"\d+", version))
+    output = (result.stdout or result.stderr).decode("utf-8", "replace")
+    match = _FULL_VERSION.search(output) or _SHORT_VERSION.search(output)
+    return match[1] if match else None

@@ -1,10 +1,20 @@
-"""Reads ``scenarios/versions.yaml``: the versions that each tool is recorded with, and the servers they run against.
+"""Reads ``scenarios/versions.yaml``, which lists the tool versions to record and their servers.
 
-Each function takes the directory of that file, and raises ``ScenarioError`` with the line of a mistake.
+An example of the file::
+
+    kubectl: [v1.34.0, v1.37.1]
+    helm: [v3.18.0, v4.3.0]
+    servers:
+      helm: {v3: "1.34", v4: "1.37"}
+    outside: [helm-3.18.0]
+
+Each function takes the directory that contains the file. If the file is invalid, it raises a
+``ScenarioError`` with the line number.
 """
 
 import re
 from pathlib import Path
+from typing import NamedTuple
 
 from recorder.tools import TOOLS, satisfies, version_numbers
 from recorder.yaml_lines import Located
@@ -13,166 +23,189 @@ FILE = "versions.yaml"
 
 _PACKAGE = Path(__file__).parent
 BUILTIN_DIRECTORY = _PACKAGE if (_PACKAGE / FILE).is_file() else _PACKAGE.parent / "scenarios"
-"""The directory of Sluiceway's own file; the wheel carries a copy."""
-
-OWN_SERVER = "kubectl"
-"""The tool that is recorded on a server of its own minor; for every other one the file says on which."""
+"""The directory of Sluiceway's own file. A wheel has a copy of it inside the package."""
 
 _SETTINGS = ("servers", "outside", "images", "afterwards")
-"""The keys that name no tool."""
+"""The top-level keys that are not the name of a tool."""
 
-_WHOLE = r"\d+\.\d+\.\d+"
+_THREE_NUMBERS = r"\d+\.\d+\.\d+"
+_TWO_OR_THREE_NUMBERS = r"\d+\.\d+(\.\d+)?"
+_IMAGE_WITH_DIGEST = r"[^\s@]+@sha256:[0-9a-f]{64}"
+
+# A key under `servers`, such as `v4` or `v4.2.0`.
+_VERSION_PREFIX = re.compile(r"v\d+(\.\d+){0,2}")
+
+# The program of an `outside` step that selects a version, such as `helm-3`.
+_VERSIONED_PROGRAM = re.compile(r"(?P<tool>.+)-(?P<prefix>\d[\d.]*)")
+
+
+class ToolVersion(NamedTuple):
+    """A tool's name and a version, such as ``v4.3.0``."""
+
+    tool: str
+    version: str
 
 
 def find_directory(home: Path) -> Path:
-    """Return the directory of the file that applies in ``home``: its own, or else Sluiceway's."""
-    return home / "scenarios" if (home / "scenarios" / FILE).is_file() else BUILTIN_DIRECTORY
+    """Return the directory of the project's own file, or of Sluiceway's if it has none."""
+    directory = home / "scenarios"
+    return directory if (directory / FILE).is_file() else BUILTIN_DIRECTORY
 
 
-def all_versions(scenarios: Path) -> dict[str, tuple[str, ...]]:
-    """Return the versions of each tool that is listed, oldest first."""
+def all_versions(directory: Path) -> dict[str, tuple[str, ...]]:
+    """Return the versions of each listed tool, oldest first."""
     return {
-        tool: _versions(tool, listed)
-        for tool, listed in _read(scenarios).items()
+        tool: _parse_versions(tool, node)
+        for tool, node in _read_sections(directory).items()
         if tool not in _SETTINGS
     }
 
 
-def versions(scenarios: Path, tool: str) -> tuple[str, ...]:
-    """Return the versions of ``tool``, oldest first."""
-    listed = _read(scenarios).get(tool)
-    return (listed and _versions(tool, listed)) or _document(scenarios).fail(
-        f"the versions of {tool} are missing"
-    )
+def versions(directory: Path, tool: str) -> tuple[str, ...]:
+    """Return the versions of ``tool``, oldest first. There must be at least one."""
+    node = _read_sections(directory).get(tool)
+    listed = _parse_versions(tool, node) if node else ()
+    if not listed:
+        _load(directory).fail(f"the versions of {tool} are missing")
+    return listed
 
 
-def newest(scenarios: Path, tool: str, start: str = "") -> str:
-    """Return the newest version of ``tool``, among those that begin with ``start`` (``v3``)."""
-    fitting = [version for version in versions(scenarios, tool) if satisfies(version, start)]
-    return (
-        fitting[-1]
-        if fitting
-        else _document(scenarios).fail(f"no version of {tool} begins with {start}")
-    )
+def newest(directory: Path, tool: str, prefix: str = "") -> str:
+    """Return the newest version of ``tool`` that starts with ``prefix``, such as ``v3``."""
+    matching = [version for version in versions(directory, tool) if satisfies(version, prefix)]
+    if not matching:
+        _load(directory).fail(f"no version of {tool} begins with {prefix}")
+    return matching[-1]
 
 
-def server_minor(scenarios: Path, tool: str, version: str) -> str | None:
-    """Return the Kubernetes minor (``1.34``) that ``version`` of ``tool`` is recorded on; None if it needs no cluster.
+def server_minor(directory: Path, tool: str, version: str) -> str | None:
+    """Return the Kubernetes minor on which a version is recorded, or None if it needs no cluster.
 
-    The most exact entry that fits wins (``v4.2`` before ``v4``). If none fits, the newest entry of the same major
-    does, or else the newest of all.
+    kubectl uses its own minor. For other tools, the most specific matching key under ``servers``
+    wins, then the newest key of the same major version, then the newest key of all.
     """
-    if tool == OWN_SERVER:
+    if tool == "kubectl":
         return version.removeprefix("v").rpartition(".")[0]
-    stated = _entries(_read(scenarios).get("servers")).get(tool)
-    if stated and stated.plain() == "none":
+
+    node = _read_section(directory, "servers").get(tool)
+    if node and node.plain() == "none":
         return None
-    servers = _entries(stated)
-    if not servers:
-        _document(scenarios).fail(
-            f'the server of {tool} is missing: under servers, write {tool}: {{{version}: "1.34"}}, '
-            f"or {tool}: none if it needs no cluster"
+
+    minor_by_prefix = _parse_servers(node)
+    if not minor_by_prefix:
+        _load(directory).fail(
+            f"the server of {tool} is missing: under servers, "
+            f'write {tool}: {{{version}: "1.34"}}, or {tool}: none if it needs no cluster'
         )
-    for start, minor in servers.items():
-        if not re.fullmatch(r"v\d+(\.\d+){0,2}", start):
-            minor.fail("a version or its beginning is expected as the key (v4, v4.2.0)")
-        minor.matching(r"\d+\.\d+", "a minor of Kubernetes is expected (1.34)")
-    best = max(
-        servers,
-        key=lambda it: (
-            satisfies(version, it),
-            version_numbers(it)[0] == version_numbers(version)[0],
-            version_numbers(it),
-        ),
-    )
-    return servers[best].text()
+
+    def rank(prefix: str) -> tuple[bool, bool, tuple[int, ...]]:
+        numbers = version_numbers(prefix)
+        has_same_major = numbers[0] == version_numbers(version)[0]
+        return satisfies(version, prefix), has_same_major, numbers
+
+    return minor_by_prefix[max(minor_by_prefix, key=rank)]
 
 
-def minors(scenarios: Path) -> list[str]:
-    """Return the Kubernetes minors that something is recorded on, oldest first."""
-    listed, served = (
-        all_versions(scenarios),
-        [OWN_SERVER, *_entries(_read(scenarios).get("servers"))],
-    )
-    found = {
-        server_minor(scenarios, tool, version)
-        for tool in served
-        for version in listed.get(tool, ())
-    }
-    return sorted(filter(None, found), key=version_numbers)
+def minors(directory: Path) -> list[str]:
+    """Return the Kubernetes minors on which anything is recorded, oldest first."""
+    versions_by_tool = all_versions(directory)
+    used_minors = set()
+    for tool in ("kubectl", *_read_section(directory, "servers")):
+        for version in versions_by_tool.get(tool, ()):
+            minor = server_minor(directory, tool, version)
+            if minor:
+                used_minors.add(minor)
+    return sorted(used_minors, key=version_numbers)
 
 
-def all_tools(scenarios: Path) -> list[tuple[str, str]]:
-    """Return every tool and version that the file names, those pinned under ``outside`` first, then the newest."""
-    pinned = _read(scenarios).get("outside")
-    expected = "a tool with its whole version is expected (helm-3.18.0)"
-    names = [
-        item.matching(f".+-{_WHOLE}", expected).rpartition("-")
-        for item in (pinned.items() if pinned else ())
-    ]
-    listed = [
-        (tool, version)
-        for tool, each in all_versions(scenarios).items()
-        for version in reversed(each)
-    ]
-    return [(tool, f"v{version}") for tool, _, version in names] + listed
+def all_tools(directory: Path) -> list[ToolVersion]:
+    """Return the versions pinned under ``outside``, then each tool's versions, newest first."""
+    tool_versions = []
+    pins = _read_sections(directory).get("outside")
+    if pins:
+        for node in pins.items():
+            pin = node.matching(
+                f".+-{_THREE_NUMBERS}", "a tool with its whole version is expected (helm-3.18.0)"
+            )
+            tool, _, version = pin.rpartition("-")
+            tool_versions.append(ToolVersion(tool, f"v{version}"))
+
+    for tool, listed in all_versions(directory).items():
+        tool_versions += [ToolVersion(tool, version) for version in reversed(listed)]
+    return tool_versions
 
 
-def outside_tool(scenarios: Path, name: str, tool: str, version: str) -> tuple[str, str] | None:
-    """Return the tool and version that an ``outside`` step runs as ``name`` while ``tool`` ``version`` is recorded.
+def outside_tool(directory: Path, program: str, tool: str, version: str) -> ToolVersion | None:
+    """Resolve the ``program`` of an ``outside`` step, while ``version`` of ``tool`` is recorded.
 
-    ``helm-3`` is a helm whose version begins so; another tool's plain name is the one for the same server. A pinned
-    version comes before the newest listed one. None if nothing fits.
+    Another tool's plain name means its version for the same server, and ``helm-3`` means a version
+    with that prefix. A pinned version takes precedence over the newest listed one. Return None if
+    no version matches.
     """
-    if name == tool:
-        return tool, version
-    known = all_tools(scenarios)
-    if name in dict(known):
-        minor = server_minor(scenarios, tool, version)
-        return next(
-            (it for it in known if it[0] == name and server_minor(scenarios, *it) in (minor, None)),
-            None,
-        )
-    named = re.fullmatch(r"(.+)-(\d[\d.]*)", name)
-    return next(
-        (it for it in known if named and it[0] == named[1] and satisfies(it[1], named[2])), None
-    )
+    if program == tool:
+        return ToolVersion(tool, version)
+
+    known = all_tools(directory)
+    candidates = [candidate for candidate in known if candidate.tool == program]
+    if candidates:
+        minor = server_minor(directory, tool, version)
+        for candidate in candidates:
+            if server_minor(directory, candidate.tool, candidate.version) in (minor, None):
+                return candidate
+        return None
+
+    match = _VERSIONED_PROGRAM.fullmatch(program)
+    if match:
+        for candidate in known:
+            if candidate.tool == match["tool"] and satisfies(candidate.version, match["prefix"]):
+                return candidate
+    return None
 
 
-def images(scenarios: Path) -> dict[str, str]:
-    """Return kind's node image for each minor: Sluiceway's own, unless the file states another."""
-    stated = _entries(_read(BUILTIN_DIRECTORY).get("images")) | _entries(
-        _read(scenarios).get("images")
-    )
-    expected = "an image with its digest is expected (kindest/node:v1.34.0@sha256:…)"
-    return {
-        minor: image.matching(r"[^\s@]+@sha256:[0-9a-f]{64}", expected)
-        for minor, image in stated.items()
-    }
+def images(directory: Path) -> dict[str, str]:
+    """Return kind's node image for each minor. The file's entries override Sluiceway's own."""
+    nodes = _read_section(BUILTIN_DIRECTORY, "images") | _read_section(directory, "images")
+    problem = "an image with its digest is expected (kindest/node:v1.34.0@sha256:…)"
+    return {minor: node.matching(_IMAGE_WITH_DIGEST, problem) for minor, node in nodes.items()}
 
 
-def script_after_sync(scenarios: Path) -> str | None:
+def script_after_sync(directory: Path) -> str | None:
     """Return the Python script that ``sync`` runs last, if the file names one."""
-    script = _read(scenarios).get("afterwards")
-    return script.text() if script else None
+    node = _read_sections(directory).get("afterwards")
+    return node.text() if node else None
 
 
-def _document(scenarios: Path) -> Located:
-    return Located.load(scenarios / FILE)
+def _load(directory: Path) -> Located:
+    return Located.load(directory / FILE)
 
 
-def _read(scenarios: Path) -> dict[str, Located]:
-    return _entries(_document(scenarios))
+def _read_sections(directory: Path) -> dict[str, Located]:
+    return _as_dict(_load(directory))
 
 
-def _entries(mapping: Located | None) -> dict[str, Located]:
-    return mapping.mapping(mapping.keys()) if mapping else {}
+def _read_section(directory: Path, key: str) -> dict[str, Located]:
+    return _as_dict(_read_sections(directory).get(key))
 
 
-def _versions(tool: str, listed: Located) -> tuple[str, ...]:
-    form = _WHOLE if tool in TOOLS else r"\d+\.\d+(\.\d+)?"  # jq and make count with two numbers
-    found = {
-        item.matching(f"v{form}", "a whole version is expected (v1.34.0)")
-        for item in listed.items()
-    }
-    return tuple(sorted(found, key=version_numbers))
+def _as_dict(node: Located | None) -> dict[str, Located]:
+    return node.mapping(node.keys()) if node else {}
+
+
+def _parse_versions(tool: str, node: Located) -> tuple[str, ...]:
+    # The tool of a third-party adapter may have versions of two numbers, as jq and make do.
+    pattern = _THREE_NUMBERS if tool in TOOLS else _TWO_OR_THREE_NUMBERS
+    problem = "a whole version is expected (v1.34.0)"
+    unique = {item.matching(f"v{pattern}", problem) for item in node.items()}
+    return tuple(sorted(unique, key=version_numbers))
+
+
+def _parse_servers(node: Located | None) -> dict[str, str]:
+    """Return the Kubernetes minor for each version prefix of one tool."""
+    minor_by_prefix = {}
+    for prefix, minor_node in _as_dict(node).items():
+        if not _VERSION_PREFIX.fullmatch(prefix):
+            minor_node.fail("a version or its beginning is expected as the key (v4, v4.2.0)")
+        minor_by_prefix[prefix] = minor_node.matching(
+            r"\d+\.\d+", "a minor of Kubernetes is expected (1.34)"
+        )
+    return minor_by_prefix

@@ -1,46 +1,52 @@
-"""Gives Pulumi a home with the recorder's plugins and a backend of files, so that it never asks a cloud."""
+"""Sets Pulumi up with the recorder's plugins and a file backend, so that it needs no network."""
 
 import shlex
 from pathlib import Path
 
 TOOL = "pulumi"
-"""The tool that loads these plugins."""
 
 SOURCE = Path(__file__).parent / "pulumi_source"
 
-PASSPHRASE = "example"  # noqa: S105 - it opens the examples' marker values
-"""What the secrets in the examples' stack files are encrypted with."""
+PASSPHRASE = "example"  # noqa: S105 # It only protects marker values.
+"""Encrypts the secrets in the examples' stack files."""
 
-_PLUGINS = {
+_PYTHON_ARGUMENTS_BY_PLUGIN = {
     "resource-shelf-v1.0.0/pulumi-resource-shelf": [str(SOURCE / "provider.py")],
+    # This is the SDK's host for dynamic providers.
     "resource-pulumi-python-v1.0.0/pulumi-resource-pulumi-python": ["-m", "pulumi.dynamic"],
     "language-python-v1.0.0/pulumi-language-python": [str(SOURCE / "python_host.py")],
 }
-"""The arguments of Python for each plugin. The second is the SDK's host for dynamic providers."""
 
 
 def set_up(directory: Path, python: Path) -> dict[str, str]:
-    """Make the home and the backend in ``directory``; return the variables that name them, and the shelf beside them.
+    """Create Pulumi's home and backend in ``directory``, and return the variables for Pulumi.
 
-    ``python`` has the package ``pulumi``, and runs the plugins.
+    ``python`` is the interpreter that runs the plugins, and must have the package ``pulumi``.
     """
-    home, backend = directory / "pulumi-home", directory / "backend"
+    backend = directory / "backend"
     backend.mkdir(exist_ok=True)
-    for name, arguments in _PLUGINS.items():
-        plugin = home / "plugins" / name
-        if not plugin.exists():
-            plugin.parent.mkdir(parents=True, exist_ok=True)
-            command = shlex.join([str(python), "-I", "-u", "-W", "ignore", *arguments])
-            plugin.write_text(f'#!/bin/sh\nexec {command} "$@"\n', "utf-8")
-            plugin.chmod(0o755)
+
+    home = directory / "pulumi-home"
+    for plugin, arguments in _PYTHON_ARGUMENTS_BY_PLUGIN.items():
+        launcher = home / "plugins" / plugin
+        if not launcher.exists():
+            _write_launcher(launcher, [str(python), "-I", "-u", "-W", "ignore", *arguments])
+
     return {
-        # these runs are short and small, and a third of their time would go into collecting garbage
+        # These runs are short and small. Go would spend a third of their time collecting garbage.
         "GOGC": "off",
         "PULUMI_BACKEND_URL": backend.as_uri(),
         "PULUMI_CONFIG_PASSPHRASE": PASSPHRASE,
         "PULUMI_DISABLE_AUTOMATIC_PLUGIN_ACQUISITION": "true",
         "PULUMI_HOME": str(home),
-        "PULUMI_PYTHON_CMD": str(python),  # a release brings its own host, which comes before ours
+        # An official release includes its own Python host, which takes precedence over ours.
+        "PULUMI_PYTHON_CMD": str(python),
         "PULUMI_SKIP_UPDATE_CHECK": "true",
         "SHELF_DIR": str(directory / "shelf"),
     }
+
+
+def _write_launcher(path: Path, argv: list[str]) -> None:
+    path.parent.mkdir(parents=True, exist_ok=True)
+    path.write_text(f'#!/bin/sh\nexec {shlex.join(argv)} "$@"\n', "utf-8")
+    path.chmod(0o755)

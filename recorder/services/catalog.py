@@ -1,4 +1,4 @@
-"""The services that a scenario can name, read from ``compose.yaml``."""
+"""The services that a scenario can use, as defined in ``compose.yaml``."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
@@ -11,30 +11,37 @@ COMPOSE_FILE = Path(__file__).with_name("compose.yaml")
 
 @dataclass(frozen=True, slots=True)
 class Service:
-    """One entry of ``compose.yaml``, which explains the fields."""
+    """An entry of ``compose.yaml``."""
 
     name: str
     port: int
+    """The port inside the container, which is also the one that scenarios use."""
     process: Sequence[str]
+    """The command that runs the service without Docker."""
     environment: Mapping[str, str]
+    """Variables for the tools that are recorded."""
 
     @property
     def host(self) -> str:
-        """The name that a scenario writes. ``.test`` is reserved: no real host has it."""
+        """The host name that scenarios use. No real host is in the reserved domain ``.test``."""
         return f"{self.name}.test"
 
     @property
     def address(self) -> str:
-        """Host and port as a scenario writes them."""
         return f"{self.host}:{self.port}"
 
 
-SERVICES = {
-    name: Service(
-        name,
-        int(entry["ports"][0].rpartition(":")[2]),
-        entry["x-process"],
-        entry.get("x-environment", {}),
-    )
-    for name, entry in yaml.safe_load(COMPOSE_FILE.read_bytes())["services"].items()
-}
+def _load_services() -> dict[str, Service]:
+    services = {}
+    for name, entry in yaml.safe_load(COMPOSE_FILE.read_bytes())["services"].items():
+        container_port = entry["ports"][0].rpartition(":")[2]
+        services[name] = Service(
+            name=name,
+            port=int(container_port),
+            process=entry["x-process"],
+            environment=entry.get("x-environment", {}),
+        )
+    return services
+
+
+SERVICES = _load_services()

@@ -1,13 +1,15 @@
-# The services that a scenario can name. Each speaks HTTP on one port, and a scenario writes it as <name>.test:<port>.
-# The recorder copies this file to a new directory for each take, beside an empty folder for each service.
+# The services that a scenario can use. Each speaks HTTP on one port, and a scenario addresses it as
+# <name>.test:<port>. For each take, the recorder copies this file to a new directory, and creates an
+# empty subdirectory there for each service.
 #
 # Compose ignores the keys that start with x-:
-#   x-process      the service as a plain process on {port}; both ways must give the same recording
-#   x-environment  variables for the recorded tools; {directory} lasts as long as the take
+#   x-process      Runs the service without Docker, on {port}. The recording must be the same.
+#   x-environment  Variables for the recorded tools. {directory} exists until the take ends.
 services:
   registry:
     image: registry:2.8.3
-    environment: # behind the proxy's TLS, Helm 4 fails to push to the http:// address that it would be given
+    environment:
+      # Behind the proxy's TLS, Helm 4 fails to push if the registry returns an http:// URL.
       REGISTRY_HTTP_RELATIVEURLS: "true"
     ports: ["127.0.0.1::5000"]
     x-process: [crane, registry, serve, "--address=127.0.0.1:{port}"]
@@ -17,16 +19,19 @@ services:
     ports: ["127.0.0.1::8080"]
     volumes: ["./charts:/srv:ro,z"]
     x-process: [python, -m, http.server, --bind=127.0.0.1, --directory=charts, "{port}"]
-    x-environment: # each step has a new HOME, and would forget the repository
+    x-environment:
+      # Each step has a new HOME, so helm would otherwise forget the repository.
       HELM_REPOSITORY_CONFIG: "{directory}/helm/repositories.yaml"
       HELM_REPOSITORY_CACHE: "{directory}/helm/cache"
-  objects: # S3. Each directory is a bucket: there is one, named objects.
+  # An S3 store. Each directory is a bucket, and the only one is named objects.
+  objects:
     image: rclone/rclone:1.73.3
     command: [serve, s3, --addr=0.0.0.0:9000, /data]
     ports: ["127.0.0.1::9000"]
     tmpfs: [/data/objects]
     x-process: [rclone, serve, s3, "--addr=127.0.0.1:{port}", --config=, --cache-dir=.cache, .]
-    x-environment: # any key is taken; without one, a client would look for its own
+    x-environment:
+      # The server accepts any key. Without one, a client would search for real credentials.
       AWS_ACCESS_KEY_ID: recorder
       AWS_SECRET_ACCESS_KEY: recorder
       AWS_EC2_METADATA_DISABLED: "true"

@@ -1,7 +1,8 @@
-"""The HTTP proxy through which recorded tools reach the services by their written addresses.
+"""An HTTP proxy that gives the services fixed addresses, such as ``registry.test:5000``.
 
-A tool never sees a real port, so none gets into its output, a hash or the digest of a lock file. The proxy also speaks
-TLS for the services, because Helm reads from a registry in plain HTTP only with a flag that the adapter does not give.
+Services listen on random ports. Through the proxy, a tool never sees such a port, so none ends up
+in its output, in a hash or in the digest of a lock file. The proxy also terminates TLS, because
+Helm reads from a plain HTTP registry only with a flag that the adapter does not pass.
 """
 
 import select
@@ -20,34 +21,41 @@ from urllib.parse import urlsplit
 from recorder.services.catalog import SERVICES
 
 IDLE_SECONDS = 60.0
-"""How long a connection may be silent, in seconds."""
+"""How long a connection may be idle before it is closed."""
+
+_SHUTDOWN_POLL_SECONDS = 0.05
+_CHUNK_BYTES = 64 * 1024
 
 
 @contextmanager
 def open_proxy(ports: Mapping[str, int], directory: Path) -> Iterator[dict[str, str]]:
-    """Lead to the services at their real ``ports``, and nowhere else; yield the variables that make a tool use it."""
-    import trustme  # noqa: PLC0415 # heavy, and a replay does not need it
+    """Run the proxy, and yield the environment variables that make a tool use it.
 
-    authority, trusted = trustme.CA(), directory / "ca.pem"
-    authority.cert_pem.write_to_path(trusted)
+    ``ports`` has the real port of each service by name. The proxy refuses all other hosts.
+    """
+    import trustme  # noqa: PLC0415 # It is slow to import, and a replay does not need it.
+
+    authority = trustme.CA()
+    ca_file = directory / "ca.pem"
+    authority.cert_pem.write_to_path(ca_file)
+    hosts = [SERVICES[name].host for name in ports]
     tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
-    authority.issue_cert(*(SERVICES[name].host for name in ports)).configure_cert(tls)
+    authority.issue_cert(*hosts).configure_cert(tls)
+
     routes = {SERVICES[name].address: port for name, port in ports.items()}
-    with serve_on_loopback(partial(_Proxy, routes=routes, tls=tls)) as port:
-        url = f"http://127.0.0.1:{port}"
-        variables = {"http_proxy": url, "https_proxy": url, "no_proxy": "127.0.0.1,localhost"}
-        yield {
-            **variables,
-            **{name.upper(): value for name, value in variables.items()},
-            "SSL_CERT_FILE": str(trusted),
-        }
+    with serve_on_loopback(partial(_ProxyHandler, routes=routes, tls=tls)) as proxy_port:
+        url = f"http://127.0.0.1:{proxy_port}"
+        lower_case = {"http_proxy": url, "https_proxy": url, "no_proxy": "127.0.0.1,localhost"}
+        upper_case = {name.upper(): value for name, value in lower_case.items()}
+        yield {**lower_case, **upper_case, "SSL_CERT_FILE": str(ca_file)}
 
 
 @contextmanager
 def serve_on_loopback(handler: Callable[..., BaseHTTPRequestHandler]) -> Iterator[int]:
-    """Answer requests on loopback with ``handler``, in threads; yield the port."""
+    """Run an HTTP server in background threads, and yield its port."""
     with ThreadingHTTPServer(("127.0.0.1", 0), handler) as server:
-        threading.Thread(target=server.serve_forever, args=(0.05,), daemon=True).start()
+        serve = partial(server.serve_forever, poll_interval=_SHUTDOWN_POLL_SECONDS)
+        threading.Thread(target=serve, daemon=True).start()
         try:
             yield server.server_port
         finally:
@@ -55,70 +63,85 @@ def serve_on_loopback(handler: Callable[..., BaseHTTPRequestHandler]) -> Iterato
 
 
 class ForwardingHandler(BaseHTTPRequestHandler):
-    """A handler that can hand its request to another server on loopback."""
+    """A request handler that can forward its request to another server on loopback."""
 
     timeout = IDLE_SECONDS
-    rbufsize = 0  # the body stays in the socket, from where it is passed on
+
+    # Without a read buffer, the request body stays in the socket and can be relayed from there.
+    rbufsize = 0
 
     def handle(self) -> None:
-        """Answer. A client that hangs up or distrusts the certificate reports that itself."""
+        # A client that disconnects or rejects the certificate reports the error itself.
         with suppress(OSError):
             super().handle()
 
     def log_message(self, *_: Any) -> None:
-        """Log nothing."""
+        """Suppress the access log."""
 
     def forward(self, port: int, path: str) -> None:
-        """Let the server at ``port`` answer this request. The next may be for another, so the connection ends."""
-        del self.headers["Connection"]
-        headers = (f"{name}: {value}" for name, value in self.headers.items())
-        lines = (
-            f"{self.command} {path} {self.request_version}",
-            *headers,
-            "Connection: close",
-            "",
-            "",
-        )
-        _relay(self.connection, port, "\r\n".join(lines).encode("latin-1"))
+        """Send the request to ``port``, and relay the response."""
+        lines = [f"{self.command} {path} {self.request_version}"]
+        for name, value in self.headers.items():
+            if name.lower() != "connection":
+                lines.append(f"{name}: {value}")
+        # The connection can't be reused, because the next request may be for another server.
+        lines.append("Connection: close")
+
+        request_head = "\r\n".join(lines) + "\r\n\r\n"
+        _relay(self.connection, port, request_head.encode("latin-1"))
 
 
-class _Proxy(ForwardingHandler):
+class _ProxyHandler(ForwardingHandler):
     def __init__(self, *arguments: Any, routes: Mapping[str, int], tls: ssl.SSLContext) -> None:
-        self._routes, self._tls = routes, tls
+        # These are set first, because the base class handles the request in its constructor.
+        self._routes = routes
+        self._tls = tls
         super().__init__(*arguments)
 
     def do_CONNECT(self) -> None:
-        if port := self._route(self.path):
-            self.send_response_only(HTTPStatus.OK)
-            self.end_headers()
-            with self._tls.wrap_socket(self.connection, server_side=True) as client:
-                _relay(client, port)
+        port = self._routes.get(self.path)
+        if port is None:
+            self._refuse()
+            return
+
+        self.send_response_only(HTTPStatus.OK)
+        self.end_headers()
+        with self._tls.wrap_socket(self.connection, server_side=True) as client:
+            _relay(client, port)
 
     def do_GET(self) -> None:
-        url = urlsplit(self.path)
-        if port := self._route(url.netloc):
-            self.forward(port, self.path.partition(url.netloc)[2] or "/")
+        # In a request to a proxy, the path is the whole URL.
+        address = urlsplit(self.path).netloc
+        port = self._routes.get(address)
+        if port is None:
+            self._refuse()
+            return
 
-    # the names that http.server calls
-    do_DELETE = do_HEAD = do_PATCH = do_POST = do_PUT = do_GET  # noqa: N815
+        path_and_query = self.path.partition(address)[2]
+        self.forward(port, path_and_query or "/")
 
-    def _route(self, address: str) -> int | None:
-        if address not in self._routes:
-            self.send_error(
-                HTTPStatus.BAD_GATEWAY, f"this scenario's services are {', '.join(self._routes)}"
-            )
-        return self._routes.get(address)
+    do_DELETE = do_HEAD = do_PATCH = do_POST = do_PUT = do_GET  # noqa: N815 # http.server's names
+
+    def _refuse(self) -> None:
+        addresses = ", ".join(self._routes)
+        self.send_error(HTTPStatus.BAD_GATEWAY, f"this scenario's services are {addresses}")
 
 
-def _relay(client: socket.socket, port: int, first: bytes = b"") -> None:
-    """Send ``first`` to ``port``, then pass bytes both ways until one side is done."""
+def _relay(client: socket.socket, port: int, request_head: bytes = b"") -> None:
+    """Send ``request_head`` to ``port``, then copy bytes both ways until one side closes."""
     with socket.create_connection(("127.0.0.1", port), IDLE_SECONDS) as server:
-        server.sendall(first)
+        server.sendall(request_head)
         if isinstance(client, ssl.SSLSocket):
-            # decrypted already: select does not see it
+            # select() does not report bytes that are already decrypted and buffered.
             server.sendall(client.recv(client.pending()))
-        while ready := select.select([client, server], [], [], IDLE_SECONDS)[0]:
-            data = ready[0].recv(1 << 16)
-            if not data:
+
+        while True:
+            readable, _, _ = select.select([client, server], [], [], IDLE_SECONDS)
+            if not readable:
                 return
-            (server if ready[0] is client else client).sendall(data)
+            source = readable[0]
+            chunk = source.recv(_CHUNK_BYTES)
+            if not chunk:
+                return
+            destination = server if source is client else client
+            destination.sendall(chunk)

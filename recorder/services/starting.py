@@ -1,4 +1,4 @@
-"""Starts services: with pytest-docker where a Docker engine answers on this machine, else as plain processes."""
+"""Starts services, as containers if Docker runs on this machine and otherwise as processes."""
 
 import http.client
 import os
@@ -21,118 +21,147 @@ from recorder.services.catalog import COMPOSE_FILE, SERVICES
 from recorder.services.proxy import open_proxy
 
 PULL_SECONDS = 600.0
-"""How long the images may take to arrive, in seconds."""
+"""How long pulling the images may take."""
 
 START_SECONDS = 60
-"""How long a service may take to answer, in seconds."""
+"""How long a service may take to start responding."""
 
 
 @contextmanager
 def open_services(
-    names: Sequence[str], directory: Path, stopped: Callable[[], bool] = lambda: False
+    names: Sequence[str], directory: Path, should_stop: Callable[[], bool] = lambda: False
 ) -> Iterator[dict[str, str]]:
-    """Start the services ``names``, empty; yield the variables with which a tool reaches them.
+    """Start empty services, and yield the environment variables that let a tool reach them.
 
-    ``directory`` must not exist yet. It goes away with the services, also when this process is killed. ``stopped``
-    tells whether to give up waiting for images. Raises ``ClusterError`` or ``MissingToolError``.
+    ``directory`` must not exist yet. It is removed with the services, even if this process is
+    killed. ``should_stop`` is polled while images are pulled, and can cancel the start. A failure
+    raises ``ClusterError`` or ``MissingToolError``.
     """
     if not names:
         yield {}
         return
-    with closing(ProcessGroup(directory)) as held:
+
+    with closing(ProcessGroup(directory)) as group:
         for name in names:
             (directory / name).mkdir()
-        if docker := _docker():
-            ports = _start_containers(names, held, docker, stopped)
+
+        docker = _find_local_docker()
+        if docker:
+            ports = _ComposeProject(docker, group).start(names, should_stop)
         else:
-            ports = {name: start_process(name, held) for name in names}
-        own = {
-            key: it.format(directory=directory)
-            for name in names
-            for key, it in SERVICES[name].environment.items()
-        }
-        with open_proxy(ports, directory) as variables:
-            yield variables | own
+            ports = {name: start_process(name, group) for name in names}
 
-
-def start_process(name: str, held: ProcessGroup) -> int:
-    """Start the service ``name`` as a process of ``held``; return its port once it answers."""
-    port = find_free_port()
-    held.start(
-        name, [_program(name), *(word.format(port=port) for word in SERVICES[name].process[1:])], {}
-    )
-    _wait_for(name, port, held)
-    return port
+        with open_proxy(ports, directory) as proxy_variables:
+            yield proxy_variables | _collect_variables(names, directory)
 
 
 def need_programs(names: Sequence[str]) -> None:
-    """Raise ``MissingToolError`` unless the services ``names`` can start, one way or the other."""
-    if names and not _docker():
+    """Raise ``MissingToolError`` unless the services can run as containers or as processes."""
+    if names and not _find_local_docker():
         for name in names:
-            _program(name)
+            _find_program(name)
 
 
-def _program(name: str) -> str:
-    program = SERVICES[name].process[0]
-    return sys.executable if program == "python" else str(tools.need(program).path)
+def start_process(name: str, group: ProcessGroup) -> int:
+    """Start a service as a process of ``group``, and return its port once it responds."""
+    port = find_free_port()
+    arguments = [argument.format(port=port) for argument in SERVICES[name].process[1:]]
+    group.start(name, [_find_program(name), *arguments], {})
+    _wait_for_service(name, port, group)
+    return port
 
 
-def _docker() -> Path | None:
-    # The loopback of an engine on another machine is out of reach.
-    docker = tools.find("docker") if get_docker_ip() in ("127.0.0.1", "localhost") else None
+class _ComposeProject:
+    """The containers of one take, which are removed when ``group`` closes."""
+
+    def __init__(self, docker: Path, group: ProcessGroup) -> None:
+        self._group = group
+        self._compose = [str(docker), "compose"]
+        self._file = str(shutil.copy(COMPOSE_FILE, group.directory))
+        self._name = f"sluiceway-{secrets.token_hex(4)}"
+
+        # pytest-docker does not clean up after a failed `up` or after a kill.
+        group.run_on_close(self._command("down", "--volumes", "--timeout=0"), os.environ)
+
+    def start(self, names: Sequence[str], should_stop: Callable[[], bool]) -> dict[str, int]:
+        """Start the services, and return their ports once they respond."""
+        self._pull_images(names, should_stop)
+        ports = self._up(names)
+        for name, port in ports.items():
+            _wait_for_service(name, port, self._group)
+        return ports
+
+    def _pull_images(self, names: Sequence[str], should_stop: Callable[[], bool]) -> None:
+        # pytest-docker can't time out or cancel a command, so the slow pull runs separately. Its
+        # exit code is ignored, because `up` reports the same failure.
+        self._group.start("pull", self._command("pull", "--policy=missing", *names), os.environ)
+        wait_until(
+            "the images of the services",
+            lambda: should_stop() or "pull" in self._group.exit_codes(),
+            seconds=PULL_SECONDS,
+        )
+        if should_stop():
+            raise ClusterError("stopped before the services started")
+
+    def _up(self, names: Sequence[str]) -> dict[str, int]:
+        up_command = shlex.join(["up", "--wait", f"--wait-timeout={START_SECONDS}", *names])
+        try:
+            with get_docker_services(
+                shlex.join(self._compose), self._file, self._name, up_command, docker_cleanup=[]
+            ) as containers:
+                return {name: containers.port_for(name, SERVICES[name].port) for name in names}
+        except Exception as error:  # noqa: BLE001 # pytest-docker raises a plain Exception.
+            # If Compose is missing, `down` fails too, and its error would hide this one.
+            with suppress(ClusterError):
+                self._group.close()
+            raise ClusterError(
+                f"Docker Compose could not start {', '.join(names)}: {error} "
+                "Check that `docker compose version` works."
+            ) from None
+
+    def _command(self, *arguments: str) -> list[str]:
+        return [*self._compose, "-f", self._file, "-p", self._name, *arguments]
+
+
+def _collect_variables(names: Sequence[str], directory: Path) -> dict[str, str]:
+    variables = {}
+    for name in names:
+        for variable, template in SERVICES[name].environment.items():
+            variables[variable] = template.format(directory=directory)
+    return variables
+
+
+def _find_program(service: str) -> str:
+    program = SERVICES[service].process[0]
+    if program == "python":
+        return sys.executable
+    return str(tools.need(program).path)
+
+
+def _find_local_docker() -> Path | None:
+    # Containers publish their ports on loopback, which can't be reached on another machine.
+    if get_docker_ip() not in ("127.0.0.1", "localhost"):
+        return None
+    docker = tools.find("docker")
     return docker.path if isinstance(docker, tools.FoundTool) else None
 
 
-def _start_containers(
-    names: Sequence[str], held: ProcessGroup, docker: Path, stopped: Callable[[], bool]
-) -> dict[str, int]:
-    file, project = (
-        str(shutil.copy(COMPOSE_FILE, held.directory)),
-        f"sluiceway-{secrets.token_hex(4)}",
-    )
-    compose = [str(docker), "compose"]
-    ours = [*compose, "-f", file, "-p", project]
-    # pytest-docker cleans up neither after an `up` that failed nor after a kill.
-    held.run_on_close([*ours, "down", "--volumes", "--timeout=0"], os.environ)
-    # Nor can it limit or end a command, so the slow part comes first. If that fails, `up` says why.
-    held.start("pull", [*ours, "pull", "--policy=missing", *names], os.environ)
-    wait_until(
-        "the images of the services",
-        lambda: stopped() or bool(held.exit_codes()),
-        seconds=PULL_SECONDS,
-    )
-    if stopped():
-        raise ClusterError("stopped before the services started")
-    up = shlex.join(["up", "--wait", f"--wait-timeout={START_SECONDS}", *names])
+def _wait_for_service(name: str, port: int, group: ProcessGroup) -> None:
+    def is_up() -> bool:
+        if name in group.exit_codes():
+            log = group.read_log(name).strip()
+            raise ClusterError(f"the service {name} ended as it started: {log}")
+        return _responds(port)
+
+    wait_until(f"the service {name}", is_up, seconds=START_SECONDS)
+
+
+def _responds(port: int) -> bool:
+    # Docker accepts connections before the container listens, so only a response counts.
     try:
-        with get_docker_services(
-            shlex.join(compose), file, project, up, docker_cleanup=[]
-        ) as started:
-            ports = {name: started.port_for(name, SERVICES[name].port) for name in names}
-    except Exception as error:  # noqa: BLE001 # pytest-docker raises no narrower class
-        with suppress(ClusterError):  # without Compose `down` fails too, and would hide the cause
-            held.close()
-        raise ClusterError(
-            f"Docker Compose could not start {', '.join(names)}: {error} Check that `docker compose version` works."
-        ) from None
-    for name, port in ports.items():
-        _wait_for(name, port, held)
-    return ports
-
-
-def _wait_for(name: str, port: int, held: ProcessGroup) -> None:
-    def answers() -> bool:
-        if name in held.exit_codes():
-            raise ClusterError(
-                f"the service {name} ended as it started: {held.read_log(name).strip()}"
-            )
-        # Docker accepts a connection before the container listens: only an answer counts.
-        try:
-            with closing(http.client.HTTPConnection("127.0.0.1", port, timeout=5)) as connection:
-                connection.request("HEAD", "/")
-                connection.getresponse().close()
-        except (OSError, http.client.HTTPException):
-            return False
-        return True
-
-    wait_until(f"the service {name}", answers, seconds=START_SECONDS)
+        with closing(http.client.HTTPConnection("127.0.0.1", port, timeout=5)) as connection:
+            connection.request("HEAD", "/")
+            connection.getresponse().close()
+    except (OSError, http.client.HTTPException):
+        return False
+    return True

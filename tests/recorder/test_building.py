@@ -44,7 +44,7 @@ def program(machine: Machine, version: str) -> None:
 
 
 def recipe(tool: str, wanted: str = "") -> Recipe:
-    found = building.recipe_for(tool, wanted)
+    found = building.find_recipe(tool, wanted)
     assert found is not None
     return found
 
@@ -93,8 +93,8 @@ def test_pulumi_is_built_with_its_yaml_host_beside_it(machine: Machine, calls: P
 
 
 def test_what_has_no_recipe_is_not_built() -> None:
-    assert building.recipe_for("docker", "") is None
-    assert building.recipe_for("etcd", "3.4") is None
+    assert building.find_recipe("docker", "") is None
+    assert building.find_recipe("etcd", "3.4") is None
 
 
 def test_a_tool_is_built_in_a_module_of_its_own_and_found_afterwards(machine: Machine, calls: Path) -> None:

@@ -130,7 +130,7 @@ def test_a_wrong_file_is_told_and_stops_no_other(repo: Repo) -> None:
 
 
 def test_sync_records_a_new_version_and_only_then_removes_the_replaced_one(repo: Repo, monkeypatch) -> None:
-    monkeypatch.setattr("recorder.installing._ways", lambda *_, **__: [])
+    monkeypatch.setattr("recorder.installing._choose_installers", lambda *_, **__: [])
     store.save(replace(sample(path=repo.recording()), versions={"kubectl": VERSION}))
     repo.write(f"scenarios/kubectl/snapshots/version/{VERSION}.json", "")
     repo.versions("v1.99.0")

@@ -46,6 +46,6 @@ def test_what_a_program_says_comes_back_and_the_next_is_not_held_back() -> None:
     with pytest.raises(FileNotFoundError):
         sigterm.run(["/absent"])
 
-    assert not sigterm._Mark.starting
+    assert not sigterm._deferral.active
     done = sigterm.run(["/bin/sh", "-c", "echo said; exit 3"], stdout=subprocess.PIPE)
     assert (done.returncode, done.stdout) == (3, "said\n")
