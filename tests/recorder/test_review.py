@@ -14,7 +14,7 @@ from typer.testing import CliRunner
 from recorder import store
 from recorder.cli import app
 from recorder.commands.review.hunks import between, undone
-from recorder.commands.review.texts import Comparison
+from recorder.commands.review.text_diff import Comparison
 from sluiceway.recordings import load_recording
 
 ROOT = Path(__file__).parents[2]

@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 from recorder.commands.review import causes
 from recorder.commands.review.hunks import SNAPSHOT_ALONE, Hunk, between, outline
 from recorder.commands.review.pairs import Pair
-from recorder.commands.review.texts import Edit
+from recorder.commands.review.text_diff import Edit
 
 
 @dataclass(eq=False)

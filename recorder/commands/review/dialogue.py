@@ -10,9 +10,9 @@ import typer
 
 from recorder.commands.review.changes import Change
 from recorder.commands.review.decisions import Review
+from recorder.commands.review.formatting import change_lines, rejection_lines
 from recorder.commands.review.git import Index, ReviewError
 from recorder.commands.review.pairs import group_by_recording
-from recorder.commands.review.showing import change_lines, rejection_lines
 from sluiceway.commands.output import wants_colours
 from sluiceway.job_log.escapes import make_encodable
 from sluiceway.model.text import format_count, make_visible

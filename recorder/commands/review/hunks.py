@@ -7,7 +7,7 @@ from functools import cached_property
 from itertools import groupby
 
 from recorder.commands.review.pairs import digest
-from recorder.commands.review.texts import Comparison, Edit
+from recorder.commands.review.text_diff import Comparison, Edit
 from sluiceway.recordings.format import RecordedCommand, RecordedStep, Recording
 
 NEW_STEP = "new step"

@@ -9,7 +9,7 @@ from recorder.commands.review.changes import Change
 from recorder.commands.review.decisions import Review
 from recorder.commands.review.hunks import SNAPSHOT_ALONE, Hunk
 from recorder.commands.review.pairs import Pair
-from recorder.commands.review.texts import Edit
+from recorder.commands.review.text_diff import Edit
 from sluiceway.model.list_alignment import common_prefix_length
 from sluiceway.model.text import format_count, make_visible
 
