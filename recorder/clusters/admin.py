@@ -277,9 +277,9 @@ class Admin:
 
     def _discover_kinds(self, *, namespaced: bool = True) -> list[ResourceKind]:
         """Return the kinds whose objects can be listed and deleted."""
+        groups = self.kube.get("/apis")["groups"]
         api_paths = ["/api/v1"]
-        for group in self.kube.get("/apis")["groups"]:
-            api_paths.append(f"/apis/{group['preferredVersion']['groupVersion']}")
+        api_paths += [f"/apis/{group['preferredVersion']['groupVersion']}" for group in groups]
 
         kinds = []
         for api_path in api_paths:

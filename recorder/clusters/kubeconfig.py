@@ -49,7 +49,7 @@ def check_server(kubeconfig: Path, *, context: str, server: str) -> None:
 
 
 def read_server(kubeconfig: Path, *, context: str) -> str:
-    """Return the server URL of ``context``. Raise ``ClusterError`` unless that context is current."""
+    """Return the server URL of ``context``. Raise ``ClusterError`` unless it is current."""
     config = _load(kubeconfig)
     if config.get("current-context") != context:
         raise ClusterError(

@@ -45,7 +45,7 @@ T = TypeVar("T")
 
 
 class LocalCluster:
-    """A control plane of Kubernetes ``minor``, with as many simulated nodes as ``nodes`` says.
+    """A control plane of Kubernetes ``minor``, with ``nodes`` simulated nodes.
 
     Use it as a context manager. The cluster is ready on entry. Its processes and its directory are
     removed on exit, or if this process is killed. Entering raises ``ClusterError`` if a tool is

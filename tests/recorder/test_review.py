@@ -13,8 +13,8 @@ from typer.testing import CliRunner
 
 from recorder import store
 from recorder.cli import app
-from recorder.commands.review.hunks import between, undone
-from recorder.commands.review.text_diff import Comparison
+from recorder.commands.review.hunks import find_hunks, undo_hunks
+from recorder.commands.review.text_diff import TextDiffer
 from sluiceway.recordings import load_recording
 
 ROOT = Path(__file__).parents[2]
@@ -282,7 +282,7 @@ def test_git_is_needed_and_a_commit_is_not(home):
     ids=["renumbered", "another object", "another time", "a diff's own numbers", "a long line"],
 )
 def test_numbers_that_only_count_along_are_no_change(old, new, edits):
-    assert [(edit.removed, edit.added) for edit in Comparison().edits(old, new)] == edits
+    assert [(edit.removed, edit.added) for edit in TextDiffer().find_edits(old, new)] == edits
 
 
 def test_undoing_every_hunk_gives_the_old_step():
@@ -295,4 +295,4 @@ def test_undoing_every_hunk_gives_the_old_step():
         return with_commands(recording, replace(recording.steps[0].commands[0], stdout=stdout, exit_code=code))
 
     for old, new in ((take(), take()) for _ in range(50)):
-        assert undone(new.steps[0], list(between(old, new))) == old.steps[0]
+        assert undo_hunks(new.steps[0], list(find_hunks(old, new))) == old.steps[0]

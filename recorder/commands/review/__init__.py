@@ -1,5 +1,10 @@
-"""``sluiceway-recorder review``: the working tree's recordings against git's index, one change at a time.
+"""``sluiceway-recorder review`` compares recordings with git's index, one change at a time.
 
-``pairs`` finds what differs, ``hunks`` says where, ``causes`` finds what follows in the snapshot, ``changes`` groups
-equal hunks, ``showing`` prints them, and ``decisions`` stages recordings or puts them back.
+Recording again often changes many files in the same way. A *hunk* is one difference in one
+recording, and a *change* is all hunks with the same text, so that the user reads it only once.
+
+``pairs`` loads the old and new version of each recording, ``hunks`` and ``text_diff`` compare them,
+``causes`` finds the snapshot lines that each hunk causes, and ``changes`` groups the hunks.
+``dialogue`` asks the user, ``formatting`` renders the output, and ``decisions`` stages or restores
+the files.
 """

@@ -1,74 +1,81 @@
-"""Equal hunks of all recordings, as one change each."""
+"""Groups the equal hunks of all recordings into changes."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass, field
 
-from recorder.commands.review import causes
-from recorder.commands.review.hunks import SNAPSHOT_ALONE, Hunk, between, outline
+from recorder.commands.review.causes import assign_causes
+from recorder.commands.review.hunks import SNAPSHOT_ONLY, Hunk, find_hunks, summarize_step
 from recorder.commands.review.pairs import Pair
 from recorder.commands.review.text_diff import Edit
 
 
 @dataclass(eq=False)
 class Change:
-    """What is decided at once: the hunks with one ``id``, by the recordings that still wait."""
+    """All hunks with the same ``id``, which the user accepts or rejects together."""
 
     id: str
-    places: dict[Pair, list[Hunk]] = field(default_factory=dict)
+    hunks_by_pair: dict[Pair, list[Hunk]] = field(default_factory=dict)
+    """A recording is removed from here once it has been staged or restored."""
 
     @property
     def hunks(self) -> list[Hunk]:
-        """Its hunks in all recordings."""
-        return [hunk for hunks in self.places.values() for hunk in hunks]
+        return [hunk for hunks in self.hunks_by_pair.values() for hunk in hunks]
 
     @property
     def alters_snapshots(self) -> bool:
-        """Whether lines of a snapshot follow from it, or may."""
-        return any(hunk.follows or hunk.may_follow for hunk in self.hunks)
+        """Whether the change has proven or possible effects on a snapshot."""
+        return any(hunk.effects or hunk.possible_effects for hunk in self.hunks)
 
     @property
     def is_acceptable(self) -> bool:
-        """Whether any recording that holds it can be staged."""
-        return not all(pair.problem for pair in self.places)
+        """Whether any of its recordings can be staged."""
+        return any(not pair.problem for pair in self.hunks_by_pair)
 
 
-def grouped(pairs: Iterable[Pair]) -> list[Change]:
-    """Return the changes: first those of broken recordings, then those that alter snapshots, the commonest first."""
+def find_changes(pairs: Iterable[Pair]) -> list[Change]:
+    """Return the changes in the order in which they are reviewed."""
     changes: dict[str, Change] = {}
     for pair in pairs:
-        for hunk in _hunks(pair):
-            changes.setdefault(hunk.id, Change(hunk.id)).places.setdefault(pair, []).append(hunk)
-    return sorted(changes.values(), key=_rank)
+        for hunk in _collect_hunks(pair):
+            change = changes.setdefault(hunk.id, Change(hunk.id))
+            change.hunks_by_pair.setdefault(pair, []).append(hunk)
+    return sorted(changes.values(), key=_review_order)
 
 
-def _rank(change: Change) -> tuple[int, ...]:
-    proved = any(hunk.follows for hunk in change.hunks)
-    return change.is_acceptable, not proved, not change.alters_snapshots, -len(change.places)
+def _review_order(change: Change) -> tuple[int, ...]:
+    """Put broken recordings first, then proven effects, possible effects, and common changes."""
+    has_proven_effects = any(hunk.effects for hunk in change.hunks)
+    return (
+        change.is_acceptable,
+        not has_proven_effects,
+        not change.alters_snapshots,
+        -len(change.hunks_by_pair),
+    )
 
 
-def _hunks(pair: Pair) -> list[Hunk]:
-    """Return at least one hunk, so that nothing is staged unasked."""
+def _collect_hunks(pair: Pair) -> list[Hunk]:
+    """Return at least one hunk, so that no recording is staged without a decision."""
     name = pair.name
-    hunks = list(between(pair.old, pair.new)) if pair.old and pair.new else []
+    hunks = list(find_hunks(pair.old, pair.new)) if pair.old and pair.new else []
+
     if pair.problem:
-        return [Hunk(f"{name} does not replay", Edit(before=f"{pair.problem}\n")), *hunks]
+        return [Hunk(f"{name} does not replay", Edit(context_before=f"{pair.problem}\n")), *hunks]
+
     if pair.new is None:
-        what = "snapshot without a recording" if pair.is_new else "deleted recording"
-        return [Hunk(f"{what} of {name.tool} {name.version}", follows=["the snapshot is deleted"])]
-    lines = causes.explain(pair, hunks)
+        kind = "snapshot without a recording" if pair.is_new else "deleted recording"
+        return [Hunk(f"{kind} of {name.tool} {name.version}", effects=["the snapshot is deleted"])]
+
+    unexplained_lines = assign_causes(pair, hunks)
     if pair.old is None:
-        what = "new recording" if pair.is_new else "recording that can't be read in git"
-        return [
-            Hunk(
-                f"{what}: {name.scenario}",
-                Edit(added="".join(map(outline, pair.new.steps))),
-                follows=lines,
-            )
-        ]
-    if lines:
-        hunks.append(Hunk(SNAPSHOT_ALONE, follows=lines))
+        kind = "new recording" if pair.is_new else "recording that can't be read in git"
+        summary = "".join(summarize_step(step) for step in pair.new.steps)
+        return [Hunk(f"{kind}: {name.scenario}", Edit(added=summary), effects=unexplained_lines)]
+
+    if unexplained_lines:
+        hunks.append(Hunk(SNAPSHOT_ONLY, effects=unexplained_lines))
     if hunks:
         return hunks
+
     if pair.paths == name.snapshots:
         return [Hunk("snapshot that is not what the replay gives (accepting writes it anew)")]
     return [Hunk("same texts (the format, the cluster or the numbers of stand-ins differ)")]

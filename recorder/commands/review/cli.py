@@ -1,7 +1,7 @@
-"""The command ``review`` of the recorder's command line."""
+"""The options of the ``review`` command, and how its errors become exit codes."""
 
 from pathlib import Path
-from typing import Annotated
+from typing import Annotated, NoReturn
 
 import typer
 
@@ -10,6 +10,9 @@ from recorder.commands.scenarios import Home
 from sluiceway.model.text import make_visible
 from sluiceway.processes.signals import Interrupted
 
+ListOnly = Annotated[
+    bool, typer.Option("--list", help="Only show the changes. Exits 1 if there are any.")
+]
 Accept = Annotated[
     list[str] | None,
     typer.Option(metavar="ID", help="Accept this change, or 'all'. May be repeated."),
@@ -18,15 +21,14 @@ Reject = Annotated[
     list[str] | None,
     typer.Option(metavar="ID", help="Reject this change, or 'all'. May be repeated."),
 ]
+Full = Annotated[bool, typer.Option("--full", help="Cut no long list, text or line.")]
 
 
 def review(
-    listing: Annotated[
-        bool, typer.Option("--list", help="Only show the changes. Exits 1 if there are any.")
-    ] = False,
+    list_only: ListOnly = False,
     accept: Accept = None,
     reject: Reject = None,
-    full: Annotated[bool, typer.Option("--full", help="Cut no long list, text or line.")] = False,
+    full: Full = False,
     home: Home = Path(),
 ) -> None:
     """Go through what differs between the recordings and git's index, equal changes once.
@@ -35,24 +37,32 @@ def review(
 
     Example: sluiceway-recorder review --reject 3f2a91c0 --accept all
     """
-    accept, reject = accept or [], reject or []
-    if listing and (accept or reject):
+    accept = accept or []
+    reject = reject or []
+    if list_only and (accept or reject):
         raise typer.BadParameter("--list decides nothing: give it without --accept and --reject")
-    if both := set(accept) & set(reject):
-        raise typer.BadParameter(f"{make_visible(min(both))} is both accepted and rejected")
+    conflicting_ids = set(accept) & set(reject)
+    if conflicting_ids:
+        change_id = make_visible(min(conflicting_ids))
+        raise typer.BadParameter(f"{change_id} is both accepted and rejected")
+
     try:
-        # the other commands need none of it
+        # The import is local so that the other commands start without it.
         from recorder.commands.review import dialogue  # noqa: PLC0415
 
-        code = dialogue.run(home, accept, reject, listing=listing, full=full)
+        exit_code = dialogue.run(home, accept=accept, reject=reject, list_only=list_only, full=full)
     except Interrupted as interrupted:
         raise typer.Exit(interrupted.exit_code) from None
     except BrokenPipeError:
-        raise  # typer ends quietly
-    except (ReviewError, OSError, ModuleNotFoundError) as error:
-        advice = (
-            ": pip install 'sluiceway[recorder]'" if isinstance(error, ModuleNotFoundError) else ""
-        )
-        typer.echo(f"recorder: {make_visible(str(error))}{advice}", err=True)
-        raise typer.Exit(2) from None
-    raise typer.Exit(code)
+        # typer handles this one by exiting quietly.
+        raise
+    except ModuleNotFoundError as error:
+        _fail(f"{error}: pip install 'sluiceway[recorder]'")
+    except (ReviewError, OSError) as error:
+        _fail(str(error))
+    raise typer.Exit(exit_code)
+
+
+def _fail(message: str) -> NoReturn:
+    typer.echo(f"recorder: {make_visible(message)}", err=True)
+    raise typer.Exit(2) from None

@@ -1,114 +1,149 @@
-"""Accepting and rejecting. A recording is staged or put back whole, with its snapshot: never a part of it."""
+"""Carries out the user's decisions by staging or restoring files.
+
+A recording is only ever staged or restored as a whole, together with its snapshot. A mixture of two
+runs would be output that no tool has printed.
+"""
 
 import shutil
 from collections.abc import Collection, Iterable
 
 from recorder import snapshots
-from recorder.commands.review import pairs
-from recorder.commands.review.changes import Change, grouped
+from recorder.commands.review.changes import Change, find_changes
 from recorder.commands.review.git import Index, ReviewError
-from recorder.commands.review.pairs import Pair
+from recorder.commands.review.pairs import Pair, find_pairs
 from recorder.replay import replay
 from sluiceway.processes.signals import handle_signals
 
 
 class Review:
-    """The changes against ``index``. ``waiting`` are the recordings not yet staged or put back, with their changes."""
+    """The changes of the working tree against ``index``, and the decisions made so far."""
 
     def __init__(self, index: Index) -> None:
         self.index = index
-        self.waiting: dict[Pair, list[Change]] = {pair: [] for pair in pairs.find(index)}
-        self.changes = grouped(self.waiting)
-        for change in self.changes:
-            for pair in change.places:
-                self.waiting[pair].append(change)
         self.staged: list[Pair] = []
-        self.put_back = 0
-        self.rejected_copies = index.git_directory / "sluiceway-review" / "rejected"
-        # The index can't say that one of a recording's two changes is accepted: this file does, until both are.
-        self._notes = self.rejected_copies.with_name("accepted")
-        self._accepted = (
-            set(self._notes.read_text("ascii", "ignore").split())
-            if self._notes.is_file()
-            else set()
-        )
-        for pair in self._ready():  # its last open change went away since: ask again
-            self._forget(pair)
+        self.restored_count = 0
+
+        pairs = find_pairs(index)
+        self.changes = find_changes(pairs)
+        self.pending: dict[Pair, list[Change]] = {pair: [] for pair in pairs}
+        """The changes of each recording that has been neither staged nor restored."""
+        for change in self.changes:
+            for pair in change.hunks_by_pair:
+                self.pending[pair].append(change)
+
+        state_directory = index.git_directory / "sluiceway-review"
+        self.backup_directory = state_directory / "rejected"
+        # Git's index can't record that only some of a recording's changes are accepted.
+        self._accepted_file = state_directory / "accepted"
+        self._accepted_keys = self._load_accepted_keys()
+
+        # A recording can only be fully accepted already if its last open change has disappeared
+        # since the previous review. The user is then asked again.
+        for pair in self._find_fully_accepted():
+            self._forget_accepted(pair)
 
     @property
-    def open(self) -> list[Change]:
-        """The changes that are still to be decided."""
+    def open_changes(self) -> list[Change]:
         return [change for change in self.changes if self.is_open(change)]
 
     def is_open(self, change: Change) -> bool:
-        """Tell whether a recording waits for a decision on ``change``."""
-        return any(_note(pair, change) not in self._accepted for pair in change.places)
+        """Check whether any recording still waits for a decision on ``change``."""
+        return any(not self._is_accepted(pair, change) for pair in change.hunks_by_pair)
 
     def accept(self, changes: Iterable[Change]) -> None:
-        """Accept ``changes``, and stage each recording that has no other left, with the snapshot of its replay."""
-        self._accepted |= {
-            _note(pair, each) for each in changes if each.is_acceptable for pair in each.places
-        }
-        ready = self._ready()
-        self._refuse_moved(ready)
-        with handle_signals() as signals, signals.deferred():
-            for pair in ready:
-                snapshot = self.index.home / pair.name.snapshot
-                if pair.new and pair.scenario:
-                    steps = replay(pair.scenario, pair.new).shown if pair.old_format else pair.after
-                    snapshots.write(snapshot, steps)
-                else:
-                    snapshots.remove(snapshot)
-            self.index.stage(path for pair in ready for path in pair.paths)
-            self.staged += ready
-            self._close(ready)
+        """Accept ``changes``, and stage each recording whose changes are now all accepted."""
+        for change in changes:
+            if change.is_acceptable:
+                for pair in change.hunks_by_pair:
+                    self._accepted_keys.add(_acceptance_key(pair, change))
 
-    def reject(self, held: Collection[Pair]) -> None:
-        """Put the recordings ``held`` back as the index has them, and keep a copy of what is given up."""
-        self._refuse_moved(held)
-        paths = {path for pair in held for path in pair.paths}
+        pairs = self._find_fully_accepted()
+        self._check_unchanged(pairs)
+        with handle_signals() as signals, signals.deferred():
+            for pair in pairs:
+                self._update_snapshot(pair)
+            self.index.stage(path for pair in pairs for path in pair.paths)
+            self.staged += pairs
+            self._mark_decided(pairs)
+
+    def reject(self, pairs: Collection[Pair]) -> None:
+        """Restore recordings from the index, keeping a backup of the rejected files."""
+        self._check_unchanged(pairs)
+        paths = {path for pair in pairs for path in pair.paths}
         with handle_signals() as signals, signals.deferred():
             for path in paths:
-                if (self.index.home / path).is_file():
-                    (self.rejected_copies / path).parent.mkdir(parents=True, exist_ok=True)
-                    shutil.copyfile(self.index.home / path, self.rejected_copies / path)
+                self._back_up(path)
             self.index.restore(paths)
-            self.put_back += len(held)
-            self._close(held)
+            self.restored_count += len(pairs)
+            self._mark_decided(pairs)
 
-    def unstaged_sources(self) -> list[str]:
-        """Return the changed scenarios and example files that the staged recordings were made from."""
-        sources = {"scenarios/versions.yaml"} if self.staged else set()
-        sources |= {f"scenarios/{pair.name.tool}/{pair.name.scenario}.yaml" for pair in self.staged}
-        examples = tuple(
-            {f"examples/{pair.scenario.example}/" for pair in self.staged if pair.scenario}
-        )
+    def find_unstaged_sources(self) -> list[str]:
+        """Return the changed scenario and example files that staged recordings were made from."""
+        source_files = set()
+        example_directories = set()
+        for pair in self.staged:
+            source_files.add("scenarios/versions.yaml")
+            source_files.add(pair.name.scenario_file)
+            if pair.scenario:
+                example_directories.add(f"examples/{pair.scenario.example}/")
+
+        prefixes = tuple(example_directories)
         changed = self.index.changed(["scenarios", "examples"])
-        return sorted(path for path in changed if path in sources or path.startswith(examples))
+        return sorted(path for path in changed if path in source_files or path.startswith(prefixes))
 
-    def _ready(self) -> list[Pair]:
+    def _is_accepted(self, pair: Pair, change: Change) -> bool:
+        return _acceptance_key(pair, change) in self._accepted_keys
+
+    def _find_fully_accepted(self) -> list[Pair]:
         return [
             pair
-            for pair, own in self.waiting.items()
-            if all(_note(pair, each) in self._accepted for each in own)
+            for pair, changes in self.pending.items()
+            if all(self._is_accepted(pair, change) for change in changes)
         ]
 
-    def _refuse_moved(self, held: Iterable[Pair]) -> None:
-        for pair in held:
-            if pair.fingerprint_in(self.index.home) != pair.fingerprint:
+    def _check_unchanged(self, pairs: Iterable[Pair]) -> None:
+        for pair in pairs:
+            if pair.compute_fingerprint(self.index.home) != pair.fingerprint:
                 raise ReviewError(f"{pair.name} changed during the review: start the review again")
 
-    def _forget(self, pair: Pair) -> None:
-        self._accepted -= {_note(pair, change) for change in self.waiting[pair]}
+    def _update_snapshot(self, pair: Pair) -> None:
+        path = self.index.home / pair.name.snapshot
+        if pair.new is None or pair.scenario is None:
+            snapshots.remove(path)
+        elif pair.old_format:
+            # The review compared snapshots of format 1, but a new one gets the current format.
+            snapshots.write(path, replay(pair.scenario, pair.new).shown)
+        else:
+            snapshots.write(path, pair.new_snapshot)
 
-    def _close(self, decided: Iterable[Pair]) -> None:
-        for pair in decided:
-            self._forget(pair)
-            for change in self.waiting.pop(pair):
-                del change.places[pair]
-        self._notes.parent.mkdir(exist_ok=True)
-        self._notes.write_text("\n".join(self._accepted), "ascii")
+    def _back_up(self, path: str) -> None:
+        file = self.index.home / path
+        if file.is_file():
+            backup = self.backup_directory / path
+            backup.parent.mkdir(parents=True, exist_ok=True)
+            shutil.copyfile(file, backup)
+
+    def _mark_decided(self, pairs: Iterable[Pair]) -> None:
+        for pair in pairs:
+            self._forget_accepted(pair)
+            for change in self.pending.pop(pair):
+                del change.hunks_by_pair[pair]
+        self._save_accepted_keys()
+
+    def _forget_accepted(self, pair: Pair) -> None:
+        for change in self.pending[pair]:
+            self._accepted_keys.discard(_acceptance_key(pair, change))
+
+    def _load_accepted_keys(self) -> set[str]:
+        if not self._accepted_file.is_file():
+            return set()
+        return set(self._accepted_file.read_text("ascii", errors="ignore").split())
+
+    def _save_accepted_keys(self) -> None:
+        self._accepted_file.parent.mkdir(exist_ok=True)
+        self._accepted_file.write_text("\n".join(self._accepted_keys), "ascii")
 
 
-def _note(pair: Pair, change: Change) -> str:
+def _acceptance_key(pair: Pair, change: Change) -> str:
+    """Return a key that no longer matches once the recording changes again."""
     return f"{pair.fingerprint}:{change.id}"

@@ -1,4 +1,4 @@
-"""The course of a review: its questions, or the decisions that were given beforehand."""
+"""Runs a review, by asking about each change or by applying ``--accept`` and ``--reject``."""
 
 import os
 import sys
@@ -10,7 +10,7 @@ import typer
 
 from recorder.commands.review.changes import Change
 from recorder.commands.review.decisions import Review
-from recorder.commands.review.formatting import change_lines, rejection_lines
+from recorder.commands.review.formatting import ChangeFormatter, format_rejection
 from recorder.commands.review.git import Index, ReviewError
 from recorder.commands.review.pairs import group_by_recording
 from sluiceway.commands.output import wants_colours
@@ -28,127 +28,172 @@ _HELP = """\
 
 
 def run(
-    home: Path, accept: Sequence[str], reject: Sequence[str], *, listing: bool, full: bool
+    home: Path, *, accept: Sequence[str], reject: Sequence[str], list_only: bool, full: bool
 ) -> int:
-    """Review the recordings in ``home``, and return the exit code: 1 if changes are listed or a recording is broken."""
+    """Review the recordings in ``home``.
+
+    Return the exit code, which is 1 if changes were listed or a recording does not replay.
+    """
     review = Review(Index(home.resolve()))
-    if unknown := {*accept, *reject} - {_ALL, *(change.id for change in review.changes)}:
-        raise ReviewError(f"there is no change {min(unknown)}; --list shows those there are")
-    _say(_opening(review))
-    if staged := group_by_recording(review.index.staged()):
-        _say(f"Staged, and so taken as accepted: {format_count(len(staged), 'recording')}.")
-        _say("To review what is staged, unstage it: git reset -- recordings scenarios")
-    if listing:
-        for at, change in enumerate(changes := review.open, 1):
-            _say(*change_lines(change, f"{at}/{len(changes)}", full=full))
-    elif review.waiting:
-        try:
-            if accept or reject:
-                _decide(review, accept, reject)
-            else:
-                _ask_each(review, full)
-        finally:
-            _sum_up(review)
-    return int(any(listing or pair.problem for pair in review.waiting))
+    _check_ids(review, [*accept, *reject])
+    _print_overview(review)
+    if not review.pending:
+        return 0
+
+    if list_only:
+        _list_changes(review, full=full)
+        return 1
+
+    try:
+        if accept or reject:
+            _apply_decisions(review, accept, reject)
+        else:
+            _ask_about_changes(review, full=full)
+    finally:
+        _print_summary(review)
+    return 1 if any(pair.problem for pair in review.pending) else 0
 
 
-def _opening(review: Review) -> str:
-    if not review.waiting:
-        return "Nothing to review: recordings and snapshots are as git has them."
-    broken = sum(bool(pair.problem) for pair in review.waiting)
-    altered = sum(pair.before != pair.after and not pair.problem for pair in review.waiting)
-    return (
-        f"{format_count(len(review.open), 'change')} to review in {format_count(len(review.waiting), 'recording')}; "
-        f"{format_count(altered, 'snapshot')} would change{f', and {broken} could not be replayed' if broken else ''}."
-    )
+def _check_ids(review: Review, change_ids: Sequence[str]) -> None:
+    known_ids = {change.id for change in review.changes}
+    unknown_ids = set(change_ids) - known_ids - {_ALL}
+    if unknown_ids:
+        raise ReviewError(f"there is no change {min(unknown_ids)}; --list shows those there are")
 
 
-def _decide(review: Review, accept: Sequence[str], reject: Sequence[str]) -> None:
-    """Decide the changes that are named first, so that ``all`` means all the others."""
-    _reject(review, [change for change in review.changes if change.id in reject], ask=False)
+def _print_overview(review: Review) -> None:
+    if review.pending:
+        _print(_describe_pending(review))
+    else:
+        _print("Nothing to review: recordings and snapshots are as git has them.")
+
+    staged = group_by_recording(review.index.staged())
+    if staged:
+        _print(f"Staged, and so taken as accepted: {format_count(len(staged), 'recording')}.")
+        _print("To review what is staged, unstage it: git reset -- recordings scenarios")
+
+
+def _describe_pending(review: Review) -> str:
+    broken = 0
+    altered = 0
+    for pair in review.pending:
+        if pair.problem:
+            broken += 1
+        elif pair.old_snapshot != pair.new_snapshot:
+            altered += 1
+
+    changes = format_count(len(review.open_changes), "change")
+    recordings = format_count(len(review.pending), "recording")
+    snapshots = format_count(altered, "snapshot")
+    sentence = f"{changes} to review in {recordings}; {snapshots} would change"
+    if broken:
+        sentence += f", and {broken} could not be replayed"
+    return f"{sentence}."
+
+
+def _list_changes(review: Review, *, full: bool) -> None:
+    changes = review.open_changes
+    for number, change in enumerate(changes, start=1):
+        _print(*ChangeFormatter(change, full=full).format(f"{number}/{len(changes)}"))
+
+
+def _apply_decisions(review: Review, accept: Sequence[str], reject: Sequence[str]) -> None:
+    """Decide the changes with explicit ids first, so that ``all`` means all the others."""
+    _reject(review, [change for change in review.changes if change.id in reject], confirm=False)
     review.accept(change for change in review.changes if change.id in accept or _ALL in accept)
     if _ALL in reject:
-        _reject(review, review.open, ask=False)
+        _reject(review, review.open_changes, confirm=False)
 
 
-def _ask_each(review: Review, full: bool) -> None:
-    changes = review.open
+def _ask_about_changes(review: Review, *, full: bool) -> None:
+    changes = review.open_changes
+    # EOFError means that the user quit, or that piped answers ran out.
     with suppress(EOFError):
-        for at, change in enumerate(changes):
+        for index, change in enumerate(changes):
+            # An earlier answer may have decided this change too.
             if review.is_open(change):
-                _ask(review, changes[at:], f"{at + 1}/{len(changes)}", full)
+                position = f"{index + 1}/{len(changes)}"
+                _ask_about_first(review, changes[index:], position, full=full)
 
 
-def _ask(review: Review, changes: Sequence[Change], count: str, full: bool) -> None:
-    """Ask about the first of ``changes`` until it is decided or skipped. Quitting raises ``EOFError``."""
-    change = changes[0]
-    _say(*change_lines(change, count, full=full), "")
+def _ask_about_first(
+    review: Review, remaining: Sequence[Change], position: str, *, full: bool
+) -> None:
+    """Ask about the first remaining change until it is decided or skipped."""
+    change = remaining[0]
+    question = "[r]eject, [s]kip, [f]ull, [all], [q]uit, [?]:"
+    if change.is_acceptable:
+        question = f"[a]ccept, {question}"
+
+    _print(*ChangeFormatter(change, full=full).format(position), "")
     while review.is_open(change):
-        match _answer(
-            f"{'[a]ccept, ' if change.is_acceptable else ''}[r]eject, [s]kip, [f]ull, [all], [q]uit, [?]:"
-        ):
+        match _prompt(question):
             case "a" | "accept" | "y" if change.is_acceptable:
                 review.accept([change])
                 return
             case "all":
-                review.accept(changes)
+                review.accept(remaining)
                 return
             case "r" | "reject":
-                _reject(review, [change], ask=True)
+                _reject(review, [change], confirm=True)
             case "s" | "skip":
                 return
             case "f" | "full":
-                _say(*change_lines(change, count, full=True), "")
+                _print(*ChangeFormatter(change, full=True).format(position), "")
             case "q" | "quit":
                 raise EOFError
             case _:
-                _say(_HELP)
+                _print(_HELP)
 
 
-def _reject(review: Review, changes: Collection[Change], *, ask: bool) -> None:
-    held = sorted(
-        {pair for change in changes for pair in change.places}, key=lambda pair: pair.name
-    )
-    if held:
-        _say(*rejection_lines(review, set(changes), held))
-        if not ask or _answer("Put them back? [y/N]:") in ("y", "yes"):
-            review.reject(held)
+def _reject(review: Review, changes: Collection[Change], *, confirm: bool) -> None:
+    affected = {pair for change in changes for pair in change.hunks_by_pair}
+    if not affected:
+        return
+
+    pairs = sorted(affected, key=lambda pair: pair.name)
+    _print(*format_rejection(review, set(changes), pairs))
+    if confirm and _prompt("Put them back? [y/N]:") not in ("y", "yes"):
+        return
+    review.reject(pairs)
 
 
-def _sum_up(review: Review) -> None:
-    _say("", f"{format_count(len(review.staged), 'recording')} staged, {review.put_back} put back.")
-    if sources := review.unstaged_sources():
-        _say(
-            "These files belong in the same commit, and are not staged:",
-            *(f"  {make_visible(it)}" for it in sources),
-        )
-    if review.put_back:
-        _say(f"A copy of what was rejected is in {make_visible(str(review.rejected_copies))}")
-    for pair in review.waiting:
+def _print_summary(review: Review) -> None:
+    staged = format_count(len(review.staged), "recording")
+    _print("", f"{staged} staged, {review.restored_count} put back.")
+
+    sources = review.find_unstaged_sources()
+    if sources:
+        _print("These files belong in the same commit, and are not staged:")
+        for path in sources:
+            _print(f"  {make_visible(path)}")
+
+    if review.restored_count:
+        _print(f"A copy of what was rejected is in {make_visible(str(review.backup_directory))}")
+
+    for pair in review.pending:
         if pair.problem:
-            _say(
-                make_visible(
-                    f"{pair.name} does not replay: mend the adapter, record it anew, or reject it."
-                )
-            )
-    if review.waiting:
-        _say(
-            f"Left for the next review: {format_count(len(review.open), 'change')} "
-            f"in {format_count(len(review.waiting), 'recording')}. Without questions: --list, --accept ID, --reject ID."
+            name = make_visible(str(pair.name))
+            _print(f"{name} does not replay: mend the adapter, record it anew, or reject it.")
+
+    if review.pending:
+        changes = format_count(len(review.open_changes), "change")
+        recordings = format_count(len(review.pending), "recording")
+        _print(
+            f"Left for the next review: {changes} in {recordings}. "
+            "Without questions: --list, --accept ID, --reject ID."
         )
 
 
-def _answer(question: str) -> str:
-    _say(typer.style(f"{question} ", bold=True), newline=False)
+def _prompt(question: str) -> str:
+    _print(typer.style(f"{question} ", bold=True), newline=False)
     answer = input().strip().lower()
+    # A terminal echoes the answer itself, but a pipe does not.
     if not sys.stdin.isatty():
-        _say(make_visible(answer))
+        _print(make_visible(answer))
     return answer
 
 
-def _say(*lines: str, newline: bool = True) -> None:
-    typer.echo(
-        make_encodable("\n".join(lines), sys.stdout.encoding),
-        nl=newline,
-        color=wants_colours(sys.stdout, os.environ),
-    )
+def _print(*lines: str, newline: bool = True) -> None:
+    text = make_encodable("\n".join(lines), sys.stdout.encoding)
+    typer.echo(text, nl=newline, color=wants_colours(sys.stdout, os.environ))

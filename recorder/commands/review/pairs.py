@@ -1,4 +1,4 @@
-"""Each recording that differs from git's index, or whose snapshot does: as it was and as it is."""
+"""Loads the old and new version of each recording whose files differ from git's index."""
 
 import hashlib
 import re
@@ -19,17 +19,18 @@ from recorder.tools import version_numbers
 from sluiceway.processes.temp_dirs import private_directory
 from sluiceway.recordings import Recording, RecordingError, load_recording
 
-_RECORDING = re.compile(
+# A recording is one YAML file, or in format 1 a directory of files.
+_RECORDING_PATH = re.compile(
     r"recordings/(?P<tool>[^/]+)/(?P<version>[^/]+)/(?P<scenario>[^/.][^/]*)(?:\.yaml|/.+)",
     re.DOTALL,
 )
-_SNAPSHOT = re.compile(
+_SNAPSHOT_PATH = re.compile(
     r"scenarios/(?P<tool>[^/]+)/snapshots/(?P<scenario>[^/]+)/(?P<version>[^/]+)\.(?:json|txt)"
 )
 
 
 class RecordingName(NamedTuple):
-    """Which recording is meant."""
+    """Identifies a recording, and gives the paths of its related files."""
 
     tool: str
     version: str
@@ -39,135 +40,151 @@ class RecordingName(NamedTuple):
         return "/".join(self)
 
     @property
+    def scenario_file(self) -> str:
+        return f"scenarios/{self.tool}/{self.scenario}.yaml"
+
+    @property
     def snapshot(self) -> str:
-        """The path of its data snapshot."""
+        """The path of the data snapshot."""
         return f"scenarios/{self.tool}/snapshots/{self.scenario}/{self.version}.json"
 
     @property
     def snapshots(self) -> set[str]:
-        """The paths of its data and wording snapshots."""
+        """The paths of the data snapshot and the wording snapshot."""
         return {self.snapshot, self.snapshot.removesuffix(".json") + WORDING}
 
 
 @dataclass(eq=False)
 class Pair:
-    """A recording in the index (``old``) and in the working tree (``new``); None where there is none to be read."""
+    """A recording in the index (``old``) and in the working tree (``new``).
+
+    Either is None if it is missing or can't be read.
+    """
 
     name: RecordingName
     paths: set[str]
-    """Its files that differ, and always its snapshots."""
+    """The recording's changed files, and its snapshots whether or not they changed."""
     base: RecordingName | None
-    """What it is held against: itself, or the nearest version where it is new."""
+    """The recording in the index that is ``old``. For a new version, it is the nearest one."""
     old: Recording | None = None
     new: Recording | None = None
     scenario: Scenario | None = None
-    before: dict[str, list[Shown]] = field(default_factory=dict)
+    old_snapshot: dict[str, list[Shown]] = field(default_factory=dict)
     """The snapshot in the index, by step."""
-    after: dict[str, list[Shown]] = field(default_factory=dict)
-    """What ``new`` replays to, whatever the working tree's snapshot says."""
+    new_snapshot: dict[str, list[Shown]] = field(default_factory=dict)
+    """The result of replaying ``new``. The snapshot in the working tree is not read."""
     old_format: bool = False
-    """Whether the snapshot in the index is of format 1. ``after`` is then of that format too."""
+    """Whether the snapshot in the index has format 1. If so, ``new_snapshot`` has it too."""
     problem: str = ""
-    """Why it can't be accepted."""
+    """Why the recording can't be accepted, if it can't."""
     fingerprint: str = ""
+    """The result of ``compute_fingerprint`` when the review began."""
 
     @property
     def is_new(self) -> bool:
-        """Whether git has no such recording."""
+        """Whether the index lacks this recording."""
         return self.base != self.name
 
-    def old_is_outdated(self) -> bool:
-        """Tell whether git's recording no longer replays with the scenario, example and adapter as they are now."""
+    def is_old_outdated(self) -> bool:
+        """Check whether ``old`` fails to replay with the current scenario, example and adapter."""
+        if self.scenario is None or self.old is None or self.is_new:
+            return False
         try:
-            if self.scenario and self.old and not self.is_new:
-                replay(self.scenario, self.old)
-        except Exception:  # noqa: BLE001 # its test would fail, whatever is raised
+            replay(self.scenario, self.old)
+        except Exception:  # noqa: BLE001 # Any exception would fail the recording's test.
             return True
         return False
 
-    def fingerprint_in(self, home: Path) -> str:
-        """Return a digest of the recording's name, its replay, and its files as they are now."""
+    def compute_fingerprint(self, home: Path) -> str:
+        """Return a digest of the recording's name, its replay and its current files."""
         files = [home / path for path in sorted(self.paths - self.name.snapshots)]
-        return digest(
-            home, self.name, self.after, [file.read_bytes() for file in files if file.is_file()]
-        )
+        contents = [file.read_bytes() for file in files if file.is_file()]
+        return short_digest(home, self.name, self.new_snapshot, contents)
 
 
-def digest(*parts: object) -> str:
-    """Return a short name for ``parts``, the same in every run."""
-    return hashlib.sha256(ascii(parts).encode()).hexdigest()[:8]
+def find_pairs(index: Index) -> list[Pair]:
+    """Load and replay each recording that differs from ``index``, or whose snapshot does."""
+    tracked = {}
+    for name, paths in group_by_recording(index.files).items():
+        has_recording = bool(paths - name.snapshots)
+        if has_recording:
+            tracked[name] = paths
 
+    pairs = []
+    base_paths: set[str] = set()
+    for name, changed_paths in sorted(group_by_recording(index.changed()).items()):
+        base = _choose_base(name, tracked)
+        pairs.append(Pair(name, changed_paths | name.snapshots, base))
+        if base:
+            base_paths |= tracked[base]
 
-def group_by_recording(paths: Iterable[str]) -> dict[RecordingName, set[str]]:
-    """Sort the files of recordings, in either format, and of snapshots by their recording; drop all others."""
-    named: dict[RecordingName, set[str]] = defaultdict(set)
-    for path in paths:
-        if found := _RECORDING.fullmatch(path) or _SNAPSHOT.fullmatch(path):
-            named[RecordingName(**found.groupdict())].add(path)
-    return named
-
-
-def find(index: Index) -> list[Pair]:
-    """Read and replay what differs from ``index``."""
-    kept = {
-        name: paths
-        for name, paths in group_by_recording(index.files).items()
-        if paths - name.snapshots
-    }
-    changed = sorted(group_by_recording(index.changed()).items())
-    pairs = [Pair(name, paths | name.snapshots, _nearest(name, kept)) for name, paths in changed]
     with private_directory() as scratch:
-        former = index.export(
-            {path for pair in pairs if pair.base for path in kept[pair.base]}, scratch
-        )
+        old_home = index.export(base_paths, scratch)
         for pair in pairs:
-            _read_old(pair, former)
-            _read_new(pair, index.home)
-            pair.fingerprint = pair.fingerprint_in(index.home)
+            _load_old(pair, old_home)
+            _load_new(pair, index.home)
+            pair.fingerprint = pair.compute_fingerprint(index.home)
     return pairs
 
 
-def _nearest(name: RecordingName, kept: Iterable[RecordingName]) -> RecordingName | None:
-    """Return the scenario's recording whose version is closest: by major first, then by minor, then by patch."""
+def group_by_recording(paths: Iterable[str]) -> dict[RecordingName, set[str]]:
+    """Group the paths of recordings and snapshots by recording. Other paths are dropped."""
+    groups: dict[RecordingName, set[str]] = defaultdict(set)
+    for path in paths:
+        match = _RECORDING_PATH.fullmatch(path) or _SNAPSHOT_PATH.fullmatch(path)
+        if match:
+            groups[RecordingName(**match.groupdict())].add(path)
+    return groups
+
+
+def short_digest(*parts: object) -> str:
+    """Return eight hex digits that identify ``parts`` across runs."""
+    return hashlib.sha256(ascii(parts).encode()).hexdigest()[:8]
+
+
+def _choose_base(name: RecordingName, tracked: Iterable[RecordingName]) -> RecordingName | None:
+    """Return ``name`` if it is tracked, or else the scenario's recording of the nearest version."""
+    candidates = [
+        other for other in tracked if other.tool == name.tool and other.scenario == name.scenario
+    ]
+    if name in candidates:
+        return name
 
     def distance(other: RecordingName) -> list[int]:
-        return [
-            abs(a - b)
-            for a, b in zip(
-                version_numbers(name.version), version_numbers(other.version), strict=False
-            )
-        ]
+        """Return the difference in the major, minor and patch number."""
+        numbers = zip(version_numbers(name.version), version_numbers(other.version), strict=False)
+        return [abs(number - other_number) for number, other_number in numbers]
 
-    same = [other for other in kept if (other.tool, other.scenario) == (name.tool, name.scenario)]
-    return name if name in same else min(sorted(same), key=distance, default=None)
+    return min(sorted(candidates), key=distance, default=None)
 
 
-def _read_old(pair: Pair, home: Path) -> None:
+def _load_old(pair: Pair, home: Path) -> None:
     if pair.base is None:
         return
-    # What git holds may be damaged: the refresh is then shown as if there had been nothing.
+
+    # If the recording in git is damaged, the new one is shown as if there had been none.
     with suppress(RecordingError):
-        pair.old = _load(home, pair.base)
-    pair.before = snapshots.read(home / pair.base.snapshot)
+        pair.old = _load_if_exists(home, pair.base)
+    pair.old_snapshot = snapshots.read(home / pair.base.snapshot)
     pair.old_format = snapshots.has_old_format(home / pair.base.snapshot)
 
 
-def _read_new(pair: Pair, home: Path) -> None:
+def _load_new(pair: Pair, home: Path) -> None:
     try:
-        pair.new = _load(home, pair.name)
+        pair.new = _load_if_exists(home, pair.name)
         if pair.new:
-            pair.scenario = Scenario.load(
-                home / "scenarios" / pair.name.tool / f"{pair.name.scenario}.yaml"
-            )
+            pair.scenario = Scenario.load(home / pair.name.scenario_file)
             refuse_copied(pair.scenario, pair.name.version, pair.new)
-            pair.after = replay(pair.scenario, pair.new, old_format=pair.old_format).shown
+            pair.new_snapshot = replay(pair.scenario, pair.new, old_format=pair.old_format).shown
     except (RecordingError, ScenarioError) as error:
         pair.problem = str(error).replace(f"{home}/", "")
-    # an adapter's bug on one recording must not hide all the others
+    # An adapter's bug on one recording must not prevent the review of the others.
     except Exception as error:  # noqa: BLE001
         pair.problem = f"The adapter raised {type(error).__name__}; pytest shows where."
 
 
-def _load(home: Path, name: RecordingName) -> Recording | None:
-    places = (home / f"recordings/{name}.yaml", home / f"recordings/{name}")
-    return next((load_recording(place) for place in places if place.exists()), None)
+def _load_if_exists(home: Path, name: RecordingName) -> Recording | None:
+    for path in (home / f"recordings/{name}.yaml", home / f"recordings/{name}"):
+        if path.exists():
+            return load_recording(path)
+    return None

@@ -70,10 +70,8 @@ class Shelf(sdk.Provider):
     async def check(self, request: Any) -> Any:
         """Reject properties that an item does not have, and generate a name for ``auto``."""
         inputs = dict(request.new_inputs)
-        failures = []
-        for key in inputs:
-            if key not in INPUTS and request.type != CRATE:
-                failures.append(sdk.CheckFailure(key, "is no property of an Item"))
+        unknown_keys = [key for key in inputs if not is_allowed(key, request.type)]
+        failures = [sdk.CheckFailure(key, "is no property of an Item") for key in unknown_keys]
 
         if unwrap(inputs.get("name")) == "auto":
             random_name = PropertyValue(f"{request.name}-{request.random_seed.hex()[:7]}")
@@ -137,11 +135,16 @@ class Shelf(sdk.Provider):
         # As in providers bridged from Terraform, a field that the program never set is only an
         # output. An import has no inputs yet, and gets all of them.
         declared_keys = request.inputs or INPUTS
-        inputs = {}
-        for key, value in item.items():
-            if key in declared_keys and (key in INPUTS or request.type == CRATE):
-                inputs[key] = value
+        inputs = {
+            key: value
+            for key, value in item.items()
+            if key in declared_keys and is_allowed(key, request.type)
+        }
         return sdk.ReadResponse(request.resource_id, to_properties(item), to_properties(inputs))
+
+
+def is_allowed(key: str, resource_type: str) -> bool:
+    return key in INPUTS or resource_type == CRATE
 
 
 def item_file(item_id: str) -> Path:
@@ -185,7 +188,7 @@ async def wait_until_released(file: Path) -> None:
 
 
 def find_differences(path: str, old: Any, new: Any) -> Iterator[tuple[str, str]]:
-    """Yield the path and the kind of each difference. None stands for a missing value."""
+    """Yield the path and the kind of each difference. None means a missing value."""
     if isinstance(old, dict) and isinstance(new, dict):
         for key in sorted(old.keys() | new.keys()):
             quoted_key = json.dumps(key, ensure_ascii=False)
@@ -254,7 +257,7 @@ def read_asset(asset: Any) -> Any:
 
 
 def to_properties(item: Mapping[str, Any]) -> dict[str, Any]:
-    """Convert an item for the engine. Only ``token`` is marked as secret, whatever the inputs were."""
+    """Convert an item for the engine. A secret in any field but ``token`` loses its mark."""
     return {key: wrap(value, secret=key == "token") for key, value in item.items()}
 
 
