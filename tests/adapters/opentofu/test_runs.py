@@ -241,7 +241,7 @@ def test_an_output_counts_unless_it_follows_what_the_provider_updates(tofu, attr
 
     first, second = row_with("now"), row_with("later")
     assert (first.hash != second.hash) == counts
-    assert any("the provider keeps updating" in note for note in first.notes) != counts
+    assert any("keeps updating (output.o)" in note for note in first.notes) != counts
 
 
 @pytest.mark.parametrize("lineage", ["", "of a state that was copied"])
