@@ -179,7 +179,7 @@ def _check_version(recipe: Recipe, executable: Path, environment: Mapping[str, s
     version = tools.read_version(recipe.tool, executable, environment)
     if version is None or not tools.satisfies(version, recipe.version):
         raise BuildError(
-            f"{recipe.tool} v{recipe.version} was built, but says it is {version or 'nothing'}"
+            f"{recipe.tool} v{recipe.version} was built, but its version is {version or 'unknown'}"
         )
     return version
 
@@ -260,7 +260,7 @@ class _GoBuilder:
                 timeout=BUILD_SECONDS,
             )
         except subprocess.TimeoutExpired:
-            raise self._error(arguments, f"not within {BUILD_SECONDS:g} seconds") from None
+            raise self._error(arguments, f"timed out after {BUILD_SECONDS:g} seconds") from None
 
         if result.returncode:
             raise self._error(arguments, f"exit code {result.returncode}")

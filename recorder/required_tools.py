@@ -53,7 +53,7 @@ def for_names(home: Path, arguments: Iterable[str]) -> list[Requirement]:
     for argument in arguments:
         match = _TOOL_ARGUMENT.fullmatch(argument)
         if match is None:
-            raise ScenarioError(f"{argument} names no tool: write it as helm or helm=4.2.0")
+            raise ScenarioError(f"{argument} is not a valid tool: write helm or helm=4.2.0")
 
         if match["version"]:
             requirements.append((match["tool"], match["version"]))

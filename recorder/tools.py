@@ -205,7 +205,7 @@ def find(
         for path in candidates:
             version = read_version(name, path, environment)
             if version is None:
-                other_versions.append("one that does not answer")
+                other_versions.append("one that reports no version")
             elif satisfies(version, wanted):
                 return FoundTool(tool=name, version=f"v{version}", path=path, place=place)
             else:
@@ -219,7 +219,7 @@ def get_tool(name: str) -> Tool:
     if name in TOOLS:
         return TOOLS[name]
     program = rules_of(name).program or name
-    return Tool(program=program, folder=name, version_arguments=(), home="whoever makes it")
+    return Tool(program=program, folder=name, version_arguments=(), home="the tool's maintainers")
 
 
 def read_version(name: str, path: Path, environment: Mapping[str, str] = os.environ) -> str | None:

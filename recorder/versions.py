@@ -125,7 +125,7 @@ def all_tools(directory: Path) -> list[ToolVersion]:
     if pins:
         for node in pins.items():
             pin = node.matching(
-                f".+-{_THREE_NUMBERS}", "a tool with its whole version is expected (helm-3.18.0)"
+                f".+-{_THREE_NUMBERS}", "expected a tool with its full version, such as helm-3.18.0"
             )
             tool, _, version = pin.rpartition("-")
             tool_versions.append(ToolVersion(tool, f"v{version}"))
@@ -165,7 +165,7 @@ def outside_tool(directory: Path, program: str, tool: str, version: str) -> Tool
 def images(directory: Path) -> dict[str, str]:
     """Return kind's node image for each minor. The file's entries override Sluiceway's own."""
     nodes = _read_section(BUILTIN_DIRECTORY, "images") | _read_section(directory, "images")
-    problem = "an image with its digest is expected (kindest/node:v1.34.0@sha256:…)"
+    problem = "expected an image with its digest, such as kindest/node:v1.34.0@sha256:…"
     return {minor: node.matching(_IMAGE_WITH_DIGEST, problem) for minor, node in nodes.items()}
 
 
@@ -194,7 +194,7 @@ def _as_dict(node: Located | None) -> dict[str, Located]:
 def _parse_versions(tool: str, node: Located) -> tuple[str, ...]:
     # The tool of a third-party adapter may have versions of two numbers, as jq and make do.
     pattern = _THREE_NUMBERS if tool in TOOLS else _TWO_OR_THREE_NUMBERS
-    problem = "a whole version is expected (v1.34.0)"
+    problem = "expected a full version, such as v1.34.0"
     unique = {item.matching(f"v{pattern}", problem) for item in node.items()}
     return tuple(sorted(unique, key=version_numbers))
 
@@ -204,8 +204,8 @@ def _parse_servers(node: Located | None) -> dict[str, str]:
     minor_by_prefix = {}
     for prefix, minor_node in _as_dict(node).items():
         if not _VERSION_PREFIX.fullmatch(prefix):
-            minor_node.fail("a version or its beginning is expected as the key (v4, v4.2.0)")
+            minor_node.fail("expected a version or its prefix as the key, such as v4 or v4.2.0")
         minor_by_prefix[prefix] = minor_node.matching(
-            r"\d+\.\d+", "a minor of Kubernetes is expected (1.34)"
+            r"\d+\.\d+", "expected a Kubernetes minor version, such as 1.34"
         )
     return minor_by_prefix

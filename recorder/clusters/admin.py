@@ -133,8 +133,7 @@ class Admin:
             nodes = self.kube.get(_NODES)["items"]
             return all(self._set_schedulable(node, schedulable=allowed) for node in nodes)
 
-        state = "uncordoned" if allowed else "cordoned"
-        wait_until(f"the nodes are {state}", update_nodes)
+        wait_until("uncordoning the nodes" if allowed else "cordoning the nodes", update_nodes)
 
     def read_objects(self) -> dict[str, Object]:
         """Return the CRDs, the scenario's namespaces and their objects of ``kinds``, by path.
@@ -192,7 +191,7 @@ class Admin:
             was_empty = is_empty
             return empty_twice
 
-        wait_until(f"namespace {namespace} is empty", stays_empty)
+        wait_until(f"emptying namespace {namespace}", stays_empty)
 
     def _delete_contents(self, namespace: str, kinds: list[ResourceKind]) -> int:
         """Delete all but the default objects of ``namespace``, and return how many there were."""
@@ -211,16 +210,16 @@ class Admin:
 
     def _delete_and_wait(self, collection_path: str, name: str) -> None:
         self.kube.send("DELETE", f"{collection_path}/{name}")
-        wait_until(f"{name} is gone", lambda: name not in self._list_names(collection_path))
+        wait_until(f"deleting {name}", lambda: name not in self._list_names(collection_path))
 
     def _create_namespace(self, name: str) -> None:
         manifest = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}}
         status = self.kube.send("POST", _NAMESPACES, manifest)
         if status != http.client.CREATED:
-            raise AdminError(f"the API server answered {status} to a new namespace {name}")
+            raise AdminError(f"the API server refused to create namespace {name} (HTTP {status})")
 
         wait_until(
-            f"namespace {name} is ready",
+            f"creating namespace {name}",
             lambda: has_default_objects(self._list_objects(name, self.kinds).values()),
         )
 

@@ -100,5 +100,5 @@ def wait_until(
         if interrupted_by():
             raise ClusterError(f"{description}: interrupted")
         if time.monotonic() > deadline:
-            raise ClusterError(f"{description}: not within {seconds:g} seconds")
+            raise ClusterError(f"{description}: timed out after {seconds:g} seconds")
         time.sleep(pause)

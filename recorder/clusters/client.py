@@ -87,7 +87,7 @@ class KubeClient:
             self.close()
             if is_new_connection:
                 raise AdminError(
-                    f"no answer to a {method} of {path} ({type(error).__name__})"
+                    f"the API server did not answer a {method} of {path} ({type(error).__name__})"
                 ) from None
 
         # The server may have closed the idle connection, so try once more on a new one.

@@ -75,7 +75,7 @@ def create_user(api: Api, name: str, rules: Sequence[Mapping[str, Any]]) -> str:
     if rules:
         # The server's authorizer sees a new role only after a short delay.
         wait_until(
-            f"the rights of {name}",
+            f"waiting for the permissions of {name}",
             lambda: _is_allowed(api, name, rules[0]),
             seconds=PERMISSIONS_SECONDS,
         )

@@ -81,7 +81,7 @@ def stop_cluster(cluster: DetachedCluster) -> None:
         if not identity.terminate(process, seconds=process_group.CLOSE_SECONDS):
             still_running.append(name)
     if still_running:
-        raise ClusterError(f"could not end {', '.join(still_running)} of {cluster.name}")
+        raise ClusterError(f"could not stop {', '.join(still_running)} of {cluster.name}")
 
     if cluster.kind == "kind":
         kind.delete_cluster(kind.cluster_name(cluster.context), cluster.kubeconfig)

@@ -104,7 +104,7 @@ class Keeper:
 
     def _start(self, name: str, argv: list[str], env: dict[str, str]) -> dict[str, Any]:
         if name in self._processes:
-            return {"error": "it was started already"}
+            return {"error": "a process with that name was already started"}
 
         with (self._directory / f"{name}.log").open("ab") as log:
             try:

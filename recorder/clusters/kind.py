@@ -79,7 +79,7 @@ class KindCluster:
     @property
     def directory(self) -> Path:
         if self._directory is None:
-            raise ValueError("the cluster is not there: use it inside its with block")
+            raise ValueError("the cluster has not started: use it inside its with block")
         return self._directory
 
     @property
@@ -104,7 +104,7 @@ class KindCluster:
             group.close()
         except ClusterError as error:
             raise ClusterError(
-                f"{error}: delete it with 'kind delete cluster --name {self.name}'"
+                f"{error}: delete the cluster with 'kind delete cluster --name {self.name}'"
             ) from None
 
     def detach(self) -> None:
@@ -135,7 +135,7 @@ class KindCluster:
         flags = [name_flag, f"--image={image}", kubeconfig_flag, "--wait=120s"]
         group.start(_CREATE_PROCESS, [str(kind), "create", "cluster", *flags], _build_environment())
         wait_until(
-            f"the kind cluster {self.name}",
+            f"creating the kind cluster {self.name}",
             lambda: _CREATE_PROCESS in group.exit_codes(),
             seconds=CREATE_SECONDS,
         )
@@ -145,8 +145,8 @@ class KindCluster:
             # The log is safe to show, because nothing has been deployed to the cluster yet.
             excerpt = _excerpt_log(group.read_log(_CREATE_PROCESS))
             raise ClusterError(
-                f"kind could not make the cluster {self.name} (exit code {exit_code}); "
-                f"its log ends:\n{excerpt}"
+                f"kind could not create the cluster {self.name} (exit code {exit_code}); "
+                f"its log ends with:\n{excerpt}"
             )
         self._server_url = read_server(self.kubeconfig, context=self.context)
 
@@ -157,7 +157,7 @@ class KindCluster:
             self._run_kubectl(kubectl, ["wait", "nodes", *flags])
         except ClusterError:
             raise ClusterError(
-                f"kind made the cluster {self.name}, but its node is not ready: "
+                f"kind created the cluster {self.name}, but its node is not ready: "
                 "see https://kind.sigs.k8s.io/docs/user/known-issues/, or use --cluster=local"
             ) from None
 
@@ -229,7 +229,7 @@ def _run(argv: Sequence[str], environment: Mapping[str, str]) -> str:
             check=False,
         )
     except subprocess.TimeoutExpired:
-        raise ClusterError(f"{command_name}: not within {COMMAND_SECONDS:g} seconds") from None
+        raise ClusterError(f"{command_name}: timed out after {COMMAND_SECONDS:g} seconds") from None
 
     if result.returncode:
         raise ClusterError(f"{command_name} failed (exit code {result.returncode})")
@@ -241,7 +241,7 @@ def _find_program(name: str, wanted: str) -> Path:
         return tools.need(name, wanted).path
     except MissingToolError as error:
         raise ClusterError(
-            f"a kind cluster can't be made: {error}\nOr use --cluster=local"
+            f"a kind cluster can't be created: {error}\nOr use --cluster=local"
         ) from None
 
 

@@ -44,7 +44,8 @@ def check_server(kubeconfig: Path, *, context: str, server: str) -> None:
     """
     if read_server(kubeconfig, context=context) != server:
         raise ClusterError(
-            f"refused: {kubeconfig.name} leads {context} to a server that was not made here"
+            f"refused: {kubeconfig.name} points {context} at a server "
+            "that the recorder did not create"
         )
 
 
@@ -54,7 +55,7 @@ def read_server(kubeconfig: Path, *, context: str) -> str:
     if config.get("current-context") != context:
         raise ClusterError(
             f"refused: the current context of {kubeconfig.name} is not {context}, "
-            "which was made here"
+            "which the recorder created"
         )
 
     cluster_name = _find_entry(config, "contexts", context).get("context", {}).get("cluster")

@@ -131,7 +131,7 @@ class LocalCluster:
             APISERVER,
             control_plane.apiserver_command(self._binaries[APISERVER], layout, port=self.api.port),
         )
-        self._wait_until(APISERVER, partial(self.api.exists, "/readyz"))
+        self._wait_for(APISERVER, partial(self.api.exists, "/readyz"))
 
     def user_kubeconfig(self, name: str, rules: Iterable[Mapping[str, Any]]) -> Path:
         """Create a service account with only these permissions, and return its kubeconfig.
@@ -206,21 +206,22 @@ class LocalCluster:
 
         # A recording that began before these objects exist would race with the controllers.
         for path in contents.DEFAULT_OBJECT_PATHS:
-            self._wait_until(path, partial(self.api.exists, path))
+            self._wait_for(path, partial(self.api.exists, path))
         for name in node_names:
-            self._wait_until(f"node {name}", partial(contents.is_node_ready, self.api, name))
+            self._wait_for(f"node {name}", partial(contents.is_node_ready, self.api, name))
 
-    def _wait_until(self, description: str, is_done: Callable[[], bool]) -> None:
-        wait_until(description, is_done, seconds=READY_SECONDS, check=self._check_processes)
+    def _wait_for(self, subject: str, is_ready: Callable[[], bool]) -> None:
+        description = f"waiting for {subject}"
+        wait_until(description, is_ready, seconds=READY_SECONDS, check=self._check_processes)
 
     def _check_processes(self) -> None:
         group = _require_started(self._group)
         for name, exit_code in group.exit_codes().items():
-            message = f"{name} of {self.context} ended by itself (exit code {exit_code})"
+            message = f"{name} of {self.context} exited unexpectedly (exit code {exit_code})"
             # Once the cluster is in use, its logs may quote the objects that were sent to it.
             if not self._ready:
                 last_lines = group.read_log(name).splitlines()[-TAIL_LINES:]
-                message += "; its log ends:\n" + "\n".join(last_lines)
+                message += "; its log ends with:\n" + "\n".join(last_lines)
             raise ClusterError(message)
 
 
@@ -233,7 +234,7 @@ def find_local_programs(minor: str, nodes: int) -> dict[str, Path]:
     try:
         return {name: tools.need(name, wanted).path for name, wanted in wanted_versions.items()}
     except MissingToolError as error:
-        raise ClusterError(f"a local cluster of {minor} can't be made: {error}") from None
+        raise ClusterError(f"a local cluster of {minor} can't be created: {error}") from None
 
 
 def find_free_port() -> int:
@@ -249,5 +250,5 @@ def find_free_port() -> int:
 def _require_started(attribute: T | None) -> T:
     """Return an attribute that is None until the cluster has started."""
     if attribute is None:
-        raise ValueError("the cluster is not there: use it inside its with block")
+        raise ValueError("the cluster has not started: use it inside its with block")
     return attribute

@@ -25,7 +25,7 @@ CLOSE_SECONDS = 2 * keeper.EXIT_SECONDS + keeper.CLEANUP_SECONDS
 PROCESSES_FILE = "processes.json"
 """The file that lists a group's processes, so that another program can stop them."""
 
-_KEEPER_EXITED = "the process that keeps the cluster has ended"
+_KEEPER_EXITED = "the helper process that manages the cluster has exited unexpectedly"
 
 
 class ProcessGroup:
@@ -105,7 +105,7 @@ class ProcessGroup:
         shutil.rmtree(self.directory, ignore_errors=True)
 
         if cleanup_exit_code:
-            raise ClusterError(f"what ends the cluster failed (exit code {cleanup_exit_code})")
+            raise ClusterError(f"the cleanup command failed (exit code {cleanup_exit_code})")
 
     def _shut_down_keeper(self) -> int | None:
         """Return the exit code of the cleanup command, if the keeper reports one."""
@@ -166,6 +166,6 @@ def _create_directory(directory: Path | None) -> Path:
         directory.mkdir(mode=0o700)
     except FileExistsError:
         raise ClusterError(
-            f"{directory} is there already: end that cluster first ('cluster down')"
+            f"{directory} already exists: stop that cluster with 'sluiceway-recorder cluster down'"
         ) from None
     return directory

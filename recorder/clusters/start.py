@@ -28,7 +28,7 @@ def open_cluster(
         return KindCluster(minor, directory=directory, home=home)
     if kind == "local":
         return LocalCluster(minor, nodes=nodes, directory=directory)
-    raise ClusterError(f"there is no cluster of kind {kind!r}: choose one of {', '.join(KINDS)}")
+    raise ClusterError(f"unknown cluster kind {kind!r}: choose one of {', '.join(KINDS)}")
 
 
 @contextmanager

@@ -96,7 +96,7 @@ class _ComposeProject:
         # exit code is ignored, because `up` reports the same failure.
         self._group.start("pull", self._command("pull", "--policy=missing", *names), os.environ)
         wait_until(
-            "the images of the services",
+            "pulling the images of the services",
             lambda: should_stop() or "pull" in self._group.exit_codes(),
             seconds=PULL_SECONDS,
         )
@@ -150,10 +150,10 @@ def _wait_for_service(name: str, port: int, group: ProcessGroup) -> None:
     def is_up() -> bool:
         if name in group.exit_codes():
             log = group.read_log(name).strip()
-            raise ClusterError(f"the service {name} ended as it started: {log}")
+            raise ClusterError(f"the service {name} exited while starting: {log}")
         return _responds(port)
 
-    wait_until(f"the service {name}", is_up, seconds=START_SECONDS)
+    wait_until(f"waiting for the service {name}", is_up, seconds=START_SECONDS)
 
 
 def _responds(port: int) -> bool:

@@ -169,7 +169,7 @@ def test_a_kubeconfig_that_was_led_elsewhere_is_refused(cluster: LocalCluster) -
     content = cluster.kubeconfig.read_text(encoding="utf-8")
     try:
         run(cluster, "config", "set-cluster", cluster.context, "--server=https://127.0.0.1:1")
-        with pytest.raises(ClusterError, match=f"refused: kubeconfig leads {cluster.context} to a server"):
+        with pytest.raises(ClusterError, match=f"refused: kubeconfig points {cluster.context} at a server"):
             cluster.check()
     finally:
         cluster.kubeconfig.write_text(content, encoding="utf-8")
@@ -185,7 +185,7 @@ def test_a_cluster_has_no_nodes_by_default_and_leaves_nothing() -> None:
         with pytest.raises(ClusterError) as caught:
             check_for_ten_seconds(cluster)
         # What was sent to the cluster may stand in its logs by now.
-        assert str(caught.value) == f"{CONTROLLER_MANAGER} of {cluster.context} ended by itself (exit code -9)"
+        assert str(caught.value) == f"{CONTROLLER_MANAGER} of {cluster.context} exited unexpectedly (exit code -9)"
 
     assert not any(process.alive for process in processes.values())
     assert not directory.exists()

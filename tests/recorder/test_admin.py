@@ -185,13 +185,13 @@ def test_objects_are_all_but_those_that_only_tell_what_happened() -> None:
 def test_a_namespace_that_can_not_be_made_is_an_error() -> None:
     tiny = Tiny()
     tiny.send = lambda *_, **__: 403  # type: ignore[method-assign]
-    with pytest.raises(AdminError, match="the API server answered 403 to a new namespace shop"):
+    with pytest.raises(AdminError, match=r"the API server refused to create namespace shop \(HTTP 403\)"):
         Admin(tiny).reset(["shop"])
 
 
 def test_an_object_that_will_not_go_is_an_error_in_time(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(admin_module, "TIMEOUT_SECONDS", 0)
-    with pytest.raises(AdminError, match="namespace shop is empty: not within 0 seconds"):
+    with pytest.raises(AdminError, match="emptying namespace shop: timed out after 0 seconds"):
         Admin(Tiny({"shop": {"configmaps/a": {}}}, stuck=True)).reset(["shop"])
 
 

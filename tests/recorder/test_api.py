@@ -93,7 +93,7 @@ def test_waiting_ends_when_it_is_done() -> None:
 
 
 def test_waiting_has_a_limit_and_names_what_for() -> None:
-    with pytest.raises(ClusterError, match=r"^it: not within 0\.1 seconds$"):
+    with pytest.raises(ClusterError, match=r"^it: timed out after 0\.1 seconds$"):
         wait_until("it", lambda: False, seconds=0.1)
 
 

@@ -150,7 +150,7 @@ def test_a_step_that_takes_too_long_is_given_up(machine: Machine, monkeypatch: p
     write_program(machine.bin / "go", "exec sleep 60")
 
     with pytest.raises(
-        BuildError, match=r"etcd v3\.6\.13 could not be built: go mod init failed \(not within 0\.2 sec"
+        BuildError, match=r"etcd v3\.6\.13 could not be built: go mod init failed \(timed out after 0\.2 sec"
     ):
         building.build(recipe("etcd"))
 
@@ -159,7 +159,7 @@ def test_a_step_that_takes_too_long_is_given_up(machine: Machine, monkeypatch: p
 def test_what_says_another_version_is_not_kept(machine: Machine) -> None:
     program(machine, "v0.0.0")
 
-    with pytest.raises(BuildError, match=r"kwok v0\.7\.0 was built, but says it is 0\.0\.0"):
+    with pytest.raises(BuildError, match=r"kwok v0\.7\.0 was built, but its version is 0\.0\.0"):
         building.build(recipe("kwok"))
 
     assert list((machine.assets / "kwok").iterdir()) == []

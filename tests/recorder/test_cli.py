@@ -117,7 +117,7 @@ def test_a_missing_tool_is_an_error_too(machine: Machine) -> None:
     result = run("cluster", "up")
 
     assert result.exit_code == 1
-    assert result.stderr.startswith("recorder: a local cluster of 1.34 can't be made: etcd was not found")
+    assert result.stderr.startswith("recorder: a local cluster of 1.34 can't be created: etcd was not found")
     assert str(machine.assets / "etcd") in result.stderr
 
 

@@ -103,12 +103,12 @@ def test_an_answer_that_is_no_success_names_the_request_only(kube: KubeClient) -
 def test_an_answer_that_is_no_json_quotes_nothing(kube: KubeClient) -> None:
     with pytest.raises(AdminError) as error:
         kube.get("/rubbish")
-    assert str(error.value) == "no answer to a GET of /rubbish (JSONDecodeError)"
+    assert str(error.value) == "the API server did not answer a GET of /rubbish (JSONDecodeError)"
 
 
 def test_a_server_that_is_not_there_is_an_error(tmp_path: Path) -> None:
     kube = KubeClient(kubeconfig(tmp_path, "http://127.0.0.1:1"), tmp_path)
-    with pytest.raises(AdminError, match=r"no answer to a GET of /api \(ConnectionRefusedError\)"):
+    with pytest.raises(AdminError, match=r"the API server did not answer a GET of /api \(ConnectionRefusedError\)"):
         kube.get("/api")
 
 
@@ -118,7 +118,7 @@ def test_a_server_that_does_not_answer_is_an_error_in_time(
     monkeypatch.setattr(kube_module, "REQUEST_SECONDS", 0.2)
     server.shutdown()
     kube = KubeClient(kubeconfig(tmp_path, f"http://127.0.0.1:{server.server_port}"), tmp_path)
-    with pytest.raises(AdminError, match=r"no answer to a GET of /api \(TimeoutError\)"):
+    with pytest.raises(AdminError, match=r"the API server did not answer a GET of /api \(TimeoutError\)"):
         kube.get("/api")
 
 

@@ -70,7 +70,7 @@ def test_a_command_of_kind_that_hangs_is_given_up(machine: Machine, monkeypatch:
     machine.says("kind", "kind v0.33.0", script="exec sleep 60")
     monkeypatch.setattr(kind, "COMMAND_SECONDS", 0.3)
 
-    with pytest.raises(ClusterError, match=r"kind get: not within 0\.3 seconds"):
+    with pytest.raises(ClusterError, match=r"kind get: timed out after 0\.3 seconds"):
         detached.find_stopped(made[0])
 
 
@@ -88,7 +88,7 @@ def test_one_stands_at_a_time(machine: Machine) -> None:
     machine.with_kind()
     made = detached.start_clusters("kind", ["1.34"], nodes=0)
 
-    with pytest.raises(ClusterError, match=r"kind-1\.34 is there already: end that cluster first"):
+    with pytest.raises(ClusterError, match=r"kind-1\.34 already exists: stop that cluster"):
         detached.start_clusters("kind", ["1.34"], nodes=0)
 
     assert detached.list_clusters() == made

@@ -85,7 +85,7 @@ def test_the_variables_that_lead_kind_elsewhere_are_not_passed_on(
 def test_half_a_cluster_is_deleted_too(machine: Machine) -> None:
     machine.with_kind(create=3)
 
-    with pytest.raises(ClusterError, match=r"could not make .*\(exit code 3\); its log ends:\nmaking nodes"):
+    with pytest.raises(ClusterError, match=r"could not create .*\(exit code 3\); its log ends with:\nmaking nodes"):
         KindCluster("1.34").__enter__()
 
     assert commands(machine) == ["create cluster", "delete cluster"]
@@ -96,7 +96,7 @@ def test_what_failed_is_told_however_much_kubeadm_printed_after_it(machine: Mach
     machine.with_kind()
     machine.says("kind", "kind v0.33.0", script='[ $1 = delete ] && exit; echo "ERROR: no node"; seq 100; exit 1')
 
-    with pytest.raises(ClusterError, match=r"its log ends:\nERROR: no node\n86\n"):
+    with pytest.raises(ClusterError, match=r"its log ends with:\nERROR: no node\n86\n"):
         KindCluster("1.34").__enter__()
 
 
@@ -118,7 +118,7 @@ def test_a_cluster_that_can_not_be_deleted_is_named(machine: Machine) -> None:
         pass
 
     assert str(caught.value) == (
-        f"what ends the cluster failed (exit code 1): delete it with 'kind delete cluster --name {cluster.name}'"
+        f"the cleanup command failed (exit code 1): delete the cluster with 'kind delete cluster --name {cluster.name}'"
     )
     assert machine.left_in_temporary() == []
 
@@ -169,7 +169,7 @@ def test_a_kubeconfig_that_was_led_elsewhere_is_refused(machine: Machine) -> Non
         content = cluster.kubeconfig.read_text(encoding="utf-8")
         cluster.kubeconfig.write_text(content.replace("127.0.0.1", "production.example"), encoding="utf-8")
 
-        with pytest.raises(ClusterError, match=r"refused: kubeconfig leads kind-sluiceway-1-34-.* to a server"):
+        with pytest.raises(ClusterError, match=r"refused: kubeconfig points kind-sluiceway-1-34-.* at a server"):
             cluster.check()
 
 
@@ -204,7 +204,9 @@ def test_a_creation_that_is_broken_off_leaves_nothing(machine: Machine, monkeypa
     monkeypatch.setattr(kind, "CREATE_SECONDS", 0.5)
     started = time.monotonic()
 
-    with pytest.raises(ClusterError, match=r"the kind cluster sluiceway-1-34-.*: not within 0\.5 seconds"):
+    with pytest.raises(
+        ClusterError, match=r"creating the kind cluster sluiceway-1-34-.*: timed out after 0\.5 seconds"
+    ):
         KindCluster("1.34").__enter__()
 
     assert time.monotonic() - started < 20

@@ -23,7 +23,7 @@ def test_a_kubeconfig_that_leads_to_the_server_is_let_through(kubeconfig: Path) 
 
 
 def test_another_current_context_is_refused(kubeconfig: Path) -> None:
-    with pytest.raises(ClusterError, match="refused: the current context of kubeconfig is not theirs, which was made"):
+    with pytest.raises(ClusterError, match="refused: the current context of kubeconfig is not theirs, which the "):
         read_server(kubeconfig, context="theirs")
 
 
@@ -31,7 +31,7 @@ def test_another_server_is_refused_without_naming_it(kubeconfig: Path) -> None:
     with pytest.raises(ClusterError) as caught:
         check_server(kubeconfig, context="ours", server="https://127.0.0.1:1")
 
-    assert str(caught.value) == "refused: kubeconfig leads ours to a server that was not made here"
+    assert str(caught.value) == "refused: kubeconfig points ours at a server that the recorder did not create"
 
 
 @pytest.mark.parametrize(

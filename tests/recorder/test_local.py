@@ -47,12 +47,12 @@ def assert_nothing_left(machine: Machine, started: list[Identity]) -> None:
 def test_a_missing_tool_is_named_with_its_version(machine: Machine) -> None:
     with pytest.raises(ClusterError) as caught:
         LocalCluster("1.34").__enter__()
-    assert str(caught.value).startswith("a local cluster of 1.34 can't be made: etcd was not found: looked in ")
+    assert str(caught.value).startswith("a local cluster of 1.34 can't be created: etcd was not found: looked in ")
 
     install(machine)
-    with pytest.raises(ClusterError, match=r"can't be made: kube-apiserver 1\.37 was not found: .*\(v1\.34\.4\)"):
+    with pytest.raises(ClusterError, match=r"can't be created: kube-apiserver 1\.37 was not found: .*\(v1\.34\.4\)"):
         LocalCluster("1.37").__enter__()
-    with pytest.raises(ClusterError, match="can't be made: kwok was not found"):
+    with pytest.raises(ClusterError, match="can't be created: kwok was not found"):
         LocalCluster("1.34", nodes=1).__enter__()
     assert machine.left_in_temporary() == []
 
@@ -64,7 +64,9 @@ def test_a_server_that_dies_is_named_with_the_end_of_its_log(machine: Machine, s
         LocalCluster("1.34").__enter__()
 
     message = str(caught.value)
-    assert message.startswith("kube-apiserver of sluiceway-local-1.34 ended by itself (exit code 3); its log ends:\n")
+    assert message.startswith(
+        "kube-apiserver of sluiceway-local-1.34 exited unexpectedly (exit code 3); its log ends with:\n"
+    )
     assert message.endswith("\n99\n100\nunknown flag")
     assert len(message.splitlines()) == 1 + local.TAIL_LINES
     assert_nothing_left(machine, started)
@@ -73,7 +75,9 @@ def test_a_server_that_dies_is_named_with_the_end_of_its_log(machine: Machine, s
 def test_the_store_dying_is_told_too(machine: Machine, started: list[Identity]) -> None:
     install(machine, etcd="echo no space; exit 1")
 
-    with pytest.raises(ClusterError, match=r"etcd of .* ended by itself \(exit code 1\); its log ends:\nno space"):
+    with pytest.raises(
+        ClusterError, match=r"etcd of .* exited unexpectedly \(exit code 1\); its log ends with:\nno space"
+    ):
         LocalCluster("1.34").__enter__()
 
     assert_nothing_left(machine, started)
@@ -85,7 +89,7 @@ def test_a_server_that_never_gets_ready_is_given_up(
     monkeypatch.setattr(local, "READY_SECONDS", 0.3)
     install(machine)
 
-    with pytest.raises(ClusterError, match=r"kube-apiserver: not within 0\.3 seconds"):
+    with pytest.raises(ClusterError, match=r"kube-apiserver: timed out after 0\.3 seconds"):
         LocalCluster("1.34").__enter__()
 
     assert_nothing_left(machine, started)
@@ -139,7 +143,7 @@ def test_a_cluster_is_not_there_outside_its_block(name: str) -> None:
 
 
 def test_a_kind_of_cluster_that_is_not_offered_is_refused() -> None:
-    with pytest.raises(ClusterError, match="no cluster of kind 'minikube': choose one of kind, local"):
+    with pytest.raises(ClusterError, match="unknown cluster kind 'minikube': choose one of kind, local"):
         open_cluster("minikube", "1.34")
 
 

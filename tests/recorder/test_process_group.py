@@ -27,7 +27,7 @@ def held(tmp_path: Path) -> Iterator[ProcessGroup]:
 def test_the_directory_is_private_and_new(held: ProcessGroup) -> None:
     assert held.directory.stat().st_mode & 0o777 == 0o700
 
-    with pytest.raises(ClusterError, match=r"is there already: end that cluster first \('cluster down'\)"):
+    with pytest.raises(ClusterError, match=r"already exists: stop that cluster with 'sluiceway-recorder cluster down'"):
         ProcessGroup(held.directory)
 
 
@@ -82,7 +82,7 @@ def test_a_stopped_process_can_be_started_again(held: ProcessGroup) -> None:
 def test_one_name_is_one_process(held: ProcessGroup) -> None:
     held.start("one", SLEEP, {})
 
-    with pytest.raises(ClusterError, match="one could not be started: it was started already"):
+    with pytest.raises(ClusterError, match="one could not be started: a process with that name was already started"):
         held.start("one", SLEEP, {})
 
 
@@ -112,7 +112,7 @@ def test_a_command_that_fails_afterwards_is_told(tmp_path: Path) -> None:
     held = ProcessGroup(tmp_path / "one")
     held.run_on_close(["/bin/false"], {})
 
-    with pytest.raises(ClusterError, match=r"what ends the cluster failed \(exit code 1\)"):
+    with pytest.raises(ClusterError, match=r"the cleanup command failed \(exit code 1\)"):
         held.close()
 
     assert not held.directory.exists()
@@ -123,7 +123,7 @@ def test_a_killed_keeper_leaves_nothing_either(held: ProcessGroup) -> None:
     os.kill(held.identities["keeper"].pid, signal.SIGKILL)
     until(lambda: not held.identities["keeper"].alive)
 
-    with pytest.raises(ClusterError, match="the process that keeps the cluster has ended"):
+    with pytest.raises(ClusterError, match="the helper process that manages the cluster has exited"):
         held.exit_codes()
     held.close()
 

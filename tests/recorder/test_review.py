@@ -116,7 +116,7 @@ def test_accepting_stages_the_snapshot_too_and_an_updated_snapshot_shows_the_sam
 
     assert "3 recordings staged" in refreshed.review(answers="what\nf\nall\n")
     assert [line[:2] for line in refreshed.status()] == ["M "] * 5
-    assert "taken as accepted: 3 recordings" in refreshed.review("--list")
+    assert "treated as accepted: 3 recordings" in refreshed.review("--list")
     refreshed.git("reset")
     assert refreshed.changes() == shown
 
@@ -126,10 +126,10 @@ def test_rejecting_names_what_goes_and_puts_it_back_whole(refreshed):
     (refreshed.path / SNAPSHOT).write_text("[]")
     rejected = refreshed.file("update").read_bytes()
 
-    asked, _, _ = refreshed.review(answers="a\nr\ny\n").partition("Put them back?")
+    asked, _, _ = refreshed.review(answers="a\nr\ny\n").partition("Restore them?")
 
     assert re.search(
-        rf"puts back 3 recordings.*{re.escape(ODD)}.*log-level: info \(already accepted\)", asked, re.DOTALL
+        rf"restores 3 recordings.*{re.escape(ODD)}.*log-level: info \(already accepted\)", asked, re.DOTALL
     )
     assert refreshed.status() == []
     assert (refreshed.path / "../.git/sluiceway-review/rejected" / UPDATE).read_bytes() == rejected
@@ -155,7 +155,7 @@ def test_all_means_all_the_others(refreshed):
     field, _ = refreshed.changes()
 
     assert "there is no change 123" in refreshed.review("--reject", field, "--accept=123", code=2)
-    assert "2 recordings staged, 1 put back" in refreshed.review("--accept=all", "--reject", field)
+    assert "2 recordings staged, 1 restored" in refreshed.review("--accept=all", "--reject", field)
 
 
 def test_what_is_recorded_during_a_review_is_not_staged_unseen(refreshed, monkeypatch):
@@ -190,7 +190,7 @@ def test_a_new_version_is_shown_against_the_nearest(home):
     shown = home.review(answers="r\ny\n")
 
     assert "kubectl/v1.34.3/update (new, against v1.34.0)" in shown
-    assert "(not in git: it is removed)" in shown
+    assert "(not in git, so it will be deleted)" in shown
     assert home.status() == []
 
 

@@ -91,7 +91,7 @@ def test_a_program_that_is_missing_or_ends_is_named(machine, tmp_path):
     with pytest.raises(MissingToolError, match="crane"), open_services(["registry"], tmp_path / "s"):
         pass
     machine.says("crane", "0.22.1", script="echo broken; exit 1")
-    with pytest.raises(ClusterError, match=r"registry ended .*: broken"), open_services(["registry"], tmp_path / "s"):
+    with pytest.raises(ClusterError, match=r"registry exited .*: broken"), open_services(["registry"], tmp_path / "s"):
         pass
 
 

@@ -134,7 +134,7 @@ def test_an_object_that_comes_or_goes_starts_the_count_again() -> None:
 
 def test_a_cluster_that_never_comes_to_rest_is_an_error_in_time(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(admin_module, "TIMEOUT_SECONDS", 0)
-    with pytest.raises(AdminError, match="waiting for the controllers: not within 0 seconds\n  Deployment d"):
+    with pytest.raises(AdminError, match="waiting for the controllers: timed out after 0 seconds\n  Deployment d"):
         settle(Readings(readings=[[deployment(2, {})]]))
 
 

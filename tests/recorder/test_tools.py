@@ -114,7 +114,7 @@ def test_a_tool_that_gives_no_version_is_not_one(
     result = tools.find("kwok")
 
     assert isinstance(result, MissingTool)
-    assert result.looked[-1] == "PATH (one that does not answer)"
+    assert result.looked[-1] == "PATH (one that reports no version)"
 
 
 def test_a_file_that_can_not_be_run_is_not_a_tool(machine: Machine) -> None:

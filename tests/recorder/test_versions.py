@@ -68,12 +68,12 @@ def test_a_file_adds_its_images_to_ours_and_each_of_our_minors_has_one(written) 
     ("read", "text", "problem"),
     [
         (lambda here: versions.versions(here, "helm"), "kubectl: [v1.34.0]", "1: the versions of helm are missing"),
-        (versions.all_versions, "kubectl:\n- 1.34", "2: a whole version is expected"),
+        (versions.all_versions, "kubectl:\n- 1.34", "2: expected a full version"),
         (lambda here: versions.server_minor(here, "helm", "v4.3.0"), "{}", "1: the server of helm is missing"),
-        (versions.minors, "helm: [v4.3.0]\nservers: {helm: {v4: next}}", "2: a minor of Kubernetes is expected"),
-        (versions.minors, "helm: [v4.3.0]\nservers: {helm: {new: 1.37}}", "2: a version or its beginning"),
-        (versions.all_tools, "outside:\n- helm-3", "2: a tool with its whole version"),
-        (versions.images, "images:\n  1.38: kindest/node:v1.38.0", "2: an image with its digest"),
+        (versions.minors, "helm: [v4.3.0]\nservers: {helm: {v4: next}}", "2: expected a Kubernetes minor"),
+        (versions.minors, "helm: [v4.3.0]\nservers: {helm: {new: 1.37}}", "2: expected a version or its"),
+        (versions.all_tools, "outside:\n- helm-3", "2: expected a tool with its full version"),
+        (versions.images, "images:\n  1.38: kindest/node:v1.38.0", "2: expected an image with its digest"),
     ],
 )
 def test_a_mistake_is_told_with_its_line(written, read, text: str, problem: str) -> None:
@@ -84,7 +84,7 @@ def test_a_mistake_is_told_with_its_line(written, read, text: str, problem: str)
 def test_another_packages_tool_may_count_with_two_numbers(written, tmp_path) -> None:
     here = written("jq: [v1.10, v1.7]\nkubectl: [v1.34]")
     assert versions.versions(here, "jq") == ("v1.7", "v1.10")
-    with pytest.raises(ScenarioError, match="a whole version is expected"):
+    with pytest.raises(ScenarioError, match="expected a full version"):
         versions.versions(here, "kubectl")
     (tmp_path / "jq").write_text("#!/bin/sh\necho jq-1.7")
     (tmp_path / "jq").chmod(0o755)

@@ -21,7 +21,7 @@ Reject = Annotated[
     list[str] | None,
     typer.Option(metavar="ID", help="Reject this change, or 'all'. May be repeated."),
 ]
-Full = Annotated[bool, typer.Option("--full", help="Cut no long list, text or line.")]
+Full = Annotated[bool, typer.Option("--full", help="Don't shorten long lists and lines.")]
 
 
 def review(
@@ -31,16 +31,16 @@ def review(
     full: Full = False,
     home: Home = Path(),
 ) -> None:
-    """Go through what differs between the recordings and git's index, equal changes once.
+    """Review how the recordings differ from git's index, showing equal changes once.
 
-    Accepting stages recordings with their new snapshots. Rejecting puts both back.
+    Accepting stages recordings with their new snapshots. Rejecting restores both.
 
     Example: sluiceway-recorder review --reject 3f2a91c0 --accept all
     """
     accept = accept or []
     reject = reject or []
     if list_only and (accept or reject):
-        raise typer.BadParameter("--list decides nothing: give it without --accept and --reject")
+        raise typer.BadParameter("--list can't be combined with --accept or --reject")
     conflicting_ids = set(accept) & set(reject)
     if conflicting_ids:
         change_id = make_visible(min(conflicting_ids))

@@ -20,11 +20,11 @@ from sluiceway.model.text import format_count, make_visible
 _ALL = "all"
 _HELP = """\
   a    accept: a recording is staged, with its snapshot, once all its changes are accepted
-  r    reject: put back every recording that holds this change; they are named first
+  r    reject: restore every recording that has this change, after a confirmation
   s    skip: decide later
-  f    full: show this change with nothing cut
+  f    full: show this change without shortening it
   all  accept this change and all that come after it
-  q    quit: what is decided stays decided"""
+  q    quit: keep the decisions made so far"""
 
 
 def run(
@@ -58,18 +58,20 @@ def _check_ids(review: Review, change_ids: Sequence[str]) -> None:
     known_ids = {change.id for change in review.changes}
     unknown_ids = set(change_ids) - known_ids - {_ALL}
     if unknown_ids:
-        raise ReviewError(f"there is no change {min(unknown_ids)}; --list shows those there are")
+        raise ReviewError(f"there is no change {min(unknown_ids)}; run with --list to see the ids")
 
 
 def _print_overview(review: Review) -> None:
     if review.pending:
         _print(_describe_pending(review))
     else:
-        _print("Nothing to review: recordings and snapshots are as git has them.")
+        _print("Nothing to review: recordings and snapshots match git's index.")
 
     staged = group_by_recording(review.index.staged())
     if staged:
-        _print(f"Staged, and so taken as accepted: {format_count(len(staged), 'recording')}.")
+        _print(
+            f"Already staged, and treated as accepted: {format_count(len(staged), 'recording')}."
+        )
         _print("To review what is staged, unstage it: git reset -- recordings scenarios")
 
 
@@ -153,14 +155,14 @@ def _reject(review: Review, changes: Collection[Change], *, confirm: bool) -> No
 
     pairs = sorted(affected, key=lambda pair: pair.name)
     _print(*format_rejection(review, set(changes), pairs))
-    if confirm and _prompt("Put them back? [y/N]:") not in ("y", "yes"):
+    if confirm and _prompt("Restore them? [y/N]:") not in ("y", "yes"):
         return
     review.reject(pairs)
 
 
 def _print_summary(review: Review) -> None:
     staged = format_count(len(review.staged), "recording")
-    _print("", f"{staged} staged, {review.restored_count} put back.")
+    _print("", f"{staged} staged, {review.restored_count} restored.")
 
     sources = review.find_unstaged_sources()
     if sources:
@@ -169,19 +171,19 @@ def _print_summary(review: Review) -> None:
             _print(f"  {make_visible(path)}")
 
     if review.restored_count:
-        _print(f"A copy of what was rejected is in {make_visible(str(review.backup_directory))}")
+        _print(f"Copies of the rejected files are in {make_visible(str(review.backup_directory))}")
 
     for pair in review.pending:
         if pair.problem:
             name = make_visible(str(pair.name))
-            _print(f"{name} does not replay: mend the adapter, record it anew, or reject it.")
+            _print(f"{name} does not replay: fix the adapter, record it again, or reject it.")
 
     if review.pending:
         changes = format_count(len(review.open_changes), "change")
         recordings = format_count(len(review.pending), "recording")
         _print(
             f"Left for the next review: {changes} in {recordings}. "
-            "Without questions: --list, --accept ID, --reject ID."
+            "To review without questions, use --list, --accept ID or --reject ID."
         )
 
 

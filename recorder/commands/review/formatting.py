@@ -85,7 +85,7 @@ class ChangeFormatter:
         yield from self._limit_lines(added)
         yield from self._format_context(lines_below)
         if edit.removed != edit.added and edit.removed.split() == edit.added.split():
-            yield "    (only blanks or line ends differ)"
+            yield "    (only whitespace differs)"
 
     def _format_context(self, text: str) -> list[str]:
         lines = [style(f"    {self._limit_width(line)}", dim=True) for line in _split_visible(text)]
@@ -178,18 +178,18 @@ def format_rejection(
 ) -> Iterator[str]:
     """Yield the recordings that a rejection restores, and the other changes that they lose."""
     recordings = format_count(len(pairs), "recording")
-    yield f"Rejecting puts back {recordings}, each whole and with its snapshot:"
+    yield f"Rejecting restores {recordings}, including all changes and snapshots:"
     for pair in pairs:
-        remark = " (not in git: it is removed)" if pair.is_new else ""
+        remark = " (not in git, so it will be deleted)" if pair.is_new else ""
         yield f"  {make_visible(str(pair.name))}{remark}"
         if pair.is_old_outdated():
-            warning = "    Its test will fail: its scenario, example or adapter has changed since."
+            warning = "    Its test will fail: its scenario, example or adapter has changed."
             yield style(warning, fg="yellow")
 
     all_changes = dict.fromkeys(change for pair in pairs for change in review.pending[pair])
     lost_changes = [change for change in all_changes if change not in rejected]
     if lost_changes:
-        yield "These changes go with them:"
+        yield "These other changes will be undone too:"
     for change in lost_changes:
         yield _format_lost_change(review, change, pairs)
 

@@ -157,7 +157,7 @@ def _run_git(directory: Path, arguments: Sequence[str], stdin: str = "") -> str:
         )
     except FileNotFoundError:
         raise ReviewError(
-            "review compares recordings with those in git, and git is not on PATH"
+            "review needs git to compare the recordings, but git is not on PATH"
         ) from None
 
     # These two commands exit with 1 to report that files differ or that a path is not ignored.

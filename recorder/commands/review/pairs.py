@@ -180,7 +180,7 @@ def _load_new(pair: Pair, home: Path) -> None:
         pair.problem = str(error).replace(f"{home}/", "")
     # An adapter's bug on one recording must not prevent the review of the others.
     except Exception as error:  # noqa: BLE001
-        pair.problem = f"The adapter raised {type(error).__name__}; pytest shows where."
+        pair.problem = f"The adapter raised {type(error).__name__}. Run pytest to see where."
 
 
 def _load_if_exists(home: Path, name: RecordingName) -> Recording | None:
