@@ -133,7 +133,7 @@ def test_no_variable_of_the_person_reaches_the_control_plane(machine: Machine, m
         LocalCluster("1.34").__enter__()
 
     names = {line.partition("=")[0] for line in seen.read_text(encoding="utf-8").splitlines()}
-    assert names - {"PWD", "OLDPWD", "SHLVL", "_"} == {"HOME", "PATH", "LC_ALL", "TZ"}
+    assert names - {"PWD", "OLDPWD", "SHLVL", "_"} == {"HOME", "PATH", "LC_ALL", "TZ", "GOGC"}
 
 
 @pytest.mark.parametrize("name", ["directory", "kubeconfig", "api", "processes"])
