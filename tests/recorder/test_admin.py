@@ -1,4 +1,4 @@
-"""The recorder's hands on its cluster, against a cluster that is a dictionary."""
+"""Resetting and reading a cluster, tested against an in-memory fake."""
 
 import signal
 from dataclasses import dataclass, field
@@ -13,7 +13,7 @@ from recorder.clusters.base import ClusterError
 from recorder.clusters.client import AdminError
 from sluiceway.processes.signals import forget_interrupt, interrupt_all
 
-GIVEN: dict[str, dict[str, Any]] = {"configmaps/kube-root-ca.crt": {}, "serviceaccounts/default": {}}
+DEFAULT_OBJECTS: dict[str, dict[str, Any]] = {"configmaps/kube-root-ca.crt": {}, "serviceaccounts/default": {}}
 RESOURCES = {
     "/api/v1": [
         ("configmaps", "ConfigMap"),
@@ -31,16 +31,16 @@ CRDS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"
 
 
 @dataclass
-class Tiny:
-    """Namespaces by name, each with its objects: ``plural/name`` to metadata. ``ghosts`` come back once."""
+class FakeCluster:
+    """An API server whose namespaces map ``plural/name`` to an object's metadata."""
 
     namespaces: dict[str, dict[str, dict[str, Any]]] = field(default_factory=dict)
     crds: list[str] = field(default_factory=list)
-    ghosts: set[str] = field(default_factory=set)
-    elsewhere: dict[str, dict[str, Any]] = field(default_factory=lambda: {"": {}, "default": {}})
+    recreated_once: set[str] = field(default_factory=set)
+    outside_scenario: dict[str, dict[str, Any]] = field(default_factory=lambda: {"": {}, "default": {}})
     labels: dict[str, str] = field(default_factory=dict)
     stuck: bool = False
-    asked: list[str] = field(default_factory=list)
+    requests: list[str] = field(default_factory=list)
 
     def get(self, path: str) -> Any:
         if path == "/apis":
@@ -51,9 +51,9 @@ class Tiny:
         return {"items": self._items(path)}
 
     def send(self, method: str, path: str, body: Any = None, *, content_type: str = "application/json") -> int:
-        self.asked.append(f"{method} {path}")
+        self.requests.append(f"{method} {path}")
         if method == "POST":
-            self.namespaces[body["metadata"]["name"]] = dict(GIVEN)
+            self.namespaces[body["metadata"]["name"]] = dict(DEFAULT_OBJECTS)
             return 201
         if path.startswith(CRDS):
             self.crds.remove(path.rpartition("/")[2])
@@ -62,7 +62,7 @@ class Tiny:
         elif method == "PATCH":
             assert (body, content_type) == ({"metadata": {"finalizers": None}}, "application/merge-patch+json")
             self._drop(path)
-        elif not self._found(path)[0][self._found(path)[1]].get("finalizers"):
+        elif not self._locate(path)[0][self._locate(path)[1]].get("finalizers"):
             self._drop(path)
         return 200
 
@@ -78,83 +78,87 @@ class Tiny:
             ]
         if path == CRDS:
             return [{"metadata": {"name": name}} for name in self.crds]
-        objects, plural = self._found(path + "/")
-        found = {name.removeprefix(plural): metadata for name, metadata in objects.items() if name.startswith(plural)}
-        return [{"metadata": {"name": name, **metadata}} for name, metadata in found.items()]
+        objects, plural = self._locate(path + "/")
+        matching = {
+            name.removeprefix(plural): metadata for name, metadata in objects.items() if name.startswith(plural)
+        }
+        return [{"metadata": {"name": name, **metadata}} for name, metadata in matching.items()]
 
-    def _found(self, path: str) -> tuple[dict[str, dict[str, Any]], str]:
+    def _locate(self, path: str) -> tuple[dict[str, dict[str, Any]], str]:
         namespace, plural, name = path.split("/")[-3:]
-        return (self.namespaces | self.elsewhere)[namespace if "/namespaces/" in path else ""], f"{plural}/{name}"
+        return (self.namespaces | self.outside_scenario)[
+            namespace if "/namespaces/" in path else ""
+        ], f"{plural}/{name}"
 
     def _drop(self, path: str) -> None:
-        objects, name = self._found(path)
-        if name in self.ghosts:
-            self.ghosts.remove(name)
+        objects, name = self._locate(path)
+        if name in self.recreated_once:
+            self.recreated_once.remove(name)
         elif not self.stuck:
             del objects[name]
 
 
 @pytest.fixture(autouse=True)
-def quick(monkeypatch: pytest.MonkeyPatch) -> None:
+def no_poll_delay(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(admin_module, "POLL_SECONDS", 0)
 
 
-def test_a_namespace_is_emptied_and_keeps_what_it_is_given() -> None:
-    tiny = Tiny({"shop": {**GIVEN, "deployments/web": {}, "configmaps/settings": {}}})
-    Admin(tiny).reset(["shop"])
-    assert tiny.namespaces == {"shop": GIVEN}
-    assert tiny.asked == [
+def test_reset_empties_namespace_and_keeps_default_objects() -> None:
+    cluster = FakeCluster({"shop": {**DEFAULT_OBJECTS, "deployments/web": {}, "configmaps/settings": {}}})
+    Admin(cluster).reset(["shop"])
+    assert cluster.namespaces == {"shop": DEFAULT_OBJECTS}
+    assert cluster.requests == [
         "DELETE /api/v1/namespaces/shop/configmaps/settings",
         "DELETE /apis/apps/v1/namespaces/shop/deployments/web",
     ]
 
 
-def test_what_a_controller_puts_back_is_deleted_again() -> None:
-    tiny = Tiny({"shop": {**GIVEN, "deployments/web": {}}}, ghosts={"deployments/web"})
-    Admin(tiny).reset(["shop"])
-    assert tiny.namespaces == {"shop": GIVEN}
-    assert len(tiny.asked) == 2
+def test_reset_deletes_object_that_a_controller_recreates() -> None:
+    cluster = FakeCluster({"shop": {**DEFAULT_OBJECTS, "deployments/web": {}}}, recreated_once={"deployments/web"})
+    Admin(cluster).reset(["shop"])
+    assert cluster.namespaces == {"shop": DEFAULT_OBJECTS}
+    assert len(cluster.requests) == 2
 
 
-def test_an_object_that_waits_for_a_finalizer_is_released() -> None:
-    tiny = Tiny({"shop": {**GIVEN, "configmaps/held": {"finalizers": ["example.com/hold"]}}})
-    Admin(tiny).reset(["shop"])
-    assert tiny.namespaces == {"shop": GIVEN}
+def test_reset_removes_finalizers() -> None:
+    cluster = FakeCluster({"shop": {**DEFAULT_OBJECTS, "configmaps/held": {"finalizers": ["example.com/hold"]}}})
+    Admin(cluster).reset(["shop"])
+    assert cluster.namespaces == {"shop": DEFAULT_OBJECTS}
 
 
-def test_missing_namespaces_are_made_and_others_go() -> None:
-    tiny = Tiny({"extra": {**GIVEN, "configmaps/a": {}}, "kube-metrics": {}, "defaults": {}})
-    Admin(tiny).reset(["shop", "other"])
-    assert tiny.namespaces == {"shop": GIVEN, "other": GIVEN}
+def test_reset_creates_missing_namespaces_and_deletes_others() -> None:
+    cluster = FakeCluster({"extra": {**DEFAULT_OBJECTS, "configmaps/a": {}}, "kube-metrics": {}, "defaults": {}})
+    Admin(cluster).reset(["shop", "other"])
+    assert cluster.namespaces == {"shop": DEFAULT_OBJECTS, "other": DEFAULT_OBJECTS}
 
 
-def test_custom_kinds_go_after_their_objects() -> None:
-    tiny = Tiny({"shop": {**GIVEN, "widgets/gear": {}}}, crds=["widgets.example.com"])
-    Admin(tiny).reset(["shop"])
-    assert (tiny.namespaces, tiny.crds) == ({"shop": GIVEN}, [])
-    assert tiny.asked == [
+def test_reset_deletes_crds_after_their_objects() -> None:
+    cluster = FakeCluster({"shop": {**DEFAULT_OBJECTS, "widgets/gear": {}}}, crds=["widgets.example.com"])
+    Admin(cluster).reset(["shop"])
+    assert (cluster.namespaces, cluster.crds) == ({"shop": DEFAULT_OBJECTS}, [])
+    assert cluster.requests == [
         "DELETE /apis/example.com/v1/namespaces/shop/widgets/gear",
         f"DELETE {CRDS}/widgets.example.com",
     ]
 
 
-def test_what_a_take_left_outside_its_namespaces_goes() -> None:
-    tiny = Tiny(elsewhere={"": {"persistentvolumes/own": {}}, "default": {}})
-    admin = Admin(tiny)
+def test_reset_deletes_new_objects_outside_scenario_namespaces() -> None:
+    cluster = FakeCluster(outside_scenario={"": {"persistentvolumes/own": {}}, "default": {}})
+    admin = Admin(cluster)
     admin.reset([])
-    tiny.elsewhere[""]["persistentvolumes/left"] = {"finalizers": ["example.com/hold"]}
-    tiny.elsewhere["default"] = {**GIVEN, "deployments/left": {}}
+    cluster.outside_scenario[""]["persistentvolumes/left"] = {"finalizers": ["example.com/hold"]}
+    cluster.outside_scenario["default"] = {**DEFAULT_OBJECTS, "deployments/left": {}}
     admin.reset([])
-    assert tiny.elsewhere == {"": {"persistentvolumes/own": {}}, "default": GIVEN}
+    assert cluster.outside_scenario == {"": {"persistentvolumes/own": {}}, "default": DEFAULT_OBJECTS}
 
 
-def test_a_namespace_that_a_take_labelled_is_made_anew() -> None:
-    tiny = Tiny({"shop": dict(GIVEN)}, labels={"kubernetes.io/metadata.name": "shop", "team": "a"})
-    Admin(tiny).reset(["shop"])
-    assert tiny.asked == [f"DELETE {NAMESPACES}/shop", f"POST {NAMESPACES}"]
+def test_reset_recreates_labelled_namespace() -> None:
+    cluster = FakeCluster({"shop": dict(DEFAULT_OBJECTS)}, labels={"kubernetes.io/metadata.name": "shop", "team": "a"})
+    Admin(cluster).reset(["shop"])
+    assert cluster.requests == [f"DELETE {NAMESPACES}/shop", f"POST {NAMESPACES}"]
 
 
-def test_an_interrupt_ends_every_wait() -> None:
+def test_interrupt_ends_every_wait() -> None:
     interrupt_all(signal.SIGINT)
     try:
         with pytest.raises(AdminError, match="interrupted"):
@@ -165,14 +169,14 @@ def test_an_interrupt_ends_every_wait() -> None:
         forget_interrupt()
 
 
-def test_the_systems_own_namespaces_are_never_touched() -> None:
-    tiny = Tiny()
-    Admin(tiny).reset(["shop"])
-    assert tiny.asked == [f"POST {NAMESPACES}"]
+def test_reset_keeps_system_namespaces() -> None:
+    cluster = FakeCluster()
+    Admin(cluster).reset(["shop"])
+    assert cluster.requests == [f"POST {NAMESPACES}"]
 
 
-def test_objects_are_all_but_those_that_only_tell_what_happened() -> None:
-    admin = Admin(Tiny({"shop": {**GIVEN, "events/web.1": {}, "deployments/web": {}}}))
+def test_read_objects_leaves_out_events() -> None:
+    admin = Admin(FakeCluster({"shop": {**DEFAULT_OBJECTS, "events/web.1": {}, "deployments/web": {}}}))
     assert [(item["kind"], item["metadata"]["name"]) for item in admin.read_objects().values()] == [
         ("Namespace", "shop"),
         ("ConfigMap", "kube-root-ca.crt"),
@@ -182,21 +186,21 @@ def test_objects_are_all_but_those_that_only_tell_what_happened() -> None:
     assert admin.kinds[-1] == ResourceKind("/apis/apps/v1", "deployments", "Deployment")
 
 
-def test_a_namespace_that_can_not_be_made_is_an_error() -> None:
-    tiny = Tiny()
-    tiny.send = lambda *_, **__: 403  # type: ignore[method-assign]
+def test_failure_to_create_namespace_is_an_error() -> None:
+    cluster = FakeCluster()
+    cluster.send = lambda *_, **__: 403  # type: ignore[method-assign]
     with pytest.raises(AdminError, match=r"the API server refused to create namespace shop \(HTTP 403\)"):
-        Admin(tiny).reset(["shop"])
+        Admin(cluster).reset(["shop"])
 
 
-def test_an_object_that_will_not_go_is_an_error_in_time(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_reset_times_out_on_undeletable_object(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(admin_module, "TIMEOUT_SECONDS", 0)
     with pytest.raises(AdminError, match="emptying namespace shop: timed out after 0 seconds"):
-        Admin(Tiny({"shop": {"configmaps/a": {}}}, stuck=True)).reset(["shop"])
+        Admin(FakeCluster({"shop": {"configmaps/a": {}}}, stuck=True)).reset(["shop"])
 
 
 def test_objects_are_read_again_only_after_a_write(monkeypatch: pytest.MonkeyPatch) -> None:
-    cluster = Tiny({"shop": dict(GIVEN)})
+    cluster = FakeCluster({"shop": dict(DEFAULT_OBJECTS)})
     metadata, get = {"resourceVersion": "1"}, cluster.get
     monkeypatch.setattr(cluster, "get", lambda path: {**get(path), "metadata": metadata})
     admin = Admin(cluster)

@@ -20,14 +20,14 @@ Af8EBTADAQH/MAoGCCqGSM49BAMCA0cAMEQCIBBstzDdSMpzDOELHwURPg3xD0ny
 DcuBxfryhiGlQN1RAiAedfF2yBaeXMjh47FXXJjeYfXgGNr/UePSMh7ENisN3g==
 -----END CERTIFICATE-----
 """
-"""Somebody's: its key was thrown away."""
+"""A valid certificate whose private key was discarded."""
 
 
-class Stranger:
-    """A program that took the port: it answers everything, and remembers what it was told."""
+class OtherProgram:
+    """A program that took the port. It answers one request and keeps the bytes it received."""
 
     def __init__(self) -> None:
-        self.heard = b""
+        self.received = b""
         self._socket = socket.create_server(("127.0.0.1", 0))
         self.port: int = self._socket.getsockname()[1]
         self._thread = threading.Thread(target=self._listen)
@@ -36,7 +36,7 @@ class Stranger:
     def _listen(self) -> None:
         connection, _ = self._socket.accept()
         with connection:
-            self.heard = connection.recv(65536)
+            self.received = connection.recv(65536)
             connection.sendall(b"HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n")
 
     def close(self) -> None:
@@ -45,10 +45,10 @@ class Stranger:
 
 
 @pytest.fixture
-def stranger() -> Iterator[Stranger]:
-    made = Stranger()
-    yield made
-    made.close()
+def other_program() -> Iterator[OtherProgram]:
+    program = OtherProgram()
+    yield program
+    program.close()
 
 
 @pytest.fixture
@@ -58,7 +58,7 @@ def certificate(tmp_path: Path) -> Path:
     return path
 
 
-def test_a_server_that_has_not_made_its_certificate_yet_is_not_there(tmp_path: Path) -> None:
+def test_server_without_certificate_is_unreachable(tmp_path: Path) -> None:
     server = Api(1, tmp_path / "none", "secret")
 
     assert not server.exists("/readyz")
@@ -67,24 +67,24 @@ def test_a_server_that_has_not_made_its_certificate_yet_is_not_there(tmp_path: P
     assert str(caught.value) == "the API server did not answer a GET of /readyz (FileNotFoundError)"
 
 
-def test_a_server_that_does_not_listen_is_not_there(certificate: Path) -> None:
+def test_server_that_does_not_listen_is_unreachable(certificate: Path) -> None:
     with pytest.raises(ClusterError, match=r"did not answer a POST of /api/v1/nodes \(ConnectionRefusedError\)"):
         Api(1, certificate, "secret").post("/api/v1/nodes", {})
 
 
-def test_a_stranger_that_took_the_port_is_not_told_the_token(stranger: Stranger, certificate: Path) -> None:
-    assert not Api(stranger.port, certificate, "the-token").exists("/readyz")
+def test_token_is_not_sent_to_another_program_on_the_port(other_program: OtherProgram, certificate: Path) -> None:
+    assert not Api(other_program.port, certificate, "the-token").exists("/readyz")
 
-    stranger.close()
-    assert stranger.heard
-    assert b"the-token" not in stranger.heard
+    other_program.close()
+    assert other_program.received
+    assert b"the-token" not in other_program.received
 
 
 def test_the_address_is_loopback(certificate: Path) -> None:
     assert Api(20001, certificate, "secret").address == "https://127.0.0.1:20001"
 
 
-def test_waiting_ends_when_it_is_done() -> None:
+def test_wait_ends_when_condition_holds() -> None:
     answers = iter([False, False, True])
 
     wait_until("it", lambda: next(answers), seconds=10)
@@ -92,12 +92,12 @@ def test_waiting_ends_when_it_is_done() -> None:
     assert next(answers, None) is None
 
 
-def test_waiting_has_a_limit_and_names_what_for() -> None:
+def test_wait_times_out_with_its_description() -> None:
     with pytest.raises(ClusterError, match=r"^it: timed out after 0\.1 seconds$"):
         wait_until("it", lambda: False, seconds=0.1)
 
 
-def test_waiting_ends_at_once_when_there_is_no_hope() -> None:
+def test_wait_ends_when_check_raises() -> None:
     def check() -> None:
         raise ClusterError("it died")
 

@@ -19,7 +19,7 @@ STAGING = {"Replace": [{"Old": {"Path": f"k8s.io/{name}"}} for name in ("api", "
 
 @pytest.fixture
 def calls(machine: Machine) -> Path:
-    """A Go that notes its arguments and builds a program which says the version it was told to."""
+    """Install a fake ``go`` that builds a script, and return the file that logs its calls."""
     calls = machine.root / "calls"
     (machine.root / "edit").write_text(json.dumps(STAGING), encoding="utf-8")
     write_program(
@@ -38,15 +38,15 @@ esac""",
     return calls
 
 
-def program(machine: Machine, version: str) -> None:
+def set_built_version(machine: Machine, version: str) -> None:
     (machine.root / "download").write_text(json.dumps({"GoMod": "/modules/go.mod", "Version": version}))
     (machine.root / "program").write_text(f"#!/bin/sh\necho {version}\n", encoding="utf-8")
 
 
 def recipe(tool: str, wanted: str = "") -> Recipe:
-    found = building.find_recipe(tool, wanted)
-    assert found is not None
-    return found
+    result = building.find_recipe(tool, wanted)
+    assert result is not None
+    return result
 
 
 # Terraform's module is published without the modules inside it, which it needs.
@@ -54,14 +54,15 @@ UNBUILT = ("docker", "terraform", tools.PLUGIN, tools.PULUMI_SDK)
 
 
 @pytest.mark.parametrize(
-    ("tool", "wanted"), [it for it in required_tools.for_all_versions(ROOT) if it[0] not in UNBUILT]
+    ("tool", "wanted"),
+    [requirement for requirement in required_tools.for_all_versions(ROOT) if requirement[0] not in UNBUILT],
 )
 def test_every_program_can_be_built(tool: str, wanted: str) -> None:
     assert tools.satisfies(recipe(tool, wanted).version, wanted)
 
 
 def test_a_provider_is_built_from_our_source_into_the_mirror(machine: Machine, calls: Path) -> None:
-    program(machine, "a plugin says no version")
+    set_built_version(machine, "a plugin says no version")
     assert not isinstance(tools.find("provider-shelf"), FoundTool)
 
     built = building.build(recipe("provider-shelf"))
@@ -72,7 +73,7 @@ def test_a_provider_is_built_from_our_source_into_the_mirror(machine: Machine, c
 
 
 def test_opentofu_is_built_as_the_main_module(machine: Machine, calls: Path) -> None:
-    program(machine, "v1.12.6")
+    set_built_version(machine, "v1.12.6")
     (machine.root / "download").write_text(json.dumps({"Dir": "/modules/opentofu", "Version": "v1.12.6"}))
 
     assert building.build(recipe("opentofu", "1.12.6")).path == tools.need("opentofu", "1.12.6").path
@@ -80,7 +81,7 @@ def test_opentofu_is_built_as_the_main_module(machine: Machine, calls: Path) -> 
 
 
 def test_pulumi_is_built_with_its_yaml_host_beside_it(machine: Machine, calls: Path) -> None:
-    program(machine, "v3.229.0")
+    set_built_version(machine, "v3.229.0")
 
     built = building.build(recipe("pulumi", "3.229.0"))
 
@@ -92,13 +93,13 @@ def test_pulumi_is_built_with_its_yaml_host_beside_it(machine: Machine, calls: P
     assert " -X github.com/pulumi/pulumi/sdk/v3/go/common/version.Version=v3.229.0 " in calls.read_text()
 
 
-def test_what_has_no_recipe_is_not_built() -> None:
+def test_unbuildable_tool_or_version_has_no_recipe() -> None:
     assert building.find_recipe("docker", "") is None
     assert building.find_recipe("etcd", "3.4") is None
 
 
-def test_a_tool_is_built_in_a_module_of_its_own_and_found_afterwards(machine: Machine, calls: Path) -> None:
-    program(machine, "v0.7.0")
+def test_tool_is_built_in_temporary_module_and_then_found(machine: Machine, calls: Path) -> None:
+    set_built_version(machine, "v0.7.0")
 
     built = building.build(recipe("kwok"))
 
@@ -112,7 +113,7 @@ def test_a_tool_is_built_in_a_module_of_its_own_and_found_afterwards(machine: Ma
 
 
 def test_the_staging_modules_of_kubernetes_are_replaced_by_their_releases(machine: Machine, calls: Path) -> None:
-    program(machine, "v1.34.4")
+    set_built_version(machine, "v1.34.4")
 
     building.build(recipe("kube-apiserver", "1.34"))
 
@@ -125,8 +126,8 @@ def test_the_staging_modules_of_kubernetes_are_replaced_by_their_releases(machin
     ]
 
 
-def test_helm_3_is_told_its_kubernetes_minor(machine: Machine, calls: Path) -> None:
-    program(machine, "v3.18.0")
+def test_helm_3_is_linked_with_kubernetes_minor(machine: Machine, calls: Path) -> None:
+    set_built_version(machine, "v3.18.0")
 
     building.build(recipe("helm", "3.18.0"))
 
@@ -145,7 +146,7 @@ def test_a_step_that_fails_is_named_and_nothing_is_kept(machine: Machine, step: 
     assert list((machine.assets / "etcd").iterdir()) == []
 
 
-def test_a_step_that_takes_too_long_is_given_up(machine: Machine, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_slow_step_times_out(machine: Machine, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(building, "BUILD_SECONDS", 0.2)
     write_program(machine.bin / "go", "exec sleep 60")
 
@@ -156,8 +157,8 @@ def test_a_step_that_takes_too_long_is_given_up(machine: Machine, monkeypatch: p
 
 
 @pytest.mark.usefixtures("calls")
-def test_what_says_another_version_is_not_kept(machine: Machine) -> None:
-    program(machine, "v0.0.0")
+def test_build_with_wrong_version_is_discarded(machine: Machine) -> None:
+    set_built_version(machine, "v0.0.0")
 
     with pytest.raises(BuildError, match=r"kwok v0\.7\.0 was built, but its version is 0\.0\.0"):
         building.build(recipe("kwok"))
@@ -176,7 +177,7 @@ def test_a_missing_go_is_named(machine: Machine) -> None:
 
 def test_the_command_builds_only_what_is_missing(machine: Machine, calls: Path) -> None:
     machine.says("etcd", "3.5.9")
-    program(machine, "v0.7.0")
+    set_built_version(machine, "v0.7.0")
 
     result = CliRunner().invoke(cli.app, ["tools", "--build", "etcd", "kwok", "docker"])
 
@@ -190,19 +191,19 @@ def test_the_command_builds_only_what_is_missing(machine: Machine, calls: Path) 
 
 
 @pytest.mark.slow
-def test_a_build_that_is_broken_off_leaves_nothing(machine: Machine) -> None:
+def test_terminated_build_leaves_nothing(machine: Machine) -> None:
     write_program(machine.bin / "go", f"echo > {machine.root}/started; exec sleep 60")
     argv = [sys.executable, "-m", "recorder", "tools", "--build"]
     with subprocess.Popen(argv, cwd=ROOT, stdout=subprocess.PIPE, stderr=subprocess.STDOUT) as command:
         until((machine.root / "started").exists)
         command.send_signal(signal.SIGTERM)
-        said, _ = command.communicate(timeout=20)
+        output, _ = command.communicate(timeout=20)
 
-    assert (command.returncode, said.splitlines()[1:]) == (128 + signal.SIGTERM, [])
+    assert (command.returncode, output.splitlines()[1:]) == (128 + signal.SIGTERM, [])
     assert list((machine.assets / "kubectl").iterdir()) == []
 
 
-def test_the_command_says_what_could_not_be_built(machine: Machine) -> None:
+def test_command_reports_failed_build(machine: Machine) -> None:
     write_program(machine.bin / "go", "exit 1")
 
     result = CliRunner().invoke(cli.app, ["tools", "--build", "kwok"])

@@ -1,4 +1,4 @@
-"""Requests to an API server, against a server of the test's own on loopback."""
+"""The recorder's Kubernetes client, tested against a fake server on loopback."""
 
 import base64
 import json
@@ -9,15 +9,15 @@ from pathlib import Path
 
 import pytest
 
-from recorder.clusters import client as kube_module
+from recorder.clusters import client as client_module
 from recorder.clusters.client import AdminError, KubeClient
 
 
 class Server(BaseHTTPRequestHandler):
-    """Answers by path, and keeps an account."""
+    """Responds according to the path, and records each request."""
 
     protocol_version = "HTTP/1.1"
-    account: list[tuple[str, str, str, str]]
+    requests: list[tuple[str, str, str, str]]
     connections: set[tuple[str, int]]
 
     def do_GET(self) -> None:
@@ -28,7 +28,7 @@ class Server(BaseHTTPRequestHandler):
 
     def _answer(self) -> None:
         content = self.rfile.read(int(self.headers.get("Content-Length") or 0)).decode()
-        self.account.append((self.command, self.path, self.headers.get("Authorization", ""), content))
+        self.requests.append((self.command, self.path, self.headers.get("Authorization", ""), content))
         self.connections.add(self.client_address)
         status = int(self.path.strip("/")) if self.path.strip("/").isdigit() else 200
         body = b"CANARY" if self.path == "/rubbish" else json.dumps({"path": self.path}).encode()
@@ -39,18 +39,18 @@ class Server(BaseHTTPRequestHandler):
         self.close_connection = self.path == "/once"
 
     def log_message(self, *_: object) -> None:
-        """Say nothing."""
+        """Suppress the access log."""
 
 
 @pytest.fixture
 def server() -> Iterator[ThreadingHTTPServer]:
-    Server.account, Server.connections = [], set()
-    with ThreadingHTTPServer(("127.0.0.1", 0), Server) as made:
-        made.daemon_threads = True
-        thread = threading.Thread(target=made.serve_forever, kwargs={"poll_interval": 0.01})
+    Server.requests, Server.connections = [], set()
+    with ThreadingHTTPServer(("127.0.0.1", 0), Server) as instance:
+        instance.daemon_threads = True
+        thread = threading.Thread(target=instance.serve_forever, kwargs={"poll_interval": 0.01})
         thread.start()
-        yield made
-        made.shutdown()
+        yield instance
+        instance.shutdown()
         thread.join(10)
 
 
@@ -74,15 +74,15 @@ def kubeconfig(directory: Path, address: str, user: dict[str, str] | None = None
 
 @pytest.fixture
 def kube(server: ThreadingHTTPServer, tmp_path: Path) -> Iterator[KubeClient]:
-    made = KubeClient(kubeconfig(tmp_path, f"http://127.0.0.1:{server.server_port}", {"token": "t0ken"}), tmp_path)
-    yield made
-    made.close()
+    instance = KubeClient(kubeconfig(tmp_path, f"http://127.0.0.1:{server.server_port}", {"token": "t0ken"}), tmp_path)
+    yield instance
+    instance.close()
 
 
-def test_requests_go_to_the_current_context_as_its_user_over_one_connection(kube: KubeClient) -> None:
+def test_requests_use_current_context_and_share_one_connection(kube: KubeClient) -> None:
     assert kube.get("/api") == {"path": "/api"}
     assert kube.send("PATCH", "/api/a", {"a": 1}, content_type="application/merge-patch+json") == 200
-    assert Server.account == [("GET", "/api", "Bearer t0ken", ""), ("PATCH", "/api/a", "Bearer t0ken", '{"a": 1}')]
+    assert Server.requests == [("GET", "/api", "Bearer t0ken", ""), ("PATCH", "/api/a", "Bearer t0ken", '{"a": 1}')]
     assert len(Server.connections) == 1
 
 
@@ -92,7 +92,7 @@ def test_a_connection_that_the_server_closed_is_opened_again(kube: KubeClient) -
     assert len(Server.connections) == 2
 
 
-def test_an_answer_that_is_no_success_names_the_request_only(kube: KubeClient) -> None:
+def test_error_status_names_only_the_request(kube: KubeClient) -> None:
     with pytest.raises(AdminError, match="the API server answered 404 to a GET of /404"):
         kube.get("/404")
     assert kube.send("PATCH", "/404") == 404
@@ -100,40 +100,36 @@ def test_an_answer_that_is_no_success_names_the_request_only(kube: KubeClient) -
         kube.send("PATCH", "/500")
 
 
-def test_an_answer_that_is_no_json_quotes_nothing(kube: KubeClient) -> None:
+def test_invalid_json_is_not_quoted(kube: KubeClient) -> None:
     with pytest.raises(AdminError) as error:
         kube.get("/rubbish")
     assert str(error.value) == "the API server did not answer a GET of /rubbish (JSONDecodeError)"
 
 
-def test_a_server_that_is_not_there_is_an_error(tmp_path: Path) -> None:
+def test_unreachable_server_is_an_error(tmp_path: Path) -> None:
     kube = KubeClient(kubeconfig(tmp_path, "http://127.0.0.1:1"), tmp_path)
     with pytest.raises(AdminError, match=r"the API server did not answer a GET of /api \(ConnectionRefusedError\)"):
         kube.get("/api")
 
 
-def test_a_server_that_does_not_answer_is_an_error_in_time(
-    server: ThreadingHTTPServer, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.setattr(kube_module, "REQUEST_SECONDS", 0.2)
+def test_silent_server_times_out(server: ThreadingHTTPServer, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(client_module, "REQUEST_SECONDS", 0.2)
     server.shutdown()
     kube = KubeClient(kubeconfig(tmp_path, f"http://127.0.0.1:{server.server_port}"), tmp_path)
     with pytest.raises(AdminError, match=r"the API server did not answer a GET of /api \(TimeoutError\)"):
         kube.get("/api")
 
 
-def test_a_client_certificate_of_a_kubeconfig_is_a_private_file(tmp_path: Path) -> None:
+def test_embedded_certificate_is_written_to_private_file(tmp_path: Path) -> None:
     data = base64.b64encode(b"a certificate").decode()
-    written = Path(kube_module._ensure_file({"client-key-data": data}, "client-key", tmp_path))
+    written = Path(client_module._ensure_file({"client-key-data": data}, "client-key", tmp_path))
     assert written.read_bytes() == b"a certificate"
     assert written.stat().st_mode & 0o777 == 0o600
-    assert kube_module._ensure_file({"client-key": "/elsewhere"}, "client-key", tmp_path) == "/elsewhere"
+    assert client_module._ensure_file({"client-key": "/elsewhere"}, "client-key", tmp_path) == "/elsewhere"
 
 
-def test_a_get_is_repeated_a_few_times_while_the_server_is_busy(
-    kube: KubeClient, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.setattr(kube_module, "BUSY_PAUSES", (0, 0))
+def test_get_is_retried_while_server_is_busy(kube: KubeClient, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(client_module, "BUSY_PAUSES", (0, 0))
     with pytest.raises(AdminError, match="answered 429"):
         kube.get("/429")
-    assert len(Server.account) == 3
+    assert len(Server.requests) == 3

@@ -9,7 +9,7 @@ import pytest
 from recorder.clusters import identity
 from recorder.clusters.identity import Identity
 
-STUBBORN = (
+IGNORES_SIGTERM = (
     "import signal, time\nsignal.signal(signal.SIGTERM, signal.SIG_IGN)\nprint('ready', flush=True)\ntime.sleep(60)"
 )
 
@@ -22,41 +22,41 @@ def sleeper() -> Iterator["subprocess.Popen[bytes]"]:
 
 
 def identify(process: "subprocess.Popen[bytes]") -> Identity:
-    found = identity.identify(process.pid)
-    assert found is not None
-    return found
+    process_identity = identity.identify(process.pid)
+    assert process_identity is not None
+    return process_identity
 
 
 def test_a_process_is_alive_until_it_ends(sleeper: "subprocess.Popen[bytes]") -> None:
-    who = identify(sleeper)
-    assert who.alive
+    process_identity = identify(sleeper)
+    assert process_identity.alive
 
     sleeper.kill()
     sleeper.wait()
 
-    assert not who.alive
+    assert not process_identity.alive
     assert identity.identify(sleeper.pid) is None
 
 
-def test_a_process_that_only_waits_for_its_parent_is_gone(sleeper: "subprocess.Popen[bytes]") -> None:
-    who = identify(sleeper)
+def test_zombie_counts_as_gone(sleeper: "subprocess.Popen[bytes]") -> None:
+    process_identity = identify(sleeper)
 
-    assert identity.terminate(who)
+    assert identity.terminate(process_identity)
 
     assert sleeper.returncode is None
-    assert not who.alive
+    assert not process_identity.alive
 
 
-def test_another_process_with_the_same_id_is_not_touched(sleeper: "subprocess.Popen[bytes]") -> None:
-    who = replace(identify(sleeper), started="at another time")
+def test_process_with_reused_pid_is_not_signalled(sleeper: "subprocess.Popen[bytes]") -> None:
+    process_identity = replace(identify(sleeper), started="at another time")
 
-    assert not who.alive
-    assert identity.terminate(who)
+    assert not process_identity.alive
+    assert identity.terminate(process_identity)
     assert sleeper.poll() is None
 
 
-def test_a_process_that_does_not_listen_is_killed() -> None:
-    with subprocess.Popen([sys.executable, "-c", STUBBORN], stdout=subprocess.PIPE) as process:
+def test_process_that_ignores_sigterm_is_killed() -> None:
+    with subprocess.Popen([sys.executable, "-c", IGNORES_SIGTERM], stdout=subprocess.PIPE) as process:
         assert process.stdout is not None
         process.stdout.readline()
 
@@ -65,7 +65,7 @@ def test_a_process_that_does_not_listen_is_killed() -> None:
         assert process.wait() == -9
 
 
-def test_ps_tells_the_same_where_there_is_no_proc(sleeper: "subprocess.Popen[bytes]") -> None:
+def test_ps_reports_start_time_without_proc(sleeper: "subprocess.Popen[bytes]") -> None:
     started = identity._read_start_time_from_ps(sleeper.pid)
     assert started
     assert identity._read_start_time_from_ps(sleeper.pid) == started
@@ -76,7 +76,7 @@ def test_ps_tells_the_same_where_there_is_no_proc(sleeper: "subprocess.Popen[byt
     assert identity._read_start_time_from_ps(sleeper.pid) is None
 
 
-def test_a_name_with_brackets_and_blanks_is_no_trouble(tmp_path: Path) -> None:
+def test_command_name_may_contain_parentheses_and_spaces(tmp_path: Path) -> None:
     program = tmp_path / "a) S (b"
     program.symlink_to("/bin/sleep")
     with subprocess.Popen([program, "60"]) as process:
@@ -84,7 +84,7 @@ def test_a_name_with_brackets_and_blanks_is_no_trouble(tmp_path: Path) -> None:
         process.kill()
 
 
-def test_identities_are_read_as_they_were_written(tmp_path: Path) -> None:
+def test_identities_round_trip_through_private_file(tmp_path: Path) -> None:
     processes = {"keeper": Identity(7, "then"), "etcd": Identity(8, "now")}
     file = tmp_path / "processes.json"
 

@@ -16,7 +16,7 @@ from tests.recorder.programs import Machine, until, write_program
 
 ROOT = Path(__file__).parents[2]
 
-HOLDER = """
+OWNER_SCRIPT = """
 import time
 from recorder.clusters.kind import KindCluster
 with KindCluster("1.34"):
@@ -51,14 +51,14 @@ def test_a_cluster_is_created_used_and_deleted(machine: Machine) -> None:
     assert machine.left_in_temporary() == []
 
 
-def test_every_cluster_has_a_name_of_its_own() -> None:
+def test_cluster_names_are_unique() -> None:
     names = {KindCluster("1.34").name for _ in range(20)}
 
     assert len(names) == 20
     assert all(name.startswith("sluiceway-1-34-") for name in names)
 
 
-def test_a_package_states_its_own_image(machine: Machine) -> None:
+def test_project_can_override_node_image(machine: Machine) -> None:
     machine.with_kind()
     image = f"kindest/node:v1.34.99@sha256:{'0' * 64}"
     (machine.root / "scenarios").mkdir()
@@ -68,9 +68,7 @@ def test_a_package_states_its_own_image(machine: Machine) -> None:
         assert f"--image={image} " in machine.calls()[0]
 
 
-def test_the_variables_that_lead_kind_elsewhere_are_not_passed_on(
-    machine: Machine, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_variables_that_redirect_kind_are_removed(machine: Machine, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("KIND_CLUSTER_NAME", "production")
     monkeypatch.setenv("KIND_EXPERIMENTAL_PROVIDER", "podman")
     monkeypatch.setenv("DOCKER_HOST", "unix:///run/docker.sock")
@@ -82,7 +80,7 @@ def test_the_variables_that_lead_kind_elsewhere_are_not_passed_on(
     assert not {"KUBECONFIG", "KIND_CLUSTER_NAME", "KIND_EXPERIMENTAL_PROVIDER"} & set(environment)
 
 
-def test_half_a_cluster_is_deleted_too(machine: Machine) -> None:
+def test_partly_created_cluster_is_deleted(machine: Machine) -> None:
     machine.with_kind(create=3)
 
     with pytest.raises(ClusterError, match=r"could not create .*\(exit code 3\); its log ends with:\nmaking nodes"):
@@ -92,7 +90,7 @@ def test_half_a_cluster_is_deleted_too(machine: Machine) -> None:
     assert machine.left_in_temporary() == []
 
 
-def test_what_failed_is_told_however_much_kubeadm_printed_after_it(machine: Machine) -> None:
+def test_error_line_is_shown_even_if_long_output_follows(machine: Machine) -> None:
     machine.with_kind()
     machine.says("kind", "kind v0.33.0", script='[ $1 = delete ] && exit; echo "ERROR: no node"; seq 100; exit 1')
 
@@ -110,7 +108,7 @@ def test_a_cluster_is_deleted_when_its_use_fails(machine: Machine) -> None:
     assert machine.left_in_temporary() == []
 
 
-def test_a_cluster_that_can_not_be_deleted_is_named(machine: Machine) -> None:
+def test_failed_delete_names_the_cluster(machine: Machine) -> None:
     machine.with_kind(delete=1)
     cluster = KindCluster("1.34")
 
@@ -123,7 +121,7 @@ def test_a_cluster_that_can_not_be_deleted_is_named(machine: Machine) -> None:
     assert machine.left_in_temporary() == []
 
 
-def test_an_installed_docker_client_is_not_docker(machine: Machine) -> None:
+def test_docker_client_without_engine_is_rejected(machine: Machine) -> None:
     machine.with_kind()
     write_program(machine.bin / "docker", 'echo "Cannot connect to the Docker daemon" >&2; exit 1')
 
@@ -134,7 +132,7 @@ def test_an_installed_docker_client_is_not_docker(machine: Machine) -> None:
     assert machine.calls() == []
 
 
-def test_a_missing_kind_is_named_with_the_other_way(machine: Machine) -> None:
+def test_missing_kind_suggests_local_cluster(machine: Machine) -> None:
     machine.with_kind()
     (machine.bin / "kind").unlink()
 
@@ -152,7 +150,7 @@ def test_a_minor_without_a_pinned_image_is_refused(machine: Machine) -> None:
 
 
 @pytest.mark.parametrize("context", ["production", "kind-production", "sluiceway-local-1.34"])
-def test_a_context_that_was_not_made_here_is_refused_and_the_cluster_deleted(machine: Machine, context: str) -> None:
+def test_foreign_context_is_refused_and_cluster_deleted(machine: Machine, context: str) -> None:
     machine.with_kind(context=context)
 
     with pytest.raises(ClusterError, match=r"^refused: the current context of kubeconfig is not kind-sluiceway-1-34-"):
@@ -162,7 +160,7 @@ def test_a_context_that_was_not_made_here_is_refused_and_the_cluster_deleted(mac
     assert machine.left_in_temporary() == []
 
 
-def test_a_kubeconfig_that_was_led_elsewhere_is_refused(machine: Machine) -> None:
+def test_redirected_kubeconfig_is_refused(machine: Machine) -> None:
     machine.with_kind()
 
     with KindCluster("1.34") as cluster:
@@ -175,29 +173,29 @@ def test_a_kubeconfig_that_was_led_elsewhere_is_refused(machine: Machine) -> Non
 
 @pytest.mark.parametrize("number", [signal.SIGTERM, signal.SIGKILL])
 @pytest.mark.slow
-def test_a_cluster_is_deleted_when_its_holder_is_killed(machine: Machine, number: signal.Signals) -> None:
+def test_cluster_is_deleted_when_owner_is_killed(machine: Machine, number: signal.Signals) -> None:
     machine.with_kind()
-    holder = subprocess.Popen(
+    owner = subprocess.Popen(
         [
             sys.executable,
             "-c",
-            HOLDER,
+            OWNER_SCRIPT,
         ],
         cwd=ROOT,
         env={**os.environ, "TMPDIR": str(machine.temporary)},
         stdout=subprocess.PIPE,
     )
-    with holder:
-        assert holder.stdout is not None
-        assert holder.stdout.readline() == b"ready\n"
-        holder.send_signal(number)
-        assert holder.wait(10) == -number
+    with owner:
+        assert owner.stdout is not None
+        assert owner.stdout.readline() == b"ready\n"
+        owner.send_signal(number)
+        assert owner.wait(10) == -number
 
     until(lambda: commands(machine) == ["create cluster", "delete cluster"])
     until(lambda: machine.left_in_temporary() == [])
 
 
-def test_a_creation_that_is_broken_off_leaves_nothing(machine: Machine, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_timeout_during_creation_leaves_nothing(machine: Machine, monkeypatch: pytest.MonkeyPatch) -> None:
     machine.with_kind()
     script = (machine.bin / "kind").read_text(encoding="utf-8")
     (machine.bin / "kind").write_text(script.replace("    exit 0;;\nesac", "    sleep 60;;\nesac"), encoding="utf-8")

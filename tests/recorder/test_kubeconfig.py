@@ -17,7 +17,7 @@ def kubeconfig(tmp_path: Path) -> Path:
     return path
 
 
-def test_a_kubeconfig_that_leads_to_the_server_is_let_through(kubeconfig: Path) -> None:
+def test_kubeconfig_with_expected_server_is_accepted(kubeconfig: Path) -> None:
     assert read_server(kubeconfig, context="ours") == SERVER
     check_server(kubeconfig, context="ours", server=SERVER)
 
@@ -52,14 +52,14 @@ def test_a_context_without_a_server_is_refused(kubeconfig: Path, before: str, af
 
 
 @pytest.mark.parametrize("content", ["", "[", "- a list"])
-def test_what_is_no_kubeconfig_is_refused(kubeconfig: Path, content: str) -> None:
+def test_invalid_kubeconfig_is_refused(kubeconfig: Path, content: str) -> None:
     kubeconfig.write_text(content, encoding="utf-8")
 
     with pytest.raises(ClusterError, match="refused: the current context"):
         read_server(kubeconfig, context="ours")
 
 
-def test_no_kubeconfig_is_refused(tmp_path: Path) -> None:
+def test_missing_kubeconfig_is_refused(tmp_path: Path) -> None:
     with pytest.raises(ClusterError, match="refused: the current context"):
         read_server(tmp_path / "none", context="ours")
 

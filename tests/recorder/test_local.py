@@ -13,29 +13,29 @@ from recorder.clusters.process_group import ProcessGroup
 from recorder.clusters.start import open_cluster, open_clusters
 from tests.recorder.programs import Machine
 
-STAY = "exec sleep 60"
+KEEP_RUNNING = "exec sleep 60"
 
 
 @pytest.fixture
 def started(monkeypatch: pytest.MonkeyPatch) -> list[Identity]:
-    """Who every process is that is started through a keeper, so that a test can tell that none is left."""
+    """Collect every process that a group starts, so that a test can check that none is left."""
     identities: list[Identity] = []
     start = ProcessGroup.start
 
-    def noted(self: ProcessGroup, name: str, argv: list[str], env: dict[str, str]) -> None:
+    def start_and_record(self: ProcessGroup, name: str, argv: list[str], env: dict[str, str]) -> None:
         start(self, name, argv, env)
         identities.extend(self.identities.values())
 
-    monkeypatch.setattr(ProcessGroup, "start", noted)
+    monkeypatch.setattr(ProcessGroup, "start", start_and_record)
     return identities
 
 
-def install(machine: Machine, *, apiserver: str = STAY, etcd: str = STAY) -> None:
+def install(machine: Machine, *, apiserver: str = KEEP_RUNNING, etcd: str = KEEP_RUNNING) -> None:
     kubernetes = "kubernetes/v1.34.4"
     machine.says("etcd", "etcd Version: 3.6.13", folder="etcd/v3.6.13", script=etcd)
     machine.says("kube-apiserver", "Kubernetes v1.34.4", folder=kubernetes, script=apiserver)
-    machine.says("kube-controller-manager", "Kubernetes v1.34.4", folder=kubernetes, script=STAY)
-    machine.says("kube-scheduler", "Kubernetes v1.34.4", folder=kubernetes, script=STAY)
+    machine.says("kube-controller-manager", "Kubernetes v1.34.4", folder=kubernetes, script=KEEP_RUNNING)
+    machine.says("kube-scheduler", "Kubernetes v1.34.4", folder=kubernetes, script=KEEP_RUNNING)
 
 
 def assert_nothing_left(machine: Machine, started: list[Identity]) -> None:
@@ -57,7 +57,7 @@ def test_a_missing_tool_is_named_with_its_version(machine: Machine) -> None:
     assert machine.left_in_temporary() == []
 
 
-def test_a_server_that_dies_is_named_with_the_end_of_its_log(machine: Machine, started: list[Identity]) -> None:
+def test_crashed_server_is_reported_with_end_of_log(machine: Machine, started: list[Identity]) -> None:
     install(machine, apiserver="seq 100; echo unknown flag >&2; exit 3")
 
     with pytest.raises(ClusterError) as caught:
@@ -72,7 +72,7 @@ def test_a_server_that_dies_is_named_with_the_end_of_its_log(machine: Machine, s
     assert_nothing_left(machine, started)
 
 
-def test_the_store_dying_is_told_too(machine: Machine, started: list[Identity]) -> None:
+def test_crashed_etcd_is_reported(machine: Machine, started: list[Identity]) -> None:
     install(machine, etcd="echo no space; exit 1")
 
     with pytest.raises(
@@ -83,7 +83,7 @@ def test_the_store_dying_is_told_too(machine: Machine, started: list[Identity]) 
     assert_nothing_left(machine, started)
 
 
-def test_a_server_that_never_gets_ready_is_given_up(
+def test_server_that_never_becomes_ready_times_out(
     machine: Machine, started: list[Identity], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(local, "READY_SECONDS", 0.3)
@@ -95,7 +95,7 @@ def test_a_server_that_never_gets_ready_is_given_up(
     assert_nothing_left(machine, started)
 
 
-def test_a_port_that_another_program_took_is_not_the_end(machine: Machine, started: list[Identity]) -> None:
+def test_taken_port_is_retried(machine: Machine, started: list[Identity]) -> None:
     ports = machine.root / "ports"
     install(machine, apiserver=f'echo "$@" >> {ports}; echo "listen tcp: bind: address already in use"; exit 1')
 
@@ -124,7 +124,7 @@ def test_an_interrupted_start_leaves_nothing(
     assert_nothing_left(machine, started)
 
 
-def test_no_variable_of_the_person_reaches_the_control_plane(machine: Machine, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_user_variables_do_not_reach_control_plane(machine: Machine, monkeypatch: pytest.MonkeyPatch) -> None:
     seen = machine.root / "environment"
     monkeypatch.setenv("HTTPS_PROXY", "http://proxy.example")
     install(machine, etcd=f"env > {seen}; exit 1")
@@ -137,17 +137,17 @@ def test_no_variable_of_the_person_reaches_the_control_plane(machine: Machine, m
 
 
 @pytest.mark.parametrize("name", ["directory", "kubeconfig", "api", "processes"])
-def test_a_cluster_is_not_there_outside_its_block(name: str) -> None:
+def test_attributes_raise_before_cluster_starts(name: str) -> None:
     with pytest.raises(ValueError, match="use it inside its with block"):
         getattr(LocalCluster("1.34"), name)
 
 
-def test_a_kind_of_cluster_that_is_not_offered_is_refused() -> None:
+def test_unknown_cluster_kind_is_refused() -> None:
     with pytest.raises(ClusterError, match="unknown cluster kind 'minikube': choose one of kind, local"):
         open_cluster("minikube", "1.34")
 
 
-def test_clusters_side_by_side_are_all_there_or_none(machine: Machine, started: list[Identity]) -> None:
+def test_failed_open_clusters_leaves_nothing(machine: Machine, started: list[Identity]) -> None:
     install(machine)
 
     with pytest.raises(ClusterError, match=r"kube-apiserver 1\.37 was not found"), open_clusters("local", ["1.37"]):
@@ -157,7 +157,7 @@ def test_clusters_side_by_side_are_all_there_or_none(machine: Machine, started: 
     assert started == []
 
 
-def test_the_control_plane_listens_on_loopback_only_and_gives_kinds_addresses(tmp_path: Path) -> None:
+def test_control_plane_listens_on_loopback_and_uses_ip_range_of_kind(tmp_path: Path) -> None:
     layout = Layout(tmp_path)
     binary = Path("/bin/tool")
 
@@ -180,18 +180,18 @@ def test_secrets_are_private_and_new_each_time(tmp_path: Path) -> None:
     for layout in layouts:
         layout.directory.mkdir()
 
-    one, two = (control_plane.write_secrets(layout) for layout in layouts)
+    first, second = (control_plane.write_secrets(layout) for layout in layouts)
 
-    assert one.keys() == two.keys()
-    assert len({*one.values(), *two.values()}) == 2 * len(one)
-    assert all(len(token) >= 43 for token in one.values())
+    assert first.keys() == second.keys()
+    assert len({*first.values(), *second.values()}) == 2 * len(first)
+    assert all(len(token) >= 43 for token in first.values())
     for layout in layouts:
         assert {file.stat().st_mode & 0o777 for file in layout.directory.iterdir()} == {0o600}
     keys = [layout.service_account_key.read_text(encoding="utf-8") for layout in layouts]
     assert keys[0] != keys[1]
 
 
-def test_a_key_is_a_number_on_its_curve() -> None:
+def test_generated_key_is_valid_for_its_curve() -> None:
     lines = control_plane.generate_ec_key().splitlines()
 
     assert (lines[0], lines[-1]) == ("-----BEGIN EC PRIVATE KEY-----", "-----END EC PRIVATE KEY-----")

@@ -18,159 +18,159 @@ SLEEP = ["/bin/sleep", "60"]
 
 
 @pytest.fixture
-def held(tmp_path: Path) -> Iterator[ProcessGroup]:
-    made = ProcessGroup(tmp_path / "clusters" / "one")
-    yield made
-    made.close()
+def group(tmp_path: Path) -> Iterator[ProcessGroup]:
+    process_group = ProcessGroup(tmp_path / "clusters" / "one")
+    yield process_group
+    process_group.close()
 
 
-def test_the_directory_is_private_and_new(held: ProcessGroup) -> None:
-    assert held.directory.stat().st_mode & 0o777 == 0o700
+def test_the_directory_is_private_and_new(group: ProcessGroup) -> None:
+    assert group.directory.stat().st_mode & 0o777 == 0o700
 
     with pytest.raises(ClusterError, match=r"already exists: stop that cluster with 'sluiceway-recorder cluster down'"):
-        ProcessGroup(held.directory)
+        ProcessGroup(group.directory)
 
 
-def test_processes_end_and_the_directory_goes_with_the_end(held: ProcessGroup) -> None:
-    held.start("one", SLEEP, {})
-    held.start("two", SLEEP, {})
-    assert list(held.identities) == ["keeper", "one", "two"]
-    assert all(process.alive for process in held.identities.values())
-    assert identity.read_identities(held.directory / PROCESSES_FILE) == held.identities
+def test_close_kills_processes_and_removes_directory(group: ProcessGroup) -> None:
+    group.start("one", SLEEP, {})
+    group.start("two", SLEEP, {})
+    assert list(group.identities) == ["keeper", "one", "two"]
+    assert all(process.alive for process in group.identities.values())
+    assert identity.read_identities(group.directory / PROCESSES_FILE) == group.identities
 
-    held.close()
+    group.close()
 
-    assert not any(process.alive for process in held.identities.values())
-    assert not held.directory.exists()
+    assert not any(process.alive for process in group.identities.values())
+    assert not group.directory.exists()
 
 
 @pytest.mark.parametrize("groups", ["+m", "-m"], ids=["same-group", "own-group"])
-def test_what_a_process_started_ends_with_it(held: ProcessGroup, groups: str) -> None:
-    held.start("parent", ["/bin/bash", "-c", f"set {groups}; sleep 600 & echo $! ; wait"], {"PATH": "/usr/bin:/bin"})
-    until(lambda: held.read_log("parent").endswith("\n"))
-    child = identity.identify(int(held.read_log("parent")))
+def test_stop_kills_child_processes(group: ProcessGroup, groups: str) -> None:
+    group.start("parent", ["/bin/bash", "-c", f"set {groups}; sleep 600 & echo $! ; wait"], {"PATH": "/usr/bin:/bin"})
+    until(lambda: group.read_log("parent").endswith("\n"))
+    child = identity.identify(int(group.read_log("parent")))
     assert child is not None
 
-    held.stop("parent")
+    group.stop("parent")
 
     until(lambda: not child.alive)
 
 
-def test_a_process_that_ended_by_itself_is_told_with_its_code_and_log(held: ProcessGroup) -> None:
-    held.start("one", ["/bin/sh", "-c", "echo out; echo err >&2; exit 3"], {})
-    held.start("two", SLEEP, {})
+def test_exited_process_has_exit_code_and_log(group: ProcessGroup) -> None:
+    group.start("one", ["/bin/sh", "-c", "echo out; echo err >&2; exit 3"], {})
+    group.start("two", SLEEP, {})
 
-    until(lambda: bool(held.exit_codes()))
+    until(lambda: bool(group.exit_codes()))
 
-    assert held.exit_codes() == {"one": 3}
-    assert held.read_log("one") == "out\nerr\n"
+    assert group.exit_codes() == {"one": 3}
+    assert group.read_log("one") == "out\nerr\n"
 
 
-def test_a_stopped_process_can_be_started_again(held: ProcessGroup) -> None:
-    held.start("one", SLEEP, {})
-    first = held.identities["one"]
-    held.stop("one")
+def test_a_stopped_process_can_be_started_again(group: ProcessGroup) -> None:
+    group.start("one", SLEEP, {})
+    first = group.identities["one"]
+    group.stop("one")
     assert not first.alive
-    assert held.exit_codes() == {}
+    assert group.exit_codes() == {}
 
-    held.start("one", SLEEP, {})
+    group.start("one", SLEEP, {})
 
-    assert held.identities["one"].alive
-    assert held.identities["one"] != first
+    assert group.identities["one"].alive
+    assert group.identities["one"] != first
 
 
-def test_one_name_is_one_process(held: ProcessGroup) -> None:
-    held.start("one", SLEEP, {})
+def test_duplicate_name_is_rejected(group: ProcessGroup) -> None:
+    group.start("one", SLEEP, {})
 
     with pytest.raises(ClusterError, match="one could not be started: a process with that name was already started"):
-        held.start("one", SLEEP, {})
+        group.start("one", SLEEP, {})
 
 
-def test_what_can_not_be_run_is_named(held: ProcessGroup) -> None:
+def test_missing_program_is_reported(group: ProcessGroup) -> None:
     with pytest.raises(ClusterError, match="one could not be started: No such file or directory"):
-        held.start("one", ["/nowhere/program"], {})
+        group.start("one", ["/nowhere/program"], {})
 
 
-def test_a_process_sees_only_the_environment_it_is_given(held: ProcessGroup) -> None:
-    held.start("one", ["/usr/bin/env"], {"ONLY": "this"})
-    until(lambda: bool(held.exit_codes()))
+def test_a_process_sees_only_the_environment_it_is_given(group: ProcessGroup) -> None:
+    group.start("one", ["/usr/bin/env"], {"ONLY": "this"})
+    until(lambda: bool(group.exit_codes()))
 
-    assert held.read_log("one") == "ONLY=this\n"
+    assert group.read_log("one") == "ONLY=this\n"
 
 
-def test_a_command_runs_afterwards_when_nothing_else_does(held: ProcessGroup, tmp_path: Path) -> None:
-    held.start("one", SLEEP, {})
-    pid = held.identities["one"].pid
-    held.run_on_close(["/bin/sh", "-c", f"kill -0 {pid} 2>/dev/null; echo $? > {tmp_path}/alive"], {})
+def test_cleanup_command_runs_after_processes_are_killed(group: ProcessGroup, tmp_path: Path) -> None:
+    group.start("one", SLEEP, {})
+    pid = group.identities["one"].pid
+    group.run_on_close(["/bin/sh", "-c", f"kill -0 {pid} 2>/dev/null; echo $? > {tmp_path}/alive"], {})
 
-    held.close()
+    group.close()
 
     assert (tmp_path / "alive").read_text(encoding="utf-8") == "1\n"
 
 
-def test_a_command_that_fails_afterwards_is_told(tmp_path: Path) -> None:
-    held = ProcessGroup(tmp_path / "one")
-    held.run_on_close(["/bin/false"], {})
+def test_failed_cleanup_command_is_reported(tmp_path: Path) -> None:
+    group = ProcessGroup(tmp_path / "one")
+    group.run_on_close(["/bin/false"], {})
 
     with pytest.raises(ClusterError, match=r"the cleanup command failed \(exit code 1\)"):
-        held.close()
+        group.close()
 
-    assert not held.directory.exists()
+    assert not group.directory.exists()
 
 
-def test_a_killed_keeper_leaves_nothing_either(held: ProcessGroup) -> None:
-    held.start("one", SLEEP, {})
-    os.kill(held.identities["keeper"].pid, signal.SIGKILL)
-    until(lambda: not held.identities["keeper"].alive)
+def test_close_cleans_up_after_killed_keeper(group: ProcessGroup) -> None:
+    group.start("one", SLEEP, {})
+    os.kill(group.identities["keeper"].pid, signal.SIGKILL)
+    until(lambda: not group.identities["keeper"].alive)
 
     with pytest.raises(ClusterError, match="the helper process that manages the cluster has exited"):
-        held.exit_codes()
-    held.close()
+        group.exit_codes()
+    group.close()
 
-    assert not held.identities["one"].alive
-    assert not held.directory.exists()
+    assert not group.identities["one"].alive
+    assert not group.directory.exists()
 
 
 @pytest.mark.parametrize("number", [signal.SIGINT, signal.SIGTERM, signal.SIGKILL])
-def test_nothing_outlives_a_killed_holder(tmp_path: Path, number: signal.Signals) -> None:
+def test_keeper_cleans_up_when_owner_is_killed(tmp_path: Path, number: signal.Signals) -> None:
     directory = tmp_path / "one"
     script = (
         "import sys, time\nfrom pathlib import Path\nfrom recorder.clusters.process_group import ProcessGroup\n"
-        f"held = ProcessGroup(Path({str(directory)!r}))\nheld.start('one', {SLEEP!r}, {{}})\n"
-        # In short sleeps: Python acts on a signal that comes just before one only when it is over.
+        f"group = ProcessGroup(Path({str(directory)!r}))\ngroup.start('one', {SLEEP!r}, {{}})\n"
+        # The sleeps are short, since a signal that arrives just before one is handled only after it.
         "print('ready', flush=True)\nfor _ in range(600): time.sleep(0.1)"
     )
     with subprocess.Popen(
         [sys.executable, "-c", script], cwd=ROOT, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL
-    ) as holder:
-        assert holder.stdout is not None
-        assert holder.stdout.readline() == b"ready\n"
+    ) as owner:
+        assert owner.stdout is not None
+        assert owner.stdout.readline() == b"ready\n"
         processes = identity.read_identities(directory / PROCESSES_FILE)
-        holder.send_signal(number)
-        holder.wait(10)
+        owner.send_signal(number)
+        owner.wait(10)
 
     until(lambda: not directory.exists())
     until(lambda: not any(process.alive for process in processes.values()))
 
 
-def test_what_is_detached_stands_until_its_keeper_is_asked_to_end(held: ProcessGroup) -> None:
-    held.start("one", SLEEP, {})
-    keeper, one = held.identities["keeper"], held.identities["one"]
+def test_detached_group_runs_until_keeper_gets_sigterm(group: ProcessGroup) -> None:
+    group.start("one", SLEEP, {})
+    keeper, sleeper = group.identities["keeper"], group.identities["one"]
 
-    held.detach()
+    group.detach()
 
     time.sleep(0.2)
-    assert one.alive
+    assert sleeper.alive
     os.kill(keeper.pid, signal.SIGTERM)
-    until(lambda: not held.directory.exists())
-    assert not one.alive
+    until(lambda: not group.directory.exists())
+    assert not sleeper.alive
 
 
-def test_nobody_who_reads_the_output_of_a_detached_holder_is_kept_waiting(tmp_path: Path) -> None:
+def test_detached_keeper_releases_output_streams(tmp_path: Path) -> None:
     directory = tmp_path / "one"
     script = (
         "from pathlib import Path\nfrom recorder.clusters.process_group import ProcessGroup\n"
-        f"held = ProcessGroup(Path({str(directory)!r}))\nheld.start('one', {SLEEP!r}, {{}})\nheld.detach()"
+        f"group = ProcessGroup(Path({str(directory)!r}))\ngroup.start('one', {SLEEP!r}, {{}})\ngroup.detach()"
     )
 
     result = subprocess.run([sys.executable, "-c", script], cwd=ROOT, capture_output=True, timeout=20, check=False)
@@ -182,13 +182,13 @@ def test_nobody_who_reads_the_output_of_a_detached_holder_is_kept_waiting(tmp_pa
     assert not processes["one"].alive
 
 
-def test_what_is_left_keeps_its_directory(tmp_path: Path) -> None:
-    held = ProcessGroup(tmp_path / "one")
-    held.run_on_close(["/bin/sh", "-c", f"touch {tmp_path}/ran"], {})
-    keeper = held.identities["keeper"]
+def test_abandon_keeps_directory_and_skips_cleanup(tmp_path: Path) -> None:
+    group = ProcessGroup(tmp_path / "one")
+    group.run_on_close(["/bin/sh", "-c", f"touch {tmp_path}/ran"], {})
+    keeper = group.identities["keeper"]
 
-    held.abandon()
+    group.abandon()
 
-    assert held.directory.exists()
+    assert group.directory.exists()
     assert not keeper.alive
     assert not (tmp_path / "ran").exists()

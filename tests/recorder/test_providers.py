@@ -1,4 +1,4 @@
-"""What OpenTofu, Terraform and Pulumi are given in place of a registry, and changes by hand to the shelf's items."""
+"""The test providers' setup for OpenTofu, Terraform and Pulumi, and the ``shelf`` command."""
 
 import json
 import subprocess
@@ -33,18 +33,18 @@ def test_the_tools_get_a_mirror_and_no_registry(tmp_path: Path, installed: bool)
     assert [path.name for path in (tmp_path / "mirror").iterdir()] == ["example.test"] * installed
 
 
-def test_pulumi_needs_the_sdk_that_its_lock_file_holds() -> None:
+def test_required_pulumi_sdk_matches_lock_file() -> None:
     needed = required_tools.for_recording(Scenario.load(SCENARIOS / "pulumi" / "update.yaml"), "v1.0.0", "kind")
     assert [tool for tool, _ in needed] == ["pulumi", "pulumi-sdk"]
     assert f"\npulumi=={tools.FLOORS['pulumi-sdk']} " in (pulumi_home.SOURCE / "requirements.lock").read_text()
 
 
-def test_the_lock_file_of_moto_has_the_version_that_is_wanted() -> None:
+def test_required_moto_matches_lock_file() -> None:
     lock = pulumi_home.SOURCE.with_name("moto") / "requirements.lock"
     assert f"\nmoto=={tools.FLOORS[tools.MOTO]} " in lock.read_text()
 
 
-def test_pulumi_gets_a_backend_of_files_and_its_plugins(tmp_path: Path) -> None:
+def test_pulumi_gets_file_backend_and_plugins(tmp_path: Path) -> None:
     variables = pulumi_home.set_up(tmp_path, Path("/bin/echo"))
     assert variables["PULUMI_BACKEND_URL"] == f"file://{tmp_path}/backend"
     plugins = sorted(Path(variables["PULUMI_HOME"]).glob("plugins/*/pulumi-*"))
@@ -53,7 +53,7 @@ def test_pulumi_gets_a_backend_of_files_and_its_plugins(tmp_path: Path) -> None:
     assert started == [[program, "engine"] for program in programs]
 
 
-def test_an_item_is_made_changed_and_removed_by_hand(tmp_path: Path) -> None:
+def test_shelf_command_creates_changes_and_removes_item(tmp_path: Path) -> None:
     shelf.change_item(tmp_path, ["set", "db", '{"size": 1, "zone": "north"}'])
     shelf.change_item(tmp_path, ["set", "db", '{"size": 2}'])
     assert json.loads((tmp_path / "db.json").read_bytes()) == {"revision": 1, "size": 2, "zone": "north"}

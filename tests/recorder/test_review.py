@@ -19,8 +19,8 @@ from sluiceway.recordings import load_recording
 
 ROOT = Path(__file__).parents[2]
 VERSION = "v1.34.0"
-ODD = "ünd [x] *"
-SCENARIOS = {"update": "update", "version": "version", ODD: "version"}
+UNUSUAL_NAME = "ünd [x] *"
+SCENARIOS = {"update": "update", "version": "version", UNUSUAL_NAME: "version"}
 COMPILER = ('"compiler": "gc"', '"compiler": "gccgo"')
 FIELD = ("+  log-level: debug", "+  log-level: info")
 UPDATE = f"recordings/kubectl/{VERSION}/update.yaml"
@@ -46,7 +46,9 @@ class Home:
         recording = load_recording(self.file(name))
         commands = recording.steps[0].commands
         for old, new in edits:
-            commands = [replace(each, stdout=each.stdout.replace(old.encode(), new.encode())) for each in commands]
+            commands = [
+                replace(command, stdout=command.stdout.replace(old.encode(), new.encode())) for command in commands
+            ]
         recording = replace(recording, path=self.file(name, version), versions={"kubectl": version})
         store.save(with_commands(recording, *commands))
 
@@ -68,18 +70,18 @@ def with_commands(recording, *commands):
 def home(tmp_path, monkeypatch):
     monkeypatch.setenv("GIT_CONFIG_GLOBAL", str(tmp_path / "none"))
     monkeypatch.setenv("GIT_CEILING_DIRECTORIES", str(tmp_path.parent))
-    made = Home(tmp_path / "a package")
-    shutil.copytree(ROOT / "examples/kubernetes-basic", made.path / "examples/kubernetes-basic")
+    project = Home(tmp_path / "a package")
+    shutil.copytree(ROOT / "examples/kubernetes-basic", project.path / "examples/kubernetes-basic")
     for name, source in SCENARIOS.items():
         for path in (UPDATE, SNAPSHOT, WORDING, "scenarios/kubectl/update.yaml"):
-            target = made.path / path.replace("update", name)
+            target = project.path / path.replace("update", name)
             target.parent.mkdir(parents=True, exist_ok=True)
             shutil.copy(ROOT / path.replace("update", source), target)
-    shutil.copy(ROOT / "scenarios/versions.yaml", made.path / "scenarios")
-    made.git("init", "..")
-    made.git("add", ".")
-    made.git("commit", "-m", "Record")
-    return made
+    shutil.copy(ROOT / "scenarios/versions.yaml", project.path / "scenarios")
+    project.git("init", "..")
+    project.git("add", ".")
+    project.git("commit", "-m", "Record")
+    return project
 
 
 @pytest.fixture
@@ -90,7 +92,7 @@ def refreshed(home):
     return home
 
 
-def test_equal_changes_are_one_and_snapshot_lines_stand_with_their_cause(refreshed):
+def test_equal_hunks_are_grouped_and_shown_with_their_effects(refreshed):
     field, compiler = refreshed.changes().values()
 
     assert "3 places in 3 recordings" in compiler
@@ -105,10 +107,10 @@ def test_an_edited_example_is_named_on_rejecting_and_on_accepting(home):
     old = load_recording(home.file("update"))
     store.save(replace(old, steps=(replace(old.steps[0], files={**old.steps[0].files, "new.txt": b"new"}),)))
 
-    said = home.review(answers="r\nn\na\n")
+    output = home.review(answers="r\nn\na\n")
 
-    assert "update\n    Its test will fail" in said
-    assert said.endswith("are not staged:\n  examples/kubernetes-basic/new.txt\n")
+    assert "update\n    Its test will fail" in output
+    assert output.endswith("are not staged:\n  examples/kubernetes-basic/new.txt\n")
 
 
 def test_accepting_stages_the_snapshot_too_and_an_updated_snapshot_shows_the_same(refreshed):
@@ -122,14 +124,14 @@ def test_accepting_stages_the_snapshot_too_and_an_updated_snapshot_shows_the_sam
 
 
 @pytest.mark.slow
-def test_rejecting_names_what_goes_and_puts_it_back_whole(refreshed):
+def test_reject_lists_lost_changes_and_restores_whole_recordings(refreshed):
     (refreshed.path / SNAPSHOT).write_text("[]")
     rejected = refreshed.file("update").read_bytes()
 
-    asked, _, _ = refreshed.review(answers="a\nr\ny\n").partition("Restore them?")
+    requested, _, _ = refreshed.review(answers="a\nr\ny\n").partition("Restore them?")
 
     assert re.search(
-        rf"restores 3 recordings.*{re.escape(ODD)}.*log-level: info \(already accepted\)", asked, re.DOTALL
+        rf"restores 3 recordings.*{re.escape(UNUSUAL_NAME)}.*log-level: info \(already accepted\)", requested, re.DOTALL
     )
     assert refreshed.status() == []
     assert (refreshed.path / "../.git/sluiceway-review/rejected" / UPDATE).read_bytes() == rejected
@@ -151,14 +153,14 @@ def test_an_accepted_change_is_remembered_until_its_recording_changes(refreshed)
     assert compiler in refreshed.changes()
 
 
-def test_all_means_all_the_others(refreshed):
+def test_all_applies_to_changes_not_named_by_id(refreshed):
     field, _ = refreshed.changes()
 
     assert "there is no change 123" in refreshed.review("--reject", field, "--accept=123", code=2)
     assert "2 recordings staged, 1 restored" in refreshed.review("--accept=all", "--reject", field)
 
 
-def test_what_is_recorded_during_a_review_is_not_staged_unseen(refreshed, monkeypatch):
+def test_recording_changed_during_review_is_not_staged(refreshed, monkeypatch):
     monkeypatch.setattr("builtins.input", lambda: refreshed.refresh("update", ("v5.7.1", "v5.7.2")) or "all")
 
     assert "update changed during the review" in refreshed.review(code=2)
@@ -173,7 +175,7 @@ def test_an_edited_recording_can_only_be_rejected(home):
     assert home.status() == []
 
 
-def test_a_copy_is_no_recording_of_a_new_version(home):
+def test_copied_recording_is_not_accepted_as_new_version(home):
     shutil.copytree(home.file("update").parent, home.file("update", "v1.34.3").parent)
 
     assert "0 recordings staged" in home.review("--accept=all", code=1)
@@ -197,14 +199,14 @@ def test_a_new_version_is_shown_against_the_nearest(home):
 @pytest.mark.parametrize(
     ("word", "status"), [("--accept", [f"D  {UPDATE}", f"D  {SNAPSHOT}", f"D  {WORDING}"]), ("--reject", [])]
 )
-def test_a_deleted_recording_goes_or_comes_back_with_its_snapshot(home, word, status):
+def test_deleted_recording_is_staged_or_restored_with_its_snapshot(home, word, status):
     home.file("update").unlink()
     home.review(word, "all")
 
     assert home.status() == status
 
 
-def test_a_snapshot_line_is_not_blamed_on_a_change_that_only_came_with_it(home):
+def test_unrelated_snapshot_line_is_not_blamed_on_a_change(home):
     snapshot = home.path / SNAPSHOT
     snapshot.write_text(snapshot.read_text().replace('"pending"', '"waiting"'))
     assert "not what the replay gives" in home.review()
@@ -230,7 +232,7 @@ def test_a_cause_that_no_replay_proves_is_not_claimed(home):
     assert "that follow" not in shown
 
 
-def test_what_a_tool_printed_stays_text_and_is_cut(home):
+def test_tool_output_is_escaped_and_truncated(home):
     recording = load_recording(home.file("version"))
     printed = b"\x1b[2J[red]\xff\r::error::a ##[group]\n" + b"x" * 50_000 + b"\nline" * 5000
     store.save(with_commands(recording, replace(recording.steps[0].commands[0], stderr=printed)))
@@ -241,11 +243,11 @@ def test_what_a_tool_printed_stays_text_and_is_cut(home):
     assert len(shown) < 1500
 
 
-def test_a_recording_of_format_1_is_compared_by_its_texts_and_comes_back(home):
+def test_format_1_recording_is_compared_by_content_and_restored(home):
     recording = load_recording(home.file("version"))
     (step,) = recording.steps
-    asked = step.commands[0].invocation
-    command = {"argv": asked.argv, "cwd": asked.cwd, "env": asked.env, "exit": 0, "stdout": "out"}
+    requested = step.commands[0].invocation
+    command = {"argv": requested.argv, "cwd": requested.cwd, "env": requested.env, "exit": 0, "stdout": "out"}
     head = {key: getattr(recording, key) for key in ("scenario", "description", "repository", "cluster", "versions")}
     manifest = {**head, "format": 1, "steps": [{"name": step.name, "does": step.action, "commands": [command]}]}
     files = {"recording.yaml": json.dumps(manifest).encode(), "out": step.commands[0].stdout}
@@ -262,7 +264,7 @@ def test_a_recording_of_format_1_is_compared_by_its_texts_and_comes_back(home):
     assert home.status() == []
 
 
-def test_git_is_needed_and_a_commit_is_not(home):
+def test_review_needs_repository_but_no_commit(home):
     shutil.rmtree(home.path.parent / ".git")
     assert "review needs git" in home.review(code=2)
     home.git("init")
@@ -281,17 +283,17 @@ def test_git_is_needed_and_a_commit_is_not(home):
     ],
     ids=["renumbered", "another object", "another time", "a diff's own numbers", "a long line"],
 )
-def test_numbers_that_only_count_along_are_no_change(old, new, edits):
+def test_renumbered_placeholders_are_not_edits(old, new, edits):
     assert [(edit.removed, edit.added) for edit in TextDiffer().find_edits(old, new)] == edits
 
 
 def test_undoing_every_hunk_gives_the_old_step():
     recording = load_recording(ROOT / UPDATE)
-    chance = random.Random(1)  # noqa: S311 # seeded
+    rng = random.Random(1)  # noqa: S311 # seeded
     pieces = [b"a", b"\n", b"\n", b"\r", b",", b"{", b" ", b"\xff", b"\0", "é\u2028".encode(), b"x" * 150]
 
     def take():
-        stdout, code = b"".join(chance.choices(pieces, k=chance.randrange(40))), chance.choice([0, -9, None])
+        stdout, code = b"".join(rng.choices(pieces, k=rng.randrange(40))), rng.choice([0, -9, None])
         return with_commands(recording, replace(recording.steps[0].commands[0], stdout=stdout, exit_code=code))
 
     for old, new in ((take(), take()) for _ in range(50)):

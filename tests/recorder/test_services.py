@@ -1,4 +1,4 @@
-"""Services start empty, answer at their written addresses, and leave nothing behind: as containers and as processes."""
+"""Services as containers and as processes, their proxy, and publishing charts to them."""
 
 import http.client
 import io
@@ -28,7 +28,7 @@ def docker(machine: Machine) -> Machine:
     return machine
 
 
-def ask(variables, url, method="GET", body=None):
+def send_request(variables, url, method="GET", body=None):
     parts = urlsplit(url)
     proxy = urlsplit(variables[f"{parts.scheme}_proxy"]).netloc
     if parts.scheme == "https":
@@ -39,32 +39,32 @@ def ask(variables, url, method="GET", body=None):
         connection = http.client.HTTPConnection(proxy, timeout=20)
     with closing(connection):
         connection.request(method, url, body)
-        answer = connection.getresponse()
-        return answer.status, answer.read()
+        response = connection.getresponse()
+        return response.status, response.read()
 
 
 @pytest.mark.parametrize(
     ("way", "calls"), [("machine", []), ("docker", ["pull charts", "up charts", "port charts 8080", "down"])]
 )
-def test_a_service_answers_at_its_written_address_and_is_gone_afterwards(way, calls, request, tmp_path):
+def test_service_responds_at_fixed_address_and_is_removed(way, calls, request, tmp_path):
     machine, directory = request.getfixturevalue(way), tmp_path / "with a blank"
     with open_services(["charts"], directory) as variables:
-        assert ask(variables, "https://charts.test:8080/index.yaml")[0] == 404
+        assert send_request(variables, "https://charts.test:8080/index.yaml")[0] == 404
         (directory / "charts/index.yaml").write_text("entries")
-        assert ask(variables, "http://charts.test:8080/index.yaml") == (200, b"entries")
+        assert send_request(variables, "http://charts.test:8080/index.yaml") == (200, b"entries")
         process = identity.read_identities(next(machine.root.glob("*/running"), directory / "processes.json"))["charts"]
     assert (machine.calls(), process.alive, directory.exists()) == (calls, False, False)
 
 
 @pytest.mark.slow
-def test_containers_that_started_half_way_are_removed(docker, tmp_path):
+def test_partly_started_containers_are_removed(docker, tmp_path):
     (docker.root / "fail").touch()
     with pytest.raises(ClusterError, match=r"start charts: .*no space left"), open_services(["charts"], tmp_path / "s"):
         pass
     assert docker.calls() == ["pull charts", "up charts", "down"]
 
 
-def test_an_engine_without_compose_is_told(machine, tmp_path):
+def test_missing_compose_is_reported(machine, tmp_path):
     machine.says("docker", "29.0.1", script="echo unknown command; exit 1")
     with pytest.raises(ClusterError, match="unknown command"), open_services(["charts"], tmp_path / "s"):
         pass
@@ -87,7 +87,7 @@ with open_services(["charts"], pathlib.Path(sys.argv[1])): os.kill(os.getpid(), 
     assert (docker.calls()[-1], list(docker.root.glob("*/running"))) == ("down", [])
 
 
-def test_a_program_that_is_missing_or_ends_is_named(machine, tmp_path):
+def test_missing_or_crashing_program_is_reported(machine, tmp_path):
     with pytest.raises(MissingToolError, match="crane"), open_services(["registry"], tmp_path / "s"):
         pass
     machine.says("crane", "0.22.1", script="echo broken; exit 1")
@@ -105,17 +105,17 @@ class Echo(ForwardingHandler):
         self.wfile.write(f"{self.headers['Host']}{self.path}".encode() + body)
 
 
-def test_the_proxy_passes_everything_on_to_the_started_services_alone(tmp_path):
+def test_proxy_forwards_only_to_started_services(tmp_path):
     body = bytes(range(256)) * 4000
     with serve_on_loopback(Echo) as port, open_proxy({"registry": port}, tmp_path) as variables:
         for url in ("http://registry.test:5000/a", "https://registry.test:5000/a"):
-            assert ask(variables, url, "PUT", body) == (200, b"registry.test:5000/a" + body)
-        assert ask(variables, f"http://127.0.0.1:{port}/")[0] == 502
+            assert send_request(variables, url, "PUT", body) == (200, b"registry.test:5000/a" + body)
+        assert send_request(variables, f"http://127.0.0.1:{port}/")[0] == 502
         with pytest.raises(OSError, match=r"services are registry\.test:5000"):
-            ask(variables, f"https://127.0.0.1:{port}/")
+            send_request(variables, f"https://127.0.0.1:{port}/")
 
 
-def test_a_chart_is_pushed_alike_whenever_it_was_packaged(tmp_path):
+def test_pushed_chart_does_not_depend_on_packaging_time(tmp_path):
     pushed = []
 
     def helm(verb, subject, *flags):

@@ -10,63 +10,65 @@ from recorder.clusters.settle import find_unsettled, settle
 from tests.recorder.stand import Nobody
 
 
-def thing(kind: str, uid: str = "1", version: str = "1", **rest: Any) -> dict[str, Any]:
-    metadata = {"name": uid, "uid": uid, "resourceVersion": version, **rest.pop("metadata", {})}
-    return {"kind": kind, "metadata": metadata, **rest}
+def make_object(kind: str, uid: str = "1", version: str = "1", **fields: Any) -> dict[str, Any]:
+    metadata = {"name": uid, "uid": uid, "resourceVersion": version, **fields.pop("metadata", {})}
+    return {"kind": kind, "metadata": metadata, **fields}
 
 
 def deployment(replicas: int, status: dict[str, Any], generation: int = 2) -> dict[str, Any]:
-    return thing("Deployment", "d", metadata={"generation": generation}, spec={"replicas": replicas}, status=status)
+    return make_object(
+        "Deployment", "d", metadata={"generation": generation}, spec={"replicas": replicas}, status=status
+    )
 
 
-def replica_set(uid: str, given: int, made: int) -> dict[str, Any]:
-    return thing(
+def replica_set(uid: str, desired: int, created: int) -> dict[str, Any]:
+    return make_object(
         "ReplicaSet",
         uid,
         metadata={"generation": 1, "ownerReferences": [{"uid": "d"}]},
-        spec={"replicas": given},
-        status={"observedGeneration": 1, "replicas": made},
+        spec={"replicas": desired},
+        status={"observedGeneration": 1, "replicas": created},
     )
 
 
 CRD = "CustomResourceDefinition"
-GIVEN = [
-    thing(*it, metadata={"namespace": "shop"})
-    for it in (("ConfigMap", "kube-root-ca.crt"), ("ServiceAccount", "default"))
+DEFAULT_OBJECTS = [
+    make_object(*entry, metadata={"namespace": "shop"})
+    for entry in (("ConfigMap", "kube-root-ca.crt"), ("ServiceAccount", "default"))
 ]
-SEEN = {"observedGeneration": 2, "replicas": 2}
+OBSERVED = {"observedGeneration": 2, "replicas": 2}
 
 
 @pytest.mark.parametrize(
     ("objects", "settled"),
     [
         ([], True),
-        ([thing("ConfigMap")], True),
-        ([deployment(2, SEEN), replica_set("r", 2, 2)], True),
+        ([make_object("ConfigMap")], True),
+        ([deployment(2, OBSERVED), replica_set("r", 2, 2)], True),
         ([deployment(2, {})], False),
         ([deployment(2, {"observedGeneration": 1, "replicas": 2}), replica_set("r", 2, 2)], False),
         ([deployment(2, {"observedGeneration": 2, "replicas": 1}), replica_set("r", 2, 1)], False),
-        ([deployment(2, SEEN), replica_set("r", 2, 1)], False),
-        ([deployment(2, SEEN)], False),
+        ([deployment(2, OBSERVED), replica_set("r", 2, 1)], False),
+        ([deployment(2, OBSERVED)], False),
         # A rollout that can't go on, because no pod becomes ready: one pod more than was asked for.
         ([deployment(2, {"observedGeneration": 2, "replicas": 3}), replica_set("old", 2, 2), replica_set("new", 1, 1)],
          True),
         ([deployment(0, {"observedGeneration": 2}), replica_set("r", 0, 0)], True),
         ([deployment(2, {"observedGeneration": 2, "conditions": [{"type": "ReplicaFailure"}]})], True),
-        ([thing("StatefulSet", metadata={"generation": 2}, spec={"replicas": 3}, status=SEEN)], True),
-        ([thing("DaemonSet", metadata={"generation": 1}, status={"numberReady": 0})], False),
-        ([thing("ResourceQuota", status={})], False),
-        ([thing("Job", status={})], False),
-        ([thing("Job", status={"active": 1})], True),
-        ([thing(CRD, status={"conditions": None})], False),
-        ([thing(CRD, status={"conditions": [{"type": "Established", "status": "False"}]})], False),
-        ([thing(CRD, status={"conditions": [{"type": "Established", "status": "True"}]})], True),
-        ([thing(CRD, status={"conditions": [{"type": "NamesAccepted", "status": "False"}]})], True),
-        ([thing("Namespace", "shop"), *GIVEN], True),
-        ([thing("Namespace", "new"), *GIVEN], False),
-        ([thing("Namespace", "old", metadata={"deletionTimestamp": "now"})], True),
-        ([thing("Service", metadata={"deletionTimestamp": "now"})], False),
-        ([thing("Service", metadata={"deletionTimestamp": "now", "finalizers": ["example.com/hold"]})], True),
+        ([make_object("StatefulSet", metadata={"generation": 2}, spec={"replicas": 3}, status=OBSERVED)], True),
+        ([make_object("DaemonSet", metadata={"generation": 1}, status={"numberReady": 0})], False),
+        ([make_object("ResourceQuota", status={})], False),
+        ([make_object("Job", status={})], False),
+        ([make_object("Job", status={"active": 1})], True),
+        ([make_object(CRD, status={"conditions": None})], False),
+        ([make_object(CRD, status={"conditions": [{"type": "Established", "status": "False"}]})], False),
+        ([make_object(CRD, status={"conditions": [{"type": "Established", "status": "True"}]})], True),
+        ([make_object(CRD, status={"conditions": [{"type": "NamesAccepted", "status": "False"}]})], True),
+        ([make_object("Namespace", "shop"), *DEFAULT_OBJECTS], True),
+        ([make_object("Namespace", "new"), *DEFAULT_OBJECTS], False),
+        ([make_object("Namespace", "old", metadata={"deletionTimestamp": "now"})], True),
+        ([make_object("Service", metadata={"deletionTimestamp": "now"})], False),
+        ([make_object("Service", metadata={"deletionTimestamp": "now", "finalizers": ["example.com/hold"]})], True),
     ],
 )  # fmt: skip
 def test_a_cluster_is_settled_when_its_controllers_have_done_their_work(
@@ -75,20 +77,20 @@ def test_a_cluster_is_settled_when_its_controllers_have_done_their_work(
     assert (not find_unsettled(objects)) is settled
 
 
-READY = {**SEEN, "updatedReplicas": 2, "readyReplicas": 2}
+READY = {**OBSERVED, "updatedReplicas": 2, "readyReplicas": 2}
 
 
-def ready_set(made: int, ready: int) -> dict[str, Any]:
-    found = replica_set("r", 2, made)
-    found["status"]["readyReplicas"] = ready
-    return found
+def ready_set(created: int, ready: int) -> dict[str, Any]:
+    obj = replica_set("r", 2, created)
+    obj["status"]["readyReplicas"] = ready
+    return obj
 
 
 @pytest.mark.parametrize(
     ("objects", "ready"),
     [
         ([], True),
-        ([thing("ConfigMap")], True),
+        ([make_object("ConfigMap")], True),
         ([deployment(2, READY), ready_set(2, 2)], True),
         ([deployment(0, {"observedGeneration": 2}), replica_set("r", 0, 0)], True),
         ([deployment(2, READY), ready_set(2, 1)], False),
@@ -97,49 +99,55 @@ def ready_set(made: int, ready: int) -> dict[str, Any]:
         ([deployment(2, {**READY, "replicas": 3}), ready_set(2, 2), replica_set("new", 1, 1)], False),
     ],
 )
-def test_where_there_are_nodes_a_rollout_must_be_over(objects: list[dict[str, Any]], ready: bool) -> None:
+def test_ready_requires_complete_rollout(objects: list[dict[str, Any]], ready: bool) -> None:
     assert (not find_unsettled(objects, ready=ready)) is True
     assert (not find_unsettled(objects, ready=True)) is ready
 
 
 @dataclass
-class Readings(Admin):
-    """An administrator who sees one reading after the other, the last one for ever."""
+class ScriptedAdmin(Admin):
+    """Returns the given readings in order, and then repeats the last one."""
 
     kube: ApiClient = field(default_factory=Nobody)
     readings: list[list[dict[str, Any]]] = field(default_factory=list)
-    taken: int = 0
+    read_count: int = 0
 
     def read_objects(self) -> dict[str, dict[str, Any]]:
-        self.taken += 1
-        return {it["metadata"]["name"]: it for it in self.readings[min(self.taken, len(self.readings)) - 1]}
+        self.read_count += 1
+        return {
+            entry["metadata"]["name"]: entry for entry in self.readings[min(self.read_count, len(self.readings)) - 1]
+        }
 
 
 @pytest.fixture(autouse=True)
-def quick(monkeypatch: pytest.MonkeyPatch) -> None:
+def no_poll_delay(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(admin_module, "POLL_SECONDS", 0)
 
 
-def test_three_readings_in_a_row_must_show_the_same_versions() -> None:
-    seen = Readings(readings=[[thing("ConfigMap", version=version)] for version in ("1", "1", "2", "2", "2")])
-    settle(seen)
-    assert seen.taken == 5
+def test_settle_needs_three_equal_readings() -> None:
+    admin = ScriptedAdmin(
+        readings=[[make_object("ConfigMap", version=version)] for version in ("1", "1", "2", "2", "2")]
+    )
+    settle(admin)
+    assert admin.read_count == 5
 
 
-def test_an_object_that_comes_or_goes_starts_the_count_again() -> None:
-    seen = Readings(readings=[[], [], [thing("ConfigMap")], [thing("ConfigMap")], [thing("ConfigMap")]])
-    settle(seen)
-    assert seen.taken == 5
+def test_new_object_restarts_the_count() -> None:
+    admin = ScriptedAdmin(
+        readings=[[], [], [make_object("ConfigMap")], [make_object("ConfigMap")], [make_object("ConfigMap")]]
+    )
+    settle(admin)
+    assert admin.read_count == 5
 
 
-def test_a_cluster_that_never_comes_to_rest_is_an_error_in_time(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_timeout_lists_unsettled_objects(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(admin_module, "TIMEOUT_SECONDS", 0)
     with pytest.raises(AdminError, match="waiting for the controllers: timed out after 0 seconds\n  Deployment d"):
-        settle(Readings(readings=[[deployment(2, {})]]))
+        settle(ScriptedAdmin(readings=[[deployment(2, {})]]))
 
 
-def test_a_rollout_is_waited_for_where_there_are_nodes() -> None:
-    begun, over = [deployment(2, SEEN), ready_set(2, 0)], [deployment(2, READY), ready_set(2, 2)]
-    seen = Readings(readings=[begun] * 4 + [over])
-    settle(seen, ready=True)
-    assert seen.taken == 7
+def test_settle_with_ready_waits_for_rollout() -> None:
+    in_progress, complete = [deployment(2, OBSERVED), ready_set(2, 0)], [deployment(2, READY), ready_set(2, 2)]
+    admin = ScriptedAdmin(readings=[in_progress] * 4 + [complete])
+    settle(admin, ready=True)
+    assert admin.read_count == 7

@@ -13,10 +13,10 @@ SLEEP = ("/bin/sleep", "60")
 
 @pytest.fixture
 def started(monkeypatch: pytest.MonkeyPatch) -> Iterator[list["subprocess.Popen[str]"]]:
-    """What was started; SIGTERM comes to this process when the program runs and ``Popen`` has not returned."""
+    """Collect started programs, and send SIGTERM to this process before ``Popen`` returns."""
     started = []
 
-    class Asked(subprocess.Popen):  # type: ignore[type-arg]
+    class TerminatedPopen(subprocess.Popen):  # type: ignore[type-arg]
         def __init__(self, *arguments: Any, **options: Any) -> None:
             super().__init__(*arguments, **options)
             started.append(self)
@@ -24,12 +24,12 @@ def started(monkeypatch: pytest.MonkeyPatch) -> Iterator[list["subprocess.Popen[
 
     before = signal.getsignal(signal.SIGTERM)
     sigterm.exit_on_sigterm()
-    monkeypatch.setattr(subprocess, "Popen", Asked)
+    monkeypatch.setattr(subprocess, "Popen", TerminatedPopen)
     yield started
     signal.signal(signal.SIGTERM, before)
 
 
-def test_a_program_that_was_just_started_is_ended_too(started: list["subprocess.Popen[str]"]) -> None:
+def test_sigterm_during_start_kills_program(started: list["subprocess.Popen[str]"]) -> None:
     with pytest.raises(SystemExit) as caught:
         sigterm.run(SLEEP, timeout=20)
 
@@ -37,15 +37,15 @@ def test_a_program_that_was_just_started_is_ended_too(started: list["subprocess.
     assert [program.poll() for program in started] == [-signal.SIGKILL]
 
 
-def test_a_program_that_takes_too_long_is_ended() -> None:
+def test_timeout_kills_program() -> None:
     with pytest.raises(subprocess.TimeoutExpired):
         sigterm.run(SLEEP, timeout=0.1)
 
 
-def test_what_a_program_says_comes_back_and_the_next_is_not_held_back() -> None:
+def test_run_returns_output_after_failed_start() -> None:
     with pytest.raises(FileNotFoundError):
         sigterm.run(["/absent"])
 
     assert not sigterm._deferral.active
-    done = sigterm.run(["/bin/sh", "-c", "echo said; exit 3"], stdout=subprocess.PIPE)
-    assert (done.returncode, done.stdout) == (3, "said\n")
+    result = sigterm.run(["/bin/sh", "-c", "echo said; exit 3"], stdout=subprocess.PIPE)
+    assert (result.returncode, result.stdout) == (3, "said\n")

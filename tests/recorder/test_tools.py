@@ -28,7 +28,7 @@ def path_of(result: FoundTool | MissingTool) -> Path:
         ("4.0.0", ">=3.15.11", True),
     ],
 )
-def test_a_version_is_whole_a_start_or_a_floor(version: str, wanted: str, *, expected: bool) -> None:
+def test_wanted_version_is_exact_prefix_or_minimum(version: str, wanted: str, *, expected: bool) -> None:
     assert tools.satisfies(version, wanted) is expected
 
 
@@ -45,13 +45,13 @@ def test_a_version_is_whole_a_start_or_a_floor(version: str, wanted: str, *, exp
         ("docker", "29.0.1", "v29.0.1"),
     ],
 )
-def test_a_version_is_what_the_tool_says(machine: Machine, tool: str, output: str, version: str) -> None:
+def test_version_is_parsed_from_tool_output(machine: Machine, tool: str, output: str, version: str) -> None:
     path = machine.says(tool, output)
 
     assert tools.find(tool) == FoundTool(tool, version, path, "PATH")
 
 
-def test_a_tool_of_another_package_says_its_version_as_most_do(machine: Machine) -> None:
+def test_third_party_tool_is_found_by_version(machine: Machine) -> None:
     path = machine.says("filesync", "filesync 1.2.0")
 
     assert tools.need("filesync", "1.2") == FoundTool("filesync", "v1.2.0", path, "PATH")
@@ -59,7 +59,7 @@ def test_a_tool_of_another_package_says_its_version_as_most_do(machine: Machine)
         tools.need("filesync", "1.3")
 
 
-def test_the_name_of_a_folder_is_not_believed(machine: Machine) -> None:
+def test_directory_name_is_not_trusted(machine: Machine) -> None:
     machine.says("kubectl", "v1.37.1", folder="kubectl/v1.34.0")
 
     assert isinstance(tools.find("kubectl", "1.34"), MissingTool)
@@ -75,9 +75,7 @@ def test_the_highest_version_of_the_cache_is_taken(machine: Machine) -> None:
     assert tools.need("kube-apiserver", "1.33").version == "v1.33.1"
 
 
-def test_places_are_asked_in_order_until_one_has_the_version(
-    machine: Machine, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_places_are_searched_in_order(machine: Machine, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     envtest = tmp_path / "envtest"
     monkeypatch.setenv("KUBEBUILDER_ASSETS", str(envtest))
     on_path = machine.says("etcd", "3.5.0")
@@ -91,7 +89,7 @@ def test_places_are_asked_in_order_until_one_has_the_version(
     assert path_of(tools.find("etcd", "3.5.0")) == on_path
 
 
-def test_what_is_missing_is_named_with_where_it_was_looked_for_and_how_to_get_it(machine: Machine) -> None:
+def test_missing_tool_error_lists_places_and_install_command(machine: Machine) -> None:
     machine.says("kubectl", "v1.37.1", folder="kubectl/v1.37.1")
     machine.says("kubectl", "v1.30.0")
 
@@ -105,9 +103,7 @@ def test_what_is_missing_is_named_with_where_it_was_looked_for_and_how_to_get_it
 
 
 @pytest.mark.parametrize("script", ["echo v1.34.0; exit 1", "echo no version here", "exec sleep 5"])
-def test_a_tool_that_gives_no_version_is_not_one(
-    machine: Machine, monkeypatch: pytest.MonkeyPatch, script: str
-) -> None:
+def test_tool_without_version_counts_as_missing(machine: Machine, monkeypatch: pytest.MonkeyPatch, script: str) -> None:
     monkeypatch.setattr(tools, "VERSION_SECONDS", 0.3)
     write_program(machine.bin / "kwok", script)
 
@@ -117,7 +113,7 @@ def test_a_tool_that_gives_no_version_is_not_one(
     assert result.looked[-1] == "PATH (one that reports no version)"
 
 
-def test_a_file_that_can_not_be_run_is_not_a_tool(machine: Machine) -> None:
+def test_unrunnable_file_counts_as_missing(machine: Machine) -> None:
     file = machine.assets / "etcd" / "v3.6.0" / "etcd"
     file.parent.mkdir(parents=True)
     file.write_bytes(b"\x7fELF of another machine")
@@ -134,7 +130,7 @@ def test_a_replaced_tool_is_asked_again(machine: Machine) -> None:
     assert tools.need("etcd").version == "v3.6.0"
 
 
-def test_a_docker_client_without_an_engine_is_not_docker(machine: Machine) -> None:
+def test_docker_client_without_engine_counts_as_missing(machine: Machine) -> None:
     engine = machine.root / "engine"
     write_program(machine.bin / "docker", f'[ "$1" = info ] && cat {engine} 2>/dev/null || exit 1')
     assert isinstance(tools.find("docker"), MissingTool)
@@ -144,14 +140,14 @@ def test_a_docker_client_without_an_engine_is_not_docker(machine: Machine) -> No
     assert tools.need("docker").version == "v29.0.1"
 
 
-def test_no_tool_is_handed_the_kubeconfig_of_the_person(machine: Machine) -> None:
+def test_version_command_does_not_get_kubeconfig(machine: Machine) -> None:
     write_program(machine.bin / "kubectl", 'if [ -n "$KUBECONFIG" ]; then exit 1; fi; echo v1.34.0')
 
     assert tools.need("kubectl").version == "v1.34.0"
 
 
 @pytest.mark.parametrize("name", ["diff", "helm-diff"])
-def test_the_plugin_of_helm_is_a_directory_of_helm_plugins_or_of_the_cache(
+def test_helm_plugin_is_found_in_helm_plugins_or_cache(
     machine: Machine, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, name: str
 ) -> None:
     assert isinstance(tools.find("helm-diff"), MissingTool)
@@ -160,24 +156,24 @@ def test_the_plugin_of_helm_is_a_directory_of_helm_plugins_or_of_the_cache(
     assert path_of(tools.find("helm-diff", ">=3.15.11")) == cached
 
     monkeypatch.setenv("HELM_PLUGINS", f"{tmp_path / 'none'}:{tmp_path / 'plugins'}")
-    own = tmp_path / "plugins" / name
-    write_program(own / "bin" / "diff", "echo 3.15.11")
+    installed = tmp_path / "plugins" / name
+    write_program(installed / "bin" / "diff", "echo 3.15.11")
 
-    assert path_of(tools.find("helm-diff", ">=3.15.11")) == own
+    assert path_of(tools.find("helm-diff", ">=3.15.11")) == installed
     assert path_of(tools.find("helm-diff", "3.15.12")) == cached
 
 
-def test_a_version_of_the_cache_is_called_with_v_or_without(machine: Machine) -> None:
+def test_cache_directory_name_may_omit_v(machine: Machine) -> None:
     for version in ("3.15.9", "v3.15.10", "3.15.11", ".build-3.16.0", "latest-3.17.0"):
         write_program(machine.assets / "helm-plugins" / version / "diff" / "bin" / "diff", f"echo {version[-7:]}")
 
-    found = tools.need("helm-diff")
+    plugin = tools.need("helm-diff")
 
-    assert (found.version, found.path) == ("v3.15.11", machine.assets / "helm-plugins" / "3.15.11" / "diff")
+    assert (plugin.version, plugin.path) == ("v3.15.11", machine.assets / "helm-plugins" / "3.15.11" / "diff")
     assert tools.need("helm-diff", "3.15.10").path.parent.name == "v3.15.10"
 
 
-def test_a_plugin_that_is_missing_is_told_with_where_it_was_looked_for(machine: Machine) -> None:
+def test_missing_plugin_error_lists_places(machine: Machine) -> None:
     write_program(machine.assets / "helm-plugins" / "3.15.10" / "diff" / "bin" / "diff", "echo 3.15.10")
 
     with pytest.raises(MissingToolError) as caught:
@@ -189,7 +185,7 @@ def test_a_plugin_that_is_missing_is_told_with_where_it_was_looked_for(machine: 
     )
 
 
-def test_the_cache_is_where_the_person_wants_caches(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_cache_directory_follows_xdg_cache_home(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("HOME", "/home/somebody")
 
     assert tools.cache_directory({}) == Path("/home/somebody/.cache/sluiceway/assets")
@@ -203,7 +199,7 @@ def test_all_of_path_is_searched(machine: Machine) -> None:
 
 
 @pytest.mark.parametrize("script", ['[ "$1" = version ] && echo v3.2.1', "echo This is version 3.2.1. >&2"])
-def test_a_tool_of_another_package_may_say_its_version_otherwise(machine: Machine, script: str) -> None:
+def test_third_party_version_may_come_from_subcommand_or_stderr(machine: Machine, script: str) -> None:
     write_program(machine.bin / "other", script)
 
     assert tools.need("other").version == "v3.2.1"
