@@ -348,12 +348,12 @@ BUGS = {
     "kubectl": {
         "preview": (
             *_SHARED, f"{_K}.manifests.rendering:secret_values", f"{_K}.cluster.readings:read_diff",
-            f"{_K}.cluster.live_objects:read_objects", f"{_K}.preview.row:pair", f"{_K}.preview.changes:_change",
+            f"{_K}.cluster.live_objects:read_objects", f"{_K}.preview.preview:pair", f"{_K}.preview.changes:_change",
             f"{_K}.cluster.client:Kubectl.conceal_live",
         ),
         "drift": (f"{_K}.ownership.drift:claims_on", f"{_K}.ownership.drift:changed"),
-        "deploy": (f"{_K}.preview.row:_plan", f"{_K}.commands:Commands.write"),
-        "diff": (f"{_K}.preview.tool_diff:_shown", f"{_K}.preview.tool_diff:read_live"),
+        "deploy": (f"{_K}.preview.preview:_plan", f"{_K}.commands:Commands.write"),
+        "diff": (f"{_K}.tool_diff:_shown", f"{_K}.tool_diff:read_live"),
     },
     "helm": {
         "preview": (

@@ -85,18 +85,18 @@ class KubectlAdapter(BuiltInAdapter):
 
     def require_version(self, runner: Runner, root: Path) -> None:
         running = runner.start(commands.version(root))
-        import sluiceway.adapters.kubectl.preview.row  # noqa: F401 - loaded while kubectl starts, needed right after
+        import sluiceway.adapters.kubectl.preview.preview  # noqa: F401 - loaded while kubectl starts, needed right after
 
         _check_version_output(running.wait())
 
     @returns_failure
     def preview(self, place: Workplace, *, keep: bool = False) -> Preview | Failure:
         """Return what a deploy would change."""
-        from sluiceway.adapters.kubectl.preview.row import preview
+        from sluiceway.adapters.kubectl.preview.preview import preview
 
         if not (keep and waits(place)):
             return preview(place, keep=keep)
-        from sluiceway.adapters.kubectl.waiting import once_webhooks_answer
+        from sluiceway.adapters.kubectl.deploy.waiting import once_webhooks_answer
 
         return once_webhooks_answer(place, lambda: preview(place, keep=True))
 
@@ -108,7 +108,7 @@ class KubectlAdapter(BuiltInAdapter):
     @returns_failure
     def tool_diff(self, place: Workplace) -> ToolDiff | Failure:
         """Show kubectl's own diff of the set, with the job's own diff program."""
-        from sluiceway.adapters.kubectl.preview.tool_diff import tool_diff
+        from sluiceway.adapters.kubectl.tool_diff import tool_diff
 
         return tool_diff(place)
 
@@ -121,7 +121,7 @@ class KubectlAdapter(BuiltInAdapter):
         repair_drift: bool = False,  # noqa: ARG002
     ) -> Deployed | Failure:
         """Deploy exactly ``plan``. Its commands have the force that a repair needs."""
-        from sluiceway.adapters.kubectl.deploy import deploy
+        from sluiceway.adapters.kubectl.deploy.deploy import deploy
         from sluiceway.adapters.kubectl.plan import KubectlPlan
 
         plan = expect_type(plan, KubectlPlan)
@@ -132,8 +132,8 @@ class KubectlAdapter(BuiltInAdapter):
         """Wait until the workloads of a stack in sync run, if it waits."""
         if not waits(place):
             return Deployed()
+        from sluiceway.adapters.kubectl.deploy.waiting import wait_in_sync
         from sluiceway.adapters.kubectl.plan import KubectlPlan
-        from sluiceway.adapters.kubectl.waiting import wait_in_sync
 
         plan = expect_type(plan, KubectlPlan)
         return wait_in_sync(place, plan)

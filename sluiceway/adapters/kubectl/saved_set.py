@@ -11,7 +11,7 @@ from sluiceway.adapters.kubectl.manifests.documents import SIZE_LIMIT, Manifest
 from sluiceway.adapters.kubectl.manifests.rendering import Rendered, render
 from sluiceway.adapters.kubectl.pruning.inventory import inventory_manifest
 from sluiceway.adapters.kubectl.pruning.planning import Pruning, plan_pruning
-from sluiceway.adapters.kubectl.stages.needs import Missing, expecting
+from sluiceway.adapters.kubectl.stages.dependencies import Missing, expecting
 from sluiceway.adapters.kubernetes import gojson
 from sluiceway.adapters.kubernetes.ignore_differences.live_values import (
     at_risk_in_apply,

@@ -7,8 +7,8 @@ from sluiceway.adapters.kubectl.adapter import KubectlAdapter
 from sluiceway.model.reasons import Reason
 from sluiceway.processes import Command, Outcome, Running
 from tests.adapters.kubectl.cases import load_cases
-from tests.adapters.kubectl.made import applied, entry, held_by, live, workplace
-from tests.adapters.kubectl.preview.test_survey import Answers, changed, objects
+from tests.adapters.kubectl.factories import applied, entry, held_by, live, workplace
+from tests.adapters.kubectl.preview.test_reading import Answers, changed, objects
 from tests.strategies import for_each
 
 CASES = load_cases("adapter")

@@ -3,7 +3,7 @@ from pathlib import Path
 import pytest
 
 from sluiceway.adapters.kubectl.cluster.readings import Pair
-from sluiceway.adapters.kubectl.deploy import deploy
+from sluiceway.adapters.kubectl.deploy.deploy import deploy
 from sluiceway.adapters.kubectl.manifests.rendering import Rendered
 from sluiceway.adapters.kubectl.plan import KubectlPlan
 from sluiceway.adapters.kubectl.pruning.inventory import Inventory
@@ -13,7 +13,7 @@ from sluiceway.adapters.kubectl.saved_set import SavedSet
 from sluiceway.adapters.kubernetes.objects import ObjectRef
 from sluiceway.model.results import Deployed, Failure
 from sluiceway.processes import Command, Outcome, Running
-from tests.adapters.kubectl.made import kubectl_for, live, manifest, workplace
+from tests.adapters.kubectl.factories import kubectl_for, live, manifest, workplace
 
 RETRIED = "This is non-fatal and will be retried next time you apply. Error: "
 

@@ -11,7 +11,7 @@ from sluiceway.adapters.kubectl.manifests.documents import Names
 from sluiceway.adapters.kubectl.pruning.candidates import matched
 from sluiceway.adapters.kubectl.pruning.rules import OtherUse
 from sluiceway.adapters.kubernetes.objects import ObjectRef
-from tests.adapters.kubectl.made import live, manifest
+from tests.adapters.kubectl.factories import live, manifest
 from tests.adapters.kubectl.pruning.test_rules import around, candidate, ours
 from tests.strategies import builds, for_all, one_of, some
 

@@ -9,7 +9,7 @@ from sluiceway.adapters.kubectl.manifests.locating import locate
 from sluiceway.adapters.kubectl.refusals import explain_apply, explain_diff
 from sluiceway.adapters.kubernetes.object_changes import LAST_APPLIED
 from sluiceway.processes import Command, Outcome
-from tests.adapters.kubectl.made import Answered, applied, entry, held_by, kubectl_for, live, manifest, workplace
+from tests.adapters.kubectl.factories import Answered, applied, entry, held_by, kubectl_for, live, manifest, workplace
 from tests.adapters.kubectl.test_errors import TEXTS, reason_of
 from tests.strategies import for_each
 

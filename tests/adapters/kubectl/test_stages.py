@@ -6,8 +6,8 @@ import pytest
 
 from sluiceway.adapters.kubectl.manifests import documents
 from sluiceway.adapters.kubectl.manifests.rendering import from_kustomize
+from sluiceway.adapters.kubectl.stages.dependencies import Needs
 from sluiceway.adapters.kubectl.stages.forecast import applied
-from sluiceway.adapters.kubectl.stages.needs import Needs
 from sluiceway.adapters.kubectl.stages.validation import schema_error
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.trees import is_same_tree

@@ -18,7 +18,7 @@ from sluiceway.adapters.kubernetes.managed_fields import (
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.paths import Path
 from sluiceway.model.trees import MISSING, Float
-from tests.adapters.kubectl.made import applied, entry, held_by, live
+from tests.adapters.kubectl.factories import applied, entry, held_by, live
 from tests.strategies import any_text, between, builds, for_all, some
 
 CANARY = "c4n4ry-v4lue"

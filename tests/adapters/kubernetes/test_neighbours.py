@@ -8,7 +8,7 @@ import pytest
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.kubernetes.neighbours import HELM, KUBECTL, Neighbour, namespace_loss_notes, stacks_in_cluster
 from sluiceway.model.stacks import Stack
-from tests.adapters.kubectl.made import live
+from tests.adapters.kubectl.factories import live
 from tests.fakes import FakeRunner
 
 ROLE = live("ClusterRole", "reader", None, version="rbac.authorization.k8s.io/v1")

@@ -15,7 +15,7 @@ from sluiceway.model.changes import Change, ShownValue
 from sluiceway.model.paths import Path
 from sluiceway.model.show_values import ShowValues
 from sluiceway.model.trees import changed_paths
-from tests.adapters.kubectl.made import live
+from tests.adapters.kubectl.factories import live
 from tests.adapters.kubectl.strategies import pairs
 from tests.strategies import for_all
 

@@ -11,7 +11,7 @@ from sluiceway.adapters.kubernetes.objects import (
     format_address,
     format_namespaced_name,
 )
-from tests.adapters.kubectl.made import live
+from tests.adapters.kubectl.factories import live
 
 CANARY = "c4n4ry-v4lue"
 

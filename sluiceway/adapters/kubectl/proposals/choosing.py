@@ -5,8 +5,8 @@ from collections.abc import Iterator
 from pathlib import PurePosixPath
 
 from sluiceway.adapters.base import Proposal
+from sluiceway.adapters.kubectl.proposals.object_sets import WORKLOADS, Form, Identity, ObjectSet
 from sluiceway.adapters.kubectl.proposals.readme import Instructions
-from sluiceway.adapters.kubectl.proposals.sets import WORKLOADS, Form, Identity, ObjectSet
 from sluiceway.adapters.kubernetes.objects import is_built_in
 from sluiceway.adapters.layout import guess_environment
 

@@ -10,8 +10,8 @@ from sluiceway.adapters.kubectl.manifests import encrypted
 from sluiceway.adapters.kubectl.manifests.inputs import kustomization_of, named_by
 from sluiceway.adapters.kubectl.manifests.kustomize import looks_remote
 from sluiceway.adapters.kubectl.manifests.paths import kustomization_in
+from sluiceway.adapters.kubectl.proposals.object_sets import DEFINITION, Form, Identity, ObjectSet
 from sluiceway.adapters.kubectl.proposals.scanner import RETIRED, Scanner
-from sluiceway.adapters.kubectl.proposals.sets import DEFINITION, Form, Identity, ObjectSet
 from sluiceway.adapters.kubernetes.objects import Tree, as_list, as_mapping, as_string
 from sluiceway.adapters.layout import (
     UNINSTALLER_REASON,

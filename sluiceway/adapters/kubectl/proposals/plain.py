@@ -5,8 +5,8 @@ from collections.abc import Iterator
 from dataclasses import replace
 from pathlib import PurePosixPath
 
+from sluiceway.adapters.kubectl.proposals.object_sets import DEFINITION, WORKLOADS, Form, ObjectSet
 from sluiceway.adapters.kubectl.proposals.scanner import NO_MANIFEST, Scanner
-from sluiceway.adapters.kubectl.proposals.sets import DEFINITION, WORKLOADS, Form, ObjectSet
 from sluiceway.adapters.kubernetes.objects import is_built_in
 from sluiceway.adapters.layout import (
     UNINSTALLER_REASON,

@@ -11,7 +11,7 @@ from sluiceway.adapters.encrypted_files import DECRYPT_FIRST
 from sluiceway.adapters.kubectl.manifests import documents
 from sluiceway.adapters.kubectl.manifests.documents import Document, Manifest, RefusedManifest
 from sluiceway.adapters.kubectl.manifests.paths import file_problem, manifest_names
-from sluiceway.adapters.kubectl.proposals.sets import (
+from sluiceway.adapters.kubectl.proposals.object_sets import (
     DEFINITION,
     WORKLOADS,
     Form,

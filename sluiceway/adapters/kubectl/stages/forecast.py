@@ -10,7 +10,7 @@ from sluiceway.adapters.kubectl.cluster.readings import Pair
 from sluiceway.adapters.kubectl.commands import DEFAULT_MANAGER
 from sluiceway.adapters.kubectl.manifests.documents import Manifest
 from sluiceway.adapters.kubectl.ownership.leftovers import migrates
-from sluiceway.adapters.kubectl.stages.needs import Needs
+from sluiceway.adapters.kubectl.stages.dependencies import Needs
 from sluiceway.adapters.kubernetes import crd
 from sluiceway.adapters.kubernetes.field_sets import compare_ownership
 from sluiceway.adapters.kubernetes.list_items import WHOLE_ITEM, item_key

@@ -12,14 +12,14 @@ from sluiceway.adapters.kubectl.cluster.readings import ClusterReadings, Pair, p
 from sluiceway.adapters.kubectl.errors import each_error, failed
 from sluiceway.adapters.kubectl.manifests.documents import Manifest
 from sluiceway.adapters.kubectl.manifests.locating import locate
-from sluiceway.adapters.kubectl.stages.forecast import depends_on_schema, forecast
-from sluiceway.adapters.kubectl.stages.needs import (
+from sluiceway.adapters.kubectl.stages.dependencies import (
     Missing,
     Needs,
     expecting,
     is_namespace,
     namespace_address,
 )
+from sluiceway.adapters.kubectl.stages.forecast import depends_on_schema, forecast
 from sluiceway.adapters.kubectl.stages.validation import namespace_error, schema_error
 from sluiceway.adapters.kubernetes import crd
 from sluiceway.adapters.kubernetes.managed_fields import UnreadableFields

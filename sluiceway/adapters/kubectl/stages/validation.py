@@ -6,7 +6,7 @@ from sluiceway.adapters.kubectl.cluster.client import Kubectl
 from sluiceway.adapters.kubectl.cluster.live_objects import read_named
 from sluiceway.adapters.kubectl.errors import ERRORS
 from sluiceway.adapters.kubectl.manifests.documents import Manifest
-from sluiceway.adapters.kubectl.stages.needs import Needs, is_namespace
+from sluiceway.adapters.kubectl.stages.dependencies import Needs, is_namespace
 from sluiceway.adapters.kubernetes import ciphertext, crd
 from sluiceway.adapters.kubernetes.managed_fields import managed_entries
 from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef

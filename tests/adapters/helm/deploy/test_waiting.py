@@ -15,7 +15,7 @@ from sluiceway.adapters.helm.target import HelmTarget
 from sluiceway.adapters.kubernetes.waiting.deadline import Deadline
 from sluiceway.adapters.kubernetes.waiting.watch import END_UNKNOWN
 from sluiceway.model.results import Deployed
-from tests.adapters.kubectl.made import live, workplace
+from tests.adapters.kubectl.factories import live, workplace
 from tests.adapters.kubernetes.waiting.test_wait import DENIED, Cluster, cause, clock, gear  # noqa: F401 - a fixture
 
 GEAR = live("Gear", version="example.com/v1")

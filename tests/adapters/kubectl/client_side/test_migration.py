@@ -19,7 +19,7 @@ from sluiceway.adapters.kubernetes.managed_fields import UnreadableFields
 from sluiceway.adapters.kubernetes.object_changes import LAST_APPLIED, LAST_APPLIED_PATH, without_server_fields
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.trees import MISSING, changed_paths
-from tests.adapters.kubectl.made import OWN, applied, entry, held_by, live, manifest
+from tests.adapters.kubectl.factories import OWN, applied, entry, held_by, live, manifest
 
 CANARY = "c4n4ry-v4lue"
 RECORDED: dict[str, list[dict[str, Any]]] = JSON.decode((Path(__file__).parent / "migrations.json").read_text())

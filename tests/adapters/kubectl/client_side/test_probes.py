@@ -4,7 +4,7 @@ import pytest
 
 from sluiceway.adapters.kubectl.client_side.probes import probe_of
 from sluiceway.model.trees import Float
-from tests.adapters.kubectl.made import manifest
+from tests.adapters.kubectl.factories import manifest
 
 
 def test_a_probe_is_the_manifest_under_a_name_that_is_not_there() -> None:

@@ -4,14 +4,14 @@ from pathlib import Path
 from typing import Any
 
 from sluiceway.adapters.base import Preview, Workplace
-from sluiceway.adapters.kubectl.preview.row import preview
+from sluiceway.adapters.kubectl.preview.preview import preview
 from sluiceway.adapters.kubernetes.object_changes import LAST_APPLIED
 from sluiceway.model.results import Failure
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import Outcome
 from tests.adapters.kubectl.cluster.test_diff_output import HEAD
-from tests.adapters.kubectl.made import entry, held_by, live
-from tests.adapters.kubectl.preview.test_survey import Answers, objects
+from tests.adapters.kubectl.factories import entry, held_by, live
+from tests.adapters.kubectl.preview.test_reading import Answers, objects
 
 CANARY = "c4n4ry-v4lue"
 

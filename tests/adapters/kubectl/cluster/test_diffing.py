@@ -12,7 +12,7 @@ from sluiceway.adapters.kubectl.manifests import documents
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
 from sluiceway.processes import Command, Outcome
-from tests.adapters.kubectl.made import Answered, kubectl_for, manifest, workplace
+from tests.adapters.kubectl.factories import Answered, kubectl_for, manifest, workplace
 from tests.strategies import between, builds, for_all, some, text_of
 
 SET = "# first\na: 1\n---\na: 2\n---\n# nothing\n---\na: 3\n"

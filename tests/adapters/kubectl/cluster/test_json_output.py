@@ -9,7 +9,7 @@ from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.reasons import Reason
 from sluiceway.model.trees import Float
 from sluiceway.processes import End, Outcome
-from tests.adapters.kubectl.made import live
+from tests.adapters.kubectl.factories import live
 from tests.adapters.kubectl.strategies import objects
 from tests.strategies import for_all, for_each
 

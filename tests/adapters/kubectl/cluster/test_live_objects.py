@@ -14,7 +14,7 @@ from sluiceway.adapters.kubectl.cluster.readings import ClusterReadings
 from sluiceway.adapters.kubectl.manifests.documents import Manifest
 from sluiceway.model.results import Failure
 from sluiceway.processes import Command, Outcome, Running
-from tests.adapters.kubectl.made import Answered, kubectl_for, live, manifest, workplace
+from tests.adapters.kubectl.factories import Answered, kubectl_for, live, manifest, workplace
 from tests.strategies import for_each
 
 NOTHING = Outcome("exited", 0)

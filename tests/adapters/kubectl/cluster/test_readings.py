@@ -2,7 +2,7 @@ from sluiceway.adapters.kubectl.cluster.diff_output import DryRunDiff
 from sluiceway.adapters.kubectl.cluster.readings import ClusterReadings, Pairing, pair
 from sluiceway.adapters.kubectl.manifests.documents import Manifest
 from sluiceway.adapters.kubernetes.objects import LiveObject
-from tests.adapters.kubectl.made import live, manifest
+from tests.adapters.kubectl.factories import live, manifest
 from tests.strategies import for_each
 
 

@@ -10,14 +10,14 @@ from sluiceway.adapters.kubectl.cluster import shared_reads
 from sluiceway.adapters.kubectl.cluster.readings import ClusterReadings
 from sluiceway.adapters.kubectl.cluster.shared_reads import FIRST, FRESH, PROCESS
 from sluiceway.adapters.kubectl.manifests.documents import Manifest
-from sluiceway.adapters.kubectl.preview.survey import take_readings
+from sluiceway.adapters.kubectl.preview.dry_run import take_readings
 from sluiceway.adapters.kubernetes.object_changes import LAST_APPLIED
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.processes import Command, Outcome
 from tests.adapters.kubectl.cluster.test_diff_output import HEAD, hunk
 from tests.adapters.kubectl.cluster.test_live_objects import DENIED, NOTHING, objects
-from tests.adapters.kubectl.made import Answered, kubectl_for, live, manifest, workplace
-from tests.adapters.kubectl.preview.test_survey import changed, config_map
+from tests.adapters.kubectl.factories import Answered, kubectl_for, live, manifest, workplace
+from tests.adapters.kubectl.preview.test_reading import changed, config_map
 
 KEY = live(name="kube-root-ca.crt", metadata={"uid": "key"})
 

@@ -10,7 +10,7 @@ from sluiceway.adapters.kubectl.manifests.locating import locate
 from sluiceway.adapters.kubectl.manifests.rendering import render
 from sluiceway.model.results import Failure
 from sluiceway.processes import Outcome
-from tests.adapters.kubectl.made import kubectl_for, manifest, workplace
+from tests.adapters.kubectl.factories import kubectl_for, manifest, workplace
 
 WRONG_TYPE = (
     "Error from server: failed to create typed patch object (shop/a; /v1, Kind=ConfigMap): .data.b: expected string, "

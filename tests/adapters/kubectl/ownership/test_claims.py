@@ -9,7 +9,7 @@ from sluiceway.adapters.kubectl.ownership import drift
 from sluiceway.adapters.kubectl.ownership.claims import claims_on
 from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef
 from sluiceway.model.changes import Change, Holder
-from tests.adapters.kubectl.made import OWN, applied, entry, held_by, live, sides
+from tests.adapters.kubectl.factories import OWN, applied, entry, held_by, live, sides
 from tests.adapters.kubectl.strategies import dump
 from tests.strategies import builds, flags, for_all, for_each, text_of
 

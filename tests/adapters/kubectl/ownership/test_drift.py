@@ -8,7 +8,7 @@ from sluiceway.adapters.kubectl.cluster.readings import ClusterReadings, pair
 from sluiceway.adapters.kubectl.ownership import takeover
 from sluiceway.adapters.kubectl.ownership.drift import Ownership, ownership_of
 from sluiceway.adapters.kubernetes import object_changes
-from tests.adapters.kubectl.made import applied, entry, held_by, kubectl_for, live, manifest, sides, workplace
+from tests.adapters.kubectl.factories import applied, entry, held_by, kubectl_for, live, manifest, sides, workplace
 from tests.adapters.kubectl.ownership.test_leftovers import data
 from tests.strategies import for_each
 

@@ -9,7 +9,17 @@ from sluiceway.adapters.kubectl.cluster.live_objects import PATCH_TRIES
 from sluiceway.adapters.kubectl.cluster.readings import Pair
 from sluiceway.adapters.kubectl.ownership.former_deployers import hand_over, unshared, will_share
 from sluiceway.processes import Command, Outcome
-from tests.adapters.kubectl.made import OWN, Answered, applied, entry, held_by, kubectl_for, live, manifest, workplace
+from tests.adapters.kubectl.factories import (
+    OWN,
+    Answered,
+    applied,
+    entry,
+    held_by,
+    kubectl_for,
+    live,
+    manifest,
+    workplace,
+)
 from tests.adapters.kubectl.ownership.test_leftovers import data
 from tests.strategies import for_each
 

@@ -4,7 +4,7 @@ from sluiceway.adapters.kubectl.cluster.readings import Pair
 from sluiceway.adapters.kubectl.ownership.leftovers import Leftovers, find_leftovers, grouped_notes
 from sluiceway.adapters.kubernetes.defaults import is_server_default
 from sluiceway.adapters.kubernetes.field_sets import compare_ownership
-from tests.adapters.kubectl.made import OWN, applied, entry, held_by, live, manifest
+from tests.adapters.kubectl.factories import OWN, applied, entry, held_by, live, manifest
 from tests.strategies import for_each
 
 

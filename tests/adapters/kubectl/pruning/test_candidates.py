@@ -9,7 +9,7 @@ from sluiceway.adapters.kubectl.pruning.candidates import Found, read_one_by_one
 from sluiceway.adapters.kubernetes.objects import ObjectRef
 from sluiceway.model.reasons import Reason
 from sluiceway.processes import Command, Outcome, Running
-from tests.adapters.kubectl.made import Answered, kubectl_for, workplace
+from tests.adapters.kubectl.factories import Answered, kubectl_for, workplace
 
 WIDGET = ObjectRef("e.com/v1", "Widget", None, "w")
 NOT_SERVED = "Error from server (NotFound): the server could not find the requested resource\n"

@@ -19,7 +19,7 @@ from sluiceway.adapters.kubectl.pruning.rules import Candidate
 from sluiceway.adapters.kubernetes.objects import ObjectRef
 from sluiceway.model.reasons import Reason
 from sluiceway.processes import Command, Outcome, Running
-from tests.adapters.kubectl.made import kubectl_for, live, workplace
+from tests.adapters.kubectl.factories import kubectl_for, live, workplace
 
 A, B = (ObjectRef("v1", "ConfigMap", None, name) for name in "ab")
 GONE = tuple(Candidate(listed, live(name=listed.name)) for listed in (A, B))

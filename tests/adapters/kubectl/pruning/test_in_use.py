@@ -9,7 +9,7 @@ from sluiceway.adapters.kubectl.pruning.in_use import generated_after_wait, gene
 from sluiceway.adapters.kubectl.pruning.rules import Candidate
 from sluiceway.adapters.kubernetes.objects import ObjectRef
 from sluiceway.model.reasons import Reason
-from tests.adapters.kubectl.made import live, manifest
+from tests.adapters.kubectl.factories import live, manifest
 
 OLD, NEW = live(name="s-2456789bcd"), live(name="s-fghkmt2456")
 GENERATED = [Candidate(ObjectRef.of(OLD), OLD)]

@@ -21,7 +21,7 @@ from sluiceway.adapters.kubectl.pruning.inventory import (
 )
 from sluiceway.adapters.kubernetes import goyaml
 from sluiceway.adapters.kubernetes.objects import ObjectRef
-from tests.adapters.kubectl.made import live, manifest
+from tests.adapters.kubectl.factories import live, manifest
 from tests.strategies import any_text, builds, for_all, for_each, one_of, some
 
 CANARY = "c4n4ry-v4lue"

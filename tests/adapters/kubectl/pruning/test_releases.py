@@ -15,7 +15,7 @@ from sluiceway.adapters.kubectl.pruning.rules import Candidate
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import Outcome
-from tests.adapters.kubectl.made import applied, entry, held_by, kubectl_for, live, manifest, workplace
+from tests.adapters.kubectl.factories import applied, entry, held_by, kubectl_for, live, manifest, workplace
 from tests.adapters.kubectl.pruning.test_deletion import DENIED, Answers, printed
 
 MARKS = {"meta.helm.sh/release-name": "web", "meta.helm.sh/release-namespace": "t"}

@@ -12,8 +12,8 @@ from sluiceway.adapters.kubectl.pruning.planning import Pruning, plan_pruning
 from sluiceway.adapters.kubectl.pruning.rules import Candidate, OtherUse, Rules, changed_since
 from sluiceway.adapters.kubernetes import goyaml
 from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef
-from tests.adapters.kubectl.made import OWN, applied, entry, held_by, kubectl_for, live, manifest, workplace
-from tests.adapters.kubectl.preview.test_survey import objects
+from tests.adapters.kubectl.factories import OWN, applied, entry, held_by, kubectl_for, live, manifest, workplace
+from tests.adapters.kubectl.preview.test_reading import objects
 from tests.adapters.kubectl.pruning.test_deletion import Answers
 from tests.strategies import builds, for_all, for_each, one_of, some, text_of
 

@@ -5,7 +5,7 @@ import yaml
 from sluiceway.adapters.kubernetes.waiting.findings import format_cause
 from sluiceway.adapters.kubernetes.waiting.pods import replaces_pods, workload_addresses
 from sluiceway.adapters.kubernetes.waiting.readiness import assess_readiness, has_readiness
-from tests.adapters.kubectl.made import live
+from tests.adapters.kubectl.factories import live
 
 
 def test_each_status_in_the_table_has_the_expected_readiness() -> None:

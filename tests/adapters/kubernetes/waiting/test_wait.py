@@ -13,7 +13,7 @@ from sluiceway.adapters.kubernetes.waiting.wait import wait_until_running
 from sluiceway.adapters.kubernetes.waiting.watch import END_UNKNOWN, GRACE_SECONDS, AwaitedObject, Watch
 from sluiceway.model.reasons import Reason, timed_out
 from sluiceway.model.results import Deployed, Failure
-from tests.adapters.kubectl.made import live, workplace
+from tests.adapters.kubectl.factories import live, workplace
 
 DENIED = Reason("tool-error", "may not", detail="denied")
 UNREACHABLE = Reason("tool-error", "the server is away", "Look at it.")

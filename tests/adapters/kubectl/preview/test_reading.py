@@ -11,12 +11,12 @@ from sluiceway.adapters.kubectl.cluster import readings
 from sluiceway.adapters.kubectl.cluster.diff_output import DryRunDiff
 from sluiceway.adapters.kubectl.cluster.readings import ClusterReadings
 from sluiceway.adapters.kubectl.manifests.documents import Manifest
-from sluiceway.adapters.kubectl.preview.survey import RETAKES, disagreement, take_readings
+from sluiceway.adapters.kubectl.preview.dry_run import RETAKES, disagreement, take_readings
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.results import Failure
 from sluiceway.processes import Command, Outcome, Running
 from tests.adapters.kubectl.cluster.test_diff_output import HEAD, hunk
-from tests.adapters.kubectl.made import Answered, kubectl_for, live, manifest, workplace
+from tests.adapters.kubectl.factories import Answered, kubectl_for, live, manifest, workplace
 from tests.strategies import for_each
 
 

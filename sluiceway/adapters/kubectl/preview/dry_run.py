@@ -22,7 +22,7 @@ from sluiceway.adapters.kubectl.errors import failed
 from sluiceway.adapters.kubectl.manifests.documents import Manifest
 from sluiceway.adapters.kubectl.preview.clashes import find_clashes
 from sluiceway.adapters.kubectl.refusals import explain_diff
-from sluiceway.adapters.kubectl.stages.needs import expecting
+from sluiceway.adapters.kubectl.stages.dependencies import expecting
 from sluiceway.adapters.kubectl.stages.split import Split, split_set
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure

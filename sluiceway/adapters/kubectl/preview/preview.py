@@ -19,7 +19,7 @@ from sluiceway.adapters.kubectl.ownership.former_deployers import unshared
 from sluiceway.adapters.kubectl.ownership.leftovers import find_leftovers, grouped_notes
 from sluiceway.adapters.kubectl.plan import KubectlPlan
 from sluiceway.adapters.kubectl.preview.changes import changes_of
-from sluiceway.adapters.kubectl.preview.survey import Survey, disagreement_on_names, survey
+from sluiceway.adapters.kubectl.preview.dry_run import Survey, disagreement_on_names, survey
 from sluiceway.adapters.kubectl.pruning.candidates import delete_file
 from sluiceway.adapters.kubectl.pruning.in_use import WAY_OUT
 from sluiceway.adapters.kubectl.pruning.planning import settle_deletes

@@ -12,7 +12,7 @@ from sluiceway.adapters.kubectl.errors import failed
 from sluiceway.adapters.kubectl.manifests.locating import locate
 from sluiceway.adapters.kubectl.refusals import explain_diff
 from sluiceway.adapters.kubectl.saved_set import save_set
-from sluiceway.adapters.kubectl.stages.needs import expecting
+from sluiceway.adapters.kubectl.stages.dependencies import expecting
 from sluiceway.adapters.kubectl.stages.split import Split, split_set
 from sluiceway.model.results import Failure, ToolDiff
 from sluiceway.model.text import join_names

@@ -11,6 +11,13 @@ from sluiceway.adapters.kubectl.client_side.replacements import move_entries
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
 from sluiceway.adapters.kubectl.cluster.json_output import applied_words
 from sluiceway.adapters.kubectl.commands import PRUNE, waits
+from sluiceway.adapters.kubectl.deploy.read_back import read_back
+from sluiceway.adapters.kubectl.deploy.waiting import (
+    gave_up_on_webhook,
+    wait_for,
+    webhook_words,
+    why_not_served,
+)
 from sluiceway.adapters.kubectl.errors import each_error, failed, is_webhook_down
 from sluiceway.adapters.kubectl.ownership.forced_apply import written_since
 from sluiceway.adapters.kubectl.ownership.former_deployers import hand_over
@@ -19,15 +26,8 @@ from sluiceway.adapters.kubectl.pruning.candidates import delete_file
 from sluiceway.adapters.kubectl.pruning.deletion import delete, recheck
 from sluiceway.adapters.kubectl.pruning.in_use import WAY_OUT, still_read
 from sluiceway.adapters.kubectl.pruning.planning import Pruning
-from sluiceway.adapters.kubectl.read_back import read_back
 from sluiceway.adapters.kubectl.refusals import explain_apply
-from sluiceway.adapters.kubectl.stages.applies import stages_of
-from sluiceway.adapters.kubectl.waiting import (
-    gave_up_on_webhook,
-    wait_for,
-    webhook_words,
-    why_not_served,
-)
+from sluiceway.adapters.kubectl.stages.checks import stages_of
 from sluiceway.adapters.kubernetes.errors.table import NAME
 from sluiceway.adapters.kubernetes.objects import ObjectRef
 from sluiceway.adapters.kubernetes.waiting.deadline import Deadline

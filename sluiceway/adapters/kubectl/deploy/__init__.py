@@ -1,0 +1,1 @@
+"""The deploy: applies a saved plan."""
