@@ -16,7 +16,7 @@ from pathlib import Path
 from typing import Any
 
 from recorder.writing import dump
-from sluiceway.adapters.errors import UnreadableOutput
+from sluiceway.adapters.errors import UnreadableOutput, returns_failure
 from sluiceway.adapters.helm import errors as helm_failures
 from sluiceway.adapters.helm import manifests, release
 from sluiceway.adapters.helm.chart import charts, semver
@@ -25,10 +25,14 @@ from sluiceway.adapters.helm.diff_plugin import structured
 from sluiceway.adapters.helm.diff_plugin import text as helm_diff
 from sluiceway.adapters.helm.diff_plugin.names import resolve
 from sluiceway.adapters.kubectl import errors as kubectl_failures
-from sluiceway.adapters.kubectl.cluster import diff_output, json_output
-from sluiceway.adapters.kubectl.manifests import documents, rendering
+from sluiceway.adapters.kubectl.cluster import diff_output
+from sluiceway.adapters.kubectl.cluster.diff_output import parse_diff
+from sluiceway.adapters.kubectl.cluster.json_output import parse_object_stream, parse_objects
+from sluiceway.adapters.kubectl.manifests import rendering
+from sluiceway.adapters.kubectl.manifests.manifest import RefusedManifest
 from sluiceway.adapters.kubectl.proposals import propose
 from sluiceway.adapters.kubectl.pruning import inventory
+from sluiceway.adapters.kubectl.pruning.inventory import format_listing
 from sluiceway.adapters.kubernetes import goyaml, managed_fields, object_changes
 from sluiceway.adapters.kubernetes.ignore_differences.paths import expand_path, pattern_covers
 from sluiceway.adapters.kubernetes.managed_fields import PathTranslator
@@ -116,7 +120,7 @@ def _without_names(texts: Iterable[str]) -> Iterator[str]:
 
 def _kubectl_diff(data: bytes) -> Iterator[str]:
     try:
-        found = diff_output.read_diff(data)
+        found = parse_diff(data)
     except diff_output.UnreadableDiff as error:
         yield from _texts(error)
         return
@@ -124,7 +128,7 @@ def _kubectl_diff(data: bytes) -> Iterator[str]:
         if item.live is None or item.merged is None:
             continue
         try:
-            live, merged = item.whole()
+            live, merged = item.full_trees()
         except diff_output.UnreadableDiff as error:
             yield from _texts(error)
             continue
@@ -158,13 +162,13 @@ def _pulumi_state(data: bytes) -> Iterator[str]:
 
 
 def _kubectl_objects(data: bytes) -> Iterator[str]:
-    yield from _texts(json_output.read_objects(data, "kubectl get"))
-    for live in json_output.read_stream(data):
+    yield from _texts(returns_failure(parse_objects)(data, "kubectl get"))
+    for live in parse_object_stream(data):
         object_changes.differing_paths(live, _turned(live.tree))
 
 
 def _managed_fields(data: bytes) -> Iterator[str]:
-    for live in json_output.read_stream(data):
+    for live in parse_object_stream(data):
         other = {**live.tree, "spec": _turned(live.tree.get("spec"))}
         try:
             for entry in managed_fields.managed_entries(live):
@@ -186,14 +190,16 @@ def _turned(node: Any) -> Any:
 def _inventory(data: bytes) -> Iterator[str]:
     objects = data.decode("utf-8", "surrogateescape")
     try:
-        listed = inventory.read_inventory(LiveObject({"data": {"objects": objects}}))
+        listed = inventory.parse_inventory(LiveObject({"data": {"objects": objects}})).refs
     except inventory.UnreadableInventory as error:
         yield from _texts(error)
         return
-    written = inventory.objects_text(listed)
-    again = inventory.read_inventory(LiveObject({"data": {"objects": written}}))
+    written = format_listing(listed)
+    again = inventory.parse_inventory(LiveObject({"data": {"objects": written}})).refs
     assert set(again) == set(listed), "an inventory is read otherwise than it was written"  # noqa: S101
-    inventory.inventory_manifest(inventory.Inventory("sluiceway-0"), "web", written, "", {}).text.encode()
+    inventory.build_inventory_manifest(
+        inventory.Inventory("sluiceway-0"), stack_id="web", listing=written, leaving_mark="", user_metadata={}
+    ).text.encode()
     for item in listed:
         for word in (item.resource, item.name, item.namespace or ""):
             assert "\0" not in os.fsencode(word).decode("latin-1"), "no word of a command line"  # noqa: S101
@@ -201,12 +207,12 @@ def _inventory(data: bytes) -> Iterator[str]:
 
 def _manifests(data: bytes) -> Iterator[str]:
     try:
-        found = rendering.from_kustomize(data, "app.yaml")
-    except documents.RefusedManifest as error:
+        found = rendering.render_kustomize_output(data, "app.yaml")
+    except RefusedManifest as error:
         yield from _texts(error)
         return
-    inventory.objects_text(found.manifests).encode()
-    again = rendering.from_kustomize(found.content, "the set")
+    format_listing(found.manifests).encode()
+    again = rendering.render_kustomize_output(found.content, "the set")
     trees = [[manifest.tree for manifest in each.manifests] for each in (found, again)]
     assert trees[0] == trees[1], "a set is read otherwise than its file"  # noqa: S101
 
@@ -263,7 +269,7 @@ def _helm_stderr(data: bytes) -> Iterator[str]:
 
 def _kubectl_stderr(data: bytes) -> Iterator[str]:
     text = data.decode("utf-8", "replace")
-    yield from _texts(kubectl_failures.failed(Outcome("exited", 1, b"", text), "kubectl diff"))
+    yield from _texts(kubectl_failures.explain_failure(Outcome("exited", 1, b"", text), "kubectl diff"))
 
 
 @cache
@@ -355,7 +361,7 @@ def _objects_seeds() -> Iterator[bytes]:
     """Yield single objects of kubectl's answers: those with managed fields that are short enough."""
     met = set()
     for printed in _printed("kubectl", "get")():
-        for live in json_output.read_stream(printed):
+        for live in parse_object_stream(printed):
             written = json.dumps(live.tree, default=str, separators=(",", ":")).encode()
             if "managedFields" in live.metadata and len(written) <= LONGEST_SEED:
                 met.add(written)
@@ -365,7 +371,7 @@ def _objects_seeds() -> Iterator[bytes]:
 def _inventory_seeds() -> Iterator[bytes]:
     met = set()
     for printed in _printed("kubectl", "get")():
-        for live in json_output.read_stream(printed):
+        for live in parse_object_stream(printed):
             objects = live.tree.get("data", {}).get("objects") if live.name.startswith("sluiceway-") else None
             met |= {objects.encode()} if isinstance(objects, str) else set()
     yield from sorted(met)

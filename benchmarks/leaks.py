@@ -347,13 +347,14 @@ _K, _H = "sluiceway.adapters.kubectl", "sluiceway.adapters.helm"
 BUGS = {
     "kubectl": {
         "preview": (
-            *_SHARED, f"{_K}.manifests.rendering:secret_values", f"{_K}.cluster.readings:read_diff",
-            f"{_K}.cluster.live_objects:read_objects", f"{_K}.preview.preview:pair", f"{_K}.preview.changes:_change",
-            f"{_K}.cluster.client:Kubectl.conceal_live",
+            *_SHARED, f"{_K}.manifests.rendering:secret_values", f"{_K}.cluster.diffing:parse_diff",
+            f"{_K}.cluster.live_objects:parse_objects", f"{_K}.preview.preview:pair_manifests",
+            f"{_K}.preview.changes:_build_change",
+            f"{_K}.cluster.client:Kubectl.mask_secrets",
         ),
-        "drift": (f"{_K}.ownership.drift:claims_on", f"{_K}.ownership.drift:changed"),
-        "deploy": (f"{_K}.preview.preview:_plan", f"{_K}.commands:Commands.write"),
-        "diff": (f"{_K}.tool_diff:_shown", f"{_K}.tool_diff:read_live"),
+        "drift": (f"{_K}.ownership.drift:find_claims", f"{_K}.ownership.drift:find_edited_drift"),
+        "deploy": (f"{_K}.preview.preview:_save_plan", f"{_K}.private_files:PrivateFiles.write"),
+        "diff": (f"{_K}.tool_diff:_show_set", f"{_K}.tool_diff:read_and_mask"),
     },
     "helm": {
         "preview": (

@@ -13,7 +13,7 @@ from pathlib import Path
 import yaml
 from timing import best
 
-from sluiceway.adapters.kubectl.cluster.diff_output import read_diff, read_hunks
+from sluiceway.adapters.kubectl.cluster.diff_output import parse_diff, split_hunks
 from sluiceway.adapters.kubernetes import object_changes
 
 OBJECT = """apiVersion: apps/v1
@@ -95,12 +95,12 @@ def _diff(objects: int) -> bytes:
 
 def _compared(output: bytes) -> int:
     return sum(
-        len(object_changes.differing_paths(d.live, d.merged.tree)) for d in read_diff(output) if d.live and d.merged
+        len(object_changes.differing_paths(d.live, d.merged.tree)) for d in parse_diff(output) if d.live and d.merged
     )
 
 
 def _loaded(output: bytes) -> None:
-    for hunk in read_hunks(output.decode()):
+    for hunk in split_hunks(output.decode()):
         yaml.load(hunk.live, Loader=yaml.CSafeLoader)
         yaml.load(hunk.merged, Loader=yaml.CSafeLoader)
 

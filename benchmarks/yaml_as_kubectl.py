@@ -26,7 +26,7 @@ from typing import Any
 
 from recorder import tools
 from sluiceway.adapters.kubectl.manifests import rendering
-from sluiceway.adapters.kubectl.manifests.documents import RefusedManifest
+from sluiceway.adapters.kubectl.manifests.manifest import RefusedManifest
 from sluiceway.adapters.kubernetes.goscalars import JSON
 from sluiceway.model.trees import Float, is_same_tree
 from tests.adapters.kubectl.strategies import HOSTILE_TEXTS
@@ -239,7 +239,7 @@ def ours(directory: Path, first: str = "") -> list[Tree] | str:
     """
     (directory / "0.yaml").write_text(first, encoding="utf-8")
     try:
-        return _trees(rendering.from_files(directory, directory, recursive=False))
+        return _trees(rendering.render_files(directory, directory, recursive=False))
     except RefusedManifest as refusal:
         return refusal.problem.partition(", and kubectl")[0].partition(": kubectl")[0]
 
@@ -307,7 +307,7 @@ def compare(room: Path, kubectl: Kubectl, files: int) -> list[str]:
         if isinstance(later, str):
             differences.append(f"{name}: read alone, refused further on in a set: {later}")
         whole.rename(room / ("set" if isinstance(later, list) else "all") / f"{name}.yaml")
-    joined = rendering.from_files(room / "set", room / "set", recursive=False)
+    joined = rendering.render_files(room / "set", room / "set", recursive=False)
     (room / "set.yaml").write_bytes(joined.content)
     if not alike(_trees(joined), kubectl.reads(room / "set.yaml")[0]):
         differences.append("the joined set")

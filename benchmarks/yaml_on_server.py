@@ -26,7 +26,7 @@ from yaml_as_kubectl import FIRST, LIMIT, SHOWN, Tree, Writer, alike, ours
 from recorder import tools
 from recorder.clusters.api import wait_until
 from recorder.clusters.local import LocalCluster
-from sluiceway.adapters.kubectl.cluster.diff_output import read_diff
+from sluiceway.adapters.kubectl.cluster.diff_output import parse_diff
 from sluiceway.adapters.kubectl.commands import DIFF_PROGRAM
 from sluiceway.adapters.kubectl.manifests import rendering
 from sluiceway.adapters.kubernetes.goscalars import JSON
@@ -119,7 +119,7 @@ def written(kubectl: Kubectl, room: Path, seed: str, files: int) -> rendering.Re
         whole.rename(room / "set" / whole.name) if taken else whole.unlink()
     for refused in kubectl.alone.reads(room / "set")[1]:
         (room / "set" / f"{refused}.yaml").unlink()
-    found = rendering.from_files(room / "set", room / "set", recursive=False)
+    found = rendering.render_files(room / "set", room / "set", recursive=False)
     (room / "set.yaml").write_bytes(found.content)
     return found
 
@@ -163,7 +163,7 @@ def compare(kubectl: Kubectl, room: Path, seed: int, files: int) -> dict[str, tu
     mine = [as_sent(tree) for tree in trees]
     server = dry_run(kubectl, file)
     found["kubectl apply --dry-run=server"] = (len(mine), differing(mine, server))
-    sides = read_diff(kubectl.diff(file))
+    sides = parse_diff(kubectl.diff(file))
     shown = [side.merged.tree for side in sides if side.merged is not None and side.live is None]
     found["kubectl diff, all new"] = (len(shown), differing(by_name(server), by_name(shown)))
     kubectl("apply", "--server-side", "-f", file)
@@ -176,7 +176,7 @@ def changed(kubectl: Kubectl, file: Path, before: list[Tree], other: list[Tree])
     file.write_text("".join(json.dumps(convert_floats(tree)) + "\n" for tree in after), encoding="utf-8")
     live = {name(tree): tree for tree in kubectl.objects("get", "askeds.example.com")}
     merged = {name(tree): tree for tree in dry_run(kubectl, file)}
-    shown = {side.either.name: side.whole() for side in read_diff(kubectl.diff(file))}
+    shown = {side.subject.name: side.full_trees() for side in parse_diff(kubectl.diff(file))}
     differs = {each for each, tree in merged.items() if not alike(stated(live[each]), stated(tree))}
     return {
         "kubectl diff, which objects changed": (len(merged), sorted(differs ^ shown.keys())),

@@ -277,7 +277,7 @@ def test_an_inventory_that_no_config_map_holds_is_refused_before_anything_is_sen
     machine.is_said(diff=f"echo asked > {machine.root}/diffed")
     assert machine.preview()["state"] == "in-sync"
     (machine.root / "diffed").unlink()
-    monkeypatch.setattr(inventory, "CONFIG_MAP_LIMIT", 10)
+    monkeypatch.setattr(inventory, "MAX_CONFIG_MAP_BYTES", 10)
 
     reason = machine.preview()["reason"]
 

@@ -10,8 +10,8 @@ from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.helm import commands as helm_commands
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.commands import RenderMode
-from sluiceway.adapters.kubectl import commands as kubectl_commands
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
+from sluiceway.adapters.kubectl.private_files import NAMES_FILE
 from sluiceway.adapters.pulumi import commands as pulumi
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import Command
@@ -27,7 +27,7 @@ def workplace(tool, **options):
 
 
 helm = HelmClient.at(workplace("helm", release="web", namespace="shop", chart="./")).commands
-kubectl = Kubectl.at(workplace("kubectl", namespace="shop")).commands
+kubectl = Kubectl.for_stack(workplace("kubectl", namespace="shop")).commands
 PULUMI = workplace("pulumi")
 FAST = RenderMode(upgrade=True, schemas=False)
 
@@ -56,16 +56,16 @@ def older_argvs(command):
         helm.release(3),
         helm.history(),
         helm.trial_render(FAST, "--include-crds"),
-        kubectl.get_files(key=True),
-        kubectl.get_status(kubectl_commands.NAMED),
-        kubectl.look_for_inventories(),
-        kubectl.get_release("web", "shop"),
-        kubectl.deletion_times(),
-        kubectl.server_version(),
-        kubectl.namespace_of_named(),
-        kubectl.apply_dry(),
-        kubectl.apply_dry_client_side(),
-        kubectl.patch_named(),
+        kubectl.get_files(with_key=True),
+        kubectl.get_status(NAMES_FILE),
+        kubectl.list_inventories(quiet=True),
+        kubectl.list_release_revisions("web", "shop"),
+        kubectl.get_deletion_times(),
+        kubectl.get_server_version(),
+        kubectl.resolve_namespaces(),
+        kubectl.dry_run_apply(),
+        kubectl.dry_run_client_side_apply(),
+        kubectl.patch(),
         pulumi.whoami(PULUMI),
         pulumi.decrypt(PULUMI, PRIVATE / "secrets"),
         pulumi.export_for_outputs(PULUMI, "other"),
@@ -86,11 +86,11 @@ def test_an_older_recording_may_lack_a_command_that_was_added_later(command):
         helm.release(),
         helm.upgrade("--wait"),
         helm.version(),
-        kubectl.get_set(key=True),
+        kubectl.get_set(with_key=True),
         kubectl.get_inventory("inventory"),
-        kubectl.get_inventories(),
-        replace(kubectl.get_status(kubectl_commands.NAMED), look=1),
-        kubectl.probe_defaults(),
+        kubectl.list_inventories(),
+        replace(kubectl.get_status(NAMES_FILE), look=1),
+        kubectl.dry_run_probes(),
         kubectl.diff(),
         kubectl.apply(),
         pulumi.config(PULUMI, PRIVATE / "config"),
@@ -104,7 +104,7 @@ def test_every_other_command_needs_an_answer(command):
 
 
 def test_kubectl_did_not_read_the_seal_key():
-    assert older_argvs(kubectl.get_set(key=True)) == [invocation(kubectl.get_set()).argv]
+    assert older_argvs(kubectl.get_set(with_key=True)) == [invocation(kubectl.get_set()).argv]
     assert older_argvs(kubectl.get_set()) == []
 
 

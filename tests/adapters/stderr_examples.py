@@ -44,7 +44,7 @@ class Tool:
     def failed(self, outcome: Outcome, example: str = "") -> Reason:
         """Return the reason of an outcome of the command that an example is named after."""
         if self.name == "kubectl":
-            return kubectl.failed(outcome, "kubectl diff")
+            return kubectl.explain_failure(outcome, "kubectl diff")
         if example.startswith("dependency-build"):
             return helm.dependency_build_failed(outcome, "web")
         doing = "helm diff upgrade" if re.search("diff|three-way|plugin", example) else "helm upgrade"

@@ -7,8 +7,8 @@ from typing import Any
 
 import pytest
 
-from sluiceway.adapters.kubectl.manifests.encrypted import in_manifests
-from sluiceway.adapters.kubectl.manifests.rendering import from_kustomize
+from sluiceway.adapters.kubectl.manifests.encrypted import find_encrypted_manifests
+from sluiceway.adapters.kubectl.manifests.rendering import render_kustomize_output
 from sluiceway.adapters.kubernetes.ciphertext import ALLOW_ANNOTATION, undeclared_sops_reason
 from sluiceway.adapters.registry import find_adapter
 from sluiceway.commands.init.proposals import propose_stacks
@@ -80,8 +80,8 @@ def encoded(text: str) -> str:
     ]
 )
 def test_which_rendered_objects_are_refused(tree: dict[str, Any], refused: bool) -> None:
-    rendered = from_kustomize(json.dumps(tree).encode(), "app/kustomization.yaml")
-    reasons = list(in_manifests(rendered.manifests, rendered.content.decode()))
+    rendered = render_kustomize_output(json.dumps(tree).encode(), "app/kustomization.yaml")
+    reasons = list(find_encrypted_manifests(rendered.manifests, rendered.content.decode()))
     assert len(reasons) == refused
     assert all("SOPS" in reason.what and "AES256" not in reason.text for reason in reasons)
 

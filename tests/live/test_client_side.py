@@ -12,7 +12,7 @@ from typing import Any
 import pytest
 import yaml
 
-from sluiceway.adapters.kubectl.client_side.probes import probe_of
+from sluiceway.adapters.kubectl.client_side.probes import build_probe
 from tests.adapters.kubectl.client_side.test_migration import of_tree
 from tests.live.repo import Repo, config_map, deployment, documents
 
@@ -525,7 +525,7 @@ def test_what_only_one_object_can_have_is_no_alarm(repo: Repo, loses: bool) -> N
 
     assert "applied client-side before" not in seen.notes
     assert len(seen.argv("apply")) == loses
-    probe = probe_of(of_tree({**api, "spec": served}), 0)
+    probe = build_probe(of_tree({**api, "spec": served}), 0)
     repo.by_hand("apply", "--server-side", "--dry-run=server", "-f-", content=documents(probe))
 
 

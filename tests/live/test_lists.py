@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 
-from sluiceway.adapters.kubectl.cluster.live_objects import MANY
+from sluiceway.adapters.kubectl.cluster.live_objects import MIN_OBJECTS_TO_LIST
 from tests.live.repo import Repo, config_map, documents, secret
 
 pytestmark = pytest.mark.live
@@ -21,7 +21,7 @@ def the_set(*, after: bool) -> list[Any]:
     """Return many ConfigMaps and a Secret; what the later one no longer states goes with the first deploy."""
     labels = {} if after else {"old": "label"}
     data = {"k": "1"} if after else {"k": "1", "gone": "2"}
-    maps = [config_map(f"m-{number}", data=data, labels=labels) for number in range(MANY + 5)]
+    maps = [config_map(f"m-{number}", data=data, labels=labels) for number in range(MIN_OBJECTS_TO_LIST + 5)]
     return [*maps, secret("s", k="c4n4ry-s3cr3t")]
 
 
@@ -37,7 +37,7 @@ def applied(repo: Repo) -> Repo:
 
 def expected(namespace: str) -> dict[str, list[str]]:
     gone = ['metadata.annotations["kubectl.kubernetes.io/last-applied-configuration"]', "metadata.labels.old"]
-    found = {f"ConfigMap/{namespace}/m-{number}": ["data.gone", *gone] for number in range(MANY + 5)}
+    found = {f"ConfigMap/{namespace}/m-{number}": ["data.gone", *gone] for number in range(MIN_OBJECTS_TO_LIST + 5)}
     return {**found, f"Secret/{namespace}/s": gone[:1]}
 
 

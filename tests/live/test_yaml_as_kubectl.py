@@ -13,7 +13,8 @@ import pytest
 from recorder import tools
 from recorder.tools import MissingToolError
 from sluiceway.adapters.kubectl.manifests import rendering
-from sluiceway.adapters.kubectl.manifests.documents import RefusedManifest, deal
+from sluiceway.adapters.kubectl.manifests.manifest import RefusedManifest
+from sluiceway.adapters.kubectl.manifests.subsets import split_round_robin
 from sluiceway.adapters.kubernetes import gojson, goyaml
 from sluiceway.adapters.kubernetes.goscalars import JSON
 from tests.adapters.kubectl import saved
@@ -155,15 +156,15 @@ def test_kubectl_reads_our_trees_from_the_set_and_from_its_parts(kubectl: Kubect
     files = [file.data for file in saved.files(1, 400)]
     for data in saved.damaged(1, 1500):
         with suppress(RefusedManifest):
-            if all(manifest.readable for manifest in rendering.from_kustomize(data, "a.yaml").manifests):
+            if all(manifest.has_identity for manifest in rendering.render_kustomize_output(data, "a.yaml").manifests):
                 files.append(data)
     # A byte order mark in a text, at each place of the parser's buffer.
     files += [f"{HEAD.replace('asked', f'm{n:03}')}- {'x' * n}\ufeffy\nlast: 1\n".encode() for n in range(1, 520)]
-    joined = rendering.from_files(laid(tmp_path / "files", files), tmp_path, recursive=False)
+    joined = rendering.render_files(laid(tmp_path / "files", files), tmp_path, recursive=False)
     ours = saved.spelled(manifest.tree for manifest in joined.manifests)
 
     assert kubectl.reads(laid(tmp_path / "set", [joined.content])) == ours
-    in_parts = laid(tmp_path / "parts", map(str.encode, deal(joined.content.decode(), 16)))
+    in_parts = laid(tmp_path / "parts", map(str.encode, split_round_robin(joined.content.decode(), 16)))
     assert sorted(kubectl.reads(in_parts)) == sorted(ours)
 
 

@@ -1,12 +1,16 @@
-"""kubectl: a file or a directory of manifests, or a kustomization, is a stack.
+"""The kubectl adapter. A stack is a manifest file, a directory of manifests, or a kustomization.
 
-A preview renders ``manifests`` into one file (``saved_set``), asks the ``cluster`` about it, and builds the row in
-``preview``. ``pruning`` adds the deletes, ``ownership`` drift and conflicts, ``client_side`` what a dry run hides of
-objects that were applied client-side, and ``stages`` an order for sets that bring their own Namespace or CRD.
-``deploy`` applies the ``plan``. Every command line is in ``commands``, every known error in ``errors.yaml``.
+- ``manifests`` renders a stack into one YAML stream, the *set*, and ``saved_set`` writes it.
+- ``preview`` builds the row and the ``plan``, and ``deploy`` applies that plan.
+- ``pruning`` decides what is deleted, and ``ownership`` finds drift and conflicts.
+- ``client_side`` predicts what a dry run hides about objects that were applied client-side.
+- ``stages`` orders a set that brings its own Namespace or CRD.
+- ``cluster`` runs the ``commands`` and parses their output. ``errors`` and ``refusals`` explain
+  why one failed.
+- ``tool_diff`` serves ``sluiceway diff``, and ``proposals`` serves ``sluiceway init``.
 """
 
 from sluiceway.adapters.kubectl.adapter import KubectlAdapter
 
 adapter = KubectlAdapter()
-"""What the entry point ``kubectl`` of the group ``sluiceway.adapters`` names."""
+"""The target of the entry point ``kubectl`` in the group ``sluiceway.adapters``."""

@@ -1,4 +1,4 @@
-"""The adapter for plain manifests and kustomizations."""
+"""Implements the adapter protocol for kubectl. Each method delegates to the module for its step."""
 
 import json
 from collections.abc import Mapping, Sequence
@@ -16,21 +16,18 @@ from sluiceway.adapters.base import (
 )
 from sluiceway.adapters.builtin import BuiltInAdapter, expect_type
 from sluiceway.adapters.errors import StepFailed, returns_failure
-from sluiceway.adapters.kubectl import commands
-from sluiceway.adapters.kubectl.commands import waits
-from sluiceway.adapters.kubectl.errors import failed
-from sluiceway.adapters.kubectl.manifests import paths
+from sluiceway.adapters.kubectl.commands import version_command
+from sluiceway.adapters.kubectl.errors import explain_failure
+from sluiceway.adapters.kubectl.manifests.paths import check_directory_stack, check_file_stack
+from sluiceway.adapters.kubectl.target import KubectlTarget, should_wait
 from sluiceway.adapters.kubernetes import kubeconfig
-from sluiceway.adapters.versions import (
-    VersionRequirement,
-    parse_version,
-)
+from sluiceway.adapters.versions import ToolVersion, VersionRequirement, parse_version
 from sluiceway.model.results import CannotCheck, Deployed, DriftFound, Failure, ToolDiff
 from sluiceway.model.show_values import COMMON_PATHS
 from sluiceway.model.stacks import Destination, Stack
-from sluiceway.processes import Outcome, Runner
+from sluiceway.processes import Runner
 
-# Each step loads what it needs when it is called: start-up is part of every preview.
+# Each method imports its module when it is called, to keep start-up fast.
 # ruff: noqa: PLC0415
 
 # The minimum is the oldest Kubernetes release line that was still patched on 2026-09-22.
@@ -43,7 +40,7 @@ _REQUIRED_VERSION = VersionRequirement(
     upgrade_hint="Install a newer kubectl.",
 )
 
-_INSTALL = """\
+_INSTALL_STEP = """\
 # The runner's kubectl is used. It must be within one minor version of the cluster; to name one:
 # - uses: azure/setup-kubectl@829323503d1be3d00ca8346e5391ca0b07a9ab0d # v5.1.0
 #   with: {version: v1.37.1}
@@ -51,66 +48,41 @@ _INSTALL = """\
 
 
 class KubectlAdapter(BuiltInAdapter):
-    """``tool: kubectl``. It knows the world through the Runner and the stack's files only."""
+    """The adapter for stacks with ``tool: kubectl``."""
 
     tool = "kubectl"
 
-    def options(self) -> Any:
-        """Return the model of the options."""
-        from sluiceway.adapters.kubectl.options import KubectlOptions
-
-        return KubectlOptions
-
-    def check_files(self, stack: Stack, root: Path) -> list[FileProblem]:
-        """Return what is wrong with the stack's files."""
-        return paths.check(stack, root)
-
-    def check_path(self, stack: Stack, root: Path) -> list[FileProblem]:
-        """Return what is wrong with a stack that is one file, or whose path is not there."""
-        return paths.check_path(stack, root)
-
-    def warnings(
-        self,
-        stack: Stack,
-        root: Path,
-        environment: Mapping[str, str],  # noqa: ARG002
-    ) -> list[FileProblem]:
-        """Return the files with SOPS ciphertext that the stack would deploy."""
-        from sluiceway.adapters.encrypted_files import as_check_problems
-        from sluiceway.adapters.kubectl.manifests.encrypted import in_files
-
-        return as_check_problems(
-            in_files(root / stack.path, root, recursive=commands.KubectlTarget.of(stack).recursive)
-        )
-
     def require_version(self, runner: Runner, root: Path) -> None:
-        running = runner.start(commands.version(root))
-        import sluiceway.adapters.kubectl.preview.preview  # noqa: F401 - loaded while kubectl starts, needed right after
+        process = runner.start(version_command(root))
+        # The preview comes next, so its modules are loaded while kubectl starts.
+        import sluiceway.adapters.kubectl.preview.preview  # noqa: F401
 
-        _check_version_output(running.wait())
+        outcome = process.wait()
+        if outcome.ended != "exited":
+            raise StepFailed(explain_failure(outcome, "kubectl version"))
+        _REQUIRED_VERSION.check(_parse_client_version(outcome.stdout), outcome.exit_code)
+
+    # Previews and deploys
 
     @returns_failure
     def preview(self, place: Workplace, *, keep: bool = False) -> Preview | Failure:
-        """Return what a deploy would change."""
-        from sluiceway.adapters.kubectl.preview.preview import preview
+        from sluiceway.adapters.kubectl.preview.preview import preview_stack
 
-        if not (keep and waits(place)):
-            return preview(place, keep=keep)
-        from sluiceway.adapters.kubectl.deploy.waiting import once_webhooks_answer
+        if keep and should_wait(place):
+            from sluiceway.adapters.kubectl.deploy.webhooks import retry_while_webhook_is_down
 
-        return once_webhooks_answer(place, lambda: preview(place, keep=True))
+            return retry_while_webhook_is_down(place, lambda: preview_stack(place, keep=True))
+        return preview_stack(place, keep=keep)
 
-    @returns_failure
     def drift(self, place: Workplace, preview: Preview) -> DriftFound | CannotCheck | Failure:  # noqa: ARG002
-        """Return which changes came from outside the code: the preview has read all that tells."""
+        """Return the drift that the preview found. See ``ownership/drift.py``."""
         return preview.drift
 
     @returns_failure
     def tool_diff(self, place: Workplace) -> ToolDiff | Failure:
-        """Show kubectl's own diff of the set, with the job's own diff program."""
-        from sluiceway.adapters.kubectl.tool_diff import tool_diff
+        from sluiceway.adapters.kubectl.tool_diff import show_tool_diff
 
-        return tool_diff(place)
+        return show_tool_diff(place)
 
     @returns_failure
     def deploy(
@@ -120,67 +92,85 @@ class KubectlAdapter(BuiltInAdapter):
         *,
         repair_drift: bool = False,  # noqa: ARG002
     ) -> Deployed | Failure:
-        """Deploy exactly ``plan``. Its commands have the force that a repair needs."""
-        from sluiceway.adapters.kubectl.deploy.deploy import deploy
+        """Deploy ``plan``. A repair is no different: the plan says whether to force conflicts."""
+        from sluiceway.adapters.kubectl.deploy.deploy import deploy_plan
         from sluiceway.adapters.kubectl.plan import KubectlPlan
 
-        plan = expect_type(plan, KubectlPlan)
-        return deploy(place, plan)
+        return deploy_plan(place, expect_type(plan, KubectlPlan))
 
     @returns_failure
     def wait(self, place: Workplace, plan: Plan) -> Deployed | Failure:
-        """Wait until the workloads of a stack in sync run, if it waits."""
-        if not waits(place):
+        if not should_wait(place):
             return Deployed()
-        from sluiceway.adapters.kubectl.deploy.waiting import wait_in_sync
+
+        from sluiceway.adapters.kubectl.deploy.waiting import wait_without_deploy
         from sluiceway.adapters.kubectl.plan import KubectlPlan
 
-        plan = expect_type(plan, KubectlPlan)
-        return wait_in_sync(place, plan)
+        return wait_without_deploy(place, expect_type(plan, KubectlPlan))
+
+    @returns_failure
+    def list_objects(self, place: Workplace) -> Sequence[str] | Failure:
+        from sluiceway.adapters.kubectl.pruning.other_stacks import list_addresses
+
+        return list_addresses(place)
 
     def destination(
         self, stack: Stack, root: Path, environment: Mapping[str, str]
     ) -> Destination | None:
-        """Return the stack's context, or the kubeconfig's current one."""
-        return kubeconfig.find_destination(
-            stack.options.get("context"), environment, working_directory(stack, root)
-        )
+        directory = working_directory(stack, root)
+        return kubeconfig.find_destination(stack.options.get("context"), environment, directory)
 
-    @returns_failure
-    def list_objects(self, place: Workplace) -> Sequence[str] | Failure:
-        """Return the addresses of the manifests."""
-        from sluiceway.adapters.kubectl.pruning.other_stacks import list_objects
+    # Checking a stack's configuration
 
-        return list_objects(place)
+    def options(self) -> Any:
+        from sluiceway.adapters.kubectl.options import KubectlOptions
+
+        return KubectlOptions
+
+    def check_files(self, stack: Stack, root: Path) -> list[FileProblem]:
+        return check_directory_stack(stack, root)
+
+    def check_path(self, stack: Stack, root: Path) -> list[FileProblem]:
+        return check_file_stack(stack, root)
+
+    def warnings(
+        self,
+        stack: Stack,
+        root: Path,
+        environment: Mapping[str, str],  # noqa: ARG002
+    ) -> list[FileProblem]:
+        """Warn of the files with SOPS ciphertext that the stack would deploy."""
+        from sluiceway.adapters.encrypted_files import as_check_problems
+        from sluiceway.adapters.kubectl.manifests.encrypted import find_encrypted_inputs
+
+        recursive = KubectlTarget.from_stack(stack).recursive
+        reasons = find_encrypted_inputs(root / stack.path, root, recursive=recursive)
+        return as_check_problems(reasons)
+
+    def reads(self, stack: Stack, root: Path) -> tuple[str, ...]:
+        from sluiceway.adapters.kubectl.manifests.inputs import find_external_inputs
+
+        return find_external_inputs(stack, root)
+
+    # `sluiceway init`
 
     def propose(self, root: Path) -> list[Proposal]:
-        """Return the kustomizations that no other one reads, and the directories of plain manifests."""
         from sluiceway.adapters.kubectl.proposals import propose
 
         return propose(root)
 
     def usual_values(self) -> Sequence[str]:
-        """Return the paths of images, replicas, resources and rules."""
         return COMMON_PATHS
 
     def job_steps(self, top: Path, paths: Sequence[str]) -> JobSteps:  # noqa: ARG002
-        """Return the steps that give a GitHub job a cluster."""
         from sluiceway.adapters.kubernetes.job_steps import cluster_job_steps
 
-        return cluster_job_steps(_INSTALL)
-
-    def reads(self, stack: Stack, root: Path) -> tuple[str, ...]:
-        """Return what the stack's kustomization reads outside of its directory."""
-        from sluiceway.adapters.kubectl.manifests.inputs import reads
-
-        return reads(stack, root)
+        return cluster_job_steps(_INSTALL_STEP)
 
 
-def _check_version_output(outcome: Outcome) -> None:
-    if outcome.ended != "exited":
-        raise StepFailed(failed(outcome, "kubectl version"))
+def _parse_client_version(output: bytes) -> ToolVersion | None:
     try:
-        git_version = json.loads(outcome.stdout)["clientVersion"]["gitVersion"]
+        git_version = json.loads(output)["clientVersion"]["gitVersion"]
     except (ValueError, LookupError, TypeError, RecursionError):
-        git_version = None
-    _REQUIRED_VERSION.check(parse_version(git_version), outcome.exit_code)
+        return None
+    return parse_version(git_version)

@@ -15,20 +15,21 @@ FieldManager = Annotated[
     ),
 ]
 
-_WORD = r"[A-Za-z0-9](?:[A-Za-z0-9._-]{0,61}[A-Za-z0-9])?"
-_OURS = r"app\.kubernetes\.io/managed-by$|sluiceway\.dev/"
+_LABEL_NAME = r"[A-Za-z0-9](?:[A-Za-z0-9._-]{0,61}[A-Za-z0-9])?"
+_RESERVED_KEYS = r"app\.kubernetes\.io/managed-by$|sluiceway\.dev/"
 
 MetadataKey = Annotated[
     str,
     text_of(
-        rf"(?!{_OURS})(?:[a-z0-9](?:[a-z0-9.-]{{0,251}}[a-z0-9])?/)?{_WORD}",
-        "a key such as `team` or `example.com/team`; `app.kubernetes.io/managed-by` and `sluiceway.dev/…` are taken",
+        rf"(?!{_RESERVED_KEYS})(?:[a-z0-9](?:[a-z0-9.-]{{0,251}}[a-z0-9])?/)?{_LABEL_NAME}",
+        "a key such as `team` or `example.com/team`; `app.kubernetes.io/managed-by` and "
+        "`sluiceway.dev/…` are taken",
     ),
 ]
 LabelValue = Annotated[
     str,
     text_of(
-        f"(?:{_WORD})?",
+        f"(?:{_LABEL_NAME})?",
         "at most 63 letters, digits, `.`, `_` and `-`, a letter or digit first and last",
     ),
 ]
@@ -53,31 +54,35 @@ class KubectlOptions(Options):
     prune: bool = Field(
         default=False,
         description=(
-            "Delete objects that are removed from the manifests. Keeps an inventory of the stack's objects in a "
-            "ConfigMap."
+            "Delete objects that are removed from the manifests. Keeps an inventory of the "
+            "stack's objects in a ConfigMap."
         ),
     )
     force_conflicts: bool = Field(
         default=False,
-        description="Let every deploy take fields that another field manager holds, without `--repair-drift`.",
+        description="Let every deploy take fields that another field manager holds, without "
+        "`--repair-drift`.",
     )
     allow_empty: bool = Field(
         default=False,
-        description="Accept a stack with no objects or a missing path. With `prune`, all its objects are deleted.",
+        description="Accept a stack with no objects or a missing path. With `prune`, all its objects are "
+        "deleted.",
     )
     field_manager: Maybe[FieldManager] = Field(
         default=None,
-        description="The field manager that owns the stack's fields (`--field-manager`). Defaults to `kubectl`.",
+        description="The field manager that owns the stack's fields (`--field-manager`). Defaults to "
+        "`kubectl`.",
     )
     concurrency: Maybe[Annotated[int, Whole(1, 64)]] = Field(
         default=None,
-        description="How many objects `kubectl diff` requests in parallel. By default up to 16, in sets of 8 or more.",
+        description="How many objects `kubectl diff` requests in parallel. By default up to 16, in sets "
+        "of 8 or more.",
     )
     wait: bool = Field(
         default=False,
         description=(
-            "End a deploy only when the workloads run, and prune after that. Without `deployTimeout` the wait ends "
-            "after 10 minutes."
+            "End a deploy only when the workloads run, and prune after that. Without "
+            "`deployTimeout` the wait ends after 10 minutes."
         ),
     )
     inventory_labels: Maybe[dict[MetadataKey, LabelValue]] = Field(

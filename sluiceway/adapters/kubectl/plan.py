@@ -1,41 +1,45 @@
-"""The saved plan: what a preview hands to the deploy."""
+"""The plan that a preview saves for the deploy."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Self
 
 from sluiceway.adapters.kubectl.cluster.readings import Pair
-from sluiceway.adapters.kubectl.commands import MANIFESTS, PRUNE
-from sluiceway.adapters.kubectl.manifests.documents import Manifest
+from sluiceway.adapters.kubectl.manifests.manifest import Manifest
+from sluiceway.adapters.kubectl.private_files import PRUNE_FILE, SET_FILE
 from sluiceway.adapters.kubectl.saved_set import SavedSet
 from sluiceway.adapters.kubectl.stages.split import Split
 
 
 @dataclass(frozen=True, slots=True)
 class KubectlPlan:
-    """The files on disk, and the objects as the preview saw them. Leaving it removes the files."""
+    """The files to deploy, and the objects as the preview saw them.
+
+    As a context manager, it removes the files on exit.
+    """
 
     saved: SavedSet
     pairs: tuple[Pair, ...] = field(default=(), repr=False)
-    shown: Mapping[str, frozenset[str]] = field(default_factory=dict)
-    """By address, the fields that the row changes."""
-    force: bool = False
+    changed_keys: Mapping[str, frozenset[str]] = field(default_factory=dict)
+    """The changed keys of each object on the row, by its address."""
+    needs_force: bool = False
+    """Whether the apply needs ``--force-conflicts``."""
     prune_digest: str | None = field(default=None, repr=False)
+    """The digest of the prune file, or None if nothing is deleted."""
     split: Split | None = field(default=None, repr=False)
-    """Where the set brings what its own objects need: it is then applied in stages."""
-    replacing: tuple[Manifest, ...] = ()
-    """The objects whose client-side entry must be the stack's before the apply."""
+    """The stages of a set that can't be applied all at once."""
+    replacements: tuple[Manifest, ...] = ()
+    """The objects whose client-side entry must be handed to the stack before the apply."""
 
     def __enter__(self) -> Self:
         return self
 
     def __exit__(self, *_error: object) -> None:
-        self.saved.kubectl.commands.remove()
+        self.saved.kubectl.files.remove_set()
 
-    def is_unchanged(self) -> bool:
-        """Tell whether the set and the prune file still hold what the preview wrote."""
-        files = {MANIFESTS: self.saved.digest, PRUNE: self.prune_digest}
-        return all(
-            digest is None or self.saved.kubectl.commands.is_unchanged(file, digest)
-            for file, digest in files.items()
-        )
+    def are_files_unchanged(self) -> bool:
+        """Check whether the set and the prune file still contain what the preview wrote."""
+        files = self.saved.kubectl.files
+        if not files.has_digest(SET_FILE, self.saved.digest):
+            return False
+        return self.prune_digest is None or files.has_digest(PRUNE_FILE, self.prune_digest)

@@ -1,14 +1,21 @@
-"""Explaining why the cluster refused a diff or an apply: which object it was, and what to do about it."""
+"""Adds to the reason for a refused diff or apply: which object it was, and how to proceed.
+
+Some errors name no object, such as a denial by a webhook. ``kubectl apply`` prints each object that
+it has applied, in order, so its first error is about the first object that it does not print.
+"""
 
 from collections.abc import Sequence
 from dataclasses import replace
 
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
-from sluiceway.adapters.kubectl.cluster.json_output import applied_words
-from sluiceway.adapters.kubectl.errors import ERRORS, failed
-from sluiceway.adapters.kubectl.manifests.documents import Manifest
-from sluiceway.adapters.kubectl.manifests.locating import locate
-from sluiceway.adapters.kubectl.ownership.former_deployers import is_former, unshared
+from sluiceway.adapters.kubectl.cluster.json_output import parse_applied_names
+from sluiceway.adapters.kubectl.errors import ERRORS, explain_failure
+from sluiceway.adapters.kubectl.manifests.locating import locate_error
+from sluiceway.adapters.kubectl.manifests.manifest import Manifest
+from sluiceway.adapters.kubectl.ownership.former_deployers import (
+    is_former_deployer,
+    without_shared_fields,
+)
 from sluiceway.adapters.kubernetes.field_managers import is_client_side
 from sluiceway.adapters.kubernetes.managed_fields import (
     Ownership,
@@ -22,96 +29,137 @@ from sluiceway.model.text import join_names
 from sluiceway.model.trees import MISSING, get_at_path, leaf_paths
 from sluiceway.processes import Outcome
 
-_TAKE_OVER_FIRST = (
-    "so its old values stay beside the new ones. Where the change replaces one: deploy the manifest once as it was "
-    "before, which takes the object over, and make the change then."
-)
+
+def explain_diff_error(
+    kubectl: Kubectl, reason: Reason, live_objects: Sequence[LiveObject] = ()
+) -> Reason:
+    """Improve the reason for a failed diff. This may run a dry run of the apply."""
+    if reason.id == "diff-crashed" or _is_denial_without_object(reason):
+        return _identify_by_dry_run(kubectl, reason)
+    if reason.id in ("invalid", "default-kept"):
+        return replace(reason, next_step=_advise_on_invalid_object(kubectl, reason, live_objects))
+    return reason
 
 
-def explain_diff(kubectl: Kubectl, reason: Reason, live: Sequence[LiveObject] = ()) -> Reason:
-    """Sharpen why a diff failed. Where it names no object, a dry run of the apply does: that prints those it takes."""
-    crashed = reason.id == "diff-crashed"
-    if not crashed and not _nameless(reason):
-        return _way_out(reason, kubectl.manifests, live, kubectl.target.manager)
-    tried = kubectl.run(kubectl.commands.apply_dry())
-    outcome = replace(tried, exit_code=reason.exit_code)
-    again = failed(outcome, "kubectl diff")
-    if tried.ended != "exited" or not (again.names if crashed else again.names == reason.names):
-        return reason
-    return locate(_with_object(kubectl, outcome, "kubectl diff"), kubectl.manifests, "kubectl diff")
+def explain_apply_error(kubectl: Kubectl, outcome: Outcome) -> Reason:
+    return _explain_with_object(kubectl, outcome, "kubectl apply")
 
 
-def explain_apply(kubectl: Kubectl, outcome: Outcome) -> Reason:
-    """Return why an apply of the set failed."""
-    return locate(
-        _with_object(kubectl, outcome, "kubectl apply"), kubectl.manifests, "kubectl apply"
-    )
+# Finding the object
 
 
-def _nameless(reason: Reason) -> bool:
+def _is_denial_without_object(reason: Reason) -> bool:
     return reason.detail == "denied" and bool(reason.names) and "object" not in reason.names
 
 
-def _with_object(kubectl: Kubectl, outcome: Outcome, doing: str) -> Reason:
-    """Return the reason with its object: kubectl applies in order, so its first error is of the first one it omits."""
-    reason, taken = failed(outcome, doing), iter(applied_words(outcome.stdout))
-    omitted = next(
-        (each for each in kubectl.objects if next(taken, None) != each.kubectl_name), None
-    )
-    return (
-        failed(outcome, doing, {"kind": omitted.kind, "object": omitted.name})
-        if omitted and _nameless(reason)
-        else reason
-    )
+def _identify_by_dry_run(kubectl: Kubectl, diff_reason: Reason) -> Reason:
+    dry_run = kubectl.run(kubectl.commands.dry_run_apply())
+    if dry_run.ended != "exited":
+        return diff_reason
+
+    # The error is reported as that of the diff, which is the command in the job log.
+    outcome = replace(dry_run, exit_code=diff_reason.exit_code)
+    names = explain_failure(outcome, "kubectl diff").names
+    if diff_reason.id == "diff-crashed":
+        explains_diff = bool(names)
+    else:
+        explains_diff = names == diff_reason.names
+    return _explain_with_object(kubectl, outcome, "kubectl diff") if explains_diff else diff_reason
 
 
-def _way_out(
-    reason: Reason, manifests: Sequence[Manifest], objects: Sequence[LiveObject], manager: str
-) -> Reason:
-    """Say what to do where an object is invalid by what the cluster keeps of it, and not by its manifest alone."""
-    if reason.id not in ("invalid", "default-kept"):
-        return reason
-    invalid = ERRORS["invalid"].format_next_step()
-    default_kept = ERRORS["default-kept"].format_next_step()
-    who = (reason.names["kind"], reason.names.get("object"))
-    stated = [one for one in manifests if (one.kind, one.name) == who]
-    live = next((one for one in objects if (one.kind, one.name) == who), None)
-    if len(stated) != 1 or live is None:
-        return reason
+def _explain_with_object(kubectl: Kubectl, outcome: Outcome, action: str) -> Reason:
+    reason = explain_failure(outcome, action)
+    refused = _find_first_unapplied(kubectl, outcome)
+    if refused and _is_denial_without_object(reason):
+        reason = explain_failure(outcome, action, {"kind": refused.kind, "object": refused.name})
+    return locate_error(reason, kubectl.manifests, action)
+
+
+def _find_first_unapplied(kubectl: Kubectl, outcome: Outcome) -> Manifest | None:
+    applied_names = iter(parse_applied_names(outcome.stdout))
+    for manifest in kubectl.objects:
+        if next(applied_names, None) != manifest.kubectl_name:
+            return manifest
+    return None
+
+
+# Advice for an invalid object
+
+
+def _advise_on_invalid_object(
+    kubectl: Kubectl, reason: Reason, live_objects: Sequence[LiveObject]
+) -> str:
+    """Return the next step. A valid manifest can be refused for what the live object adds to it."""
+    refused = (reason.names["kind"], reason.names.get("object"))
+    manifests = [
+        manifest for manifest in kubectl.manifests if (manifest.kind, manifest.name) == refused
+    ]
+    live = next((live for live in live_objects if (live.kind, live.name) == refused), None)
+    if len(manifests) != 1 or live is None:
+        return reason.next_step
+
     try:
-        holders = [Ownership.resolve(entry, live) for entry in managed_entries(live)]
+        owners = [Ownership.resolve(entry, live) for entry in managed_entries(live)]
     except UnreadableFields:
-        return reason
-    moving = [held for held in holders if is_client_side(held.entry)]
+        return reason.next_step
+
+    manager = kubectl.target.manager
+    advice = _advise_on_kept_field(reason, manifests[0], live, owners=owners, manager=manager)
+    return advice or _advise_on_takeover(live, manager)
+
+
+def _advise_on_kept_field(
+    reason: Reason,
+    manifest: Manifest,
+    live: LiveObject,
+    *,
+    owners: Sequence[Ownership],
+    manager: str,
+) -> str:
+    """Return advice if a refused field is not in the manifest, but stays in the live object."""
+    # The deploy itself removes the fields of a client-side entry.
+    lasting_owners = [owner for owner in owners if not is_client_side(owner.entry)]
+    has_client_side_entry = len(lasting_owners) < len(owners)
+
     for field in reason.names.get("field", "").split(", "):
-        kept = _unstated(field, stated[0], live)
-        entries = [
-            held.entry for held in holders if held not in moving and any(map(held.owns, kept))
-        ]
-        others = sorted({entry.manager for entry in entries if not entry.is_applied_by(manager)})
-        if others:
-            step = f"The manifest does not state {field}, and {join_names(others)} keeps it in the cluster."
-            return replace(
-                reason,
-                next_step=f"{step} Make this change once by hand (`kubectl edit`), and take it out.",
+        kept_paths = _find_undeclared_leaves(field, manifest, live)
+        entries = [owner.entry for owner in lasting_owners if any(map(owner.owns, kept_paths))]
+        managers = sorted({entry.manager for entry in entries if not entry.is_applied_by(manager)})
+        if managers:
+            return (
+                f"The manifest does not state {field}, and {join_names(managers)} keeps it in the "
+                "cluster. Make this change once by hand (`kubectl edit`), and take it out."
             )
-        if kept and not entries and (not moving or reason.id == "default-kept"):
-            return replace(reason, next_step=default_kept)
-    unfinished = unshared(live, manager) or not any(
-        held.entry.is_applied_by(manager) for held in holders
+
+        is_unowned = bool(kept_paths) and not entries
+        if is_unowned and (reason.id == "default-kept" or not has_client_side_entry):
+            return ERRORS["default-kept"].format_next_step()
+    return ""
+
+
+def _advise_on_takeover(live: LiveObject, manager: str) -> str:
+    """Return the usual next step, and more if the stack has not fully taken the object over."""
+    entries = managed_entries(live)
+    managers = {entry.manager for entry in entries if is_client_side(entry)}
+    was_applied = any(entry.is_applied_by(manager) for entry in entries)
+    if not was_applied or without_shared_fields(live, manager):
+        managers |= {entry.manager for entry in entries if is_former_deployer(entry, manager)}
+
+    usual_step = ERRORS["invalid"].format_next_step()
+    if not managers:
+        return usual_step
+    return (
+        f"{usual_step} The object is still held by {join_names(sorted(managers))}, so its old "
+        "values stay beside the new ones. Where the change replaces one: deploy the manifest "
+        "once as it was before, which takes the object over, and make the change then."
     )
-    moving += [held for held in holders if unfinished and is_former(held.entry, manager)]
-    if names := join_names(sorted({held.entry.manager for held in moving})):
-        return replace(
-            reason, next_step=f"{invalid} The object is still held by {names}, {_TAKE_OVER_FIRST}"
-        )
-    return replace(reason, next_step=invalid)
 
 
-def _unstated(field: str, manifest: Manifest, live: LiveObject) -> list[Path]:
-    """Return the leaves that the live object has at a field which the manifest does not state.
+def _find_undeclared_leaves(field: str, manifest: Manifest, live: LiveObject) -> list[Path]:
+    """Return the live object's leaves at ``field``, if the manifest does not set that field.
 
-    None within a list: the server counts the items of the merged one, which are neither side's.
+    A field inside a list finds nothing. Its index refers to the merged list, which is neither the
+    manifest's nor the live object's.
     """
     path = tuple(field.split("."))
     if live.is_secret or get_at_path(manifest.tree, path) not in (MISSING, None):

@@ -1,114 +1,122 @@
-"""The rendered set on disk, with its inventory: what a preview asks about, and a deploy applies."""
+"""Writes the file that a preview diffs and a deploy applies.
+
+It contains the rendered manifests and, if the stack prunes, the new inventory. With
+``ignoreDifferences``, some manifests are first rewritten to leave the ignored fields alone.
+"""
 
 from dataclasses import dataclass, field, replace
 
+from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
-from sluiceway.adapters.kubectl.cluster.live_objects import read_named
-from sluiceway.adapters.kubectl.cluster.readings import ClusterReadings, Pair, pair
-from sluiceway.adapters.kubectl.commands import MANIFESTS, KubectlTarget
-from sluiceway.adapters.kubectl.manifests import documents
-from sluiceway.adapters.kubectl.manifests.documents import SIZE_LIMIT, Manifest
+from sluiceway.adapters.kubectl.cluster.live_objects import read_by_name
+from sluiceway.adapters.kubectl.cluster.readings import Pair, pair_with_live
+from sluiceway.adapters.kubectl.manifests.manifest import MAX_SET_BYTES, Manifest
 from sluiceway.adapters.kubectl.manifests.rendering import Rendered, render
-from sluiceway.adapters.kubectl.pruning.inventory import inventory_manifest
+from sluiceway.adapters.kubectl.manifests.subsets import join_manifests
+from sluiceway.adapters.kubectl.private_files import SET_FILE
+from sluiceway.adapters.kubectl.pruning.inventory import build_inventory_manifest
 from sluiceway.adapters.kubectl.pruning.planning import Pruning, plan_pruning
-from sluiceway.adapters.kubectl.stages.dependencies import Missing, expecting
+from sluiceway.adapters.kubectl.stages.dependencies import (
+    read_missing_dependencies,
+    silence_dependency_errors,
+)
 from sluiceway.adapters.kubernetes import gojson
 from sluiceway.adapters.kubernetes.ignore_differences.live_values import (
     at_risk_in_apply,
     keep_ignored,
 )
 from sluiceway.adapters.kubernetes.objects import LiveObject
-from sluiceway.model.results import Failure
 from sluiceway.model.trees import is_same_tree
 
 
 @dataclass(frozen=True, slots=True)
 class SavedSet:
-    """``rendered`` and ``content`` are the set as the code has it; ``content`` includes the inventory.
-
-    ``kubectl`` and ``digest`` are for the file on disk, which differs from that only by ``ignoreDifferences``.
-    """
+    """A stack's set, both as the code declares it and as it was written to disk."""
 
     kubectl: Kubectl
+    """Runs commands on the file. Its manifests reflect ``ignoreDifferences``."""
     rendered: Rendered
+    """The manifests as the code declares them."""
     content: bytes = field(repr=False)
+    """The manifests as the code declares them, followed by the inventory."""
     pruning: Pruning | None = None
     digest: str = field(default="", repr=False)
+    """The digest of the file."""
 
     @property
     def deletes(self) -> list[LiveObject]:
         """The objects that a deploy deletes."""
         return [candidate.live for candidate in self.pruning.deletes] if self.pruning else []
 
-    def write(self) -> "SavedSet | Failure":
-        """Write the file, such that an apply leaves the fields of ``ignoreDifferences`` as they are now."""
-        kubectl, content = replace(self.kubectl, manifests=self.rendered.manifests), self.content
-        pairs = _with_ignored_fields(kubectl)
-        if isinstance(pairs, Failure):
-            return pairs
-        if anew := {
-            found.identity: found for each in pairs if (found := _restated(kubectl.target, each))
-        }:
-            kubectl = replace(
-                kubectl,
-                manifests=tuple(anew.get(each.identity, each) for each in kubectl.manifests),
-            )
-            content = documents.as_set(kubectl.objects)
-        return replace(self, kubectl=kubectl, digest=kubectl.commands.write(MANIFESTS, content))
+    def write(self) -> "SavedSet":
+        """Write the file, so that applying it leaves the ignored fields as they are now."""
+        kubectl = replace(self.kubectl, manifests=self.rendered.manifests)
+        content = self.content
+
+        if rewritten := _rewrite_for_ignored_fields(kubectl):
+            by_identity = {manifest.identity: manifest for manifest in kubectl.manifests}
+            by_identity |= {manifest.identity: manifest for manifest in rewritten}
+            kubectl = replace(kubectl, manifests=tuple(by_identity.values()))
+            content = join_manifests(kubectl.objects)
+
+        digest = kubectl.files.write(SET_FILE, content)
+        return replace(self, kubectl=kubectl, digest=digest)
 
 
-def save_set(kubectl: Kubectl) -> SavedSet | Failure:
-    """Render the stack, add the inventory where it prunes, and write the set."""
-    rendered = render(kubectl.place, kubectl.commands)
-    if isinstance(rendered, Failure):
-        return rendered
+def save_set(kubectl: Kubectl) -> SavedSet:
+    """Render the stack, add the inventory if it prunes, and write the set."""
+    rendered = render(kubectl.workplace, kubectl.commands)
     if rendered.refusal:
-        return Failure(rendered.refusal)
+        raise StepFailed(rendered.refusal)
+
     kubectl = replace(kubectl, manifests=rendered.manifests)
     if not kubectl.target.prune:
         return SavedSet(kubectl, rendered, rendered.content).write()
+
     pruning = plan_pruning(kubectl)
-    if isinstance(pruning, Failure):
-        return pruning
-    found, stack = pruning.inventory, kubectl.place.stack.id
-    inventory = inventory_manifest(
-        found, stack, pruning.objects, pruning.mark, kubectl.target.inventory_metadata
+    inventory = build_inventory_manifest(
+        pruning.inventory,
+        stack_id=kubectl.workplace.stack.id,
+        listing=pruning.listing,
+        leaving_mark=pruning.leaving_mark,
+        user_metadata=kubectl.target.inventory_metadata,
     )
-    content = rendered.content + documents.as_set([inventory])
-    return SavedSet(replace(kubectl, inventory=inventory), rendered, content, pruning).write()
+    kubectl = replace(kubectl, inventory=inventory)
+    content = rendered.content + join_manifests([inventory])
+    return SavedSet(kubectl, rendered, content, pruning=pruning).write()
 
 
-def _with_ignored_fields(kubectl: Kubectl) -> tuple[Pair, ...] | Failure:
-    wanted = [
-        each
-        for each in kubectl.manifests
-        if kubectl.target.ignored.may_select(each.kind, each.name)
+def _rewrite_for_ignored_fields(kubectl: Kubectl) -> list[Manifest]:
+    """Return a new version of each manifest that would otherwise change an ignored field."""
+    target = kubectl.target
+    rewritten = []
+    for pair in _read_objects_with_ignore_rules(kubectl):
+        manifest, live = pair.manifest, pair.live
+        if live is None:
+            continue
+        ignored = target.ignore_rules.paths_for(live)
+        at_risk = at_risk_in_apply(live, target.manager)
+        tree = keep_ignored(manifest.tree, live.tree, ignored, at_risk)
+        if not is_same_tree(tree, manifest.tree):
+            rewritten.append(replace(manifest, tree=tree, text=gojson.dump(tree, MAX_SET_BYTES)))
+    return rewritten
+
+
+def _read_objects_with_ignore_rules(kubectl: Kubectl) -> tuple[Pair, ...]:
+    manifests = [
+        manifest
+        for manifest in kubectl.manifests
+        if kubectl.target.ignore_rules.may_select(manifest.kind, manifest.name)
     ]
-    if not wanted:
+    if not manifests:
         return ()
-    live = read_named(expecting(kubectl), wanted)
-    if isinstance(live, Failure) and (missing := Missing.read(kubectl)):
-        live = read_named(kubectl, missing.readable(wanted))
-    return (
-        live
-        if isinstance(live, Failure)
-        else pair(wanted, ClusterReadings(live=tuple(live)), kubectl.target.namespace).pairs
-    )
 
-
-def _restated(target: KubectlTarget, both: Pair) -> Manifest | None:
-    """Return a manifest as it has to be applied; None where that is as the code has it."""
-    manifest, live = both.manifest, both.live
-    if live is None:
-        return None
-    tree = keep_ignored(
-        manifest.tree,
-        live.tree,
-        target.ignored.paths_for(live),
-        at_risk_in_apply(live, target.manager),
-    )
-    return (
-        None
-        if is_same_tree(tree, manifest.tree)
-        else replace(manifest, tree=tree, text=gojson.dump(tree, SIZE_LIMIT))
-    )
+    try:
+        live_objects = read_by_name(silence_dependency_errors(kubectl), manifests)
+    except StepFailed:
+        # The read fails if the set itself brings the CRD of one of the objects.
+        missing = read_missing_dependencies(kubectl)
+        if missing is None:
+            raise
+        live_objects = read_by_name(kubectl, missing.select_readable(manifests))
+    return pair_with_live(manifests, live_objects, kubectl.target.namespace)

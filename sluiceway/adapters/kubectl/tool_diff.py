@@ -1,75 +1,78 @@
-"""``sluiceway diff``: kubectl's own diff for a person, with the job's own diff program."""
+"""Implements ``sluiceway diff``: shows kubectl's own diff, with the user's diff program."""
 
 from dataclasses import replace
 
 from sluiceway.adapters.base import Workplace
+from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.kubectl.cluster import diffing
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
-from sluiceway.adapters.kubectl.cluster.live_objects import read_live
+from sluiceway.adapters.kubectl.cluster.live_objects import read_and_mask
 from sluiceway.adapters.kubectl.commands import Commands
-from sluiceway.adapters.kubectl.errors import failed
-from sluiceway.adapters.kubectl.manifests.locating import locate
-from sluiceway.adapters.kubectl.refusals import explain_diff
+from sluiceway.adapters.kubectl.refusals import explain_diff_error
 from sluiceway.adapters.kubectl.saved_set import save_set
-from sluiceway.adapters.kubectl.stages.dependencies import expecting
-from sluiceway.adapters.kubectl.stages.split import Split, split_set
-from sluiceway.model.results import Failure, ToolDiff
+from sluiceway.adapters.kubectl.stages.dependencies import silence_dependency_errors
+from sluiceway.adapters.kubectl.stages.split import Split, split_after_error
+from sluiceway.model.results import ToolDiff
 from sluiceway.model.text import join_names
 
 
-def tool_diff(place: Workplace) -> ToolDiff | Failure:
-    """Show the diff of the set, without the objects that wait for an earlier apply."""
-    saved = save_set(Kubectl.at(place))
-    if isinstance(saved, Failure):
-        return saved
+def show_tool_diff(workplace: Workplace) -> ToolDiff:
+    """Show the diff of the set, without the objects that have to wait for an earlier stage."""
+    kubectl = save_set(Kubectl.for_stack(workplace)).kubectl
     try:
-        return _shown(saved.kubectl) if saved.kubectl.objects else ToolDiff(differs=False)
+        if not kubectl.objects:
+            return ToolDiff(differs=False)
+        return _show_set(_limit_concurrency_if_unreachable(kubectl))
     finally:
-        saved.kubectl.commands.remove()
+        kubectl.files.remove_set()
 
 
-def _shown(kubectl: Kubectl) -> ToolDiff | Failure:
-    kubectl = _in_turn_unless_answering(kubectl)
-    result = _past_conflicts(expecting(kubectl))
-    split = split_set(kubectl, result) if isinstance(result, Failure) else None
-    if not isinstance(split, Split):
-        return split or result
-    if names := join_names(
-        [at for at, diff in split.unchecked.items() if not kubectl.is_inventory(diff.either)]
-    ):
-        kubectl.place.warn(
-            f"left out, because the cluster can't check it before a part of the set is there: {names}"
-        )
-    return _past_conflicts(split.checked)
+def _show_set(kubectl: Kubectl) -> ToolDiff:
+    try:
+        return _show_diff(silence_dependency_errors(kubectl))
+    except StepFailed as error:
+        split = split_after_error(kubectl, error.reason)
+        if split is None:
+            raise
+
+    _warn_of_deferred_objects(kubectl, split)
+    return _show_diff(split.checkable)
 
 
-def _in_turn_unless_answering(kubectl: Kubectl) -> Kubectl:
-    """Ask once whether the server answers: each part of a diff would wait for it anew, or run a failing login."""
-    if kubectl.target.concurrency or diffing.at_once(kubectl) == 1:
-        return kubectl
-    answers = succeeded(kubectl.run(kubectl.commands.server_version()))
-    return kubectl if answers else replace(kubectl, place=replace(kubectl.place, requests=1))
-
-
-def _past_conflicts(kubectl: Kubectl) -> ToolDiff | Failure:
-    # The diff could print an old value of a Secret, so those are learnt and concealed first.
+def _show_diff(kubectl: Kubectl) -> ToolDiff:
+    # The diff could print an old value of a Secret, so those values are read and masked first.
     if any(manifest.is_secret for manifest in kubectl.manifests):
-        live = read_live(kubectl, kubectl.commands.get_set())
-        if isinstance(live, Failure):
-            return live
-    result = _run(kubectl)
-    return (
-        _run(kubectl.forcing())
-        if isinstance(result, Failure) and result.reason.detail == "conflict"
-        else result
-    )
+        read_and_mask(kubectl, [kubectl.commands.get_set()])
+
+    outcome = diffing.run_diff(kubectl, Commands.diff_for_user, accept_conflict=True)
+    if diffing.is_conflict(outcome):
+        kubectl = kubectl.with_force()
+        outcome = diffing.run_diff(kubectl, Commands.diff_for_user, accept_conflict=True)
+
+    if diffing.is_error(outcome):
+        reason = diffing.locate_diff_error(outcome, kubectl.manifests)
+        raise StepFailed(explain_diff_error(kubectl, reason))
+    return ToolDiff(differs=outcome.exit_code != 0)
 
 
-def _run(kubectl: Kubectl) -> ToolDiff | Failure:
-    outcome = diffing.diff(kubectl, Commands.diff_for_a_person, any_conflict=True)
-    differs = outcome.exit_code == 1 and bool(outcome.stdout)
-    if outcome.ended == "exited" and (outcome.exit_code == 0 or differs):
-        return ToolDiff(differs=differs)
-    reason = locate(failed(outcome, "kubectl diff"), kubectl.manifests, "kubectl diff")
-    return Failure(explain_diff(kubectl, reason))
+def _limit_concurrency_if_unreachable(kubectl: Kubectl) -> Kubectl:
+    """Check that the server answers, or else each part of the diff would time out in turn."""
+    if kubectl.target.concurrency or diffing.choose_concurrency(kubectl) == 1:
+        return kubectl
+    if succeeded(kubectl.run(kubectl.commands.get_server_version())):
+        return kubectl
+    return replace(kubectl, workplace=replace(kubectl.workplace, requests=1))
+
+
+def _warn_of_deferred_objects(kubectl: Kubectl, split: Split) -> None:
+    addresses = [
+        address
+        for address, diff in split.predicted_diffs.items()
+        if not kubectl.is_inventory(diff.subject)
+    ]
+    if addresses:
+        kubectl.workplace.warn(
+            "left out, because the cluster can't check it before a part of the set is there: "
+            f"{join_names(addresses)}"
+        )

@@ -7,7 +7,7 @@ from typing import Any
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
 from sluiceway.adapters.kubectl.cluster.diff_output import DryRunDiff
-from sluiceway.adapters.kubectl.manifests.documents import Manifest
+from sluiceway.adapters.kubectl.manifests.manifest import Manifest
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import Outcome
@@ -34,7 +34,9 @@ def workplace(runner: Any = None, root: Path = Path("/repo"), options: Any = Non
 
 def kubectl_for(place: Workplace, *manifests: Manifest, inventory: str = "") -> Kubectl:
     """Make the kubectl of a set, with an inventory of that name."""
-    return replace(Kubectl.at(place), manifests=manifests, inventory=manifest(name=inventory) if inventory else None)
+    return replace(
+        Kubectl.for_stack(place), manifests=manifests, inventory=manifest(name=inventory) if inventory else None
+    )
 
 
 def live(
@@ -66,7 +68,7 @@ def applied(fields: dict[str, Any] | None = None, manager: str = OWN, **more: An
     return entry(manager, {"f:data": {}} if fields is None else fields, "Apply", **more)
 
 
-def held_by(*entries: dict[str, Any], **more: Any) -> dict[str, Any]:
+def owned_by(*entries: dict[str, Any], **more: Any) -> dict[str, Any]:
     """Make metadata with managed fields."""
     return {"managedFields": list(entries), **more}
 

@@ -7,7 +7,7 @@ from sluiceway.adapters.kubectl.adapter import KubectlAdapter
 from sluiceway.model.reasons import Reason
 from sluiceway.processes import Command, Outcome, Running
 from tests.adapters.kubectl.cases import load_cases
-from tests.adapters.kubectl.factories import applied, entry, held_by, live, workplace
+from tests.adapters.kubectl.factories import applied, entry, live, owned_by, workplace
 from tests.adapters.kubectl.preview.test_reading import Answers, changed, objects
 from tests.strategies import for_each
 
@@ -107,7 +107,7 @@ def test_it_is_asked_once_and_reaches_no_cluster() -> None:
 def test_a_drift_check_runs_no_command_beyond_the_preview(tmp_path: Path) -> None:
     (tmp_path / "web").mkdir()
     (tmp_path / "web/a.yaml").write_text("apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata: {k: w}\n")
-    owners = held_by(applied({"f:data": {"f:other": {}}}), entry("kubectl-patch", {"f:data": {"f:k": {}}}))
+    owners = owned_by(applied({"f:data": {"f:other": {}}}), entry("kubectl-patch", {"f:data": {"f:k": {}}}))
     key = live(name="kube-root-ca.crt", metadata={"uid": "random"})
     answers = Answers([changed()], objects(live(data={"k": "v"}, metadata=owners), key))
     place = workplace(answers, tmp_path)

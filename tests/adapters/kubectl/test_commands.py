@@ -4,9 +4,10 @@ from pathlib import Path
 
 import pytest
 
-from sluiceway.adapters.kubectl import commands
-from sluiceway.adapters.kubectl.commands import Commands, KubectlTarget
+from sluiceway.adapters.kubectl.commands import Commands, version_command
 from sluiceway.adapters.kubectl.options import KubectlOptions
+from sluiceway.adapters.kubectl.private_files import NAMES_FILE, PrivateFiles, content_digest
+from sluiceway.adapters.kubectl.target import KubectlTarget
 from sluiceway.adapters.kubernetes.ignore_differences.rules import IgnoreRules
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import Command
@@ -34,7 +35,7 @@ def argv(command: Command) -> tuple[str, ...]:
 
 
 def test_the_version_is_asked_in_the_root_of_the_repo_and_reaches_no_cluster() -> None:
-    command = commands.version(ROOT)
+    command = version_command(ROOT)
     assert (argv(command), command.cwd) == (("version", "--client", "--output=json"), ROOT)
 
 
@@ -45,30 +46,30 @@ def test_the_version_is_asked_in_the_root_of_the_repo_and_reaches_no_cluster() -
             made().diff(managed_fields=True),
             ("diff", "--server-side", *APPLY, "--concurrency=4", "--show-managed-fields", "-f", SET),
         ),
-        (made().diff_for_a_person(), ("diff", "--server-side", *APPLY, "--concurrency=4", "-f", SET)),
+        (made().diff_for_user(), ("diff", "--server-side", *APPLY, "--concurrency=4", "-f", SET)),
         (made().apply(), ("apply", "--server-side", *APPLY, "-f", SET)),
         (
             made().get_set(),
             ("get", *CLUSTER, "--ignore-not-found", "--show-managed-fields", "--output=json", "-f", SET),
         ),
         (
-            made().get_set(key=True),
+            made().get_set(with_key=True),
             ("get", *CLUSTER, "--ignore-not-found", "--show-managed-fields", "--output=json", "-f", SET, "-f", KEY),
         ),
         (
-            made().get_files(commands.NAMED, key=False),
+            made().get_files(NAMES_FILE, with_key=False),
             ("get", *CLUSTER, "--ignore-not-found", "--show-managed-fields", "--output=json", "-f", ALONE),
         ),
         (
-            made().get_files(commands.NAMED, key=True),
+            made().get_files(NAMES_FILE, with_key=True),
             ("get", *CLUSTER, "--ignore-not-found", "--show-managed-fields", "--output=json", "-f", ALONE, "-f", KEY),
         ),
         (
-            made().get_files(key=True),
+            made().get_files(with_key=True),
             ("get", *CLUSTER, "--ignore-not-found", "--show-managed-fields", "--output=json", "-f", KEY),
         ),
         (
-            made().get_list(["Deployment.v1.apps", "Pod.v1."], None),
+            made().list_kinds(["Deployment.v1.apps", "Pod.v1."], None),
             (
                 "get",
                 "Deployment.v1.apps,Pod.v1.",
@@ -79,7 +80,7 @@ def test_the_version_is_asked_in_the_root_of_the_repo_and_reaches_no_cluster() -
             ),
         ),
         (
-            made().get_list(["Pod.v1."], "u"),
+            made().list_kinds(["Pod.v1."], "u"),
             (
                 "get",
                 "Pod.v1.",
@@ -95,28 +96,28 @@ def test_the_version_is_asked_in_the_root_of_the_repo_and_reaches_no_cluster() -
             ("get", "configmap", "sluiceway-x", *CLUSTER, "--ignore-not-found", "--output=json"),
         ),
         (
-            made().get_inventories(),
+            made().list_inventories(),
             ("get", "configmaps", *CLUSTER, "--selector=app.kubernetes.io/managed-by=sluiceway", "--output=json"),
         ),
         (
-            made().get_pruned(namespaced=False),
+            made().get_pruned(own_namespaces=False),
             ("get", *CLUSTER, "--ignore-not-found", "--show-managed-fields", "--output=json", "-f", PRUNE),
         ),
         (
-            made().get_pruned(namespaced=True),
+            made().get_pruned(own_namespaces=True),
             ("get", "--context=c", "--ignore-not-found", "--show-managed-fields", "--output=json", "-f", PRUNE),
         ),
         (made().discover("e.com/v1"), ("get", "--context=c", "--raw=/apis/e.com/v1")),
-        (made().delete(namespaced=False), ("delete", *CLUSTER, "--ignore-not-found", "-f", PRUNE)),
-        (made().delete(namespaced=True), ("delete", "--context=c", "--ignore-not-found", "-f", PRUNE)),
+        (made().delete_pruned(own_namespaces=False), ("delete", *CLUSTER, "--ignore-not-found", "-f", PRUNE)),
+        (made().delete_pruned(own_namespaces=True), ("delete", "--context=c", "--ignore-not-found", "-f", PRUNE)),
         (
-            made().probe_defaults(),
+            made().dry_run_probes(),
             ("apply", "--server-side", "--dry-run=server", *APPLY, "--output=json", "-f", PROBE),
         ),
         (made().kustomize(), ("kustomize", ".")),
         (made(KubectlTarget()).diff(), ("diff", "--server-side", "-f", SET)),
         (made(KubectlTarget()).apply(), ("apply", "--server-side", "-f", SET)),
-        (made(KubectlTarget()).delete(namespaced=False), ("delete", "--ignore-not-found", "-f", PRUNE)),
+        (made(KubectlTarget()).delete_pruned(own_namespaces=False), ("delete", "--ignore-not-found", "-f", PRUNE)),
     ]
 )
 def test_the_command_lines_exactly(command: Command, expected: tuple[str, ...]) -> None:
@@ -140,14 +141,14 @@ EVERY = [
     made().diff(managed_fields=True),
     made().apply(),
     made().get_set(),
-    made().get_files(commands.NAMED, key=True),
-    made().get_list(["Pod.v1."], "u"),
+    made().get_files(NAMES_FILE, with_key=True),
+    made().list_kinds(["Pod.v1."], "u"),
     made().get_inventory("x"),
-    made().get_inventories(),
-    made().get_pruned(namespaced=True),
+    made().list_inventories(),
+    made().get_pruned(own_namespaces=True),
     made().get_one("A", "a", None),
-    made().delete(namespaced=True),
-    made().probe_defaults(),
+    made().delete_pruned(own_namespaces=True),
+    made().dry_run_probes(),
     made().kustomize(),
 ]
 
@@ -156,7 +157,7 @@ def test_no_kuberc_of_a_person_and_no_file_outside_the_private_directory() -> No
     for command in EVERY:
         assert command.env["KUBERC"] == "off"
         assert command.env["TMPDIR"] == "/private"
-    assert commands.version(ROOT).env["KUBERC"] == "off"
+    assert version_command(ROOT).env["KUBERC"] == "off"
 
 
 def test_the_diff_program_is_the_records_and_is_set_for_the_diffs_that_are_read_alone() -> None:
@@ -166,7 +167,7 @@ def test_the_diff_program_is_the_records_and_is_set_for_the_diffs_that_are_read_
 
 
 def test_a_persons_diff_keeps_the_diff_program_and_the_kuberc_of_the_job() -> None:
-    command = made().diff_for_a_person()
+    command = made().diff_for_user()
     assert command.env == {"TMPDIR": "/private"}
     assert command.shown
     assert not any(other.shown for other in EVERY)
@@ -175,7 +176,7 @@ def test_a_persons_diff_keeps_the_diff_program_and_the_kuberc_of_the_job() -> No
 def test_only_what_changes_the_cluster_is_given_time_to_end() -> None:
     writing = {command.argv[1:4] for command in EVERY if command.writes}
     assert {verb for verb, *_flags in writing} == {"apply", "delete"}
-    assert not made().probe_defaults().writes
+    assert not made().dry_run_probes().writes
 
 
 def test_nothing_shows_a_secret_or_prunes_by_kubectls_own_means() -> None:
@@ -210,7 +211,7 @@ def test_what_kustomize_quotes_of_a_set_that_it_could_not_render_is_left_out_of_
     ]
 )
 def test_what_an_error_quotes_as_unreadable_is_left_out_of_the_log(said: str) -> None:
-    for command in (*EVERY, made().diff_for_a_person()):
+    for command in (*EVERY, made().diff_for_user()):
         relayed = StderrFilter(command)(said)
         assert relayed is not None or command.tried
         assert "CANARY" not in (relayed or "")
@@ -225,7 +226,7 @@ def test_the_file_that_a_kustomization_lacks_is_named_in_the_log() -> None:
 
 
 def target(**options: object) -> KubectlTarget:
-    return KubectlTarget.of(Stack("web", "web", "kubectl", options))
+    return KubectlTarget.from_stack(Stack("web", "web", "kubectl", options))
 
 
 def test_a_stack_that_sets_nothing_adds_no_flag() -> None:
@@ -274,27 +275,27 @@ def test_a_context_never_reads_as_a_flag(context: str) -> None:
 
 
 def test_a_private_file_is_for_its_owner_alone_and_its_digest_is_kept(tmp_path: Path) -> None:
-    path, files = tmp_path / "manifests.yaml", Commands(KubectlTarget(), tmp_path, tmp_path)
+    path, files = tmp_path / "manifests.yaml", PrivateFiles(tmp_path)
     for content in (b"longer than the next", b"a: 1\n"):
         digest = files.write(path.name, content)
-        assert digest == hashlib.sha256(content).hexdigest() == commands.digest(content)
+        assert digest == hashlib.sha256(content).hexdigest() == content_digest(content)
         assert stat.S_IMODE(path.stat().st_mode) == 0o600
         assert path.read_bytes() == content
-        assert files.is_unchanged(path.name, digest)
+        assert files.has_digest(path.name, digest)
 
 
 def test_a_file_that_changed_or_is_gone_does_not_hold_its_digest_any_more(tmp_path: Path) -> None:
-    path, files = tmp_path / "manifests.yaml", Commands(KubectlTarget(), tmp_path, tmp_path)
+    path, files = tmp_path / "manifests.yaml", PrivateFiles(tmp_path)
     digest = files.write(path.name, b"a: 1\n")
     path.write_bytes(b"a: 1\n\n")
-    assert not files.is_unchanged(path.name, digest)
+    assert not files.has_digest(path.name, digest)
     path.unlink()
-    assert not files.is_unchanged(path.name, digest)
+    assert not files.has_digest(path.name, digest)
 
 
 def test_a_private_file_is_never_written_through_a_link(tmp_path: Path) -> None:
     target = tmp_path / "target"
     (tmp_path / "manifests.yaml").symlink_to(target)
     with pytest.raises(OSError, match="symbolic link"):
-        Commands(KubectlTarget(), tmp_path, tmp_path).write("manifests.yaml", b"a")
+        PrivateFiles(tmp_path).write("manifests.yaml", b"a")
     assert not target.exists()

@@ -2,8 +2,9 @@ from pathlib import Path
 
 import pytest
 
+from sluiceway.adapters.errors import returns_failure
 from sluiceway.adapters.kubectl.cluster.readings import Pair
-from sluiceway.adapters.kubectl.deploy.deploy import deploy
+from sluiceway.adapters.kubectl.deploy.deploy import deploy_plan
 from sluiceway.adapters.kubectl.manifests.rendering import Rendered
 from sluiceway.adapters.kubectl.plan import KubectlPlan
 from sluiceway.adapters.kubectl.pruning.inventory import Inventory
@@ -32,11 +33,12 @@ class Warned:
         raise AssertionError(command)
 
 
+@returns_failure
 def deployed(private: Path, runner: Warned, *pairs: Pair, deletes: tuple[Candidate, ...] = ()) -> Deployed | Failure:
     place, manifests = workplace(runner, private), tuple(each.manifest for each in pairs)
     pruning = Pruning(Inventory("inventory"), deletes=deletes)
     saved = SavedSet(kubectl_for(place), Rendered(b"", manifests), b"", pruning).write()
-    return deploy(place, KubectlPlan(saved, pairs))
+    return deploy_plan(place, KubectlPlan(saved, pairs))
 
 
 @pytest.mark.parametrize(

@@ -6,10 +6,9 @@ from itertools import count
 
 import pytest
 
-from sluiceway.adapters.kubectl.cluster.readings import ClusterReadings, pair
-from sluiceway.adapters.kubectl.manifests.documents import Names
-from sluiceway.adapters.kubectl.pruning.candidates import matched
-from sluiceway.adapters.kubectl.pruning.rules import OtherUse
+from sluiceway.adapters.kubectl.cluster.readings import ClusterReadings, pair_manifests
+from sluiceway.adapters.kubectl.pruning.candidates import match_candidates
+from sluiceway.adapters.kubectl.pruning.rules import ObjectIndex, OtherUse
 from sluiceway.adapters.kubernetes.objects import ObjectRef
 from tests.adapters.kubectl.factories import live, manifest
 from tests.adapters.kubectl.pruning.test_rules import around, candidate, ours
@@ -19,19 +18,19 @@ from tests.strategies import builds, for_all, one_of, some
 def one_name_in_many_namespaces(size: int) -> int:
     places = [f"n{number}" for number in range(size)]
     found = ClusterReadings(live=tuple(live(namespace=at) for at in places))
-    return len(pair([manifest(namespace=at) for at in places], found, None).live)
+    return len(pair_manifests([manifest(namespace=at) for at in places], found, None).live)
 
 
 def many_deletes_beside_many_others(size: int) -> int:
     stated = [manifest(name=f"stays-{number}") for number in range(size)]
     others = tuple(OtherUse(ObjectRef.of(each), "another") for each in stated)
     gone = [candidate(ours("Namespace", f"goes-{number}", None)) for number in range(size)]
-    return len(around(*stated, holders=others).sort(gone)[0])
+    return len(around(*stated, holders=others).judge(gone)[0])
 
 
 def many_listed_that_are_gone(size: int) -> int:
     asked = [manifest(namespace=f"n{number}") for number in range(2 * size)]
-    return len(matched(asked, [live(namespace=each.namespace) for each in asked[size:]]))
+    return len(match_candidates(asked, [live(namespace=each.namespace) for each in asked[size:]]))
 
 
 def calls(work: Callable[[int], int], size: int) -> int:
@@ -57,4 +56,4 @@ NAMED = (one_of("ConfigMap", "Role"), one_of("a", "b"), one_of(None, "t", "u"))
 @for_all(some(builds(manifest, *NAMED), 6), builds(live, *NAMED), one_of(None, "t"))
 def test_a_look_up_by_name_finds_what_a_search_does(stated, found, home) -> None:
     first = next((number for number, each in enumerate(stated) if each.matches(found, home)), None)
-    assert Names(((each, number) for number, each in enumerate(stated)), home).of(found) == first
+    assert ObjectIndex(((each, number) for number, each in enumerate(stated)), home).find(found) == first

@@ -4,12 +4,12 @@ from typing import Any
 import pytest
 
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
-from sluiceway.adapters.kubectl.manifests.documents import Manifest
-from sluiceway.adapters.kubectl.manifests.locating import locate
-from sluiceway.adapters.kubectl.refusals import explain_apply, explain_diff
+from sluiceway.adapters.kubectl.manifests.locating import locate_error
+from sluiceway.adapters.kubectl.manifests.manifest import Manifest
+from sluiceway.adapters.kubectl.refusals import explain_apply_error, explain_diff_error
 from sluiceway.adapters.kubernetes.object_changes import LAST_APPLIED
 from sluiceway.processes import Command, Outcome
-from tests.adapters.kubectl.factories import Answered, applied, entry, held_by, kubectl_for, live, manifest, workplace
+from tests.adapters.kubectl.factories import Answered, applied, entry, kubectl_for, live, manifest, owned_by, workplace
 from tests.adapters.kubectl.test_errors import TEXTS, reason_of
 from tests.strategies import for_each
 
@@ -52,7 +52,10 @@ def took(stderr: str, *names: str) -> Outcome:
 )
 def test_what_a_webhook_denies_is_the_first_object_that_is_not_applied(taken: list[str], names: dict[str, str]) -> None:
     outcome = took(DENIED, *taken)
-    previewed, deployed = explain_diff(kubectl(outcome), reason_of(DENIED)), explain_apply(kubectl(), outcome)
+    previewed, deployed = (
+        explain_diff_error(kubectl(outcome), reason_of(DENIED)),
+        explain_apply_error(kubectl(), outcome),
+    )
     assert (previewed.exit_code, deployed.exit_code) == (2, 1)
     for reason in (previewed, deployed):
         assert names.items() <= reason.names.items()
@@ -62,11 +65,11 @@ def test_what_a_webhook_denies_is_the_first_object_that_is_not_applied(taken: li
 @pytest.mark.parametrize("said", [DENIED, TEXTS["webhook-conflict.diff"]])
 @pytest.mark.parametrize("dry_run", [Outcome("exited", 0), Outcome("timed-out"), took(TEXTS["refused.apply"])])
 def test_no_object_is_guessed_where_the_dry_run_ends_otherwise(said: str, dry_run: Outcome) -> None:
-    assert explain_diff(kubectl(dry_run), reason_of(said)) == reason_of(said)
+    assert explain_diff_error(kubectl(dry_run), reason_of(said)) == reason_of(said)
 
 
 def test_a_diff_that_crashed_is_explained_by_the_dry_run() -> None:
-    reason = explain_diff(kubectl(took(TEXTS["uid.apply"], "a")), reason_of(TEXTS["webhook-conflict.diff"]))
+    reason = explain_diff_error(kubectl(took(TEXTS["uid.apply"], "a")), reason_of(TEXTS["webhook-conflict.diff"]))
     assert "web/a.yaml:7: the manifest of copy (configmaps) sets the metadata.uid" in reason.text
 
 
@@ -84,10 +87,10 @@ def test_a_diff_that_crashed_is_explained_by_the_dry_run() -> None:
 def test_the_way_out_is_told_by_who_holds_what(said: str, holder: dict[str, Any], stated: Any, ending: str) -> None:
     reason = reason_of(TEXTS[said])
     kind, name = reason.names["kind"], reason.names["object"]
-    metadata = held_by(holder, annotations={LAST_APPLIED: "{}"})
+    metadata = owned_by(holder, annotations={LAST_APPLIED: "{}"})
     there = live(kind, name, metadata=metadata, spec={"strategy": {"rollingUpdate": {"maxSurge": 1}}})
     code = manifest(kind, name, spec={"strategy": {"rollingUpdate": stated}})
-    assert explain_diff(kubectl(None, (code,)), reason, [there]).next_step.endswith(ending)
+    assert explain_diff_error(kubectl(None, (code,)), reason, [there]).next_step.endswith(ending)
 
 
 @for_each(
@@ -101,4 +104,4 @@ def test_the_way_out_is_told_by_who_holds_what(said: str, holder: dict[str, Any]
 )
 def test_the_manifest_is_found(said: str, odd: Manifest, words: str) -> None:
     manifests = (*SET, manifest("Secret", "pol"), replace(odd, line=9))
-    assert f"web/a.yaml:9: {words}" in locate(reason_of(TEXTS[said]), manifests, "kubectl diff").what
+    assert f"web/a.yaml:9: {words}" in locate_error(reason_of(TEXTS[said]), manifests, "kubectl diff").what

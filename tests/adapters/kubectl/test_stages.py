@@ -4,11 +4,11 @@ import json
 
 import pytest
 
-from sluiceway.adapters.kubectl.manifests import documents
-from sluiceway.adapters.kubectl.manifests.rendering import from_kustomize
-from sluiceway.adapters.kubectl.stages.dependencies import Needs
-from sluiceway.adapters.kubectl.stages.forecast import applied
-from sluiceway.adapters.kubectl.stages.validation import schema_error
+from sluiceway.adapters.kubectl.manifests.rendering import render_kustomize_output
+from sluiceway.adapters.kubectl.manifests.subsets import join_manifests
+from sluiceway.adapters.kubectl.stages.dependencies import Dependencies
+from sluiceway.adapters.kubectl.stages.forecast import forecast_update
+from sluiceway.adapters.kubectl.stages.validation import find_schema_error
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.trees import is_same_tree
 from tests.strategies import for_each
@@ -19,7 +19,7 @@ DEFINITION = "CustomResourceDefinition.apiextensions.k8s.io/gears.example.com"
 
 def manifest(kind, name, version="v1", namespace=None, **content):
     tree = {"apiVersion": version, "kind": kind, "metadata": {"name": name, "namespace": namespace}, **content}
-    return from_kustomize(json.dumps(tree).encode(), "set").manifests[0]
+    return render_kustomize_output(json.dumps(tree).encode(), "set").manifests[0]
 
 
 def definition(scope="Namespaced", spec=None):
@@ -47,7 +47,7 @@ def definition(scope="Namespaced", spec=None):
 )
 def test_what_an_object_needs_of_its_set(one, scope, needed):
     others = [manifest("Namespace", "shop"), manifest("ServiceAccount", "a"), manifest("Role", "r", f"{RBAC}/v1", "x")]
-    assert list(Needs([one, definition(scope), *others], "shop").of(one)) == needed
+    assert list(Dependencies([one, definition(scope), *others], "shop").required_by(one)) == needed
 
 
 def test_the_pieces_of_a_set_keep_their_bytes():
@@ -55,9 +55,11 @@ def test_the_pieces_of_a_set_keep_their_bytes():
         f"apiVersion: v1 # why\nkind: ConfigMap\nmetadata: {{name: {name}}}\ndata:\n  k: |+\n    x\n\n" for name in "ab"
     ]
     content = f"# nothing\n---\n{texts[0]}--- # next\n{texts[1]}".encode()
-    manifests = from_kustomize(content, "set").manifests
+    manifests = render_kustomize_output(content, "set").manifests
     assert [each.text for each in manifests] == texts
-    assert [each.text for each in from_kustomize(documents.as_set(manifests[::-1]), "set").manifests] == texts[::-1]
+    assert [each.text for each in render_kustomize_output(join_manifests(manifests[::-1]), "set").manifests] == texts[
+        ::-1
+    ]
 
 
 SET = {"x-kubernetes-list-type": "set"}
@@ -101,7 +103,7 @@ def test_the_forecast_of_an_apply(schema, live, held, stated, after):
     before = LiveObject({**gear.tree, "metadata": {"name": "g", "managedFields": entries}, "spec": live})
 
     assert is_same_tree(
-        applied(
+        forecast_update(
             gear, before, LiveObject(definition(spec={"additionalProperties": True, **schema}).tree), "kubectl"
         ).tree["spec"],
         after,
@@ -125,6 +127,6 @@ def test_what_no_order_mends(stated, live, strategy, said):
     kind["spec"]["conversion"] = {"strategy": strategy}
     there = LiveObject({"metadata": {"managedFields": [{"apiVersion": "example.com/v0"}]}, "spec": live})
 
-    reason = schema_error(manifest("Gear", "g", "example.com/v1", spec=stated), there, LiveObject(kind))
+    reason = find_schema_error(manifest("Gear", "g", "example.com/v1", spec=stated), there, LiveObject(kind))
 
     assert said in reason.what if said else reason is None

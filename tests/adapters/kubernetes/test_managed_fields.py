@@ -18,7 +18,7 @@ from sluiceway.adapters.kubernetes.managed_fields import (
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.paths import Path
 from sluiceway.model.trees import MISSING, Float
-from tests.adapters.kubectl.factories import applied, entry, held_by, live
+from tests.adapters.kubectl.factories import applied, entry, live, owned_by
 from tests.strategies import any_text, between, builds, for_all, some
 
 CANARY = "c4n4ry-v4lue"
@@ -209,7 +209,9 @@ def test_unknown_element_is_refused_at_any_depth() -> None:
 def test_parses_all_attributes_of_an_entry() -> None:
     entries = managed_entries(
         live(
-            metadata=held_by(entry("kubectl", {"f:a": {}}, subresource="scale", time="2026-11-30T12:00:00Z"), applied())
+            metadata=owned_by(
+                entry("kubectl", {"f:a": {}}, subresource="scale", time="2026-11-30T12:00:00Z"), applied()
+            )
         )
     )
     assert [
@@ -219,7 +221,7 @@ def test_parses_all_attributes_of_an_entry() -> None:
         ("kubectl", "Apply", None, None, "v1"),
     ]
     assert entries[0].fields == {"f:a": {}}
-    assert CANARY not in repr(managed_entries(live(metadata=held_by(entry("m", {f'v:"{CANARY}"': {}})))))
+    assert CANARY not in repr(managed_entries(live(metadata=owned_by(entry("m", {f'v:"{CANARY}"': {}})))))
 
 
 @pytest.mark.parametrize("managed", [None, [], {}, "x", [None, 1, "x"]])
@@ -237,7 +239,7 @@ def test_malformed_entry_owns_nothing(malformed: dict[str, Any]) -> None:
 def test_is_applied_by_needs_manager_apply_and_no_subresource() -> None:
     entries = managed_entries(
         live(
-            metadata=held_by(
+            metadata=owned_by(
                 applied(),
                 entry("kubectl", {}),
                 applied(manager="other"),
@@ -254,7 +256,7 @@ def test_is_applied_by_needs_manager_apply_and_no_subresource() -> None:
 
 def ownership(fields: dict[str, Any], live_object: LiveObject) -> Ownership:
     (only,) = managed_entries(
-        LiveObject({**live_object.tree, "metadata": {**live_object.metadata, **held_by(entry("m", fields))}})
+        LiveObject({**live_object.tree, "metadata": {**live_object.metadata, **owned_by(entry("m", fields))}})
     )
     return Ownership.resolve(only, live_object)
 

@@ -1,18 +1,18 @@
-"""What is left of one object after ``kubectl apply --server-side`` has migrated it from client-side apply.
+"""Predicts what remains of an object when kubectl migrates it from client-side apply.
 
-An object that was once applied client-side has an ``Update`` entry that owns the last-applied annotation. After its
-first server-side apply, kubectl moves what that entry holds to its own ``Apply`` entry and applies again: what the
-manifest does not state is then removed, or goes back to its default. ``kubectl diff --server-side`` shows none of it.
+Such an object has an ``Update`` entry in its managed fields that owns the last-applied annotation.
+After the first server-side apply, kubectl moves that entry's fields to its own ``Apply`` entry, and
+applies again. The second apply *releases* each field that the manifest lacks: it is removed, or
+reset to its default. ``kubectl diff --server-side`` dry-runs only the first apply.
 """
 
 import json
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
-from functools import reduce
-from typing import Any
+from typing import Any, NamedTuple
 
-from sluiceway.adapters.kubectl.commands import DEFAULT_MANAGER
-from sluiceway.adapters.kubectl.manifests.documents import Manifest
+from sluiceway.adapters.kubectl.manifests.manifest import Manifest
+from sluiceway.adapters.kubectl.target import DEFAULT_MANAGER
 from sluiceway.adapters.kubernetes.field_managers import is_client_side
 from sluiceway.adapters.kubernetes.list_items import find_same_item
 from sluiceway.adapters.kubernetes.managed_fields import (
@@ -28,310 +28,323 @@ from sluiceway.adapters.kubernetes.object_changes import (
     TEMPLATE_GENERATION_PATH,
     without_server_fields,
 )
-from sluiceway.adapters.kubernetes.objects import LiveObject, as_list, as_mapping
-from sluiceway.model.paths import Path
-from sluiceway.model.trees import MISSING, get_at_path, is_same_tree
-from sluiceway.model.trees import leaf_paths as tree_leaves
-
-_Fields = list[dict[str, Any]]
-
-_IDENTITY = frozenset({"apiVersion", "kind", "metadata"})
+from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, as_list, as_mapping
+from sluiceway.model.paths import Path, Segment
+from sluiceway.model.trees import MISSING, get_at_path, is_same_tree, leaf_paths
 
 _DAEMON_SET = ("apps", "DaemonSet")
-_TEMPLATE: Path = ("spec", "template")
+_POD_TEMPLATE: Path = ("spec", "template")
 
-_KEPT: dict[tuple[str, str], Path] = {
+_RESTORED_BY_SERVER: dict[tuple[str, str], Path] = {
     _DAEMON_SET: TEMPLATE_GENERATION_PATH,
     ("", "Namespace"): ("metadata", "labels", "kubernetes.io/metadata.name"),
+    # The type is immutable. If the manifest omits it, it is `Opaque` already or the apply fails.
     ("", "Secret"): ("type",),
 }
-"""What the API server puts back as it was. A Secret's type is immutable: one that is no longer stated is ``Opaque``
-already, or the apply is refused."""
 
-_ALLOCATED = frozenset({"clusterIP", "clusterIPs", "healthCheckNodePort", "nodePort"})
-"""What a Service is given when it is made, and keeps as long as it needs one."""
-
-_ADMITTED: dict[tuple[str, str], Path] = {
+_SET_ONLY_ON_CREATE: dict[tuple[str, str], Path] = {
     ("networking.k8s.io", "Ingress"): ("spec", "ingressClassName"),
     ("", "PersistentVolumeClaim"): ("spec", "storageClassName"),
 }
+"""Admission fills these in for new objects only. A probe has them, but they are no defaults."""
 
-_NO_DEFAULTS = (("metadata", "labels"), ("metadata", "annotations"))
-"""Maps in which the API server sets no default: what is taken out there is gone."""
+_ALLOCATED_SERVICE_FIELDS = ("clusterIP", "clusterIPs", "healthCheckNodePort", "nodePort")
 
 
 @dataclass(frozen=True, slots=True)
 class Migration:
-    """One object that the deploy migrates.
-
-    ``doomed`` are the paths of the live object that nobody holds afterwards; ``whole`` are those of them that go with
-    all that is below, since nobody else holds a part of it; ``unheld`` are leaves that nobody holds now: the API server
-    filled them in. ``managers`` are those whose entries move.
-    """
+    """One object that the deploy migrates. All paths refer to the live object."""
 
     live: LiveObject
     manifest: Manifest
-    doomed: frozenset[Path]
-    whole: frozenset[Path]
-    unheld: frozenset[Path]
+    released_paths: frozenset[Path]
+    """The paths that nobody owns after the migration."""
+    released_subtrees: frozenset[Path]
+    """Those of the released paths below which nobody else owns anything."""
+    unowned_leaves: frozenset[Path]
+    """The leaves that nobody owns even now, because the API server filled them in."""
     managers: frozenset[str]
-    fields: tuple[dict[str, Any], ...] = field(repr=False)
+    """The managers whose entries kubectl moves."""
+    field_sets: tuple[Tree, ...] = field(repr=False)
 
-    def only(self, paths: frozenset[Path]) -> "Migration":
-        """Return the same migration with fewer doomed paths."""
-        return replace(self, doomed=self.doomed & paths)
+    def restricted_to(self, paths: frozenset[Path]) -> "Migration":
+        return replace(self, released_paths=self.released_paths & paths)
 
     @property
-    def open_to_defaults(self) -> frozenset[Path]:
-        """The doomed paths at which a default could stand afterwards."""
-        return frozenset(
-            p for p in self.doomed if not (self.live.is_secret or _without_default(self.live, p))
-        )
+    def defaultable_paths(self) -> frozenset[Path]:
+        """The released paths that might be reset to a default instead of being removed."""
+        return frozenset(path for path in self.released_paths if _may_have_default(self.live, path))
+
+    def translator_to(self, tree: Any) -> PathTranslator:
+        return PathTranslator(self.field_sets, self.live.tree, tree)
 
 
-def _without_default(live: LiveObject, path: Path) -> bool:
-    return path[:2] in _NO_DEFAULTS or (
-        live.kind == "ConfigMap" and not live.group and path[0] in ("data", "binaryData")
-    )
-
-
-def migration_of(live: LiveObject, manifest: Manifest, manager: str) -> Migration | None:
-    """Return what the deploy would migrate of ``live``, or None. Raises :class:`~.managed_fields.UnreadableFields`."""
+def find_migration(live: LiveObject, manifest: Manifest, manager: str) -> Migration | None:
+    """Return the migration of an object, if it releases a field. Raises ``UnreadableFields``."""
     entries = managed_entries(live)
-    names = {
-        entry.manager for entry in entries if is_client_side(entry) and entry.subresource is None
-    }
-    if not names:
+    updates = [entry for entry in entries if entry.operation == "Update" and not entry.subresource]
+    managers = {entry.manager for entry in updates if is_client_side(entry)}
+    if not managers:
         return None
-    moved = [
-        entry
-        for entry in entries
-        if entry.operation == "Update" and entry.subresource is None and entry.manager in names
-    ]
-    same_version = [
+
+    moved_entries = [entry for entry in updates if entry.manager in managers]
+    moved_owners = [
         Ownership.resolve(entry, live)
-        for entry in moved
+        for entry in moved_entries
         if entry.api_version == manifest.api_version
     ]
-    others = [
+    other_owners = [
         Ownership.resolve(entry, live)
         for entry in entries
-        if entry not in moved and not entry.is_applied_by(manager)
+        if entry not in moved_entries and not entry.is_applied_by(manager)
     ]
-    stated = with_string_data(manifest.tree) if live.is_secret else manifest.tree
-    # kubectl keeps its copy of the manifest up to date, as long as it applies under its own name.
-    kept = (
-        _KEPT.get((live.group, live.kind), ()),
-        LAST_APPLIED_PATH if manager == DEFAULT_MANAGER else (),
-    )
-    fields = tuple(held.entry.fields for held in same_version)
-    in_manifest = PathTranslator(fields, live.tree, stated)
-    doomed = frozenset(
+
+    field_sets = tuple(owner.entry.fields for owner in moved_owners)
+    declared = with_string_data(manifest.tree) if live.is_secret else manifest.tree
+    to_manifest = PathTranslator(field_sets, live.tree, declared)
+    protected_paths = _list_protected_paths(live, manager)
+    released_paths = frozenset(
         path
-        for held in same_version
-        for path in held.owned_paths
-        if path not in kept
-        and not any(other.owns(path) for other in others)
-        and in_manifest.find_value(path) is MISSING
+        for path in _union_of_paths(moved_owners) - protected_paths
+        if not _is_owned(path, other_owners) and to_manifest.find_value(path) is MISSING
     )
-    if not doomed:
+    if not released_paths:
         return None
-    everyone = [Ownership.resolve(entry, live) for entry in entries]
-    unheld = frozenset(
-        p for p in _below_metadata(live.tree) if not any(held.owns(p) for held in everyone)
+
+    lasting_paths = protected_paths | _union_of_paths(other_owners)
+    lasting_parents = {path[:length] for path in lasting_paths for length in range(1, len(path))}
+    all_owners = [Ownership.resolve(entry, live) for entry in entries]
+    content_leaves = leaf_paths(_without_metadata(live.tree))
+    return Migration(
+        live=live,
+        manifest=manifest,
+        released_paths=released_paths,
+        released_subtrees=released_paths - lasting_parents,
+        unowned_leaves=frozenset(
+            path for path in content_leaves if path and not _is_owned(path, all_owners)
+        ),
+        managers=frozenset(managers),
+        field_sets=field_sets,
     )
-    staying = (*kept, *(path for other in others for path in other.owned_paths))
-    shared = {path[:length] for path in staying for length in range(1, len(path))}
-    whole = doomed - shared
-    return Migration(live, manifest, doomed, whole, unheld, frozenset(names), fields)
 
 
-def _below_metadata(tree: Any) -> Iterable[Path]:
-    return (path for path in tree_leaves(without_server_fields(tree)) if path[0] not in _IDENTITY)
+def find_last_applied_paths(migration: Migration) -> frozenset[Path]:
+    """Return the released paths that the last client-side apply set; all if that is unknown."""
+    annotation = migration.live.annotations.get(LAST_APPLIED)
+    try:
+        tree = json.loads(annotation) if isinstance(annotation, str) else None
+    except (ValueError, RecursionError):
+        tree = None
+    if not isinstance(tree, dict):
+        return migration.released_paths
+
+    if migration.live.is_secret:
+        tree = with_string_data(tree)
+    to_last_applied = migration.translator_to(tree)
+    return frozenset(
+        path for path in migration.released_paths if to_last_applied.find_value(path) is not MISSING
+    )
 
 
-def after_migration(migration: Migration, merged: Any, probe: Any) -> Any:
-    """Return ``merged`` (the dry run's result) as the second apply leaves it.
+def _list_protected_paths(live: LiveObject, manager: str) -> set[Path]:
+    paths = set()
+    if restored_path := _RESTORED_BY_SERVER.get((live.group, live.kind)):
+        paths.add(restored_path)
+    # kubectl keeps the annotation up to date as long as it applies under its own name.
+    if manager == DEFAULT_MANAGER:
+        paths.add(LAST_APPLIED_PATH)
+    return paths
 
-    ``probe`` is what the API server makes of the manifest alone, :data:`MISSING` where no default can be set.
+
+def _union_of_paths(owners: Sequence[Ownership]) -> set[Path]:
+    return {path for owner in owners for path in owner.owned_paths}
+
+
+def _is_owned(path: Path, owners: Sequence[Ownership]) -> bool:
+    return any(owner.owns(path) for owner in owners)
+
+
+def _without_metadata(tree: Any) -> Tree:
+    content = without_server_fields(tree).items()
+    return {key: node for key, node in content if key not in ("apiVersion", "kind", "metadata")}
+
+
+def _may_have_default(live: LiveObject, path: Path) -> bool:
+    if live.is_secret or path[:2] in (("metadata", "labels"), ("metadata", "annotations")):
+        return False
+    is_config_map = (live.group, live.kind) == ("", "ConfigMap")
+    return not (is_config_map and path[0] in ("data", "binaryData"))
+
+
+# Predicting the second apply
+
+
+class _Reset(NamedTuple):
+    """What becomes of a released node."""
+
+    default: Any
+    """The value that takes its place, or ``MISSING``."""
+    includes_children: bool
+    """If false, a map or list is reset only once none of its children remains."""
+
+
+def predict_migrated_tree(migration: Migration, merged: Any, probe: Any) -> Any:
+    """Return ``merged``, the result of the dry run, as the second apply leaves it.
+
+    ``probe`` is what the API server makes of the manifest alone, or ``MISSING`` if that is unknown.
     """
-    live, fields = migration.live.tree, list(migration.fields)
-    in_merged, in_probe = PathTranslator(fields, live, merged), PathTranslator(fields, live, probe)
-    actions: dict[Path, _Action] = {}
-    retyped: set[Path] = set()
-    for path in migration.doomed:
-        place = in_merged.translate(path)
-        if place is None:
+    live = migration.live
+    to_merged, to_probe = migration.translator_to(merged), migration.translator_to(probe)
+    resets: dict[Path, _Reset] = {}
+    maps_with_new_default: set[Path] = set()
+    for path in migration.released_paths:
+        merged_path = to_merged.translate(path)
+        if merged_path is None:
             continue
-        default = in_probe.find_node(path)  # a null too: a Role without rules has ``rules: null``
-        if _only_when_made(migration.live, path):
-            default = MISSING
-        if default is not MISSING and _is_allocated(migration.live, path):
+        # A default can be null: a Role without rules has `rules: null`.
+        default = MISSING if _is_set_only_on_create(live, path) else to_probe.find_node(path)
+        if default is not MISSING and _is_allocated(live, path):
             continue
-        if default is not MISSING and _is_job_label(migration.live, path):
-            default = get_at_path(live, _TEMPLATE + path)  # the probe's have its own name and uid
-        actions[place] = _Action(default, whole=path in migration.whole)
-        if (
-            default is not MISSING
-            and default is not None
-            and not is_same_tree(default, get_at_path(merged, place))
-        ):
-            retyped.add(place[:-1])
-    if retyped:
-        actions.update(_consequences(migration, merged, probe))
-    after = _rebuilt(merged, (), actions)
-    # the server sets more along with such a default: a rolling update, node ports
-    for path in retyped:
-        _fill(get_at_path(after, path), get_at_path(probe, path), reduce(_below, path, fields))
-    return (
-        _counted(after, merged)
-        if (migration.live.group, migration.live.kind) == _DAEMON_SET
-        else after
-    )
+        # The labels of a Job's probe contain the probe's own name and uid.
+        if default is not MISSING and _is_job_label(live, path):
+            default = get_at_path(live.tree, _POD_TEMPLATE + path)
+
+        resets[merged_path] = _Reset(default, includes_children=path in migration.released_subtrees)
+        has_default = default is not MISSING and default is not None
+        if has_default and not is_same_tree(default, get_at_path(merged, merged_path)):
+            maps_with_new_default.add(merged_path[:-1])
+
+    # A new default has side effects. A Service that becomes a ClusterIP loses its node ports, and a
+    # Deployment that becomes a RollingUpdate gains the settings for that.
+    if maps_with_new_default:
+        for path in _find_obsolete_paths(migration, merged, probe):
+            resets[path] = _Reset(MISSING, includes_children=True)
+    tree = _apply_resets(merged, (), resets)
+    for path in maps_with_new_default:
+        field_sets = _descend(migration.field_sets, *path)
+        _fill_in_defaults(get_at_path(tree, path), get_at_path(probe, path), field_sets)
+
+    if (live.group, live.kind) == _DAEMON_SET:
+        return _update_template_generation(tree, merged)
+    return tree
+
+
+def _is_set_only_on_create(live: LiveObject, path: Path) -> bool:
+    is_finalizer = path[:2] == ("metadata", "finalizers")
+    return is_finalizer or path == _SET_ONLY_ON_CREATE.get((live.group, live.kind))
 
 
 def _is_allocated(live: LiveObject, path: Path) -> bool:
-    # one without labels has those of its template, its uid among them
-    if (live.group, live.kind) == ("batch", "Job"):
-        return path[:2] == ("metadata", "labels") and is_same_tree(
-            get_at_path(live.tree, path), get_at_path(live.tree, _TEMPLATE + path)
-        )
-    return live.kind == "Service" and not live.group and path[-1] in _ALLOCATED
+    """Check for a value that an object gets when it is created, and keeps while it needs one."""
+    if (live.group, live.kind) == ("", "Service"):
+        return path[-1] in _ALLOCATED_SERVICE_FIELDS
+    # A Job without labels gets those of its pod template, which include the Job's uid.
+    if _is_job_label(live, path):
+        template_value = get_at_path(live.tree, _POD_TEMPLATE + path)
+        return is_same_tree(get_at_path(live.tree, path), template_value)
+    return False
 
 
 def _is_job_label(live: LiveObject, path: Path) -> bool:
     return (live.group, live.kind) == ("batch", "Job") and path[:2] == ("metadata", "labels")
 
 
-def _only_when_made(live: LiveObject, path: Path) -> bool:
-    """Tell whether what the probe has at ``path`` is an admission's, which gives it to new objects alone."""
-    return path[:2] == ("metadata", "finalizers") or path == _ADMITTED.get((live.group, live.kind))
+def _find_obsolete_paths(migration: Migration, merged: Any, probe: Any) -> Iterator[Path]:
+    """Yield the paths of ``merged`` that the server filled in, and that the probe lacks."""
+    manifest_tree = migration.manifest.tree
+    to_merged, to_probe = migration.translator_to(merged), migration.translator_to(probe)
+    # The manifest counts too, because the probe omits values that must be unique.
+    to_manifest = migration.translator_to(manifest_tree)
+    for path in migration.unowned_leaves:
+        if to_probe.find_value(path) is MISSING and to_manifest.find_value(path) is MISSING:
+            merged_path = to_merged.translate(path)
+            if merged_path is not None:
+                yield merged_path
+
+    others = [migration.live.tree, manifest_tree, probe]
+    yield from _find_extra_paths(_without_metadata(merged), others, migration.field_sets, ())
 
 
-def _counted(after: Any, merged: Any) -> Any:
-    """Count a DaemonSet's templates as the API server does: one more with each apply that changes it, never less."""
-    count = get_at_path(merged, TEMPLATE_GENERATION_PATH)
-    if not isinstance(count, str) or not count.isdigit():
-        return after
-    if not is_same_tree(get_at_path(after, _TEMPLATE), get_at_path(merged, _TEMPLATE)):
-        count = str(int(count) + 1)
-    metadata = as_mapping(after.get("metadata"))
-    annotations = {
-        **as_mapping(metadata.get("annotations")),
-        str(TEMPLATE_GENERATION_PATH[-1]): count,
-    }
-    return {**after, "metadata": {**metadata, "annotations": annotations}}
-
-
-def _consequences(migration: Migration, merged: Any, probe: Any) -> dict[Path, "_Action"]:
-    """Return what the API server drops by itself once another default stands somewhere (a node port, for example)."""
-    live, fields = migration.live.tree, list(migration.fields)
-    # The probe leaves out what only one object can have.
-    kept = [PathTranslator(fields, live, tree) for tree in (probe, migration.manifest.tree)]
-    gone = (
-        path for path in migration.unheld if all(tree.find_value(path) is MISSING for tree in kept)
-    )
-    places = [
-        place
-        for place in map(PathTranslator(fields, live, merged).translate, gone)
-        if place is not None
-    ]
-    rest = {
-        key: node for key, node in without_server_fields(merged).items() if key not in _IDENTITY
-    }
-    places.extend(_filled_in(rest, [live, migration.manifest.tree, probe], fields))
-    return {place: _Action(MISSING, whole=True) for place in places}
-
-
-def _filled_in(node: Any, others: list[Any], fields: _Fields, at: Path = ()) -> Iterator[Path]:
-    """Yield what only the dry run has, and none of ``others``: the API server filled it in beside what goes."""
+def _find_extra_paths(
+    node: Any, others: list[Any], field_sets: Sequence[Tree], path: Path
+) -> Iterator[Path]:
+    """Yield the keys at or below ``node`` that none of the ``others`` has."""
     if isinstance(node, dict):
         for key, child in node.items():
-            there = [other[key] for other in others if isinstance(other, dict) and key in other]
-            yield from (
-                _filled_in(child, there, _below(fields, key), (*at, key)) if there else [(*at, key)]
-            )
-    elif isinstance(node, list) and (keys := _keys_of_items(fields)):
-        for number, item in enumerate(node):
-            there = [
-                match
-                for other in others
-                if (match := find_same_item(item, as_list(other), keys)) is not None
-            ]
-            yield from _filled_in(item, there, _below(fields, 0), (*at, number)) if there else ()
-
-
-def _fill(node: Any, defaults: Any, fields: _Fields) -> None:
-    if isinstance(node, dict) and isinstance(defaults, dict):
-        for key, value in defaults.items():
-            if key in node:
-                _fill(node[key], value, _below(fields, key))
+            matches = [other[key] for other in others if key in as_mapping(other)]
+            if matches:
+                yield from _find_extra_paths(
+                    child, matches, _descend(field_sets, key), (*path, key)
+                )
             else:
-                node[key] = value
-    elif isinstance(node, list) and (keys := _keys_of_items(fields)):
-        for item in node:
-            _fill(item, find_same_item(item, as_list(defaults), keys), _below(fields, 0))
+                yield (*path, key)
+    elif isinstance(node, list) and (merge_keys := _find_merge_keys(field_sets)):
+        item_fields = _descend(field_sets, 0)
+        for index, item in enumerate(node):
+            results = (find_same_item(item, as_list(other), merge_keys) for other in others)
+            if matches := [match for match in results if match is not None]:
+                yield from _find_extra_paths(item, matches, item_fields, (*path, index))
 
 
-def _below(fields: _Fields, step: str | int) -> _Fields:
-    """Return the managed fields below a field, or below any item of a list."""
-    if isinstance(step, str):
-        return [dict(as_mapping(known[f"f:{step}"])) for known in fields if f"f:{step}" in known]
-    return [
-        dict(as_mapping(below))
-        for known in fields
-        for name, below in known.items()
-        if name.startswith("k:")
-    ]
+def _apply_resets(node: Any, path: Path, resets: dict[Path, _Reset]) -> Any:
+    """Return a copy of ``node`` with the resets applied, or ``MISSING`` if it is removed."""
+    reset = resets.get(path)
+    if reset and reset.includes_children:
+        return reset.default
 
-
-def _keys_of_items(fields: _Fields) -> tuple[str, ...]:
-    """Return the keys by which the items of a list are told apart; none where nothing says so."""
-    return tuple(next(merge_keys_in(fields), ()))
-
-
-@dataclass(frozen=True, slots=True)
-class _Action:
-    """What stands at a doomed node afterwards; ``whole`` when all that is below goes with it."""
-
-    default: Any
-    whole: bool
-
-
-def _rebuilt(node: Any, at: Path, actions: dict[Path, _Action]) -> Any:
-    action = actions.get(at)
-    if action is not None and (action.whole or not isinstance(node, dict | list) or not node):
-        return action.default
+    remaining: Any
     if isinstance(node, dict):
-        rest: Any = {
-            key: new
-            for key, child in node.items()
-            if (new := _rebuilt(child, (*at, key), actions)) is not MISSING
-        }
+        children = {key: _apply_resets(child, (*path, key), resets) for key, child in node.items()}
+        remaining = {key: child for key, child in children.items() if child is not MISSING}
     elif isinstance(node, list):
-        rest = [
-            new
-            for n, child in enumerate(node)
-            if (new := _rebuilt(child, (*at, n), actions)) is not MISSING
-        ]
+        items = [_apply_resets(item, (*path, index), resets) for index, item in enumerate(node)]
+        remaining = [item for item in items if item is not MISSING]
     else:
-        return node
-    return action.default if action is not None and not rest else rest
+        return reset.default if reset else node
+    return reset.default if reset and not remaining else remaining
 
 
-def was_stated(migration: Migration) -> frozenset[Path]:
-    """Return the doomed paths that the last client-side apply stated: what is taken out when no default can be asked.
+def _fill_in_defaults(node: Any, defaults: Any, field_sets: Sequence[Tree]) -> None:
+    """Add the keys that only ``defaults`` has to ``node``, in place."""
+    if isinstance(node, dict) and isinstance(defaults, dict):
+        for key, default in defaults.items():
+            if key in node:
+                _fill_in_defaults(node[key], default, _descend(field_sets, key))
+            else:
+                node[key] = default
+    elif isinstance(node, list) and (merge_keys := _find_merge_keys(field_sets)):
+        item_fields = _descend(field_sets, 0)
+        for item in node:
+            _fill_in_defaults(
+                item, find_same_item(item, as_list(defaults), merge_keys), item_fields
+            )
 
-    An annotation that can't be read leaves every doomed path in.
-    """
-    annotation = as_mapping(migration.live.metadata.get("annotations")).get(LAST_APPLIED)
-    try:
-        tree = json.loads(annotation) if isinstance(annotation, str) else None
-    except (ValueError, RecursionError):
-        tree = None
-    if not isinstance(tree, dict):
-        return migration.doomed
-    if migration.live.is_secret:
-        tree = with_string_data(tree)
-    applied = PathTranslator(migration.fields, migration.live.tree, tree)
-    return frozenset(p for p in migration.doomed if applied.find_value(p) is not MISSING)
+
+def _descend(field_sets: Sequence[Tree], *path: Segment) -> Sequence[Tree]:
+    """Return the field sets below a path. An index selects all items of its list."""
+    for segment in path:
+        children = []
+        for fields in field_sets:
+            if isinstance(segment, int):
+                children += [child for element, child in fields.items() if element.startswith("k:")]
+            elif f"f:{segment}" in fields:
+                children.append(fields[f"f:{segment}"])
+        field_sets = [as_mapping(child) for child in children]
+    return field_sets
+
+
+def _find_merge_keys(field_sets: Sequence[Tree]) -> tuple[str, ...]:
+    return tuple(next(merge_keys_in(field_sets), ()))
+
+
+def _update_template_generation(tree: Any, merged: Any) -> Any:
+    """Count a DaemonSet's templates like the server: one more for each apply that changes it."""
+    generation = get_at_path(merged, TEMPLATE_GENERATION_PATH)
+    if not isinstance(generation, str) or not generation.isdigit():
+        return tree
+    if not is_same_tree(get_at_path(tree, _POD_TEMPLATE), get_at_path(merged, _POD_TEMPLATE)):
+        generation = str(int(generation) + 1)
+
+    migrated = LiveObject(tree)
+    annotations = {**migrated.annotations, str(TEMPLATE_GENERATION_PATH[-1]): generation}
+    return {**tree, "metadata": {**migrated.metadata, "annotations": annotations}}

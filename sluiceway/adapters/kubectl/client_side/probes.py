@@ -1,77 +1,75 @@
-"""Asking the API server for the defaults of manifests, by a dry run of copies under other names (decision 0071)."""
+"""Finds out which defaults the API server would give a manifest.
+
+A *probe* is a copy of a manifest under a name that no object has. A dry run of it returns the
+manifest with the server's defaults, and with nothing from the live object.
+"""
 
 import json
 import re
-from typing import Any
+from collections import deque
+from collections.abc import Mapping, Sequence
+from typing import Any, NamedTuple
 
-from sluiceway.adapters.kubectl.client_side.migration import Migration
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
-from sluiceway.adapters.kubectl.cluster.json_output import read_stream
-from sluiceway.adapters.kubectl.commands import PROBE
-from sluiceway.adapters.kubectl.manifests.documents import Manifest
+from sluiceway.adapters.kubectl.cluster.json_output import parse_object_stream
+from sluiceway.adapters.kubectl.manifests.manifest import Manifest
+from sluiceway.adapters.kubectl.private_files import PROBE_FILE
 from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, as_list, as_mapping
 from sluiceway.model.trees import convert_floats
 
-MOST_PROBES = 20
-"""How many dry runs a preview takes at most to learn defaults, where some objects are refused."""
+_MAX_DRY_RUNS = 20
 
-_NAME = "sluiceway-probe-"
-_NUMBERED = re.compile(rf"{_NAME}(\d{{1,9}})")
+_NAME_PREFIX = "sluiceway-probe-"
+_PROBE_NAME = re.compile(_NAME_PREFIX + r"(\d{1,9})")
 
 
-def ask_defaults(kubectl: Kubectl, migrations: list[Migration]) -> dict[str, LiveObject]:
-    """Return, by address, what the API server makes of the manifests alone; what it refuses is left out.
+class _ProbeResults(NamedTuple):
+    """The result of one dry run. Probes are identified by their index in it."""
 
-    kubectl prints nothing at all when one object is refused (a quota is full, say). The others are asked again then,
-    or each half where the error names none.
+    objects: dict[int, LiveObject]
+    refused: set[int]
+
+
+def probe_defaults(kubectl: Kubectl, manifests: Mapping[str, Manifest]) -> dict[str, LiveObject]:
+    """Return each manifest with its defaults, by address. A refused probe is left out.
+
+    kubectl prints nothing if one probe is refused, for example by a quota. The others are then sent
+    again. If the error names no probe, each half is sent separately.
     """
-    answers: dict[str, LiveObject] = {}
-    waiting = [migrations] if migrations else []
-    for _ in range(MOST_PROBES):
-        if not waiting:
+    probes: dict[str, LiveObject] = {}
+    batches = deque([list(manifests)] if manifests else [])
+    for _ in range(_MAX_DRY_RUNS):
+        if not batches:
             break
-        group = waiting.pop(0)
-        found, refused = _asked(kubectl, [item.manifest for item in group])
-        answers |= {
-            item.live.address: found[number] for number, item in enumerate(group) if number in found
+        batch = batches.popleft()
+        objects, refused = _dry_run(kubectl, [manifests[address] for address in batch])
+        probes |= {
+            address: objects[index] for index, address in enumerate(batch) if index in objects
         }
-        if not found and len(group) > 1:
-            others, half = (
-                [item for number, item in enumerate(group) if number not in refused],
-                len(group) // 2,
-            )
-            waiting += filter(
-                None, [others] if len(others) < len(group) else [group[:half], group[half:]]
-            )
-    return answers
+        if objects or len(batch) == 1:
+            continue
+
+        others = [address for index, address in enumerate(batch) if index not in refused]
+        if len(others) == len(batch):
+            middle = len(batch) // 2
+            batches += [batch[:middle], batch[middle:]]
+        elif others:
+            batches.append(others)
+    return probes
 
 
-def are_valid_alone(kubectl: Kubectl, manifests: list[Manifest]) -> bool:
-    """Tell whether the API server would take the manifests as new objects."""
-    return len(_asked(kubectl, manifests)[0]) == len(manifests)
+def are_valid_as_new_objects(kubectl: Kubectl, manifests: Sequence[Manifest]) -> bool:
+    return len(_dry_run(kubectl, manifests).objects) == len(manifests)
 
 
-def _asked(kubectl: Kubectl, manifests: list[Manifest]) -> tuple[dict[int, LiveObject], set[int]]:
-    """Return the answers by the numbers of their probes, and the numbers that an error names."""
-    documents = (
-        json.dumps(probe_of(manifest, number)) + "\n" for number, manifest in enumerate(manifests)
-    )
-    kubectl.commands.write(PROBE, "---\n".join(documents).encode())
-    outcome = kubectl.run(kubectl.commands.probe_defaults())
-    kubectl.commands.remove(PROBE)
-    found = {
-        int(name[1]): live
-        for live in read_stream(outcome.stdout)
-        if (name := _NUMBERED.match(live.name))
-    }
-    errors = (line for line in outcome.stderr.splitlines() if not line.startswith("Warning:"))
-    return found, {int(number) for line in errors for number in _NUMBERED.findall(line)}
+def build_probe(manifest: Manifest, index: int) -> Any:
+    """Rename a manifest, and remove the values that only one object in a cluster can have."""
+    name = f"{_NAME_PREFIX}{index}"
+    tree = dict(manifest.tree)
+    spec = as_mapping(tree.get("spec"))
+    _, _, group = manifest.name.partition(".")
 
-
-def probe_of(manifest: Manifest, number: int) -> Any:
-    """Return a manifest under a name that it can have and that is not there, without what only one object can have."""
-    name, group = f"{_NAME}{number}", manifest.name.partition(".")[2]
-    tree, spec = dict(manifest.tree), as_mapping(manifest.tree.get("spec"))
+    # The names of CRDs and APIServices must agree with their specs.
     match manifest.group, manifest.kind:
         case "apiextensions.k8s.io", "CustomResourceDefinition":
             tree["spec"] = {**spec, "names": {**as_mapping(spec.get("names")), "plural": name}}
@@ -80,28 +78,43 @@ def probe_of(manifest: Manifest, number: int) -> Any:
             tree["spec"] = {**spec, "version": name}
             name = f"{name}.{group}"
         case "scheduling.k8s.io", "PriorityClass":
-            tree = _without(tree, "globalDefault")
+            tree = _without_keys(tree, "globalDefault")
         case "", "Service":
-            tree["spec"] = _unallocated(spec)
-    metadata = _without(as_mapping(tree.get("metadata")), "uid", "resourceVersion")
-    return convert_floats({**tree, "metadata": {**metadata, "name": name}})
+            tree["spec"] = _without_allocations(spec)
+
+    tree["metadata"] = {**_without_keys(manifest.metadata, "uid", "resourceVersion"), "name": name}
+    return convert_floats(tree)
 
 
-def _unallocated(spec: Tree) -> Tree:
-    """Leave out the addresses and ports that the live Service has taken, where a new one is given its own."""
-    if "None" not in (spec.get("clusterIP"), *as_list(spec.get("clusterIPs"))):
-        spec = _without(spec, "clusterIP", "clusterIPs")
+def _dry_run(kubectl: Kubectl, manifests: Sequence[Manifest]) -> _ProbeResults:
+    probes = [build_probe(manifest, index) for index, manifest in enumerate(manifests)]
+    content = "---\n".join(json.dumps(probe) + "\n" for probe in probes)
+    kubectl.files.write(PROBE_FILE, content.encode())
+    outcome = kubectl.run(kubectl.commands.dry_run_probes())
+    kubectl.files.remove(PROBE_FILE)
+
+    results = _ProbeResults({}, set())
+    for live in parse_object_stream(outcome.stdout):
+        if match := _PROBE_NAME.match(live.name):
+            results.objects[int(match[1])] = live
+    for line in outcome.stderr.splitlines():
+        if not line.startswith("Warning:"):
+            results.refused.update(map(int, _PROBE_NAME.findall(line)))
+    return results
+
+
+def _without_allocations(spec: Tree) -> Tree:
+    """Remove the addresses and ports that the live Service occupies, if a new one gets its own."""
+    is_headless = "None" in (spec.get("clusterIP"), *as_list(spec.get("clusterIPs")))
+    if not is_headless:
+        spec = _without_keys(spec, "clusterIP", "clusterIPs")
     if spec.get("type") in ("NodePort", "LoadBalancer"):
-        spec = {
-            **spec,
-            "ports": [
-                _without(as_mapping(port), "nodePort") for port in as_list(spec.get("ports"))
-            ],
-        }
-    if (spec.get("type"), spec.get("externalTrafficPolicy")) == ("LoadBalancer", "Local"):
-        spec = _without(spec, "healthCheckNodePort")
+        ports = [_without_keys(as_mapping(port), "nodePort") for port in as_list(spec.get("ports"))]
+        spec = {**spec, "ports": ports}
+    if spec.get("type") == "LoadBalancer" and spec.get("externalTrafficPolicy") == "Local":
+        spec = _without_keys(spec, "healthCheckNodePort")
     return spec
 
 
-def _without(tree: Tree, *keys: str) -> dict[str, Any]:
+def _without_keys(tree: Tree, *keys: str) -> dict[str, Any]:
     return {key: node for key, node in tree.items() if key not in keys}

@@ -1,1 +1,1 @@
-"""Running kubectl for one stack, and reading what it prints."""
+"""Runs kubectl against the cluster for one stack, and parses what it prints."""

@@ -1,91 +1,99 @@
-"""kubectl, set up for one stack and the objects that its commands are about."""
+"""The handle through which every step of a preview or deploy runs kubectl."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass, field, replace
 
 from sluiceway.adapters.base import Workplace, working_directory
+from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.exits import succeeded
-from sluiceway.adapters.kubectl.cluster.json_output import read_objects
-from sluiceway.adapters.kubectl.commands import PART, Commands, KubectlTarget
-from sluiceway.adapters.kubectl.errors import failed
-from sluiceway.adapters.kubectl.manifests import documents
-from sluiceway.adapters.kubectl.manifests.documents import Manifest
+from sluiceway.adapters.kubectl.cluster.json_output import parse_objects
+from sluiceway.adapters.kubectl.commands import Commands
+from sluiceway.adapters.kubectl.errors import explain_failure
+from sluiceway.adapters.kubectl.manifests.manifest import Manifest
+from sluiceway.adapters.kubectl.manifests.subsets import join_manifests
+from sluiceway.adapters.kubectl.private_files import SUBSET_FILE, PrivateFiles
+from sluiceway.adapters.kubectl.target import KubectlTarget
 from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef
 from sluiceway.adapters.kubernetes.secrets import secret_spellings
-from sluiceway.model.reasons import Reason
 from sluiceway.processes import Command, Outcome
 
 
 @dataclass(frozen=True, slots=True)
 class Kubectl:
-    """What every step of a preview or deploy works with.
+    """kubectl, configured for one stack and for one file of its objects."""
 
-    ``manifests`` and ``inventory`` are the objects in the file that ``commands`` name. ``target`` is what the stack's
-    options say, also where ``commands`` are forced.
-    """
-
-    place: Workplace = field(repr=False)
+    workplace: Workplace = field(repr=False)
     target: KubectlTarget
+    """The stack's own options. ``with_force`` changes only those of ``commands``."""
     commands: Commands
     manifests: tuple[Manifest, ...] = ()
+    """The manifests in ``commands.file``, without the inventory."""
     inventory: Manifest | None = None
-    shares: bool = False
+    may_share_reads: bool = False
     """Whether the live objects may come from lists that the stacks of a scan share."""
 
     @classmethod
-    def at(cls, place: Workplace) -> "Kubectl":
-        """Set kubectl up for the stack of ``place``."""
-        target = KubectlTarget.of(place.stack)
-        return cls(
-            place,
-            target,
-            Commands(target, working_directory(place.stack, place.root), place.private),
-        )
+    def for_stack(cls, workplace: Workplace) -> "Kubectl":
+        target = KubectlTarget.from_stack(workplace.stack)
+        directory = working_directory(workplace.stack, workplace.root)
+        return cls(workplace, target, Commands(target, directory, workplace.private))
+
+    @property
+    def files(self) -> PrivateFiles:
+        return PrivateFiles(self.commands.private)
 
     @property
     def objects(self) -> tuple[Manifest, ...]:
-        """All objects of the file, in the order in which they are applied."""
+        """The manifests and the inventory, in the order in which they are applied."""
         return (*self.manifests, self.inventory) if self.inventory else self.manifests
 
     def is_inventory(self, live: LiveObject) -> bool:
-        """Tell whether an object is the stack's own inventory, which is never on a row."""
+        """Check whether an object is the stack's own inventory, which never appears on a row."""
         return self.inventory is not None and self.inventory.matches(live, live.namespace)
 
-    def forcing(self) -> "Kubectl":
-        """Return the same with ``--force-conflicts``."""
-        return replace(
-            self, commands=replace(self.commands, target=replace(self.target, force_conflicts=True))
-        )
+    def with_force(self) -> "Kubectl":
+        """Return a copy whose diffs and applies use ``--force-conflicts``."""
+        forced_target = replace(self.target, force_conflicts=True)
+        return replace(self, commands=replace(self.commands, target=forced_target))
 
-    def only(self, objects: Iterable[ObjectRef]) -> "Kubectl":
-        """Write some of the objects to a file, byte for byte, and return a kubectl for it until the next call."""
-        known = {each.identity: each for each in self.objects}
-        chosen = [known[each.identity] for each in objects]
-        self.commands.write(PART, documents.as_set(chosen))
+    def write_subset(self, refs: Iterable[ObjectRef]) -> "Kubectl":
+        """Copy some objects to a file, byte for byte, and return a ``Kubectl`` for that file.
+
+        All subsets use the same file, so the result is valid only until the next call.
+        """
+        by_identity = {manifest.identity: manifest for manifest in self.objects}
+        subset = [by_identity[ref.identity] for ref in refs]
+        self.files.write(SUBSET_FILE, join_manifests(subset))
+
+        manifests = tuple(manifest for manifest in subset if manifest is not self.inventory)
+        has_inventory = len(manifests) < len(subset)
         return replace(
             self,
-            commands=replace(self.commands, file=PART),
-            manifests=tuple(each for each in chosen if each is not self.inventory),
-            inventory=next((each for each in chosen if each is self.inventory), None),
+            commands=replace(self.commands, file=SUBSET_FILE),
+            manifests=manifests,
+            inventory=self.inventory if has_inventory else None,
         )
+
+    def read_file(self) -> str:
+        """Return the content of the file that is diffed and applied."""
+        return self.files.read_text(self.commands.file)
 
     def run(self, command: Command) -> Outcome:
-        """Run a command to its end."""
-        return self.place.runner.run(command)
+        return self.workplace.runner.run(command)
 
     def get(
-        self, command: Command, what: str, doing: str = "kubectl get"
-    ) -> list[LiveObject] | Reason:
-        """Run a ``get`` and return its objects. ``what`` and ``doing`` name them and the command in an error."""
+        self, command: Command, description: str, action: str = "kubectl get"
+    ) -> list[LiveObject]:
+        """Run a ``kubectl get``. An error names the objects by ``description``."""
         outcome = self.run(command)
-        return read_objects(outcome.stdout, what) if succeeded(outcome) else failed(outcome, doing)
+        if not succeeded(outcome):
+            raise StepFailed(explain_failure(outcome, action))
+        return parse_objects(outcome.stdout, description)
 
-    def conceal_live(self, objects: Iterable[LiveObject]) -> None:
-        """Conceal what live Secrets hold: an old value can stand in an annotation that kubectl does not mask."""
-        self.place.conceal(
-            value for live in objects if live.is_secret for value in secret_spellings(live.tree)
-        )
-
-    def content(self) -> str:
-        """Return the text of the file that ``commands`` name."""
-        return (self.commands.private / self.commands.file).read_bytes().decode()
+    def mask_secrets(self, live_objects: Iterable[LiveObject]) -> None:
+        """Mask the values of live Secrets. kubectl doesn't mask a copy of them in an annotation."""
+        values: list[str] = []
+        for live in live_objects:
+            if live.is_secret:
+                values.extend(secret_spellings(live.tree))
+        self.workplace.conceal(values)

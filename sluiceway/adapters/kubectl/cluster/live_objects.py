@@ -1,301 +1,259 @@
-"""Reading the live objects of a set, and patching their managed fields.
+"""Reads the live objects of a set, with their managed fields.
 
-``kubectl get -f`` asks for one object at a time. Of a kind that a set holds many of in one namespace, all are read with
-one request and those of the set picked out, where the job may list them (decision 0071). Secrets are never listed: a
-list would bring the values of everybody else's. Many other objects are read by a few processes side by side.
+``kubectl get -f`` requests one object at a time, which is slow for a large set. If a set has many
+objects of one kind in one namespace, that kind is listed instead, and the set's objects are picked
+from the list. Secrets are never listed, because that would fetch other people's values. The
+remaining objects are read by name, by a few concurrent processes.
 """
 
-import json
 import math
 import re
 from collections import deque
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import replace
 
+from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
-from sluiceway.adapters.kubectl.cluster.json_output import read_objects, read_stream
+from sluiceway.adapters.kubectl.cluster.json_output import parse_object_stream, parse_objects
 from sluiceway.adapters.kubectl.cluster.readings import ClusterReadings
-from sluiceway.adapters.kubectl.commands import KEY, KEY_DENIED, NAMED, PATCH, PIECES
-from sluiceway.adapters.kubectl.errors import failed
-from sluiceway.adapters.kubectl.manifests import documents
-from sluiceway.adapters.kubectl.manifests.documents import Manifest
-from sluiceway.adapters.kubectl.manifests.locating import locate
+from sluiceway.adapters.kubectl.cluster.references import (
+    format_key_file,
+    format_names_file,
+    versioned_resource,
+)
+from sluiceway.adapters.kubectl.commands import KEY_DENIED_ERROR
+from sluiceway.adapters.kubectl.errors import explain_failure
+from sluiceway.adapters.kubectl.manifests.locating import locate_error
+from sluiceway.adapters.kubectl.manifests.manifest import Manifest
+from sluiceway.adapters.kubectl.manifests.subsets import split_evenly, split_in_order
+from sluiceway.adapters.kubectl.private_files import GET_PARTS_DIRECTORY, KEY_FILE, NAMES_FILE
 from sluiceway.adapters.kubernetes.digests import (
     FALLBACK_NAMESPACE,
     KEY_CONFIG_MAP,
     is_key_config_map,
 )
-from sluiceway.adapters.kubernetes.objects import (
-    LiveObject,
-    ObjectRef,
-    Tree,
-    api_group,
-    is_cluster_scoped,
-)
-from sluiceway.model.reasons import Reason
-from sluiceway.model.results import Failure
+from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef
 from sluiceway.processes import Command, Outcome, Running
 
-MANY = 50
-"""From how many objects of one kind in one namespace on a list is asked for. One more kubectl costs as much processor
-time as about fifty requests. Where the diff asks side by side, requests in turn would outlast it sooner."""
+MIN_OBJECTS_TO_LIST = 50
+"""A list needs another kubectl process, which costs as much CPU time as about 50 requests."""
 
-PER_READER = 20
-MOST_READERS = 4
-"""A read by name gets one more kubectl for each ``PER_READER`` objects, up to so many: each of them logs in anew."""
+_OBJECTS_PER_PROCESS = 20
+_MAX_PROCESSES = 4
+"""Limits the processes that read by name, because each of them runs the login program again."""
 
-_LISTABLE = re.compile(r"(?!Secret\.v1\.\Z)[A-Za-z][A-Za-z0-9]*\.v[a-z0-9]+\.[a-z0-9.-]*")
-"""What may stand on a command line, and is no Secret."""
+_DIFF_REQUESTS_PER_PROCESS = 4
+"""A stack gets one reading process for this many concurrent requests that its diff may make."""
 
-PATCH_TRIES = 5
-"""Right after an apply controllers write the status, and each write makes the cluster refuse a patch."""
+_LISTABLE_RESOURCE = re.compile(r"(?!Secret\.v1\.\Z)[A-Za-z][A-Za-z0-9]*\.v[a-z0-9]+\.[a-z0-9.-]*")
+"""Any resource that is safe to put on a command line, except for Secrets."""
+
+_ERROR_LINE_PREFIXES = ("Error", "error", "Unable", "The ")
 
 
-def to_list(
+def read_set(kubectl: Kubectl) -> ClusterReadings:
+    """Read the live objects of the set, and the key of its seals."""
+    kubectl.files.write(KEY_FILE, format_key_file(kubectl.target.namespace, kubectl.manifests))
+
+    to_list = select_objects_to_list(kubectl.manifests, kubectl.target.concurrency)
+    if to_list and (readings := _read_with_lists(kubectl, to_list)):
+        return readings
+
+    process_count = _count_processes(kubectl, len(kubectl.objects))
+    if process_count == 1:
+        outcome = kubectl.run(kubectl.commands.get_set(with_key=True))
+        return _build_readings(kubectl, _collect_objects(kubectl, [outcome]))
+
+    # kubectl gets the text of the set and not just names, so that it can check our parser.
+    parts = [part.encode() for part in split_in_order(kubectl.read_file(), process_count)]
+    with kubectl.files.write_temporary(GET_PARTS_DIRECTORY, parts) as files:
+        outcomes = _run_concurrently(kubectl, _build_gets_with_key(kubectl, files))
+        return _build_readings(kubectl, _collect_objects(kubectl, outcomes))
+
+
+def read_by_name(
+    kubectl: Kubectl, refs: Sequence[ObjectRef], *, quiet: bool = False, newer: bool = False
+) -> list[LiveObject]:
+    """Return those of ``refs`` that exist, and mask the Secrets among them.
+
+    ``quiet`` keeps errors out of the job log. ``newer`` says that older recordings lack this read.
+    """
+    with _write_names_files(kubectl, refs) as files:
+        commands = []
+        for file in files:
+            command = kubectl.commands.get_files(file)
+            commands.append(replace(command, tried=quiet, newer=command.argv if newer else ()))
+        return read_and_mask(kubectl, commands)
+
+
+def read_and_mask(kubectl: Kubectl, commands: Iterable[Command]) -> list[LiveObject]:
+    """Run some ``kubectl get`` commands, and mask the Secrets among the objects they return."""
+    live_objects = _collect_objects(kubectl, _run_concurrently(kubectl, commands))
+    kubectl.mask_secrets(live_objects)
+    return live_objects
+
+
+def read_fallback_key(kubectl: Kubectl) -> str:
+    """Return the seal key of the namespace ``default``, or an empty string. It is read once."""
+    cache = kubectl.workplace.shared
+    cache_key = ("fallback key", kubectl.target.context)
+    if cache_key not in cache:
+        command = kubectl.commands.get_one("configmap", KEY_CONFIG_MAP, FALLBACK_NAMESPACE)
+        outcome = kubectl.run(replace(command, tried=True))
+        cache[cache_key] = "".join(live.uid for live in parse_object_stream(outcome.stdout))
+    return str(cache[cache_key])
+
+
+# Reading by lists
+
+
+def select_objects_to_list(
     manifests: Iterable[Manifest], concurrency: int | None = None
 ) -> dict[str | None, list[Manifest]]:
-    """Return the objects that are read by listing their kinds, by the namespace as written."""
+    """Return the manifests whose kinds are worth listing, by the namespace that they declare."""
     groups: dict[tuple[str | None, str], list[Manifest]] = {}
     for manifest in manifests:
-        groups.setdefault((manifest.namespace, resource_of(manifest)), []).append(manifest)
-    found: dict[str | None, list[Manifest]] = {}
+        groups.setdefault((manifest.namespace, versioned_resource(manifest)), []).append(manifest)
+
+    # A concurrent diff ends sooner, so reading by name would outlast it with fewer objects.
+    threshold = max(2, MIN_OBJECTS_TO_LIST // (concurrency or 1))
+    by_namespace: dict[str | None, list[Manifest]] = {}
     for (namespace, _), group in groups.items():
-        if len(group) >= max(2, MANY // (concurrency or 1)) and is_listable(group[0]):
-            found.setdefault(namespace, []).extend(group)
-    return found
+        if len(group) >= threshold and is_listable(group[0]):
+            by_namespace.setdefault(namespace, []).extend(group)
+    return by_namespace
 
 
 def is_listable(manifest: Manifest) -> bool:
-    """Tell whether the kind of an object may be listed."""
-    return bool(_LISTABLE.fullmatch(resource_of(manifest)))
+    return bool(_LISTABLE_RESOURCE.fullmatch(versioned_resource(manifest)))
 
 
-def read_set(kubectl: Kubectl) -> ClusterReadings | Failure:
-    """Read the live objects of the set and the key of its seals. Where a list is refused, each object is asked for."""
-    commands = kubectl.commands
-    commands.write(KEY, key_file(kubectl.target.namespace, kubectl.manifests))
-    groups = to_list(kubectl.manifests, kubectl.target.concurrency)
-    if groups and (found := _by_lists(kubectl, groups)):
-        return found
-    count = _readers(kubectl, len(kubectl.objects))
-    if count == 1:
-        return _with_key(kubectl, [kubectl.run(commands.get_set(key=True))], [])
-    # Pieces of the set itself, not its names: what kubectl finds in it is held against what we found.
-    with commands.holding(
-        PIECES, [piece.encode() for piece in documents.cut(kubectl.content(), count)]
-    ) as files:
-        return _with_key(kubectl, _side_by_side(kubectl, _gets(kubectl, files, key=True)), [])
+def _read_with_lists(
+    kubectl: Kubectl, to_list: Mapping[str | None, list[Manifest]]
+) -> ClusterReadings | None:
+    """List the kinds of ``to_list``, and read the rest by name. Returns None if a list fails."""
+    list_commands = []
+    listed_identities = set()
+    for namespace, manifests in to_list.items():
+        resources = dict.fromkeys(map(versioned_resource, manifests))
+        list_commands.append(kubectl.commands.list_kinds(resources, namespace))
+        listed_identities |= {manifest.identity for manifest in manifests}
+    unlisted = [ref for ref in kubectl.manifests if ref.identity not in listed_identities]
 
+    with _write_names_files(kubectl, unlisted) as files:
+        outcomes = _run_concurrently(kubectl, list_commands + _build_gets_with_key(kubectl, files))
 
-def _by_lists(
-    kubectl: Kubectl, groups: dict[str | None, list[Manifest]]
-) -> ClusterReadings | Failure | None:
-    """List ``groups``, and read the other objects by name; None where a list is refused."""
-    lists = [
-        kubectl.commands.get_list(dict.fromkeys(map(resource_of, group)), at)
-        for at, group in groups.items()
-    ]
-    in_lists = {manifest.identity for group in groups.values() for manifest in group}
-    with _naming(
-        kubectl, [manifest for manifest in kubectl.manifests if manifest.identity not in in_lists]
-    ) as files:
-        outcomes = _side_by_side(kubectl, [*lists, *_gets(kubectl, files, key=True)])
-        found: list[LiveObject] = []
-        for group, outcome in zip(groups.values(), outcomes, strict=False):
-            objects = _objects(outcome)
-            if isinstance(objects, Reason):
+        listed_objects = []
+        for manifests in to_list.values():
+            try:
+                listed_objects += _pick_objects(_parse_get_outcome(next(outcomes)), manifests)
+            except StepFailed:
                 return None
-            wanted = {(m.api_version, m.kind, m.name) for m in group}
-            found.extend(
-                live for live in objects if (live.api_version, live.kind, live.name) in wanted
-            )
-        return _with_key(kubectl, outcomes, found)
+        readings = _build_readings(kubectl, _collect_objects(kubectl, outcomes))
+
+    if not listed_objects:
+        return readings
+    return replace(readings, live=_sort_like_set(kubectl, [*listed_objects, *readings.live]))
 
 
-def _with_key(
-    kubectl: Kubectl, outcomes: Iterable[Outcome], listed: list[LiveObject]
-) -> ClusterReadings | Failure:
-    others = _joined(kubectl, outcomes)
-    if isinstance(others, Failure):
-        return others
-    keys = [live for live in others if is_key_config_map(live)]
-    stated = sum(is_key_config_map(LiveObject(manifest.tree)) for manifest in kubectl.manifests)
-    own = others[:-1] if len(keys) > stated else others  # the key is named last
-    live = _in_order(kubectl, [*listed, *own]) if listed else tuple(own)
-    return ClusterReadings(live=live, key=keys[-1].uid if keys else "")
+def _pick_objects(live_objects: list[LiveObject], refs: Iterable[ObjectRef]) -> list[LiveObject]:
+    wanted = {(ref.api_version, ref.kind, ref.name) for ref in refs}
+    return [live for live in live_objects if (live.api_version, live.kind, live.name) in wanted]
 
 
-def fallback_key(kubectl: Kubectl) -> str:
-    """Return the uid of the key object in ``default``; empty if it can't be read. The stacks of a job ask once."""
-    cache_key = ("fallback key", kubectl.target.context)
-    if cache_key not in kubectl.place.shared:
-        command = kubectl.commands.get_one("configmap", KEY_CONFIG_MAP, FALLBACK_NAMESPACE)
-        outcome = kubectl.run(replace(command, tried=True))
-        kubectl.place.shared[cache_key] = "".join(live.uid for live in read_stream(outcome.stdout))
-    return str(kubectl.place.shared[cache_key])
+def _sort_like_set(kubectl: Kubectl, live_objects: list[LiveObject]) -> tuple[LiveObject, ...]:
+    """Restore the order that a read by name has. The notes of a row follow that order."""
+    positions = {manifest.identity: index for index, manifest in enumerate(kubectl.manifests)}
+
+    def find_position(live: LiveObject) -> int:
+        for namespace in (live.namespace, None):
+            identity = (live.group, live.kind, namespace, live.name)
+            if identity in positions:
+                return positions[identity]
+        return len(positions)
+
+    return tuple(sorted(live_objects, key=find_position))
 
 
-def _in_order(kubectl: Kubectl, objects: list[LiveObject]) -> tuple[LiveObject, ...]:
-    """Return objects in the order of the set, as a read by name has them: the notes of a row follow it."""
-    places = {each.identity: place for place, each in enumerate(kubectl.manifests)}
-
-    def place(live: LiveObject) -> int:
-        silent = places.get((live.group, live.kind, None, live.name), len(places))
-        return places.get((live.group, live.kind, live.namespace, live.name), silent)
-
-    return tuple(sorted(objects, key=place))
+# Running the commands
 
 
-def read_named(
-    kubectl: Kubectl, named: Sequence[ObjectRef], *, tried: bool = False, newer: bool = False
-) -> list[LiveObject] | Failure:
-    """Read some objects, and conceal what the Secrets among them hold. ``tried`` and ``newer``: see ``Command``."""
-    with _naming(kubectl, named) as files:
-        gets = [
-            replace(get, tried=tried, newer=get.argv if newer else ())
-            for get in _gets(kubectl, files, key=False)
-        ]
-        return read_live(kubectl, *gets)
-
-
-def read_live(kubectl: Kubectl, *gets: Command) -> list[LiveObject] | Failure:
-    """Run each ``get`` of objects of the set, and conceal what the Secrets among them hold."""
-    found = _joined(kubectl, _side_by_side(kubectl, gets))
-    kubectl.conceal_live(() if isinstance(found, Failure) else found)
-    return found
-
-
-def _readers(kubectl: Kubectl, objects: int) -> int:
-    """Return over how many processes a read by name is spread. Each makes one request for four of the diff's."""
-    return max(1, min(math.ceil(objects / PER_READER), kubectl.place.requests // 4, MOST_READERS))
+def _count_processes(kubectl: Kubectl, object_count: int) -> int:
+    useful = math.ceil(object_count / _OBJECTS_PER_PROCESS)
+    allowed = kubectl.workplace.requests // _DIFF_REQUESTS_PER_PROCESS
+    return max(1, min(useful, allowed, _MAX_PROCESSES))
 
 
 @contextmanager
-def _naming(kubectl: Kubectl, named: Sequence[ObjectRef]) -> Iterator[list[str]]:
-    """Give the files that name some objects, one for each process that reads them."""
-    pieces = [names_file(piece) for piece in documents.evenly(named, _readers(kubectl, len(named)))]
-    if len(pieces) > 1:
-        with kubectl.commands.holding(PIECES, pieces) as files:
+def _write_names_files(kubectl: Kubectl, refs: Sequence[ObjectRef]) -> Iterator[list[str]]:
+    """Write the names of objects to one file for each reading process, and yield the files."""
+    batches = split_evenly(refs, _count_processes(kubectl, len(refs)))
+    contents = [format_names_file(batch) for batch in batches]
+    if not contents:
+        yield []
+    elif len(contents) == 1:
+        kubectl.files.write(NAMES_FILE, contents[0])
+        yield [NAMES_FILE]
+    else:
+        with kubectl.files.write_temporary(GET_PARTS_DIRECTORY, contents) as files:
             yield files
-        return
-    for piece in pieces:
-        kubectl.commands.write(NAMED, piece)
-    yield [NAMED] * len(pieces)
 
 
-def _gets(kubectl: Kubectl, files: Sequence[str], *, key: bool) -> list[Command]:
-    """Return a ``get`` for each file. The last one reads the ``key`` too."""
-    get = kubectl.commands.get_files
-    return [*map(get, files[:-1]), get(*files[-1:], key=key)] if files or key else []
+def _build_gets_with_key(kubectl: Kubectl, files: Sequence[str]) -> list[Command]:
+    """Return a ``kubectl get`` for each file. The last one also reads the key of the seals."""
+    get_files = kubectl.commands.get_files
+    if not files:
+        return [get_files(with_key=True)]
+    *other_files, last_file = files
+    return [*map(get_files, other_files), get_files(last_file, with_key=True)]
 
 
-def _side_by_side(kubectl: Kubectl, gets: Iterable[Command]) -> Iterator[Outcome]:
-    """Yield the outcome of each command in their order. A few run at a time, however many namespaces are listed."""
+def _run_concurrently(kubectl: Kubectl, commands: Iterable[Command]) -> Iterator[Outcome]:
+    """Yield the outcomes in order. Only a few commands run at a time, however many there are."""
     running: deque[Running] = deque()
-    for command in gets:
-        if len(running) > MOST_READERS:
+    for command in commands:
+        if len(running) > _MAX_PROCESSES:
             yield running.popleft().wait()
-        running.append(kubectl.place.runner.start(command))
+        running.append(kubectl.workplace.runner.start(command))
     while running:
         yield running.popleft().wait()
 
 
-def _joined(kubectl: Kubectl, outcomes: Iterable[Outcome]) -> list[LiveObject] | Failure:
-    """Return the objects of several reads, or the first error: the one that a single read names too."""
-    found: list[LiveObject] = []
-    for objects in map(_objects, outcomes):
-        if isinstance(objects, Reason):
-            return Failure(locate(objects, kubectl.manifests, "kubectl get"))
-        found += objects
-    return found
+# Parsing their output
 
 
-def patch_managed_fields(
-    kubectl: Kubectl, named: Sequence[ObjectRef], wanted: Callable[[LiveObject], list[Tree] | None]
-) -> Reason | None:
-    """Give each object the entries that are ``wanted`` for it as it is now (None: leave it). No value changes."""
-    for _ in range(PATCH_TRIES):
-        found = read_named(kubectl, named, tried=True, newer=True)
-        if isinstance(found, Failure):
-            return found.reason
-        refused = [(live, why) for live in found if (why := _patch(kubectl, live, wanted(live)))]
-        if not refused:
-            return None
-        named = [ObjectRef.of(live) for live, _ in refused]
-    return refused[0][1]
+def _build_readings(kubectl: Kubectl, live_objects: list[LiveObject]) -> ClusterReadings:
+    """Separate the key's ConfigMap, which was requested last, from the objects of the set."""
+    keys = [live for live in live_objects if is_key_config_map(live)]
+    # The set can contain that ConfigMap too, and it then appears twice.
+    count_in_set = sum(is_key_config_map(LiveObject(item.tree)) for item in kubectl.manifests)
+    if len(keys) > count_in_set:
+        live_objects = live_objects[:-1]
+    return ClusterReadings(live=tuple(live_objects), key_uid=keys[-1].uid if keys else "")
 
 
-def _patch(kubectl: Kubectl, live: LiveObject, entries: list[Tree] | None) -> Reason | None:
-    if entries is None:
-        return None
-    values = {"managedFields": entries, "resourceVersion": live.resource_version}
-    patch = [
-        {"op": "replace", "path": f"/metadata/{key}", "value": value}
-        for key, value in values.items()
-    ]
-    kubectl.commands.write(NAMED, names_file([ObjectRef.of(live)]))
-    kubectl.commands.write(PATCH, json.dumps(patch).encode())
-    outcome = kubectl.run(kubectl.commands.patch_named())
-    return None if succeeded(outcome) else failed(outcome, "kubectl patch")
+def _collect_objects(kubectl: Kubectl, outcomes: Iterable[Outcome]) -> list[LiveObject]:
+    """Join the objects of several reads. Raises the first error, as a single read would."""
+    live_objects = []
+    for outcome in outcomes:
+        try:
+            live_objects += _parse_get_outcome(outcome)
+        except StepFailed as error:
+            raise StepFailed(locate_error(error.reason, kubectl.manifests, "kubectl get")) from None
+    return live_objects
 
 
-def names_file(named: Iterable[ObjectRef]) -> bytes:
-    """Return a file that names objects and says nothing else of them."""
-    return json.dumps(
-        {"apiVersion": "v1", "kind": "List", "items": list(map(_stub, named))}
-    ).encode()
+def _parse_get_outcome(outcome: Outcome) -> list[LiveObject]:
+    if not succeeded(outcome) and not _is_only_key_denied(outcome):
+        raise StepFailed(explain_failure(outcome, "kubectl get"))
+    return parse_objects(outcome.stdout, "the live objects of the set")
 
 
-def key_file(namespace: str | None, manifests: Iterable[Manifest]) -> bytes:
-    """Return a file that names the object whose uid is the key of the seals.
-
-    It is the one of the stack's ``namespace``, else of the first that the manifests write: the context's, which may be
-    another where someone else deploys, counts only where the code names none.
-    """
-    written = (
-        m.namespace for m in manifests if m.namespace and not is_cluster_scoped(m.group, m.kind)
-    )
-    found = None if namespace else min(written, default=None)
-    return json.dumps(_stub(ObjectRef("v1", "ConfigMap", found, KEY_CONFIG_MAP))).encode()
-
-
-def _stub(ref: ObjectRef) -> Tree:
-    place = {"namespace": ref.namespace} if ref.namespace else {}
-    return {
-        "apiVersion": ref.api_version,
-        "kind": ref.kind,
-        "metadata": {"name": ref.name, **place},
-    }
-
-
-def _objects(outcome: Outcome) -> list[LiveObject] | Reason:
-    if not succeeded(outcome) and not _lacks_only_the_key(outcome):
-        return failed(outcome, "kubectl get")
-    return read_objects(outcome.stdout, "the live objects of the set")
-
-
-def _lacks_only_the_key(outcome: Outcome) -> bool:
-    """Tell whether kubectl read all but the key of the seals, which this account may not read."""
-    errors = [
-        line
-        for line in outcome.stderr.splitlines()
-        if line.startswith(("Error", "error", "Unable", "The "))
-    ]
-    return (
-        outcome.exit_code == 1
-        and bool(errors)
-        and all(line.startswith(KEY_DENIED) for line in errors)
-    )
-
-
-def resource_of(found: ObjectRef | LiveObject) -> str:
-    """Return the :func:`resource_name` of an object."""
-    return resource_name(found.api_version, found.kind)
-
-
-def resource_name(api_version: str, kind: str) -> str:
-    """Return a kind at a version as ``kubectl get`` takes it: ``Deployment.v1.apps``, ``Pod.v1.``."""
-    group = api_group(api_version)
-    return f"{kind}.{api_version.removeprefix(f'{group}/')}.{group}"
+def _is_only_key_denied(outcome: Outcome) -> bool:
+    """Check whether kubectl read everything but the key, which the account may not read."""
+    errors = [line for line in outcome.stderr.splitlines() if line.startswith(_ERROR_LINE_PREFIXES)]
+    if outcome.exit_code != 1 or not errors:
+        return False
+    return all(line.startswith(KEY_DENIED_ERROR) for line in errors)

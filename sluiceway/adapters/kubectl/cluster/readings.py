@@ -1,203 +1,221 @@
-"""What the cluster says of a set: the diff and the live objects, paired with the manifests."""
+"""The result of reading the cluster for a set, and its pairing with the manifests.
 
-from collections.abc import Callable, Collection, Iterable, Sequence
+Pairing is not trivial, because a manifest need not name its namespace, and the manifest of a
+cluster-scoped object may name one that the cluster ignores.
+"""
+
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import TypeVar
 
-from sluiceway.adapters.kubectl.cluster import diffing
-from sluiceway.adapters.kubectl.cluster.client import Kubectl
-from sluiceway.adapters.kubectl.cluster.diff_output import DryRunDiff, UnreadableDiff, read_diff
-from sluiceway.adapters.kubectl.errors import failed
-from sluiceway.adapters.kubectl.manifests.documents import Manifest
-from sluiceway.adapters.kubectl.manifests.locating import locate
+from sluiceway.adapters.kubectl.cluster.diff_output import DryRunDiff, UnreadableDiff
+from sluiceway.adapters.kubectl.manifests.manifest import Identity, Manifest
 from sluiceway.adapters.kubernetes.object_changes import differing_paths
 from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef, format_address
-from sluiceway.model.reasons import unreadable
-from sluiceway.model.results import Failure
-from sluiceway.processes import Outcome
 
-T = TypeVar("T")
+_Reading = TypeVar("_Reading", bound=DryRunDiff | LiveObject)
 
 
 @dataclass(frozen=True, slots=True)
 class ClusterReadings:
-    """The objects that differ, every live object of the set, and the key of its seals (empty where there is none)."""
+    """What ``kubectl diff`` and ``kubectl get`` returned for a set."""
 
     diffs: tuple[DryRunDiff, ...] = ()
+    """The objects that an apply would create or change."""
     live: tuple[LiveObject, ...] = ()
-    key: str = field(default="", repr=False)
+    """All objects of the set that exist."""
+    key_uid: str = field(default="", repr=False)
+    """The key of the seals, or an empty string if it could not be read."""
     notes: tuple[str, ...] = ()
-    shared: bool = False
-    """Whether ``live`` is from lists that several stacks share, and so may be older than the diff."""
+    is_shared: bool = False
+    """Whether ``live`` is from lists that several stacks share, and may be older than the diff."""
 
     @property
-    def raced(self) -> list[str]:
-        """The objects that differ and were written between two of the reads: that write would count as the code's.
+    def is_forced(self) -> bool:
+        """Whether the diff hit a conflict, and was repeated with ``--force-conflicts``."""
+        return any(diff.is_forced for diff in self.diffs)
 
-        A write that leaves no difference (a status, a heartbeat) changes nothing of the row.
+    def find_raced_addresses(self) -> list[str]:
+        """Return the objects that differ and that someone wrote to between two of the reads.
+
+        Such a write would look like a change in the code. A write that leaves no difference, such
+        as a status update or a heartbeat, does not affect the row.
         """
-        read = {live.address: live for live in self.live}
-        return [
-            diff.live.address
-            for diff in self.diffs
-            if diff.live
-            and diff.merged
-            and (diff.raced or _written_between(diff, read.get(diff.live.address)))
-            and diff.changed_paths()
-        ]
+        live_by_address = {live.address: live for live in self.live}
+        addresses = []
+        for diff in self.diffs:
+            if diff.live is None or diff.merged is None:
+                continue
+            is_raced = diff.is_raced or _disagrees_with_get(diff, live_by_address.get(diff.address))
+            if is_raced and diff.changed_paths():
+                addresses.append(diff.address)
+        return addresses
 
-    @property
-    def forced(self) -> bool:
-        """Whether the diff met a conflict, and was taken again with ``--force-conflicts``."""
-        return any(diff.forced for diff in self.diffs)
-
-    def renewed(self, addresses: Collection[str], again: "ClusterReadings") -> "ClusterReadings":
-        """Return these readings with what was read ``again`` of some objects, each in its old place."""
-
-        def merged(
-            old: Iterable[T], new: Iterable[T], address: Callable[[T], str]
-        ) -> tuple[T, ...]:
-            fresh = {address(each): each for each in new}
-            kept = (
-                fresh.pop(address(each), None) if address(each) in addresses else each
-                for each in old
-            )
-            return (*filter(None, kept), *fresh.values())
-
-        diffs = merged(self.diffs, again.diffs, lambda diff: diff.either.address)
+    def with_reread(
+        self, addresses: Collection[str], fresh: "ClusterReadings"
+    ) -> "ClusterReadings":
+        """Replace the readings of some objects by ``fresh`` ones, keeping the order."""
         return replace(
-            self, diffs=diffs, live=merged(self.live, again.live, lambda live: live.address)
+            self,
+            diffs=_replace_readings(self.diffs, fresh.diffs, addresses),
+            live=_replace_readings(self.live, fresh.live, addresses),
         )
 
-    def with_unchecked(self, diffs: Collection[DryRunDiff]) -> "ClusterReadings":
-        """Return these readings with our own diffs of objects that kubectl was not asked about."""
-        live = (diff.live for diff in diffs if diff.live)
-        return replace(self, diffs=(*self.diffs, *diffs), live=(*self.live, *live))
+    def with_extra_diffs(self, diffs: Collection[DryRunDiff]) -> "ClusterReadings":
+        """Add the objects that were left out of ``kubectl diff`` and compared in another way."""
+        live_objects = [diff.live for diff in diffs if diff.live]
+        return replace(self, diffs=(*self.diffs, *diffs), live=(*self.live, *live_objects))
 
 
-def _written_between(diff: DryRunDiff, read: LiveObject | None) -> bool:
-    """Tell whether the diff and the read beside it found an object with different content."""
-    if read is None or read.resource_version == diff.either.resource_version:
+def _disagrees_with_get(diff: DryRunDiff, live: LiveObject | None) -> bool:
+    """Check whether ``kubectl get`` returned other content than the live side of the diff has."""
+    if live is None or live.resource_version == diff.subject.resource_version:
         return False
     try:
-        return bool(differing_paths(read, diff.whole()[0]))
+        tree_in_diff, _ = diff.full_trees()
     except UnreadableDiff:
         return True
+    return bool(differing_paths(live, tree_in_diff))
 
 
-def run_diff(kubectl: Kubectl, ask: diffing.Ask) -> list[DryRunDiff] | Failure:
-    """Run a ``kubectl diff`` of the set, and parse it."""
-    return read_diff_outcome(diffing.diff(kubectl, ask), kubectl.manifests)
+def _replace_readings(
+    old: Iterable[_Reading], fresh: Iterable[_Reading], addresses: Collection[str]
+) -> tuple[_Reading, ...]:
+    fresh_by_address = {reading.address: reading for reading in fresh}
+    readings = []
+    for reading in old:
+        if reading.address not in addresses:
+            readings.append(reading)
+        elif reading.address in fresh_by_address:
+            readings.append(fresh_by_address.pop(reading.address))
+    return (*readings, *fresh_by_address.values())
 
 
-def read_diff_outcome(
-    outcome: Outcome, manifests: tuple[Manifest, ...]
-) -> list[DryRunDiff] | Failure:
-    """Read what ``kubectl diff`` ended with: 0 no differences, 1 differences, above 1 an error."""
-    if (
-        outcome.ended != "exited"
-        or outcome.exit_code not in (0, 1)
-        or (outcome.exit_code == 1 and not outcome.stdout)
-    ):
-        return Failure(locate(failed(outcome, "kubectl diff"), manifests, "kubectl diff"))
-    if outcome.exit_code == 0:
-        return Failure(unreadable("kubectl diff exited 0", "no output")) if outcome.stdout else []
-    try:
-        diffs = read_diff(outcome.stdout)
-    except UnreadableDiff as error:
-        return Failure(unreadable(error.place, error.expected))
-    return diffs or Failure(unreadable("kubectl diff exited 1", "at least one object"))
+# Pairing
 
 
 @dataclass(frozen=True, slots=True)
 class Pair:
-    """One manifest with its live object, the object that the diff creates, and its diff; None where there is none."""
+    """One manifest, and what the cluster returned for it."""
 
     manifest: Manifest
     live: LiveObject | None
     created: LiveObject | None = None
+    """The object as the apply would create it, if it does not exist yet."""
     address: str = ""
     diff: DryRunDiff | None = None
+    """None if the object is in sync."""
 
     @property
-    def unchecked(self) -> bool:
-        """Whether the diff is our own forecast, and not the API server's."""
-        return self.diff is not None and self.diff.unchecked
+    def live_or_created(self) -> LiveObject | None:
+        return self.live or self.created
+
+    @property
+    def is_predicted(self) -> bool:
+        """Whether the diff is Sluiceway's prediction, and not the API server's dry run."""
+        return self.diff is not None and self.diff.is_predicted
 
 
 @dataclass(frozen=True, slots=True)
 class Pairing:
-    """Every object of the set, in the set's order. ``home`` is the namespace of those that state none."""
+    """A pair for each manifest, in the order of the set."""
 
     pairs: tuple[Pair, ...]
     readings: ClusterReadings
-    home: str | None
+    default_namespace: str | None
+    """The namespace of the manifests that name none, if it is known."""
 
     @property
     def live(self) -> list[LiveObject]:
-        """The objects that the cluster has."""
-        return [each.live for each in self.pairs if each.live]
+        return [pair.live for pair in self.pairs if pair.live]
 
-    def doubled(self) -> tuple[Manifest, Manifest] | None:
-        """Return an object that the set holds twice, the later one first: with and without its namespace written."""
-        seen: dict[str, Manifest] = {}
-        for each in self.pairs:
-            if (each.live or each.created) and seen.setdefault(
-                each.address, each.manifest
-            ) is not each.manifest:
-                return each.manifest, seen[each.address]
+    @property
+    def created(self) -> list[LiveObject]:
+        return [pair.created for pair in self.pairs if pair.created]
+
+    def find_duplicate(self) -> tuple[Manifest, Manifest] | None:
+        """Return a manifest and an earlier one that turned out to be the same object.
+
+        That happens if only one of the two names the namespace.
+        """
+        first_by_address: dict[str, Manifest] = {}
+        for pair in self.pairs:
+            if pair.live_or_created is None:
+                continue
+            first = first_by_address.setdefault(pair.address, pair.manifest)
+            if first is not pair.manifest:
+                return pair.manifest, first
         return None
 
 
-def pair(manifests: Sequence[Manifest], readings: ClusterReadings, home: str | None) -> Pairing:
-    """Pair manifests with what was read. Where ``home`` is None only kubectl knows it, and its answers tell."""
-    new = tuple(
-        diff.merged for diff in readings.diffs if diff.live is None and diff.merged is not None
-    )
-    home = home or _home(manifests, by_name((*readings.live, *new)))
-    sides = [
-        {ObjectRef.of(each).identity: each for each in reversed(side)}
-        for side in (readings.live, new)
-    ]
-    diffs = {diff.either.address: diff for diff in readings.diffs}
+def pair_manifests(
+    manifests: Sequence[Manifest], readings: ClusterReadings, default_namespace: str | None
+) -> Pairing:
+    """Pair manifests with the readings. A missing ``default_namespace`` is inferred from those."""
+    new_objects = [diff.merged for diff in readings.diffs if diff.merged and not diff.live]
+    if not default_namespace:
+        default_namespace = _infer_default_namespace(manifests, [*readings.live, *new_objects])
+
+    live_by_identity = _index_by_identity(readings.live)
+    created_by_identity = _index_by_identity(new_objects)
+    diffs_by_address = {diff.address: diff for diff in readings.diffs}
+
     pairs = []
     for manifest in manifests:
-        group, kind, namespace, name = manifest.identity
-        live, created = (
-            side.get((group, kind, namespace or home, name)) or side.get((group, kind, None, name))
-            for side in sides
-        )
-        address = format_address(
-            manifest.group, manifest.kind, manifest.namespace or home, manifest.name
-        )
-        address = found.address if (found := live or created) else address
-        pairs.append(Pair(manifest, live, created, address, diffs.get(address)))
-    return Pairing(tuple(pairs), readings, home)
+        namespace = manifest.namespace or default_namespace
+        live = _find_object(live_by_identity, manifest, namespace)
+        created = _find_object(created_by_identity, manifest, namespace)
+        if known_object := live or created:
+            address = known_object.address
+        else:
+            address = format_address(manifest.group, manifest.kind, namespace, manifest.name)
+        diff = diffs_by_address.get(address)
+        pairs.append(Pair(manifest, live, created=created, address=address, diff=diff))
+    return Pairing(tuple(pairs), readings, default_namespace)
 
 
-_Named = dict[tuple[str, str, str], list[LiveObject]]
+def pair_with_live(
+    manifests: Sequence[Manifest], live_objects: Iterable[LiveObject], default_namespace: str | None
+) -> tuple[Pair, ...]:
+    """Pair manifests with live objects, if there is no diff."""
+    readings = ClusterReadings(live=tuple(live_objects))
+    return pair_manifests(manifests, readings, default_namespace).pairs
 
 
-def by_name(objects: Iterable[LiveObject]) -> _Named:
-    """Return objects by group, kind and name, in whichever namespace."""
-    named: _Named = {}
+def group_by_name(objects: Iterable[LiveObject]) -> dict[tuple[str, str, str], list[LiveObject]]:
+    """Group objects by API group, kind and name, whatever their namespace."""
+    groups: dict[tuple[str, str, str], list[LiveObject]] = {}
     for live in objects:
-        named.setdefault((live.group, live.kind, live.name), []).append(live)
-    return named
+        groups.setdefault((live.group, live.kind, live.name), []).append(live)
+    return groups
 
 
-def _home(manifests: Sequence[Manifest], named: _Named) -> str | None:
-    """Return the namespace in which kubectl found an object that writes none, beside those that write one."""
-    written = {(m.group, m.kind, m.name, m.namespace) for m in manifests}
-    silent = [
-        live
-        for m in manifests
-        if not m.namespace
-        for live in named.get((m.group, m.kind, m.name), [])
-    ]
-    found = [live for live in silent if live.namespace]
-    free = [
-        live for live in found if (live.group, live.kind, live.name, live.namespace) not in written
-    ]
-    places = {live.namespace for live in free or found}
-    return places.pop() if len(places) == 1 else None
+def _index_by_identity(objects: Sequence[LiveObject]) -> dict[Identity, LiveObject]:
+    """Index objects. Of two with the same identity, the first wins."""
+    return {ObjectRef.of(live).identity: live for live in reversed(objects)}
+
+
+def _find_object(
+    objects: Mapping[Identity, LiveObject], manifest: Manifest, namespace: str | None
+) -> LiveObject | None:
+    """Look for a manifest's object in ``namespace``, and then among the cluster-scoped objects."""
+    group, kind, _, name = manifest.identity
+    return objects.get((group, kind, namespace, name)) or objects.get((group, kind, None, name))
+
+
+def _infer_default_namespace(
+    manifests: Sequence[Manifest], objects: Iterable[LiveObject]
+) -> str | None:
+    """Return the namespace in which kubectl found the manifests that name none, if it is clear."""
+    objects_by_name = group_by_name(objects)
+    candidates = []
+    for manifest in manifests:
+        if not manifest.namespace:
+            namesakes = objects_by_name.get((manifest.group, manifest.kind, manifest.name), [])
+            candidates += [live for live in namesakes if live.namespace]
+
+    # A candidate may instead belong to another manifest that does name its namespace.
+    identities = {manifest.identity for manifest in manifests}
+    unclaimed = [live for live in candidates if ObjectRef.of(live).identity not in identities]
+    namespaces = {live.namespace for live in unclaimed or candidates}
+    return namespaces.pop() if len(namespaces) == 1 else None

@@ -1,21 +1,31 @@
-"""What a kubectl stack waits for: its workloads, read with a few requests, and a webhook that is not up yet."""
+"""Waits until the workloads of a kubectl stack are running.
 
-from collections.abc import Callable, Collection, Iterable, Sequence
+The polling loop and the rules for readiness are shared with Helm, in ``kubernetes/waiting``. This
+module chooses the objects to wait for, and reads their status with as few commands as it can.
+"""
+
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from itertools import chain
 
-from sluiceway.adapters.base import Preview, Workplace
+from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
-from sluiceway.adapters.kubectl.cluster.json_output import read_objects
-from sluiceway.adapters.kubectl.cluster.live_objects import names_file, resource_name, resource_of
-from sluiceway.adapters.kubectl.commands import NAMED
-from sluiceway.adapters.kubectl.errors import describe_cause, failed, is_webhook_down
+from sluiceway.adapters.kubectl.cluster.json_output import parse_objects
+from sluiceway.adapters.kubectl.cluster.references import (
+    format_names_file,
+    format_resource,
+    versioned_resource,
+)
+from sluiceway.adapters.kubectl.deploy.failures import with_unpruned_objects
+from sluiceway.adapters.kubectl.errors import explain_failure
 from sluiceway.adapters.kubectl.plan import KubectlPlan
+from sluiceway.adapters.kubectl.private_files import NAMES_FILE
 from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef
 from sluiceway.adapters.kubernetes.waiting.deadline import Deadline
 from sluiceway.adapters.kubernetes.waiting.readiness import has_readiness
-from sluiceway.adapters.kubernetes.waiting.wait import wait_ended_reason, wait_until_running
+from sluiceway.adapters.kubernetes.waiting.wait import wait_until_running
 from sluiceway.adapters.kubernetes.waiting.watch import (
     AwaitedObject,
     Watch,
@@ -23,150 +33,141 @@ from sluiceway.adapters.kubernetes.waiting.watch import (
     suppress_permanent_failure,
 )
 from sluiceway.model.reasons import Reason
-from sluiceway.model.results import Deployed, Failure
+from sluiceway.model.results import Deployed
 from sluiceway.processes import Command
 
-FEW = 5
-"""Up to so many objects are asked for by name: a list would bring those of all other stacks too."""
-FEW_NAMESPACES = 3
-"""Up to so many are listed one by one. For more, one list is of the whole cluster."""
-WEBHOOK_MINUTES = 1
-"""How long the preview of a deploy waits for a webhook whose pods an earlier stack has just seen ready."""
+_MAX_OBJECTS_BY_NAME = 5
+"""More objects are listed, although a list also returns those of all other stacks."""
+
+_MAX_NAMESPACE_LISTS = 3
+"""More namespaces are covered by one list of the whole cluster."""
 
 
-def wait_in_sync(place: Workplace, plan: KubectlPlan) -> Deployed:
-    """Wait until the objects of a set run that needs no apply."""
-    return wait_for(replace(plan.saved.kubectl, place=place), plan, Deadline(place.minutes))
-
-
-def wait_for(kubectl: Kubectl, plan: KubectlPlan, deadline: Deadline) -> Deployed:
-    """Wait until the objects of the set run. Raises ``StepFailed`` if they don't."""
-    awaited = []
-    for each in plan.pairs:
-        seen, ignored = each.live or each.created, kubectl.target.ignored.may_select
-        # Whether a Service has a load balancer is for the manifest to say: this deploy may have given it one.
-        if seen and (has_readiness(seen) or has_readiness(LiveObject(each.manifest.tree))):
-            seen = LiveObject({**seen.tree, "apiVersion": each.manifest.api_version})
-            stated = {} if ignored(seen.kind, seen.name) else each.manifest.tree
-            awaited.append(
-                AwaitedObject(seen, each.live is None, each.address in plan.shown, stated)
-            )
-    if not awaited:
-        return Deployed()
-    has_changes = any(each.address in plan.shown for each in plan.pairs)
-    watch = Watch(
-        awaited, _Reader(kubectl, deadline), kubectl.place.holds_secret, has_changes=has_changes
-    )
-    return wait_until_running(kubectl.place, watch, deadline)
-
-
-def why_not_served(stage: Kubectl, plan: KubectlPlan, deadline: Deadline) -> Reason | None:
-    """Wait for what an early stage has applied for later ones; return why that failed."""
-    applied = {manifest.identity for manifest in stage.manifests}
-    pairs = tuple(each for each in plan.pairs if each.manifest.identity in applied)
+def wait_for_workloads(kubectl: Kubectl, plan: KubectlPlan, deadline: Deadline) -> tuple[str, ...]:
+    """Wait after the apply. Returns notes on the objects that were not waited for."""
     try:
-        wait_for(stage, replace(plan, pairs=pairs), deadline)
+        return _wait(kubectl, plan, deadline).notes
     except StepFailed as error:
-        return error.reason
-    return None
+        raise StepFailed(with_unpruned_objects(error.reason, plan)) from None
 
 
-def once_webhooks_answer(
-    place: Workplace, preview: Callable[[], Preview | Failure]
-) -> Preview | Failure:
-    """Take the preview of a deploy that waits again while a webhook is down, which its dry run asks too."""
-    deadline = Deadline(WEBHOOK_MINUTES)
-    while isinstance(result := preview(), Failure) and is_webhook_down(result.reason):
-        place.tell([webhook_words(result.reason)])
-        if not deadline.pause():
-            break
-    return result
+def wait_for_stage(stage: Kubectl, plan: KubectlPlan, deadline: Deadline) -> None:
+    """Wait for the objects of an early stage, which later stages depend on."""
+    identities = {manifest.identity for manifest in stage.manifests}
+    pairs = tuple(pair for pair in plan.pairs if pair.manifest.identity in identities)
+    _wait(stage, replace(plan, pairs=pairs), deadline)
 
 
-def webhook_words(reason: Reason) -> str:
-    """Return what a person reads while a webhook is waited for."""
-    return f"waiting for the webhook {reason.names.get('webhook') or 'of ' + reason.names.get('kind', 'a kind')}"
+def wait_without_deploy(workplace: Workplace, plan: KubectlPlan) -> Deployed:
+    """Wait for a stack that is in sync."""
+    kubectl = replace(plan.saved.kubectl, workplace=workplace)
+    return _wait(kubectl, plan, Deadline(workplace.minutes))
 
 
-def gave_up_on_webhook(reason: Reason, deadline: Deadline) -> Reason:
-    """Return why the wait for a webhook ended; ``reason`` is why the last apply failed."""
-    cause = describe_cause(reason.id, reason.names)
-    return wait_ended_reason(deadline, cause, reason.next_step, {**reason.names, "cause": cause})
+def _wait(kubectl: Kubectl, plan: KubectlPlan, deadline: Deadline) -> Deployed:
+    awaited_objects = _select_awaited_objects(kubectl, plan)
+    if not awaited_objects:
+        return Deployed()
+
+    watch = Watch(
+        awaited_objects,
+        _StatusReader(kubectl, deadline),
+        kubectl.workplace.holds_secret,
+        has_changes=any(pair.address in plan.changed_keys for pair in plan.pairs),
+    )
+    return wait_until_running(kubectl.workplace, watch, deadline)
+
+
+def _select_awaited_objects(kubectl: Kubectl, plan: KubectlPlan) -> list[AwaitedObject]:
+    awaited_objects = []
+    for pair in plan.pairs:
+        manifest, previewed = pair.manifest, pair.live_or_created
+        if previewed is None:
+            continue
+        # The manifest counts too, because this deploy may turn a Service into a load balancer.
+        if not has_readiness(previewed) and not has_readiness(LiveObject(manifest.tree)):
+            continue
+
+        has_ignored_fields = kubectl.target.ignore_rules.may_select(previewed.kind, previewed.name)
+        awaited = AwaitedObject(
+            before=LiveObject({**previewed.tree, "apiVersion": manifest.api_version}),
+            is_new=pair.live is None,
+            was_changed=pair.address in plan.changed_keys,
+            manifest={} if has_ignored_fields else manifest.tree,
+        )
+        awaited_objects.append(awaited)
+    return awaited_objects
 
 
 @dataclass
-class _Reader:
-    """Reads with ``kubectl get`` (a ``ClusterReader``). ``refused`` are the lists that are not asked for again."""
+class _StatusReader:
+    """A ``ClusterReader`` that uses ``kubectl get``."""
 
     kubectl: Kubectl
     deadline: Deadline
     poll_number: int = 0
     replayed: bool = False
-    failing: bool = False
-    refused: dict[tuple[str, ...], Reason] = field(default_factory=dict)
+    has_last_read_failed: bool = False
+    permanent_errors: dict[tuple[str, ...], Reason] = field(default_factory=dict)
+    """The command lines that are not run again, with their errors."""
 
     def read(self, wanted: Sequence[LiveObject]) -> list[LiveObject]:
         try:
-            objects = self._read(wanted)
+            live_objects = self._list_or_get(wanted)
         except StepFailed:
-            self.failing = True
+            self.has_last_read_failed = True
             raise
-        self.failing = False
-        return objects
-
-    def _read(self, wanted: Sequence[LiveObject]) -> list[LiveObject]:
-        if len(wanted) > FEW:
-            with suppress_permanent_failure():
-                return self._lists(wanted)
-        self.kubectl.commands.write(NAMED, names_file(map(ObjectRef.of, wanted)))
-        return self._run([self.kubectl.commands.get_status(NAMED)])
+        self.has_last_read_failed = False
+        return live_objects
 
     def list_kind(
         self, api_version: str, kind: str, namespaces: Collection[str | None]
     ) -> list[LiveObject]:
-        return self._list(
-            {namespace: [resource_name(api_version, kind)] for namespace in namespaces}
-        )
+        return self._list(dict.fromkeys(namespaces, (format_resource(api_version, kind),)))
 
-    def _lists(self, wanted: Iterable[LiveObject]) -> list[LiveObject]:
-        kinds: dict[str | None, dict[str, None]] = {}
-        for live in wanted:
-            kinds.setdefault(live.namespace, {})[resource_of(live)] = None
-        return self._list({namespace: list(found) for namespace, found in kinds.items()})
-
-    def _list(self, kinds: dict[str | None, list[str]]) -> list[LiveObject]:
-        """List kinds by namespace. Where that would take many processes, one lists them in all namespaces."""
-        commands = self.kubectl.commands
-        if len(kinds.keys() - {None}) > FEW_NAMESPACES:
-            every = dict.fromkeys(kind for found in kinds.values() for kind in found)
+    def _list_or_get(self, wanted: Sequence[LiveObject]) -> list[LiveObject]:
+        if len(wanted) > _MAX_OBJECTS_BY_NAME:
+            resources_by_namespace: dict[str | None, list[str]] = {}
+            for live in wanted:
+                resources = resources_by_namespace.setdefault(live.namespace, [])
+                resources.append(versioned_resource(live))
             with suppress_permanent_failure():
-                return self._run([commands.list_status(every, None)])
-        return self._run(
-            [commands.list_status(kinds[at], at) for at in sorted(kinds, key=lambda at: at or "")]
-        )
+                return self._list(resources_by_namespace)
 
-    def _run(self, commands: Iterable[Command]) -> list[LiveObject]:
-        objects: list[LiveObject] = []
-        for command in commands:
-            if command.argv in self.refused:
-                raise StepFailed(self.refused[command.argv])
-            # The same error would else stand in the job log after each pause.
-            once = replace(
-                command,
-                look=self.poll_number,
-                tried=self.failing,
-                seconds=self.deadline.seconds_left,
-            )
-            outcome = self.kubectl.run(once)
-            self.replayed = outcome.replayed
-            found = (
-                read_objects(outcome.stdout, "the status")
-                if succeeded(outcome)
-                else failed(outcome, "kubectl get")
-            )
-            if isinstance(found, Reason):
-                if is_permanent_failure(found):
-                    self.refused[command.argv] = found
-                raise StepFailed(found)
-            objects += found
-        return objects
+        self.kubectl.files.write(NAMES_FILE, format_names_file(map(ObjectRef.of, wanted)))
+        return self._get(self.kubectl.commands.get_status(NAMES_FILE))
+
+    def _list(self, resources_by_namespace: Mapping[str | None, Iterable[str]]) -> list[LiveObject]:
+        if len(resources_by_namespace.keys() - {None}) > _MAX_NAMESPACE_LISTS:
+            all_resources = chain.from_iterable(resources_by_namespace.values())
+            with suppress_permanent_failure():
+                return self._list_namespace(all_resources, None)
+
+        live_objects = []
+        for namespace in sorted(resources_by_namespace, key=lambda name: name or ""):
+            live_objects += self._list_namespace(resources_by_namespace[namespace], namespace)
+        return live_objects
+
+    def _list_namespace(self, resources: Iterable[str], namespace: str | None) -> list[LiveObject]:
+        return self._get(self.kubectl.commands.list_status(dict.fromkeys(resources), namespace))
+
+    def _get(self, command: Command) -> list[LiveObject]:
+        if command.argv in self.permanent_errors:
+            raise StepFailed(self.permanent_errors[command.argv])
+
+        command = replace(
+            command,
+            look=self.poll_number,
+            # Only the first of consecutive errors is logged, or each poll would repeat it.
+            tried=self.has_last_read_failed,
+            seconds=self.deadline.seconds_left,
+        )
+        outcome = self.kubectl.run(command)
+        self.replayed = outcome.replayed
+        if succeeded(outcome):
+            return parse_objects(outcome.stdout, "the status")
+
+        reason = explain_failure(outcome, "kubectl get")
+        if is_permanent_failure(reason):
+            self.permanent_errors[command.argv] = reason
+        raise StepFailed(reason)

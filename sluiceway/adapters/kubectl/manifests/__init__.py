@@ -1,1 +1,5 @@
-"""The files of a stack, read and joined into the one YAML stream that kubectl is given: the *set*."""
+"""Reads the files of a stack, and joins them into the *set*: the YAML stream that kubectl gets.
+
+Start with ``rendering``. It uses ``paths`` to find the files, ``documents`` to split them, and
+``parsing`` to find their objects.
+"""

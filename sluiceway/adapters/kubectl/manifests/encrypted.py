@@ -1,108 +1,133 @@
-"""Finds SOPS ciphertext in a stack: exactly in what it renders, and without a tool in the files that it reads."""
+"""Finds SOPS ciphertext that a stack would deploy without decrypting it.
+
+The rendered set gives the exact answer. The input files are searched too: ``sluiceway check`` runs
+no tool, and the output of kustomize does not say which file a value came from.
+"""
 
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from pathlib import Path
+from typing import Any
 
 from sluiceway.adapters.encrypted_files import display_path, read_if_encrypted
-from sluiceway.adapters.kubectl.manifests import documents
-from sluiceway.adapters.kubectl.manifests.documents import Manifest, RefusedManifest
-from sluiceway.adapters.kubectl.manifests.inputs import kustomization_of
-from sluiceway.adapters.kubectl.manifests.paths import kustomization_in, manifest_files
+from sluiceway.adapters.kubectl.manifests.documents import decode_file, split_documents
+from sluiceway.adapters.kubectl.manifests.inputs import load_kustomization
+from sluiceway.adapters.kubectl.manifests.manifest import RENDERED_SUFFIX, Manifest, RefusedManifest
+from sluiceway.adapters.kubectl.manifests.parsing import parse_document
+from sluiceway.adapters.kubectl.manifests.paths import find_kustomization, list_manifest_files
 from sluiceway.adapters.kubernetes import ciphertext
 from sluiceway.adapters.kubernetes.objects import Tree, as_list, as_mapping, as_string
 from sluiceway.model import sops
 from sluiceway.model.reasons import Reason
 from sluiceway.repo_files import is_inside
 
-_MANIFEST_LISTS = ("resources", "bases", "components")
-_PATCH_LISTS = ("patches", "patchesStrategicMerge", "patchesJson6902")
-_GENERATORS = {"secretGenerator": "Secret", "configMapGenerator": "ConfigMap"}
+_RESOURCE_FIELDS = ("resources", "bases", "components")
+_PATCH_FIELDS = ("patches", "patchesStrategicMerge", "patchesJson6902")
+_GENERATED_KINDS = {"secretGenerator": "Secret", "configMapGenerator": "ConfigMap"}
 
 
-def in_manifests(manifests: Sequence[Manifest], content: str) -> Iterator[Reason]:
-    """Yield the refusal of each manifest that holds ciphertext; ``content`` is the text of them all."""
-    search_strings = ciphertext.may_contain_ciphertext(content)
+def find_encrypted_manifests(manifests: Sequence[Manifest], text: str) -> Iterator[Reason]:
+    """Yield a refusal for each manifest with ciphertext. ``text`` is the source of them all."""
+    search_strings = ciphertext.may_contain_ciphertext(text)
     for manifest in manifests:
         if ciphertext.is_refused(manifest.tree, search_strings=search_strings):
-            file = "" if manifest.file.endswith(documents.RENDERED) else manifest.file
-            yield ciphertext.refusal_reason(manifest.tree, manifest.place, file)
+            file = "" if manifest.file.endswith(RENDERED_SUFFIX) else manifest.file
+            yield ciphertext.refusal_reason(manifest.tree, manifest.location, file)
 
 
-def in_files(path: Path, root: Path, *, recursive: bool = False) -> Iterator[Reason]:
+def find_encrypted_inputs(path: Path, root: Path, *, recursive: bool = False) -> Iterator[Reason]:
     """Yield a refusal for each file with ciphertext that the stack at ``path`` reads."""
-    with suppress(OSError):  # the stack's own check reports an unreadable directory
-        if path.is_dir() and kustomization_in(path):
-            yield from _in_kustomization(path, root, set())
-            return
-        for file in manifest_files(path, root, recursive=recursive):
-            yield from _in_manifest_file(file, root)
+    # The check of the stack's files reports a directory that can't be read.
+    with suppress(OSError):
+        if path.is_dir() and find_kustomization(path):
+            yield from _search_kustomization(path, root, visited=set())
+        else:
+            for file in list_manifest_files(path, root, recursive=recursive):
+                yield from _search_manifest_file(file, root)
 
 
-def _in_manifest_file(file: Path, root: Path) -> Iterator[Reason]:
-    if not (content := read_if_encrypted(file, root)):
+def _search_manifest_file(path: Path, root: Path) -> Iterator[Reason]:
+    text = read_if_encrypted(path, root)
+    if not text:
         return
-    name = display_path(file, root)
+
+    name = display_path(path, root)
+    manifests = []
     try:
-        parts = documents.split(name, documents.decode(name, content.encode()))
-        yield from in_manifests(
-            [manifest for part in parts for manifest in documents.read(part).manifests], content
-        )
+        for document in split_documents(name, decode_file(name, text.encode())):
+            manifests += parse_document(document).manifests
     except RefusedManifest:
-        if sops.is_encrypted_file(content):
+        if sops.is_encrypted_file(text):
             yield sops.encrypted_file_reason(name)
+    else:
+        yield from find_encrypted_manifests(manifests, text)
 
 
-def _in_kustomization(directory: Path, root: Path, seen: set[Path]) -> Iterator[Reason]:
-    name = kustomization_in(directory)
-    if name is None or not is_inside(directory / name, root) or directory.resolve() in seen:
+def _search_kustomization(directory: Path, root: Path, visited: set[Path]) -> Iterator[Reason]:
+    name = find_kustomization(directory)
+    if name is None or not is_inside(directory / name, root) or directory.resolve() in visited:
         return
-    seen.add(directory.resolve())
-    tree = kustomization_of(directory)
-    if sops.is_metadata(tree.get("sops")):
+    visited.add(directory.resolve())
+
+    kustomization = load_kustomization(directory)
+    if sops.is_metadata(kustomization.get("sops")):
         yield sops.encrypted_file_reason(display_path(directory / name, root))
         return
-    for entry in (as_string(entry) for key in _MANIFEST_LISTS for entry in as_list(tree.get(key))):
-        with suppress(OSError, ValueError):  # a URL or inline text that can't be a file's name
+
+    for entry in map(as_string, _list_entries(kustomization, _RESOURCE_FIELDS)):
+        # An entry can also be a URL or inline YAML, which may be impossible as a path.
+        with suppress(OSError, ValueError):
             if entry and (directory / entry).is_dir():
-                yield from _in_kustomization(directory / entry, root, seen)
+                yield from _search_kustomization(directory / entry, root, visited)
             else:
-                yield from _in_manifest_file(directory / entry, root)
-    for patch in (patch for key in _PATCH_LISTS for patch in as_list(tree.get(key))):
-        file = directory / (as_string(patch) or as_string(as_mapping(patch).get("path")))
-        content = read_if_encrypted(file, root)
-        if sops.is_encrypted_file(content) and ciphertext.is_refused_file(content):
-            yield sops.encrypted_file_reason(display_path(file, root))
-    yield from _in_generators(tree, directory / name, root)
+                yield from _search_manifest_file(directory / entry, root)
+
+    for patch in _list_entries(kustomization, _PATCH_FIELDS):
+        path = directory / (as_string(patch) or as_string(as_mapping(patch).get("path")))
+        text = read_if_encrypted(path, root)
+        if sops.is_encrypted_file(text) and ciphertext.is_refused_file(text):
+            yield sops.encrypted_file_reason(display_path(path, root))
+
+    for field, kind in _GENERATED_KINDS.items():
+        for generator in map(as_mapping, as_list(kustomization.get(field))):
+            if not _allows_ciphertext(kustomization, generator):
+                yield from _search_generator(generator, kind, directory / name, root)
 
 
-def _in_generators(tree: Tree, kustomization: Path, root: Path) -> Iterator[Reason]:
-    shared = {
-        **as_mapping(tree.get("commonAnnotations")),
-        **as_mapping(as_mapping(tree.get("generatorOptions")).get("annotations")),
+def _list_entries(kustomization: Tree, fields: Sequence[str]) -> Iterator[Any]:
+    for field in fields:
+        yield from as_list(kustomization.get(field))
+
+
+def _allows_ciphertext(kustomization: Tree, generator: Tree) -> bool:
+    """Check whether the generated object gets the annotation that permits ciphertext."""
+    annotations = {
+        **as_mapping(kustomization.get("commonAnnotations")),
+        **as_mapping(as_mapping(kustomization.get("generatorOptions")).get("annotations")),
+        **as_mapping(as_mapping(generator.get("options")).get("annotations")),
     }
-    for key, kind in _GENERATORS.items():
-        for generator in map(as_mapping, as_list(tree.get(key))):
-            annotations = {
-                **shared,
-                **as_mapping(as_mapping(generator.get("options")).get("annotations")),
-            }
-            if annotations.get(ciphertext.ALLOW_ANNOTATION) == "true":
-                continue
-            entries = (
-                *as_list(generator.get("envs")),
-                generator.get("env"),
-                *as_list(generator.get("files")),
-            )
-            files = [
-                kustomization.parent / as_string(entry).rpartition("=")[2] for entry in entries
-            ]
-            contents = {display_path(file, root): read_if_encrypted(file, root) for file in files}
-            encrypted = [
-                file for file, content in contents.items() if sops.is_encrypted_file(content)
-            ]
-            yield from map(sops.encrypted_file_reason, encrypted)
-            literals = map(as_string, as_list(generator.get("literals")))
-            if not encrypted and any(map(sops.contains_ciphertext, literals)):
-                generated = {"kind": kind, "metadata": {"name": generator.get("name")}}
-                yield ciphertext.refusal_reason(generated, display_path(kustomization, root))
+    return annotations.get(ciphertext.ALLOW_ANNOTATION) == "true"
+
+
+def _search_generator(
+    generator: Tree, kind: str, kustomization_file: Path, root: Path
+) -> list[Reason]:
+    entries = [
+        *as_list(generator.get("envs")),
+        generator.get("env"),
+        *as_list(generator.get("files")),
+    ]
+    encrypted_files = []
+    for entry in entries:
+        _, _, name = as_string(entry).rpartition("=")
+        path = kustomization_file.parent / name
+        if sops.is_encrypted_file(read_if_encrypted(path, root)):
+            encrypted_files.append(display_path(path, root))
+    if encrypted_files:
+        return [sops.encrypted_file_reason(file) for file in dict.fromkeys(encrypted_files)]
+
+    literals = map(as_string, as_list(generator.get("literals")))
+    if any(map(sops.contains_ciphertext, literals)):
+        generated = {"kind": kind, "metadata": {"name": generator.get("name")}}
+        return [ciphertext.refusal_reason(generated, display_path(kustomization_file, root))]
+    return []

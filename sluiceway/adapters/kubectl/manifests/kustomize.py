@@ -1,8 +1,9 @@
-"""Checks of the local files that a kustomization reads, before ``kubectl kustomize`` runs.
+"""Checks the local files of a kustomization before ``kubectl kustomize`` reads them.
 
-No base may lie outside the repo. And no file may be one that kustomize reads only in part: it cuts a resource at
-``---`` after an LF, a kustomization nowhere, and reads the first document of each piece. What it leaves out is not in
-the set, and so would be pruned (decision 0119).
+No base may be outside the repository, and no file may be one that kustomize reads only in part.
+kustomize cuts a resource file into pieces at each ``---`` that follows an LF, and does not cut a
+kustomization at all. It then reads only the first YAML document of each piece. Anything that it
+skips is missing from the set, and would be pruned.
 """
 
 import codecs
@@ -13,54 +14,75 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 from sluiceway import yaml_errors
-from sluiceway.adapters.kubectl.manifests import documents
-from sluiceway.adapters.kubectl.manifests.documents import SIZE_LIMIT, Document, RefusedManifest
-from sluiceway.adapters.kubectl.manifests.paths import kustomization_in
+from sluiceway.adapters.kubectl.manifests.documents import (
+    BYTE_ORDER_MARK,
+    SEPARATOR,
+    UNICODE_BREAKS,
+    Document,
+    explain_yaml_error,
+    skip_comments,
+    split_chunks,
+    syntax_error,
+)
+from sluiceway.adapters.kubectl.manifests.manifest import MAX_SET_BYTES, RefusedManifest
+from sluiceway.adapters.kubectl.manifests.paths import find_kustomization
 from sluiceway.adapters.kubernetes import goyaml
 from sluiceway.adapters.kubernetes.objects import Tree, as_list, as_mapping
 from sluiceway.repo_files import is_inside, read_first_bytes
 
-_LISTS = ("resources", "bases", "components", "generators", "transformers", "validators")
-_PATH = re.compile("[./]")
-"""What tells the path of ``files: [name=path]`` from a literal that someone put there."""
+_PATH_FIELDS = ("resources", "bases", "components", "generators", "transformers", "validators")
 
-_ODD_BREAKS = "\r\x85\u2028\u2029"
-_MORE_IN_LINE = re.compile(f"[^\n{_ODD_BREAKS}]*+[{_ODD_BREAKS}]++[^\n]")
+_NON_LF_BREAKS = "\r" + UNICODE_BREAKS
+
+_HIDDEN_SECOND_LINE = re.compile(f"[^\n{_NON_LF_BREAKS}]*+[{_NON_LF_BREAKS}]++[^\n]")
+"""Text that follows another kind of line break, before the first LF."""
+
+_POSSIBLE_DOCUMENT_ENDS = (*_NON_LF_BREAKS, "\n---", "\n...", "\n%")
 
 
 @dataclass
-class KustomizeFiles:
-    """What following a kustomization through its bases has found.
-
-    ``remote`` are the places that name a remote base. ``secrets`` are the literals of the secret generators, with and
-    without their keys, also where one stands among the ``files``: kustomize quotes it in its error. ``empty_files``
-    are the resources that hold nothing.
-    """
+class KustomizeInputs:
+    """Collects what a kustomization and its bases read."""
 
     root: Path
-    remote: list[str] = field(default_factory=list)
-    secrets: list[str] = field(default_factory=list, repr=False)
+    remote_bases: list[str] = field(default_factory=list)
+    """The location of each entry that kustomize will fetch."""
+    secret_literals: list[str] = field(default_factory=list, repr=False)
+    """The literals of secret generators, which kustomize can quote in an error."""
     empty_files: list[str] = field(default_factory=list)
     _pieces: list[Document] = field(default_factory=list)
-    _met: set[Path] = field(default_factory=set)
+    _visited: set[Path] = field(default_factory=set)
 
-    def follow(self, directory: Path) -> None:
-        """Follow the kustomization of ``directory``. Raises :class:`RefusedManifest`."""
+    def scan(self, directory: Path) -> None:
+        """Check a directory's kustomization and all that it reads. Raises ``RefusedManifest``."""
         resolved = directory.resolve()
-        name = kustomization_in(directory)
-        if name is None or resolved in self._met:
+        name = find_kustomization(directory)
+        if name is None or resolved in self._visited:
             return
-        self._met.add(resolved)
-        file = self._relative(directory / name)
+        self._visited.add(resolved)
+
+        file = self._display_name(directory / name)
         if not is_inside(directory / name, self.root):
             raise RefusedManifest(file, 0, "is a link that leads out of the repo")
-        tree = _parse(self._read(directory / name, whole=True))
-        self.secrets.extend(_literals(tree))
-        for key, entry in _entries(tree):
-            self._entry(directory, file, key, entry)
 
-    def refuse_syntax(self) -> None:
-        """Raise :class:`RefusedManifest` for the first file that is not YAML: kustomize's own error has no line."""
+        pieces = self._read_pieces(directory / name, is_kustomization=True)
+        kustomization = _parse_kustomization(pieces[0]) if pieces else {}
+        self.secret_literals.extend(_find_secret_literals(kustomization))
+        for key, entry in _list_path_entries(kustomization):
+            path = directory / entry
+            # Unlike Path.exists, this does not raise if the name is too long.
+            if not os.path.exists(path):  # noqa: PTH110
+                if looks_remote(entry):
+                    self.remote_bases.append(f"{file} ({key})")
+            elif not is_inside(path, self.root):
+                raise RefusedManifest(file, 0, f"reads {key}, which leads out of the repo")
+            elif path.is_dir():
+                self.scan(path)
+            elif path.is_file():
+                self._scan_resource_file(path)
+
+    def check_syntax(self) -> None:
+        """Raise for the first file that is not valid YAML. kustomize's own error has no line."""
         for piece in self._pieces:
             cause = yaml_errors.find_fake_space(piece.text)
             try:
@@ -68,131 +90,133 @@ class KustomizeFiles:
             except goyaml.UnreadableYAML as error:
                 cause = error.cause
             if cause:
-                raise documents.not_yaml(piece, cause)
+                raise syntax_error(piece, cause)
 
-    def _entry(self, directory: Path, file: str, key: str, entry: str) -> None:
-        path = directory / entry
-        if not os.path.exists(path):  # noqa: PTH110 - unlike Path.exists, it takes a name that is too long
-            if looks_remote(entry):
-                self.remote.append(f"{file} ({key})")
-        elif not is_inside(path, self.root):
-            raise RefusedManifest(file, 0, f"reads {key}, which leads out of the repo")
-        elif path.is_dir():
-            self.follow(path)
-        elif path.is_file() and path not in self._met:
-            self._met.add(path)
-            pieces = self._read(path)
-            if pieces and all(_begin(piece.text) == len(piece.text) for piece in pieces):
-                self.empty_files.append(self._relative(path))
+    def _scan_resource_file(self, path: Path) -> None:
+        if path in self._visited:
+            return
+        self._visited.add(path)
+        pieces = self._read_pieces(path, is_kustomization=False)
+        if pieces and all(_find_content_start(piece.text) == len(piece.text) for piece in pieces):
+            self.empty_files.append(self._display_name(path))
 
-    def _read(self, path: Path, *, whole: bool = False) -> list[Document]:
-        """Return the pieces that kustomize parses; none of a file that can't be read, for kustomize says why."""
+    def _read_pieces(self, path: Path, *, is_kustomization: bool) -> list[Document]:
+        """Cut a file as kustomize does. An unreadable file is left for kustomize to report."""
         try:
-            data = read_first_bytes(path, SIZE_LIMIT)
+            data = read_first_bytes(path, MAX_SET_BYTES)
         except OSError:
             return []
-        file, wide = (
-            self._relative(path),
-            data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)),
-        )
-        text = data.decode("utf-16" if wide else "utf-8-sig", "replace").replace("\r\n", "\n")
-        pieces = [Document(file, 1, text)] if wide or whole else list(_pieces(file, text))
+
+        file = self._display_name(path)
+        is_utf16 = data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
+        text = data.decode("utf-16" if is_utf16 else "utf-8-sig", "replace").replace("\r\n", "\n")
+        # kustomize looks for separators in the raw bytes, so it finds none in UTF-16.
+        if is_utf16 or is_kustomization:
+            pieces = [Document(file, 1, text)]
+        else:
+            pieces = list(_cut_at_separators(file, text))
+
         for piece in pieces:
-            _refuse_loss(piece, wide=wide)
+            _check_nothing_is_dropped(piece, is_utf16=is_utf16)
         self._pieces += pieces
         return pieces
 
-    def _relative(self, path: Path) -> str:
-        shown = Path(os.path.normpath(path))
-        return (
-            shown.relative_to(self.root).as_posix()
-            if shown.is_relative_to(self.root)
-            else path.name
-        )
+    def _display_name(self, path: Path) -> str:
+        normalised = Path(os.path.normpath(path))
+        if normalised.is_relative_to(self.root):
+            return normalised.relative_to(self.root).as_posix()
+        return path.name
 
 
-def _parse(kustomization: list[Document]) -> Tree:
-    for piece in kustomization:
-        try:
-            return _fields(goyaml.load(piece.text))
-        except goyaml.UnreadableYAML as error:
-            # kustomize may well read it, and then bases that nobody has followed
-            if error.cause is None:
-                raise documents.unparsable(piece, error) from None
-    return {}
+def looks_remote(entry: str) -> bool:
+    """Check whether an entry that names no local file names something to fetch."""
+    host, slash, _ = entry.partition("/")
+    starts_with_host = bool(slash) and "." in host.strip(".")
+    return starts_with_host or "://" in entry or entry.startswith("git@") or "?ref=" in entry
 
 
-def _fields(node: object) -> Tree:
-    """Return a map by its keys in lower case: kustomize takes them in any, and of two the one that sorts last."""
+def _parse_kustomization(document: Document) -> Tree:
+    try:
+        return _with_lowercase_keys(goyaml.load(document.text))
+    except goyaml.UnreadableYAML as error:
+        # If the cause is unknown, kustomize may read the file, and then bases that are unchecked.
+        if error.cause is None:
+            raise explain_yaml_error(document, error) from None
+        return {}
+
+
+def _with_lowercase_keys(node: object) -> Tree:
+    """Ignore case, as kustomize does. Of two keys that differ only in case, the greater wins."""
     return {key.casefold(): value for key, value in sorted(as_mapping(node).items())}
 
 
-def _entries(tree: Tree) -> Iterator[tuple[str, str]]:
-    for name in _LISTS:
-        for index, entry in enumerate(as_list(tree.get(name))):
-            if isinstance(entry, str) and "\n" not in entry and entry:
+def _list_path_entries(kustomization: Tree) -> Iterator[tuple[str, str]]:
+    """Yield the key, such as ``resources[0]``, and the value of each entry that may be a path."""
+    for name in _PATH_FIELDS:
+        for index, entry in enumerate(as_list(kustomization.get(name))):
+            if isinstance(entry, str) and entry and "\n" not in entry:
                 yield f"{name}[{index}]", entry
 
 
-def _literals(tree: Tree) -> Iterator[str]:
-    for generator in map(_fields, as_list(tree.get("secretgenerator"))):
-        for key in ("literals", "envs", "files"):
-            for entry in map(str, as_list(generator.get(key))):
-                value = entry.partition("=")[2]
-                if key == "literals" or (value and not (key == "files" and _PATH.search(value))):
+def _find_secret_literals(kustomization: Tree) -> Iterator[str]:
+    """Yield each literal with and without its key, even if it is listed among the files."""
+    for generator in map(_with_lowercase_keys, as_list(kustomization.get("secretgenerator"))):
+        for source in ("literals", "envs", "files"):
+            for entry in map(str, as_list(generator.get(source))):
+                _, _, value = entry.partition("=")
+                # `key=path` is a valid entry of `files`.
+                is_path = source == "files" and ("." in value or "/" in value)
+                if source == "literals" or (value and not is_path):
                     yield entry
                     yield value
 
 
-def looks_remote(entry: str) -> bool:
-    """Tell whether an entry of a kustomization that names no file names something to fetch."""
-    host, slash, _rest = entry.partition("/")
-    return (
-        "://" in entry
-        or entry.startswith("git@")
-        or "?ref=" in entry
-        or bool(slash and "." in host.strip("."))
-    )
-
-
-def _pieces(file: str, text: str) -> Iterator[Document]:
+def _cut_at_separators(file: str, text: str) -> Iterator[Document]:
     line = 1
-    for chunk in documents.chunks(text):
+    for chunk in split_chunks(text):
         separator, _, body = chunk.partition("\n")
-        marked = chunk.startswith(documents.SEPARATOR) and body.startswith("\ufeff")
-        yield Document(file, line, f"{separator}\n{body[1:]}" if marked else chunk)
+        if chunk.startswith(SEPARATOR) and body.startswith(BYTE_ORDER_MARK):
+            yield Document(file, line, f"{separator}\n{body.removeprefix(BYTE_ORDER_MARK)}")
+        else:
+            yield Document(file, line, chunk)
         line += chunk.count("\n")
 
 
-def _refuse_loss(piece: Document, *, wide: bool) -> None:
-    """Raise :class:`RefusedManifest` where kustomize would leave a part of the piece out."""
-    if _is_one_map(piece.text):
+def _check_nothing_is_dropped(piece: Document, *, is_utf16: bool) -> None:
+    if _is_certainly_one_document(piece.text):
         return
-    in_separator = piece.line > 1 and _MORE_IN_LINE.match(piece.text)
-    if not (line := 1 if in_separator else goyaml.find_second_document(piece.text)):
-        return
-    if wide:
-        cause = "the file is UTF-16, save it as UTF-8"
-    elif found := next((end for end in _ODD_BREAKS if end in piece.text), None):
-        name = "CR" if found == "\r" else f"U+{ord(found):04X}"
-        cause = f"the file has the line end {name}, save it with LF"
-    else:
-        cause = "a document has ended before it; check the indentation, and that `---` stands between objects only"
-    raise RefusedManifest(
-        piece.file,
-        piece.line + line - 1,
-        f"kustomize would drop what stands here in silence: {cause}",
+
+    # kustomize discards the whole line of a separator, up to the next LF.
+    hides_text_in_separator = piece.line > 1 and _HIDDEN_SECOND_LINE.match(piece.text)
+    line = 1 if hides_text_in_separator else goyaml.find_second_document(piece.text)
+    if line:
+        cause = _explain_dropped_text(piece.text, is_utf16=is_utf16)
+        raise piece.error_at_line(
+            line, f"kustomize would drop what stands here in silence: {cause}"
+        )
+
+
+def _explain_dropped_text(text: str, *, is_utf16: bool) -> str:
+    if is_utf16:
+        return "the file is UTF-16, save it as UTF-8"
+    for line_break in _NON_LF_BREAKS:
+        if line_break in text:
+            name = "CR" if line_break == "\r" else f"U+{ord(line_break):04X}"
+            return f"the file has the line end {name}, save it with LF"
+    return (
+        "a document has ended before it; check the indentation, and that `---` stands between "
+        "objects only"
     )
 
 
-def _begin(text: str) -> int:
-    return documents.comments_end(
-        text, len(documents.SEPARATOR) if text.startswith(documents.SEPARATOR) else 0
-    )
+def _is_certainly_one_document(text: str) -> bool:
+    """Recognise the usual case without parsing: an unindented map that nothing could end."""
+    start = _find_content_start(text)
+    starts_with_key = text[start : start + 1].isalpha()
+    is_unindented = start == 0 or text[start - 1] == "\n"
+    may_end = any(marker in text for marker in _POSSIBLE_DOCUMENT_ENDS)
+    return starts_with_key and is_unindented and not may_end
 
 
-def _is_one_map(text: str) -> bool:
-    """Tell without parsing that a text is one document: a map at the left edge, and nothing that could end it."""
-    begin = _begin(text)
-    at_the_edge = text[begin : begin + 1].isalpha() and (not begin or text[begin - 1] == "\n")
-    return at_the_edge and not any(end in text for end in (*_ODD_BREAKS, "\n---", "\n...", "\n%"))
+def _find_content_start(text: str) -> int:
+    return skip_comments(text, len(SEPARATOR) if text.startswith(SEPARATOR) else 0)

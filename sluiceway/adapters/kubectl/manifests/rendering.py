@@ -1,279 +1,294 @@
-"""Rendering a stack: its files, or kustomize's output, joined into the one YAML stream that is diffed and applied."""
+"""Renders a stack: joins its files, or the output of kustomize, into one YAML stream.
+
+Rendering contacts no cluster. kubectl treats the start of a file specially, so the files can't just
+be concatenated. Each document is put into a form that reads the same anywhere in the stream.
+"""
 
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 
 from sluiceway.adapters.base import Workplace
+from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.exits import succeeded
-from sluiceway.adapters.kubectl.commands import Commands, KubectlTarget
-from sluiceway.adapters.kubectl.errors import failed
-from sluiceway.adapters.kubectl.manifests import documents, encrypted
+from sluiceway.adapters.kubectl.commands import Commands
+from sluiceway.adapters.kubectl.errors import explain_failure
 from sluiceway.adapters.kubectl.manifests.documents import (
-    SIZE_LIMIT,
+    SEPARATOR,
     Document,
+    decode_file,
+    split_documents,
+)
+from sluiceway.adapters.kubectl.manifests.encrypted import (
+    find_encrypted_inputs,
+    find_encrypted_manifests,
+)
+from sluiceway.adapters.kubectl.manifests.kustomize import KustomizeInputs
+from sluiceway.adapters.kubectl.manifests.manifest import (
+    MAX_SET_BYTES,
+    RENDERED_SUFFIX,
+    Identity,
     Manifest,
     RefusedManifest,
+    duplicate_object_error,
 )
-from sluiceway.adapters.kubectl.manifests.kustomize import KustomizeFiles
+from sluiceway.adapters.kubectl.manifests.parsing import parse_document
 from sluiceway.adapters.kubectl.manifests.paths import (
-    file_problem,
-    kustomization_in,
-    manifest_files,
+    find_file_problem,
+    find_kustomization,
+    list_manifest_files,
 )
+from sluiceway.adapters.kubectl.target import KubectlTarget
 from sluiceway.adapters.kubernetes import gojson
 from sluiceway.adapters.kubernetes.secrets import secret_spellings
 from sluiceway.git_checkout import is_sparse, lacks_submodule
 from sluiceway.model import sops
 from sluiceway.model.reasons import Reason
-from sluiceway.model.results import Failure
 from sluiceway.repo_files import FileTooLarge, read_file
 
-_BREAK = documents.SEPARATOR + "\n"
+_SEPARATOR_LINE = f"{SEPARATOR}\n"
 
 
 @dataclass(frozen=True, slots=True)
 class Rendered:
-    """The manifests of a stack, before its inventory is added. ``content`` holds every value: it stays here.
-
-    ``empty_files`` names the manifest files that hold no object, from the root of the repo. With a ``refusal`` the
-    objects' names can be used, but the set must not be sent anywhere.
-    """
+    """The set of a stack, before its inventory is added."""
 
     content: bytes = field(repr=False)
     manifests: tuple[Manifest, ...]
     notes: tuple[str, ...] = ()
     empty_files: tuple[str, ...] = ()
+    """The manifest files without any object, relative to the root of the repository."""
     refusal: Reason | None = None
+    """Why the set must not be sent to a cluster. The names of its objects can still be used."""
 
 
-def render(place: Workplace, commands: Commands) -> Rendered | Failure:
-    """Render the stack, and conceal what its Secrets hold. Reaches no cluster."""
+def render(workplace: Workplace, commands: Commands) -> Rendered:
+    """Render and check the stack, and mask the values of its Secrets."""
     try:
-        result = _kustomized(place, commands) or from_files(
-            place.directory, place.root, recursive=commands.target.recursive
-        )
-        if isinstance(result, Failure):
-            return result
-        place.conceal(secret_values(result.manifests))
-        if refusal := next(encrypted.in_manifests(result.manifests, result.content.decode()), None):
-            refusal = _encrypted_source(place) or refusal
-            if any(
-                not manifest.readable or sops.MARKER in repr(manifest.identity)
-                for manifest in result.manifests
-            ):
-                return Failure(refusal)
-            result = replace(result, refusal=refusal)
-        _refuse_repeats(result.manifests, commands.target.namespace)
-        _refuse_nameless(result.manifests)
-    except RefusedManifest as error:
-        return error.as_failure()
+        if kustomization := find_kustomization(workplace.directory):
+            rendered = _run_kustomize(workplace, commands, kustomization)
+        else:
+            recursive = commands.target.recursive
+            rendered = render_files(workplace.directory, workplace.root, recursive=recursive)
+        workplace.conceal(secret_values(rendered.manifests))
+        rendered = replace(rendered, refusal=_check_for_ciphertext(workplace, rendered))
     except OSError as error:
-        path = place.stack.path
+        path = workplace.stack.path
         what = f"{path} can't be read ({error.strerror})"
-        return Failure(
-            Reason("preparation-failed", what, "Check that it is there.", names={"path": path})
-        )
-    return result if result.manifests else _empty(place, commands.target, result)
+        reason = Reason("preparation-failed", what, "Check that it is there.", names={"path": path})
+        raise StepFailed(reason) from None
+
+    _check_no_duplicates(rendered.manifests, commands.target.namespace)
+    _check_identities(rendered.manifests)
+    if not rendered.manifests:
+        return _accept_empty_set(workplace, commands.target, rendered)
+    return rendered
 
 
-def _kustomized(place: Workplace, commands: Commands) -> Rendered | Failure | None:
-    """Run kustomize; None where the directory holds no kustomization."""
-    kustomization = kustomization_in(place.directory)
-    if kustomization is None:
-        return None
-    files = KustomizeFiles(place.root)
-    files.follow(place.directory)
-    place.conceal(files.secrets)
-    outcome = place.runner.run(commands.kustomize())
-    if not succeeded(outcome):
-        if outcome.ended == "exited":
-            files.refuse_syntax()
-        return Failure(_encrypted_source(place) or failed(outcome, "kubectl kustomize"))
-    result = from_kustomize(outcome.stdout, f"{place.stack.path}/{kustomization}")
-    notes = tuple(
-        f"{where} reads a remote base: what it holds is not in this repo" for where in files.remote
-    )
-    return replace(result, notes=(*result.notes, *notes), empty_files=tuple(files.empty_files))
+def render_files(path: Path, root: Path, *, recursive: bool) -> Rendered:
+    """Join the manifests of a plain directory, or of one file. Raises ``RefusedManifest``."""
+    builder = _SetBuilder()
+    empty_files = []
+    remaining_bytes = MAX_SET_BYTES
+    for file in list_manifest_files(path, root, recursive=recursive):
+        data = _read_manifest_file(file, root, remaining_bytes)
+        remaining_bytes -= len(data)
+
+        name = file.relative_to(root).as_posix()
+        count_before = len(builder.manifests)
+        builder.add_file(name, data)
+        if len(builder.manifests) == count_before:
+            empty_files.append(name)
+    return replace(builder.build(), empty_files=tuple(empty_files))
 
 
-def _encrypted_source(place: Workplace) -> Reason | None:
-    """Return the refusal of the first encrypted file that a kustomization reads: its output names no files."""
-    return (
-        next(encrypted.in_files(place.directory, place.root), None)
-        if kustomization_in(place.directory)
-        else None
-    )
+def render_kustomize_output(output: bytes, kustomization_file: str) -> Rendered:
+    builder = _SetBuilder()
+    builder.add_file(kustomization_file + RENDERED_SUFFIX, output)
+    return builder.build()
 
 
-def from_files(path: Path, root: Path, *, recursive: bool) -> Rendered:
-    """Join the manifests of a plain directory or of one file, ``---`` on a line of its own between two.
-
-    Each document stands so that kubectl reads the same from it wherever it stands (decision 0119).
-    Raises :class:`RefusedManifest` for what kubectl would refuse or lose in silence.
-    """
-    collected = _Collected()
-    room = SIZE_LIMIT
-    for file in manifest_files(path, root, recursive=recursive):
-        shown = file.relative_to(root).as_posix()
-        data = _read(file, shown, root, room)
-        room -= len(data)
-        before = len(collected.manifests)
-        collected.add(shown, data)
-        if len(collected.manifests) == before:
-            collected.empty_files.append(shown)
-    return collected.rendered()
-
-
-def from_kustomize(output: bytes, file: str) -> Rendered:
-    """Take what ``kubectl kustomize .`` printed; ``file`` names the kustomization."""
-    collected = _Collected()
-    collected.add(file + documents.RENDERED, output)
-    return collected.rendered()
-
-
-def _read(path: Path, shown: str, root: Path, room: int) -> bytes:
-    problem = file_problem(path, root)
-    if problem:
-        raise RefusedManifest(shown, 0, problem)
-    try:
-        return read_file(path, room)
-    except FileTooLarge:
-        raise _too_large(shown) from None
-    except OSError as error:
-        raise RefusedManifest(shown, 0, f"can't be read ({error.strerror})") from None
-
-
-def _too_large(file: str) -> RefusedManifest:
-    return RefusedManifest(
-        file, 0, f"makes the stack larger than {SIZE_LIMIT >> 20} MiB of manifests: split it"
-    )
-
-
-class _Collected:
-    def __init__(self) -> None:
-        self.manifests: list[Manifest] = []
-        self.empty_files: list[str] = []
-        self._notes: list[str] = []
-        self._files: list[str] = []
-        self._room = SIZE_LIMIT
-
-    def add(self, file: str, data: bytes) -> None:
-        self._files.append(
-            "".join(map(self._take, documents.split(file, documents.decode(file, data))))
-        )
-
-    def _take(self, document: Document) -> str:
-        """Keep what a document holds, and return it as it stands in the set."""
-        reading = documents.read(document)
-        self._notes.extend(
-            f"{document.file}:{line}: a key stands twice in one map; the last one counts, as for kubectl, which does "
-            "not say so"
-            for line in reading.repeated
-        )
-        texts = [self._written(document, tree) for tree in reading.anew]
-        anew = dict(zip(map(id, reading.anew), texts, strict=True))
-        self.manifests.extend(
-            replace(each, text=anew.get(id(each.tree), reading.kept)) for each in reading.manifests
-        )
-        return document.separator + _BREAK.join(filter(None, [*texts, reading.kept]))
-
-    def _written(self, document: Document, tree: object) -> str:
-        try:
-            text = gojson.dump(tree, self._room)
-        except RecursionError:
-            raise RefusedManifest(document.file, document.line, "is nested too deep") from None
-        except OverflowError:
-            raise _too_large(document.file) from None
-        self._room -= len(text)
-        return text
-
-    def rendered(self) -> Rendered:
-        _refuse_repeats(self.manifests)
-        content = _BREAK.join(self._files)
-        if content.lstrip().startswith("{"):
-            content = _BREAK + content  # else kubectl would begin to read the set as JSON
-        return Rendered(
-            content.encode("utf-8"),
-            tuple(self.manifests),
-            tuple(self._notes),
-            tuple(self.empty_files),
-        )
-
-
-def _refuse_repeats(manifests: Iterable[Manifest], namespace: str | None = None) -> None:
-    """Refuse an object that stands twice; with ``namespace``, also once with it written and once without."""
-    seen: dict[tuple[str, str, str | None, str], Manifest] = {}
-    for manifest in (each for each in manifests if each.readable):
-        first = seen.setdefault(
-            (manifest.group, manifest.kind, manifest.namespace or namespace, manifest.name),
-            manifest,
-        )
-        if first is not manifest:
-            raise documents.stands_twice(manifest, first)
-
-
-def _refuse_nameless(manifests: Iterable[Manifest]) -> None:
-    """Refuse an object without a name: kubectl does too, but does not say where it stands."""
-    if found := next((each for each in manifests if not each.readable), None):
-        lacks = (
-            "has a generateName and no name, which no apply takes"
-            if found.generated_name
-            else "lacks one of them"
-        )
-        raise RefusedManifest(
-            found.file, found.line, f"an object needs its apiVersion, kind and name: this {lacks}"
-        )
-
-
-def secret_values(manifests: tuple[Manifest, ...]) -> Iterator[str]:
-    """Yield every value of every Secret of the set, plain and as written, so that it can be concealed."""
+def secret_values(manifests: Iterable[Manifest]) -> Iterator[str]:
     for manifest in manifests:
         if manifest.is_secret:
             yield from secret_spellings(manifest.tree)
 
 
-def _empty(place: Workplace, target: KubectlTarget, rendered: Rendered) -> Rendered | Failure:
-    """Accept a set without objects. With ``prune`` it deletes everything, so it must be meant and be what Git has."""
-    path, shown = place.directory, place.stack.path
-    if not target.allow_empty:
-        return Failure(_not_allowed(shown))
-    if rendered.empty_files or kustomization_in(path):
-        return rendered
-    found = f"{shown} holds no manifest" if path.exists() else f"{shown} is not there"
-    if lacks_submodule(path):
-        return Failure(
-            _in_doubt(
-                shown, "its submodule is not checked out", "Run `git submodule update --init`"
+def _run_kustomize(workplace: Workplace, commands: Commands, kustomization: str) -> Rendered:
+    inputs = KustomizeInputs(workplace.root)
+    inputs.scan(workplace.directory)
+    workplace.conceal(inputs.secret_literals)
+
+    outcome = workplace.runner.run(commands.kustomize())
+    if not succeeded(outcome):
+        if outcome.ended == "exited":
+            inputs.check_syntax()
+        encrypted_input = _find_encrypted_kustomize_input(workplace)
+        raise StepFailed(encrypted_input or explain_failure(outcome, "kubectl kustomize"))
+
+    rendered = render_kustomize_output(outcome.stdout, f"{workplace.stack.path}/{kustomization}")
+    notes = [
+        f"{location} reads a remote base: what it holds is not in this repo"
+        for location in inputs.remote_bases
+    ]
+    return replace(rendered, notes=(*rendered.notes, *notes), empty_files=tuple(inputs.empty_files))
+
+
+def _read_manifest_file(path: Path, root: Path, max_bytes: int) -> bytes:
+    name = path.relative_to(root).as_posix()
+    if problem := find_file_problem(path, root):
+        raise RefusedManifest(name, 0, problem)
+    try:
+        return read_file(path, max_bytes)
+    except FileTooLarge:
+        raise _too_large_error(name) from None
+    except OSError as error:
+        raise RefusedManifest(name, 0, f"can't be read ({error.strerror})") from None
+
+
+def _too_large_error(file: str) -> RefusedManifest:
+    problem = f"makes the stack larger than {MAX_SET_BYTES // 2**20} MiB of manifests: split it"
+    return RefusedManifest(file, 0, problem)
+
+
+class _SetBuilder:
+    """Collects the documents of several files into one set."""
+
+    def __init__(self) -> None:
+        self.manifests: list[Manifest] = []
+        self._notes: list[str] = []
+        self._file_texts: list[str] = []
+        # YAML aliases can make a rewritten document far larger than its file.
+        self._remaining_json_bytes = MAX_SET_BYTES
+
+    def add_file(self, file: str, data: bytes) -> None:
+        documents = split_documents(file, decode_file(file, data))
+        self._file_texts.append("".join(map(self._add_document, documents)))
+
+    def build(self) -> Rendered:
+        _check_no_duplicates(self.manifests)
+        content = _SEPARATOR_LINE.join(self._file_texts)
+        # kubectl would read a stream that starts with a brace as JSON.
+        if content.lstrip().startswith("{"):
+            content = _SEPARATOR_LINE + content
+        return Rendered(content.encode("utf-8"), tuple(self.manifests), tuple(self._notes))
+
+    def _add_document(self, document: Document) -> str:
+        """Collect the objects of a document, and return its text for the set."""
+        parsed = parse_document(document)
+        for line in parsed.repeated_key_lines:
+            self._notes.append(
+                f"{document.file}:{line}: a key stands twice in one map; the last one counts, as "
+                "for kubectl, which does not say so"
             )
+
+        texts = [self._dump_json(document, tree) for tree in parsed.rewritten_trees]
+        text_by_tree_id = dict(zip(map(id, parsed.rewritten_trees), texts, strict=True))
+        for manifest in parsed.manifests:
+            text = text_by_tree_id.get(id(manifest.tree), parsed.verbatim_text)
+            self.manifests.append(replace(manifest, text=text))
+
+        if parsed.verbatim_text:
+            texts.append(parsed.verbatim_text)
+        return document.separator + _SEPARATOR_LINE.join(texts)
+
+    def _dump_json(self, document: Document, tree: object) -> str:
+        try:
+            text = gojson.dump(tree, self._remaining_json_bytes)
+        except RecursionError:
+            raise RefusedManifest(document.file, document.line, "is nested too deep") from None
+        except OverflowError:
+            raise _too_large_error(document.file) from None
+        self._remaining_json_bytes -= len(text)
+        return text
+
+
+# Checks of the rendered set
+
+
+def _check_for_ciphertext(workplace: Workplace, rendered: Rendered) -> Reason | None:
+    """Return the refusal of a set with SOPS ciphertext. Raise it if even the names are unusable."""
+    refusal = next(find_encrypted_manifests(rendered.manifests, rendered.content.decode()), None)
+    if refusal is None:
+        return None
+
+    refusal = _find_encrypted_kustomize_input(workplace) or refusal
+    for manifest in rendered.manifests:
+        if not manifest.has_identity or sops.MARKER in repr(manifest.identity):
+            raise StepFailed(refusal)
+    return refusal
+
+
+def _find_encrypted_kustomize_input(workplace: Workplace) -> Reason | None:
+    """Name the first encrypted file that a kustomization reads. Its output names no files."""
+    if not find_kustomization(workplace.directory):
+        return None
+    return next(find_encrypted_inputs(workplace.directory, workplace.root), None)
+
+
+def _check_no_duplicates(
+    manifests: Iterable[Manifest], default_namespace: str | None = None
+) -> None:
+    first_by_identity: dict[Identity, Manifest] = {}
+    for manifest in manifests:
+        if not manifest.has_identity:
+            continue
+        namespace = manifest.namespace or default_namespace
+        identity = (manifest.group, manifest.kind, namespace, manifest.name)
+        first = first_by_identity.setdefault(identity, manifest)
+        if first is not manifest:
+            raise duplicate_object_error(manifest, first)
+
+
+def _check_identities(manifests: Iterable[Manifest]) -> None:
+    """Refuse an object without a name. kubectl does too, but does not say where the object is."""
+    for manifest in manifests:
+        if manifest.has_identity:
+            continue
+        if manifest.has_generated_name:
+            defect = "has a generateName and no name, which no apply takes"
+        else:
+            defect = "lacks one of them"
+        problem = f"an object needs its apiVersion, kind and name: this {defect}"
+        raise RefusedManifest(manifest.file, manifest.line, problem)
+
+
+def _accept_empty_set(workplace: Workplace, target: KubectlTarget, rendered: Rendered) -> Rendered:
+    """Make sure that a set is meant to be empty, because deploying it prunes everything."""
+    directory, path = workplace.directory, workplace.stack.path
+    if not target.allow_empty:
+        raise _empty_set_error(
+            path,
+            f"{path} holds no object at all",
+            "If that is meant, set allowEmpty: true; with prune, everything the stack deployed "
+            "is then deleted.",
         )
-    if is_sparse(path):
-        return Failure(_in_doubt(shown, "the checkout is sparse", "Run it in a full checkout"))
-    if shown != "." and manifest_files(path, place.root, recursive=True):
-        found += " (those in its subdirectories are read only with recursive: true)"
-    effect = (
-        "a deploy prunes what it had"
-        if target.prune
-        else "without prune, what it deployed stays in the cluster"
-    )
-    return replace(rendered, notes=(f"{found}, so the stack is empty (allowEmpty): {effect}",))
+    if rendered.empty_files or find_kustomization(directory):
+        return rendered
+    _check_complete_checkout(directory, path)
+
+    cause = f"{path} holds no manifest" if directory.exists() else f"{path} is not there"
+    if path != "." and list_manifest_files(directory, workplace.root, recursive=True):
+        cause += " (those in its subdirectories are read only with recursive: true)"
+    if target.prune:
+        effect = "a deploy prunes what it had"
+    else:
+        effect = "without prune, what it deployed stays in the cluster"
+    return replace(rendered, notes=(f"{cause}, so the stack is empty (allowEmpty): {effect}",))
 
 
-def _not_allowed(path: str) -> Reason:
-    return Reason(
-        "preparation-failed",
-        f"{path} holds no object at all",
-        "If that is meant, set allowEmpty: true; with prune, everything the stack deployed is then deleted.",
-        detail="empty-set",
-        names={"path": path},
-    )
+def _check_complete_checkout(directory: Path, path: str) -> None:
+    if lacks_submodule(directory):
+        cause, remedy = "its submodule is not checked out", "Run `git submodule update --init`"
+    elif is_sparse(directory):
+        cause, remedy = "the checkout is sparse", "Run it in a full checkout"
+    else:
+        return
+    what = f"{path} has no manifests here, but Git may hold some: {cause}"
+    raise _empty_set_error(path, what, f"{remedy}; until then nothing is deleted.")
 
 
-def _in_doubt(path: str, why: str, way: str) -> Reason:
-    return Reason(
-        "preparation-failed",
-        f"{path} has no manifests here, but Git may hold some: {why}",
-        f"{way}; until then nothing is deleted.",
-        detail="empty-set",
-        names={"path": path},
+def _empty_set_error(path: str, what: str, next_step: str) -> StepFailed:
+    return StepFailed(
+        Reason("preparation-failed", what, next_step, detail="empty-set", names={"path": path})
     )

@@ -1,11 +1,19 @@
-"""Which other field managers own the fields that a deploy changes in one object."""
+"""Finds the other field managers that own the fields which a deploy changes in one object.
+
+Such a manager has a *claim*. A claim is harmless if it is left over from an earlier way of
+deploying. Otherwise it is drift, a conflict, or both.
+"""
 
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
 from typing import Any
 
 from sluiceway.adapters.kubectl.cluster.diff_output import DryRunDiff
-from sluiceway.adapters.kubernetes import field_managers
+from sluiceway.adapters.kubernetes.field_managers import (
+    is_client_side,
+    is_former_deploy,
+    is_user_command,
+)
 from sluiceway.adapters.kubernetes.managed_fields import (
     ManagedFieldsEntry,
     Ownership,
@@ -25,176 +33,202 @@ from sluiceway.model.order import sort_by_code_unit, sorted_unique
 from sluiceway.model.paths import Path
 from sluiceway.model.trees import MISSING, get_at_path, is_same_tree
 
-_UNTOLD = "so who changed it can't be told"
-
 
 @dataclass(frozen=True, slots=True)
 class Claim:
-    """The changing ``paths`` that one entry holds.
-
-    ``outside`` are those that were changed outside the code. ``contested`` are those that a plain deploy must not
-    take: it needs ``--repair-drift`` or ``forceConflicts``.
-    """
+    """The changing paths that one entry of the managed fields owns."""
 
     entry: ManagedFieldsEntry
     paths: tuple[Path, ...]
-    outside: tuple[Path, ...] = ()
-    contested: tuple[Path, ...] = ()
+    drifted_paths: tuple[Path, ...] = ()
+    """The paths that were changed outside the code."""
+    conflicting_paths: tuple[Path, ...] = ()
+    """The paths that a deploy may take only with ``--repair-drift`` or ``forceConflicts``."""
 
 
 @dataclass(frozen=True, slots=True)
-class Claims:
-    """An object ``before`` (with its managed fields) and ``after`` the deploy; ``doubt`` says what can't be told."""
+class ObjectClaims:
+    """One object before and after the deploy, and the claims on its changes."""
 
     before: LiveObject
     after: LiveObject
-    taken_over: bool
+    is_takeover: bool
     claims: tuple[Claim, ...] = ()
-    doubt: str | None = None
+    caveat: str | None = None
+    """Why the claims may be incomplete."""
 
-    def holders(
-        self, held: Iterable[tuple[ManagedFieldsEntry, Iterable[Path]]]
+    def format_owners(
+        self, owned_paths: Iterable[tuple[ManagedFieldsEntry, Iterable[Path]]]
     ) -> tuple[Holder, ...]:
-        """Return some entries, each with some paths, as a row names them."""
-        found = (it.to_holder(format_paths(self.before, paths)) for it, paths in held)
-        return tuple(
-            sort_by_code_unit(found, key=lambda it: f"{it.manager}\0{it.subresource}\0{it.keys}")
-        )
+        """Return entries and their paths in the form, and the order, in which a row names them."""
+        owners = (entry.to_holder(format_paths(self.before, paths)) for entry, paths in owned_paths)
+        return tuple(sort_by_code_unit(owners, key=_sort_key))
 
 
-def losing(diff: DryRunDiff | None) -> list[ManagedFieldsEntry]:
-    """Return the entries from which the forced dry run took something."""
-    if diff is None or diff.live is None or not diff.forced:
-        return []
-    after = managed_entries(diff.either)
-    return [entry for entry in managed_entries(diff.live) if entry not in after]
+def _sort_key(owner: Holder) -> str:
+    return f"{owner.manager}\0{owner.subresource}\0{owner.keys}"
 
 
-def claims_on(
+def find_claims(
     live: LiveObject,
-    sides: tuple[Any, Any],
+    trees: tuple[Any, Any],
+    *,
     diff: DryRunDiff | None,
     manager: str,
-    *,
-    taken_over: bool,
-) -> Claims:
-    """Return the claims on an object that changes. Unlike the ``diff``, ``sides`` have what the dry run hides."""
-    tracked = diff.live if diff and diff.live and diff.forced else live
-    before, after = (
-        with_managed_fields(LiveObject(sides[0]), tracked.metadata.get("managedFields")),
-        LiveObject(sides[1]),
+    is_takeover: bool,
+) -> ObjectClaims:
+    """Return the claims on an object. ``trees`` are its versions before and after the deploy."""
+    before_tree, after_tree = trees
+    # A forced diff has managed fields from the same instant as its values.
+    source = diff.live if diff and diff.live and diff.is_forced else live
+    before = with_managed_fields(LiveObject(before_tree), source.metadata.get("managedFields"))
+    result = ObjectClaims(before, LiveObject(after_tree), is_takeover)
+
+    changed_paths = tuple(
+        path for path in differing_paths(before, after_tree) if path not in DERIVED_ANNOTATIONS
     )
-    result = Claims(before, after, taken_over)
-    changed = tuple(
-        path for path in differing_paths(before, after.tree) if path not in DERIVED_ANNOTATIONS
-    )
+    losers = find_losing_entries(diff)
     entries = [
         entry
         for entry in managed_entries(before)
-        if entry.subresource != "status" or entry in losing(diff)
+        if entry.subresource != "status" or entry in losers
     ]
-    own = next((entry for entry in entries if entry.is_applied_by(manager)), None)
-    others = [entry for entry in entries if entry is not own]
-    if not changed or (own and not others):
+    stack_entry = next((entry for entry in entries if entry.is_applied_by(manager)), None)
+    other_entries = [entry for entry in entries if entry is not stack_entry]
+    if not changed_paths or (stack_entry and not other_entries):
         return result
+
     try:
-        held = _resolved(entries, before)
-        changing = _ChangingObject(
-            result, live, changed, next((it for it in held if it.entry is own), None), diff
+        owners = _resolve_owners(entries, before)
+        classifier = _ClaimClassifier(
+            subject=result,
+            live=live,
+            changed_paths=changed_paths,
+            stack_owner=next((owner for owner in owners if owner.entry is stack_entry), None),
+            losers=losers,
+            is_predicted=diff is not None and diff.is_predicted,
         )
-        found = [
-            claim for it in held if it.entry is not own and (claim := changing.claim(it)).paths
-        ]
+        claims = [classifier.classify(owner) for owner in owners if owner.entry is not stack_entry]
+        caveat = _find_caveat(live, stack_entry, other_entries)
     except UnreadableFields:
-        found = [
-            Claim(entry, changed, contested=changed) for entry in losing(diff) if entry in others
+        claims = [
+            Claim(entry, changed_paths, conflicting_paths=changed_paths)
+            for entry in losers
+            if entry in other_entries
         ]
-        return replace(
-            result, claims=tuple(found), doubt=f"its managed fields can't be read, {_UNTOLD}"
-        )
-    return replace(result, claims=tuple(found), doubt=_doubt(live, own, others))
+        caveat = "its managed fields can't be read, so who changed it can't be told"
+    return replace(result, claims=tuple(claim for claim in claims if claim.paths), caveat=caveat)
 
 
-def _resolved(entries: list[ManagedFieldsEntry], live: LiveObject) -> list[Ownership]:
-    """Return what each entry holds. An empty map reads like an atomic one, but is none where anybody holds a part."""
-    held = [Ownership.resolve(entry, live) for entry in entries]
-    with_parts = {
-        path[:end] for it in held for path in it.owned_paths for end in range(1, len(path))
-    }
-    return [replace(it, leaf_paths=it.leaf_paths - with_parts) for it in held]
+def find_losing_entries(diff: DryRunDiff | None) -> list[ManagedFieldsEntry]:
+    """Return the entries from which a forced dry run took a field."""
+    if diff is None or diff.live is None or not diff.is_forced:
+        return []
+    entries_after = managed_entries(diff.subject)
+    return [entry for entry in managed_entries(diff.live) if entry not in entries_after]
 
 
-def _doubt(
-    live: LiveObject, own: ManagedFieldsEntry | None, others: list[ManagedFieldsEntry]
+def _resolve_owners(entries: list[ManagedFieldsEntry], live: LiveObject) -> list[Ownership]:
+    owners = [Ownership.resolve(entry, live) for entry in entries]
+
+    # A map that was applied empty looks atomic. It is not, if anyone owns a part of it.
+    granular_paths: set[Path] = set()
+    for owner in owners:
+        for path in owner.owned_paths:
+            granular_paths.update(path[:length] for length in range(1, len(path)))
+    return [replace(owner, leaf_paths=owner.leaf_paths - granular_paths) for owner in owners]
+
+
+def _find_caveat(
+    live: LiveObject, stack_entry: ManagedFieldsEntry | None, others: list[ManagedFieldsEntry]
 ) -> str | None:
     if not others:
-        return f"it has no managed fields, {_UNTOLD}"
-    if own and own.api_version != live.api_version:
-        return "the manifests last applied it in another API version, so what of it changed outside the code can't be told"  # noqa: E501
-    if names := sorted_unique(
-        entry.manager for entry in others if entry.api_version != live.api_version
-    ):
+        return "it has no managed fields, so who changed it can't be told"
+    if stack_entry and stack_entry.api_version != live.api_version:
         return (
-            f"{', '.join(names)} holds fields of it in another API version than {live.api_version}, "
-            "so whether those drifted can't be told"
+            "the manifests last applied it in another API version, so what of it changed outside "
+            "the code can't be told"
+        )
+
+    managers = sorted_unique(
+        entry.manager for entry in others if entry.api_version != live.api_version
+    )
+    if managers:
+        return (
+            f"{', '.join(managers)} holds fields of it in another API version than "
+            f"{live.api_version}, so whether those drifted can't be told"
         )
     return None
 
 
 @dataclass(frozen=True, slots=True)
-class _ChangingObject:
-    sides: Claims
+class _ClaimClassifier:
+    """Decides for one object which of another manager's paths are drift, and which conflict."""
+
+    subject: ObjectClaims
     live: LiveObject
-    changed: tuple[Path, ...]
-    own: Ownership | None
-    diff: DryRunDiff | None
+    changed_paths: tuple[Path, ...]
+    stack_owner: Ownership | None
+    losers: list[ManagedFieldsEntry]
+    is_predicted: bool
 
-    def claim(self, held: Ownership) -> Claim:
-        entry, own = held.entry, self.own.entry if self.own else None
-        paths = self._changing(held)
-        person = field_managers.is_user_command(entry)
-        if (person and self.sides.taken_over) or field_managers.is_former_deploy(
-            entry, own, self.live
-        ):
+    def classify(self, owner: Ownership) -> Claim:
+        entry = owner.entry
+        stack_entry = self.stack_owner.entry if self.stack_owner else None
+        paths = self._find_claimed_paths(owner)
+
+        is_by_user = is_user_command(entry)
+        is_taken_over = is_by_user and self.subject.is_takeover
+        if is_taken_over or is_former_deploy(entry, stack_entry, self.live):
             return Claim(entry, paths)
-        alone = self._not_ours(paths)
-        readable = all(it.api_version == self.live.api_version for it in (entry, own) if it)
-        # then the server could name no conflict
-        unchecked = self.diff is not None and self.diff.unchecked
-        # The server itself lets kubectl override a client-side apply, also one of a controller.
-        conflicts = (
-            not person
-            if field_managers.is_client_side(entry)
-            else entry in losing(self.diff) or unchecked
-        )
-        contested = (alone if person else paths) if conflicts else ()
-        return Claim(entry, paths, alone if readable else (), contested)
 
-    def _changing(self, held: Ownership) -> tuple[Path, ...]:
-        entry = held.entry
-        after = PathTranslator([entry.fields], self.sides.before.tree, self.sides.after.tree)
+        # The paths of an entry in another API version may mean other fields.
+        unshared_paths = self._without_stack_paths(paths)
+        versions = {entry.api_version, (stack_entry or entry).api_version}
+        drifted_paths = unshared_paths if versions == {self.live.api_version} else ()
+
+        if not self._is_conflict(entry):
+            return Claim(entry, paths, drifted_paths)
+        conflicting_paths = unshared_paths if is_by_user else paths
+        return Claim(entry, paths, drifted_paths, conflicting_paths)
+
+    def _is_conflict(self, entry: ManagedFieldsEntry) -> bool:
+        # The server lets kubectl override any client-side apply, but a controller's must conflict.
+        if is_client_side(entry):
+            return not is_user_command(entry)
+        # Without a dry run, the server had no chance to report a conflict.
+        return entry in self.losers or self.is_predicted
+
+    def _find_claimed_paths(self, owner: Ownership) -> tuple[Path, ...]:
+        entry = owner.entry
+        to_after = PathTranslator([entry.fields], self.subject.before.tree, self.subject.after.tree)
         paths = tuple(
-            path for path in self.changed if held.owns(path) and self._differs(path, after)
+            path
+            for path in self.changed_paths
+            if owner.owns(path) and self._really_changes(path, to_after)
         )
-        if entry not in losing(self.diff):
-            # Who once patched a Secret holds its data for ever, beside the stack's stringData.
-            overwritten = (
-                self.live.is_secret
-                and self.own
-                and (entry.time or "") <= (self.own.entry.time or "")
-            )
-            return self._not_ours(paths) if overwritten else paths
-        # it may call any of them otherwise
+
+        if entry not in self.losers:
+            return self._without_stack_paths(paths) if self._is_stale_on_secret(entry) else paths
+        # The entry loses something, but its API version may have other names for the fields.
         if not paths and entry.api_version != self.live.api_version:
-            return self._not_ours(self.changed) or self.changed
+            return self._without_stack_paths(self.changed_paths) or self.changed_paths
         return paths
 
-    def _not_ours(self, paths: tuple[Path, ...]) -> tuple[Path, ...]:
-        return tuple(path for path in paths if not (self.own and self.own.owns(path)))
+    def _is_stale_on_secret(self, entry: ManagedFieldsEntry) -> bool:
+        """Check for an old patch of ``data``. It stays an owner beside the stack's stringData."""
+        if not self.live.is_secret or self.stack_owner is None:
+            return False
+        return (entry.time or "") <= (self.stack_owner.entry.time or "")
 
-    def _differs(self, path: Path, after: PathTranslator) -> bool:
-        """Tell whether the same item, found by its keys, differs afterwards: a shifted index is no change."""
-        before = get_at_path(self.sides.before.tree, path)
-        if not any(isinstance(step, int) for step in path) or before is MISSING:
+    def _without_stack_paths(self, paths: tuple[Path, ...]) -> tuple[Path, ...]:
+        if self.stack_owner is None:
+            return paths
+        return tuple(path for path in paths if not self.stack_owner.owns(path))
+
+    def _really_changes(self, path: Path, to_after: PathTranslator) -> bool:
+        """Rule out a list item that differs only because it moves to another index."""
+        old_value = get_at_path(self.subject.before.tree, path)
+        if old_value is MISSING or not any(isinstance(segment, int) for segment in path):
             return True
-        return not is_same_tree(before, after.find_node(path))
+        return not is_same_tree(old_value, to_after.find_node(path))

@@ -1,20 +1,27 @@
-"""Drift and conflicts of a row: which changes came from outside the code, who made them, and whether a deploy may run.
+"""Finds the drift and the conflicts of a row.
 
-All of it is read from the preview's own diff and live objects (decision 0131).
+A change is *drift* if it undoes something that was done outside the code. It is a *conflict* if it
+takes a field from a manager that a plain deploy must not override. One hash covers the changes and
+the drift, so both come from the preview's own readings, and no further command is run.
 """
 
-from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from sluiceway.adapters.kubectl.client_side.removals import Removals
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
 from sluiceway.adapters.kubectl.cluster.readings import Pairing
-from sluiceway.adapters.kubectl.ownership import takeover
-from sluiceway.adapters.kubectl.ownership.claims import Claim, Claims, claims_on, losing
-from sluiceway.adapters.kubectl.ownership.leftovers import grouped_notes
+from sluiceway.adapters.kubectl.ownership.claims import (
+    Claim,
+    ObjectClaims,
+    find_claims,
+    find_losing_entries,
+)
+from sluiceway.adapters.kubectl.ownership.leftovers import format_grouped_notes
+from sluiceway.adapters.kubectl.ownership.takeover import with_owners
 from sluiceway.adapters.kubernetes.field_managers import is_takeover, is_user_command
 from sluiceway.adapters.kubernetes.managed_fields import managed_entries
-from sluiceway.adapters.kubernetes.object_changes import find_edits
+from sluiceway.adapters.kubernetes.object_changes import delete_change, find_edits
 from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef
 from sluiceway.adapters.kubernetes.wording import conflict_names, describe_fields
 from sluiceway.model.changes import Change, sort_changes
@@ -24,162 +31,193 @@ from sluiceway.model.phrases import DEPLOY_REPAIR
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import DriftFound
 
-DELETES_UNKNOWN = "without prune there is no inventory, so whether an object was deleted outside the code can't be told"
+_NO_INVENTORY_NOTE = (
+    "without prune there is no inventory, so whether an object was deleted outside the code "
+    "can't be told"
+)
 
 
 @dataclass(frozen=True, slots=True)
-class Ownership:
-    """The ``changes`` with their field managers, and what follows from those.
-
-    ``hindrance`` is why a plain deploy must not run; ``force`` says that the apply needs ``--force-conflicts``.
-    """
+class OwnershipReport:
+    """The changes of a row with the owners of their fields, and what follows from those."""
 
     changes: tuple[Change, ...]
     drift: DriftFound
-    hindrance: Reason | None
-    force: bool
+    blocker: Reason | None
+    """Why a plain deploy must not run."""
+    needs_force: bool
+    """Whether the apply needs ``--force-conflicts``."""
     notes: tuple[str, ...]
 
-    def blocked_by(self, reason: Reason) -> "Ownership":
-        """Return the same for a row that not even a repair can deploy."""
-        drift = replace(self.drift, notes=(*self.drift.notes, reason.next_step), repairable=False)
-        return replace(self, drift=drift, hindrance=reason)
+    def with_unrepairable_blocker(self, blocker: Reason) -> "OwnershipReport":
+        drift = replace(self.drift, notes=(*self.drift.notes, blocker.next_step), repairable=False)
+        return replace(self, drift=drift, blocker=blocker)
 
 
-def ownership_of(
+def analyse_ownership(
     kubectl: Kubectl,
     changes: list[Change],
     pairing: Pairing,
+    *,
     removals: Removals,
-    listed: Sequence[ObjectRef] | None,
-) -> Ownership:
-    """Find who holds the fields that ``changes`` touch. ``listed`` is what the inventory lists; None without one."""
-    target, row = kubectl.target, {change.address for change in changes}
-    deployed = _deployed(kubectl, listed or (), pairing)
-    found: dict[str, Claims] = {}
-    for each in pairing.pairs:
-        if (live := each.live) and each.address in row:
-            new = each.address not in deployed and is_takeover(
-                each.manifest.tree, live, target.manager
+    inventory_refs: Sequence[ObjectRef] | None,
+) -> OwnershipReport:
+    """Find out who owns the changed fields. ``inventory_refs`` is None without ``prune``."""
+    target = kubectl.target
+    changed_addresses = {change.address for change in changes}
+    deployed_addresses = _find_deployed_addresses(kubectl, inventory_refs or (), pairing)
+
+    claims: dict[str, ObjectClaims] = {}
+    for pair in pairing.pairs:
+        if pair.live and pair.address in changed_addresses:
+            is_new_to_stack = pair.address not in deployed_addresses
+            claims[pair.address] = find_claims(
+                pair.live,
+                removals.before_and_after(pair.live, pair.diff),
+                diff=pair.diff,
+                manager=target.manager,
+                is_takeover=is_new_to_stack
+                and is_takeover(pair.manifest.tree, pair.live, target.manager),
             )
-            found[each.address] = claims_on(
-                live, removals.sides_of(live, each.diff), each.diff, target.manager, taken_over=new
-            )
-    contested = (
-        [] if target.force_conflicts else _updates(found.values(), lambda claim: claim.contested)
-    )
-    gone = deleted(listed, [each.created for each in pairing.pairs if each.created], pairing.home)
-    edited = changed(list(found.values()), force_conflicts=target.force_conflicts)
-    unchecked = [
-        found[each.address] for each in pairing.pairs if each.unchecked and each.address in found
+
+    deleted = find_deleted_drift(inventory_refs, pairing.created, pairing.default_namespace)
+    edited = find_edited_drift(claims.values(), force_conflicts=target.force_conflicts)
+    changes_with_owners = [
+        with_owners(change, claims[change.address]) if change.address in claims else change
+        for change in changes
     ]
-    return Ownership(
-        sort_changes(
-            [
-                takeover.with_holders(it, found[it.address]) if it.address in found else it
-                for it in changes
-            ]
-        ),
-        DriftFound(sort_changes((*gone.drift, *edited.drift)), (*gone.notes, *edited.notes)),
-        _hindrance(kubectl.place.stack.id, contested) if contested else None,
-        force=target.force_conflicts
-        or pairing.readings.forced
-        or any(it.claims or it.taken_over for it in unchecked),
-        notes=tuple(_respelled(pairing, found, target.manager)),
+    return OwnershipReport(
+        changes=sort_changes(changes_with_owners),
+        drift=DriftFound(sort_changes(deleted.drift + edited.drift), deleted.notes + edited.notes),
+        blocker=_find_conflict(kubectl, claims.values()),
+        needs_force=target.force_conflicts or _needs_force(pairing, claims),
+        notes=_respelling_notes(pairing, claims, target.manager),
     )
 
 
-def _deployed(kubectl: Kubectl, listed: Sequence[ObjectRef], pairing: Pairing) -> set[str]:
-    """Return the objects that the stack has deployed; none where it did so under another field manager."""
-    live = pairing.readings.live
-    read = (*live, *(diff.live for diff in pairing.readings.diffs if diff.live))
-    entries = [entry for it in read if kubectl.is_inventory(it) for entry in managed_entries(it)]
-    if entries and not any(entry.is_applied_by(kubectl.target.manager) for entry in entries):
-        return set()
-    return {it.address for it in _among(listed, live, pairing.home)}
-
-
-def deleted(
-    listed: Iterable[ObjectRef] | None, created: Sequence[LiveObject], home: str | None
+def find_deleted_drift(
+    inventory_refs: Iterable[ObjectRef] | None,
+    created: Sequence[LiveObject],
+    default_namespace: str | None,
 ) -> DriftFound:
-    """Return which of the objects that a deploy creates were there before; ``listed`` is None without an inventory.
-
-    That a Job deleted itself is what the code asks for.
-    """
-    if listed is None:
-        return DriftFound(notes=(DELETES_UNKNOWN,) if created else ())
-    found = (it for it in _among(listed, created, home) if not it.deletes_itself)
-    return DriftFound(
-        tuple(Change(it.address, it.kind, it.namespaced_name, "delete") for it in found)
-    )
+    """Return the objects that the deploy creates although the stack has deployed them before."""
+    if inventory_refs is None:
+        return DriftFound(notes=(_NO_INVENTORY_NOTE,) if created else ())
+    recreated = _select_listed(created, inventory_refs, default_namespace)
+    # A Job that deleted itself did what the code asks for.
+    return DriftFound(tuple(delete_change(live) for live in recreated if not live.deletes_itself))
 
 
-def _among(
-    listed: Iterable[ObjectRef], objects: Iterable[LiveObject], home: str | None
-) -> list[LiveObject]:
-    """Return the objects that an inventory lists; one of the cluster may be listed with any namespace."""
-    names = {
-        (it.group, it.kind, namespace, it.name)
-        for it in listed
-        for namespace in (it.namespace or home, None)
-    }
-    return [it for it in objects if (it.group, it.kind, it.namespace, it.name) in names]
-
-
-def changed(objects: Sequence[Claims], *, force_conflicts: bool) -> DriftFound:
-    """Return what was changed outside the code, and with it all that only a repair may take."""
-    notes = [f"{it.before.address}: {it.doubt}" for it in objects if it.doubt]
+def find_edited_drift(objects: Collection[ObjectClaims], *, force_conflicts: bool) -> DriftFound:
+    """Return the fields that were changed outside the code, or that only a repair may take."""
+    notes = [f"{claims.before.address}: {claims.caveat}" for claims in objects if claims.caveat]
     if force_conflicts:
-        return DriftFound(tuple(_updates(objects, lambda claim: claim.outside)), tuple(notes))
-    sure = (it for it in objects if not it.doubt)
-    if shared := _updates(sure, lambda claim: set(claim.contested).difference(claim.outside)):
-        notes.append(
-            f"listed only because another manager sets the same value as the last deploy: {describe_fields(shared)}"
-        )
-    return DriftFound(
-        tuple(_updates(objects, lambda claim: claim.contested or claim.outside)), tuple(notes)
+        return DriftFound(_to_drift(objects, lambda claim: claim.drifted_paths), tuple(notes))
+
+    conflicts_without_drift = _to_drift(
+        [claims for claims in objects if not claims.caveat],
+        lambda claim: set(claim.conflicting_paths) - set(claim.drifted_paths),
     )
+    if conflicts_without_drift:
+        fields = describe_fields(conflicts_without_drift)
+        notes.append(
+            f"listed only because another manager sets the same value as the last deploy: {fields}"
+        )
+    drift = _to_drift(objects, lambda claim: claim.conflicting_paths or claim.drifted_paths)
+    return DriftFound(drift, tuple(notes))
 
 
-def _updates(objects: Iterable[Claims], paths: Callable[[Claim], Collection[Path]]) -> list[Change]:
-    """Return some ``paths`` of the claims on each object as an update, with their holders."""
-    found = []
-    for it in objects:
-        if holders := it.holders(
-            (claim.entry, held) for claim in it.claims if (held := paths(claim))
-        ):
-            live, keys = it.before, sorted_unique(key for holder in holders for key in holder.keys)
-            change = Change(
-                live.address, live.kind, live.namespaced_name, "update", keys, holders=holders
-            )
-            found.append(find_edits(live, it.after.tree).to_drift(change, "before"))
-    return list(sort_changes(found))
+def _to_drift(
+    objects: Iterable[ObjectClaims], select_paths: Callable[[Claim], Collection[Path]]
+) -> tuple[Change, ...]:
+    """Return an update for each object, made of the selected paths of its claims."""
+    drift = []
+    for subject in objects:
+        selected = [(claim.entry, select_paths(claim)) for claim in subject.claims]
+        owners = subject.format_owners((entry, paths) for entry, paths in selected if paths)
+        if not owners:
+            continue
+        live = subject.before
+        keys = sorted_unique(key for owner in owners for key in owner.keys)
+        change = Change(
+            live.address, live.kind, live.namespaced_name, "update", keys, holders=owners
+        )
+        drift.append(find_edits(live, subject.after.tree).to_drift(change, "before"))
+    return sort_changes(drift)
 
 
-def _hindrance(stack: str, contested: list[Change]) -> Reason:
+def _find_conflict(kubectl: Kubectl, objects: Iterable[ObjectClaims]) -> Reason | None:
+    if kubectl.target.force_conflicts:
+        return None
+    conflicts = _to_drift(objects, lambda claim: claim.conflicting_paths)
+    if not conflicts:
+        return None
+    repair = DEPLOY_REPAIR.for_stack(kubectl.workplace.stack.id)
     return Reason(
         "tool-error",
-        f"another field manager holds what the deploy would change: {describe_fields(contested)}",
-        f"To take it back, {DEPLOY_REPAIR.for_stack(stack)}, or set "
-        "forceConflicts: true. To leave it to them, list it in ignoreDifferences or take it out of the manifests.",
+        f"another field manager holds what the deploy would change: {describe_fields(conflicts)}",
+        f"To take it back, {repair}, or set forceConflicts: true. To leave it to them, list it in "
+        "ignoreDifferences or take it out of the manifests.",
         detail="conflict",
-        names=conflict_names(contested),
+        names=conflict_names(conflicts),
     )
 
 
-def _respelled(pairing: Pairing, found: dict[str, Claims], manager: str) -> Iterator[str]:
-    """Say who loses a field of which no value changes: to the server `1000m` conflicts with `1`."""
-    objects: dict[str, list[str]] = {}
-    for each in (each for each in pairing.pairs if each.live):
-        named = (
-            [claim.entry for claim in found[each.address].claims] if each.address in found else []
-        )
-        for entry in losing(each.diff):
-            if (
-                entry not in named
-                and not entry.is_applied_by(manager)
-                and not is_user_command(entry)
-            ):
-                said = f"a deploy takes from {entry.manager} what the manifest only spells differently; the value stays"
-                objects.setdefault(said, []).append(each.address)
-    return grouped_notes(objects)
+def _needs_force(pairing: Pairing, claims: Mapping[str, ObjectClaims]) -> bool:
+    """Check whether the dry run had a conflict, or an object without a dry run may have one."""
+    if pairing.readings.is_forced:
+        return True
+    for pair in pairing.pairs:
+        subject = claims.get(pair.address)
+        if pair.is_predicted and subject and (subject.claims or subject.is_takeover):
+            return True
+    return False
+
+
+def _find_deployed_addresses(
+    kubectl: Kubectl, inventory_refs: Sequence[ObjectRef], pairing: Pairing
+) -> set[str]:
+    """Return the objects that the stack has deployed under its current field manager."""
+    readings = pairing.readings
+    inventory_entries = []
+    for live in (*readings.live, *(diff.live for diff in readings.diffs)):
+        if live and kubectl.is_inventory(live):
+            inventory_entries += managed_entries(live)
+
+    manager = kubectl.target.manager
+    if inventory_entries and not any(entry.is_applied_by(manager) for entry in inventory_entries):
+        return set()
+    listed = _select_listed(readings.live, inventory_refs, pairing.default_namespace)
+    return {live.address for live in listed}
+
+
+def _select_listed(
+    objects: Iterable[LiveObject], refs: Iterable[ObjectRef], default_namespace: str | None
+) -> list[LiveObject]:
+    identities = set()
+    for ref in refs:
+        identities.add((ref.group, ref.kind, ref.namespace or default_namespace, ref.name))
+        # A cluster-scoped object may be listed with any namespace.
+        identities.add((ref.group, ref.kind, None, ref.name))
+    return [live for live in objects if ObjectRef.of(live).identity in identities]
+
+
+def _respelling_notes(
+    pairing: Pairing, claims: Mapping[str, ObjectClaims], manager: str
+) -> tuple[str, ...]:
+    """Name who loses a field whose value stays. To the server, ``1000m`` conflicts with ``1``."""
+    addresses_by_note: dict[str, list[str]] = {}
+    for pair in pairing.pairs:
+        if pair.live is None:
+            continue
+        subject = claims.get(pair.address)
+        entries_on_row = [claim.entry for claim in subject.claims] if subject else []
+        for entry in find_losing_entries(pair.diff):
+            if entry in entries_on_row or entry.is_applied_by(manager) or is_user_command(entry):
+                continue
+            note = (
+                f"a deploy takes from {entry.manager} what the manifest only spells differently; "
+                "the value stays"
+            )
+            addresses_by_note.setdefault(note, []).append(pair.address)
+    return tuple(format_grouped_notes(addresses_by_note))

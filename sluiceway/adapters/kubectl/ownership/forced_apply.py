@@ -1,12 +1,17 @@
-"""The check right before a forced apply, which would overwrite whatever somebody wrote since the preview."""
+"""Checks that a forced apply overwrites nothing that was written since the preview.
+
+``--force-conflicts`` applies to the whole set, and not only to the conflicts that the row showed.
+"""
 
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import replace
 
+from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
-from sluiceway.adapters.kubectl.cluster.live_objects import read_named
+from sluiceway.adapters.kubectl.cluster.live_objects import read_by_name
 from sluiceway.adapters.kubectl.cluster.readings import Pair
-from sluiceway.adapters.kubectl.commands import KubectlTarget
+from sluiceway.adapters.kubectl.manifests.manifest import Manifest
+from sluiceway.adapters.kubectl.target import KubectlTarget
 from sluiceway.adapters.kubernetes.field_managers import is_client_side
 from sluiceway.adapters.kubernetes.field_sets import compare_ownership
 from sluiceway.adapters.kubernetes.managed_fields import (
@@ -16,67 +21,75 @@ from sluiceway.adapters.kubernetes.managed_fields import (
 )
 from sluiceway.adapters.kubernetes.object_changes import differing_paths
 from sluiceway.adapters.kubernetes.objects import LiveObject
-from sluiceway.model.paths import write_path
+from sluiceway.model.paths import Path, write_path
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
 from sluiceway.model.text import join_names
 
 
-def written_since(
-    kubectl: Kubectl, pairs: Iterable[Pair], shown: Mapping[str, frozenset[str]]
-) -> Failure | None:
-    """Read the objects again, and return why they must not be applied by force; ``shown`` are the row's fields."""
-    # their namespace or kind is not there
-    pairs = [each for each in pairs if not (each.created and each.unchecked)]
-    named = [
-        replace(it.manifest, api_version=it.live.api_version) if it.live else it.manifest
-        for it in pairs
+def check_no_new_writes(
+    kubectl: Kubectl, pairs: Iterable[Pair], row_keys: Mapping[str, frozenset[str]]
+) -> None:
+    """Read the objects again, and end the deploy as moved if it would overwrite a new value."""
+    # An object can't be read before its namespace or its kind exists.
+    readable = {pair.address: pair for pair in pairs if not (pair.created and pair.is_predicted)}
+    refs = [
+        replace(pair.manifest, api_version=pair.live.api_version) if pair.live else pair.manifest
+        for pair in readable.values()
     ]
-    objects = read_named(kubectl, named, newer=True)
-    if isinstance(objects, Failure):
-        return objects
-    seen = {each.address: each for each in pairs}
-    names = join_names(
-        [
-            now.address
-            for now in objects
-            if _is_touched(kubectl.target, seen.get(now.address), now, shown.get(now.address, ()))
-        ]
-    )
-    if not names:
-        return None
+
+    addresses = []
+    for current in read_by_name(kubectl, refs, newer=True):
+        previewed = readable.get(current.address)
+        if _would_overwrite(kubectl.target, previewed, current, row_keys.get(current.address, ())):
+            addresses.append(current.address)
+    if not addresses:
+        return
+
+    names = join_names(addresses)
     reason = Reason(
         "preparation-failed",
         f"someone wrote to {names} after the preview, and this deploy would overwrite that",
         "Preview again.",
         names={"objects": names},
     )
-    return Failure(reason, moved=True)
+    raise StepFailed(Failure(reason, moved=True))
 
 
-def _is_touched(
-    target: KubectlTarget, pair: Pair | None, now: LiveObject, shown: Collection[str]
+def _would_overwrite(
+    target: KubectlTarget, previewed: Pair | None, current: LiveObject, row_keys: Collection[str]
 ) -> bool:
-    """Tell whether an object is new, or changed in more than the row shows and others keep beside the manifest."""
-    if pair is None or pair.live is None:
+    if previewed is None or previewed.live is None:
+        # Someone has created the object since the preview.
         return True
-    ignored = target.ignored.paths_for(now)
-    paths = [
+
+    ignored = target.ignore_rules.paths_for(current)
+    written_paths = [
         path
-        for path in differing_paths(pair.live, now.tree)
-        if not ignored.covers(path) and write_path(path) not in shown
+        for path in differing_paths(previewed.live, current.tree)
+        if not ignored.covers(path) and write_path(path) not in row_keys
     ]
-    stated = with_string_data(pair.manifest.tree) if now.is_secret else pair.manifest.tree
+    if not written_paths:
+        return False
+
     try:
-        theirs = {
-            path
-            for live in ((pair.live, now) if paths else ())
-            for entry in managed_entries(live)
-            if not entry.is_applied_by(target.manager) and not is_client_side(entry)
-            for path in compare_ownership(
-                stated, entry.effective_fields(live), live.tree, built_in=False
-            ).undeclared
-        }
+        safe_paths = _find_paths_left_alone(previewed.manifest, previewed.live, target.manager)
+        safe_paths |= _find_paths_left_alone(previewed.manifest, current, target.manager)
     except UnreadableFields:
         return True
-    return any(all(path[: end + 1] not in theirs for end in range(len(path))) for path in paths)
+    return not all(_is_at_or_below(path, safe_paths) for path in written_paths)
+
+
+def _find_paths_left_alone(manifest: Manifest, live: LiveObject, manager: str) -> set[Path]:
+    """Return the paths that others own and the manifest lacks, which an apply does not touch."""
+    declared = with_string_data(manifest.tree) if live.is_secret else manifest.tree
+    paths = set()
+    for entry in managed_entries(live):
+        if not entry.is_applied_by(manager) and not is_client_side(entry):
+            fields = entry.effective_fields(live)
+            paths.update(compare_ownership(declared, fields, live.tree, built_in=False).undeclared)
+    return paths
+
+
+def _is_at_or_below(path: Path, prefixes: set[Path]) -> bool:
+    return any(path[:length] in prefixes for length in range(1, len(path) + 1))

@@ -1,15 +1,18 @@
-"""Ending the share that helm and ``kubectl create`` keep of an object after the stack took it over (decision 0131).
+"""Makes the stack the only owner of its fields, after it took an object over.
 
-An apply shares equal values with them, and a shared field stays when it leaves the manifests.
+If an apply sets a field to the value that it already has, the stack shares it with the previous
+owner, such as helm or ``kubectl create``. A shared field stays in the cluster when it is removed
+from the manifests. So after the apply, the former deployer's share is patched out.
 """
 
 from collections.abc import Iterable
 from typing import Any
 
+from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
-from sluiceway.adapters.kubectl.cluster.live_objects import patch_managed_fields
+from sluiceway.adapters.kubectl.cluster.patching import patch_managed_fields
 from sluiceway.adapters.kubectl.cluster.readings import Pair
-from sluiceway.adapters.kubectl.commands import DEFAULT_MANAGER
+from sluiceway.adapters.kubectl.target import DEFAULT_MANAGER
 from sluiceway.adapters.kubernetes.defaults import is_server_default
 from sluiceway.adapters.kubernetes.field_managers import (
     is_client_side,
@@ -31,89 +34,102 @@ from sluiceway.model.paths import Path
 from sluiceway.model.trees import MISSING, get_at_path
 
 
-def hand_over(kubectl: Kubectl, pairs: Iterable[Pair]) -> tuple[str, ...]:
-    """After an apply, patch the managed fields so that the stack alone holds what it states. A failure is a note."""
+def complete_takeover(kubectl: Kubectl, pairs: Iterable[Pair]) -> list[str]:
+    """Patch the managed fields after an apply. If that fails, return a note instead of raising."""
     manager = kubectl.target.manager
-    shared = [
-        each.manifest
-        for each in pairs
-        if each.live and will_share(each.manifest.tree, each.live, manager)
+    manifests = [
+        pair.manifest
+        for pair in pairs
+        if pair.live and may_share_after_apply(pair.manifest.tree, pair.live, manager)
     ]
-    if reason := patch_managed_fields(kubectl, shared, lambda live: unshared(live, manager)):
-        note = (
-            f"the takeover is not complete ({reason.what}). Deploy again before you take a field out of the manifests: "
-            "the former deployer would keep it"
-        )
-        return (note,)
-    return ()
-
-
-def is_former(entry: ManagedFieldsEntry, manager: str) -> bool:
-    """Tell whether an entry is to give way. kubectl moves a client-side one itself; its own name may be a stack's."""
-    of_a_stack = entry.is_applied_by(manager) or entry.is_applied_by(DEFAULT_MANAGER)
-    return (
-        is_deploy_command(entry)
-        and entry.subresource is None
-        and not is_client_side(entry)
-        and not of_a_stack
-    )
-
-
-def will_share(manifest: dict[str, Any], live: LiveObject, manager: str) -> bool:
-    """Tell whether the stack may share fields of an object with a former deployer after its apply."""
-    if not (entries := managed_entries(live)):  # the apply makes one up
-        return not was_applied_client_side(live) and is_takeover(manifest, live, manager)
-    stated = with_string_data(manifest) if live.is_secret else manifest
-    former = (entry.effective_fields(live) for entry in entries if is_former(entry, manager))
     try:
-        shared = any(
-            compare_ownership(stated, fields, live.tree, built_in=False).shared_count
-            for fields in former
+        patch_managed_fields(kubectl, manifests, lambda live: without_shared_fields(live, manager))
+    except StepFailed as error:
+        note = (
+            f"the takeover is not complete ({error.reason.what}). Deploy again before you take a "
+            "field out of the manifests: the former deployer would keep it"
         )
+        return [note]
+    return []
+
+
+def is_former_deployer(entry: ManagedFieldsEntry, manager: str) -> bool:
+    """Check whether an entry should give up its share of the stack's fields."""
+    # The default manager may be another stack, and kubectl migrates a client-side entry itself.
+    if (
+        entry.is_applied_by(manager)
+        or entry.is_applied_by(DEFAULT_MANAGER)
+        or is_client_side(entry)
+    ):
+        return False
+    return entry.subresource is None and is_deploy_command(entry)
+
+
+def may_share_after_apply(manifest: dict[str, Any], live: LiveObject, manager: str) -> bool:
+    entries = managed_entries(live)
+    if not entries:
+        # The apply creates an entry that owns all that the object had before.
+        return not was_applied_client_side(live) and is_takeover(manifest, live, manager)
+
+    declared = with_string_data(manifest) if live.is_secret else manifest
+    former_entries = [entry for entry in entries if is_former_deployer(entry, manager)]
+    try:
+        for entry in former_entries:
+            fields = entry.effective_fields(live)
+            if compare_ownership(declared, fields, live.tree, built_in=False).shared_count:
+                return True
     except UnreadableFields:
         return False
-    return shared or unshared(live, manager) is not None
+    return without_shared_fields(live, manager) is not None
 
 
-def unshared(live: LiveObject, manager: str) -> list[Tree] | None:
-    """Return the managed fields in which no former deployer has what the stack holds; None where they are so."""
+def without_shared_fields(live: LiveObject, manager: str) -> list[Tree] | None:
+    """Return the managed fields without the former deployers' share, or None if there is none."""
     entries = managed_entries(live)
-    own = next(
-        (entry.effective_fields(live) for entry in entries if entry.is_applied_by(manager)), None
-    )
-    if own is None:
+    stack_entry = next((entry for entry in entries if entry.is_applied_by(manager)), None)
+    if stack_entry is None:
         return None
-    if live.is_secret and "f:data" in own:
-        own = {**own, "f:stringData": own["f:data"]}
-    before = [
-        node for node in as_list(live.metadata.get("managedFields")) if isinstance(node, dict)
-    ]
-    after: list[Tree] = []
-    try:
-        for entry, node in zip(entries, before, strict=True):
-            with_defaults = entry.operation == "Update" and is_built_in(live.group)
-            if not is_former(entry, manager):
-                after.append(node)
-            elif rest := _rest(entry.fields, own, live.tree if with_defaults else MISSING, ()):
-                after.append({**node, "fieldsV1": rest})
-    except UnreadableFields:
-        return None
-    return None if after == before else after
+    stack_fields = stack_entry.effective_fields(live)
+    if live.is_secret and "f:data" in stack_fields:
+        stack_fields = {**stack_fields, "f:stringData": stack_fields["f:data"]}
 
-
-def _rest(fields: Tree, own: Tree, tree: Any, at: Path) -> dict[str, Any]:
-    """Return ``fields`` without the stack's ``own``, and without the defaults that ``tree`` has beside those.
-
-    A default that somebody holds would keep the map around it, such as a probe that the code drops.
-    """
-    rest, children = {}, ChildFinder(get_at_path(tree, at))
-    for name, below in fields.items():
-        if name == ".":
+    nodes = [node for node in as_list(live.metadata.get("managedFields")) if isinstance(node, dict)]
+    new_nodes: list[Tree] = []
+    for entry, node in zip(entries, nodes, strict=True):
+        if not is_former_deployer(entry, manager):
+            new_nodes.append(node)
             continue
-        step, node = children.find(parse_element(name)) or (name, MISSING)
-        if name in own:
-            if kept := _rest(as_mapping(below), as_mapping(own[name]), tree, (*at, step)):
-                rest[name] = kept
-        elif node is MISSING or not is_server_default(tree, (*at, step)):
-            rest[name] = below
-    return rest
+
+        owns_defaults = entry.operation == "Update" and is_built_in(live.group)
+        tree = live.tree if owns_defaults else MISSING
+        try:
+            remaining_fields = _subtract_fields(entry.fields, stack_fields, tree, path=())
+        except UnreadableFields:
+            return None
+        if remaining_fields:
+            new_nodes.append({**node, "fieldsV1": remaining_fields})
+    return None if new_nodes == nodes else new_nodes
+
+
+def _subtract_fields(fields: Tree, stack_fields: Tree, tree: Any, path: Path) -> dict[str, Any]:
+    """Return ``fields`` without the stack's, and without the defaults beside those in ``tree``.
+
+    An owned default would keep the map around it alive, such as a probe that the code removes.
+    """
+    children = ChildFinder(get_at_path(tree, path))
+    remaining = {}
+    for element, child_fields in fields.items():
+        if element == ".":
+            continue
+        segment, value = children.find(parse_element(element)) or (element, MISSING)
+        child_path = (*path, segment)
+
+        if element in stack_fields:
+            stack_child = as_mapping(stack_fields[element])
+            if unshared := _subtract_fields(
+                as_mapping(child_fields), stack_child, tree, child_path
+            ):
+                remaining[element] = unshared
+        elif value is MISSING or not is_server_default(tree, child_path):
+            remaining[element] = child_fields
+    return remaining

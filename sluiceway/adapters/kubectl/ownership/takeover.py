@@ -1,13 +1,13 @@
-"""How a row shows takeovers: objects that a person deployed with kubectl or helm before the stack did."""
+"""Shows *takeovers* on a row: objects that a user first deployed with kubectl or helm."""
 
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
 from sluiceway.adapters.base import Workplace
-from sluiceway.adapters.kubectl.ownership.claims import Claims
-from sluiceway.adapters.kubernetes import field_managers
+from sluiceway.adapters.kubectl.ownership.claims import ObjectClaims
 from sluiceway.adapters.kubernetes.errors.table import NAME
+from sluiceway.adapters.kubernetes.field_managers import is_client_side, is_deploy_command
 from sluiceway.adapters.kubernetes.helm_ownership import (
     RESOURCE_POLICY,
     has_keep_policy,
@@ -27,87 +27,93 @@ from sluiceway.model.paths import write_path
 from sluiceway.model.text import format_count, join_names
 
 
-def with_holders(change: Change, found: Claims) -> Change:
-    """Return a change with who holds its fields, and as a takeover where it is one."""
-    held = [(claim.entry, claim.paths) for claim in found.claims]
-    former = [
-        it
-        for it in _deployers(found.before)
-        if found.taken_over or field_managers.is_client_side(it)
-    ]
-    bare = change.changed_keys == (write_path(LAST_APPLIED_PATH),)
-    if found.taken_over or (bare and former):
-        change = replace(change, op="none" if bare else change.op, tracking="import")
-        held += [
-            (entry, ()) for entry in former if all(entry != claim.entry for claim in found.claims)
-        ]
-    change = replace(change, holders=found.holders(held))
-    return (
-        find_edits(found.before, found.after.tree).with_owner_edits(change, "before")
-        if found.claims
-        else change
-    )
+def with_owners(change: Change, subject: ObjectClaims) -> Change:
+    """Add the owners of its fields to a change, and mark it if it is a takeover."""
+    owned_paths = [(claim.entry, claim.paths) for claim in subject.claims]
+    deployers = _find_deployers(subject.before)
+    if not subject.is_takeover:
+        deployers = [entry for entry in deployers if is_client_side(entry)]
+
+    changes_only_annotation = change.changed_keys == (write_path(LAST_APPLIED_PATH),)
+    if subject.is_takeover or (changes_only_annotation and deployers):
+        operation = "none" if changes_only_annotation else change.op
+        change = replace(change, op=operation, tracking="import")
+        # A previous deployer is named even if none of its fields changes.
+        claimants = [claim.entry for claim in subject.claims]
+        owned_paths += [(entry, ()) for entry in deployers if entry not in claimants]
+
+    change = replace(change, holders=subject.format_owners(owned_paths))
+    if not subject.claims:
+        return change
+    return find_edits(subject.before, subject.after.tree).with_owner_edits(change, "before")
 
 
-def notes(
-    place: Workplace,
+def takeover_notes(
+    workplace: Workplace,
     changes: Sequence[Change],
-    live: Iterable[LiveObject],
-    unchanged: Sequence[LiveObject],
-    deploy: str,
+    *,
+    live_objects: Iterable[LiveObject],
+    unchanged_takeovers: Sequence[LiveObject],
+    deploy_phrase: str,
 ) -> Iterator[str]:
-    """Yield what there is to say of the takeovers among ``changes``, and of those that are ``unchanged``."""
+    """Yield the notes on all takeovers. ``deploy_phrase`` is how they refer to the deploy."""
     if any(change.op == "none" for change in changes):
-        yield "a takeover without an update changes only kubectl's own last-applied-configuration annotation"
-    yield from _of_unchanged(unchanged, deploy)
-    taken = {change.address for change in changes if change.tracking == "import"}
-    yield from _of_releases(place, [*unchanged, *(obj for obj in live if obj.address in taken)])
-
-
-def _of_unchanged(objects: Iterable[LiveObject], deploy: str) -> Iterator[str]:
-    """Say from whom ``deploy`` takes over the objects of which no value changes."""
-    groups: dict[str, list[str]] = {}
-    for live in objects:
-        names = join_names(sorted_unique(entry.manager for entry in _deployers(live)))
-        groups.setdefault(f"from {names}" if names else "without managed fields", []).append(
-            live.address
+        yield (
+            "a takeover without an update changes only kubectl's own last-applied-configuration "
+            "annotation"
         )
-    for whose, addresses in groups.items():
-        which = join_names(sorted_unique(addresses))
-        yield f"{deploy} takes over {format_count(len(addresses), 'unchanged object')} {whose}: {which}"
+    yield from _unchanged_object_notes(unchanged_takeovers, deploy_phrase)
+
+    addresses = {change.address for change in changes if change.tracking == "import"}
+    changed_takeovers = [live for live in live_objects if live.address in addresses]
+    yield from _helm_release_notes(workplace, [*unchanged_takeovers, *changed_takeovers])
 
 
-def _of_releases(place: Workplace, objects: Sequence[LiveObject]) -> Iterator[str]:
-    """Warn once of each Helm release whose objects are taken over. One that is a stack is in use, and must stay."""
+def _unchanged_object_notes(objects: Iterable[LiveObject], deploy_phrase: str) -> Iterator[str]:
+    addresses_by_origin: dict[str, list[str]] = {}
+    for live in objects:
+        managers = join_names(sorted_unique(entry.manager for entry in _find_deployers(live)))
+        origin = f"from {managers}" if managers else "without managed fields"
+        addresses_by_origin.setdefault(origin, []).append(live.address)
+
+    for origin, addresses in addresses_by_origin.items():
+        count = format_count(len(addresses), "unchanged object")
+        yield f"{deploy_phrase} takes over {count} {origin}: {join_names(sorted_unique(addresses))}"
+
+
+def _helm_release_notes(workplace: Workplace, objects: Sequence[LiveObject]) -> Iterator[str]:
+    """Warn once of each Helm release that could still delete objects that are taken over."""
     releases = [
-        release
-        for release in dict.fromkeys(map(owning_release, objects))
-        if all(re.fullmatch(NAME, part) for part in release)
+        (name, namespace)
+        for name, namespace in dict.fromkeys(map(owning_release, objects))
+        if re.fullmatch(NAME, name) and re.fullmatch(NAME, namespace)
     ]
-    stacks = (
-        {stack_release(stack): stack.id for stack in stacks_in_cluster(place, HELM)}
-        if releases
-        else {}
-    )
-    at_risk = {owning_release(live) for live in objects if not has_keep_policy(live)}
+    if not releases:
+        return
+
+    stack_ids = {stack_release(stack): stack.id for stack in stacks_in_cluster(workplace, HELM)}
+    releases_that_delete = {owning_release(live) for live in objects if not has_keep_policy(live)}
     for name, namespace in releases:
-        stack = stacks.get((name, namespace))
-        if stack and (name, namespace) in at_risk:
+        # The release of another stack is in use, so it must not be forgotten.
+        stack_id = stack_ids.get((name, namespace))
+        if stack_id is None:
             yield (
-                f"what is taken over comes from the release of the stack {stack}. Take it out of that chart: the "
-                f"preview of {stack} then gives the command that sets {RESOURCE_POLICY}=keep, so that helm leaves it"
+                f"the Helm release {namespace}/{name} still lists what is taken over from it, and "
+                "`helm uninstall` would delete that. To make Helm forget the release and keep "
+                f"its objects: `kubectl delete secret --namespace={namespace} "
+                f"--selector=owner=helm,name={name}`"
             )
-        elif not stack:
+        elif (name, namespace) in releases_that_delete:
             yield (
-                f"the Helm release {namespace}/{name} still lists what is taken over from it, and `helm uninstall` "
-                "would delete that. To make Helm forget the release and keep its objects: "
-                f"`kubectl delete secret --namespace={namespace} --selector=owner=helm,name={name}`"
+                f"what is taken over comes from the release of the stack {stack_id}. Take it out "
+                f"of that chart: the preview of {stack_id} then gives the command that sets "
+                f"{RESOURCE_POLICY}=keep, so that helm leaves it"
             )
 
 
-def _deployers(live: LiveObject) -> list[ManagedFieldsEntry]:
+def _find_deployers(live: LiveObject) -> list[ManagedFieldsEntry]:
     return [
         entry
         for entry in managed_entries(live)
-        if field_managers.is_deploy_command(entry) and entry.manager != BEFORE_FIRST_APPLY
+        if is_deploy_command(entry) and entry.manager != BEFORE_FIRST_APPLY
     ]

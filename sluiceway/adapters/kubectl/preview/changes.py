@@ -1,84 +1,89 @@
-"""The creates and updates of a row: the diff, what the dry run hides, and the objects that are being deleted."""
+"""Turns the readings of the cluster into the creates and updates of a row.
 
-from collections.abc import Callable
+Most changes come from the diff. Two kinds are not in it: fields that an object loses because it
+was applied client-side, and objects that someone is deleting.
+"""
+
 from dataclasses import replace
 
 from sluiceway.adapters.kubectl.client_side.removals import Removals
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
 from sluiceway.adapters.kubectl.cluster.diff_output import DryRunDiff
 from sluiceway.adapters.kubectl.cluster.readings import ClusterReadings
-from sluiceway.adapters.kubernetes import object_changes
+from sluiceway.adapters.kubernetes.edits import ShowsValue
 from sluiceway.adapters.kubernetes.managed_fields import with_managed_fields
-from sluiceway.adapters.kubernetes.object_changes import LAST_APPLIED_PATH, differing_paths
+from sluiceway.adapters.kubernetes.object_changes import (
+    LAST_APPLIED_PATH,
+    create_change,
+    delete_change,
+    differing_paths,
+    update_change,
+)
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.changes import Change
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.paths import write_path
 
-_ONLY_LAST_APPLIED = (write_path(LAST_APPLIED_PATH),)
 
-
-def changes_of(kubectl: Kubectl, readings: ClusterReadings, removals: Removals) -> list[Change]:
-    """Return the change of each object that has one, the inventory aside."""
+def list_changes(kubectl: Kubectl, readings: ClusterReadings, removals: Removals) -> list[Change]:
+    """Return a change for each object that has one, except for the inventory."""
     diffs = {
-        diff.either.address: diff
-        for diff in readings.diffs
-        if not kubectl.is_inventory(diff.either)
+        diff.address: diff for diff in readings.diffs if not kubectl.is_inventory(diff.subject)
     }
-    objects = {live.address: live for live in readings.live if not kubectl.is_inventory(live)}
+    live_objects = {live.address: live for live in readings.live if not kubectl.is_inventory(live)}
+
     changes = []
-    for address in diffs | objects:
-        diff, live = diffs.get(address), objects.get(address)
-        change = _change(diff, live, removals, kubectl.place.shows)
+    for address in diffs | live_objects:
+        live = live_objects.get(address)
+        change = _build_change(diffs.get(address), live, removals, kubectl.workplace.shows)
         if live and live.deletion_time:
-            change = _being_deleted(live, change)
-        if (
-            change
-            and live
-            and change.changed_keys == _ONLY_LAST_APPLIED
-            and kubectl.target.ignored.paths_for(live)
-        ):
-            continue  # the server's copy of what was applied follows the ignored fields
-        if change:
+            change = _mark_as_being_deleted(live, change)
+        if change and not _only_reflects_ignored_fields(kubectl, change, live):
             changes.append(change)
     return changes
 
 
-def _change(
-    diff: DryRunDiff | None,
-    live: LiveObject | None,
-    removals: Removals,
-    shows: Callable[[str], bool],
+def _build_change(
+    diff: DryRunDiff | None, live: LiveObject | None, removals: Removals, shows: ShowsValue
 ) -> Change | None:
-    unchecked = diff is not None and diff.unchecked
-    if diff and diff.live is None:
-        return replace(object_changes.create_change(diff.either), unchecked=unchecked)
-    if diff and diff.merged is None:
-        return object_changes.delete_change(diff.either)
-    known = diff.live if diff else live
-    if known is None or (diff is None and known.address not in removals.sides):
+    if diff is None:
+        if live is None or live.address not in removals.trees:
+            return None
+        before, after = removals.before_and_after(live, None)
+    elif diff.live is None:
+        return replace(create_change(diff.subject), unchecked=diff.is_predicted)
+    elif diff.merged is None:
+        return delete_change(diff.subject)
+    else:
+        before, after = removals.before_and_after(diff.live, diff)
+
+    # The diff has no managed fields. They are needed for the merge keys of lists.
+    managed_fields = live.metadata.get("managedFields") if live else None
+    old_object = with_managed_fields(LiveObject(before), managed_fields)
+    paths = differing_paths(old_object, after)
+    if diff:
+        paths += removals.secret_paths.get(diff.address, [])
+    if not paths:
         return None
-    before, after = removals.sides_of(known, diff)
-    tracked = with_managed_fields(
-        LiveObject(before), live.metadata.get("managedFields") if live else None
-    )
-    paths = [
-        *differing_paths(tracked, after),
-        *(removals.secret_paths.get(known.address, ()) if diff else ()),
-    ]
-    return (
-        replace(object_changes.update_change(tracked, after, paths, shows), unchecked=unchecked)
-        if paths
-        else None
-    )
+
+    change = update_change(old_object, after, paths, shows)
+    return replace(change, unchecked=diff is not None and diff.is_predicted)
 
 
-def _being_deleted(live: LiveObject, change: Change | None) -> Change:
-    """Return the change of an object that is being deleted: never in sync, although kubectl finds nothing to do."""
+def _mark_as_being_deleted(live: LiveObject, change: Change | None) -> Change:
+    """Keep an object that is about to vanish from being in sync, even if nothing differs."""
     if change is None:
         change = Change(live.address, live.kind, live.namespaced_name, "update")
     if change.op != "update":
         return change
-    return replace(
-        change, changed_keys=sorted_unique([*change.changed_keys, "metadata.deletionTimestamp"])
-    )
+    changed_keys = sorted_unique([*change.changed_keys, "metadata.deletionTimestamp"])
+    return replace(change, changed_keys=changed_keys)
+
+
+def _only_reflects_ignored_fields(
+    kubectl: Kubectl, change: Change, live: LiveObject | None
+) -> bool:
+    """Check whether only the last-applied annotation changes, by copying the ignored fields."""
+    if live is None or change.changed_keys != (write_path(LAST_APPLIED_PATH),):
+        return False
+    return bool(kubectl.target.ignore_rules.paths_for(live))

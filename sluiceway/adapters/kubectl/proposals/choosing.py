@@ -1,133 +1,174 @@
-"""Choosing the stacks to propose: every environment, but only one of several ways to deploy the same objects."""
+"""Chooses the stacks to propose: every environment, but only one way to deploy the same objects."""
 
 from collections import Counter, defaultdict
-from collections.abc import Iterator
+from collections.abc import Iterable
 from pathlib import PurePosixPath
 
 from sluiceway.adapters.base import Proposal
-from sluiceway.adapters.kubectl.proposals.object_sets import WORKLOADS, Form, Identity, ObjectSet
-from sluiceway.adapters.kubectl.proposals.readme import Instructions
+from sluiceway.adapters.kubectl.proposals.object_sets import (
+    WORKLOAD_KINDS,
+    Layout,
+    ObjectId,
+    ObjectSet,
+)
+from sluiceway.adapters.kubectl.proposals.readme import DocumentedPaths
 from sluiceway.adapters.kubernetes.objects import is_built_in
 from sluiceway.adapters.layout import guess_environment
 
 _OPTIONS = {"prune": True, "forceConflicts": True}
-_USUAL_NAMES = frozenset({"default", "install"})
 
 
-def choose(sets: list[ObjectSet], told: Instructions) -> list[Proposal]:
-    """Return a proposal for each set, by path. Of sets that are mostly the same objects all but one are left out."""
-    left_out = {
-        one.path: one.left_out or "no objects that can be read"
-        for one in sets
-        if one.left_out or not (one.objects or one.remote)
-    }
-    chosen = _Chosen()
-    sharing: dict[str, str] = {}
-    for one in sorted(
-        (one for one in sets if one.path not in left_out), key=lambda one: _rank(one, told.paths)
-    ):
-        if other := _published_default(one, told) or chosen.alternative_to(one):
-            left_out[one.path] = f"alternatives to {other}"
+def choose_stacks(object_sets: list[ObjectSet], documented: DocumentedPaths) -> list[Proposal]:
+    """Return a proposal for each set. Of sets with mostly the same objects, one is a stack."""
+    left_out = {}
+    for candidate in object_sets:
+        if candidate.left_out or not (candidate.objects or candidate.has_remote_base):
+            left_out[candidate.path] = candidate.left_out or "no objects that can be read"
+
+    candidates = [candidate for candidate in object_sets if candidate.path not in left_out]
+    selection = _Selection()
+    for candidate in sorted(candidates, key=lambda candidate: _rank(candidate, documented.paths)):
+        preferred = _find_published_default(candidate, documented) or selection.find_rival(
+            candidate
+        )
+        if preferred:
+            left_out[candidate.path] = f"alternatives to {preferred}"
         else:
-            sharing[one.path] = chosen.add(one)
-    proposals = [
-        _proposal(one, sharing[path], chosen.providers(one)) for path, one in chosen.sets.items()
-    ]
-    proposals += [Proposal(path, {}, left_out=why) for path, why in left_out.items()]
+            selection.add(candidate)
+
+    proposals = [_build_proposal(stack, selection) for stack in selection.stacks.values()]
+    proposals += [Proposal(path, {}, left_out=reason) for path, reason in left_out.items()]
     return sorted(proposals, key=lambda proposal: proposal.path)
 
 
-def _published_default(one: ObjectSet, told: Instructions) -> str:
-    """Return the ``default`` beside an overlay, if others install that: a product's overlays are no environments."""
-    path = PurePosixPath(one.path)
-    default = str(path.parent / "default")
-    is_variant = (
-        path.parent.name == "overlays" and one.path != default and not guess_environment(path.name)
+def _rank(candidate: ObjectSet, documented: tuple[str, ...]) -> tuple[int | str, ...]:
+    """Return a sort key that puts the likelier of two alternatives first."""
+    path = PurePosixPath(candidate.path)
+    name = path.stem if candidate.layout is Layout.FILE else path.name
+    is_documented = candidate.path in documented
+    return (
+        not candidate.workloads,
+        documented.index(candidate.path) if is_documented else len(documented),
+        not candidate.environment,
+        name not in ("default", "install"),
+        candidate.has_remote_base,
+        len(candidate.requires),
+        candidate.layout,
+        len(path.parts),
+        -len(candidate.workloads),
+        name,
     )
-    return default if is_variant and default in told.published else ""
 
 
-def _rank(one: ObjectSet, documented: tuple[str, ...]) -> tuple[int | str, ...]:
-    """Return what puts the likelier of two alternatives first."""
-    path = PurePosixPath(one.path)
-    name = path.stem if one.form is Form.FILE else path.name
-    mention = (*documented, one.path).index(one.path)
-    meant = (not one.workloads, mention, not one.environment, name not in _USUAL_NAMES)
-    return *meant, one.remote, len(one.needs), one.form, len(path.parts), -len(one.workloads), name
+def _find_published_default(candidate: ObjectSet, documented: DocumentedPaths) -> str:
+    """Return the overlay ``default`` beside this one, if the docs tell others to install that.
+
+    The repository is then a product, and its overlays are variants instead of environments.
+    """
+    path = PurePosixPath(candidate.path)
+    if path.parent.name != "overlays" or path.name == "default" or guess_environment(path.name):
+        return ""
+    default = str(path.parent / "default")
+    return default if default in documented.published else ""
 
 
-class _Chosen:
-    """The sets that are taken so far, and the first that holds each object."""
+class _Selection:
+    """The sets that were chosen so far."""
 
     def __init__(self) -> None:
-        self.sets: dict[str, ObjectSet] = {}
-        self._holders: dict[Identity, str] = {}
-        self._bringing = defaultdict[str, list[ObjectSet]](list)
+        self.stacks: dict[str, ObjectSet] = {}
+        self._first_path_by_object: dict[ObjectId, str] = {}
+        self._providers: dict[str, list[ObjectSet]] = defaultdict(list)
 
-    def add(self, one: ObjectSet) -> str:
-        """Take a set, and return the path of an earlier one that holds an object of it too, if any."""
-        holders = [self._holders.setdefault(_placed(held), one.path) for held in one.objects]
-        self.sets[one.path] = one
-        for thing in one.brings:
-            self._bringing[thing].append(one)
-        return next((path for path in holders if path != one.path), "")
+    def add(self, stack: ObjectSet) -> None:
+        self.stacks[stack.path] = stack
+        for obj in stack.objects:
+            self._first_path_by_object.setdefault(_with_default_namespace(obj), stack.path)
+        for requirement in stack.provides:
+            self._providers[requirement].append(stack)
 
-    def alternative_to(self, one: ObjectSet) -> str:
-        """Return the chief holder, where others hold half of its workloads or objects. Other environments are none."""
-        for objects in (one.workloads, [held for held in one.objects if held.kind != "Namespace"]):
-            holders = filter(None, (self._holders.get(_placed(held)) for held in objects))
-            rivals = Counter(
-                path for path in holders if one.environment in {"", self.sets[path].environment}
+    def find_rival(self, candidate: ObjectSet) -> str:
+        """Return the closest stack, if stacks have half of a candidate's workloads or objects."""
+        other_objects = [obj for obj in candidate.objects if obj.kind != "Namespace"]
+        for objects in (candidate.workloads, other_objects):
+            # A stack of another environment is no rival.
+            overlaps = Counter(
+                path
+                for path in self._find_paths(objects)
+                if candidate.environment in ("", self.stacks[path].environment)
             )
-            # one of two may be a common name, such as redis
-            enough = max(len(objects) / 2, min(len(objects), 2))
-            if rivals and rivals.total() >= enough:
-                return rivals.most_common(1)[0][0]
+            # One of two objects is not enough, because it may have a common name such as redis.
+            threshold = max(len(objects) / 2, min(len(objects), 2))
+            if overlaps and overlaps.total() >= threshold:
+                closest_path, _ = overlaps.most_common(1)[0]
+                return closest_path
         return ""
 
-    def providers(self, one: ObjectSet) -> dict[str, str]:
-        """Return the path of a set for each need that one meets. One that waits itself is none: so no circle."""
-        return {
-            need: other.path
-            for need in one.needs
-            for other in reversed(self._bringing[need])
-            if other.environment in {"", one.environment}
-            and not any(self._bringing[own] for own in other.needs)
-        }
+    def find_overlap(self, stack: ObjectSet) -> str:
+        """Return the path of an earlier stack that has one of the same objects, if there is one."""
+        return next((path for path in self._find_paths(stack.objects) if path != stack.path), "")
+
+    def find_providers(self, stack: ObjectSet) -> dict[str, str]:
+        """Return the path of the first stack that provides each requirement, if one does."""
+        providers: dict[str, str] = {}
+        for requirement in stack.requires:
+            for provider in self._providers[requirement]:
+                # A provider must not depend on a stack itself, so that there can be no cycle.
+                is_dependent = any(self._providers[needed] for needed in provider.requires)
+                if provider.environment in ("", stack.environment) and not is_dependent:
+                    providers.setdefault(requirement, provider.path)
+        return providers
+
+    def _find_paths(self, objects: Iterable[ObjectId]) -> list[str]:
+        paths = (self._first_path_by_object.get(_with_default_namespace(obj)) for obj in objects)
+        return [path for path in paths if path]
 
 
-def _placed(held: Identity) -> Identity:
-    return held._replace(namespace=held.namespace or "default")
+def _with_default_namespace(obj: ObjectId) -> ObjectId:
+    return obj._replace(namespace=obj.namespace or "default")
 
 
-def _proposal(one: ObjectSet, sharing: str, providers: dict[str, str]) -> Proposal:
+def _build_proposal(stack: ObjectSet, selection: _Selection) -> Proposal:
+    providers = selection.find_providers(stack)
+    doubts = list(stack.doubts)
+    if overlap := selection.find_overlap(stack):
+        doubts.append(f"shares objects with {overlap}: on one cluster, keep one of the two")
+    if unmet := stack.requires - providers.keys():
+        doubts.append(f"needs {', '.join(sorted(unmet))} in the cluster")
+
+    application_kinds = {*WORKLOAD_KINDS, "ServiceAccount"}
     return Proposal(
-        one.path,
-        {"recursive": True, **_OPTIONS} if one.form is Form.TREE else _OPTIONS,
-        "\n".join([*one.doubts, *_doubts(sharing, one.needs - providers.keys())]),
+        stack.path,
+        options={"recursive": True, **_OPTIONS} if stack.layout is Layout.TREE else _OPTIONS,
+        unsure="\n".join(doubts),
         depends_on=tuple(sorted(set(providers.values()))),
-        explained=tuple(_explained(one)),
-        applications=frozenset(
-            held.name for held in one.objects if held.kind in {*WORKLOADS, "ServiceAccount"}
-        ),
+        explained=_explain_options(stack),
+        applications=frozenset(obj.name for obj in stack.objects if obj.kind in application_kinds),
     )
 
 
-def _doubts(sharing: str, unmet: set[str]) -> Iterator[str]:
-    if sharing:
-        yield f"shares objects with {sharing}: on one cluster, keep one of the two"
-    if unmet:
-        yield f"needs {', '.join(sorted(unmet))} in the cluster"
-
-
-def _explained(one: ObjectSet) -> Iterator[str]:
-    yield "prune: an object that you take out of the files shows as a delete, and the deploy deletes it."
-    yield "forceConflicts: a deploy puts back what was changed by hand, as `kubectl apply` does; the row says by whom."
-    if one.form is Form.TREE:
-        yield "recursive: the subdirectories belong to the stack too."
-    if one.environment:
-        yield "context: add it to a kubectl stack that belongs on another cluster than your current one."
-    if any(
-        is_built_in(held.group) and held.namespaced and not held.namespace for held in one.objects
-    ):
-        yield "namespace: add it where you run `kubectl apply -n`; else objects that name none go into your context's."
+def _explain_options(stack: ObjectSet) -> tuple[str, ...]:
+    comments = [
+        (
+            "prune: an object that you take out of the files shows as a delete, and the deploy "
+            "deletes it."
+        ),
+        (
+            "forceConflicts: a deploy puts back what was changed by hand, as `kubectl apply` does; "
+            "the row says by whom."
+        ),
+    ]
+    if stack.layout is Layout.TREE:
+        comments.append("recursive: the subdirectories belong to the stack too.")
+    if stack.environment:
+        comments.append(
+            "context: add it to a kubectl stack that belongs on another cluster than your "
+            "current one."
+        )
+    built_in_objects = [obj for obj in stack.objects if is_built_in(obj.group)]
+    if any(obj.may_be_namespaced and not obj.namespace for obj in built_in_objects):
+        comments.append(
+            "namespace: add it where you run `kubectl apply -n`; else objects that name none go "
+            "into your context's."
+        )
+    return tuple(comments)

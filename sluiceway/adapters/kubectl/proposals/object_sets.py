@@ -1,4 +1,4 @@
-"""A set of objects that could be a stack, as far as the files tell without a tool."""
+"""A group of objects that could become a stack, as far as the files show without any tool."""
 
 from dataclasses import dataclass
 from enum import IntEnum
@@ -9,12 +9,13 @@ from sluiceway.adapters.kubernetes import crd
 from sluiceway.adapters.kubernetes.objects import is_built_in, is_cluster_scoped
 from sluiceway.adapters.layout import guess_environment
 
-WORKLOADS = frozenset({"Deployment", "StatefulSet", "DaemonSet"})
-DEFINITION = crd.KIND
+WORKLOAD_KINDS = frozenset({"Deployment", "StatefulSet", "DaemonSet"})
+
+_EXISTING_NAMESPACES = frozenset({"", "default", "kube-system", "kube-public"})
 
 
-class Identity(NamedTuple):
-    """Which object a manifest states. ``namespace`` is empty where it names none."""
+class ObjectId(NamedTuple):
+    """Identifies an object. ``namespace`` is empty if its manifest names none."""
 
     group: str
     kind: str
@@ -22,13 +23,12 @@ class Identity(NamedTuple):
     name: str
 
     @property
-    def namespaced(self) -> bool:
-        """Whether it may live in a namespace."""
+    def may_be_namespaced(self) -> bool:
         return not is_cluster_scoped(self.group, self.kind)
 
 
-class Form(IntEnum):
-    """How a set is written. The earlier form is the likelier source: single files are often generated."""
+class Layout(IntEnum):
+    """How a set is stored. A lower value is likelier the source: a file is often generated."""
 
     KUSTOMIZATION = 0
     TREE = 1
@@ -38,49 +38,49 @@ class Form(IntEnum):
 
 @dataclass(frozen=True)
 class ObjectSet:
-    """The objects at a path. ``left_out`` says why they are no stack; ``remote`` that more of them are fetched."""
+    """The objects at one path."""
 
     path: str
-    form: Form
-    objects: tuple[Identity, ...] = ()
+    layout: Layout
+    objects: tuple[ObjectId, ...] = ()
     left_out: str = ""
-    remote: bool = False
+    """Why this can't be a stack."""
+    has_remote_base: bool = False
     doubts: tuple[str, ...] = ()
+    """What the user should check."""
 
     @cached_property
     def environment(self) -> str:
-        """The environment that its path names."""
         return guess_environment(self.path)
 
     @cached_property
-    def workloads(self) -> list[Identity]:
-        """Those of its objects that run an application."""
-        return [one for one in self.objects if one.kind in WORKLOADS]
+    def workloads(self) -> list[ObjectId]:
+        return [obj for obj in self.objects if obj.kind in WORKLOAD_KINDS]
 
     @cached_property
-    def brings(self) -> set[str]:
-        """The namespaces and API groups that it makes, in the words of ``needs``."""
-        groups = {
-            _kinds_of(one.name.partition(".")[2]) for one in self.objects if one.kind == DEFINITION
-        }
-        return groups | {_namespace(one.name) for one in self.objects if one.kind == "Namespace"}
+    def provides(self) -> set[str]:
+        """The namespaces and API groups that the set creates, described as in ``requires``."""
+        provided = set()
+        for obj in self.objects:
+            if obj.kind == "Namespace":
+                provided.add(_describe_namespace(obj.name))
+            elif obj.kind == crd.KIND:
+                _, _, group = obj.name.partition(".")
+                provided.add(_describe_group(group))
+        return provided
 
     @cached_property
-    def needs(self) -> set[str]:
-        """The namespaces and API groups that it uses, and that neither it nor an empty cluster has."""
-        namespaces = {one.namespace for one in self.objects} - {
-            "",
-            "default",
-            "kube-system",
-            "kube-public",
-        }
-        groups = {one.group for one in self.objects if not is_built_in(one.group)}
-        return {*map(_namespace, namespaces), *map(_kinds_of, groups)} - self.brings
+    def requires(self) -> set[str]:
+        """The namespaces and API groups that it uses, and neither it nor an empty cluster has."""
+        namespaces = {obj.namespace for obj in self.objects} - _EXISTING_NAMESPACES
+        groups = {obj.group for obj in self.objects if not is_built_in(obj.group)}
+        used = {*map(_describe_namespace, namespaces), *map(_describe_group, groups)}
+        return used - self.provides
 
 
-def _namespace(name: str) -> str:
+def _describe_namespace(name: str) -> str:
     return f"the namespace {name}"
 
 
-def _kinds_of(group: str) -> str:
+def _describe_group(group: str) -> str:
     return f"the CRDs of {group}"

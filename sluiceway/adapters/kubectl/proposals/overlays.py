@@ -1,4 +1,4 @@
-"""The kustomizations of a repo: what each would build, and which of them are only parts of others."""
+"""Estimates what each kustomization of a repository builds, and which are only parts of others."""
 
 import os
 import posixpath
@@ -6,12 +6,13 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from sluiceway.adapters.encrypted_files import explain_left_out
-from sluiceway.adapters.kubectl.manifests import encrypted
-from sluiceway.adapters.kubectl.manifests.inputs import kustomization_of, named_by
+from sluiceway.adapters.kubectl.manifests.encrypted import find_encrypted_inputs
+from sluiceway.adapters.kubectl.manifests.inputs import find_referenced_paths, load_kustomization
 from sluiceway.adapters.kubectl.manifests.kustomize import looks_remote
-from sluiceway.adapters.kubectl.manifests.paths import kustomization_in
-from sluiceway.adapters.kubectl.proposals.object_sets import DEFINITION, Form, Identity, ObjectSet
-from sluiceway.adapters.kubectl.proposals.scanner import RETIRED, Scanner
+from sluiceway.adapters.kubectl.manifests.paths import find_kustomization
+from sluiceway.adapters.kubectl.proposals.object_sets import Layout, ObjectId, ObjectSet
+from sluiceway.adapters.kubectl.proposals.scanner import REMOVED_API, Scanner
+from sluiceway.adapters.kubernetes import crd
 from sluiceway.adapters.kubernetes.objects import Tree, as_list, as_mapping, as_string
 from sluiceway.adapters.layout import (
     UNINSTALLER_REASON,
@@ -23,155 +24,165 @@ from sluiceway.adapters.layout import (
 )
 from sluiceway.repo_files import is_inside
 
-_PART = "parts of kustomizations (bases, components, patches)"
-_MISSING = "it reads a file that is not in the repo"
-_GENERATORS = {"configMapGenerator": "ConfigMap", "secretGenerator": "Secret"}
+_PART_REASON = "parts of kustomizations (bases, components, patches)"
+_MISSING_FILE_REASON = "it reads a file that is not in the repo"
+_GENERATED_KINDS = {"configMapGenerator": "ConfigMap", "secretGenerator": "Secret"}
 
 
 class Kustomizations:
-    """The kustomizations among some directories, followed through their bases. The README names ``documented``."""
+    """The kustomizations in some directories, followed through their bases."""
 
     def __init__(
-        self, directories: list[str], scanner: Scanner, documented: tuple[str, ...]
+        self, directories: list[str], scanner: Scanner, documented_paths: tuple[str, ...]
     ) -> None:
-        self._documented = documented
         self._scanner = scanner
         self._root = scanner.root
+        self._documented_paths = documented_paths
         self._built: dict[str, ObjectSet] = {}
         self._parts: set[str] = set()
-        self._used: set[str] = set()
-        self._found = [
-            self._build(path) for path in directories if kustomization_in(self._root / path)
+        self._input_directories: set[str] = set()
+        self._candidates = [
+            self._build(path) for path in directories if find_kustomization(self._root / path)
         ]
 
-    def sets(self) -> list[ObjectSet]:
-        """Return what each builds, and the directories elsewhere whose files they read."""
-        elsewhere = [
-            path for path in self._used if self._built.keys().isdisjoint(path_and_parents(path))
+    def object_sets(self) -> list[ObjectSet]:
+        """Return a set for each kustomization, and for each other directory that they read."""
+        object_sets = [
+            replace(candidate, left_out=self._find_reason_to_leave_out(candidate))
+            for candidate in self._candidates
         ]
-        return [
-            *(replace(built, left_out=self._left_out(built)) for built in self._found),
-            *(ObjectSet(path, Form.DIRECTORY, left_out=_PART) for path in elsewhere),
+        object_sets += [
+            ObjectSet(path, Layout.DIRECTORY, left_out=_PART_REASON)
+            for path in self._input_directories
+            if self._built.keys().isdisjoint(path_and_parents(path))
         ]
+        return object_sets
 
-    def _left_out(self, built: ObjectSet) -> str:
-        in_a_base = any(name.strip("_") in {"base", "bases"} for name in built.path.split("/")[:-1])
-        if built.path in self._parts or (in_a_base and built.path not in self._documented):
-            return _PART
-        if is_uninstaller(built.path):
+    def uses_directory(self, path: str) -> bool:
+        """Check whether a directory contains a kustomization, or a file that one reads."""
+        return path in self._built or path in self._input_directories
+
+    def _find_reason_to_leave_out(self, candidate: ObjectSet) -> str:
+        path = candidate.path
+        parent_names = path.split("/")[:-1]
+        is_inside_base = any(name.strip("_") in ("base", "bases") for name in parent_names)
+        if path in self._parts or (is_inside_base and path not in self._documented_paths):
+            return _PART_REASON
+        if is_uninstaller(path):
             return UNINSTALLER_REASON
-        return built.left_out or explain_left_out(
-            encrypted.in_files(self._root / built.path, self._root)
-        )
-
-    def use(self, directory: str) -> bool:
-        """Tell whether a directory holds a kustomization, or a file that one reads."""
-        return directory in self._built or directory in self._used
+        encrypted_inputs = find_encrypted_inputs(self._root / path, self._root)
+        return candidate.left_out or explain_left_out(encrypted_inputs)
 
     def _build(self, path: str) -> ObjectSet:
         if path in self._built:
             return self._built[path]
-        self._built[path] = ObjectSet(path, Form.KUSTOMIZATION)  # ends a circle
-        tree = kustomization_of(self._root / path)
-        if tree.get("kind") == "Component":
+        # This placeholder ends a cycle of bases.
+        self._built[path] = ObjectSet(path, Layout.KUSTOMIZATION)
+
+        kustomization = load_kustomization(self._root / path)
+        if kustomization.get("kind") == "Component":
             self._parts.add(path)
-        self._note_used(path, tree)
-        listed = [
-            as_string(entry)
-            for key in ("resources", "bases", "components")
-            for entry in as_list(tree.get(key))
-        ]
-        parts = [
-            *(self._entry(path, entry) for entry in listed if entry),
-            *self._generated(path, tree),
-        ]
-        objects = tuple(
-            dict.fromkeys(_renamed(one, tree) for part in parts for one in part.objects)
-        )
-        flaw = next((part.left_out for part in parts if part.left_out), "")
-        if tree.get("helmCharts"):
-            flaw = "`helmCharts`, which kubectl does not build by itself"
+        for referenced in find_referenced_paths(kustomization, self._root / path, self._root):
+            if referenced.is_file():
+                self._input_directories.add(os.path.relpath(referenced.parent, self._root))
+
+        sources = []
+        for field in ("resources", "bases", "components"):
+            entries = map(as_string, as_list(kustomization.get(field)))
+            sources += [self._read_entry(path, entry) for entry in entries if entry]
+        sources += self._read_generators(path, kustomization)
+
+        objects = [_transform(obj, kustomization) for source in sources for obj in source.objects]
+        left_out = next((source.left_out for source in sources if source.left_out), "")
+        if kustomization.get("helmCharts"):
+            left_out = "`helmCharts`, which kubectl does not build by itself"
         self._built[path] = ObjectSet(
-            path, Form.KUSTOMIZATION, objects, flaw, any(part.remote for part in parts)
+            path,
+            Layout.KUSTOMIZATION,
+            objects=tuple(dict.fromkeys(objects)),
+            left_out=left_out,
+            has_remote_base=any(source.has_remote_base for source in sources),
         )
         return self._built[path]
 
-    def _note_used(self, path: str, tree: Tree) -> None:
-        for named in named_by(tree, self._root / path, self._root):
-            if named.is_file():
-                self._used.add(os.path.relpath(named.parent, self._root))
+    def _read_entry(self, overlay: str, entry: str) -> ObjectSet:
+        path = posixpath.normpath(posixpath.join(overlay, entry))
+        if not self._is_in_repo(path):
+            if looks_remote(entry):
+                return ObjectSet(path, Layout.FILE, has_remote_base=True)
+            return ObjectSet(path, Layout.FILE, left_out=_MISSING_FILE_REASON)
 
-    def _entry(self, path: str, entry: str) -> ObjectSet:
-        place = posixpath.normpath(posixpath.join(path, entry))
-        if not self._holds(place):
-            remote = looks_remote(entry)
-            return ObjectSet(place, Form.FILE, left_out="" if remote else _MISSING, remote=remote)
-        if not (self._root / place).is_dir():
-            file = self._scanner.read(place)
-            # Whatever else is wrong with a file, an overlay may mend it.
-            return replace(file, left_out=f"{place} {RETIRED}" if file.left_out == RETIRED else "")
-        if not kustomization_in(self._root / place):
-            return ObjectSet(
-                place, Form.DIRECTORY, left_out=f"it lists {place}, which holds no kustomization"
-            )
-        place = os.path.relpath((self._root / place).resolve(), self._root.resolve())
-        if not (_are_stages(path, place) or self._is_variant(path, place) or is_uninstaller(path)):
-            self._parts.add(place)
-        return self._build(place)
+        if not (self._root / path).is_dir():
+            file = self._scanner.scan(path)
+            # An overlay may fix any other problem of the file.
+            left_out = f"{path} {REMOVED_API}" if file.left_out == REMOVED_API else ""
+            return replace(file, left_out=left_out)
+
+        if not find_kustomization(self._root / path):
+            left_out = f"it lists {path}, which holds no kustomization"
+            return ObjectSet(path, Layout.DIRECTORY, left_out=left_out)
+
+        base = os.path.relpath((self._root / path).resolve(), self._root.resolve())
+        is_base_deployed = (
+            _are_sibling_environments(overlay, base)
+            or self._is_variant(overlay, base)
+            or is_uninstaller(overlay)
+        )
+        if not is_base_deployed:
+            self._parts.add(base)
+        return self._build(base)
 
     def _is_variant(self, overlay: str, base: str) -> bool:
-        """Tell whether an overlay only varies what is deployed by itself. What environments build on is not."""
-        (here, name), (there, other) = posixpath.split(overlay), posixpath.split(base)
-        beside = here == there
-        meant = base in self._documented or (other == "default" and beside)
-        gathers = overlay in path_and_parents(base)
-        return meant and not (
-            gathers or is_base(other) or guess_environment(name if beside else overlay)
-        )
+        """Check whether an overlay only varies a kustomization that is deployed by itself too."""
+        overlay_parent, overlay_name = posixpath.split(overlay)
+        base_parent, base_name = posixpath.split(base)
+        are_siblings = overlay_parent == base_parent
 
-    def _generated(self, path: str, tree: Tree) -> Iterator[ObjectSet]:
-        for key, kind in _GENERATORS.items():
-            for generator in map(as_mapping, as_list(tree.get(key))):
-                files = [
-                    as_string(one).rpartition("=")[2]
-                    for key in ("files", "envs")
-                    for one in as_list(generator.get(key))
-                ]
-                made = Identity(
-                    "",
-                    kind,
-                    as_string(generator.get("namespace")),
-                    as_string(generator.get("name")),
-                )
-                whole = all(self._holds(f"{path}/{file}") for file in files)
-                yield ObjectSet(
-                    path,
-                    Form.FILE,
-                    () if generator.get("behavior") else (made,),
-                    "" if whole else _MISSING,
-                )
+        is_environment = guess_environment(overlay_name if are_siblings else overlay)
+        contains_base = overlay in path_and_parents(base)
+        if is_environment or contains_base or is_base(base_name):
+            return False
+        return base in self._documented_paths or (are_siblings and base_name == "default")
 
-    def _holds(self, path: str) -> bool:
+    def _read_generators(self, path: str, kustomization: Tree) -> Iterator[ObjectSet]:
+        for field, kind in _GENERATED_KINDS.items():
+            for generator in map(as_mapping, as_list(kustomization.get(field))):
+                entries = as_list(generator.get("files")) + as_list(generator.get("envs"))
+                files = [as_string(entry).rpartition("=")[2] for entry in entries]
+                has_all_files = all(self._is_in_repo(f"{path}/{file}") for file in files)
+
+                namespace = as_string(generator.get("namespace"))
+                generated = ObjectId("", kind, namespace, as_string(generator.get("name")))
+                # A generator with a `behavior` modifies an object of a base.
+                objects = () if generator.get("behavior") else (generated,)
+                left_out = "" if has_all_files else _MISSING_FILE_REASON
+                yield ObjectSet(path, Layout.FILE, objects, left_out=left_out)
+
+    def _is_in_repo(self, path: str) -> bool:
         return os.path.lexists(self._root / path) and is_inside(self._root / path, self._root)
 
 
-def _are_stages(overlay: str, base: str) -> bool:
-    """Tell whether one environment builds on another beside it, as ``prod`` on ``staging``: both are deployed."""
-    (here, name), (there, other) = posixpath.split(overlay), posixpath.split(base)
-    stages = all(map(guess_environment, (name, other))) and not any(
-        map(is_base, split_words(other))
-    )
-    return here == there and stages and not name.startswith(other)
+def _are_sibling_environments(overlay: str, base: str) -> bool:
+    """Check whether one environment builds on another, as ``prod`` may on ``staging``."""
+    overlay_parent, overlay_name = posixpath.split(overlay)
+    base_parent, base_name = posixpath.split(base)
+    if overlay_parent != base_parent or overlay_name.startswith(base_name):
+        return False
+    if any(map(is_base, split_words(base_name))):
+        return False
+    return bool(guess_environment(overlay_name) and guess_environment(base_name))
 
 
-def _renamed(one: Identity, tree: Tree) -> Identity:
-    """Return an object as the ``namespace``, ``namePrefix`` and ``nameSuffix`` of a kustomization leave it."""
-    namespace = as_string(tree.get("namespace"))
-    if one.kind == "Namespace":
-        return one._replace(name=namespace or one.name)
-    if one.kind in {DEFINITION, "APIService"}:
-        return one
-    name = f"{as_string(tree.get('namePrefix'))}{one.name}{as_string(tree.get('nameSuffix'))}"
-    return one._replace(
-        name=name, namespace=namespace if namespace and one.namespaced else one.namespace
-    )
+def _transform(obj: ObjectId, kustomization: Tree) -> ObjectId:
+    """Apply the ``namespace``, ``namePrefix`` and ``nameSuffix`` of a kustomization."""
+    namespace = as_string(kustomization.get("namespace"))
+    if obj.kind == "Namespace":
+        return obj._replace(name=namespace or obj.name)
+    if obj.kind in (crd.KIND, "APIService"):
+        return obj
+
+    if namespace and obj.may_be_namespaced:
+        obj = obj._replace(namespace=namespace)
+    prefix = as_string(kustomization.get("namePrefix"))
+    suffix = as_string(kustomization.get("nameSuffix"))
+    return obj._replace(name=prefix + obj.name + suffix)

@@ -1,65 +1,90 @@
-"""The paths that a repo's README and install pages tell people to apply."""
+"""Finds the paths that a repository's README and installation pages tell readers to apply."""
 
 import posixpath
 import re
-from collections.abc import Iterator, Mapping
-from contextlib import suppress
+from collections.abc import Mapping
 from dataclasses import dataclass
-from itertools import islice
 from pathlib import Path
 
-from sluiceway.adapters.kubectl.manifests.paths import file_problem
+from sluiceway.adapters.kubectl.manifests.paths import find_file_problem
 
-_PAGE = re.compile(
-    r"(?:readme|(?:docs?/(?:[^/]+/)?)?(?:install|deploy|quick.?start|getting.started)[a-z]*)(?:\.(?:md|rst|adoc|txt))?"
+_MAX_PAGES = 20
+_MAX_PAGE_CHARACTERS = 256 * 1024
+
+_PAGE_NAME = re.compile(
+    r"""
+    (?: readme
+      | (?:docs?/(?:[^/]+/)?)?      # In the root, in docs, or one level below that.
+        (?:install|deploy|quick.?start|getting.started)[a-z]*
+    )
+    (?:\.(?:md|rst|adoc|txt))?
+    """,
+    re.VERBOSE,
 )
-_MOST_PAGES, _MOST_CHARACTERS = 20, 256 << 10
 _COMMAND = re.compile(r"\b(?:kubectl|kustomize) [^\n|;&`]{1,1000}")
-_VERBS = frozenset({"apply", "create", "kustomize"})
-_ARGUMENT = re.compile(
+_DEPLOY_VERBS = frozenset({"apply", "create", "kustomize"})
+_PATH_ARGUMENT = re.compile(
     r""" (?:-R?[fk]|--filename|--kustomize|kustomize|build)[ =]++["']?([^\s"'?]+)"""
 )
-_URL = re.compile(r"(?:https?://)?[\w-]+\.[\w.-]+/[^/]+/[^/]+/+(.+)")
+
+# A host, an owner and a repository, followed by a path.
+_REPOSITORY_URL = re.compile(r"(?:https?://)?[\w-]+\.[\w.-]+/[^/]+/[^/]+/+(?P<path>.+)")
 
 
 @dataclass(frozen=True, slots=True)
-class Instructions:
-    """The ``paths`` by their first mention. Those named by a URL are ``published``: others install them."""
+class DocumentedPaths:
+    """The files and directories that the documentation applies."""
 
     paths: tuple[str, ...]
+    """In the order of their first mention."""
     published: frozenset[str]
+    """The paths that are named by a URL, which means that others install them."""
 
 
-def instructions(root: Path, directories: Mapping[str, list[str]]) -> Instructions:
-    """Return what the pages among the files of ``directories`` name."""
-    files = [
-        posixpath.normpath(f"{path}/{name}")
-        for path, names in directories.items()
-        for name in names
-    ]
-    known = {*directories, *files} - {"."}  # `-f .` mostly follows a `cd`
-    paths, published = [], set()
-    for page in islice((file for file in files if _PAGE.fullmatch(file.lower())), _MOST_PAGES):
-        for argument in _arguments(root, page):
-            if (path := posixpath.normpath(argument)) in known:
-                paths.append(path)
-            elif path := next((end for end in _ends(argument) if end in known), ""):
+def find_documented_paths(
+    root: Path, files_by_directory: Mapping[str, list[str]]
+) -> DocumentedPaths:
+    files = []
+    for directory, names in files_by_directory.items():
+        files += [posixpath.normpath(f"{directory}/{name}") for name in names]
+    pages = [file for file in files if _PAGE_NAME.fullmatch(file.lower())]
+    # `-f .` usually follows a `cd`, and does not mean the root.
+    existing_paths = {*files_by_directory, *files} - {"."}
+
+    paths = []
+    published = set()
+    for page in pages[:_MAX_PAGES]:
+        for argument in _find_path_arguments(root / page, root):
+            if posixpath.normpath(argument) in existing_paths:
+                paths.append(posixpath.normpath(argument))
+            elif path := _find_path_in_url(argument, existing_paths):
                 paths.append(path)
                 published.add(path)
-    return Instructions(tuple(dict.fromkeys(paths)), frozenset(published))
+    return DocumentedPaths(tuple(dict.fromkeys(paths)), frozenset(published))
 
 
-def _arguments(root: Path, page: str) -> Iterator[str]:
-    if file_problem(root / page, root):
-        return
-    with suppress(OSError), (root / page).open(encoding="utf-8", errors="replace") as file:
-        for command in _COMMAND.findall(file.read(_MOST_CHARACTERS).replace("\\\n", " ")):
-            if _VERBS.intersection(command.split()):
-                yield from _ARGUMENT.findall(command)
+def _find_path_arguments(page: Path, root: Path) -> list[str]:
+    if find_file_problem(page, root):
+        return []
+    try:
+        with page.open(encoding="utf-8", errors="replace") as file:
+            text = file.read(_MAX_PAGE_CHARACTERS)
+    except OSError:
+        return []
+
+    arguments = []
+    for command in _COMMAND.findall(text.replace("\\\n", " ")):
+        if _DEPLOY_VERBS.intersection(command.split()):
+            arguments += _PATH_ARGUMENT.findall(command)
+    return arguments
 
 
-def _ends(argument: str) -> list[str]:
-    """Return what may be the path in a URL, the longest first: a branch may stand behind host, owner and repo."""
-    url = _URL.fullmatch(argument)
-    names = url[1].rstrip("/").split("/") if url else []
-    return ["/".join(names[at:]) for at in range(len(names))]
+def _find_path_in_url(argument: str, existing_paths: set[str]) -> str:
+    """Return the longest end of a URL that is a path in the repository. A branch may precede it."""
+    url = _REPOSITORY_URL.fullmatch(argument)
+    segments = url["path"].rstrip("/").split("/") if url else []
+    for start in range(len(segments)):
+        path = "/".join(segments[start:])
+        if path in existing_paths:
+            return path
+    return ""

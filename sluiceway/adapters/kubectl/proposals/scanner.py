@@ -1,157 +1,176 @@
-"""Scanning files without a tool: which objects each holds, and what would keep kubectl from applying it."""
+"""Finds the objects in a file, and anything that would keep kubectl from applying it."""
 
 import posixpath
 import re
 from codecs import BOM_UTF8
-from collections.abc import Iterator
 from dataclasses import replace
 from pathlib import Path
 
 from sluiceway.adapters.encrypted_files import DECRYPT_FIRST
-from sluiceway.adapters.kubectl.manifests import documents
-from sluiceway.adapters.kubectl.manifests.documents import Document, Manifest, RefusedManifest
-from sluiceway.adapters.kubectl.manifests.paths import file_problem, manifest_names
+from sluiceway.adapters.kubectl.manifests.documents import Document, decode_file, split_documents
+from sluiceway.adapters.kubectl.manifests.manifest import Manifest, RefusedManifest
+from sluiceway.adapters.kubectl.manifests.parsing import parse_document
+from sluiceway.adapters.kubectl.manifests.paths import find_file_problem, list_manifest_names
 from sluiceway.adapters.kubectl.proposals.object_sets import (
-    DEFINITION,
-    WORKLOADS,
-    Form,
-    Identity,
+    WORKLOAD_KINDS,
+    Layout,
+    ObjectId,
     ObjectSet,
 )
-from sluiceway.adapters.kubernetes import ciphertext
-from sluiceway.adapters.kubernetes.objects import as_mapping, is_built_in
+from sluiceway.adapters.kubernetes import ciphertext, crd
+from sluiceway.adapters.kubernetes.objects import as_mapping, is_built_in, is_cluster_scoped
 from sluiceway.adapters.layout import is_uninstaller
 from sluiceway.model import sops
 from sluiceway.repo_files import read_file
 
-NO_MANIFEST = "is no manifest"
-RETIRED = "has an API version that Kubernetes no longer serves"
+# These reasons for leaving a file out follow its name in a sentence.
+NOT_A_MANIFEST = "is no manifest"
+REMOVED_API = "has an API version that Kubernetes no longer serves"
 _TEMPLATE = "is a template"
 
-_LARGEST = 32 << 20
-_FOR_A_PROGRAM = re.compile(
-    r"(?:skaffold|krew\.[a-z.]+|(?:kpt|tilt|ctlptl)\.dev|(?:backstage|eksctl|k3d|kind\.x-k8s|(?:kubeadm|kops|audit)\.k8s"
-    r"|[a-z.]+\.config\.k8s)\.io)/|builtin$"
+_MAX_FILE_BYTES = 32 * 2**20
+
+_TOOL_API_VERSION = re.compile(
+    r"""
+    (?: skaffold
+      | krew\.[a-z.]+
+      | (?:kpt|tilt|ctlptl)\.dev
+      | (?:backstage|eksctl|k3d|kind\.x-k8s|(?:kubeadm|kops|audit)\.k8s|[a-z.]+\.config\.k8s)\.io
+    )/
+    | builtin$
+    """,
+    re.VERBOSE,
 )
-"""API versions of files that are written like manifests, and that no cluster serves."""
-_RETIRED = re.compile(
-    r"(?:extensions|apps|batch|policy|autoscaling|(?:apiextensions|apiregistration|rbac\.authorization)\.k8s\.io)"
+"""The configuration files of these tools look like manifests, but no cluster serves them."""
+
+_REMOVED_API_VERSION = re.compile(
+    r"(?:extensions|apps|batch|policy|autoscaling"
+    r"|(?:apiextensions|apiregistration|rbac\.authorization)\.k8s\.io)"
     r"/v\d(?:alpha|beta)"
 )
-_IMAGE_PLACEHOLDER = re.compile(r"^ *+(?:- )?image: [^#\n]*?(?:\$[{A-Z]|\{\{)", re.MULTILINE)
-_CONTENT = re.compile(rb"^(?!---)[ \t]*+[^#\s]", re.MULTILINE)
-_MEANT = re.compile(rb"^kind:", re.MULTILINE)
-_SPEC = re.compile(r"^spec:\n(?:(?:[ #].*+)?+\n)*+", re.MULTILINE)
+
+_IMAGE_WITH_PLACEHOLDER = re.compile(r"^ *+(?:- )?image: [^#\n]*?(?:\$[{A-Z]|\{\{)", re.MULTILINE)
+_CONTENT_LINE = re.compile(rb"^(?!---)[ \t]*+[^#\s]", re.MULTILINE)
+_KIND_LINE = re.compile(rb"^kind:", re.MULTILINE)
+_SPEC_BLOCK = re.compile(r"^spec:\n(?:(?:[ #].*+)?+\n)*+", re.MULTILINE)
 
 
 class Scanner:
-    """Reads the files below ``root``, each once. All paths are relative to it."""
+    """Scans the files below ``root``, each only once. All paths are relative to ``root``."""
 
     def __init__(self, root: Path) -> None:
         self.root = root
-        self._read: dict[str, ObjectSet] = {}
+        self._cache: dict[str, ObjectSet] = {}
 
-    def files(self, directory: str, *, recursive: bool = False) -> list[str]:
-        """Return the files that kubectl would read of a directory."""
+    def scan(self, file: str) -> ObjectSet:
+        if file not in self._cache:
+            self._cache[file] = _scan_file(file, self.root)
+        return self._cache[file]
+
+    def scan_directory(self, directory: str, *, recursive: bool = False) -> list[ObjectSet]:
+        """Scan the files that kubectl would read in a directory."""
+        return [self.scan(file) for file in self._list_files(directory, recursive=recursive)]
+
+    def has_objects(self, directory: str) -> bool:
+        return any(self.scan(file).objects for file in self._list_files(directory, recursive=False))
+
+    def _list_files(self, directory: str, *, recursive: bool) -> list[str]:
         try:
-            names = manifest_names(self.root / directory, self.root, recursive=recursive)
+            names = list_manifest_names(self.root / directory, self.root, recursive=recursive)
         except OSError:
             return []
         return [posixpath.normpath(f"{directory}/{name}") for name in names]
 
-    def read(self, file: str) -> ObjectSet:
-        """Return what a file holds."""
-        if file not in self._read:
-            # Of a file that can't be opened the check of the stack tells.
-            unread = file_problem(self.root / file, self.root)
-            self._read[file] = (
-                ObjectSet(file, Form.FILE) if unread else _scan(file, self.root / file)
-            )
-        return self._read[file]
 
-
-def _scan(file: str, path: Path) -> ObjectSet:
-    no_manifest = ObjectSet(file, Form.FILE, left_out=NO_MANIFEST)
+def _scan_file(file: str, root: Path) -> ObjectSet:
+    empty = ObjectSet(file, Layout.FILE)
+    # The check of the stack's files will report this problem.
+    if find_file_problem(root / file, root):
+        return empty
     try:
-        data = read_file(path, _LARGEST)
+        data = read_file(root / file, _MAX_FILE_BYTES)
     except OSError:
-        return no_manifest
-    if sops.MARKER.encode() in data and _is_encrypted(data):
-        return ObjectSet(file, Form.FILE, left_out=f"{sops.ENCRYPTED}: {DECRYPT_FIRST}")
-    if b"apiVersion" not in data.replace(b"\0", b""):  # UTF-16 is a manifest that is saved wrongly
-        return (
-            no_manifest
-            if _CONTENT.search(data.removeprefix(BOM_UTF8))
-            else ObjectSet(file, Form.FILE)
-        )
+        return replace(empty, left_out=NOT_A_MANIFEST)
+
+    if _is_encrypted_manifest(data):
+        return replace(empty, left_out=f"{sops.ENCRYPTED}: {DECRYPT_FIRST}")
+
+    # Without its NUL bytes, a manifest that was saved as UTF-16 is recognised too.
+    searchable = data.replace(b"\0", b"")
+    if b"apiVersion" not in searchable:
+        has_content = _CONTENT_LINE.search(data.removeprefix(BOM_UTF8))
+        return replace(empty, left_out=NOT_A_MANIFEST) if has_content else empty
+
     try:
-        found = list(_manifests(file, documents.decode(file, data)))
-    except RefusedManifest as refused:
-        flaw = _TEMPLATE if b"{{" in data else f"{refused.problem} (line {refused.line})"
-        return (
-            replace(no_manifest, left_out=flaw)
-            if _MEANT.search(data.replace(b"\0", b""))
-            else no_manifest
-        )
-    objects = tuple(_identity(manifest) for manifest, flaw in found if flaw != NO_MANIFEST)
-    flaws = [flaw for _manifest, flaw in found if flaw]
-    if is_uninstaller(Path(file).stem) and any(held.kind in {"Job", "Pod"} for held in objects):
-        flaws.append("seems to uninstall something")
-    return ObjectSet(file, Form.FILE, objects, next(iter(flaws), ""))
+        return _scan_manifests(file, decode_file(file, data))
+    except RefusedManifest as error:
+        if not _KIND_LINE.search(searchable):
+            return replace(empty, left_out=NOT_A_MANIFEST)
+        problem = _TEMPLATE if b"{{" in data else f"{error.problem} (line {error.line})"
+        return replace(empty, left_out=problem)
 
 
-def _is_encrypted(data: bytes) -> bool:
-    """Tell whether a file is an encrypted manifest. Encrypted values of a chart are none."""
-    content = data.decode("utf-8-sig", "replace")
+def _is_encrypted_manifest(data: bytes) -> bool:
+    """Check for a manifest that SOPS encrypted, as opposed to the encrypted values of a chart."""
+    if sops.MARKER.encode() not in data:
+        return False
+    text = data.decode("utf-8-sig", "replace")
     return (
-        "apiVersion" in content
-        and sops.contains_ciphertext(content)
-        and ciphertext.is_refused_file(content)
+        "apiVersion" in text and sops.contains_ciphertext(text) and ciphertext.is_refused_file(text)
     )
 
 
-def _manifests(file: str, content: str) -> Iterator[tuple[Manifest, str]]:
-    for document in documents.split(file, content):
-        for manifest in documents.read(_without_schema(document)).manifests:
-            yield manifest, _flaw(manifest, document)
+def _scan_manifests(file: str, text: str) -> ObjectSet:
+    objects, problems = [], []
+    for document in split_documents(file, text):
+        for manifest in parse_document(_without_crd_schema(document)).manifests:
+            problem = _find_problem(manifest, document)
+            if problem:
+                problems.append(problem)
+            if problem != NOT_A_MANIFEST:
+                objects.append(_to_object_id(manifest))
+
+    if is_uninstaller(Path(file).stem) and any(obj.kind in ("Job", "Pod") for obj in objects):
+        problems.append("seems to uninstall something")
+    return ObjectSet(file, Layout.FILE, tuple(objects), left_out=problems[0] if problems else "")
 
 
-def _without_schema(document: Document) -> Document:
-    """Cut the ``spec`` out of a definition: it says nothing that counts here, and is most of what a repo holds."""
-    if f"\nkind: {DEFINITION}\n" not in document.text:
+def _without_crd_schema(document: Document) -> Document:
+    """Skip the ``spec`` of a CRD. It doesn't matter here, and is often most of a repository."""
+    if f"\nkind: {crd.KIND}\n" not in document.text:
         return document
-    return replace(document, text=_SPEC.sub("", document.text))
+    return replace(document, text=_SPEC_BLOCK.sub("", document.text))
 
 
-def _identity(manifest: Manifest) -> Identity:
-    bare = Identity(manifest.group, manifest.kind, "", manifest.name)
-    return bare._replace(namespace=manifest.namespace or "") if bare.namespaced else bare
+def _to_object_id(manifest: Manifest) -> ObjectId:
+    namespace = None if is_cluster_scoped(manifest.group, manifest.kind) else manifest.namespace
+    return ObjectId(manifest.group, manifest.kind, namespace or "", manifest.name)
 
 
-def _flaw(manifest: Manifest, document: Document) -> str:
-    if manifest.generated_name:
+def _find_problem(manifest: Manifest, document: Document) -> str:
+    if manifest.has_generated_name:
         return "uses generateName, which `kubectl apply` refuses"
-    kubeconfig = (manifest.api_version, manifest.kind) == ("v1", "Config")
-    settings = posixpath.basename(manifest.file).startswith(".") and not is_built_in(manifest.group)
-    if (
-        not manifest.readable
-        or kubeconfig
-        or settings
-        or _FOR_A_PROGRAM.match(manifest.api_version)
-    ):
-        return NO_MANIFEST
-    if _RETIRED.match(manifest.api_version):
-        return RETIRED
-    workload = manifest.group == "apps" and manifest.kind in WORKLOADS
-    if re.search(r"\$|\{\{", f"{manifest.namespace}/{manifest.name}") or (
-        workload and _IMAGE_PLACEHOLDER.search(document.text)
-    ):
+    if not manifest.has_identity or _is_tool_configuration(manifest):
+        return NOT_A_MANIFEST
+    if _REMOVED_API_VERSION.match(manifest.api_version):
+        return REMOVED_API
+
+    is_workload = manifest.group == "apps" and manifest.kind in WORKLOAD_KINDS
+    has_placeholder_in_name = re.search(r"\$|\{\{", f"{manifest.namespace}/{manifest.name}")
+    if has_placeholder_in_name or (is_workload and _IMAGE_WITH_PLACEHOLDER.search(document.text)):
         return _TEMPLATE
-    if workload and "selector" not in as_mapping(manifest.tree.get("spec")):
+    if is_workload and "selector" not in as_mapping(manifest.tree.get("spec")):
         return "is a patch"
-    is_encrypted = "sops" in manifest.tree and is_built_in(manifest.group)
-    return (
-        sops.ENCRYPTED
-        if is_encrypted or ciphertext.is_refused(manifest.tree, search_strings=False)
-        else ""
-    )
+
+    has_sops_metadata = "sops" in manifest.tree and is_built_in(manifest.group)
+    if has_sops_metadata or ciphertext.is_refused(manifest.tree, search_strings=False):
+        return sops.ENCRYPTED
+    return ""
+
+
+def _is_tool_configuration(manifest: Manifest) -> bool:
+    is_kubeconfig = (manifest.api_version, manifest.kind) == ("v1", "Config")
+    is_hidden_file = posixpath.basename(manifest.file).startswith(".")
+    if is_kubeconfig or (is_hidden_file and not is_built_in(manifest.group)):
+        return True
+    return bool(_TOOL_API_VERSION.match(manifest.api_version))

@@ -1,200 +1,264 @@
-"""Deleting what a preview chose to prune, with a check right before and right after (decision 0098).
+"""Deletes the objects that a preview chose to prune, with checks just before and just after.
 
-``kubectl delete`` takes no precondition. So everything is read again before it, and afterwards the inventories tell
-whether somebody took an object over in that very moment.
+``kubectl delete`` takes no precondition, so everything is read again right before it. Another stack
+can still take an object over between that read and the delete. The inventories reveal that
+afterwards, and the deploy then fails with advice, although it can't undo the delete.
 """
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable
 from dataclasses import replace
+from typing import NamedTuple
 
+from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
-from sluiceway.adapters.kubectl.commands import PRUNE
-from sluiceway.adapters.kubectl.errors import failed
+from sluiceway.adapters.kubectl.errors import explain_failure
+from sluiceway.adapters.kubectl.private_files import PRUNE_FILE
 from sluiceway.adapters.kubectl.pruning.candidates import (
-    delete_file,
-    read_one_by_one,
-    read_unserved,
+    format_delete_file,
+    read_at_any_version,
+    reread_if_version_unserved,
 )
-from sluiceway.adapters.kubectl.pruning.inventory import objects_text
-from sluiceway.adapters.kubectl.pruning.other_stacks import listed_uses, read_inventories
+from sluiceway.adapters.kubectl.pruning.inventory import Inventory, format_listing
+from sluiceway.adapters.kubectl.pruning.other_stacks import inventory_uses, reread_inventories
 from sluiceway.adapters.kubectl.pruning.planning import Pruning
-from sluiceway.adapters.kubectl.pruning.releases import release_uses
-from sluiceway.adapters.kubectl.pruning.rules import Rules, by_object, changed_since
+from sluiceway.adapters.kubectl.pruning.releases import find_release_uses
+from sluiceway.adapters.kubectl.pruning.rules import (
+    Rules,
+    describe_change_since_preview,
+    index_uses,
+)
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Deployed, Failure
 
 _ByAddress = dict[str, LiveObject]
 
-
-def recheck(kubectl: Kubectl, pruning: Pruning) -> _ByAddress | Reason:
-    """Return the deletes as they are now, or why none of them may go: something is not as the preview saw it.
-
-    The inventories are read last: a deploy that comes in between has written its own.
-    """
-    there = _read(kubectl, pruning)
-    if isinstance(there, Reason):
-        return there
-    in_releases = list(release_uses(kubectl, there.values()))
-    inventories = read_inventories(kubectl, pruning.inventory)
-    if isinstance(inventories, Reason):
-        return inventories
-    own, others = inventories
-    if (objects_text(own.listed), own.mark) != (pruning.objects, pruning.mark):
-        address = own.live.address if own.live else f"ConfigMap/{own.name}"
-        return Reason(
-            "tool-error",
-            f"The inventory {address} is not the one that was just applied: another deploy of the stack ran",
-            "Preview again; what should go is still listed.",
-            names={"inventory": address},
-        )
-    rules = Rules(kubectl.manifests, kubectl.target.manager, own, [*others, *in_releases])
-    for planned in (candidate.live for candidate in pruning.deletes):
-        live = there.get(planned.address)
-        if live and (why := changed_since(planned, live, rules.manager) or _kept_now(live, rules)):
-            return Reason(
-                "tool-error",
-                f"{live.address} is not what the preview judged any more: {why}",
-                "Preview again; what should go is still listed.",
-                names={"object": live.address},
-            )
-    return there
+_PREVIEW_AGAIN = "Preview again; what should go is still listed."
 
 
-def _kept_now(live: LiveObject, rules: Rules) -> str | None:
-    if rules.still_in_set(live):
-        return "the set that was just applied holds it"
-    return None if live.deletion_time else rules.kept_because(live)
+class LateTakeover(NamedTuple):
+    """``reason`` is set if someone took over an object in the moment in which it was deleted."""
+
+    reason: Reason | None
+    notes: list[str]
 
 
-def delete(
-    kubectl: Kubectl, pruning: Pruning, before: _ByAddress, done: tuple[str, ...]
-) -> Deployed | Failure:
-    """Delete, and tell what is gone. ``before`` is what :func:`recheck` returned, ``done`` what was applied."""
-    planned = {candidate.live.address: candidate.live for candidate in pruning.deletes}
+def recheck_deletes(kubectl: Kubectl, pruning: Pruning) -> _ByAddress:
+    """Return the deletes as they are now. Raises if any is no longer as the preview judged it."""
+    current_objects = _read_deletes(kubectl, pruning)
+    release_uses = find_release_uses(kubectl, current_objects.values())
+    # The inventories are read last, because a concurrent deploy writes its inventory last.
+    inventory, other_uses = reread_inventories(kubectl, pruning.inventory)
+    _check_inventory_is_ours(inventory, pruning)
+
+    manager = kubectl.target.manager
+    rules = Rules(kubectl.manifests, manager, inventory, other_uses=other_uses + release_uses)
+    for candidate in pruning.deletes:
+        live = current_objects.get(candidate.address)
+        if live and (cause := _find_new_reason_to_keep(candidate.live, live, rules)):
+            what = f"{live.address} is not what the preview judged any more: {cause}"
+            names = {"object": live.address}
+            raise StepFailed(Reason("tool-error", what, _PREVIEW_AGAIN, names=names))
+    return current_objects
+
+
+def delete_objects(
+    kubectl: Kubectl, pruning: Pruning, before: _ByAddress, applied: tuple[str, ...]
+) -> Deployed:
+    """Delete, and report what is gone. ``before`` is the result of ``recheck_deletes``."""
+    planned = {candidate.address: candidate.live for candidate in pruning.deletes}
+    # The apply may have removed the API version at which the preview found an object.
     if any(live.api_version != planned[address].api_version for address, live in before.items()):
-        # The set just applied took the version away at which the preview found it.
-        kubectl.commands.write(PRUNE, delete_file(before.values()))
-    outcome = kubectl.run(kubectl.commands.delete(namespaced=_namespaced(pruning)))
-    error = None if succeeded(outcome) else failed(outcome, "kubectl delete")
-    after = _read(kubectl, pruning)
-    if isinstance(after, Reason):
-        asked = ", ".join(planned)
-        note = f"the set was applied; which of {asked} are gone can't be told. The next preview shows what is left"
-        return Failure(error or after, notes=(note, *_waits(before.values())), done=done)
-    left = {address: live for address, live in after.items() if live.uid == planned[address].uid}
-    done += tuple(f"deleted {address}" for address in planned if address not in left)
-    lost, said = taken_over(kubectl, pruning, _gone(pruning, after))
-    also = (*((lost.text,) if lost else ()), *said)
-    if error:
-        names = ", ".join(left) or "none"
-        note = f"the set was applied; not deleted, and still listed: {names}. The next deploy tries again"
-        terminating = (live for live in left.values() if live.deletion_time)
-        return Failure(error, notes=(note, *_waits(terminating), *also), done=done)
-    notes = [_made_anew(address) for address in after if address not in left]
-    notes += (
-        f"{address} is being deleted and waits for its finalizers ({', '.join(live.finalizers)})"
-        for address, live in left.items()
-        if live.deletion_time
-    )
-    if stuck := ", ".join(address for address, live in left.items() if not live.deletion_time):
-        return Failure(_stuck(stuck), notes=(*notes, *also), done=done)
-    return (
-        Failure(lost, notes=(*notes, *said), done=done) if lost else Deployed(done, (*notes, *said))
-    )
+        kubectl.files.write(PRUNE_FILE, format_delete_file(before.values()))
+
+    command = kubectl.commands.delete_pruned(own_namespaces=_has_own_namespaces(pruning))
+    outcome = kubectl.run(command)
+    delete_error = None if succeeded(outcome) else explain_failure(outcome, "kubectl delete")
+
+    try:
+        after = _read_deletes(kubectl, pruning)
+    except StepFailed as error:
+        note = (
+            f"the set was applied; which of {', '.join(planned)} are gone can't be told. The next "
+            "preview shows what is left"
+        )
+        notes = (note, *_finalizer_notes(before.values()))
+        raise StepFailed(Failure(delete_error or error.reason, notes, applied)) from None
+
+    # An object with another uid was deleted, and then created again by someone else.
+    remaining = {
+        address: live for address, live in after.items() if live.uid == planned[address].uid
+    }
+    done = applied + tuple(f"deleted {address}" for address in planned if address not in remaining)
+    takeover = find_late_takeover(kubectl, pruning, _select_deleted(pruning, after))
+
+    failure: Reason | None
+    if delete_error:
+        failure, notes = delete_error, _describe_failed_delete(remaining)
+    else:
+        failure, notes = _find_surviving_objects(remaining), _describe_delete(after, remaining)
+    if failure and takeover.reason:
+        notes += (takeover.reason.text,)
+    notes += tuple(takeover.notes)
+
+    if reason := failure or takeover.reason:
+        raise StepFailed(Failure(reason, notes, done))
+    return Deployed(done, notes)
 
 
-def _stuck(objects: str) -> Reason:
+def find_late_takeover(
+    kubectl: Kubectl, pruning: Pruning, deleted: list[LiveObject]
+) -> LateTakeover:
+    """Check whether an inventory now lists one of the objects that were just deleted."""
+    if not deleted:
+        return LateTakeover(None, [])
+    try:
+        inventory, uses = reread_inventories(kubectl, pruning.inventory)
+    except StepFailed as error:
+        addresses = ", ".join(live.address for live in deleted)
+        note = (
+            f"whether someone took over {addresses} meanwhile could not be looked at again: "
+            f"{error.reason.what}"
+        )
+        return LateTakeover(None, [note])
+
+    # With the same mark, the stack's inventory lists them only because its deploy deletes them too.
+    if inventory.leaving_mark != pruning.leaving_mark:
+        uses += inventory_uses(inventory, "another deploy of this stack")
+    use_index = index_uses(uses)
+    if not any(map(use_index.find, deleted)):
+        return LateTakeover(None, [])
+
+    # A deploy that came after the delete has created the object again, and has lost nothing.
+    try:
+        still_deleted = _select_deleted(pruning, _read_deletes(kubectl, pruning))
+    except StepFailed:
+        still_deleted = deleted
+    missing_addresses = {live.address for live in still_deleted}
+    notes = [
+        _recreated_note(live.address) for live in deleted if live.address not in missing_addresses
+    ]
+
+    users = {live.address: use.user for live in still_deleted if (use := use_index.find(live))}
+    return LateTakeover(_late_takeover_reason(users) if users else None, notes)
+
+
+def _check_inventory_is_ours(inventory: Inventory, pruning: Pruning) -> None:
+    has_same_listing = format_listing(inventory.refs) == pruning.listing
+    if has_same_listing and inventory.leaving_mark == pruning.leaving_mark:
+        return
+    address = inventory.live.address if inventory.live else f"ConfigMap/{inventory.name}"
+    what = (
+        f"The inventory {address} is not the one that was just applied: another deploy of the "
+        "stack ran"
+    )
+    raise StepFailed(Reason("tool-error", what, _PREVIEW_AGAIN, names={"inventory": address}))
+
+
+def _find_new_reason_to_keep(previewed: LiveObject, live: LiveObject, rules: Rules) -> str | None:
+    if change := describe_change_since_preview(previewed, live, rules.manager):
+        return change
+    if rules.is_in_set(live):
+        return "the set that was just applied holds it"
+    # It does no harm if someone else has started to delete the object.
+    return None if live.deletion_time else rules.find_reason_to_keep(live)
+
+
+# Reading the deletes
+
+
+def _read_deletes(kubectl: Kubectl, pruning: Pruning) -> _ByAddress:
+    """Return those deletes that exist, in their planned order."""
+    command = kubectl.commands.get_pruned(own_namespaces=_has_own_namespaces(pruning))
+    try:
+        live_objects = kubectl.get(command, "the live objects of the prune file")
+    except StepFailed as error:
+        if error.reason.detail != "kind-unknown":
+            raise
+        # A deleted CRD took its kind with it, and kubectl then reads nothing at all.
+        by_address = {}
+        search = read_at_any_version(kubectl, [candidate.ref for candidate in pruning.deletes])
+    else:
+        by_address = {live.address: live for live in live_objects}
+        missing_refs = [
+            replace(candidate.ref, api_version=candidate.live.api_version)
+            for candidate in pruning.deletes
+            if candidate.address not in by_address
+        ]
+        search = reread_if_version_unserved(kubectl, missing_refs)
+
+    by_address |= {candidate.address: candidate.live for candidate in search.candidates}
+    addresses = [candidate.address for candidate in pruning.deletes]
+    return {address: by_address[address] for address in addresses if address in by_address}
+
+
+def _has_own_namespaces(pruning: Pruning) -> bool:
+    """Check whether to omit ``--namespace``. The delete file names every object's namespace."""
+    return any(candidate.ref.namespace is not None for candidate in pruning.deletes)
+
+
+def _select_deleted(pruning: Pruning, current_objects: _ByAddress) -> list[LiveObject]:
+    """Return the deletes that are gone, or that only wait for their finalizers."""
+    alive = {address for address, live in current_objects.items() if not live.deletion_time}
+    return [candidate.live for candidate in pruning.deletes if candidate.address not in alive]
+
+
+# Messages
+
+
+def _describe_delete(after: _ByAddress, remaining: _ByAddress) -> tuple[str, ...]:
+    notes = [_recreated_note(address) for address in after if address not in remaining]
+    for address, live in remaining.items():
+        if live.deletion_time:
+            finalizers = ", ".join(live.finalizers)
+            notes.append(f"{address} is being deleted and waits for its finalizers ({finalizers})")
+    return tuple(notes)
+
+
+def _describe_failed_delete(remaining: _ByAddress) -> tuple[str, ...]:
+    addresses = ", ".join(remaining) or "none"
+    note = (
+        f"the set was applied; not deleted, and still listed: {addresses}. The next deploy tries "
+        "again"
+    )
+    return (note, *_finalizer_notes(live for live in remaining.values() if live.deletion_time))
+
+
+def _find_surviving_objects(remaining: _ByAddress) -> Reason | None:
+    addresses = ", ".join(address for address, live in remaining.items() if not live.deletion_time)
+    if not addresses:
+        return None
     return Reason(
         "tool-error",
-        f"kubectl delete exited with code 0, and the cluster still holds {objects}",
+        f"kubectl delete exited with code 0, and the cluster still holds {addresses}",
         "They stay listed; the next deploy tries again.",
         exit_code=0,
-        names={"objects": objects},
+        names={"objects": addresses},
     )
 
 
-def _waits(objects: Iterable[LiveObject]) -> Iterator[str]:
-    return (
-        f"{it.address} waits for its finalizers ({', '.join(it.finalizers)})"
-        for it in objects
-        if it.finalizers
-    )
-
-
-def _made_anew(address: str) -> str:
-    return f"{address} was deleted, and someone made it anew since"
-
-
-def taken_over(
-    kubectl: Kubectl, pruning: Pruning, gone: list[LiveObject]
-) -> tuple[Reason | None, list[str]]:
-    """Return why the deploy failed after all, and notes: an inventory lists now what is ``gone``. Undoes nothing."""
-    if not gone:
-        return None, []
-    inventories = read_inventories(kubectl, pruning.inventory)
-    if isinstance(inventories, Reason):
-        names = ", ".join(live.address for live in gone)
-        return None, [
-            f"whether someone took over {names} meanwhile could not be looked at again: {inventories.what}"
-        ]
-    own, others = inventories
-    # with the same mark it lists them because its deploy deletes them too
-    if own.mark != pruning.mark:
-        others += listed_uses(own, "another deploy of this stack")
-    uses = by_object(others)
-    if not any(map(uses.of, gone)):
-        return None, []
-    # who came after the delete has made them anew, and lost nothing
-    again = _read(kubectl, pruning)
-    still = gone if isinstance(again, Reason) else _gone(pruning, again)
-    lost = {live.address for live in still}
-    notes = [_made_anew(live.address) for live in gone if live.address not in lost]
-    taken = {live.address: other.by for live in still if (other := uses.of(live))}
-    reason = Reason(
+def _late_takeover_reason(users_by_address: dict[str, str]) -> Reason:
+    losses = [
+        f"{address} was deleted, and {user} took it over in that moment"
+        for address, user in users_by_address.items()
+    ]
+    users = dict.fromkeys(users_by_address.values())
+    return Reason(
         "tool-error",
-        "; ".join(
-            f"{address} was deleted, and {by} took it over in that moment"
-            for address, by in taken.items()
-        ),
+        "; ".join(losses),
         "Preview that stack, which shows a create, and deploy it again.",
-        names={"objects": ", ".join(taken), "holders": ", ".join(dict.fromkeys(taken.values()))},
+        names={"objects": ", ".join(users_by_address), "holders": ", ".join(users)},
     )
-    return reason if taken else None, notes
 
 
-def _gone(pruning: Pruning, there: _ByAddress) -> list[LiveObject]:
-    """Return the deletes that are gone or wait only for their finalizers, and that nobody made anew."""
-    alive = {address for address, live in there.items() if not live.deletion_time}
-    return [candidate.live for candidate in pruning.deletes if candidate.live.address not in alive]
+def _finalizer_notes(live_objects: Iterable[LiveObject]) -> list[str]:
+    return [
+        f"{live.address} waits for its finalizers ({', '.join(live.finalizers)})"
+        for live in live_objects
+        if live.finalizers
+    ]
 
 
-def _namespaced(pruning: Pruning) -> bool:
-    """Tell whether kubectl is called without ``--namespace=``. The prune file has every object's, so one is enough."""
-    return any(candidate.listed.namespace is not None for candidate in pruning.deletes)
-
-
-def _read(kubectl: Kubectl, pruning: Pruning) -> _ByAddress | Reason:
-    """Read the objects of the prune file that are there, in the order of the deletes."""
-    command = kubectl.commands.get_pruned(namespaced=_namespaced(pruning))
-    objects = kubectl.get(command, "the live objects of the prune file")
-    if not isinstance(objects, Reason):
-        there = {live.address: live for live in objects}
-        missing = (each for each in pruning.deletes if each.live.address not in there)
-        found = read_unserved(
-            kubectl, (replace(each.listed, api_version=each.live.api_version) for each in missing)
-        )
-    # a definition among them took its kind along, and kubectl read none
-    elif objects.detail == "kind-unknown":
-        there, found = {}, read_one_by_one(kubectl, (each.listed for each in pruning.deletes))
-    else:
-        return objects
-    if isinstance(found, Reason):
-        return found
-    there |= {each.live.address: each.live for each in found.live}
-    return {
-        address: there[address]
-        for each in pruning.deletes
-        if (address := each.live.address) in there
-    }
+def _recreated_note(address: str) -> str:
+    return f"{address} was deleted, and someone made it anew since"

@@ -1,23 +1,29 @@
-"""Which objects other stacks need: by other inventories, by ``sluiceway.yaml``, and by Helm releases."""
+"""Finds the candidates that another stack needs, for example because a manifest moved there.
+
+Managed fields can't show that, because two stacks often use the same field manager. So the other
+inventories of the namespace are read, and the other stacks of ``sluiceway.yaml`` are rendered.
+"""
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 
 from sluiceway.adapters.base import Workplace
+from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
-from sluiceway.adapters.kubectl.cluster.readings import by_name
+from sluiceway.adapters.kubectl.cluster.readings import group_by_name
 from sluiceway.adapters.kubectl.manifests.rendering import render
 from sluiceway.adapters.kubectl.pruning.inventory import (
     STACK_ANNOTATION,
     Inventory,
-    get_inventory,
+    UnreadableInventory,
     inventory_name,
-    inventory_of,
     is_inventory,
-    own_name,
+    parse_inventory,
+    read_inventory,
+    stack_inventory_name,
 )
-from sluiceway.adapters.kubectl.pruning.releases import release_uses
-from sluiceway.adapters.kubectl.pruning.rules import Candidate, OtherUse, by_object
+from sluiceway.adapters.kubectl.pruning.releases import find_release_uses
+from sluiceway.adapters.kubectl.pruning.rules import Candidate, OtherUse, index_uses
 from sluiceway.adapters.kubernetes.managed_fields import managed_entries
 from sluiceway.adapters.kubernetes.neighbours import (
     HELM,
@@ -27,222 +33,257 @@ from sluiceway.adapters.kubernetes.neighbours import (
     stacks_in_cluster,
 )
 from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef, as_string, format_address
-from sluiceway.model.reasons import Reason
-from sluiceway.model.results import Failure
 from sluiceway.model.text import join_names
 
-_NOT_LISTED = (
-    "the other inventories of the namespace can't be listed, so whether another stack holds an object that goes can't "
-    "be told"
+_LIST_DENIED_NOTE = (
+    "the other inventories of the namespace can't be listed, so whether another stack holds an "
+    "object that goes can't be told"
 )
-_LET_GO = ", though the manifests of neither stack do: if nothing needs it, delete it by hand"
-"""Said of what moved between two stacks and then left both: which of them may delete it, nothing tells."""
-_IF_RENAMED = (
-    "If this repo was renamed or moved, add `formerRepositories: [OLD_OWNER/OLD_NAME]` to sluiceway.yaml: the stack "
-    "then takes that inventory over"
+
+_ORPHAN_ADVICE = (
+    ", though the manifests of neither stack do: if nothing needs it, delete it by hand"
+)
+"""For an object that moved between two stacks and then left both. Neither may delete it."""
+
+_RENAME_ADVICE = (
+    "If this repo was renamed or moved, add `formerRepositories: [OLD_OWNER/OLD_NAME]` to "
+    "sluiceway.yaml: the stack then takes that inventory over"
 )
 
 
 @dataclass(frozen=True, slots=True)
 class OtherUses:
-    """What others need, a note if the inventories may not be listed, and the stacks of the same cluster."""
+    """What others need, and the rendered stacks that deploy to the same cluster."""
 
     uses: Sequence[OtherUse] = ()
     notes: Sequence[str] = ()
     neighbours: Sequence[Neighbour] = ()
 
 
-def read_other_uses(
-    kubectl: Kubectl, own: Inventory, candidates: Sequence[Candidate]
-) -> OtherUses | Reason:
-    """Read the other inventories, render the other stacks, and read the releases that candidates are marked for."""
-    objects = _list_inventories(kubectl)
-    if isinstance(objects, Reason):
-        return objects
-    live = [candidate.live for candidate in candidates]
-    stated, rendered = _in_manifests(kubectl, own, live)
-    needed = {use.ref.identity for use in stated}
-    uses = [
-        replace(use, advice=_LET_GO)
-        if use.inventory in rendered and use.ref.identity not in needed
-        else use
-        for use in _in_inventories(kubectl.place, objects or (), own)
-    ]
-    charts = render_neighbours(kubectl.place, stacks_in_cluster(kubectl.place, HELM))
-    uses += (*stated, *_in_charts(charts, live), *release_uses(kubectl, live))
-    return OtherUses(uses, [_NOT_LISTED] if objects is None else [], [*rendered.values(), *charts])
-
-
-def list_objects(place: Workplace) -> tuple[str, ...] | Failure:
-    """Return the addresses of a stack's manifests. One has no namespace if neither it nor the options name one."""
-    kubectl = Kubectl.at(place)
-    stated = _stated_by(kubectl)
-    if isinstance(stated, Failure):
-        return () if stated.reason.detail == "empty-set" else stated
-    return _addresses(stated, kubectl.target.namespace)
-
-
-def _addresses(stated: Iterable[ObjectRef], home: str | None) -> tuple[str, ...]:
-    return tuple(
-        format_address(ref.group, ref.kind, ref.namespace or home, ref.name) for ref in stated
+def find_other_uses(
+    kubectl: Kubectl, inventory: Inventory, candidates: Sequence[Candidate]
+) -> OtherUses:
+    """Search other inventories, other kubectl stacks, Helm stacks and Helm releases."""
+    workplace = kubectl.workplace
+    live_objects = [candidate.live for candidate in candidates]
+    config_maps = _list_inventories(kubectl)
+    manifest_uses, neighbours_by_inventory = _search_kubectl_stacks(
+        kubectl, inventory, live_objects
     )
 
+    uses = []
+    declared_identities = {use.ref.identity for use in manifest_uses}
+    for use in _search_inventories(workplace, config_maps or (), inventory):
+        is_orphan = (
+            use.inventory in neighbours_by_inventory and use.ref.identity not in declared_identities
+        )
+        uses.append(replace(use, advice=_ORPHAN_ADVICE) if is_orphan else use)
+    uses += manifest_uses
 
-def read_inventories(
-    kubectl: Kubectl, planned: Inventory
-) -> tuple[Inventory, list[OtherUse]] | Reason:
-    """Return the stack's inventory and what the others list, by one read: a delete follows, and time matters.
+    charts = render_neighbours(workplace, stacks_in_cluster(workplace, HELM))
+    uses += _search_charts(charts, live_objects)
+    uses += find_release_uses(kubectl, live_objects)
 
-    The own one is read by its name where the list does not hold it: it may not be listed, or its label is gone.
-    ``planned`` is the one that the preview read.
+    notes = [_LIST_DENIED_NOTE] if config_maps is None else []
+    return OtherUses(uses, notes, neighbours=[*neighbours_by_inventory.values(), *charts])
+
+
+def list_addresses(workplace: Workplace) -> tuple[str, ...]:
+    """Return the addresses of a stack's manifests. One has no namespace if that is unknown."""
+    kubectl = Kubectl.for_stack(workplace)
+    try:
+        refs = _render_refs(kubectl)
+    except StepFailed as error:
+        if error.reason.detail != "empty-set":
+            raise
+        return ()
+    return _format_addresses(refs, kubectl.target.namespace)
+
+
+# Other inventories
+
+
+def reread_inventories(kubectl: Kubectl, previewed: Inventory) -> tuple[Inventory, list[OtherUse]]:
+    """Return the stack's own inventory, and what the others list.
+
+    A delete follows, so this uses one command if it can. The stack's inventory is read by name only
+    if listing is denied, or if it has lost its label.
     """
-    objects = _list_inventories(kubectl) or []
-    if isinstance(objects, Reason):
-        return objects
-    live = next((live for live in objects if is_inventory(live, own_name(kubectl.place))), None)
-    own = inventory_of(live) if live else get_inventory(kubectl)
-    return (
-        own
-        if isinstance(own, Reason)
-        else (own, list(_in_inventories(kubectl.place, objects, planned)))
-    )
+    config_maps = _list_inventories(kubectl) or []
+    name = stack_inventory_name(kubectl.workplace)
+    live = next((live for live in config_maps if is_inventory(live, name)), None)
+    inventory = parse_inventory(live) if live else read_inventory(kubectl, name)
+    return inventory, _search_inventories(kubectl.workplace, config_maps, previewed)
 
 
-def earlier_inventories(
-    kubectl: Kubectl, own: Inventory, live: Sequence[LiveObject]
+def inventory_uses(inventory: Inventory, user: str, advice: str = "") -> list[OtherUse]:
+    """Return a use for each object that an inventory lists, with its namespace filled in."""
+    refs = (replace(ref, namespace=ref.namespace or inventory.namespace) for ref in inventory.refs)
+    return [OtherUse(ref, user, inventory=inventory.name, advice=advice) for ref in refs]
+
+
+def abandoned_inventory_notes(
+    kubectl: Kubectl, inventory: Inventory, live_objects: Sequence[LiveObject]
 ) -> Iterator[str]:
-    """Yield a note for each inventory that this stack may have had under another name of the repository or id.
+    """Point out inventories that this stack may have had under another id or repository name.
 
-    They are looked for only where the stack has none, though its field manager has applied some of its ``live``
-    objects. Nothing in the cluster tells a renamed repo from another one, so none is taken over unasked.
+    They are searched only if the stack has no inventory, although its field manager has applied
+    some of its objects. None is taken over, because a renamed repository looks like any other.
     """
-    applied = [
-        one
-        for one in live
-        if any(entry.is_applied_by(kubectl.target.manager) for entry in managed_entries(one))
-    ]
-    if own.live or own.former or not applied:
+    if inventory.live or inventory.predecessors:
         return
-    objects = kubectl.get(kubectl.commands.look_for_inventories(), "the inventories")
-    uses = [
-        use
-        for use in _in_inventories(
-            kubectl.place, () if isinstance(objects, Reason) else objects, own
-        )
-        if use.advice
+    applied_objects = [
+        live
+        for live in live_objects
+        if any(entry.is_applied_by(kubectl.target.manager) for entry in managed_entries(live))
     ]
-    there = {ObjectRef.of(one).identity for one in live}
-    for other in {use.inventory: use for use in map(by_object(uses).of, applied) if use}.values():
-        left = [
-            f"{use.ref.kind} {use.ref.name}"
-            for use in uses
-            if use.inventory == other.inventory
-            and there.isdisjoint((use.ref.identity, replace(use.ref, namespace=None).identity))
+    if not applied_objects:
+        return
+    try:
+        config_maps = kubectl.get(kubectl.commands.list_inventories(quiet=True), "the inventories")
+    except StepFailed:
+        return
+
+    # Only an inventory that seems abandoned comes with advice.
+    uses = [
+        use for use in _search_inventories(kubectl.workplace, config_maps, inventory) if use.advice
+    ]
+    overlaps = filter(None, map(index_uses(uses).find, applied_objects))
+    identities = {ObjectRef.of(live).identity for live in live_objects}
+    for overlap in {use.inventory: use for use in overlaps}.values():
+        refs = [use.ref for use in uses if use.inventory == overlap.inventory]
+        removed = [
+            f"{ref.kind} {ref.name}"
+            for ref in refs
+            if identities.isdisjoint((ref.identity, replace(ref, namespace=None).identity))
         ]
-        more = f", and {join_names(left)}, which the manifests do not have" if left else ""
-        yield f"{other.by} lists objects of this stack{more}: nothing that it lists is pruned{other.advice}"
+        note = f"{overlap.user} lists objects of this stack"
+        if removed:
+            note += f", and {join_names(removed)}, which the manifests do not have"
+        yield f"{note}: nothing that it lists is pruned{overlap.advice}"
 
 
-def listed_uses(inventory: Inventory, by: str, advice: str = "") -> Iterator[OtherUse]:
-    """Yield what an inventory lists, each in the namespace where it lives."""
-    for ref in inventory.listed:
-        yield OtherUse(
-            replace(ref, namespace=ref.namespace or inventory.home), by, inventory.name, advice
-        )
+def _list_inventories(kubectl: Kubectl) -> list[LiveObject] | None:
+    """Return None if listing is denied. Any other error is raised, or too much could be deleted."""
+    command = kubectl.commands.list_inventories()
+    try:
+        return kubectl.get(command, "the inventories", "kubectl get configmaps")
+    except StepFailed as error:
+        if error.reason.detail != "denied":
+            raise
+        return None
 
 
-def _list_inventories(kubectl: Kubectl) -> list[LiveObject] | Reason | None:
-    """List the inventories of the namespace; None when that is denied. Any other error stops: too much would go."""
-    objects = kubectl.get(
-        kubectl.commands.get_inventories(), "the inventories", "kubectl get configmaps"
-    )
-    return None if isinstance(objects, Reason) and objects.detail == "denied" else objects
-
-
-def _in_inventories(
-    place: Workplace, objects: Iterable[LiveObject], own: Inventory
-) -> Iterator[OtherUse]:
-    ours = {own.name, *(live.name for live in own.former)}
-    for other in (
-        inventory_of(live) for live in objects if live.kind == "ConfigMap" and live.name not in ours
-    ):
-        # one that can't be read fails the preview of its own stack
-        if isinstance(other, Inventory):
-            stack = as_string(other.metadata("annotations").get(STACK_ANNOTATION))
-            by = f"the inventory {other.name}" + (f" (stack {stack})" if stack else "")
-            yield from listed_uses(other, by, _advice(place, other.name, stack))
-
-
-def _advice(place: Workplace, inventory: str, stack: str) -> str:
-    """Return what to do about an inventory whose stack is gone or renamed: it would keep for ever what it lists."""
-    if place.repository and inventory == inventory_name("", stack):
-        return "; a deploy that gave the repository no name left it: delete that ConfigMap, if none does so any more"
-    is_declared = any(other.id == stack for other in (place.stack, *place.neighbours))
-    former_names = set(place.former_repositories) - {place.repository}
-    is_former = any(inventory == inventory_name(name, stack) for name in former_names)
-    if inventory != inventory_name(place.repository, stack) and not is_former:
-        return f"; it is of another repository name. {_IF_RENAMED}" if is_declared else ""
-    if not is_declared:
-        return f"; this sluiceway.yaml has no stack {stack}: if it is gone or has a new id, delete that ConfigMap"
-    return (
-        f"; it is of a former name of the repository: deploy {stack}, which takes it over"
-        if is_former
-        else ""
-    )
-
-
-def _in_manifests(
-    kubectl: Kubectl, own: Inventory, candidates: list[LiveObject]
-) -> tuple[list[OtherUse], dict[str, Neighbour]]:
-    """Render the other stacks of the same cluster. Return what they state, and those that render by inventory."""
-    uses, rendered, alike = list[OtherUse](), dict[str, Neighbour](), by_name(candidates)
-    for stack in stacks_in_cluster(kubectl.place, KUBECTL):
-        other = Kubectl.at(replace(kubectl.place, stack=stack))
-        stated = _stated_by(other)
-        if isinstance(stated, Failure):
-            by = f"the stack {stack.id}, which can't be rendered, perhaps"
-            uses += (
-                OtherUse(ObjectRef.of(live), by)
-                for live in candidates
-                if stated.reason.detail != "empty-set"
-            )
+def _search_inventories(
+    workplace: Workplace, config_maps: Iterable[LiveObject], stack_inventory: Inventory
+) -> list[OtherUse]:
+    stack_names = {stack_inventory.name, *(live.name for live in stack_inventory.predecessors)}
+    uses = []
+    for live in config_maps:
+        if live.kind != "ConfigMap" or live.name in stack_names:
             continue
-        home = (
-            own.home
-            if other.target.namespace == kubectl.target.namespace
-            else other.target.namespace
+        try:
+            other = parse_inventory(live)
+        except UnreadableInventory:
+            # The preview of its own stack reports that.
+            continue
+
+        stack_id = as_string(live.annotations.get(STACK_ANNOTATION))
+        user = f"the inventory {other.name}"
+        if stack_id:
+            user += f" (stack {stack_id})"
+        uses += inventory_uses(other, user, _advise_if_abandoned(workplace, other.name, stack_id))
+    return uses
+
+
+def _advise_if_abandoned(workplace: Workplace, name: str, stack_id: str) -> str:
+    """Return advice if an inventory's stack is gone or renamed. It would keep objects forever."""
+    if workplace.repository and name == inventory_name("", stack_id):
+        return (
+            "; a deploy that gave the repository no name left it: delete that ConfigMap, if none "
+            "does so any more"
         )
-        rendered[own_name(other.place)] = Neighbour(stack, _addresses(stated, home))
-        for ref in (replace(each, namespace=each.namespace or home) for each in stated):
-            uses.append(OtherUse(ref, f"the stack {stack.id}"))
-            if ref.namespace is None:  # it may be any
-                by = f"the stack {stack.id}, which names no namespace, perhaps"
-                uses += (
-                    OtherUse(ObjectRef.of(live), by)
-                    for live in alike.get((ref.group, ref.kind, ref.name), ())
-                )
-    return uses, rendered
 
-
-def _in_charts(charts: Sequence[Neighbour], candidates: Iterable[LiveObject]) -> Iterator[OtherUse]:
-    for live in candidates:
-        if chart := next((chart for chart in charts if chart.declares(live)), None):
-            yield OtherUse(ObjectRef.of(live), f"the stack {chart.stack.id}")
-        elif chart := next((chart for chart in charts if chart.may_declare(live)), None):
-            yield OtherUse(
-                ObjectRef.of(live), f"the stack {chart.stack.id}, which can't be rendered, perhaps"
-            )
-
-
-def _stated_by(other: Kubectl) -> list[ObjectRef] | Failure:
-    """Return what another stack states. A scan renders it once, however many stacks have something to delete."""
-    known, key = (
-        other.place.shared if other.place.scanning else {},
-        ("stated", other.place.stack.id),
+    is_declared = any(stack.id == stack_id for stack in (workplace.stack, *workplace.neighbours))
+    has_current_name = name == inventory_name(workplace.repository, stack_id)
+    has_former_name = any(
+        name == inventory_name(repository, stack_id) for repository in workplace.former_repositories
     )
-    if key not in known:
-        rendered = render(other.place, other.commands)
-        if isinstance(rendered, Failure):
-            return rendered
-        known[key] = [ObjectRef.of(manifest) for manifest in rendered.manifests]
-    return list(known[key])
+    if not has_current_name and not has_former_name:
+        return f"; it is of another repository name. {_RENAME_ADVICE}" if is_declared else ""
+    if not is_declared:
+        return (
+            f"; this sluiceway.yaml has no stack {stack_id}: if it is gone or has a new id, "
+            "delete that ConfigMap"
+        )
+    if not has_current_name:
+        return f"; it is of a former name of the repository: deploy {stack_id}, which takes it over"
+    return ""
+
+
+# Other stacks of sluiceway.yaml
+
+
+def _search_kubectl_stacks(
+    kubectl: Kubectl, inventory: Inventory, live_objects: list[LiveObject]
+) -> tuple[list[OtherUse], dict[str, Neighbour]]:
+    """Return what the other stacks declare, and each rendered stack by its inventory's name."""
+    objects_by_name = group_by_name(live_objects)
+    uses = []
+    neighbours_by_inventory = {}
+    for stack in stacks_in_cluster(kubectl.workplace, KUBECTL):
+        other = Kubectl.for_stack(replace(kubectl.workplace, stack=stack))
+        try:
+            refs = _render_refs(other)
+        except StepFailed as error:
+            # A stack that can't be rendered might need any of the objects.
+            if error.reason.detail != "empty-set":
+                uses += [_possible_use(live, stack.id) for live in live_objects]
+            continue
+
+        default_namespace = other.target.namespace
+        if default_namespace == kubectl.target.namespace:
+            default_namespace = inventory.namespace
+        neighbour = Neighbour(stack, _format_addresses(refs, default_namespace))
+        neighbours_by_inventory[stack_inventory_name(other.workplace)] = neighbour
+
+        for ref in refs:
+            namespace = ref.namespace or default_namespace
+            uses.append(OtherUse(replace(ref, namespace=namespace), f"the stack {stack.id}"))
+            if namespace is None:
+                user = f"the stack {stack.id}, which names no namespace, perhaps"
+                namesakes = objects_by_name.get((ref.group, ref.kind, ref.name), [])
+                uses += [OtherUse(ObjectRef.of(live), user) for live in namesakes]
+    return uses, neighbours_by_inventory
+
+
+def _search_charts(charts: Sequence[Neighbour], live_objects: list[LiveObject]) -> list[OtherUse]:
+    uses = []
+    for live in live_objects:
+        if chart := next((chart for chart in charts if chart.declares(live)), None):
+            uses.append(OtherUse(ObjectRef.of(live), f"the stack {chart.stack.id}"))
+        elif chart := next((chart for chart in charts if chart.may_declare(live)), None):
+            uses.append(_possible_use(live, chart.stack.id))
+    return uses
+
+
+def _possible_use(live: LiveObject, stack_id: str) -> OtherUse:
+    return OtherUse(ObjectRef.of(live), f"the stack {stack_id}, which can't be rendered, perhaps")
+
+
+def _render_refs(kubectl: Kubectl) -> list[ObjectRef]:
+    """Return the objects that a stack declares. A scan renders each stack only once for this."""
+    workplace = kubectl.workplace
+    cache = workplace.shared if workplace.scanning else {}
+    cache_key = ("declared objects", workplace.stack.id)
+    if cache_key not in cache:
+        rendered = render(workplace, kubectl.commands)
+        cache[cache_key] = [ObjectRef.of(manifest) for manifest in rendered.manifests]
+    return list(cache[cache_key])
+
+
+def _format_addresses(refs: Iterable[ObjectRef], default_namespace: str | None) -> tuple[str, ...]:
+    return tuple(
+        format_address(ref.group, ref.kind, ref.namespace or default_namespace, ref.name)
+        for ref in refs
+    )

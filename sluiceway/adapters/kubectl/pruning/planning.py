@@ -1,179 +1,205 @@
-"""Deciding what a deploy deletes, and what its inventory lists.
+"""Decides what a deploy deletes, and what its new inventory lists.
 
-That takes two steps. The inventory is part of the set, so it is planned before the diff. The deletes are settled after
-it, when the live objects of the set are known.
+That takes two steps. The inventory is part of the set, so ``plan_pruning`` runs before the diff.
+``finalise_deletes`` runs after the diff, when the live objects of the set are known.
 """
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 
+from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
 from sluiceway.adapters.kubectl.cluster.readings import Pairing
-from sluiceway.adapters.kubectl.manifests.documents import RefusedManifest
+from sluiceway.adapters.kubectl.manifests.manifest import RefusedManifest
+from sluiceway.adapters.kubectl.pruning import generated
 from sluiceway.adapters.kubectl.pruning.candidates import read_candidates
-from sluiceway.adapters.kubectl.pruning.in_use import (
-    generated_after_wait,
-    generated_among,
-    generated_due,
-    still_needed,
-)
+from sluiceway.adapters.kubectl.pruning.in_use import warn_of_references
 from sluiceway.adapters.kubectl.pruning.inventory import (
     Inventory,
-    fits,
-    get_with_former,
+    compute_leaving_mark,
+    fits_in_config_map,
+    format_listing,
     is_inventory,
-    leaving_mark,
-    objects_text,
+    read_inventory_with_predecessors,
 )
 from sluiceway.adapters.kubectl.pruning.other_stacks import (
     OtherUses,
-    earlier_inventories,
-    read_other_uses,
+    abandoned_inventory_notes,
+    find_other_uses,
 )
-from sluiceway.adapters.kubectl.pruning.rules import Candidate, Rules
+from sluiceway.adapters.kubectl.pruning.rules import Candidate, Rules, Verdicts
 from sluiceway.adapters.kubernetes.neighbours import namespace_loss_notes
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.reasons import Reason
-from sluiceway.model.results import Failure
 
 
 @dataclass(frozen=True, slots=True)
 class Pruning:
-    """The live ``inventory``, the ``objects`` and ``mark`` of the one to apply, and the deletes.
-
-    ``behind``: the live one lacks a label, or an object of the manifests, which could then never be pruned.
-    ``generated`` are not among the deletes yet: when they go depends on the row (see ``in_use.py``).
-    """
+    """What a deploy of a stack with ``prune`` does besides applying the manifests."""
 
     inventory: Inventory
-    objects: str = ""
-    mark: str = ""
+    """The inventory as it is now."""
+    listing: str = ""
+    """The listing of the new inventory. It includes the deletes, in case deleting them fails."""
+    leaving_mark: str = ""
     deletes: tuple[Candidate, ...] = ()
     generated: tuple[Candidate, ...] = ()
+    """Generated objects that may be deleted once they are unused. See ``generated.py``."""
     notes: tuple[str, ...] = ()
-    behind: bool = False
+    is_inventory_incomplete: bool = False
+    """Whether the inventory lacks the user's metadata, or an object, which it could never prune."""
+
+    @property
+    def may_delete(self) -> bool:
+        return bool(self.deletes or self.generated)
 
 
-def plan_pruning(kubectl: Kubectl) -> Pruning | Failure:
-    """Read the inventory, and sort what the manifests no longer hold."""
-    manifests, inventory = kubectl.manifests, get_with_former(kubectl)
-    if isinstance(inventory, Reason):
-        return Failure(inventory)
-    if own := next((each for each in manifests if is_inventory(each, inventory.name)), None):
-        return RefusedManifest(
-            own.file, own.line, f"{own.name} is the name of the stack's own inventory"
-        ).as_failure()
-    stated = {manifest.identity for manifest in manifests}
-    found = read_candidates(
-        kubectl, [ref for ref in inventory.listed if ref.identity not in stated]
-    )
-    if isinstance(found, Reason):
-        return Failure(found)
-    # A stack with a generator nearly always has a generated one: who else needs that is read when it is due.
-    later = generated_among(found.live, manifests)
-    others = (
-        read_other_uses(kubectl, inventory, found.live)
-        if len(later) < len(found.live)
-        else OtherUses()
-    )
-    if isinstance(others, Reason):
-        return Failure(others)
-    deletes, kept, notes = Rules(manifests, kubectl.target.manager, inventory, others.uses).sort(
-        found.live
-    )
-    notes += namespace_loss_notes((candidate.live for candidate in deletes), others.neighbours)
-    objects = objects_text([*manifests, *(candidate.listed for candidate in (*deletes, *kept))])
-    if not fits(objects):
-        return Failure(_overfull(kubectl.place.stack.id, len(manifests), len(deletes) + len(kept)))
-    metadata = kubectl.target.inventory_metadata
-    labelled = all(
-        given.items() <= inventory.metadata(part).items() for part, given in metadata.items()
-    )
+def plan_pruning(kubectl: Kubectl) -> Pruning:
+    """Read the inventory, and judge the objects that are no longer in the manifests."""
+    inventory = read_inventory_with_predecessors(kubectl)
+    _check_inventory_name_is_free(kubectl, inventory)
+
+    identities = {manifest.identity for manifest in kubectl.manifests}
+    removed_refs = [ref for ref in inventory.refs if ref.identity not in identities]
+    search = read_candidates(kubectl, removed_refs)
+
+    # Finding other uses is slow, and a stack with a generator almost always has a candidate. So
+    # for generated objects, it is put off until they are due.
+    generated_addresses = generated.find_generated(search.candidates, kubectl.manifests)
+    others = OtherUses()
+    if len(generated_addresses) < len(search.candidates):
+        others = find_other_uses(kubectl, inventory, search.candidates)
+
+    verdicts = _judge(kubectl, inventory, search.candidates, others)
+    deletes = verdicts.deletes
+    notes = [
+        *map(_describe_predecessor, inventory.predecessors),
+        *search.notes,
+        *others.notes,
+        *verdicts.notes,
+        *namespace_loss_notes([candidate.live for candidate in deletes], others.neighbours),
+    ]
     return Pruning(
         inventory,
-        objects,
-        leaving_mark(candidate.listed for candidate in deletes),
-        deletes=tuple(candidate for candidate in deletes if candidate.live.address not in later),
-        generated=tuple(candidate for candidate in deletes if candidate.live.address in later),
-        notes=(*map(_taken_over, inventory.former), *found.notes, *others.notes, *notes),
-        behind=not (labelled and stated <= {ref.identity for ref in inventory.listed}),
+        listing=_build_listing(kubectl, deletes + verdicts.kept),
+        leaving_mark=compute_leaving_mark(candidate.ref for candidate in deletes),
+        deletes=tuple(item for item in deletes if item.address not in generated_addresses),
+        generated=tuple(item for item in deletes if item.address in generated_addresses),
+        notes=tuple(notes),
+        is_inventory_incomplete=_is_incomplete(kubectl, inventory),
     )
 
 
-def _taken_over(former: LiveObject) -> str:
-    return (
-        f"{former.address} is the stack's inventory under a former name of the repository (formerRepositories): "
-        "a deploy lists its objects in the new one, and prunes those that the manifests no longer have"
-    )
+def finalise_deletes(
+    kubectl: Kubectl, pruning: Pruning, pairing: Pairing, *, has_changes: bool
+) -> Pruning:
+    """Return ``pruning`` with exactly the deletes that the row shows."""
+    notes = list(pruning.notes)
+    if not pruning.may_delete:
+        notes += abandoned_inventory_notes(kubectl, pruning.inventory, pairing.live)
+        return replace(pruning, notes=tuple(notes))
 
-
-def _overfull(stack: str, stated: int, stay: int) -> Reason:
-    going = f" and the {stay} that left them" if stay else ""
-    return Reason(
-        "preparation-failed",
-        f"{stack}: the {stated} objects of the manifests{going} make an inventory of more than 1 MiB, "
-        "which no ConfigMap holds",
-        "Split the stack, or take prune out of it."
-        if not stay
-        else "Take objects out in several deploys.",
-        names={"stack": stack},
-    )
-
-
-def settle_deletes(
-    kubectl: Kubectl, pruning: Pruning, pairing: Pairing, *, changes: bool
-) -> Pruning | Reason:
-    """Return ``pruning`` with the deletes that stand on the row; ``changes`` says that something else does."""
-    if not pruning.deletes and not pruning.generated:
-        return replace(
-            pruning,
-            notes=(*pruning.notes, *earlier_inventories(kubectl, pruning.inventory, pairing.live)),
-        )
-    busy = changes or bool(_without_the_set(pruning.deletes, pairing)[0]) or not kubectl.manifests
-    generated = (
-        generated_after_wait(kubectl, pruning.generated, pairing, pruning.deletes)
-        if kubectl.target.wait
-        else generated_due(kubectl, pruning.generated, pairing, busy=busy)
-    )
-    if isinstance(generated, Reason):
-        return generated
-    due, notes = generated
+    due, generated_notes = _select_due_generated(kubectl, pruning, pairing, has_changes=has_changes)
+    notes += generated_notes
     if due:
-        others = read_other_uses(kubectl, pruning.inventory, due)
-        if isinstance(others, Reason):
-            return others
-        due, _, said = Rules(
-            kubectl.manifests, kubectl.target.manager, pruning.inventory, others.uses
-        ).sort(due)
-        notes += (*others.notes, *said)
-    deletes, kept = _without_the_set((*pruning.deletes, *due), pairing)
-    checked = {each.live.address for each in due}  # against the pods themselves
-    needed = still_needed(
-        [it for it in deletes if it.live.address not in checked], pairing, waits=kubectl.target.wait
-    )
-    return replace(pruning, deletes=deletes, notes=(*pruning.notes, *notes, *kept, *needed))
+        others = find_other_uses(kubectl, pruning.inventory, due)
+        verdicts = _judge(kubectl, pruning.inventory, due, others)
+        due = verdicts.deletes
+        notes += [*others.notes, *verdicts.notes]
+
+    deletes, kept_notes = _exclude_objects_of_set([*pruning.deletes, *due], pairing)
+    notes += kept_notes
+
+    # The generated objects were already checked against the pods themselves.
+    due_addresses = {candidate.address for candidate in due}
+    unchecked = [candidate for candidate in deletes if candidate.address not in due_addresses]
+    notes += warn_of_references(unchecked, pairing, waits=kubectl.target.wait)
+    return replace(pruning, deletes=tuple(deletes), notes=tuple(notes))
 
 
-def _without_the_set(
+def _judge(
+    kubectl: Kubectl, inventory: Inventory, candidates: Sequence[Candidate], others: OtherUses
+) -> Verdicts:
+    rules = Rules(kubectl.manifests, kubectl.target.manager, inventory, other_uses=others.uses)
+    return rules.judge(candidates)
+
+
+def _select_due_generated(
+    kubectl: Kubectl, pruning: Pruning, pairing: Pairing, *, has_changes: bool
+) -> generated.Selection:
+    if kubectl.target.wait:
+        return generated.select_due_after_wait(kubectl, pruning.generated, pairing, pruning.deletes)
+
+    other_deletes, _ = _exclude_objects_of_set(pruning.deletes, pairing)
+    has_other_work = has_changes or bool(other_deletes) or not kubectl.manifests
+    return generated.select_due(kubectl, pruning.generated, pairing, has_other_work=has_other_work)
+
+
+def _exclude_objects_of_set(
     deletes: Sequence[Candidate], pairing: Pairing
-) -> tuple[tuple[Candidate, ...], list[str]]:
-    """Take out of the deletes what is one of the set's own live objects, under whichever name and group.
+) -> tuple[list[Candidate], list[str]]:
+    """Drop the deletes that would remove an object of the set. Returns the others, and notes."""
+    # Two API groups can serve the same object, so only the uid identifies it.
+    set_uids = {live.uid for live in pairing.live}
+    deletes = [candidate for candidate in deletes if candidate.live.uid not in set_uids]
+    if not deletes:
+        return [], []
 
-    And, with a note, what owns one of those: the cluster would delete that too, and the row would not say so.
-    """
-    uids = {live.uid for live in pairing.live}
-    deletes = [candidate for candidate in deletes if candidate.live.uid not in uids]
-    going = {candidate.live.uid for candidate in deletes}
-    needed = {
-        uid: live.address
-        for live in pairing.live
-        if going and live.owner_uids <= going
-        for uid in live.owner_uids
-    }
-    notes = [
-        f"{candidate.live.address} is no longer in the manifests and is kept: {needed[candidate.live.uid]} belongs to "
-        "it, and the cluster would delete that too"
-        for candidate in deletes
-        if candidate.live.uid in needed
-    ]
-    return tuple(candidate for candidate in deletes if candidate.live.uid not in needed), notes
+    # The cluster deletes an object together with the last owner in its ownerReferences.
+    deleted_uids = {candidate.live.uid for candidate in deletes}
+    dependents_by_owner_uid: dict[str, str] = {}
+    for live in pairing.live:
+        if live.owner_uids <= deleted_uids:
+            dependents_by_owner_uid |= dict.fromkeys(live.owner_uids, live.address)
+
+    safe_deletes, notes = [], []
+    for candidate in deletes:
+        if dependent := dependents_by_owner_uid.get(candidate.live.uid):
+            notes.append(
+                f"{candidate.address} is no longer in the manifests and is kept: {dependent} "
+                "belongs to it, and the cluster would delete that too"
+            )
+        else:
+            safe_deletes.append(candidate)
+    return safe_deletes, notes
+
+
+# The new inventory
+
+
+def _check_inventory_name_is_free(kubectl: Kubectl, inventory: Inventory) -> None:
+    for manifest in kubectl.manifests:
+        if is_inventory(manifest, inventory.name):
+            problem = f"{manifest.name} is the name of the stack's own inventory"
+            raise RefusedManifest(manifest.file, manifest.line, problem)
+
+
+def _build_listing(kubectl: Kubectl, removed: Sequence[Candidate]) -> str:
+    listing = format_listing([*kubectl.manifests, *(candidate.ref for candidate in removed)])
+    if fits_in_config_map(listing):
+        return listing
+
+    stack_id = kubectl.workplace.stack.id
+    objects = f"the {len(kubectl.manifests)} objects of the manifests"
+    next_step = "Split the stack, or take prune out of it."
+    if removed:
+        objects += f" and the {len(removed)} that left them"
+        next_step = "Take objects out in several deploys."
+    what = f"{stack_id}: {objects} make an inventory of more than 1 MiB, which no ConfigMap holds"
+    raise StepFailed(Reason("preparation-failed", what, next_step, names={"stack": stack_id}))
+
+
+def _is_incomplete(kubectl: Kubectl, inventory: Inventory) -> bool:
+    for section, values in kubectl.target.inventory_metadata.items():
+        if not values.items() <= inventory.metadata(section).items():
+            return True
+    listed_identities = {ref.identity for ref in inventory.refs}
+    return any(manifest.identity not in listed_identities for manifest in kubectl.manifests)
+
+
+def _describe_predecessor(predecessor: LiveObject) -> str:
+    return (
+        f"{predecessor.address} is the stack's inventory under a former name of the repository "
+        "(formerRepositories): a deploy lists its objects in the new one, and prunes those that "
+        "the manifests no longer have"
+    )

@@ -1,186 +1,244 @@
-"""Which objects that left the manifests are deleted, and which are kept (decision 0076).
+"""Decides which of the objects that left the manifests are deleted.
 
-Nothing is a delete but what the stack's own inventory lists, the manifests no longer hold, the cluster still holds,
-and the stack's own field manager applied. Everything else is kept, and a note says why.
+An object is deleted only if the stack's inventory lists it, the manifests no longer contain it, the
+stack's field manager applied it, and nothing else is known to need it. Every other object is kept,
+with a note that says why.
 """
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from functools import cached_property
+from typing import Generic, NamedTuple, TypeVar
 
-from sluiceway.adapters.kubectl.manifests.documents import Manifest, Names
+from sluiceway.adapters.kubectl.manifests.manifest import Identity, Manifest
 from sluiceway.adapters.kubectl.pruning.inventory import Inventory, is_inventory
 from sluiceway.adapters.kubernetes import crd
 from sluiceway.adapters.kubernetes.helm_ownership import is_helm_entry
-from sluiceway.adapters.kubernetes.managed_fields import BEFORE_FIRST_APPLY, managed_entries
-from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef, as_mapping
+from sluiceway.adapters.kubernetes.managed_fields import (
+    BEFORE_FIRST_APPLY,
+    ManagedFieldsEntry,
+    managed_entries,
+)
+from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef
 from sluiceway.model.trees import leaf_paths
 
-KEEP_ANNOTATION = "sluiceway.dev/prune"
-KEEP_VALUE = "disabled"
-_NAMESPACE = ("", "Namespace")
-_DEFINITION = ("apiextensions.k8s.io", "CustomResourceDefinition")
+_PRUNE_ANNOTATION = "sluiceway.dev/prune"
+
+_Value = TypeVar("_Value")
 
 
 @dataclass(frozen=True, slots=True)
 class Candidate:
-    """An object that the inventory lists, the manifests no longer hold, and the cluster still does."""
+    """An object that is in the inventory and in the cluster, but no longer in the manifests."""
 
-    listed: ObjectRef
+    ref: ObjectRef
+    """The object as the inventory lists it."""
     live: LiveObject
+
+    @property
+    def address(self) -> str:
+        return self.live.address
 
 
 @dataclass(frozen=True, slots=True)
 class OtherUse:
-    """An object that another inventory or another stack needs; ``by`` names that one.
-
-    ``inventory`` is the name of the inventory that lists it, empty for what manifests state. ``advice`` says what to
-    do where nothing needs it after all.
-    """
+    """An object that another stack, inventory or Helm release needs."""
 
     ref: ObjectRef
-    by: str
+    user: str
+    """Names whoever needs the object, as the subject of a sentence."""
     inventory: str = ""
+    """The name of the inventory that lists the object, if that is how the use is known."""
     advice: str = ""
+    """Continues the note, with what to do if the object is not needed after all."""
+
+
+class Verdicts(NamedTuple):
+    """The candidates to delete, those that stay in the inventory, and notes on both."""
+
+    deletes: list[Candidate]
+    kept: list[Candidate]
+    notes: list[str]
 
 
 @dataclass(frozen=True)
 class Rules:
-    """The rules for one stack: its manifests, its field manager, its live inventory, and what others use."""
+    """The rules for one stack."""
 
     manifests: tuple[Manifest, ...]
     manager: str
     inventory: Inventory
-    others: Sequence[OtherUse] = ()
+    other_uses: Sequence[OtherUse] = ()
 
-    def sort(
-        self, candidates: Iterable[Candidate]
-    ) -> tuple[list[Candidate], list[Candidate], list[str]]:
-        """Return those that go, those that stay listed, and the notes. One that the set still holds is in neither."""
-        deletes, kept, notes = [], [], []
-        for candidate in (each for each in candidates if not self.still_in_set(each.live)):
-            if why := self.kept_because(candidate.live):
-                kept.append(candidate)
-                notes.append(
-                    f"{candidate.live.address} is no longer in the manifests and is kept: {why}"
+    def judge(self, candidates: Iterable[Candidate]) -> Verdicts:
+        """Sort the candidates. One that the set contains under another spelling is dropped."""
+        verdicts = Verdicts([], [], [])
+        for candidate in candidates:
+            if self.is_in_set(candidate.live):
+                continue
+            if reason := self.find_reason_to_keep(candidate.live):
+                verdicts.kept.append(candidate)
+                verdicts.notes.append(
+                    f"{candidate.address} is no longer in the manifests and is kept: {reason}"
                 )
             else:
-                deletes.append(candidate)
-                notes.extend(_warnings(candidate.live))
-        return deletes, kept, notes
+                verdicts.deletes.append(candidate)
+                verdicts.notes.extend(_deletion_warnings(candidate.live))
+        return verdicts
 
-    def still_in_set(self, live: LiveObject) -> bool:
-        """Tell whether the set holds this very object: else writing its default namespace out would delete it."""
-        return self._stated.of(live) is not None
+    def is_in_set(self, live: LiveObject) -> bool:
+        """Check for the same object, so that spelling out its namespace does not delete it."""
+        return self._manifest_index.find(live) is not None
 
-    def kept_because(self, live: LiveObject) -> str | None:
-        """Return why an object is not deleted, or None."""
-        if live.deletion_time:
-            waits = (
-                f", and waits for the finalizers {', '.join(live.finalizers)}"
-                if live.finalizers
-                else ""
-            )
-            return f"it is being deleted already, since {live.deletion_time}{waits}"
-        if why := self._protected(live) or self._not_ours(live) or self._needed(live):
-            return why
-        other = self._uses.of(live)
-        return f"{other.by} holds it{other.advice}" if other else self._applied_by_another(live)
+    def find_reason_to_keep(self, live: LiveObject) -> str | None:
+        return (
+            _check_already_deleted(live)
+            or self._check_protected(live)
+            or self._check_applied_by_stack(live)
+            or self._check_needed_by_set(live)
+            or self._check_needed_by_others(live)
+            or self._check_applied_by_later_manager(live)
+        )
 
-    @cached_property
-    def _stated(self) -> Names[Manifest]:
-        return Names(((each, each) for each in self.manifests), self.inventory.home)
+    # Each check returns why the object must be kept, or None.
 
-    @cached_property
-    def _uses(self) -> Names[OtherUse]:
-        return by_object(self.others)
-
-    @cached_property
-    def _first_in_namespace(self) -> dict[str | None, Manifest]:
-        return {each.namespace or self.inventory.home: each for each in reversed(self.manifests)}
-
-    def _protected(self, live: LiveObject) -> str | None:
+    def _check_protected(self, live: LiveObject) -> str | None:
         if is_inventory(live, self.inventory.name):
             return "it is the stack's own inventory"
-        if (live.group, live.kind) == _NAMESPACE:
-            if live.name == "default" or live.name.startswith("kube-"):
-                return "it is a namespace of the cluster itself, which is never pruned"
-            if live.name == self.inventory.home:
-                return "the stack's inventory lives in it"
-        marked = as_mapping(live.metadata.get("annotations")).get(KEEP_ANNOTATION) == KEEP_VALUE
-        return f"it is annotated {KEEP_ANNOTATION}: {KEEP_VALUE}" if marked else None
+        if live.is_namespace and (live.name == "default" or live.name.startswith("kube-")):
+            return "it is a namespace of the cluster itself, which is never pruned"
+        if live.is_namespace and live.name == self.inventory.namespace:
+            return "the stack's inventory lives in it"
+        if live.annotations.get(_PRUNE_ANNOTATION) == "disabled":
+            return f"it is annotated {_PRUNE_ANNOTATION}: disabled"
+        return None
 
-    def _not_ours(self, live: LiveObject) -> str | None:
+    def _check_applied_by_stack(self, live: LiveObject) -> str | None:
         entries = managed_entries(live)
         if any(entry.is_applied_by(self.manager) for entry in entries):
             return None
         if all(entry.manager == BEFORE_FIRST_APPLY for entry in entries):
             return (
-                f"it has no managed fields, so nothing shows that the field manager {self.manager} applied it. "
-                "An object that sets a field of its own, a label for example, can be pruned; delete this one by hand"
+                "it has no managed fields, so nothing shows that the field manager "
+                f"{self.manager} applied it. An object that sets a field of its own, a label for "
+                "example, can be pruned; delete this one by hand"
             )
-        names = (
-            ", ".join(dict.fromkeys(entry.manager for entry in entries if entry.manager))
-            or "someone else"
-        )
-        return f"the field manager {self.manager} no longer applies it; it is held by {names}"
 
-    def _applied_by_another(self, live: LiveObject) -> str | None:
-        """Find a later manager that applies all of the stack's fields too, such as a stack of another repo.
+        managers = dict.fromkeys(entry.manager for entry in entries if entry.manager)
+        owners = ", ".join(managers) or "someone else"
+        return f"the field manager {self.manager} no longer applies it; it is held by {owners}"
 
-        An apply that changes no value leaves no time, so such an entry came after the one that set the values. An
-        earlier one is the stack's own former ``fieldManager``. Whether helm still has the object, its release tells.
+    def _check_needed_by_set(self, live: LiveObject) -> str | None:
+        if live.is_namespace and (manifest := self._first_manifest_by_namespace.get(live.name)):
+            return f"{manifest.kind} {manifest.name} of the manifests lives in it"
+        if _is_crd(live):
+            defined_kind = crd.defined_kind(live)
+            for manifest in self.manifests:
+                if (manifest.group, manifest.kind) == defined_kind:
+                    return f"{manifest.kind} {manifest.name} of the manifests is of its kind"
+        return None
+
+    def _check_needed_by_others(self, live: LiveObject) -> str | None:
+        use = self._use_index.find(live)
+        return f"{use.user} holds it{use.advice}" if use else None
+
+    def _check_applied_by_later_manager(self, live: LiveObject) -> str | None:
+        """Look for a manager that applies all the stack's fields too, as another repo's stack may.
+
+        An earlier manager doesn't count: it is the stack's former ``fieldManager``. Helm doesn't
+        count either, because its stored release shows whether it still has the object.
         """
         appliers = [
             entry
             for entry in managed_entries(live)
             if entry.is_applied_by(entry.manager) and not is_helm_entry(entry)
         ]
-        own = next((entry for entry in appliers if entry.manager == self.manager), None)
-        if own is None or own.time is None:
+        stack_entry = next((entry for entry in appliers if entry.manager == self.manager), None)
+        if stack_entry is None or stack_entry.time is None:
             return None
+
         for entry in appliers:
-            is_later = entry.time is None or entry.time > own.time
-            if is_later and set(leaf_paths(own.fields)) <= set(leaf_paths(entry.fields)):
-                return f"the field manager {entry.manager} applies it too; if nothing needs it, delete it by hand"
+            # An apply that changes no value records no time, so it came after the one that did.
+            is_later = entry.time is None or entry.time > stack_entry.time
+            if is_later and set(leaf_paths(stack_entry.fields)) <= set(leaf_paths(entry.fields)):
+                return (
+                    f"the field manager {entry.manager} applies it too; if nothing needs it, "
+                    "delete it by hand"
+                )
         return None
 
-    def _needed(self, live: LiveObject) -> str | None:
-        if (live.group, live.kind) == _NAMESPACE:
-            inside = self._first_in_namespace.get(live.name)
-            return f"{inside.kind} {inside.name} of the manifests lives in it" if inside else None
-        if (live.group, live.kind) == _DEFINITION:
-            user = next(
-                (m for m in self.manifests if (m.group, m.kind) == crd.defined_kind(live)), None
-            )
-            return f"{user.kind} {user.name} of the manifests is of its kind" if user else None
+    @cached_property
+    def _manifest_index(self) -> "ObjectIndex[Manifest]":
+        entries = ((manifest, manifest) for manifest in self.manifests)
+        return ObjectIndex(entries, self.inventory.namespace)
+
+    @cached_property
+    def _use_index(self) -> "ObjectIndex[OtherUse]":
+        return index_uses(self.other_uses)
+
+    @cached_property
+    def _first_manifest_by_namespace(self) -> dict[str | None, Manifest]:
+        return {
+            manifest.namespace or self.inventory.namespace: manifest
+            for manifest in reversed(self.manifests)
+        }
+
+
+def describe_change_since_preview(
+    previewed: LiveObject, current: LiveObject, manager: str
+) -> str | None:
+    """Return why an object is no longer the one that the preview judged, or None if it is."""
+    if previewed.uid != current.uid:
+        return "it was made anew since the preview"
+    if _find_apply_entries(previewed, manager) != _find_apply_entries(current, manager):
+        return f"the field manager {manager} applied it again since the preview"
+    return None
+
+
+def _find_apply_entries(live: LiveObject, manager: str) -> list[ManagedFieldsEntry]:
+    return [entry for entry in managed_entries(live) if entry.is_applied_by(manager)]
+
+
+def _check_already_deleted(live: LiveObject) -> str | None:
+    if not live.deletion_time:
         return None
+    reason = f"it is being deleted already, since {live.deletion_time}"
+    if live.finalizers:
+        reason += f", and waits for the finalizers {', '.join(live.finalizers)}"
+    return reason
 
 
-def by_object(others: Iterable[OtherUse]) -> Names[OtherUse]:
-    """Return what finds the first of the others that needs an object."""
-    return Names((other.ref, other) for other in others)
-
-
-def _warnings(live: LiveObject) -> Iterator[str]:
-    if (live.group, live.kind) == _NAMESPACE:
+def _deletion_warnings(live: LiveObject) -> Iterator[str]:
+    if live.is_namespace:
         yield f"{live.address} is deleted with everything that is in that namespace"
-    if (live.group, live.kind) == _DEFINITION:
+    if _is_crd(live):
         yield f"{live.address} is deleted with every object of its kind, in every namespace"
     if live.finalizers:
-        yield f"{live.address} has finalizers ({', '.join(live.finalizers)}): its deletion waits for them"
+        yield (
+            f"{live.address} has finalizers ({', '.join(live.finalizers)}): its deletion waits "
+            "for them"
+        )
 
 
-def changed_since(planned: LiveObject, now: LiveObject, manager: str) -> str | None:
-    """Return why an object is no longer the one that the preview saw, or None."""
-    if planned.uid != now.uid:
-        return "it was made anew since the preview"
-    before, after = (
-        [entry for entry in managed_entries(live) if entry.is_applied_by(manager)]
-        for live in (planned, now)
-    )
-    return (
-        f"the field manager {manager} applied it again since the preview"
-        if before != after
-        else None
-    )
+def _is_crd(live: LiveObject) -> bool:
+    return (live.group, live.kind) == ("apiextensions.k8s.io", crd.KIND)
+
+
+class ObjectIndex(Generic[_Value]):
+    """Finds the first value whose reference matches a live object, in constant time."""
+
+    def __init__(
+        self, entries: Iterable[tuple[ObjectRef, _Value]], default_namespace: str | None = None
+    ) -> None:
+        self._values: dict[Identity, _Value] = {}
+        for ref, value in entries:
+            # The object may turn out to be cluster-scoped, whatever namespace the reference has.
+            for namespace in (ref.namespace or default_namespace, None):
+                self._values.setdefault((ref.group, ref.kind, namespace, ref.name), value)
+
+    def find(self, live: LiveObject) -> _Value | None:
+        return self._values.get(ObjectRef.of(live).identity)
+
+
+def index_uses(uses: Iterable[OtherUse]) -> ObjectIndex[OtherUse]:
+    return ObjectIndex((use.ref, use) for use in uses)

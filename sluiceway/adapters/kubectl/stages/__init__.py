@@ -1,1 +1,5 @@
-"""Sets that bring what their own objects need (a Namespace, a CRD) and are applied in stages: decision 0132."""
+"""Applies a set in stages if it brings what its own objects need, such as a Namespace or a CRD.
+
+The cluster can't dry-run an object before its ``dependencies`` exist. So ``split`` *defers* it: the
+preview uses ``validation`` and a ``forecast`` instead, and the deploy ``checks`` that forecast.
+"""

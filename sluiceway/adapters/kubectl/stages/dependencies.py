@@ -1,14 +1,20 @@
-"""Which objects of a set need which others before the API server accepts them, and which of those the cluster lacks."""
+"""Finds the objects of a set that must exist before the API server accepts others of the set.
+
+An object depends on its Namespace and on the CRD of its kind. A Pod also depends on its
+ServiceAccount, PriorityClass and RuntimeClass, and a role binding on its role.
+"""
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
 
+from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
-from sluiceway.adapters.kubectl.cluster.json_output import read_stream
-from sluiceway.adapters.kubectl.cluster.live_objects import key_file, read_named
-from sluiceway.adapters.kubectl.commands import NAMED
-from sluiceway.adapters.kubectl.manifests.documents import Manifest
+from sluiceway.adapters.kubectl.cluster.json_output import parse_object_stream
+from sluiceway.adapters.kubectl.cluster.live_objects import read_by_name
+from sluiceway.adapters.kubectl.cluster.references import format_key_file
+from sluiceway.adapters.kubectl.manifests.manifest import Manifest
+from sluiceway.adapters.kubectl.private_files import NAMES_FILE
 from sluiceway.adapters.kubernetes import crd
 from sluiceway.adapters.kubernetes.objects import (
     LiveObject,
@@ -17,199 +23,193 @@ from sluiceway.adapters.kubernetes.objects import (
     format_address,
     is_cluster_scoped,
 )
-from sluiceway.model.results import Failure
 
-_RBAC = "rbac.authorization.k8s.io"
+_RBAC_GROUP = "rbac.authorization.k8s.io"
 
 
-class Needs:
-    """The needs within one set. ``home`` is the namespace of objects that write none."""
+class Dependencies:
+    """The dependencies within one set. Each method that returns several keys them by address."""
 
-    def __init__(self, manifests: Sequence[Manifest], home: str | None) -> None:
-        self.manifests = manifests
-        self._home = home
-        self._definitions = crd.index_by_kind(
-            LiveObject(manifest.tree) for manifest in self.manifests
-        )
-        self._by_address = {self.address(manifest): manifest for manifest in self.manifests}
+    def __init__(self, manifests: Sequence[Manifest], default_namespace: str | None) -> None:
+        self._manifests = manifests
+        self._default_namespace = default_namespace
+        self._definitions = crd.index_by_kind(LiveObject(manifest.tree) for manifest in manifests)
+        self._by_address = {self.address_of(manifest): manifest for manifest in manifests}
 
-    def definition(self, manifest: Manifest) -> LiveObject | None:
-        """Return the set's own CustomResourceDefinition of an object's kind, if it serves the object's version."""
-        found = self._definitions.get((manifest.group, manifest.kind))
-        return found if found and manifest.api_version in crd.served_schemas(found) else None
-
-    def namespace(self, manifest: Manifest) -> str | None:
-        """Return the namespace that an object goes to; None for one of the cluster, whatever it writes."""
-        own = self.definition(manifest)
-        has_none = (
-            crd.is_cluster_scoped(own) if own else is_cluster_scoped(manifest.group, manifest.kind)
-        )
-        return None if has_none else manifest.namespace or self._home
-
-    def address(self, manifest: Manifest) -> str:
-        """Return the address that an object will have."""
-        return format_address(
-            manifest.group, manifest.kind, self.namespace(manifest), manifest.name
-        )
-
-    def of(self, manifest: Manifest) -> dict[str, Manifest]:
-        """Return what an object needs of the set, by address."""
+    def required_by(self, manifest: Manifest) -> dict[str, Manifest]:
         return {
             address: self._by_address[address]
-            for address in self._named(manifest)
+            for address in self._referenced_addresses(manifest)
             if address in self._by_address
         }
 
-    def needed(self) -> dict[str, Manifest]:
-        """Return all that some object may need, by address. Any Namespace may be the one of the context."""
-        found = {
-            address: each
-            for manifest in self.manifests
-            for address, each in self.of(manifest).items()
-        }
-        return found | {
-            address: each for address, each in self._by_address.items() if is_namespace(address)
-        }
+    def all_required(self) -> dict[str, Manifest]:
+        """Return everything that some object of the set may depend on."""
+        required: dict[str, Manifest] = {}
+        for manifest in self._manifests:
+            required |= self.required_by(manifest)
+        # Any Namespace may turn out to be the context's default.
+        namespaces = filter(is_namespace_address, self._by_address)
+        return required | {address: self._by_address[address] for address in namespaces}
 
-    def _named(self, manifest: Manifest) -> Iterator[str]:
-        namespace = self.namespace(manifest)
+    def find_definition(self, manifest: Manifest) -> LiveObject | None:
+        """Return the set's CRD for an object, if it serves the object's version."""
+        definition = self._definitions.get((manifest.group, manifest.kind))
+        if definition and manifest.api_version in crd.served_schemas(definition):
+            return definition
+        return None
+
+    def namespace_of(self, manifest: Manifest) -> str | None:
+        """Return the namespace that an object will have, or None if it is cluster-scoped."""
+        if definition := self.find_definition(manifest):
+            is_namespaced = not crd.is_cluster_scoped(definition)
+        else:
+            is_namespaced = not is_cluster_scoped(manifest.group, manifest.kind)
+        return (manifest.namespace or self._default_namespace) if is_namespaced else None
+
+    def address_of(self, manifest: Manifest) -> str:
+        namespace = self.namespace_of(manifest)
+        return format_address(manifest.group, manifest.kind, namespace, manifest.name)
+
+    def _referenced_addresses(self, manifest: Manifest) -> Iterator[str]:
+        namespace = self.namespace_of(manifest)
         if namespace:
             yield namespace_address(namespace)
-        if definition := self.definition(manifest):
-            yield self.definition_address(definition)
+        if definition := self.find_definition(manifest):
+            yield definition_address(definition)
+
         if (manifest.group, manifest.kind) == ("", "Pod"):
             spec = as_mapping(manifest.tree.get("spec"))
-            account = (
-                as_string(spec.get("serviceAccountName") or spec.get("serviceAccount")) or "default"
-            )
-            yield format_address("", "ServiceAccount", namespace, account)
-            yield format_address(
-                "scheduling.k8s.io", "PriorityClass", None, as_string(spec.get("priorityClassName"))
-            )
-            yield format_address(
-                "node.k8s.io", "RuntimeClass", None, as_string(spec.get("runtimeClassName"))
-            )
-        if manifest.group == _RBAC and manifest.kind in ("RoleBinding", "ClusterRoleBinding"):
-            role = as_mapping(manifest.tree.get("roleRef"))
-            kind, where = (
-                ("Role", namespace) if role.get("kind") == "Role" else ("ClusterRole", None)
-            )
-            yield format_address(_RBAC, kind, where, as_string(role.get("name")))
+            account = as_string(spec.get("serviceAccountName") or spec.get("serviceAccount"))
+            priority_class = as_string(spec.get("priorityClassName"))
+            runtime_class = as_string(spec.get("runtimeClassName"))
+            yield format_address("", "ServiceAccount", namespace, account or "default")
+            yield format_address("scheduling.k8s.io", "PriorityClass", None, priority_class)
+            yield format_address("node.k8s.io", "RuntimeClass", None, runtime_class)
 
-    @staticmethod
-    def definition_address(definition: LiveObject) -> str:
-        """Return the address of a definition, also where its manifest writes a namespace."""
-        return format_address(definition.group, definition.kind, None, definition.name)
+        if manifest.group == _RBAC_GROUP and manifest.kind in ("RoleBinding", "ClusterRoleBinding"):
+            role = as_mapping(manifest.tree.get("roleRef"))
+            role_name = as_string(role.get("name"))
+            if role.get("kind") == "Role":
+                yield format_address(_RBAC_GROUP, "Role", namespace, role_name)
+            else:
+                yield format_address(_RBAC_GROUP, "ClusterRole", None, role_name)
 
 
 def namespace_address(name: str) -> str:
-    """Return the address of a Namespace."""
     return format_address("", "Namespace", None, name)
 
 
-def is_namespace(address: str) -> bool:
-    """Tell whether an address is that of a Namespace."""
+def is_namespace_address(address: str) -> bool:
     return address.startswith(namespace_address(""))
 
 
-def expecting(kubectl: Kubectl) -> Kubectl:
-    """Return a kubectl whose complaints about what the set itself brings stay out of the job log."""
-    words = []
-    for manifest in Needs(kubectl.manifests, kubectl.target.namespace).needed().values():
+def definition_address(definition: LiveObject) -> str:
+    """Return the address of a CRD, ignoring any namespace in its manifest."""
+    return format_address(definition.group, definition.kind, None, definition.name)
+
+
+def silence_dependency_errors(kubectl: Kubectl) -> Kubectl:
+    """Return a ``Kubectl`` that doesn't log errors about objects that the set itself brings."""
+    fragments = []
+    dependencies = Dependencies(kubectl.manifests, kubectl.target.namespace)
+    for manifest in dependencies.all_required().values():
         if manifest.kind == crd.KIND:
             _, kind = crd.defined_kind(LiveObject(manifest.tree))
-            words += [
+            fragments += [
                 f'no matches for kind "{kind}"',
                 "ensure CRDs are installed first",
                 f" {manifest.name} ",
+                f"Kind={kind}): ",
+                "  .spec.",
             ]
-            words += [f"Kind={kind}): ", "  .spec."]
         else:
-            words += [f'"{manifest.name}" not found', f"with name {manifest.name} was found"]
-    return replace(
-        kubectl, commands=replace(kubectl.commands, expected=tuple(dict.fromkeys(words)))
-    )
+            fragments += [f'"{manifest.name}" not found', f"with name {manifest.name} was found"]
+    commands = replace(kubectl.commands, expected_errors=tuple(dict.fromkeys(fragments)))
+    return replace(kubectl, commands=commands)
+
+
+# Dependencies that the cluster lacks
 
 
 @dataclass(frozen=True)
-class Missing:
-    """``objects`` are not in the cluster, or are definitions with another schema there; ``live`` is what it has."""
+class MissingDependencies:
+    """The dependencies that are not in the cluster, or are CRDs with another schema there."""
 
-    needs: Needs
-    objects: dict[str, Manifest]
+    dependencies: Dependencies
+    manifests: dict[str, Manifest]
+    """The missing dependencies, by address."""
     live: dict[str, LiveObject]
-
-    @classmethod
-    def read(cls, kubectl: Kubectl) -> "Missing | None":
-        """Ask the cluster; None where it lacks nothing, or does not tell."""
-        home = (
-            _home(kubectl) if Needs(kubectl.manifests, kubectl.target.namespace).needed() else None
-        )
-        if home is None:
-            return None
-        needs = Needs(kubectl.manifests, home)
-        needed = needs.needed()
-        found = read_named(kubectl, list(needed.values()), tried=True)
-        if isinstance(found, Failure):
-            return None
-        live = {each.address: each for each in found}
-        objects = {
-            address: each for address, each in needed.items() if _differs(each, live.get(address))
-        }
-        return cls(needs, objects, live) if objects else None
+    """All dependencies that exist, by address."""
 
     @cached_property
     def names(self) -> set[str]:
-        """The names of what is missing."""
-        return {each.name for each in self.objects.values()}
+        return {manifest.name for manifest in self.manifests.values()}
 
     @cached_property
     def kinds(self) -> set[str]:
-        """The kinds whose definitions are missing."""
-        return {
-            kind
-            for _, kind in crd.index_by_kind(
-                LiveObject(each.tree) for each in self.objects.values()
-            )
-        }
+        """The kinds whose CRDs are missing or outdated."""
+        declared = (LiveObject(manifest.tree) for manifest in self.manifests.values())
+        return {kind for _, kind in crd.index_by_kind(declared)}
 
-    def of(self, manifest: Manifest) -> dict[str, Manifest]:
-        """Return what an object needs and the cluster lacks, by address."""
-        return {
-            address: each
-            for address, each in self.needs.of(manifest).items()
-            if address in self.objects
-        }
+    def required_by(self, manifest: Manifest) -> dict[str, Manifest]:
+        required = self.dependencies.required_by(manifest)
+        return {address: required[address] for address in required if address in self.manifests}
 
     def served_version(self, manifest: Manifest) -> str | None:
-        """Return an apiVersion at which the cluster serves an object's kind now, its own if it can."""
-        stated = self.needs.definition(manifest)
-        if stated is None:
+        """Return a version at which an object's kind is served now, preferably its own."""
+        definition = self.dependencies.find_definition(manifest)
+        if definition is None:
             return manifest.api_version
-        live = self.live.get(Needs.definition_address(stated))
-        served = crd.served_schemas(live) if live else {}
-        return (
-            manifest.api_version if manifest.api_version in served else next(reversed(served), None)
-        )
 
-    def readable(self, manifests: Iterable[Manifest]) -> list[Manifest]:
-        """Return those that may be in the cluster, each at a version at which it can be read now."""
-        placed = (each for each in manifests if not any(map(is_namespace, self.of(each))))
-        return [
-            replace(each, api_version=version)
-            for each in placed
-            if (version := self.served_version(each))
-        ]
+        live_definition = self.live.get(definition_address(definition))
+        served = crd.served_schemas(live_definition) if live_definition else {}
+        if manifest.api_version in served:
+            return manifest.api_version
+        return next(reversed(served), None)
 
-
-def _home(kubectl: Kubectl) -> str | None:
-    """Ask kubectl where it puts an object that writes no namespace."""
-    kubectl.commands.write(NAMED, key_file(None, ()))
-    found = read_stream(kubectl.run(kubectl.commands.namespace_of_named()).stdout)
-    return found[0].namespace if found else None
+    def select_readable(self, manifests: Iterable[Manifest]) -> list[Manifest]:
+        """Return the objects that can exist already, each at a version that is served now."""
+        readable = []
+        for manifest in manifests:
+            lacks_namespace = any(map(is_namespace_address, self.required_by(manifest)))
+            if not lacks_namespace and (version := self.served_version(manifest)):
+                readable.append(replace(manifest, api_version=version))
+        return readable
 
 
-def _differs(manifest: Manifest, live: LiveObject | None) -> bool:
+def read_missing_dependencies(kubectl: Kubectl) -> MissingDependencies | None:
+    """Return what the cluster lacks. Returns None if it lacks nothing, or can't be read."""
+    if not Dependencies(kubectl.manifests, kubectl.target.namespace).all_required():
+        return None
+    default_namespace = _resolve_default_namespace(kubectl)
+    if default_namespace is None:
+        return None
+
+    dependencies = Dependencies(kubectl.manifests, default_namespace)
+    required = dependencies.all_required()
+    try:
+        live_objects = read_by_name(kubectl, list(required.values()), quiet=True)
+    except StepFailed:
+        return None
+
+    live_by_address = {live.address: live for live in live_objects}
+    missing = {
+        address: manifest
+        for address, manifest in required.items()
+        if _is_missing_or_outdated(manifest, live_by_address.get(address))
+    }
+    return MissingDependencies(dependencies, missing, live_by_address) if missing else None
+
+
+def _resolve_default_namespace(kubectl: Kubectl) -> str | None:
+    """Ask kubectl where it would put an object that names no namespace. Any object will do."""
+    kubectl.files.write(NAMES_FILE, format_key_file(None, ()))
+    objects = parse_object_stream(kubectl.run(kubectl.commands.resolve_namespaces()).stdout)
+    return objects[0].namespace if objects else None
+
+
+def _is_missing_or_outdated(manifest: Manifest, live: LiveObject | None) -> bool:
     if live is None:
         return True
     return manifest.kind == crd.KIND and bool(

@@ -1,16 +1,16 @@
-"""Predicting what an apply will make of an object that the cluster can't dry-run yet.
+"""Predicts the result of a server-side apply for an object that the cluster can't dry-run yet.
 
-The deploy compares this with a real dry run before it applies the object.
+This imitates the API server's merge, guided by the schema in the set's CRD. The deploy compares the
+forecast with a real dry run before it applies the object.
 """
 
-from collections.abc import Iterator
 from typing import Any
 
 from sluiceway.adapters.kubectl.cluster.readings import Pair
-from sluiceway.adapters.kubectl.commands import DEFAULT_MANAGER
-from sluiceway.adapters.kubectl.manifests.documents import Manifest
-from sluiceway.adapters.kubectl.ownership.leftovers import migrates
-from sluiceway.adapters.kubectl.stages.dependencies import Needs
+from sluiceway.adapters.kubectl.manifests.manifest import Manifest
+from sluiceway.adapters.kubectl.ownership.leftovers import is_migrated_by_deploy
+from sluiceway.adapters.kubectl.stages.dependencies import Dependencies
+from sluiceway.adapters.kubectl.target import DEFAULT_MANAGER
 from sluiceway.adapters.kubernetes import crd
 from sluiceway.adapters.kubernetes.field_sets import compare_ownership
 from sluiceway.adapters.kubernetes.list_items import WHOLE_ITEM, item_key
@@ -29,127 +29,143 @@ from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, as_list, as_
 from sluiceway.model.paths import Path
 from sluiceway.model.trees import MISSING, Float, is_same_tree, remove_paths
 
-_LIST_TYPE, _KEYS = "x-kubernetes-list-type", "x-kubernetes-list-map-keys"
-_METADATA = {
+_LIST_TYPE = "x-kubernetes-list-type"
+_LIST_KEYS = "x-kubernetes-list-map-keys"
+
+_METADATA_SCHEMA = {
     "properties": {
         "finalizers": {_LIST_TYPE: "set"},
-        "ownerReferences": {_LIST_TYPE: "map", _KEYS: ["uid"]},
+        "ownerReferences": {_LIST_TYPE: "map", _LIST_KEYS: ["uid"]},
     }
 }
 
 
-def forecast(pair: Pair, needs: Needs, manager: str) -> LiveObject:
-    """Return an object after the apply. Raises :class:`~.managed_fields.UnreadableFields`."""
+def forecast_object(pair: Pair, dependencies: Dependencies, manager: str) -> LiveObject:
+    """Return a new or existing object after the apply. Raises ``UnreadableFields``."""
     manifest = pair.manifest
     if pair.live:
-        return applied(manifest, pair.live, needs.definition(manifest), manager)
-    metadata = {**as_mapping(manifest.tree.get("metadata")), "namespace": needs.namespace(manifest)}
+        return forecast_update(manifest, pair.live, dependencies.find_definition(manifest), manager)
+    metadata = {**manifest.metadata, "namespace": dependencies.namespace_of(manifest)}
     return LiveObject({**manifest.tree, "metadata": metadata})
 
 
-def applied(
+def forecast_update(
     manifest: Manifest, live: LiveObject, definition: LiveObject | None, manager: str
 ) -> LiveObject:
-    """Return ``live`` after the apply. Raises :class:`~.managed_fields.UnreadableFields`."""
+    """Return ``live`` after the apply, given the CRD of its kind. Raises ``UnreadableFields``."""
     schema = crd.served_schemas(definition)[manifest.api_version] if definition else {}
-    schema = {
-        **schema,
-        "properties": {**as_mapping(schema.get("properties")), "metadata": _METADATA},
-    }
-    stated = without_server_fields(manifest.tree)
-    stated["metadata"].pop("namespace", None)
-    if (
-        "status" in manifest.tree
-        and definition
-        and not crd.has_status_subresource(definition, manifest.api_version)
-    ):
-        stated["status"] = manifest.tree["status"]
-    tree = _merged(remove_paths(live.tree, set(_let_go(manifest, live, manager))), stated, schema)
-    if definition:  # the server drops what the new schema does not declare
+    properties = {**as_mapping(schema.get("properties")), "metadata": _METADATA_SCHEMA}
+    declared = _select_applied_fields(manifest, definition)
+
+    tree = remove_paths(live.tree, _find_released_paths(manifest, live, manager))
+    tree = _merge(tree, declared, {**schema, "properties": properties})
+    # The server drops the fields that the new schema does not declare.
+    if definition:
         tree = remove_paths(tree, set(crd.undeclared_fields(LiveObject(tree), definition)))
-    if "status" not in stated:
-        tree = {
-            key: node
-            for key, node in {**tree, "status": live.tree.get("status")}.items()
-            if node is not None
-        }
-    if was_applied_client_side(live) and manager == DEFAULT_MANAGER:  # the server writes it anew
-        tree = _merged(tree, {"metadata": {"annotations": {LAST_APPLIED: ""}}}, {})
+    if "status" not in declared:
+        tree = {**tree, "status": live.tree.get("status")}
+        tree = {key: node for key, node in tree.items() if node is not None}
+
+    # The server rewrites this annotation. Its value is never shown, so any other one will do.
+    if was_applied_client_side(live) and manager == DEFAULT_MANAGER:
+        tree = _merge(tree, {"metadata": {"annotations": {LAST_APPLIED: ""}}}, {})
     return LiveObject(tree)
 
 
-def depends_on_schema(pair: Pair, old: LiveObject, new: LiveObject, manager: str) -> bool:
-    """Tell whether an object that is there ends up otherwise under the new definition: a default, a dropped field."""
-    if pair.live is None or pair.manifest.api_version not in crd.served_schemas(old):
+def depends_on_schema(
+    pair: Pair, old_definition: LiveObject, new_definition: LiveObject, manager: str
+) -> bool:
+    """Check whether the new CRD changes the result, by adding a default or dropping a field."""
+    manifest, live = pair.manifest, pair.live
+    if live is None or manifest.api_version not in crd.served_schemas(old_definition):
         return False
     try:
-        return not is_same_tree(
-            *(applied(pair.manifest, pair.live, each, manager).tree for each in (old, new))
-        )
+        with_old = forecast_update(manifest, live, old_definition, manager)
+        with_new = forecast_update(manifest, live, new_definition, manager)
     except UnreadableFields:
         return True
+    return not is_same_tree(with_old.tree, with_new.tree)
 
 
-def _let_go(manifest: Manifest, live: LiveObject, manager: str) -> Iterator[Path]:
-    """Yield what the stack holds, no longer states, and nobody else holds."""
-    entries = managed_entries(live)
-    own = [entry for entry in entries if entry.is_applied_by(manager) or migrates(entry, manifest)]
-    others = [Ownership.resolve(entry, live) for entry in entries if entry not in own]
-    for entry in own:
-        unstated = compare_ownership(
-            manifest.tree, entry.fields, live.tree, built_in=False
-        ).undeclared
-        yield from (path for path in unstated if not any(held.owns(path) for held in others))
-        if not entry.is_applied_by(manager):
-            yield LAST_APPLIED_PATH
+def _select_applied_fields(manifest: Manifest, definition: LiveObject | None) -> dict[str, Any]:
+    declared = without_server_fields(manifest.tree)
+    declared["metadata"].pop("namespace", None)
+    applies_status = definition and not crd.has_status_subresource(definition, manifest.api_version)
+    if applies_status and "status" in manifest.tree:
+        declared["status"] = manifest.tree["status"]
+    return declared
 
 
-def _merged(live: Any, stated: Any, schema: Tree) -> Any:
-    if isinstance(stated, dict):
-        return _merged_map(
-            {} if schema.get("x-kubernetes-map-type") == "atomic" else as_mapping(live),
-            stated,
-            schema,
-        )
-    if isinstance(stated, list):
-        return _merged_list(
-            as_list(live) if schema.get(_LIST_TYPE) in ("map", "set") else [], stated, schema
-        )
-    if isinstance(stated, Float):  # the server writes 1.0 as 1, and 0.50 as 0.5
-        return int(float(stated)) if float(stated).is_integer() else Float(float(stated))
-    return stated
+def _find_released_paths(manifest: Manifest, live: LiveObject, manager: str) -> set[Path]:
+    """Return the paths that only the stack owns, and that the manifest no longer has."""
+    stack_entries, other_owners = [], []
+    for entry in managed_entries(live):
+        if entry.is_applied_by(manager) or is_migrated_by_deploy(entry, manifest):
+            stack_entries.append(entry)
+        else:
+            other_owners.append(Ownership.resolve(entry, live))
+
+    paths = set()
+    for entry in stack_entries:
+        comparison = compare_ownership(manifest.tree, entry.fields, live.tree, built_in=False)
+        for path in comparison.undeclared:
+            if not any(owner.owns(path) for owner in other_owners):
+                paths.add(path)
+        if is_migrated_by_deploy(entry, manifest):
+            paths.add(LAST_APPLIED_PATH)
+    return paths
 
 
-def _merged_map(live: Tree, stated: Tree, schema: Tree) -> Tree:
-    properties, result = as_mapping(schema.get("properties")), dict(live)
-    for key, node in stated.items():
-        below = as_mapping(properties.get(key, schema.get("additionalProperties")))
-        if node is not None or below.get("nullable"):
-            result[key] = _merged(live.get(key), node, below)
+def _merge(live: Any, declared: Any, schema: Tree) -> Any:
+    if isinstance(declared, dict):
+        is_atomic = schema.get("x-kubernetes-map-type") == "atomic"
+        return _merge_maps({} if is_atomic else as_mapping(live), declared, schema)
+    if isinstance(declared, list):
+        is_atomic = schema.get(_LIST_TYPE) not in ("map", "set")
+        return _merge_lists([] if is_atomic else as_list(live), declared, schema)
+    if isinstance(declared, Float):
+        # The server stores 1.0 as 1, and 0.50 as 0.5.
+        number = float(declared)
+        return int(number) if number.is_integer() else Float(number)
+    return declared
+
+
+def _merge_maps(live: Tree, declared: Tree, schema: Tree) -> Tree:
+    properties = as_mapping(schema.get("properties"))
+    merged = dict(live)
+    for key, value in declared.items():
+        child_schema = as_mapping(properties.get(key, schema.get("additionalProperties")))
+        if value is not None or child_schema.get("nullable"):
+            merged[key] = _merge(live.get(key), value, child_schema)
         elif not isinstance(live.get(key), dict):
-            result.pop(key, None)
-    for key, below in properties.items():
-        if key not in result and "default" in as_mapping(below):
-            result[key] = _merged(MISSING, below["default"], below)
-    return result
+            merged.pop(key, None)
+
+    for key, child_schema in properties.items():
+        if key not in merged and "default" in as_mapping(child_schema):
+            merged[key] = _merge(MISSING, child_schema["default"], child_schema)
+    return merged
 
 
-def _merged_list(live: list[Any], stated: list[Any], schema: Tree) -> list[Any]:
-    """Merge by keys, in the stated order. An item of somebody else stays behind the stated one that it follows."""
-    of_item = as_mapping(schema.get("items"))
-    key_names = [str(name) for name in as_list(schema.get(_KEYS))] or [WHOLE_ITEM]
-    whole = [_merged(MISSING, item, of_item) for item in stated]
+def _merge_lists(live: list[Any], declared: list[Any], schema: Tree) -> list[Any]:
+    """Merge by keys, in the manifest's order. Any other item stays behind its predecessor."""
+    item_schema = as_mapping(schema.get("items"))
+    defaulted_items = [_merge(MISSING, item, item_schema) for item in declared]
     if not live:
-        return whole
+        return defaulted_items
 
-    keys = [item_key(item, key_names) for item in whole]
-    given = dict(zip(keys, stated, strict=True))
-    runs = {key: [item] for key, item in zip(keys, whole, strict=True)}
-    run = first = list[Any]()
+    key_names = [str(name) for name in as_list(schema.get(_LIST_KEYS))] or [WHOLE_ITEM]
+    keys = [item_key(item, key_names) for item in defaulted_items]
+    declared_by_key = dict(zip(keys, declared, strict=True))
+
+    # A group is one declared item, and the undeclared items that follow it in the live list.
+    groups = {key: [item] for key, item in zip(keys, defaulted_items, strict=True)}
+    leading_items: list[Any] = []
+    current_group = leading_items
     for item in live:
         key = item_key(item, key_names)
-        if key in given:
-            run = runs[key] = [_merged(item, given[key], of_item)]
+        if key in declared_by_key:
+            current_group = [_merge(item, declared_by_key[key], item_schema)]
+            groups[key] = current_group
         else:
-            run.append(item)
-    return [item for each in (first, *runs.values()) for item in each]
+            current_group.append(item)
+    return leading_items + [item for group in groups.values() for item in group]

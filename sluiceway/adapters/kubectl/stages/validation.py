@@ -1,121 +1,143 @@
-"""Errors in objects that the cluster can't check yet, found before the first stage is applied."""
+"""Finds mistakes in deferred objects during the preview, so that no deploy fails halfway."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 
+from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
-from sluiceway.adapters.kubectl.cluster.live_objects import read_named
+from sluiceway.adapters.kubectl.cluster.live_objects import read_by_name
 from sluiceway.adapters.kubectl.errors import ERRORS
-from sluiceway.adapters.kubectl.manifests.documents import Manifest
-from sluiceway.adapters.kubectl.stages.dependencies import Needs, is_namespace
+from sluiceway.adapters.kubectl.manifests.manifest import Manifest
+from sluiceway.adapters.kubectl.stages.dependencies import Dependencies, is_namespace_address
 from sluiceway.adapters.kubernetes import ciphertext, crd
 from sluiceway.adapters.kubernetes.managed_fields import managed_entries
 from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef
 from sluiceway.model.paths import Path, write_path
-from sluiceway.model.reasons import Detail, Reason
-from sluiceway.model.results import Failure
+from sluiceway.model.reasons import Reason
 from sluiceway.model.text import join_names
 
 
-def schema_error(
+def find_schema_error(
     manifest: Manifest, live: LiveObject | None, definition: LiveObject
 ) -> Reason | None:
-    """Check a manifest and its live object against the set's own definition of their kind."""
-    stated, version, stored = (
-        LiveObject(manifest.tree),
-        manifest.api_version,
-        crd.storage_version(definition),
-    )
-    undeclared = crd.undeclared_fields(stated, definition)
-    if encrypted := ciphertext.undeclared_sops_reason(manifest.tree, undeclared, manifest.place):
-        return encrypted
-    if field := _fields(undeclared):
-        what = f"has the field {field}, which its CustomResourceDefinition in this stack does not declare"
-        return _wrong(manifest, what, "Take the field out, or correct its name.", field=field)
-    if field := _fields(crd.mistyped_fields(stated, definition, version)):
-        what = (
-            f"has another type in {field} than its CustomResourceDefinition in this stack declares"
-        )
-        return _wrong(manifest, what, ERRORS["wrong-type-of-field"].format_next_step(), field=field)
+    """Check a manifest and its live object against the CRD that the set brings for them."""
+    if error := _find_manifest_error(manifest, definition):
+        return error
     if crd.has_conversion_webhook(definition):
-        return _stranded(manifest, live, definition) if live else None
-    if field := _fields(crd.undeclared_fields(stated, definition, stored)):
-        what = f"would lose {field}: it is stored as {stored}, which does not declare that"
-        return _wrong(
-            manifest, what, f"Declare it there too, or give {version} storage: true.", field=field
+        return _find_dropped_version(manifest, live, definition) if live else None
+
+    # Without a conversion webhook, the object must fit the storage version as it is.
+    storage_version = crd.storage_version(definition)
+    unstored = crd.undeclared_fields(LiveObject(manifest.tree), definition, storage_version)
+    if fields := _format_paths(unstored):
+        problem = (
+            f"would lose {fields}: it is stored as {storage_version}, which does not declare that"
         )
-    if live and (field := _fields(crd.mistyped_fields(live, definition, version))):
-        what = f"has {field} in the cluster with the old type, and can't be applied once its definition has the new one"
-        return _wrong(
-            manifest,
-            what,
-            "Deploy the object without that field first, or give the new one another name.",
-            field=field,
+        next_step = f"Declare it there too, or give {manifest.api_version} storage: true."
+        return _manifest_error(manifest, problem, next_step, field=fields)
+
+    mistyped = crd.mistyped_fields(live, definition, manifest.api_version) if live else []
+    if fields := _format_paths(mistyped):
+        problem = (
+            f"has {fields} in the cluster with the old type, and can't be applied once its "
+            "definition has the new one"
         )
+        next_step = "Deploy the object without that field first, or give the new one another name."
+        return _manifest_error(manifest, problem, next_step, field=fields)
     return None
 
 
-def _fields(paths: list[Path]) -> str:
+def check_namespaces(
+    kubectl: Kubectl, manifests: Sequence[Manifest], dependencies: Dependencies
+) -> None:
+    """Check the namespaces of objects that kubectl can't handle at all, as their kind is new."""
+    stack_namespace = kubectl.target.namespace
+    first_by_external_namespace: dict[str, Manifest] = {}
+    for manifest in manifests:
+        namespace = dependencies.namespace_of(manifest)
+        if not namespace:
+            continue
+        if stack_namespace and namespace != stack_namespace:
+            problem = (
+                f"names the namespace {namespace}, and the stack's option is {stack_namespace}"
+            )
+            next_step = ERRORS["other-namespace"].format_next_step()
+            names = {"found": namespace, "namespace": stack_namespace}
+            raise StepFailed(_manifest_error(manifest, problem, next_step, **names))
+        if not any(map(is_namespace_address, dependencies.required_by(manifest))):
+            first_by_external_namespace.setdefault(namespace, manifest)
+    _check_namespaces_exist(kubectl, first_by_external_namespace)
+
+
+def _check_namespaces_exist(kubectl: Kubectl, manifest_by_namespace: dict[str, Manifest]) -> None:
+    refs = [ObjectRef("v1", "Namespace", None, name) for name in manifest_by_namespace]
+    try:
+        existing = {live.name for live in read_by_name(kubectl, refs, quiet=True)}
+    except StepFailed:
+        # The account does not have to be allowed to read namespaces.
+        return
+
+    if namespace := min(manifest_by_namespace.keys() - existing, default=None):
+        reason = _manifest_error(
+            manifest_by_namespace[namespace],
+            f"goes to the namespace {namespace}, which is not there",
+            ERRORS["namespace-missing"].format_next_step(),
+            namespace=namespace,
+        )
+        raise StepFailed(replace(reason, detail="namespace-missing"))
+
+
+def _find_manifest_error(manifest: Manifest, definition: LiveObject) -> Reason | None:
+    declared = LiveObject(manifest.tree)
+    unknown_paths = crd.undeclared_fields(declared, definition)
+    if error := ciphertext.undeclared_sops_reason(manifest.tree, unknown_paths, manifest.location):
+        return error
+    if fields := _format_paths(unknown_paths):
+        problem = (
+            f"has the field {fields}, which its CustomResourceDefinition in this stack does not "
+            "declare"
+        )
+        next_step = "Take the field out, or correct its name."
+        return _manifest_error(manifest, problem, next_step, field=fields)
+    if fields := _format_paths(crd.mistyped_fields(declared, definition, manifest.api_version)):
+        problem = (
+            f"has another type in {fields} than its CustomResourceDefinition in this stack declares"
+        )
+        next_step = ERRORS["wrong-type-of-field"].format_next_step()
+        return _manifest_error(manifest, problem, next_step, field=fields)
+    return None
+
+
+def _find_dropped_version(
+    manifest: Manifest, live: LiveObject, definition: LiveObject
+) -> Reason | None:
+    """Refuse to drop a version that the managed fields name, or every later apply would fail."""
+    entry_versions = {entry.api_version for entry in managed_entries(live)}
+    versions = join_names(sorted(entry_versions - crd.versions(definition).keys()))
+    if not versions:
+        return None
+    problem = (
+        f"was last written as {versions}, and can't be applied once its CustomResourceDefinition "
+        "drops that version"
+    )
+    next_step = (
+        "Keep the version listed, with served: false, until the object's managed fields no "
+        "longer name it."
+    )
+    return _manifest_error(manifest, problem, next_step, version=versions)
+
+
+def _format_paths(paths: list[Path]) -> str:
     return join_names([write_path(path) for path in paths])
 
 
-def _stranded(manifest: Manifest, live: LiveObject, definition: LiveObject) -> Reason | None:
-    """Refuse to drop a version that an object's managed fields name: the server would fail each apply from then on."""
-    version = join_names(
-        sorted(
-            {entry.api_version for entry in managed_entries(live)} - crd.versions(definition).keys()
-        )
-    )
-    what = f"was last written as {version}, and can't be applied once its CustomResourceDefinition drops that version"
-    step = "Keep the version listed, with served: false, until the object's managed fields no longer name it."
-    return _wrong(manifest, what, step, version=version) if version else None
-
-
-def namespace_error(kubectl: Kubectl, manifests: Sequence[Manifest], needs: Needs) -> Reason | None:
-    """Check the namespaces of objects that kubectl can't be asked about at all."""
-    option = kubectl.target.namespace
-    elsewhere: dict[str, Manifest] = {}
-    for manifest in manifests:
-        namespace = needs.namespace(manifest)
-        if namespace and option and namespace != option:
-            what = f"names the namespace {namespace}, and the stack's option is {option}"
-            return _wrong(
-                manifest,
-                what,
-                ERRORS["other-namespace"].format_next_step(),
-                found=namespace,
-                namespace=option,
-            )
-        if namespace and not any(map(is_namespace, needs.of(manifest))):
-            elsewhere.setdefault(namespace, manifest)
-    named = [ObjectRef("v1", "Namespace", None, name) for name in elsewhere]
-    found = read_named(kubectl, named, tried=True)
-    if isinstance(found, Failure):
-        return None  # the account need not be one that may read namespaces
-    for namespace in sorted(elsewhere.keys() - {each.name for each in found}):
-        what = f"goes to the namespace {namespace}, which is not there"
-        return _wrong(
-            elsewhere[namespace],
-            what,
-            ERRORS["namespace-missing"].format_next_step(),
-            "namespace-missing",
-            namespace=namespace,
-        )
-    return None
-
-
-def _wrong(
-    manifest: Manifest, what: str, step: str, detail: Detail | None = None, /, **names: str
-) -> Reason:
-    return Reason(
-        "preparation-failed",
-        f"{manifest.place}: {manifest.kind} {manifest.name} {what}",
-        step,
-        detail=detail,
-        names={
-            "kind": manifest.kind,
-            "object": manifest.name,
-            "file": manifest.file,
-            "line": str(manifest.line),
-        }
-        | names,
-    )
+def _manifest_error(manifest: Manifest, problem: str, next_step: str, **extra_names: str) -> Reason:
+    what = f"{manifest.location}: {manifest.kind} {manifest.name} {problem}"
+    names = {
+        "kind": manifest.kind,
+        "object": manifest.name,
+        "file": manifest.file,
+        "line": str(manifest.line),
+        **extra_names,
+    }
+    return Reason("preparation-failed", what, next_step, names=names)

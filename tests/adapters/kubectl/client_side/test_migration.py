@@ -11,15 +11,19 @@ from typing import Any
 
 import pytest
 
-from sluiceway.adapters.kubectl.client_side import migration
-from sluiceway.adapters.kubectl.client_side.migration import Migration
-from sluiceway.adapters.kubectl.manifests.documents import Manifest
+from sluiceway.adapters.kubectl.client_side.migration import (
+    Migration,
+    find_last_applied_paths,
+    find_migration,
+    predict_migrated_tree,
+)
+from sluiceway.adapters.kubectl.manifests.manifest import Manifest
 from sluiceway.adapters.kubernetes.goscalars import JSON
 from sluiceway.adapters.kubernetes.managed_fields import UnreadableFields
 from sluiceway.adapters.kubernetes.object_changes import LAST_APPLIED, LAST_APPLIED_PATH, without_server_fields
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.trees import MISSING, changed_paths
-from tests.adapters.kubectl.factories import OWN, applied, entry, held_by, live, manifest
+from tests.adapters.kubectl.factories import OWN, applied, entry, live, manifest, owned_by
 
 CANARY = "c4n4ry-v4lue"
 RECORDED: dict[str, list[dict[str, Any]]] = JSON.decode((Path(__file__).parent / "migrations.json").read_text())
@@ -35,7 +39,7 @@ def of_tree(tree: dict[str, Any]) -> Manifest:
 
 
 def recorded(case: dict[str, Any]) -> Migration:
-    found = migration.migration_of(LiveObject(case["before"]), of_tree(case["manifest"]), OWN)
+    found = find_migration(LiveObject(case["before"]), of_tree(case["manifest"]), OWN)
     assert found is not None
     return found
 
@@ -50,10 +54,10 @@ WRITTEN_SINCE = {
 def test_what_the_second_apply_leaves_is_what_the_server_left(case: dict[str, Any]) -> None:
     found = recorded(case)
     if found.live.is_secret:
-        found = found.only(migration.was_stated(found) | {LAST_APPLIED_PATH})
-        left = migration.after_migration(found, case["before"], MISSING)
+        found = found.restricted_to(find_last_applied_paths(found) | {LAST_APPLIED_PATH})
+        left = predict_migrated_tree(found, case["before"], MISSING)
     else:
-        left = migration.after_migration(found, case["merged"], case["probe"])
+        left = predict_migrated_tree(found, case["merged"], case["probe"])
     assert set(changed_paths(without_server_fields(case["after"]), without_server_fields(left))) <= WRITTEN_SINCE
 
 
@@ -67,14 +71,14 @@ def test_the_dry_run_alone_does_not_show_it(case: dict[str, Any]) -> None:
 
 @pytest.mark.parametrize("case", CASES)
 def test_defaults_are_asked_for_where_there_can_be_some_and_a_secret_is_never_sent(case: dict[str, Any]) -> None:
-    assert bool(recorded(case).open_to_defaults) is (case["before"]["kind"] in {"Service", "Deployment"})
+    assert bool(recorded(case).defaultable_paths) is (case["before"]["kind"] in {"Service", "Deployment"})
 
 
 @pytest.mark.parametrize("case", CASES)
 def test_what_was_stated_before_goes_where_no_default_can_be_asked(case: dict[str, Any]) -> None:
     found = recorded(case)
-    stated = migration.was_stated(found)
-    assert stated <= found.doomed
+    stated = find_last_applied_paths(found)
+    assert stated <= found.released_paths
     if found.live.kind == "ConfigMap":
         gone = {("data", "gone"), ("metadata", "labels", "gone"), ("metadata", "annotations", "note")}
         assert stated - {("metadata", "annotations")} == gone
@@ -94,13 +98,15 @@ def client_side(*others: dict[str, Any], manager: str = CLIENT_SIDE, **data: Any
     """Make a ConfigMap that was applied client-side."""
     own = entry(manager, fields(**data))
     annotations = {LAST_APPLIED: json.dumps({"data": data})}
-    return live(data=data, metadata=held_by(own, *others, annotations=annotations))
+    return live(data=data, metadata=owned_by(own, *others, annotations=annotations))
 
 
 def doomed(found: LiveObject, stated: Manifest, manager: str = OWN) -> set[str]:
-    item = migration.migration_of(found, stated, manager)
+    item = find_migration(found, stated, manager)
     return (
-        {".".join(map(str, path)) for path in item.doomed} - {f"metadata.annotations.{LAST_APPLIED}"} if item else set()
+        {".".join(map(str, path)) for path in item.released_paths} - {f"metadata.annotations.{LAST_APPLIED}"}
+        if item
+        else set()
     )
 
 
@@ -111,16 +117,16 @@ def test_what_a_client_side_apply_holds_and_the_manifest_does_not_state_goes() -
 
 @pytest.mark.parametrize(("manager", "stays"), [(OWN, True), ("mine", False)])
 def test_the_last_applied_annotation_stays_under_kubectls_own_name(manager: str, stays: bool) -> None:
-    item = migration.migration_of(client_side(a="1"), manifest(data={"a": "1"}), manager)
+    item = find_migration(client_side(a="1"), manifest(data={"a": "1"}), manager)
     assert item is not None
-    left = migration.after_migration(item, item.live.tree, MISSING)
+    left = predict_migrated_tree(item, item.live.tree, MISSING)
     assert (LAST_APPLIED in left["metadata"].get("annotations", {})) is stays
 
 
 def test_a_long_keyed_list_is_not_searched_for_each_pair_of_its_items() -> None:
     env = [{"name": f"N{number}", "value": "1"} for number in range(300)]
     held: dict[str, Any] = {f'k:{{"name":"{one["name"]}"}}': {".": {}, "f:name": {}, "f:value": {}} for one in env}
-    found = live(env=env, metadata=held_by(entry(CLIENT_SIDE, {**fields(), "f:env": held})))
+    found = live(env=env, metadata=owned_by(entry(CLIENT_SIDE, {**fields(), "f:env": held})))
     began = time.process_time()
     gone = doomed(found, manifest(env=env[1:]))
     assert time.process_time() - began < 5
@@ -132,11 +138,11 @@ def test_a_client_that_applied_under_another_name_migrates_too() -> None:
 
 
 def test_an_entry_that_does_not_own_the_annotation_stays() -> None:
-    bare = live(data={"a": "1"}, metadata=held_by(entry(CLIENT_SIDE, {"f:data": {"f:a": {}}})))
-    assert migration.migration_of(bare, manifest(), OWN) is None
-    applied_already = live(data={"a": "1"}, metadata=held_by(applied(fields(a="1"))))
-    assert migration.migration_of(applied_already, manifest(), OWN) is None
-    assert migration.migration_of(live(), manifest(), OWN) is None
+    bare = live(data={"a": "1"}, metadata=owned_by(entry(CLIENT_SIDE, {"f:data": {"f:a": {}}})))
+    assert find_migration(bare, manifest(), OWN) is None
+    applied_already = live(data={"a": "1"}, metadata=owned_by(applied(fields(a="1"))))
+    assert find_migration(applied_already, manifest(), OWN) is None
+    assert find_migration(live(), manifest(), OWN) is None
 
 
 def test_what_someone_else_holds_stays() -> None:
@@ -164,14 +170,14 @@ def test_an_annotation_that_cannot_be_read_leaves_every_doomed_path_in() -> None
     found = client_side(a="1", b="2")
     for written in ("{", "[]", "null", 5, None):
         annotated = {**found.metadata, "annotations": {LAST_APPLIED: written}}
-        item = migration.migration_of(LiveObject({**found.tree, "metadata": annotated}), manifest(), OWN)
+        item = find_migration(LiveObject({**found.tree, "metadata": annotated}), manifest(), OWN)
         assert item is not None
-        assert migration.was_stated(item) == item.doomed
+        assert find_last_applied_paths(item) == item.released_paths
 
 
 def test_managed_fields_of_no_known_shape_are_refused() -> None:
     with pytest.raises(UnreadableFields):
-        migration.migration_of(client_side(entry("x", {"?": {}}), a="1"), manifest(), OWN)
+        find_migration(client_side(entry("x", {"?": {}}), a="1"), manifest(), OWN)
 
 
 # what is asked for
@@ -182,11 +188,11 @@ def test_the_label_of_a_namespace_with_its_name_stays() -> None:
     held = entry(CLIENT_SIDE, {"f:metadata": {**fields()["f:metadata"], **labels}})
     named = {"kubernetes.io/metadata.name": "a"}
     found = live(
-        "Namespace", "a", None, metadata=held_by(held, annotations={LAST_APPLIED: "{}"}, labels={"a": "1", **named})
+        "Namespace", "a", None, metadata=owned_by(held, annotations={LAST_APPLIED: "{}"}, labels={"a": "1", **named})
     )
-    item = migration.migration_of(found, manifest("Namespace"), OWN)
+    item = find_migration(found, manifest("Namespace"), OWN)
     assert item is not None
-    assert migration.after_migration(item, found.tree, MISSING)["metadata"]["labels"] == named
+    assert predict_migrated_tree(item, found.tree, MISSING)["metadata"]["labels"] == named
 
 
 @pytest.mark.parametrize(
@@ -194,15 +200,15 @@ def test_the_label_of_a_namespace_with_its_name_stays() -> None:
 )
 def test_a_service_keeps_what_it_was_given_while_it_needs_one(given: dict[str, Any], left: dict[str, Any]) -> None:
     held = entry(CLIENT_SIDE, {**fields(), "f:spec": {"f:clusterIP": {}}})
-    metadata = held_by(held, annotations={LAST_APPLIED: "{}"})
+    metadata = owned_by(held, annotations={LAST_APPLIED: "{}"})
     found = live("Service", metadata=metadata, spec={"clusterIP": "None", "ports": []})
-    item = migration.migration_of(found, manifest("Service"), OWN)
+    item = find_migration(found, manifest("Service"), OWN)
     assert item is not None
-    assert migration.after_migration(item, found.tree, {"spec": given})["spec"] == {**left, "ports": []}
+    assert predict_migrated_tree(item, found.tree, {"spec": given})["spec"] == {**left, "ports": []}
 
 
 def test_a_migration_shows_nothing_it_holds() -> None:
-    item = migration.migration_of(client_side(gone=CANARY), manifest(data={"k": CANARY}), OWN)
+    item = find_migration(client_side(gone=CANARY), manifest(data={"k": CANARY}), OWN)
     assert CANARY not in repr(item)
 
 
@@ -222,10 +228,10 @@ def left_of(merged: dict[str, Any], *, taken_out: bool) -> Any:
         labels["f:spec"] = {"f:template": {"f:metadata": {"f:labels": {"f:b": {}}}}}  # type: ignore[dict-item]
     own = entry(CLIENT_SIDE, labels, apiVersion="apps/v1")
     annotations = {LAST_APPLIED: "{}", **merged["metadata"]["annotations"]}
-    before = live("DaemonSet", version="apps/v1", metadata=held_by(own, annotations=annotations), spec=merged["spec"])
-    found = migration.migration_of(before, manifest("DaemonSet", version="apps/v1"), "mine")
+    before = live("DaemonSet", version="apps/v1", metadata=owned_by(own, annotations=annotations), spec=merged["spec"])
+    found = find_migration(before, manifest("DaemonSet", version="apps/v1"), "mine")
     assert found is not None
-    return migration.after_migration(found, {**before.tree, **merged}, MISSING)
+    return predict_migrated_tree(found, {**before.tree, **merged}, MISSING)
 
 
 def test_a_template_that_the_migration_changes_counts_once_more() -> None:

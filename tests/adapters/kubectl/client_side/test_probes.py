@@ -2,14 +2,14 @@ from typing import Any
 
 import pytest
 
-from sluiceway.adapters.kubectl.client_side.probes import probe_of
+from sluiceway.adapters.kubectl.client_side.probes import build_probe
 from sluiceway.model.trees import Float
 from tests.adapters.kubectl.factories import manifest
 
 
 def test_a_probe_is_the_manifest_under_a_name_that_is_not_there() -> None:
     stated = manifest(metadata={"name": "a", "uid": "u"}, spec={"n": Float("1.5"), "i": 10**18, "x": None})
-    probe = probe_of(stated, 3)
+    probe = build_probe(stated, 3)
     assert (probe["metadata"], probe["spec"]) == ({"name": "sluiceway-probe-3"}, {"n": 1.5, "i": 10**18, "x": None})
 
 
@@ -21,17 +21,17 @@ def test_a_probe_is_the_manifest_under_a_name_that_is_not_there() -> None:
     ],
 )
 def test_a_name_that_is_prescribed_agrees_with_the_spec(kind: str, version: str, spec: dict[str, Any]) -> None:
-    probe = probe_of(manifest(kind, "a.e.com", version=version), 0)
+    probe = build_probe(manifest(kind, "a.e.com", version=version), 0)
     assert (probe["metadata"]["name"], probe["spec"]) == ("sluiceway-probe-0.e.com", spec)
 
 
 def test_what_exists_once_is_left_out() -> None:
     spec = {"type": "NodePort", "clusterIP": "10.0.0.9", "ports": [{"port": 80, "nodePort": 31000}]}
-    assert probe_of(manifest("Service", spec=spec), 0)["spec"] == {"type": "NodePort", "ports": [{"port": 80}]}
+    assert build_probe(manifest("Service", spec=spec), 0)["spec"] == {"type": "NodePort", "ports": [{"port": 80}]}
     default = manifest("PriorityClass", version="scheduling.k8s.io/v1", globalDefault=True)
-    assert "globalDefault" not in probe_of(default, 0)
+    assert "globalDefault" not in build_probe(default, 0)
 
 
 @pytest.mark.parametrize("spec", [{"clusterIP": "None"}, {"ports": [{"port": 80, "nodePort": 31000}]}])
 def test_what_a_new_service_would_not_be_given_stays_in(spec: dict[str, Any]) -> None:
-    assert probe_of(manifest("Service", spec=spec), 0)["spec"] == spec
+    assert build_probe(manifest("Service", spec=spec), 0)["spec"] == spec

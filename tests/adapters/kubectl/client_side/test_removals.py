@@ -4,31 +4,33 @@ from pathlib import Path
 from typing import Any
 
 from sluiceway.adapters.base import Preview, Workplace
-from sluiceway.adapters.kubectl.preview.preview import preview
+from sluiceway.adapters.errors import returns_failure
+from sluiceway.adapters.kubectl.preview.preview import preview_stack
 from sluiceway.adapters.kubernetes.object_changes import LAST_APPLIED
 from sluiceway.model.results import Failure
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import Outcome
 from tests.adapters.kubectl.cluster.test_diff_output import HEAD
-from tests.adapters.kubectl.factories import entry, held_by, live
+from tests.adapters.kubectl.factories import entry, live, owned_by
 from tests.adapters.kubectl.preview.test_reading import Answers, objects
 
 CANARY = "c4n4ry-v4lue"
 
 
+@returns_failure
 def previewed(tmp_path: Path, equal: str) -> Preview | Failure:
     """Preview a ConfigMap that was applied client-side; ``equal`` is a line that both sides of the diff hold."""
     text = f"-a: 1\n+a: 2\n apiVersion: v1\n {equal}\n kind: ConfigMap\n metadata:\n   name: a\n   namespace: t\n"
     shown = (HEAD + f"@@ -1,7 +1,7 @@\n{text}").encode()
     note: dict[str, Any] = {"f:metadata": {"f:annotations": {f"f:{LAST_APPLIED}": {}}}}
     once = entry("kubectl-client-side-apply", {"f:data": {"f:old": {}}, **note})
-    found = live(metadata=held_by(once, annotations={LAST_APPLIED: "{}"}), data={"old": "1"})
+    found = live(metadata=owned_by(once, annotations={LAST_APPLIED: "{}"}), data={"old": "1"})
     directory = tmp_path / "web"
     directory.mkdir()
     (directory / "a.yaml").write_text("apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a, namespace: t}\n")
     answers = Answers([Outcome("exited", 1, shown)], objects(found))
     place = Workplace(Stack("web", "web", "kubectl"), tmp_path, answers, tmp_path)
-    return preview(place, keep=False)
+    return preview_stack(place, keep=False)
 
 
 def test_an_equal_part_of_a_diff_that_cannot_be_read_fails_the_preview(tmp_path: Path) -> None:

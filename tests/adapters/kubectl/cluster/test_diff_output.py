@@ -5,8 +5,7 @@ from typing import Any
 
 import pytest
 
-from sluiceway.adapters.kubectl.cluster import diff_output
-from sluiceway.adapters.kubectl.cluster.diff_output import DryRunDiff, Hunk, UnreadableDiff, read_diff
+from sluiceway.adapters.kubectl.cluster.diff_output import DryRunDiff, Hunk, UnreadableDiff, parse_diff, split_hunks
 from sluiceway.adapters.kubectl.commands import DIFF_PROGRAM
 from sluiceway.model.trees import is_same_tree
 from tests.adapters.kubectl.cases import load_cases
@@ -41,12 +40,12 @@ def diffed(pairs: list[tuple[str, str]]) -> bytes:
 
 
 def hunks(content: str) -> list[Hunk]:
-    return list(diff_output.read_hunks(content))
+    return list(split_hunks(content))
 
 
 def refusal(content: str | bytes) -> UnreadableDiff:
     with pytest.raises(UnreadableDiff) as caught:
-        read_diff(content.encode() if isinstance(content, str) else content)
+        parse_diff(content.encode() if isinstance(content, str) else content)
     return caught.value
 
 
@@ -57,12 +56,12 @@ def refusal(content: str | bytes) -> UnreadableDiff:
 def test_objects_read_back_whole(pairs: list[tuple[dict[str, Any] | None, dict[str, Any] | None]]) -> None:
     texts = [tuple("" if side is None else dump(side) for side in pair) for pair in pairs]
     differing = [(pair, text) for pair, text in zip(pairs, texts, strict=True) if text[0] != text[1]]
-    read = read_diff(diffed([(text[0], text[1]) for _pair, text in differing]))
+    read = parse_diff(diffed([(text[0], text[1]) for _pair, text in differing]))
     assert len(read) == len(differing)
     for found, ((live, merged), text) in zip(read, differing, strict=True):
         assert found.hunk is not None
         assert (found.hunk.live, found.hunk.merged) == text
-        assert all(is_same_tree(whole, tree) for whole, tree in zip(found.whole(), (live, merged), strict=True))
+        assert all(is_same_tree(whole, tree) for whole, tree in zip(found.full_trees(), (live, merged), strict=True))
         assert (found.live is None, found.merged is None) == (live is None, merged is None)
 
 
@@ -74,9 +73,9 @@ def test_lines_of_an_object_that_look_like_lines_of_a_diff_are_lines_of_the_obje
         ]
         for text in HOSTILE_TEXTS
     ]
-    read = read_diff(diffed([(dump(before), dump(after)) for before, after in pairs]))
+    read = parse_diff(diffed([(dump(before), dump(after)) for before, after in pairs]))
     for found, trees in zip(read, pairs, strict=True):
-        assert all(is_same_tree(whole, tree) for whole, tree in zip(found.whole(), trees, strict=True)), trees
+        assert all(is_same_tree(whole, tree) for whole, tree in zip(found.full_trees(), trees, strict=True)), trees
 
 
 @for_each(["--- a", "+++ b", "diff a b", "@@ -1 +1 @@", "-- a", "++ b", "\\ No newline at end of file", ""])
@@ -91,29 +90,29 @@ def test_many_objects_are_read_in_the_order_of_the_output() -> None:
         (config_map().replace("name: a", f"name: a{n}"), config_map("w").replace("name: a", f"name: a{n}"))
         for n in range(30)
     ]
-    read = read_diff(diffed(pairs))
-    assert [found.either.name for found in read] == [f"a{n}" for n in range(30)]
+    read = parse_diff(diffed(pairs))
+    assert [found.subject.name for found in read] == [f"a{n}" for n in range(30)]
 
 
 # sides
 
 
 def test_a_create_has_no_live_side_and_a_delete_no_merged_one() -> None:
-    (create,) = read_diff(diffed([("", config_map())]))
+    (create,) = parse_diff(diffed([("", config_map())]))
     assert create.live is None
-    assert create.either.address == "ConfigMap/t/a"
-    (delete,) = read_diff(diffed([(config_map(), "")]))
+    assert create.subject.address == "ConfigMap/t/a"
+    (delete,) = parse_diff(diffed([(config_map(), "")]))
     assert delete.merged is None
-    assert delete.either.address == "ConfigMap/t/a"
+    assert delete.subject.address == "ConfigMap/t/a"
 
 
 def test_a_new_secret_has_the_live_side_null() -> None:
     merged = "apiVersion: v1\ndata:\n  k: '***'\nkind: Secret\nmetadata:\n  name: a\n"
-    (found,) = read_diff(diffed([("null\n", merged)]))
+    (found,) = parse_diff(diffed([("null\n", merged)]))
     assert found.live is None
     assert found.merged is not None
     assert found.merged.is_secret
-    assert found.whole()[0] is None
+    assert found.full_trees()[0] is None
 
 
 def test_an_object_with_no_side_is_refused() -> None:
@@ -132,8 +131,8 @@ def test_a_side_that_names_no_object_is_refused(side: str) -> None:
 
 
 def test_identity_comes_from_the_object_and_never_from_the_name_of_the_file() -> None:
-    (found,) = read_diff((HEAD.replace("v1.ConfigMap.t.a", "x") + hunk(config_map(), config_map("w"))).encode())
-    assert found.either.address == "ConfigMap/t/a"
+    (found,) = parse_diff((HEAD.replace("v1.ConfigMap.t.a", "x") + hunk(config_map(), config_map("w"))).encode())
+    assert found.subject.address == "ConfigMap/t/a"
 
 
 def hunk(live: str, merged: str) -> str:
@@ -202,7 +201,7 @@ def test_a_refusal_never_holds_what_was_found() -> None:
 
 def test_neither_a_hunk_nor_an_object_shows_what_it_holds() -> None:
     content = HEAD + hunk(config_map(CANARY), config_map())
-    assert CANARY not in f"{hunks(content)!r} {read_diff(content.encode())!r}"
+    assert CANARY not in f"{hunks(content)!r} {parse_diff(content.encode())!r}"
 
 
 # written in between
@@ -213,13 +212,13 @@ def test_sides_of_two_resource_versions_are_a_race() -> None:
         return config_map(value).replace("  name: a\n", f"  name: a\n  resourceVersion: '{version}'\n")
 
     def raced(live: str, merged: str) -> bool:
-        (found,) = read_diff(diffed([(live, merged)]))
-        return found.raced
+        (found,) = parse_diff(diffed([(live, merged)]))
+        return found.is_raced
 
     assert raced(at("1", "v"), at("2", "w"))
     assert not raced(at("1", "v"), at("1", "w"))
     assert not raced("", at("1", "w"))
-    assert not DryRunDiff(None, None).raced
+    assert not DryRunDiff(None, None).is_raced
 
 
 @pytest.mark.parametrize(
@@ -227,13 +226,13 @@ def test_sides_of_two_resource_versions_are_a_race() -> None:
 )
 def test_a_part_that_both_sides_have_and_that_is_no_yaml_is_refused_when_it_is_read(equal: str, expected: str) -> None:
     live, merged = (f"{config_map()}x:\n  {equal}\nz: {side}\n" for side in "ab")
-    (found,) = read_diff(diffed([(live, merged)]))
+    (found,) = parse_diff(diffed([(live, merged)]))
     with pytest.raises(UnreadableDiff) as error:
-        found.whole()
+        found.full_trees()
     assert error.value.expected == expected
 
 
 def test_the_diff_of_busybox_is_read_though_it_has_no_line_of_its_own_for_a_file() -> None:
-    changed, new = read_diff((Path(__file__).parent / "busybox-diff.txt").read_bytes())
-    assert [side["data"] for side in changed.whole()] == [{"k": "v2"}, {"k": "CANARY"}]
-    assert (new.live, new.either.name) == (None, "bb3")
+    changed, new = parse_diff((Path(__file__).parent / "busybox-diff.txt").read_bytes())
+    assert [side["data"] for side in changed.full_trees()] == [{"k": "v2"}, {"k": "CANARY"}]
+    assert (new.live, new.subject.name) == (None, "bb3")

@@ -2,7 +2,7 @@ from typing import Any
 
 import pytest
 
-from sluiceway.adapters.kubectl.cluster.diff_sides import load_sides, load_whole
+from sluiceway.adapters.kubectl.cluster.diff_sides import load_full_tree, load_sides
 from sluiceway.adapters.kubernetes.goyaml import UnreadableYAML
 from sluiceway.model.paths import Path
 from sluiceway.model.trees import changed_paths, get_at_path, is_same_tree
@@ -24,7 +24,7 @@ def difference(before: Any, after: Any) -> Difference:
 
 def told_apart(live: str, merged: str) -> None:
     """Check that reading both sides together tells exactly what reading each alone tells."""
-    together, alone = difference(*load_sides(live, merged)), difference(load_whole(live), load_whole(merged))
+    together, alone = difference(*load_sides(live, merged)), difference(load_full_tree(live), load_full_tree(merged))
     assert together.keys() == alone.keys()
     assert all(is_same_tree(together[path][side], alone[path][side]) for path in alone for side in (0, 1))
 
@@ -93,7 +93,7 @@ def test_any_lines_are_told_apart_as_they_are_alone_or_refused(
 ) -> None:
     texts = ["\n".join(common + side) + ending for side in (live, merged)]
     try:
-        alone = [load_whole(text) for text in texts]
+        alone = [load_full_tree(text) for text in texts]
     except UnreadableYAML:
         alone = None
     try:

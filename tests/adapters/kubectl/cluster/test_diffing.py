@@ -8,9 +8,9 @@ import pytest
 from sluiceway.adapters.kubectl.cluster import diffing
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
 from sluiceway.adapters.kubectl.commands import Commands
-from sluiceway.adapters.kubectl.manifests import documents
+from sluiceway.adapters.kubectl.manifests.documents import split_documents
+from sluiceway.adapters.kubectl.manifests.subsets import split_in_order, split_round_robin
 from sluiceway.model.reasons import Reason
-from sluiceway.model.results import Failure
 from sluiceway.processes import Command, Outcome
 from tests.adapters.kubectl.factories import Answered, kubectl_for, manifest, workplace
 from tests.strategies import between, builds, for_all, some, text_of
@@ -19,30 +19,30 @@ SET = "# first\na: 1\n---\na: 2\n---\n# nothing\n---\na: 3\n"
 
 
 def read(content: str) -> list[str]:
-    return [document.text for document in documents.split("the set", content) if document.separator]
+    return [document.text for document in split_documents("the set", content) if document.separator]
 
 
 def test_documents_go_to_the_parts_in_turn_as_they_stand() -> None:
-    assert documents.deal(SET, 2) == ["---\n# first\na: 1\n---\na: 3\n", "---\na: 2\n---\n# nothing\n"]
+    assert split_round_robin(SET, 2) == ["---\n# first\na: 1\n---\na: 3\n", "---\na: 2\n---\n# nothing\n"]
 
 
 def test_no_part_is_empty() -> None:
-    assert len(documents.deal(SET, 64)) == 3
+    assert len(split_round_robin(SET, 64)) == 3
 
 
 def test_what_looks_like_nothing_is_in_a_part_all_the_same() -> None:
-    assert documents.deal("# c\n--- # d\n", 2) == ["---\n# c\n--- # d\n"]
+    assert split_round_robin("# c\n--- # d\n", 2) == ["---\n# c\n--- # d\n"]
 
 
 @for_all(some(builds(lambda text: text.replace("---", "-"), text_of("ab: -#{}\"'\n\r\t|é", 12, 1)), 8), between(1, 9))
 def test_together_the_parts_are_the_set(texts: list[str], count: int) -> None:
     content = "".join(f"---\n{text}\n" for text in texts)
-    assert sorted(found for part in documents.deal(content, count) for found in read(part)) == sorted(read(content))
-    assert "".join(documents.cut(content, count)) == content
+    assert sorted(found for part in split_round_robin(content, count) for found in read(part)) == sorted(read(content))
+    assert "".join(split_in_order(content, count)) == content
 
 
 def test_pieces_keep_the_order_and_each_holds_an_object() -> None:
-    assert documents.cut(f"# c\n---\n{SET}", 2) == [
+    assert split_in_order(f"# c\n---\n{SET}", 2) == [
         "---\n# c\n---\n# first\na: 1\n",
         "---\na: 2\n---\n# nothing\n---\na: 3\n",
     ]
@@ -105,14 +105,14 @@ def test_the_size_of_the_set_and_its_share_decide_unless_the_options_do(
     tmp_path: Path, objects: int, requests: int, options: dict[str, int], files: int
 ) -> None:
     runner = Diffs()
-    assert diffing.diff(of(objects, runner, tmp_path, requests, **options), Commands.diff).stdout == b"differs"
+    assert diffing.run_diff(of(objects, runner, tmp_path, requests, **options), Commands.diff).stdout == b"differs"
     assert runner.asked == [(files, objects)]
 
 
 def test_the_parts_are_private_and_there_only_as_long_as_they_are_asked_about(tmp_path: Path) -> None:
     runner = Diffs()
-    with pytest.raises(KeyError):
-        diffing.diff_beside(of(8, runner, tmp_path), Commands.diff, lambda: {}[0])
+    with pytest.raises(KeyError), diffing.start_diff(of(8, runner, tmp_path), Commands.diff):
+        raise KeyError
     assert runner.modes == {0o700, 0o600}
     assert [file.name for file in tmp_path.iterdir()] == ["manifests.yaml"]
 
@@ -125,7 +125,7 @@ def test_the_error_is_that_of_the_first_refused_object_and_is_logged_once(
     tmp_path: Path, objects: int, refused: set[int]
 ) -> None:
     runner = Diffs(refused)
-    outcome = diffing.diff(of(objects, runner, tmp_path), Commands.diff)
+    outcome = diffing.run_diff(of(objects, runner, tmp_path), Commands.diff)
     assert runner.logged == [outcome.stderr] == [f"error: {min(refused)}"]
     assert sum(count for files, count in runner.asked if files == 1) <= 64
     assert sum(count for _, count in runner.asked) <= 2 * objects + 64
@@ -134,31 +134,32 @@ def test_the_error_is_that_of_the_first_refused_object_and_is_logged_once(
 @pytest.mark.parametrize("objects", [20, 100])
 def test_what_fails_only_side_by_side_passes_one_by_one(tmp_path: Path, objects: int) -> None:
     runner = Diffs(crowded=Outcome("exited", 2, b"", "Error from server (TooManyRequests): later"))
-    assert diffing.diff(of(objects, runner, tmp_path), Commands.diff).stdout == b"differs"
+    assert diffing.run_diff(of(objects, runner, tmp_path), Commands.diff).stdout == b"differs"
     assert (runner.asked[-1], runner.logged) == ((1, objects), [])
 
 
 def test_a_conflict_is_taken_again_only_for_a_caller_that_reports_it(tmp_path: Path) -> None:
     runner = Diffs(crowded=Outcome("exited", 2, b"", CONFLICT))
-    assert diffing.diff(of(20, runner, tmp_path), Commands.diff, any_conflict=True).stderr == CONFLICT
+    assert diffing.run_diff(of(20, runner, tmp_path), Commands.diff, accept_conflict=True).stderr == CONFLICT
     assert len(runner.asked) == 1
-    assert diffing.diff(of(20, runner, tmp_path), Commands.diff).stdout == b"differs"
+    assert diffing.run_diff(of(20, runner, tmp_path), Commands.diff).stdout == b"differs"
 
 
 @pytest.mark.parametrize("outcome", [Outcome("timed-out", 130), Outcome("exited", 2, b"shown by a diff program")])
 def test_a_diff_that_ran_out_of_time_or_has_printed_is_not_taken_again(tmp_path: Path, outcome: Outcome) -> None:
     runner = Diffs(crowded=outcome)
-    assert diffing.diff(of(20, runner, tmp_path), Commands.diff) == outcome
+    assert diffing.run_diff(of(20, runner, tmp_path), Commands.diff) == outcome
     assert len(runner.asked) == 1
 
 
 def test_the_parts_are_not_waited_for_where_the_read_beside_them_got_no_answer(tmp_path: Path) -> None:
-    runner, failure = Diffs({99}, crowded=Outcome("timed-out")), Failure(Reason("tool-error", "unreachable", "Look."))
-    outcome, found = diffing.diff_beside(of(100, runner, tmp_path), Commands.diff, lambda: failure)
-    assert (outcome.stderr, found, runner.asked) == ("error: 99", failure, [(16, 100), (1, 100)])
+    runner, failure = Diffs({99}, crowded=Outcome("timed-out")), Reason("tool-error", "unreachable", "Look.")
+    with diffing.start_diff(of(100, runner, tmp_path), Commands.diff) as diff:
+        outcome = diff.wait(read_error=failure)
+    assert (outcome.stderr, runner.asked) == ("error: 99", [(16, 100), (1, 100)])
 
 
 def test_a_recording_holds_no_second_diff(tmp_path: Path) -> None:
     runner = Diffs({1, 2})
-    assert diffing.diff(of(3, runner, tmp_path, 1, concurrency=3), Commands.diff).stderr == "error: 2"
+    assert diffing.run_diff(of(3, runner, tmp_path, 1, concurrency=3), Commands.diff).stderr == "error: 2"
     assert runner.asked == [(3, 3)]

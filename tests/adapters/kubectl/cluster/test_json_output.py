@@ -3,10 +3,10 @@ from typing import Any
 
 import pytest
 
+from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.exits import succeeded
-from sluiceway.adapters.kubectl.cluster.json_output import read_objects, read_stream
+from sluiceway.adapters.kubectl.cluster.json_output import parse_object_stream, parse_objects
 from sluiceway.adapters.kubernetes.objects import LiveObject
-from sluiceway.model.reasons import Reason
 from sluiceway.model.trees import Float
 from sluiceway.processes import End, Outcome
 from tests.adapters.kubectl.factories import live
@@ -21,26 +21,26 @@ def tree(name: str = "a", **more: Any) -> dict[str, Any]:
     return dict(live(name=name, **more).tree)
 
 
-def addresses(found: list[LiveObject] | Reason) -> list[str]:
+def addresses(found: list[LiveObject]) -> list[str]:
     assert isinstance(found, list)
     return [item.address for item in found]
 
 
 @pytest.mark.parametrize("output", [b"", b"\n", b"  \n\t"])
 def test_nothing_is_no_object(output: bytes) -> None:
-    assert read_objects(output, PLACE) == []
+    assert parse_objects(output, PLACE) == []
 
 
 def test_one_object_and_a_list_are_read() -> None:
-    assert addresses(read_objects(json.dumps(tree(), indent=4).encode(), PLACE)) == ["ConfigMap/t/a"]
+    assert addresses(parse_objects(json.dumps(tree(), indent=4).encode(), PLACE)) == ["ConfigMap/t/a"]
     listed = {"apiVersion": "v1", "kind": "List", "items": [tree("a"), tree("b")]}
-    assert addresses(read_objects(json.dumps(listed).encode(), PLACE)) == ["ConfigMap/t/a", "ConfigMap/t/b"]
-    assert read_objects(json.dumps({**listed, "items": []}).encode(), PLACE) == []
+    assert addresses(parse_objects(json.dumps(listed).encode(), PLACE)) == ["ConfigMap/t/a", "ConfigMap/t/b"]
+    assert parse_objects(json.dumps({**listed, "items": []}).encode(), PLACE) == []
 
 
 def test_numbers_are_as_in_yaml() -> None:
     output = json.dumps(tree(spec={"a": 1})).replace('"a": 1', '"a": 1.0, "b": 1.50, "c": 9007199254740993, "d": 1e20')
-    found = read_objects(output.encode(), PLACE)
+    found = parse_objects(output.encode(), PLACE)
     assert isinstance(found, list)
     assert found[0].tree["spec"] == {"a": 1, "b": Float("1.5"), "c": 9007199254740993, "d": Float("1e+20")}
 
@@ -63,8 +63,9 @@ def test_numbers_are_as_in_yaml() -> None:
     ]
 )
 def test_output_that_is_no_object_is_refused_with_its_place_and_without_what_was_found(output: str) -> None:
-    reason = read_objects(output.encode(), PLACE)
-    assert isinstance(reason, Reason)
+    with pytest.raises(StepFailed) as caught:
+        parse_objects(output.encode(), PLACE)
+    reason = caught.value.reason
     assert reason.kind == "unreadable-output"
     assert reason.names["place"] == PLACE
     assert CANARY not in f"{reason!r} {reason.text}"
@@ -72,7 +73,7 @@ def test_output_that_is_no_object_is_refused_with_its_place_and_without_what_was
 
 def test_bytes_that_are_no_utf_8_do_not_break_the_reading() -> None:
     output = json.dumps(tree(data={"k": "X"})).encode().replace(b"X", b"\xff")
-    assert addresses(read_objects(output, PLACE)) == ["ConfigMap/t/a"]
+    assert addresses(parse_objects(output, PLACE)) == ["ConfigMap/t/a"]
 
 
 @for_all(objects)
@@ -86,7 +87,7 @@ def test_what_is_printed_reads_back(printed: dict[str, Any]) -> None:
 
     if isinstance(printed.get("items"), list):
         del printed["items"]
-    assert read_objects(json.dumps(plain(printed)).encode(), PLACE) == [LiveObject(printed)]
+    assert parse_objects(json.dumps(plain(printed)).encode(), PLACE) == [LiveObject(printed)]
 
 
 # a stream
@@ -94,19 +95,19 @@ def test_what_is_printed_reads_back(printed: dict[str, Any]) -> None:
 
 def test_a_stream_of_objects_is_read_one_after_the_other() -> None:
     output = f"{json.dumps(tree('a'), indent=1)}\n{json.dumps(tree('b'))}{json.dumps(tree('c'))}\n"
-    assert addresses(read_stream(output.encode())) == ["ConfigMap/t/a", "ConfigMap/t/b", "ConfigMap/t/c"]
+    assert addresses(parse_object_stream(output.encode())) == ["ConfigMap/t/a", "ConfigMap/t/b", "ConfigMap/t/c"]
 
 
 def test_a_list_in_a_stream_is_its_items() -> None:
     output = json.dumps({"kind": "List", "items": [tree("a"), tree("b")]}) + json.dumps(tree("c"))
-    assert len(read_stream(output.encode())) == 3
-    assert len(read_stream(b'{"items": 5}{"items": null}[]5"x"')) == 2
+    assert len(parse_object_stream(output.encode())) == 3
+    assert len(parse_object_stream(b'{"items": 5}{"items": null}[]5"x"')) == 2
 
 
 @for_each(["", "\n", "{", '{"a"', "error", "[1]x", "\xff"])
 def test_a_stream_is_read_as_far_as_it_goes(rest: str) -> None:
-    assert len(read_stream(f"{json.dumps(tree())}\n{rest}".encode("latin-1"))) == 1
-    assert read_stream(b"") == []
+    assert len(parse_object_stream(f"{json.dumps(tree())}\n{rest}".encode("latin-1"))) == 1
+    assert parse_object_stream(b"") == []
 
 
 # how it ended

@@ -8,10 +8,17 @@ from typing import Any
 
 import pytest
 
+from sluiceway.adapters.errors import returns_failure
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
-from sluiceway.adapters.kubectl.cluster.live_objects import MANY, key_file, read_named, read_set, to_list
+from sluiceway.adapters.kubectl.cluster.live_objects import (
+    MIN_OBJECTS_TO_LIST,
+    read_by_name,
+    read_set,
+    select_objects_to_list,
+)
 from sluiceway.adapters.kubectl.cluster.readings import ClusterReadings
-from sluiceway.adapters.kubectl.manifests.documents import Manifest
+from sluiceway.adapters.kubectl.cluster.references import format_key_file
+from sluiceway.adapters.kubectl.manifests.manifest import Manifest
 from sluiceway.model.results import Failure
 from sluiceway.processes import Command, Outcome, Running
 from tests.adapters.kubectl.factories import Answered, kubectl_for, live, manifest, workplace
@@ -54,18 +61,21 @@ def objects(*found: Any) -> Outcome:
     return Outcome("exited", 0, json.dumps({"kind": "List", "items": [dict(item.tree) for item in found]}).encode())
 
 
-def many(kind: str = "ConfigMap", count: int = MANY, namespace: str | None = None, **more: Any) -> list[Manifest]:
+def many(
+    kind: str = "ConfigMap", count: int = MIN_OBJECTS_TO_LIST, namespace: str | None = None, **more: Any
+) -> list[Manifest]:
     return [manifest(kind, f"n-{number}", namespace, **more) for number in range(count)]
 
 
+@returns_failure
 def read(tmp_path: Path, cluster: Cluster, manifests: list[Manifest], namespace: str = "t") -> list[str] | Failure:
     found = read_set(kubectl_for(workplace(cluster, tmp_path, {"namespace": namespace}), *manifests))
-    return found if isinstance(found, Failure) else [item.address for item in found.live]
+    return [item.address for item in found.live]
 
 
 def test_a_small_set_is_read_from_its_own_file_with_one_command(tmp_path: Path) -> None:
     cluster = Cluster(whole=objects(live(name="n-0")))
-    assert read(tmp_path, cluster, many(count=MANY - 1)) == ["ConfigMap/t/n-0"]
+    assert read(tmp_path, cluster, many(count=MIN_OBJECTS_TO_LIST - 1)) == ["ConfigMap/t/n-0"]
     assert len(cluster.asked) == 1
 
 
@@ -97,28 +107,28 @@ def test_secrets_are_never_listed(tmp_path: Path) -> None:
     cluster = Cluster()
     read(tmp_path, cluster, [*many("Secret"), *many()])
     assert cluster.lists_asked() == [("ConfigMap.v1.", "--namespace=t")]
-    assert len(cluster.named) == MANY
+    assert len(cluster.named) == MIN_OBJECTS_TO_LIST
 
 
 def test_a_set_that_is_asked_about_side_by_side_is_listed_sooner() -> None:
-    manifests = tuple(many(count=MANY // 8))
-    assert to_list(manifests) == {}
-    assert to_list(manifests, 8) == {None: list(manifests)}
-    assert to_list(manifests[:1], 64) == {}
+    manifests = tuple(many(count=MIN_OBJECTS_TO_LIST // 8))
+    assert select_objects_to_list(manifests) == {}
+    assert select_objects_to_list(manifests, 8) == {None: list(manifests)}
+    assert select_objects_to_list(manifests[:1], 64) == {}
 
 
 def test_a_secret_of_another_group_is_any_kind() -> None:
-    assert len(to_list(many("Secret", version="vault.example.com/v1"))[None]) == MANY
+    assert len(select_objects_to_list(many("Secret", version="vault.example.com/v1"))[None]) == MIN_OBJECTS_TO_LIST
 
 
 @for_each(["--all", "a,b", "a b", "Pod/x", "K\n"])
 def test_what_could_be_a_flag_or_another_kind_is_never_on_a_command_line(kind: str) -> None:
-    assert to_list(tuple(many(kind))) == {}
+    assert select_objects_to_list(tuple(many(kind))) == {}
 
 
 @for_each(["", "v1,pods", "e.com/v1,secrets", "E.com/v1", "v1/../v2", "e.com/v1\n"])
 def test_nor_is_a_strange_version(version: str) -> None:
-    assert to_list(tuple(many(version=version))) == {}
+    assert select_objects_to_list(tuple(many(version=version))) == {}
 
 
 @pytest.mark.parametrize(
@@ -148,6 +158,7 @@ KEY = live(name="kube-root-ca.crt", metadata={"uid": "random"})
 KEY_DENIED = 'Error from server (Forbidden): configmaps "kube-root-ca.crt" is forbidden: User "ci" cannot get\n'
 
 
+@returns_failure
 def with_key(tmp_path: Path, cluster: Cluster, manifests: list[Manifest]) -> ClusterReadings | Failure:
     return read_set(kubectl_for(workplace(cluster, tmp_path, {"namespace": "t"}), *manifests))
 
@@ -156,28 +167,28 @@ def test_the_key_is_read_along_with_the_set_and_is_none_of_its_objects(tmp_path:
     cluster = Cluster(whole=objects(live(), KEY))
     found = with_key(tmp_path, cluster, [manifest()])
     assert isinstance(found, ClusterReadings)
-    assert ([item.name for item in found.live], found.key) == (["a"], "random")
+    assert ([item.name for item in found.live], found.key_uid) == (["a"], "random")
     assert len(cluster.asked) == 1
 
 
 def test_a_set_that_states_that_object_itself_keeps_it(tmp_path: Path) -> None:
     found = with_key(tmp_path, Cluster(whole=objects(KEY, KEY)), [manifest(name="kube-root-ca.crt")])
     assert isinstance(found, ClusterReadings)
-    assert ([item.name for item in found.live], found.key) == (["kube-root-ca.crt"], "random")
+    assert ([item.name for item in found.live], found.key_uid) == (["kube-root-ca.crt"], "random")
 
 
 def test_the_key_is_read_alone_where_all_else_is_listed(tmp_path: Path) -> None:
     cluster = Cluster(lists=objects(live(name="n-1")), key=objects(KEY))
     found = with_key(tmp_path, cluster, many())
     assert isinstance(found, ClusterReadings)
-    assert ([item.name for item in found.live], found.key) == (["n-1"], "random")
+    assert ([item.name for item in found.live], found.key_uid) == (["n-1"], "random")
 
 
 def test_an_account_that_may_not_read_the_key_previews_without(tmp_path: Path) -> None:
     denied = Outcome("exited", 1, objects(live()).stdout, KEY_DENIED)
     found = with_key(tmp_path, Cluster(whole=denied), [manifest()])
     assert isinstance(found, ClusterReadings)
-    assert ([item.name for item in found.live], found.key) == (["a"], "")
+    assert ([item.name for item in found.live], found.key_uid) == (["a"], "")
 
 
 @pytest.mark.parametrize("more", ["Error from server: no\n", "Unable to connect to the server: EOF\n"])
@@ -188,7 +199,7 @@ def test_any_other_error_beside_it_fails(tmp_path: Path, more: str) -> None:
 
 def test_the_key_is_that_of_the_namespace_that_the_code_names() -> None:
     def place(*manifests: Manifest, namespace: str | None = None) -> str | None:
-        found: str | None = json.loads(key_file(namespace, manifests))["metadata"].get("namespace")
+        found: str | None = json.loads(format_key_file(namespace, manifests))["metadata"].get("namespace")
         return found
 
     role = manifest("ClusterRole", "r", "a", version="rbac.authorization.k8s.io/v1")
@@ -244,19 +255,21 @@ def test_a_few_processes_read_what_one_would(tmp_path: Path, count: int, request
     reads = Reads()
     found = read_set(spread(tmp_path, reads, many(count=count), requests))
     assert [item.name for item in found.live] == [f"n-{number}" for number in range(count)]
-    assert (found.key, reads.sizes, reads.most) == ("kube-root-ca.crt", sizes, len(sizes))
+    assert (found.key_uid, reads.sizes, reads.most) == ("kube-root-ca.crt", sizes, len(sizes))
     assert {file.name for file in tmp_path.iterdir()} == {"manifests.yaml", "key.yaml"}
 
 
 def test_they_name_the_error_that_one_would(tmp_path: Path) -> None:
-    one, few = (read_set(spread(tmp_path, Reads(("n-20", "n-40")), many(count=49), it)) for it in (1, 32))
+    one, few = (
+        returns_failure(read_set)(spread(tmp_path, Reads(("n-20", "n-40")), many(count=49), it)) for it in (1, 32)
+    )
     assert one == few
     assert few.reason.names["object"] == "n-20"
 
 
 def test_many_names_are_read_by_four_processes_in_their_order(tmp_path: Path) -> None:
     reads, named = Reads(), many(count=200)
-    assert [item.name for item in read_named(spread(tmp_path, reads, [], 32), named)] == [it.name for it in named]
+    assert [item.name for item in read_by_name(spread(tmp_path, reads, [], 32), named)] == [it.name for it in named]
     assert reads.sizes == [50] * 4
 
 

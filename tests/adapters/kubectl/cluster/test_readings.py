@@ -1,6 +1,6 @@
 from sluiceway.adapters.kubectl.cluster.diff_output import DryRunDiff
-from sluiceway.adapters.kubectl.cluster.readings import ClusterReadings, Pairing, pair
-from sluiceway.adapters.kubectl.manifests.documents import Manifest
+from sluiceway.adapters.kubectl.cluster.readings import ClusterReadings, Pairing, pair_manifests
+from sluiceway.adapters.kubectl.manifests.manifest import Manifest
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from tests.adapters.kubectl.factories import live, manifest
 from tests.strategies import for_each
@@ -9,7 +9,7 @@ from tests.strategies import for_each
 def paired(
     manifests: list[Manifest], *found: LiveObject, new: tuple[LiveObject, ...] = (), home: str | None = None
 ) -> Pairing:
-    return pair(tuple(manifests), ClusterReadings(tuple(DryRunDiff(None, item) for item in new), found), home)
+    return pair_manifests(tuple(manifests), ClusterReadings(tuple(DryRunDiff(None, item) for item in new), found), home)
 
 
 @for_each(
@@ -53,7 +53,7 @@ def test_where_only_kubectl_knows_the_namespace_its_answers_tell() -> None:
     assert paired(stated, there, here, other).pairs[3].address == "ConfigMap/t/new"
     assert paired(stated, there, new=(here, other)).pairs[1].created is here
     # It stands there twice, once with its namespace written.
-    assert paired([manifest(namespace="t"), manifest()], here, here).doubled() is not None
+    assert paired([manifest(namespace="t"), manifest()], here, here).find_duplicate() is not None
 
 
 def test_the_address_is_the_clusters_or_the_manifests_own() -> None:
@@ -77,8 +77,8 @@ def test_the_address_is_the_clusters_or_the_manifests_own() -> None:
 
 def test_an_object_that_the_set_holds_twice_is_found() -> None:
     with_it, without = manifest(namespace="t"), manifest()
-    assert paired([with_it, without], live(), home="t").doubled() == (without, with_it)
-    assert paired([with_it, without], new=(live(),), home="t").doubled() == (without, with_it)
-    assert paired([with_it, without], live(), home="other").doubled() is None
-    assert paired([with_it, manifest(name="b")], live(), home="t").doubled() is None
-    assert paired([without, with_it]).doubled() is None
+    assert paired([with_it, without], live(), home="t").find_duplicate() == (without, with_it)
+    assert paired([with_it, without], new=(live(),), home="t").find_duplicate() == (without, with_it)
+    assert paired([with_it, without], live(), home="other").find_duplicate() is None
+    assert paired([with_it, manifest(name="b")], live(), home="t").find_duplicate() is None
+    assert paired([without, with_it]).find_duplicate() is None

@@ -8,9 +8,9 @@ import pytest
 
 from sluiceway.adapters.kubectl.cluster import shared_reads
 from sluiceway.adapters.kubectl.cluster.readings import ClusterReadings
-from sluiceway.adapters.kubectl.cluster.shared_reads import FIRST, FRESH, PROCESS
-from sluiceway.adapters.kubectl.manifests.documents import Manifest
-from sluiceway.adapters.kubectl.preview.dry_run import take_readings
+from sluiceway.adapters.kubectl.cluster.shared_reads import MAX_LIST_AGE_SECONDS, PROCESS_COST, STACKS_BEFORE_LISTING
+from sluiceway.adapters.kubectl.manifests.manifest import Manifest
+from sluiceway.adapters.kubectl.preview.reading import read_until_stable
 from sluiceway.adapters.kubernetes.object_changes import LAST_APPLIED
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.processes import Command, Outcome
@@ -50,7 +50,9 @@ class Scan:
     def next(self, *stated: Manifest, shares: bool = True, **options: str) -> tuple[ClusterReadings, list[str]]:
         self.reads = []
         place = workplace(self, self.private, {"namespace": "t", **options}, shared=self.shared)
-        return take_readings(replace(kubectl_for(place, *(stated or [manifest()])), shares=shares)), self.reads
+        return read_until_stable(
+            replace(kubectl_for(place, *(stated or [manifest()])), may_share_reads=shares)
+        ), self.reads
 
 
 @pytest.fixture
@@ -58,15 +60,15 @@ def scan(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Scan:
     """A scan whose next stack is the first to list."""
     made = Scan(tmp_path)
     monkeypatch.setattr(shared_reads, "time", SimpleNamespace(monotonic=lambda: made.now))
-    assert [made.next()[1] for _ in range(FIRST)] == [["name"]] * FIRST
+    assert [made.next()[1] for _ in range(STACKS_BEFORE_LISTING)] == [["name"]] * STACKS_BEFORE_LISTING
     return made
 
 
 def test_one_list_serves_the_stacks_of_a_few_seconds_with_what_they_would_have_read(scan: Scan) -> None:
     own, _ = scan.next(shares=False)
-    assert [scan.next() for _ in range(3)] == [(replace(own, shared=True), reads) for reads in (["list"], [], [])]
-    assert own.key == "key"
-    scan.now += FRESH
+    assert [scan.next() for _ in range(3)] == [(replace(own, is_shared=True), reads) for reads in (["list"], [], [])]
+    assert own.key_uid == "key"
+    scan.now += MAX_LIST_AGE_SECONDS
     assert scan.next()[1] == ["list"]
 
 
@@ -108,9 +110,9 @@ def test_no_secret_is_listed_and_no_list_serves_another_cluster_or_namespace(sca
 
 @pytest.mark.parametrize("crowded", [False, True], ids=["refused", "crowded"])
 def test_a_list_that_does_not_pay_is_not_asked_for_again_soon(scan: Scan, crowded: bool) -> None:
-    padded = json.dumps({"items": [dict(at("1").tree)], "padding": "x" * 9 * PROCESS}).encode()
+    padded = json.dumps({"items": [dict(at("1").tree)], "padding": "x" * 9 * PROCESS_COST}).encode()
     scan.lists = Outcome("exited", 0, padded) if crowded else DENIED
     found, reads = scan.next()
     assert (found.live, reads[0]) == ((at("1"),), "list")
-    scan.now += FRESH
+    scan.now += MAX_LIST_AGE_SECONDS
     assert [scan.next()[1] for _ in range(8)] == [["name"]] * 8

@@ -1,7 +1,8 @@
 import pytest
 
-from sluiceway.adapters.kubectl.manifests import documents
-from sluiceway.adapters.kubectl.manifests.documents import Manifest, ParsedDocument, RefusedManifest
+from sluiceway.adapters.kubectl.manifests.documents import decode_file, split_documents
+from sluiceway.adapters.kubectl.manifests.manifest import Manifest, RefusedManifest
+from sluiceway.adapters.kubectl.manifests.parsing import ParsedDocument, parse_document
 from tests.adapters.kubectl.cases import load_cases
 from tests.strategies import for_each
 
@@ -19,7 +20,7 @@ def json_map(name: str) -> str:
 
 
 def readings(content: str) -> list[ParsedDocument]:
-    return list(map(documents.read, documents.split("a.yaml", documents.decode("a.yaml", content.encode()))))
+    return list(map(parse_document, split_documents("a.yaml", decode_file("a.yaml", content.encode()))))
 
 
 def objects(content: str, *, leads: bool = True) -> list[Manifest]:
@@ -53,14 +54,14 @@ def refusal(content: str) -> tuple[int, str]:
 )
 def test_bytes_that_are_no_manifest(data: bytes, line: int, problem: str) -> None:
     with pytest.raises(RefusedManifest, match=problem) as caught:
-        documents.decode("a.yaml", data)
+        decode_file("a.yaml", data)
     assert (caught.value.file, caught.value.line) == ("a.yaml", line)
     assert str(caught.value).startswith(f"a.yaml:{line}: ")
 
 
 def test_utf_8_is_read_with_and_without_a_byte_order_mark() -> None:
-    assert names(documents.decode("a.yaml", "\ufeff".encode() + config_map("é😀").encode())) == ["é😀"]
-    assert documents.decode("a.yaml", b"") == ""
+    assert names(decode_file("a.yaml", "\ufeff".encode() + config_map("é😀").encode())) == ["é😀"]
+    assert decode_file("a.yaml", b"") == ""
 
 
 # separators
@@ -188,9 +189,9 @@ def test_an_object_says_who_it_is_and_where_it_stands() -> None:
     )
     assert (second.api_version, second.group, second.kind) == ("apps/v1", "apps", "Deployment")
     assert second.identity == ("apps", "Deployment", "shop", "web")
-    assert [first.place, second.place] == ["a.yaml:1", "a.yaml:7"]
-    assert first.readable
-    assert second.readable
+    assert [first.location, second.location] == ["a.yaml:1", "a.yaml:7"]
+    assert first.has_identity
+    assert second.has_identity
 
 
 @for_each(["", "null", "''", "~", "5"])
@@ -210,8 +211,8 @@ def test_a_namespace_that_is_no_text_is_none(namespace: str) -> None:
 )
 def test_a_generated_name(metadata: str, generated: bool) -> None:
     (manifest,) = objects(f"apiVersion: v1\nkind: ConfigMap\nmetadata: {metadata}\n")
-    assert manifest.generated_name is generated
-    assert manifest.readable is ("name: b" in metadata)
+    assert manifest.has_generated_name is generated
+    assert manifest.has_identity is ("name: b" in metadata)
 
 
 @for_each(["foo\n", "- a\n", "5\n", f"[{json_map('a')}]\n", "''\n", "false\n", "0\n"])
@@ -229,8 +230,8 @@ def test_text_that_is_no_yaml_is_refused_with_its_line_and_without_what_stands_t
 
 def test_neither_a_document_nor_a_manifest_shows_what_it_holds() -> None:
     content = config_map("a", f"data: {{k: {CANARY}}}\n")
-    (document,) = documents.split("a.yaml", content)
-    reading = documents.read(document)
+    (document,) = split_documents("a.yaml", content)
+    reading = parse_document(document)
     assert CANARY in document.text
     assert CANARY not in f"{document!r} {reading!r}"
 
@@ -255,9 +256,9 @@ def test_an_item_of_a_typed_list_has_its_kind_from_the_list() -> None:
     assert [(m.api_version, m.kind, m.name) for m in typed] == [("v1", "ConfigMap", "a"), ("v1", "Secret", "b")]
     assert typed[0].tree == {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "a"}}
     (half,) = objects(written_list("ConfigMapList", "{kind: Secret, metadata: {name: a}}"))
-    assert (half.api_version, half.kind, half.readable) == ("", "Secret", False)
+    assert (half.api_version, half.kind, half.has_identity) == ("", "Secret", False)
     (bare,) = objects(written_list("List", "{metadata: {name: a}}"))
-    assert not bare.readable
+    assert not bare.has_identity
 
 
 @for_each(CASES["lists_that_kubectl_would_not_read_whole"])
@@ -333,11 +334,11 @@ def test_nesting_is_bounded_in_json_too() -> None:
 
 
 def test_keys_that_stand_twice_are_noted_in_yaml_and_json() -> None:
-    assert readings(config_map("a", "data:\n  k: 1\n  k: 2\n"))[0].repeated == [6]
+    assert readings(config_map("a", "data:\n  k: 1\n  k: 2\n"))[0].repeated_key_lines == [6]
     twice = json_map("a").removesuffix("}") + ',\n"d": {\n"k": 1,\n"k": 2}}'
-    assert readings(f"{json_map('b')}\n{twice}")[0].repeated == [5]
+    assert readings(f"{json_map('b')}\n{twice}")[0].repeated_key_lines == [5]
 
 
 def test_a_document_keeps_the_line_at_which_it_starts() -> None:
-    found = documents.split("a.yaml", "# c\n---\na: 1\n---\n---\n\nb: 1")
+    found = split_documents("a.yaml", "# c\n---\na: 1\n---\n---\n\nb: 1")
     assert [(each.line, each.text) for each in found] == [(1, "# c\n"), (3, "a: 1\n"), (5, ""), (6, "\nb: 1\n")]

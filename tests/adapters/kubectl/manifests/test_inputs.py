@@ -1,6 +1,6 @@
 from pathlib import Path
 
-from sluiceway.adapters.kubectl.manifests.inputs import reads
+from sluiceway.adapters.kubectl.manifests.inputs import find_external_inputs
 from sluiceway.model.stacks import Stack
 
 
@@ -16,14 +16,14 @@ def test_what_a_kustomization_reads_elsewhere_is_claimed_through_its_bases(tmp_p
     write(tmp_path, "base/kustomization.yml", "configMapGenerator: [{name: a, files: [key=../files/a.txt]}]\n")
     write(tmp_path, "files/a.txt", "a")
     stack = Stack("over", "over", "kubectl")
-    assert {"base/**", "patches/p.yaml", "files/a.txt"} <= set(reads(stack, tmp_path))
-    assert reads(Stack("patches", "patches", "kubectl"), tmp_path) == ()
+    assert {"base/**", "patches/p.yaml", "files/a.txt"} <= set(find_external_inputs(stack, tmp_path))
+    assert find_external_inputs(Stack("patches", "patches", "kubectl"), tmp_path) == ()
 
 
 def test_what_a_push_took_away_is_claimed_by_its_name(tmp_path: Path) -> None:
     write(tmp_path, "over/kustomization.yaml", "resources: [../gone, ../other/gone.yaml, own-gone.yaml]\n")
     write(tmp_path, "other/all.yaml")
-    found = set(reads(Stack("over", "over", "kubectl"), tmp_path))
+    found = set(find_external_inputs(Stack("over", "over", "kubectl"), tmp_path))
     assert found == {"gone", "gone/**", "other/gone.yaml", "other/gone.yaml/**"}
 
 
@@ -32,4 +32,4 @@ def test_circles_and_what_leads_out_of_the_repo_are_not_followed(tmp_path: Path)
     write(root, "a/kustomization.yaml", "resources: [../b, ../../outside, https://example.com/x]\n")
     write(root, "b/kustomization.yaml", "resources: [../a]\n")
     write(tmp_path, "outside/kustomization.yaml", "resources: []\n")
-    assert set(reads(Stack("a", "a", "kubectl"), root)) == {"b/**"}
+    assert set(find_external_inputs(Stack("a", "a", "kubectl"), root)) == {"b/**"}

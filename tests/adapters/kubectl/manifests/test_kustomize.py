@@ -2,8 +2,8 @@ from pathlib import Path
 
 import pytest
 
-from sluiceway.adapters.kubectl.manifests.documents import RefusedManifest
-from sluiceway.adapters.kubectl.manifests.kustomize import KustomizeFiles
+from sluiceway.adapters.kubectl.manifests.kustomize import KustomizeInputs
+from sluiceway.adapters.kubectl.manifests.manifest import RefusedManifest
 from tests.adapters.kubectl import saved
 
 
@@ -14,9 +14,9 @@ def kustomization(root: Path, directory: str, content: str) -> None:
 
 
 def follow(root: Path) -> list[str]:
-    bases = KustomizeFiles(root)
-    bases.follow(root / "web")
-    return bases.remote
+    bases = KustomizeInputs(root)
+    bases.scan(root / "web")
+    return bases.remote_bases
 
 
 def refusal(root: Path) -> tuple[str, str]:
@@ -116,18 +116,18 @@ def test_the_literals_of_secret_generators_are_told_so_that_they_can_be_conceale
         tmp_path, "web", "resources: [../base]\nsecretGenerator: [{name: a, literals: [p=first=x, bare]}, 5]\n"
     )
     kustomization(tmp_path, "base", "secretGenerator: [{name: b, literals: [q=second]}, {literals: 5}]\n")
-    bases = KustomizeFiles(tmp_path)
-    bases.follow(tmp_path / "web")
-    assert {"p=first=x", "first=x", "bare", "q=second", "second"} <= set(bases.secrets)
+    bases = KustomizeInputs(tmp_path)
+    bases.scan(tmp_path / "web")
+    assert {"p=first=x", "first=x", "bare", "q=second", "second"} <= set(bases.secret_literals)
     assert "first" not in repr(bases)
 
 
 def test_a_literal_among_the_files_of_a_generator_is_known_and_a_path_is_none(tmp_path: Path) -> None:
     generator = "{name: s, envs: [a.env, p=fi/rst], files: [b.txt, q=second, tls.key=certs/a.key, c=d.txt]}"
     (tmp_path / "kustomization.yaml").write_text(f"secretGenerator: [{generator}]\n", encoding="utf-8")
-    bases = KustomizeFiles(tmp_path)
-    bases.follow(tmp_path)
-    assert bases.secrets == ["p=fi/rst", "fi/rst", "q=second", "second"]
+    bases = KustomizeInputs(tmp_path)
+    bases.scan(tmp_path)
+    assert bases.secret_literals == ["p=fi/rst", "fi/rst", "q=second", "second"]
 
 
 @pytest.mark.parametrize(
@@ -154,11 +154,11 @@ def test_a_kustomization_that_goes_on_behind_its_end_is_refused(tmp_path: Path, 
     assert "would drop" in refusal(tmp_path)[1]
 
 
-def with_resource(root: Path, data: bytes) -> KustomizeFiles:
+def with_resource(root: Path, data: bytes) -> KustomizeInputs:
     kustomization(root, "web", "resources: [a.yaml]\n")
     (root / "web/a.yaml").write_bytes(data)
-    bases = KustomizeFiles(root)
-    bases.follow(root / "web")
+    bases = KustomizeInputs(root)
+    bases.scan(root / "web")
     return bases
 
 
@@ -171,7 +171,7 @@ def test_a_resource_of_which_kustomize_reads_a_part_is_refused(tmp_path: Path, d
 @pytest.mark.parametrize("data", saved.WHOLE_FOR_KUSTOMIZE)
 def test_a_resource_that_it_reads_whole_is_not(tmp_path: Path, data: bytes) -> None:
     bases = with_resource(tmp_path, data)
-    bases.refuse_syntax()
+    bases.check_syntax()
     assert bases.empty_files == []
 
 
@@ -183,4 +183,4 @@ def test_a_resource_that_holds_nothing_is_named(tmp_path: Path, data: bytes) -> 
 def test_why_kustomize_could_not_read_a_resource_is_told(tmp_path: Path) -> None:
     bases = with_resource(tmp_path, b"a: 1\n---\n```\nb: 1\n")
     with pytest.raises(RefusedManifest, match=r"web/a\.yaml:3: .*Markdown fence"):
-        bases.refuse_syntax()
+        bases.check_syntax()

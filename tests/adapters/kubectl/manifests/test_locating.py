@@ -4,9 +4,10 @@ from typing import Any
 
 import pytest
 
-from sluiceway.adapters.kubectl.errors import failed
-from sluiceway.adapters.kubectl.manifests.documents import Manifest
-from sluiceway.adapters.kubectl.manifests.locating import locate
+from sluiceway.adapters.errors import returns_failure
+from sluiceway.adapters.kubectl.errors import explain_failure
+from sluiceway.adapters.kubectl.manifests.locating import locate_error
+from sluiceway.adapters.kubectl.manifests.manifest import Manifest
 from sluiceway.adapters.kubectl.manifests.rendering import render
 from sluiceway.model.results import Failure
 from sluiceway.processes import Outcome
@@ -22,8 +23,8 @@ ANNOTATION = (
 
 
 def why(said: str, *manifests: Manifest) -> str:
-    ended, _, what = locate(
-        failed(Outcome("exited", 2, b"", said), "kubectl diff"), manifests, "kubectl diff"
+    ended, _, what = locate_error(
+        explain_failure(Outcome("exited", 2, b"", said), "kubectl diff"), manifests, "kubectl diff"
     ).what.partition(": ")
     assert ended == "kubectl diff exited with code 2"
     return what
@@ -32,7 +33,7 @@ def why(said: str, *manifests: Manifest) -> str:
 def test_what_the_cluster_refuses_is_named_by_its_place_in_the_files() -> None:
     found, other, twin = manifest(name="a"), manifest(name="b"), manifest(name="a", namespace="other")
     words = "data.b of ConfigMap a is not of the type string"
-    assert why(WRONG_TYPE, other, found) == f"{found.place}: {words}"
+    assert why(WRONG_TYPE, other, found) == f"{found.location}: {words}"
     assert why(WRONG_TYPE, other) == why(WRONG_TYPE, found, twin) == words
 
 
@@ -90,7 +91,7 @@ def test_an_object_that_no_apply_takes_is_refused_with_its_place(
     (tmp_path / "web").mkdir()
     (tmp_path / "web" / "a.yaml").write_text(f"# Ours\n---\n{text}")
     kubectl = kubectl_for(workplace(None, tmp_path, {"prune": prune}))
-    found = render(kubectl.place, kubectl.commands)
+    found = returns_failure(render)(kubectl.workplace, kubectl.commands)
     assert isinstance(found, Failure)
     assert said in found.reason.what
     assert (found.reason.names["file"], found.reason.names["line"]) == ("web/a.yaml", "3")

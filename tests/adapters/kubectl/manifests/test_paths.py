@@ -7,9 +7,14 @@ from pathlib import Path
 import pytest
 
 from sluiceway.adapters.base import Workplace
+from sluiceway.adapters.errors import returns_failure
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
-from sluiceway.adapters.kubectl.manifests import paths as files
-from sluiceway.adapters.kubectl.manifests.paths import file_problem, kustomization_in, manifest_names
+from sluiceway.adapters.kubectl.manifests.paths import (
+    check_directory_stack,
+    find_file_problem,
+    find_kustomization,
+    list_manifest_names,
+)
 from sluiceway.adapters.kubectl.manifests.rendering import Rendered, render
 from sluiceway.config.discovery import Discovered, discover
 from sluiceway.model.results import Failure
@@ -28,12 +33,12 @@ def declared(root: Path, path: str, **options: bool) -> Discovered | tuple[Probl
 def kubectl_at(root: Path, path: str, **options: bool) -> Kubectl:
     found = declared(root, path, **options)
     assert isinstance(found, Discovered), found
-    return Kubectl.at(Workplace(found.stacks[0], root, None, root))
+    return Kubectl.for_stack(Workplace(found.stacks[0], root, None, root))
 
 
 def said_of_empty(root: Path, path: str) -> str:
     at = kubectl_at(root, path, allowEmpty=True, prune=True)
-    result = render(at.place, at.commands)
+    result = returns_failure(render)(at.workplace, at.commands)
     return result.reason.text if isinstance(result, Failure) else "".join(result.notes)
 
 
@@ -42,9 +47,9 @@ def test_a_file_is_read_whatever_its_name_and_nothing_beside_it(tmp_path: Path, 
     make(tmp_path, "web/kustomization.yaml", "web/other.yaml")
     (tmp_path / path).write_text("apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n")
     at = kubectl_at(tmp_path, path)
-    result = render(at.place, at.commands)
+    result = render(at.workplace, at.commands)
     assert isinstance(result, Rendered)
-    assert ([one.place for one in result.manifests], result.empty_files) == ([f"{path}:1"], ())
+    assert ([one.location for one in result.manifests], result.empty_files) == ([f"{path}:1"], ())
     assert at.commands.diff().cwd == (tmp_path / path).parent
 
 
@@ -125,7 +130,9 @@ def make(root: Path, *names: str) -> None:
 
 
 def problems(root: Path, path: str = "web", **options: bool) -> list[tuple[str, str]]:
-    return [(found.key, found.problem) for found in files.check(Stack(path, path, "kubectl", options), root)]
+    return [
+        (found.key, found.problem) for found in check_directory_stack(Stack(path, path, "kubectl", options), root)
+    ]
 
 
 # which files
@@ -138,13 +145,13 @@ def test_manifests_are_yaml_yml_and_json_one_level_deep_in_code_unit_order(tmp_p
     )
     make(tmp_path, "web/x.YAML", "web/x.yaml.bak", "web/README.md", "web/yaml", "web/sub/y.yaml", "web/.hidden.yaml")
     found = ["-.yaml", ".hidden.yaml", "Z.json", "a.yml", "b.yaml", "é.yaml", "😀.yaml", "\uffee.yaml"]
-    assert manifest_names(tmp_path / "web", tmp_path, recursive=False) == found
+    assert list_manifest_names(tmp_path / "web", tmp_path, recursive=False) == found
 
 
 def test_a_directory_with_the_name_of_a_manifest_is_a_directory(tmp_path: Path) -> None:
     make(tmp_path, "web/a.yaml/b.yaml", "web/c.yaml")
-    assert manifest_names(tmp_path / "web", tmp_path, recursive=False) == ["c.yaml"]
-    assert manifest_names(tmp_path / "web", tmp_path, recursive=True) == ["a.yaml/b.yaml", "c.yaml"]
+    assert list_manifest_names(tmp_path / "web", tmp_path, recursive=False) == ["c.yaml"]
+    assert list_manifest_names(tmp_path / "web", tmp_path, recursive=True) == ["a.yaml/b.yaml", "c.yaml"]
 
 
 def test_a_link_to_a_directory_is_not_followed_and_is_taken_for_a_file_as_by_kubectl(tmp_path: Path) -> None:
@@ -152,7 +159,7 @@ def test_a_link_to_a_directory_is_not_followed_and_is_taken_for_a_file_as_by_kub
     (tmp_path / "web" / "sub").symlink_to("../other")
     (tmp_path / "web" / "sub.yaml").symlink_to("../other")
     for recursive in (False, True):
-        assert manifest_names(tmp_path / "web", tmp_path, recursive=recursive) == ["a.yaml", "sub.yaml"]
+        assert list_manifest_names(tmp_path / "web", tmp_path, recursive=recursive) == ["a.yaml", "sub.yaml"]
 
 
 def test_recursive_is_the_walk_of_go(tmp_path: Path) -> None:
@@ -160,7 +167,7 @@ def test_recursive_is_the_walk_of_go(tmp_path: Path) -> None:
         tmp_path,
         *(f"web/{name}" for name in ("a/x.yaml", "a.yaml", "a-b.yaml", "a/b/y.json", "B/z.yml", ".git/c.yaml")),
     )
-    assert manifest_names(tmp_path / "web", tmp_path, recursive=True) == [
+    assert list_manifest_names(tmp_path / "web", tmp_path, recursive=True) == [
         ".git/c.yaml",
         "B/z.yml",
         "a/b/y.json",
@@ -172,8 +179,8 @@ def test_recursive_is_the_walk_of_go(tmp_path: Path) -> None:
 
 def test_recursive_is_in_byte_order_where_code_units_differ(tmp_path: Path) -> None:
     make(tmp_path, "web/😀.yaml", "web/\uffee.yaml")
-    assert manifest_names(tmp_path / "web", tmp_path, recursive=True) == ["\uffee.yaml", "😀.yaml"]
-    assert manifest_names(tmp_path / "web", tmp_path, recursive=False) == ["😀.yaml", "\uffee.yaml"]
+    assert list_manifest_names(tmp_path / "web", tmp_path, recursive=True) == ["\uffee.yaml", "😀.yaml"]
+    assert list_manifest_names(tmp_path / "web", tmp_path, recursive=False) == ["😀.yaml", "\uffee.yaml"]
 
 
 segments = builds(lambda name: name if name.strip(".") else "a", text_of("ab-.Z0é", 3, 1))
@@ -190,14 +197,14 @@ def test_recursive_reads_every_manifest_once_in_the_order_of_the_walk(tmp_path: 
             continue
         expected.add((*folders, f"{name}.yaml"))
     in_order = sorted(expected, key=lambda parts: [os.fsencode(part) for part in parts])
-    assert manifest_names(root / "web", root, recursive=True) == ["/".join(parts) for parts in in_order]
+    assert list_manifest_names(root / "web", root, recursive=True) == ["/".join(parts) for parts in in_order]
 
 
 @pytest.mark.parametrize("own", ["sluiceway.yaml", "sluiceway.yml"])
 def test_the_configuration_is_no_manifest_of_the_root_and_one_of_any_other_directory(tmp_path: Path, own: str) -> None:
     make(tmp_path, own, "a.yaml", f"web/{own}")
-    assert manifest_names(tmp_path, tmp_path, recursive=False) == ["a.yaml"]
-    assert manifest_names(tmp_path / "web", tmp_path, recursive=False) == [own]
+    assert list_manifest_names(tmp_path, tmp_path, recursive=False) == ["a.yaml"]
+    assert list_manifest_names(tmp_path / "web", tmp_path, recursive=False) == [own]
 
 
 # what a file is
@@ -206,15 +213,15 @@ def test_the_configuration_is_no_manifest_of_the_root_and_one_of_any_other_direc
 def test_a_regular_file_and_a_link_to_one_inside_the_repo_are_no_problem(tmp_path: Path) -> None:
     make(tmp_path, "web/a.yaml")
     (tmp_path / "web" / "b.yaml").symlink_to("a.yaml")
-    assert file_problem(tmp_path / "web" / "a.yaml", tmp_path) is None
-    assert file_problem(tmp_path / "web" / "b.yaml", tmp_path) is None
+    assert find_file_problem(tmp_path / "web" / "a.yaml", tmp_path) is None
+    assert find_file_problem(tmp_path / "web" / "b.yaml", tmp_path) is None
 
 
 def test_a_repo_that_is_reached_through_a_link_is_inside_itself(tmp_path: Path) -> None:
     make(tmp_path, "real/web/a.yaml")
     (tmp_path / "repo").symlink_to("real")
     (tmp_path / "real" / "web" / "b.yaml").symlink_to(tmp_path / "real" / "web" / "a.yaml")
-    assert file_problem(tmp_path / "repo" / "web" / "b.yaml", tmp_path / "repo") is None
+    assert find_file_problem(tmp_path / "repo" / "web" / "b.yaml", tmp_path / "repo") is None
 
 
 def test_links_that_lead_out_of_the_repo_by_any_way(tmp_path: Path) -> None:
@@ -223,7 +230,7 @@ def test_links_that_lead_out_of_the_repo_by_any_way(tmp_path: Path) -> None:
     for name, target in zip("abc", targets, strict=True):
         (tmp_path / "repo" / "web" / f"{name}.yaml").symlink_to(target)
     (tmp_path / "repo" / "web" / "d.yaml").symlink_to("a.yaml")
-    found = [file_problem(tmp_path / "repo" / "web" / f"{name}.yaml", tmp_path / "repo") for name in "abcd"]
+    found = [find_file_problem(tmp_path / "repo" / "web" / f"{name}.yaml", tmp_path / "repo") for name in "abcd"]
     assert found == ["is a link that leads out of the repo: put what it leads to there"] * 4
 
 
@@ -232,10 +239,10 @@ def test_links_to_nothing_and_other_things_are_problems(tmp_path: Path) -> None:
     (tmp_path / "b.yaml").symlink_to("b.yaml")
     os.mkfifo(tmp_path / "c.yaml")
     (tmp_path / "d.yaml").mkdir()
-    assert "can't be read" in str(file_problem(tmp_path / "a.yaml", tmp_path))
-    assert "can't be read" in str(file_problem(tmp_path / "b.yaml", tmp_path))
-    assert file_problem(tmp_path / "c.yaml", tmp_path) == "is no regular file: put one there"
-    assert file_problem(tmp_path / "d.yaml", tmp_path) == "is no regular file: put one there"
+    assert "can't be read" in str(find_file_problem(tmp_path / "a.yaml", tmp_path))
+    assert "can't be read" in str(find_file_problem(tmp_path / "b.yaml", tmp_path))
+    assert find_file_problem(tmp_path / "c.yaml", tmp_path) == "is no regular file: put one there"
+    assert find_file_problem(tmp_path / "d.yaml", tmp_path) == "is no regular file: put one there"
 
 
 # the check of discovery
@@ -244,14 +251,14 @@ def test_links_to_nothing_and_other_things_are_problems(tmp_path: Path) -> None:
 @pytest.mark.parametrize("name", ["kustomization.yaml", "kustomization.yml", "Kustomization"])
 def test_a_kustomization_is_found_by_the_names_that_kustomize_reads(tmp_path: Path, name: str) -> None:
     make(tmp_path, f"web/{name}")
-    assert kustomization_in(tmp_path / "web") == name
+    assert find_kustomization(tmp_path / "web") == name
     assert problems(tmp_path) == []
     assert [key for key, _ in problems(tmp_path, recursive=True)] == ["options.recursive"]
 
 
 def test_a_directory_of_that_name_and_other_spellings_are_no_kustomization(tmp_path: Path) -> None:
     make(tmp_path, "web/kustomization.yaml/a.yaml", "web/Kustomization.yaml", "web/kustomization.json")
-    assert kustomization_in(tmp_path / "web") is None
+    assert find_kustomization(tmp_path / "web") is None
 
 
 def test_a_directory_with_no_manifest_is_a_problem(tmp_path: Path) -> None:

@@ -7,9 +7,10 @@ from pathlib import Path
 
 import pytest
 
-from sluiceway.adapters.kubectl.manifests import documents, rendering
-from sluiceway.adapters.kubectl.manifests.documents import RefusedManifest
+from sluiceway.adapters.kubectl.manifests import rendering
+from sluiceway.adapters.kubectl.manifests.manifest import RefusedManifest
 from sluiceway.adapters.kubectl.manifests.rendering import Rendered
+from sluiceway.adapters.kubectl.manifests.subsets import split_round_robin
 from sluiceway.adapters.kubernetes import goyaml
 from tests.adapters.kubectl import saved
 from tests.adapters.kubectl.manifests.test_documents import config_map, json_map
@@ -23,7 +24,7 @@ def render(root: Path, files: Mapping[str, str | bytes], *, recursive: bool = Fa
         path = root / "web" / name
         path.parent.mkdir(parents=True, exist_ok=True)
         path.write_bytes(content.encode() if isinstance(content, str) else content)
-    return rendering.from_files(root / "web", root, recursive=recursive)
+    return rendering.render_files(root / "web", root, recursive=recursive)
 
 
 def refusal(root: Path, files: Mapping[str, str | bytes]) -> RefusedManifest:
@@ -40,7 +41,7 @@ def test_files_are_joined_in_code_unit_order(tmp_path: Path) -> None:
     result = render(tmp_path, {"b.yml": second, "Z.yaml": first, "c.json": third, "notes.txt": "x"})
     assert result.content == f"{first}---\n{second}---\n{third}\n".replace("\r", "").encode()
     assert [manifest.name for manifest in result.manifests] == ["a", "b", "c"]
-    assert [manifest.place for manifest in result.manifests] == ["web/Z.yaml:1", "web/b.yml:2", "web/c.json:1"]
+    assert [manifest.location for manifest in result.manifests] == ["web/Z.yaml:1", "web/b.yml:2", "web/c.json:1"]
 
 
 def test_a_final_newline_is_added_where_it_is_missing_and_nowhere_else(tmp_path: Path) -> None:
@@ -73,13 +74,13 @@ def test_nothing_of_a_set_is_in_its_repr(tmp_path: Path) -> None:
 
 def test_what_kustomize_printed_is_taken_as_it_is() -> None:
     output = (config_map("a") + "---\n" + config_map("b")).encode()
-    result = rendering.from_kustomize(output, "web/kustomization.yaml")
+    result = rendering.render_kustomize_output(output, "web/kustomization.yaml")
     assert result.content == output
-    assert [manifest.place for manifest in result.manifests] == [
+    assert [manifest.location for manifest in result.manifests] == [
         "web/kustomization.yaml (rendered):1",
         "web/kustomization.yaml (rendered):5",
     ]
-    assert rendering.from_kustomize(b"", "k").manifests == ()
+    assert rendering.render_kustomize_output(b"", "k").manifests == ()
 
 
 def test_the_items_of_a_list_are_documents_of_their_own(tmp_path: Path) -> None:
@@ -116,7 +117,7 @@ def test_however_objects_are_saved_the_trees_the_set_and_its_parts_hold_them(tmp
     assert saved.spelled(manifest.tree for manifest in result.manifests) == stated
     assert saved.spelled(kubectl_objects(content)) == stated
     assert sorted(
-        saved.spelled(tree for part in documents.deal(content, 3) for tree in kubectl_objects(part))
+        saved.spelled(tree for part in split_round_robin(content, 3) for tree in kubectl_objects(part))
     ) == sorted(stated)
     assert not {"\r", "\ufeff"} & set(content)
 
@@ -126,7 +127,7 @@ def test_a_file_with_stray_characters_is_refused_or_reads_the_same_wherever_it_s
     taken = 0
     for data in saved.damaged(seed, 250):
         with suppress(RefusedManifest):
-            result = rendering.from_kustomize(data, "a.yaml")
+            result = rendering.render_kustomize_output(data, "a.yaml")
             taken += 1
             for before in ("", "---\n", "---\n---\n"):
                 assert kubectl_objects(before + result.content.decode()) == [each.tree for each in result.manifests]
@@ -181,7 +182,7 @@ def test_a_refusal_names_the_file_of_the_repo_and_its_line(tmp_path: Path) -> No
 
 
 def test_what_is_written_anew_is_bounded_in_depth_and_size(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(rendering, "SIZE_LIMIT", 2**20)
+    monkeypatch.setattr(rendering, "MAX_SET_BYTES", 2**20)
     assert "too deep" in refusal(tmp_path, {"a.yaml": '{"a": ' + "[" * 300 + "]" * 300 + "}"}).problem
     aliased = f"apiVersion: v1\nkind: List\nitems: [{{a: &a {'x' * 2**16}, b: [{'*a, ' * 20}]}}]\n"
     assert "1 MiB" in refusal(tmp_path, {"a.yaml": aliased}).problem
@@ -190,7 +191,7 @@ def test_what_is_written_anew_is_bounded_in_depth_and_size(tmp_path: Path, monke
 def test_a_directory_of_too_many_bytes_is_refused_before_it_is_read(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(rendering, "SIZE_LIMIT", 2**20)
+    monkeypatch.setattr(rendering, "MAX_SET_BYTES", 2**20)
     half = "#" + "x" * (2**19 - 1)
     assert render(tmp_path, {"a.yaml": half, "b.yaml": half}).manifests == ()
     error = refusal(tmp_path, {"c.yaml": "#"})
@@ -219,7 +220,7 @@ def link(path: Path, target: Path | str) -> None:
 def test_a_link_to_a_file_inside_the_repo_is_read(tmp_path: Path) -> None:
     (tmp_path / "shared.txt").write_text(config_map("a"))
     link(tmp_path / "web" / "a.yaml", "../shared.txt")
-    assert [manifest.place for manifest in render(tmp_path, {}).manifests] == ["web/a.yaml:1"]
+    assert [manifest.location for manifest in render(tmp_path, {}).manifests] == ["web/a.yaml:1"]
 
 
 def test_a_link_that_leads_out_of_the_repo_is_refused(tmp_path: Path) -> None:
@@ -325,5 +326,5 @@ def test_files_that_hold_no_object_are_named(tmp_path: Path) -> None:
     (tmp_path / "app").mkdir()
     for name, content in files.items():
         (tmp_path / "app" / name).write_text(content)
-    found = rendering.from_files(tmp_path / "app", tmp_path, recursive=False)
+    found = rendering.render_files(tmp_path / "app", tmp_path, recursive=False)
     assert found.empty_files == ("app/a.yaml", "app/c.yaml", "app/d.yaml")

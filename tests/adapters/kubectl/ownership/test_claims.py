@@ -5,11 +5,11 @@ import pytest
 
 from sluiceway.adapters.kubectl.cluster.diff_output import DryRunDiff
 from sluiceway.adapters.kubectl.cluster.diff_sides import load_sides
-from sluiceway.adapters.kubectl.ownership import drift
-from sluiceway.adapters.kubectl.ownership.claims import claims_on
+from sluiceway.adapters.kubectl.ownership.claims import find_claims
+from sluiceway.adapters.kubectl.ownership.drift import find_deleted_drift, find_edited_drift
 from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef
 from sluiceway.model.changes import Change, Holder
-from tests.adapters.kubectl.factories import OWN, applied, entry, held_by, live, sides
+from tests.adapters.kubectl.factories import OWN, applied, entry, live, owned_by, sides
 from tests.adapters.kubectl.strategies import dump
 from tests.strategies import builds, flags, for_all, for_each, text_of
 
@@ -27,14 +27,14 @@ class Found:
 def updated(diff: DryRunDiff, manager: str) -> Found:
     """Return the drift of one object, without the lines that a row draws of it."""
     assert diff.live is not None
-    claims = claims_on(diff.live, diff.whole(), diff, manager, taken_over=False)
-    found = drift.changed([claims], force_conflicts=True)
+    claims = find_claims(diff.live, diff.full_trees(), diff=diff, manager=manager, is_takeover=False)
+    found = find_edited_drift([claims], force_conflicts=True)
     bare = (replace(it, edits=(), holders=tuple(replace(by, edits=()) for by in it.holders)) for it in found.drift)
     return Found(next(bare, None), next(iter(found.notes), None))
 
 
 def deleted(listed: list[ObjectRef], diffs: list[DryRunDiff], home: str | None) -> list[Change]:
-    return list(drift.deleted(listed, [diff.either for diff in diffs], home).drift)
+    return list(find_deleted_drift(listed, [diff.subject for diff in diffs], home).drift)
 
 
 def keys(found: Found) -> tuple[str, ...]:
@@ -42,7 +42,7 @@ def keys(found: Found) -> tuple[str, ...]:
 
 
 def scaled(*entries: dict[str, Any], replicas: int = 3) -> LiveObject:
-    return live("Deployment", "web", "t", spec={"replicas": replicas, "paused": False}, metadata=held_by(*entries))
+    return live("Deployment", "web", "t", spec={"replicas": replicas, "paused": False}, metadata=owned_by(*entries))
 
 
 def of_spec(name: str) -> dict[str, Any]:
@@ -129,13 +129,13 @@ def test_each_holder_is_named_once_with_its_own_paths_and_in_one_order() -> None
     ],
 )
 def test_a_node_above_whose_entry_is_a_leaf_holds_what_is_below(fields: dict[str, Any]) -> None:
-    before = live(spec={"tolerations": [{"key": "a"}]}, metadata=held_by(applied(), entry("other", fields)))
+    before = live(spec={"tolerations": [{"key": "a"}]}, metadata=owned_by(applied(), entry("other", fields)))
     assert keys(updated(sides(before, spec={"tolerations": [{"key": "b"}]}), OWN)) == ("spec.tolerations[0].key",)
 
 
 def test_a_node_above_that_is_not_a_leaf_holds_nothing_below() -> None:
     fields: dict[str, Any] = {"f:spec": {"f:a": {".": {}, "f:b": {}}}}
-    before = live(spec={"a": {"b": 1, "c": 1}}, metadata=held_by(applied(), entry("other", fields)))
+    before = live(spec={"a": {"b": 1, "c": 1}}, metadata=owned_by(applied(), entry("other", fields)))
     assert updated(sides(before, spec={"a": {"b": 1, "c": 2}}), OWN) == Found()
 
 
@@ -147,14 +147,14 @@ def test_no_difference_is_no_drift() -> None:
 
 def test_only_the_live_sides_entries_count() -> None:
     found = scaled(applied(of_spec("replicas")))
-    taken = {**found.metadata, **held_by(entry("other", of_spec("replicas")))}
+    taken = {**found.metadata, **owned_by(entry("other", of_spec("replicas")))}
     assert updated(sides(found, metadata=taken, spec={"replicas": 1, "paused": False}), OWN) == Found()
 
 
 def test_the_annotation_of_a_client_side_apply_is_no_drift() -> None:
     fields: dict[str, Any] = {"f:metadata": {"f:annotations": {f"f:{LAST_APPLIED}": {}}}}
     before = live(
-        metadata=held_by(applied(), entry("kubectl-client-side-apply", fields), annotations={LAST_APPLIED: "{}"})
+        metadata=owned_by(applied(), entry("kubectl-client-side-apply", fields), annotations={LAST_APPLIED: "{}"})
     )
     assert updated(sides(before, metadata={**before.metadata, "annotations": {}}), OWN) == Found()
 
@@ -168,7 +168,7 @@ def key(name: str) -> str:
 
 def with_env(*env: tuple[str, str], entries: list[dict[str, Any]]) -> LiveObject:
     items = [{"name": name, "value": value} for name, value in env]
-    return live(spec={"env": items}, metadata=held_by(*entries))
+    return live(spec={"env": items}, metadata=owned_by(*entries))
 
 
 def of_env(*names: str) -> dict[str, Any]:
@@ -196,7 +196,7 @@ def test_an_item_that_goes_is_drift() -> None:
 def test_an_item_of_a_set_that_only_moved_is_no_drift() -> None:
     ours = applied({"f:metadata": {"f:finalizers": {'v:"a"': {}}}})
     theirs = entry("other", {"f:metadata": {"f:finalizers": {'v:"z"': {}}}})
-    before = live(metadata=held_by(ours, theirs, finalizers=["a", "z"]))
+    before = live(metadata=owned_by(ours, theirs, finalizers=["a", "z"]))
     assert updated(sides(before, metadata={**before.metadata, "finalizers": ["z"]}), OWN) == Found()
     found = updated(sides(before, metadata={**before.metadata, "finalizers": ["a"]}), OWN)
     assert keys(found) == ("metadata.finalizers[1]",)
@@ -214,7 +214,7 @@ def test_a_diff_that_was_read_tells_the_same_as_the_whole_objects(
         {"env": [{"name": name, "value": "1"} for name in names], "r": replicas, "same": {"x": 1}}
         for names, replicas in ((before, 1), (after, 1 + scale))
     ]
-    whole = live(spec=trees[0], metadata=held_by(applied(of_env(*ours)), entry("other", others)))
+    whole = live(spec=trees[0], metadata=owned_by(applied(of_env(*ours)), entry("other", others)))
     diff = sides(whole, spec=trees[1])
     assert diff.merged is not None
     texts = [dump(dict(side.tree)) for side in (whole, diff.merged)]
@@ -226,7 +226,7 @@ def test_a_diff_that_was_read_tells_the_same_as_the_whole_objects(
 
 
 def secret(*entries: dict[str, Any], **data: str) -> LiveObject:
-    return live("Secret", data=data, metadata=held_by(*entries))
+    return live("Secret", data=data, metadata=owned_by(*entries))
 
 
 def test_the_data_of_a_secret_is_one_path_and_told_by_its_keys() -> None:
@@ -260,7 +260,7 @@ def test_without_managed_fields_it_cannot_be_told_which_is_never_no_drift(manage
 
 
 def test_managed_fields_of_no_known_shape_cannot_be_told() -> None:
-    before = live(data={"a": "1"}, metadata=held_by(applied(), entry("other", {"x:data": {}})))
+    before = live(data={"a": "1"}, metadata=owned_by(applied(), entry("other", {"x:data": {}})))
     found = updated(sides(before, data={"a": "2"}), OWN)
     assert found.change is None
     assert "can't be told" in str(found.note)

@@ -5,47 +5,51 @@ from typing import Any
 
 import pytest
 
-from sluiceway.adapters.kubectl.cluster.live_objects import PATCH_TRIES
+from sluiceway.adapters.kubectl.cluster.patching import MAX_PATCH_ATTEMPTS
 from sluiceway.adapters.kubectl.cluster.readings import Pair
-from sluiceway.adapters.kubectl.ownership.former_deployers import hand_over, unshared, will_share
+from sluiceway.adapters.kubectl.ownership.former_deployers import (
+    complete_takeover,
+    may_share_after_apply,
+    without_shared_fields,
+)
 from sluiceway.processes import Command, Outcome
 from tests.adapters.kubectl.factories import (
     OWN,
     Answered,
     applied,
     entry,
-    held_by,
     kubectl_for,
     live,
     manifest,
+    owned_by,
     workplace,
 )
 from tests.adapters.kubectl.ownership.test_leftovers import data
 from tests.strategies import for_each
 
 VALUES = {"k": "1", "old": "1"}
-SHARED = live(metadata=held_by(applied(data("k")), entry("helm", data("k", "old"))), data=VALUES)
+SHARED = live(metadata=owned_by(applied(data("k")), entry("helm", data("k", "old"))), data=VALUES)
 
 
 def test_a_former_deployer_keeps_only_what_the_stack_does_not_hold() -> None:
     after = [applied(data("k")), entry("helm", data("old"))]
-    assert unshared(SHARED, OWN) == after
-    done = live(metadata=held_by(*after), data=VALUES)
-    assert not will_share({"data": {"k": "1"}}, done, OWN)
-    assert will_share({"data": VALUES}, done, OWN)
+    assert without_shared_fields(SHARED, OWN) == after
+    done = live(metadata=owned_by(*after), data=VALUES)
+    assert not may_share_after_apply({"data": {"k": "1"}}, done, OWN)
+    assert may_share_after_apply({"data": VALUES}, done, OWN)
 
 
 @for_each(["kubectl", "team-a", "helm-controller", "argocd-controller"])
 def test_controllers_and_other_stacks_keep_all(manager: str) -> None:
-    there = live(metadata=held_by(applied(data("k"), "mine"), applied(data("k"), manager)), data=VALUES)
-    assert unshared(there, "mine") is None
+    there = live(metadata=owned_by(applied(data("k"), "mine"), applied(data("k"), manager)), data=VALUES)
+    assert without_shared_fields(there, "mine") is None
 
 
 @pytest.mark.parametrize(("ours", "theirs"), [("f:data", "f:stringData"), ("f:stringData", "f:data")])
 def test_string_data_is_data(ours: str, theirs: str) -> None:
     key: dict[str, Any] = {"f:k": {}}
-    there = live("Secret", metadata=held_by(applied({ours: key}), applied({theirs: key}, "helm")), data=VALUES)
-    assert unshared(there, OWN) == [applied({ours: key})]
+    there = live("Secret", metadata=owned_by(applied({ours: key}), applied({theirs: key}, "helm")), data=VALUES)
+    assert without_shared_fields(there, OWN) == [applied({ours: key})]
 
 
 @dataclass
@@ -64,8 +68,8 @@ class Busy:
         return Answered(self.run(command))
 
 
-@pytest.mark.parametrize(("refusals", "notes"), [(PATCH_TRIES - 1, 0), (PATCH_TRIES, 1)])
+@pytest.mark.parametrize(("refusals", "notes"), [(MAX_PATCH_ATTEMPTS - 1, 0), (MAX_PATCH_ATTEMPTS, 1)])
 def test_a_refused_patch_is_tried_again_and_then_a_note(tmp_path: Path, refusals: int, notes: int) -> None:
     kubectl = kubectl_for(workplace(Busy(refusals), tmp_path))
-    said = hand_over(kubectl, [Pair(manifest(data=VALUES), SHARED)])
+    said = complete_takeover(kubectl, [Pair(manifest(data=VALUES), SHARED)])
     assert [it.partition(" (")[0] for it in said] == ["the takeover is not complete"] * notes

@@ -1,10 +1,10 @@
 from typing import Any
 
 from sluiceway.adapters.kubectl.cluster.readings import Pair
-from sluiceway.adapters.kubectl.ownership.leftovers import Leftovers, find_leftovers, grouped_notes
+from sluiceway.adapters.kubectl.ownership.leftovers import Leftovers, find_leftovers, format_grouped_notes
 from sluiceway.adapters.kubernetes.defaults import is_server_default
 from sluiceway.adapters.kubernetes.field_sets import compare_ownership
-from tests.adapters.kubectl.factories import OWN, applied, entry, held_by, live, manifest
+from tests.adapters.kubectl.factories import OWN, applied, entry, live, manifest, owned_by
 from tests.strategies import for_each
 
 
@@ -14,7 +14,7 @@ def data(*keys: str) -> dict[str, Any]:
 
 def held(*entries: dict[str, Any], kind: str = "ConfigMap") -> Leftovers:
     """Of an object that has the keys k and old, and whose manifest states k."""
-    now = live(kind, metadata=held_by(*entries, labels={"x": "1"}), data={"k": "1", "old": "1"})
+    now = live(kind, metadata=owned_by(*entries, labels={"x": "1"}), data={"k": "1", "old": "1"})
     return find_leftovers([Pair(manifest(kind, data={"k": "1"}), now)], OWN, set())
 
 
@@ -27,7 +27,7 @@ def held(*entries: dict[str, Any], kind: str = "ConfigMap") -> Leftovers:
     ]
 )
 def test_what_a_deploy_puts_in_order(entries: list[dict[str, Any]], said: list[str]) -> None:
-    assert list(held(*entries).unheld) == said
+    assert list(held(*entries).fixed_by_deploy) == said
 
 
 @for_each(
@@ -43,16 +43,16 @@ def test_what_a_deploy_puts_in_order(entries: list[dict[str, Any]], said: list[s
     ]
 )
 def test_a_former_holder_is_told_and_who_only_adds_is_not(other: dict[str, Any], former: bool) -> None:
-    left = held(applied(data("k")), other).left
+    left = held(applied(data("k")), other).kept_by_others
 
-    assert ["and stays: data.old." in note for note in grouped_notes(left)] == ([True] if former else [])
+    assert ["and stays: data.old." in note for note in format_grouped_notes(left)] == ([True] if former else [])
 
 
 def test_no_key_of_a_secret_is_named() -> None:
     found = held(applied(data("old")), applied(data("old"), "team-a"), kind="Secret")
 
-    assert (len(found.unheld), len(found.left)) == (2, 1)
-    assert not any("data.old" in said or "data.k" in said for said in (*found.unheld, *found.left))
+    assert (len(found.fixed_by_deploy), len(found.kept_by_others)) == (2, 1)
+    assert not any("data.old" in said or "data.k" in said for said in (*found.fixed_by_deploy, *found.kept_by_others))
 
 
 def test_what_no_apply_can_hold_is_not_missed() -> None:
@@ -62,14 +62,14 @@ def test_what_no_apply_can_hold_is_not_missed() -> None:
 
 
 def test_a_bare_object_that_was_applied_twice_has_no_former_holder() -> None:
-    now = live(metadata=held_by(entry("before-first-apply", data("k"))), data={"k": "1"})
+    now = live(metadata=owned_by(entry("before-first-apply", data("k"))), data={"k": "1"})
 
     assert find_leftovers([Pair(manifest(), now)], OWN, set()) == Leftovers()
 
 
 def test_an_empty_map_that_a_controller_filled_is_not_missed() -> None:
     own = applied({"f:type": {}})
-    now = live("Secret", metadata=held_by(own, entry("kube-controller-manager", data("k"))), data={"k": ""}, type="t")
+    now = live("Secret", metadata=owned_by(own, entry("kube-controller-manager", data("k"))), data={"k": ""}, type="t")
 
     assert find_leftovers([Pair(manifest("Secret", data={}, type="t"), now)], OWN, set()) == Leftovers()
 
@@ -104,7 +104,7 @@ def test_a_default_is_told_from_what_someone_stated(spec: dict[str, Any], defaul
 
 def test_items_are_named_as_on_a_row() -> None:
     fields: dict[str, Any] = {"f:env": {'k:{"name":"A"}': {".": {}, "f:name": {}}}}
-    now = live(metadata=held_by(applied(fields)), env=[{"name": "A"}, {"name": "B"}])
-    unheld, unstated = find_leftovers([Pair(manifest(env=[{"name": "B"}]), now)], OWN, set()).unheld
+    now = live(metadata=owned_by(applied(fields)), env=[{"name": "A"}, {"name": "B"}])
+    unheld, unstated = find_leftovers([Pair(manifest(env=[{"name": "B"}]), now)], OWN, set()).fixed_by_deploy
     assert "does not hold env[B] yet" in unheld
     assert "still holds env[A]," in unstated

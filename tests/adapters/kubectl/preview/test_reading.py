@@ -7,11 +7,13 @@ from typing import Any
 
 import pytest
 
-from sluiceway.adapters.kubectl.cluster import readings
+from sluiceway.adapters.errors import returns_failure
 from sluiceway.adapters.kubectl.cluster.diff_output import DryRunDiff
+from sluiceway.adapters.kubectl.cluster.diffing import parse_diff_outcome
 from sluiceway.adapters.kubectl.cluster.readings import ClusterReadings
-from sluiceway.adapters.kubectl.manifests.documents import Manifest
-from sluiceway.adapters.kubectl.preview.dry_run import RETAKES, disagreement, take_readings
+from sluiceway.adapters.kubectl.manifests.manifest import Manifest
+from sluiceway.adapters.kubectl.preview.cross_check import find_object_mismatch
+from sluiceway.adapters.kubectl.preview.reading import MAX_RACE_RETRIES, read_until_stable
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.results import Failure
 from sluiceway.processes import Command, Outcome, Running
@@ -44,7 +46,7 @@ def test_both_read_the_same_objects(
         else ClusterReadings(live=tuple(theirs))
     )
 
-    reason = disagreement(kubectl_for(workplace(), *ours, inventory="inventory"), readings)
+    reason = find_object_mismatch(kubectl_for(workplace(), *ours, inventory="inventory"), readings)
 
     assert reason is None if said is None else said in reason.what
 
@@ -88,9 +90,10 @@ def objects(*found: Any) -> Outcome:
     return Outcome("exited", 0, json.dumps({"kind": "List", "items": [dict(item.tree) for item in found]}).encode())
 
 
+@returns_failure
 def take(answers: Answers, conceal: Any = lambda _values: None) -> ClusterReadings | Failure:
     with TemporaryDirectory() as private:
-        return take_readings(kubectl_for(workplace(answers, Path(private), conceal=conceal), manifest()))
+        return read_until_stable(kubectl_for(workplace(answers, Path(private), conceal=conceal), manifest()))
 
 
 def taken(answers: Answers) -> ClusterReadings:
@@ -102,8 +105,9 @@ def taken(answers: Answers) -> ClusterReadings:
 # how kubectl diff ends
 
 
+@returns_failure
 def read(outcome: Outcome) -> Any:
-    return readings.read_diff_outcome(outcome, (manifest(),))
+    return parse_diff_outcome(outcome, (manifest(),))
 
 
 def test_exit_0_without_output_is_no_difference() -> None:
@@ -111,7 +115,7 @@ def test_exit_0_without_output_is_no_difference() -> None:
 
 
 def test_exit_1_with_objects_is_differences() -> None:
-    assert [found.either.address for found in read(changed())] == ["ConfigMap/t/a"]
+    assert [found.subject.address for found in read(changed())] == ["ConfigMap/t/a"]
 
 
 @for_each(
@@ -144,13 +148,13 @@ def test_an_exported_manifest_is_no_race() -> None:
     )
     exported = manifest(name="a", metadata={"name": "a", "resourceVersion": "7"})
     raced, stale = (
-        readings.read_diff_outcome(Outcome("exited", 2, b"", said), (manifest(name="b"), one))
+        returns_failure(parse_diff_outcome)(Outcome("exited", 2, b"", said), (manifest(name="b"), one))
         for one in (manifest(name="a"), exported)
     )
     assert isinstance(raced, Failure)
     assert isinstance(stale, Failure)
     assert "Preview again." in raced.reason.text
-    assert f"{exported.place} states a metadata.resourceVersion that ConfigMap a no longer has" in stale.reason.text
+    assert f"{exported.location} states a metadata.resourceVersion that ConfigMap a no longer has" in stale.reason.text
     assert "Preview again." not in stale.reason.text
 
 
@@ -161,7 +165,7 @@ def test_the_diff_and_the_live_objects_are_read_side_by_side() -> None:
     answers = Answers([changed()], objects(live(data={"k": "v"})))
     result = taken(answers)
     assert answers.asked == ["diff", "get"]
-    assert [found.either.address for found in result.diffs] == ["ConfigMap/t/a"]
+    assert [found.subject.address for found in result.diffs] == ["ConfigMap/t/a"]
     assert [found.address for found in result.live] == ["ConfigMap/t/a"]
     assert result.notes == ()
 
@@ -216,7 +220,7 @@ def test_a_raced_preview_is_taken_again_until_it_is_not() -> None:
 def test_it_is_taken_again_at_most_three_times_and_then_a_note_names_the_object() -> None:
     answers = Answers([changed("1", "2")], objects(live()))
     result = taken(answers)
-    assert answers.asked.count("diff") == 1 + RETAKES == 4
+    assert answers.asked.count("diff") == 1 + MAX_RACE_RETRIES == 4
     (note,) = result.notes
     assert note.startswith("ConfigMap/t/a was written by someone else while the preview ran")
 
@@ -231,7 +235,9 @@ def test_a_write_that_leaves_no_difference_is_no_race() -> None:
     assert answers.asked.count("diff") == 1
 
 
-@pytest.mark.parametrize(("version", "value", "reads"), [("1", "v", 1), ("2", "v", 1), ("2", "by hand", 1 + RETAKES)])
+@pytest.mark.parametrize(
+    ("version", "value", "reads"), [("1", "v", 1), ("2", "v", 1), ("2", "by hand", 1 + MAX_RACE_RETRIES)]
+)
 def test_a_change_between_the_diff_and_the_get_has_both_read_again(version: str, value: str, reads: int) -> None:
     answers = Answers([changed()], objects(live(data={"k": value}, metadata={"resourceVersion": version})))
     taken(answers)
@@ -239,8 +245,8 @@ def test_a_change_between_the_diff_and_the_get_has_both_read_again(version: str,
 
 
 def test_nothing_that_differs_is_no_race() -> None:
-    assert ClusterReadings().raced == []
-    assert taken(Answers([NOTHING], objects(live()))).raced == []
+    assert ClusterReadings().find_raced_addresses() == []
+    assert taken(Answers([NOTHING], objects(live()))).find_raced_addresses() == []
 
 
 @pytest.mark.parametrize(
@@ -263,8 +269,8 @@ def test_of_a_large_set_only_the_raced_object_is_read_again(
 
     cluster = Cluster([changed("1", "2")], objects(*(live(name=name) for name in names)))
     stated = [replace(manifest(name=name), text=f"name: {name}\n") for name in names]
-    found = take_readings(kubectl_for(workplace(cluster, tmp_path, requests=32), *stated))
+    found = read_until_stable(kubectl_for(workplace(cluster, tmp_path, requests=32), *stated))
 
     assert files == ["parts", "manifests.yaml", "part.yaml", "part.yaml"]
-    assert ([diff.either.name for diff in found.diffs], found.notes) == (differing, ())
+    assert ([diff.subject.name for diff in found.diffs], found.notes) == (differing, ())
     assert ([each.name for each in found.live], found.live[1]) == (names, fresh)

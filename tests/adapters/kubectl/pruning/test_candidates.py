@@ -5,9 +5,14 @@ from pathlib import Path
 
 import pytest
 
-from sluiceway.adapters.kubectl.pruning.candidates import Found, read_one_by_one, read_unserved
+from sluiceway.adapters.errors import returns_failure
+from sluiceway.adapters.kubectl.pruning.candidates import (
+    CandidateSearch,
+    read_at_any_version,
+    reread_if_version_unserved,
+)
 from sluiceway.adapters.kubernetes.objects import ObjectRef
-from sluiceway.model.reasons import Reason
+from sluiceway.model.results import Failure
 from sluiceway.processes import Command, Outcome, Running
 from tests.adapters.kubectl.factories import Answered, kubectl_for, workplace
 
@@ -42,11 +47,12 @@ class Server:
         return self.start(command).wait()
 
 
-def read(tmp_path: Path, server: Server, *listed: ObjectRef) -> Found | Reason:
-    return read_one_by_one(kubectl_for(workplace(server, tmp_path)), [*listed])
+@returns_failure
+def read(tmp_path: Path, server: Server, *listed: ObjectRef) -> CandidateSearch | Failure:
+    return read_at_any_version(kubectl_for(workplace(server, tmp_path)), [*listed])
 
 
-def found(tmp_path: Path, item: ObjectRef, **parts: str) -> Found | Reason:
+def found(tmp_path: Path, item: ObjectRef, **parts: str) -> CandidateSearch | Failure:
     return read(tmp_path, Server({name.replace("_", "/"): answer for name, answer in parts.items()}), item)
 
 
@@ -55,20 +61,20 @@ def found(tmp_path: Path, item: ObjectRef, **parts: str) -> Found | Reason:
     [{}, {"e.com": versions()}, {"e.com": versions("v1")}, {"e.com": versions("v1"), "e.com_v1": "{}"}],
 )
 def test_a_kind_is_gone_where_all_of_its_group_says_so(tmp_path: Path, parts: dict[str, str]) -> None:
-    assert found(tmp_path, WIDGET, **parts) == Found(notes=("Widget.e.com w is gone with its kind",))
+    assert found(tmp_path, WIDGET, **parts) == CandidateSearch(notes=("Widget.e.com w is gone with its kind",))
 
 
 def test_a_group_is_asked_once_however_many_objects_are_gone_with_it(tmp_path: Path) -> None:
     server = Server({"e.com": versions("v1"), "e.com/v1": "{}"})
     result = read(tmp_path, server, WIDGET, replace(WIDGET, name="x"), replace(WIDGET, name="y"))
-    assert isinstance(result, Found)
+    assert isinstance(result, CandidateSearch)
     assert len(result.notes) == 3
     assert server.asked == ["e.com", "e.com/v1"]
 
 
 def test_a_kind_of_the_core_is_gone_without_a_further_question(tmp_path: Path) -> None:
     result = found(tmp_path, ObjectRef("v1", "Widget", None, "w"))
-    assert result == Found(notes=("Widget w is gone with its kind",))
+    assert result == CandidateSearch(notes=("Widget w is gone with its kind",))
 
 
 @pytest.mark.parametrize(
@@ -81,8 +87,8 @@ def test_a_kind_of_the_core_is_gone_without_a_further_question(tmp_path: Path) -
 )
 def test_a_kind_whose_server_does_not_answer_is_not_gone(tmp_path: Path, parts: dict[str, str]) -> None:
     result = found(tmp_path, WIDGET, **parts)
-    assert isinstance(result, Reason)
-    assert "a part of the cluster's API does not answer" in result.text
+    assert isinstance(result, Failure)
+    assert "a part of the cluster's API does not answer" in result.reason.text
 
 
 # what kubectl does not find at a version that it remembers
@@ -92,13 +98,14 @@ def kinds(*names: str) -> str:
     return json.dumps({"kind": "APIResourceList", "resources": [{"name": "x", "kind": name} for name in names]})
 
 
-def looked(tmp_path: Path, server: Server, *missing: ObjectRef) -> Found | Reason:
-    return read_unserved(kubectl_for(workplace(server, tmp_path)), missing)
+@returns_failure
+def looked(tmp_path: Path, server: Server, *missing: ObjectRef) -> CandidateSearch | Failure:
+    return reread_if_version_unserved(kubectl_for(workplace(server, tmp_path)), missing)
 
 
 def test_what_is_missing_at_a_version_that_is_served_is_gone(tmp_path: Path) -> None:
     server = Server({"e.com/v1": kinds("Widget")})
-    assert looked(tmp_path, server, WIDGET, replace(WIDGET, name="x")) == Found()
+    assert looked(tmp_path, server, WIDGET, replace(WIDGET, name="x")) == CandidateSearch()
     assert server.asked == ["e.com/v1"]
 
 
@@ -106,17 +113,20 @@ def test_what_is_missing_at_a_version_that_is_served_is_gone(tmp_path: Path) -> 
 def test_what_is_missing_at_a_version_that_is_not_served_is_looked_for_anew(
     tmp_path: Path, parts: dict[str, str]
 ) -> None:
-    assert looked(tmp_path, Server(parts), WIDGET) == Found(notes=("Widget.e.com w is gone with its kind",))
+    assert looked(tmp_path, Server(parts), WIDGET) == CandidateSearch(notes=("Widget.e.com w is gone with its kind",))
 
 
 def test_a_version_that_can_not_be_asked_for_fails(tmp_path: Path) -> None:
-    assert isinstance(looked(tmp_path, Server({"e.com/v1": SILENT}), WIDGET), Reason)
+    assert isinstance(looked(tmp_path, Server({"e.com/v1": SILENT}), WIDGET), Failure)
 
 
 def test_stable_versions_of_the_api_itself_are_not_asked_for(tmp_path: Path) -> None:
     server = Server({})
     stable = (("v1", "ConfigMap"), ("apps/v1", "Deployment"), ("networking.k8s.io/v1", "Ingress"))
-    assert looked(tmp_path, server, *(ObjectRef(version, kind, None, "a") for version, kind in stable)) == Found()
+    assert (
+        looked(tmp_path, server, *(ObjectRef(version, kind, None, "a") for version, kind in stable))
+        == CandidateSearch()
+    )
     assert server.asked == []
     looked(tmp_path, server, ObjectRef("policy/v1beta1", "Widget", None, "a"))
     assert server.asked[0] == "policy/v1beta1"

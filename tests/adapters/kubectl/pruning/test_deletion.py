@@ -5,14 +5,14 @@ from collections.abc import Iterable
 from dataclasses import dataclass, field
 from typing import Any
 
-from sluiceway.adapters.kubectl.pruning.deletion import taken_over
+from sluiceway.adapters.kubectl.pruning.deletion import find_late_takeover
 from sluiceway.adapters.kubectl.pruning.inventory import (
     LEAVING_ANNOTATION,
     STACK_ANNOTATION,
     Inventory,
-    leaving_mark,
-    objects_text,
-    own_name,
+    compute_leaving_mark,
+    format_listing,
+    stack_inventory_name,
 )
 from sluiceway.adapters.kubectl.pruning.planning import Pruning
 from sluiceway.adapters.kubectl.pruning.rules import Candidate
@@ -23,7 +23,7 @@ from tests.adapters.kubectl.factories import kubectl_for, live, workplace
 
 A, B = (ObjectRef("v1", "ConfigMap", None, name) for name in "ab")
 GONE = tuple(Candidate(listed, live(name=listed.name)) for listed in (A, B))
-GOING = leaving_mark((A, B))
+GOING = compute_leaving_mark((A, B))
 DENIED = 'Error from server (Forbidden): configmaps is forbidden: User "robot" cannot list resource "configmaps" in API group "" in the namespace "t"'  # noqa: E501 - as kubectl writes it
 
 
@@ -44,7 +44,7 @@ class Answers:
 
 def inventory(name: str, stack: str, listed: Iterable[ObjectRef], mark: str = "") -> dict[str, Any]:
     annotations = {STACK_ANNOTATION: stack, **({LEAVING_ANNOTATION: mark} if mark else {})}
-    return dict(live(name=name, metadata={"annotations": annotations}, data={"objects": objects_text(listed)}).tree)
+    return dict(live(name=name, metadata={"annotations": annotations}, data={"objects": format_listing(listed)}).tree)
 
 
 def printed(*trees: Any) -> Outcome:
@@ -53,13 +53,13 @@ def printed(*trees: Any) -> Outcome:
 
 def looked(*outcomes: Outcome, gone: tuple[Candidate, ...] = GONE) -> tuple[Reason | None, list[str]]:
     answers = Answers(list(outcomes))
-    pruning = Pruning(Inventory(OWN), mark=GOING, deletes=GONE)
-    result = taken_over(kubectl_for(workplace(answers)), pruning, [each.live for each in gone])
+    pruning = Pruning(Inventory(OWN), leaving_mark=GOING, deletes=GONE)
+    result = find_late_takeover(kubectl_for(workplace(answers)), pruning, [each.live for each in gone])
     assert answers.outcomes == []
     return result
 
 
-OWN = own_name(workplace())
+OWN = stack_inventory_name(workplace())
 NOTHING_LOST = (None, [])
 MINE = inventory(OWN, "web", (A, B), GOING)
 
@@ -85,7 +85,7 @@ def test_another_stack_that_holds_one_now_makes_the_deploy_a_failed_one() -> Non
 
 
 def test_another_deploy_of_the_stack_that_states_them_again_leaves_another_mark() -> None:
-    for mark in ("", leaving_mark((A,))):
+    for mark in ("", compute_leaving_mark((A,))):
         reason, _ = looked(printed(inventory(OWN, "web", (A, B), mark)), printed())
         assert reason is not None
         assert reason.names == {

@@ -4,8 +4,10 @@ from types import SimpleNamespace
 
 import pytest
 
+from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.kubectl.cluster.readings import Pair, Pairing
-from sluiceway.adapters.kubectl.pruning.in_use import generated_after_wait, generated_due, still_needed, still_read
+from sluiceway.adapters.kubectl.pruning.generated import find_still_used, select_due, select_due_after_wait
+from sluiceway.adapters.kubectl.pruning.in_use import warn_of_references
 from sluiceway.adapters.kubectl.pruning.rules import Candidate
 from sluiceway.adapters.kubernetes.objects import ObjectRef
 from sluiceway.model.reasons import Reason
@@ -34,28 +36,36 @@ def pairing(there, spec):
 
 
 def kubectl(*workloads):
-    answers = {"pods": Reason("tool-error", "may not", detail="denied"), "status": list(workloads)}
-    commands = SimpleNamespace(get_pods=lambda _: "pods", get_status=lambda _: "status", write=lambda *_: None)
-    return SimpleNamespace(manifests=[manifest()], commands=commands, get=lambda command, *_: answers[command])
+    def get(command, *_):
+        if command == "pods":
+            raise StepFailed(Reason("tool-error", "may not", detail="denied"))
+        return list(workloads)
+
+    commands = SimpleNamespace(list_active_pods=lambda _: "pods", get_status=lambda _: "status")
+    return SimpleNamespace(
+        manifests=[manifest()], commands=commands, get=get, files=SimpleNamespace(write=lambda *_: None)
+    )
 
 
 @pytest.mark.parametrize(("kind", "spec"), LASTING)
 def test_it_stays_until_a_workload_that_keeps_old_pods_has_none(kind, spec):
     first, later = workload(kind, spec, OLD), workload(kind, spec, NEW, new=1)
     for there in (first, later):
-        due, (note,) = generated_after_wait(kubectl(), GENERATED, pairing(there, spec), [])
+        due, (note,) = select_due_after_wait(kubectl(), GENERATED, pairing(there, spec), [])
         assert not due
         assert f"kept for now: pods can't be listed, and old ones of {there.address} may still read it" in note
-        assert not generated_due(kubectl(), GENERATED, pairing(there, spec), busy=True)[0]
-    assert generated_after_wait(kubectl(), GENERATED, pairing(workload(kind, spec, NEW), spec), [])[0] == GENERATED
+        assert not select_due(kubectl(), GENERATED, pairing(there, spec), has_other_work=True)[0]
+    assert select_due_after_wait(kubectl(), GENERATED, pairing(workload(kind, spec, NEW), spec), [])[0] == GENERATED
 
 
 def test_it_goes_after_a_rollout_unless_that_was_paused_meanwhile():
     there = workload("Deployment", {}, OLD)
-    assert generated_after_wait(kubectl(), GENERATED, pairing(there, {}), [])[0] == GENERATED
+    assert select_due_after_wait(kubectl(), GENERATED, pairing(there, {}), [])[0] == GENERATED
     done, paused = workload("Deployment", {}, NEW), workload("Deployment", {"paused": True}, NEW, new=1)
-    assert still_read(kubectl(done), GENERATED, [OLD], [there], waited=True) == {}
-    assert list(still_read(kubectl(paused), GENERATED, [OLD], [there], waited=True)) == [OLD.address]
+    assert find_still_used(kubectl(done), GENERATED, deletes=[OLD], previewed_objects=[there], has_waited=True) == {}
+    assert list(
+        find_still_used(kubectl(paused), GENERATED, deletes=[OLD], previewed_objects=[there], has_waited=True)
+    ) == [OLD.address]
 
 
 @pytest.mark.parametrize(
@@ -66,12 +76,12 @@ def test_pods_whose_age_no_status_tells_keep_it(kind, version, status):
     for now, due in ((status, []), ({}, GENERATED)):
         there = live(kind, version=version, status=now)
         pairs = (Pair(manifest(kind, version=version), there, address=there.address),)
-        assert generated_after_wait(kubectl(), GENERATED, Pairing(pairs, None, "t"), [])[0] == due
+        assert select_due_after_wait(kubectl(), GENERATED, Pairing(pairs, None, "t"), [])[0] == due
 
 
 @pytest.mark.parametrize("waits", [False, True])
 def test_a_delete_that_the_manifests_still_refer_to_says_so(waits):
     used = [Candidate(ObjectRef.of(each), each) for each in (OLD, NEW)]
-    *old, new = still_needed(used, pairing(workload("Deployment", {}, OLD), {}), waits=waits)
+    *old, new = warn_of_references(used, pairing(workload("Deployment", {}, OLD), {}), waits=waits)
     assert new.startswith(f"{NEW.address} is deleted, but Deployment.apps/t/db in the manifests still refers to it")
     assert ["referred to it so far" in note for note in old] == ([] if waits else [True])

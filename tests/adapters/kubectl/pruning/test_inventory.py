@@ -5,19 +5,19 @@ from typing import Any
 
 import pytest
 
-from sluiceway.adapters.kubectl.manifests.documents import as_set
+from sluiceway.adapters.kubectl.manifests.subsets import join_manifests
 from sluiceway.adapters.kubectl.pruning.inventory import (
-    CONFIG_MAP_LIMIT,
+    MAX_CONFIG_MAP_BYTES,
     Inventory,
     UnreadableInventory,
-    fits,
-    inventory_manifest,
+    build_inventory_manifest,
+    compute_leaving_mark,
+    fits_in_config_map,
+    format_listing,
     inventory_name,
     is_inventory,
-    leaving_mark,
-    objects_text,
-    quoted,
-    read_inventory,
+    parse_inventory,
+    quote_yaml,
 )
 from sluiceway.adapters.kubernetes import goyaml
 from sluiceway.adapters.kubernetes.objects import ObjectRef
@@ -31,12 +31,14 @@ listed = builds(ObjectRef, names, builds(lambda kind: kind.lstrip("-") or "K", n
 
 
 def line_of(ref: ObjectRef) -> str:
-    return objects_text([ref]).removesuffix("\n")
+    return format_listing([ref]).removesuffix("\n")
 
 
 def document(name: str, stack: str, objects: str, version: str = "", going: str = "") -> bytes:
     found = Inventory(name, live(metadata={"resourceVersion": version}) if version else None)
-    return as_set([inventory_manifest(found, stack, objects, going, {})])
+    return join_manifests(
+        [build_inventory_manifest(found, stack_id=stack, listing=objects, leaving_mark=going, user_metadata={})]
+    )
 
 
 def test_the_known_name_of_an_inventory() -> None:
@@ -58,21 +60,21 @@ def test_an_object_is_one_json_line_with_its_keys_in_order() -> None:
 
 def test_the_lines_are_sorted_by_code_unit_and_end_with_a_newline() -> None:
     items = [ObjectRef("v1", kind, None, "a") for kind in ("\uffee", "😀", "b", "B", "b")]
-    assert [json.loads(line)["kind"] for line in objects_text(items).splitlines()] == ["B", "b", "😀", "\uffee"]
-    assert objects_text(items).endswith("\n")
-    assert objects_text([]) == ""
+    assert [json.loads(line)["kind"] for line in format_listing(items).splitlines()] == ["B", "b", "😀", "\uffee"]
+    assert format_listing(items).endswith("\n")
+    assert format_listing([]) == ""
 
 
 @for_all(some(listed, 5))
 def test_what_is_written_reads_back(items: list[ObjectRef]) -> None:
-    read = read_inventory(live(data={"objects": objects_text(items)}))
+    read = parse_inventory(live(data={"objects": format_listing(items)})).refs
     assert set(read) == set(items)
-    assert [line_of(item) for item in read] == objects_text(items).split("\n")[:-1]
+    assert [line_of(item) for item in read] == format_listing(items).split("\n")[:-1]
 
 
 @for_all(some(listed, 3), words, words)
 def test_the_document_is_that_config_map_whatever_the_names(items: list[ObjectRef], name: str, stack: str) -> None:
-    objects = objects_text(items)
+    objects = format_listing(items)
     content = document(name, stack, objects).decode()
     first, rest = content.split("\n", 1)
     assert first == "---"
@@ -101,28 +103,31 @@ def test_the_version_that_was_read_is_the_one_that_may_be_written_over() -> None
 @for_all(builds(lambda drawn: list(dict.fromkeys(drawn)), some(listed, 3, 1)))
 def test_the_mark_tells_what_goes_from_what_stays(items: list[ObjectRef]) -> None:
     marks = {
-        leaving_mark(items),
-        leaving_mark(items[1:]),
-        leaving_mark([*items, ObjectRef("v1", "One", "more", "thing")]),
+        compute_leaving_mark(items),
+        compute_leaving_mark(items[1:]),
+        compute_leaving_mark([*items, ObjectRef("v1", "One", "more", "thing")]),
     }
 
     assert len(marks) == 3
-    assert leaving_mark(reversed(items)) == leaving_mark(items)
-    assert leaving_mark([]) == ""
-    metadata = metadata_of(document("sluiceway-x", "web", "", going=leaving_mark(items)))
-    assert metadata["annotations"] == {"sluiceway.dev/stack": "web", "sluiceway.dev/leaving": leaving_mark(items)}
+    assert compute_leaving_mark(reversed(items)) == compute_leaving_mark(items)
+    assert compute_leaving_mark([]) == ""
+    metadata = metadata_of(document("sluiceway-x", "web", "", going=compute_leaving_mark(items)))
+    assert metadata["annotations"] == {
+        "sluiceway.dev/stack": "web",
+        "sluiceway.dev/leaving": compute_leaving_mark(items),
+    }
 
 
 def test_the_document_names_no_namespace_and_holds_no_value() -> None:
     holds = manifest(data={"k": CANARY})
-    content = document("sluiceway-x", "web", objects_text([ObjectRef.of(holds)])).decode()
+    content = document("sluiceway-x", "web", format_listing([ObjectRef.of(holds)])).decode()
     assert "namespace" not in content
     assert CANARY not in content
 
 
 @for_all(one_of("", words, words, words), examples=60)
 def test_a_quoted_word_is_one_line_that_reads_back(word: str) -> None:
-    written = quoted(word)
+    written = quote_yaml(word)
     assert goyaml.load(f"k: {written}\n", single_document=True) == {"k": word}
     assert written.isprintable() or not word.isprintable()
     assert "\n" not in written
@@ -176,7 +181,7 @@ def test_an_inventory_that_someone_edited_is_refused_at_its_line_and_never_read_
     objects: str, line: int
 ) -> None:
     with pytest.raises(UnreadableInventory) as caught:
-        read_inventory(live(data={"objects": objects}))
+        parse_inventory(live(data={"objects": objects}))
     assert caught.value.line == line
     assert CANARY not in f"{caught.value!r} {caught.value} {caught.value.expected}"
 
@@ -184,14 +189,14 @@ def test_an_inventory_that_someone_edited_is_refused_at_its_line_and_never_read_
 @for_each([None, {}, [], "x", {"objects": None}, {"objects": 5}, {"objects": {}}, {"object": GOOD}])
 def test_an_inventory_without_its_list_is_refused(data: Any) -> None:
     with pytest.raises(UnreadableInventory) as caught:
-        read_inventory(live(data=data))
+        parse_inventory(live(data=data))
     assert caught.value.line == 0
 
 
 def test_a_last_line_without_a_newline_and_an_empty_list_are_read() -> None:
-    assert read_inventory(live(data={"objects": GOOD})) == (ObjectRef("v1", "A", None, "a"),)
-    assert read_inventory(live(data={"objects": ""})) == ()
-    assert read_inventory(live(data={"objects": GOOD + "\r\n"})) == (ObjectRef("v1", "A", None, "a"),)
+    assert parse_inventory(live(data={"objects": GOOD})).refs == (ObjectRef("v1", "A", None, "a"),)
+    assert parse_inventory(live(data={"objects": ""})).refs == ()
+    assert parse_inventory(live(data={"objects": GOOD + "\r\n"})).refs == (ObjectRef("v1", "A", None, "a"),)
 
 
 def test_only_the_config_map_of_that_name_is_the_inventory() -> None:
@@ -205,7 +210,7 @@ def test_only_the_config_map_of_that_name_is_the_inventory() -> None:
 
 
 def test_an_inventory_fits_by_its_bytes() -> None:
-    assert fits("x" * CONFIG_MAP_LIMIT)
-    assert not fits("x" * (CONFIG_MAP_LIMIT + 1))
-    assert fits("é" * (CONFIG_MAP_LIMIT // 2))
-    assert not fits("é" * (CONFIG_MAP_LIMIT // 2) + "x")
+    assert fits_in_config_map("x" * MAX_CONFIG_MAP_BYTES)
+    assert not fits_in_config_map("x" * (MAX_CONFIG_MAP_BYTES + 1))
+    assert fits_in_config_map("é" * (MAX_CONFIG_MAP_BYTES // 2))
+    assert not fits_in_config_map("é" * (MAX_CONFIG_MAP_BYTES // 2) + "x")

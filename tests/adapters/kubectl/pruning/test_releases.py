@@ -9,13 +9,13 @@ from typing import Any
 import pytest
 
 from sluiceway.adapters.kubectl.pruning.inventory import Inventory
-from sluiceway.adapters.kubectl.pruning.other_stacks import read_other_uses
-from sluiceway.adapters.kubectl.pruning.releases import release_uses
+from sluiceway.adapters.kubectl.pruning.other_stacks import find_other_uses
+from sluiceway.adapters.kubectl.pruning.releases import find_release_uses
 from sluiceway.adapters.kubectl.pruning.rules import Candidate
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import Outcome
-from tests.adapters.kubectl.factories import applied, entry, held_by, kubectl_for, live, manifest, workplace
+from tests.adapters.kubectl.factories import applied, entry, kubectl_for, live, manifest, owned_by, workplace
 from tests.adapters.kubectl.pruning.test_deletion import DENIED, Answers, printed
 
 MARKS = {"meta.helm.sh/release-name": "web", "meta.helm.sh/release-namespace": "t"}
@@ -24,7 +24,7 @@ OWNED, UNSURE = "the Helm release t/web", "the Helm release t/web, which can't b
 
 
 def marked(by: str = "helm", name: str = "a") -> LiveObject:
-    return live(name=name, metadata=held_by(applied(), entry(by, MARK_FIELDS), annotations=MARKS))
+    return live(name=name, metadata=owned_by(applied(), entry(by, MARK_FIELDS), annotations=MARKS))
 
 
 def revision(*trees: Any, packed: bytes | None = None) -> Outcome:
@@ -45,18 +45,18 @@ def revision(*trees: Any, packed: bytes | None = None) -> Outcome:
     ],
 )
 def test_the_stored_release_decides_if_helm_wrote_the_annotations(stored: Outcome, owners: list[str]) -> None:
-    uses = release_uses(kubectl_for(workplace(Answers([stored]))), [marked(), marked(name="b"), live(name="c")])
-    assert [use.by for use in uses if use.ref.name in ("a", "c")] == owners
+    uses = find_release_uses(kubectl_for(workplace(Answers([stored]))), [marked(), marked(name="b"), live(name="c")])
+    assert [use.user for use in uses if use.ref.name in ("a", "c")] == owners
 
 
 def test_what_was_handed_over_is_kept_before_the_release_is_deployed() -> None:
-    (use,) = release_uses(kubectl_for(workplace(Answers([]))), [marked(by="kubectl-annotate")])
-    assert (use.by, "meta.helm.sh/release-name-`" in use.advice) == (OWNED, True)
+    (use,) = find_release_uses(kubectl_for(workplace(Answers([]))), [marked(by="kubectl-annotate")])
+    assert (use.user, "meta.helm.sh/release-name-`" in use.advice) == (OWNED, True)
 
 
 def test_a_chart_that_cant_be_rendered_keeps_what_is_in_its_namespace() -> None:
     chart = Stack("chart", "chart", "helm", {"release": "web", "namespace": "t"})
     place = replace(workplace(Answers([printed()])), neighbours=(chart,), objects_of=lambda _stack: None)
     candidates = [Candidate(manifest(), live(namespace=namespace)) for namespace in "tu"]
-    (use,) = read_other_uses(kubectl_for(place), Inventory("own"), candidates).uses
-    assert (use.ref.namespace, use.by) == ("t", "the stack chart, which can't be rendered, perhaps")
+    (use,) = find_other_uses(kubectl_for(place), Inventory("own"), candidates).uses
+    assert (use.ref.namespace, use.user) == ("t", "the stack chart, which can't be rendered, perhaps")

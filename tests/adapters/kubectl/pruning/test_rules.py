@@ -4,15 +4,15 @@ from typing import Any
 
 import pytest
 
-from sluiceway.adapters.kubectl.manifests.documents import Manifest
-from sluiceway.adapters.kubectl.pruning.candidates import delete_file, matched, prune_file
-from sluiceway.adapters.kubectl.pruning.in_use import generated_among
-from sluiceway.adapters.kubectl.pruning.inventory import Inventory, objects_text, own_name
+from sluiceway.adapters.kubectl.manifests.manifest import Manifest
+from sluiceway.adapters.kubectl.pruning.candidates import format_delete_file, format_prune_file, match_candidates
+from sluiceway.adapters.kubectl.pruning.generated import find_generated
+from sluiceway.adapters.kubectl.pruning.inventory import Inventory, format_listing, stack_inventory_name
 from sluiceway.adapters.kubectl.pruning.planning import Pruning, plan_pruning
-from sluiceway.adapters.kubectl.pruning.rules import Candidate, OtherUse, Rules, changed_since
+from sluiceway.adapters.kubectl.pruning.rules import Candidate, OtherUse, Rules, describe_change_since_preview
 from sluiceway.adapters.kubernetes import goyaml
 from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef
-from tests.adapters.kubectl.factories import OWN, applied, entry, held_by, kubectl_for, live, manifest, workplace
+from tests.adapters.kubectl.factories import OWN, applied, entry, kubectl_for, live, manifest, owned_by, workplace
 from tests.adapters.kubectl.preview.test_reading import objects
 from tests.adapters.kubectl.pruning.test_deletion import Answers
 from tests.strategies import builds, for_all, for_each, one_of, some, text_of
@@ -24,7 +24,7 @@ CRDS = "apiextensions.k8s.io/v1"
 
 def ours(kind: str = "ConfigMap", name: str = "a", namespace: str | None = "t", **more: Any) -> LiveObject:
     """Make an object that the stack applied."""
-    metadata = {**held_by(applied()), **more.pop("metadata", {})}
+    metadata = {**owned_by(applied()), **more.pop("metadata", {})}
     return live(kind, name, namespace, metadata=metadata, **more)
 
 
@@ -37,12 +37,12 @@ def around(*manifests: Manifest, home: str | None = "home", holders: tuple[Other
 
 
 def why(found: LiveObject, where: Rules | None = None) -> str:
-    return (where or around()).kept_because(found) or ""
+    return (where or around()).find_reason_to_keep(found) or ""
 
 
 def sorted_by(candidates: list[Candidate], rules: Rules) -> SimpleNamespace:
-    deletes, kept, notes = map(tuple, rules.sort(candidates))
-    renamed = tuple(each for each in candidates if rules.still_in_set(each.live))
+    deletes, kept, notes = map(tuple, rules.judge(candidates))
+    renamed = tuple(each for each in candidates if rules.is_in_set(each.live))
     return SimpleNamespace(deletes=deletes, kept=kept, notes=notes, renamed=renamed)
 
 
@@ -55,7 +55,7 @@ def used(group: str, kind: str, namespace: str | None, name: str, by: str) -> Ot
 
 def looked_for(tmp_path: Path, listed: ObjectRef, stated: Manifest) -> bool:
     """Tell whether the cluster is asked about what an inventory lists."""
-    inventory = live(name=own_name(workplace()), data={"objects": objects_text([listed])})
+    inventory = live(name=stack_inventory_name(workplace()), data={"objects": format_listing([listed])})
     answers = Answers([objects(inventory), objects()])
     assert isinstance(plan_pruning(kubectl_for(workplace(answers, tmp_path), stated)), Pruning)
     return not answers.outcomes
@@ -117,10 +117,10 @@ def test_what_takes_more_with_it_goes_with_a_warning(found: LiveObject, warning:
         ),
         (live(), "no managed fields"),
         (live(metadata={"managedFields": []}), "no managed fields"),
-        (live(metadata=held_by(entry(OWN, {}))), f"{OWN} no longer applies it; it is held by {OWN}"),
-        (live(metadata=held_by(applied(manager="gitops"), entry("x", {}))), "it is held by gitops, x"),
-        (live(metadata=held_by(applied(subresource="status"))), "no longer applies it"),
-        (live(metadata=held_by(entry("", {}))), "it is held by someone else"),
+        (live(metadata=owned_by(entry(OWN, {}))), f"{OWN} no longer applies it; it is held by {OWN}"),
+        (live(metadata=owned_by(applied(manager="gitops"), entry("x", {}))), "it is held by gitops, x"),
+        (live(metadata=owned_by(applied(subresource="status"))), "no longer applies it"),
+        (live(metadata=owned_by(entry("", {}))), "it is held by someone else"),
         (
             ours(metadata={"deletionTimestamp": "2026-11-30T12:00:00Z"}),
             "being deleted already, since 2026-11-30T12:00:00Z",
@@ -231,7 +231,7 @@ def test_an_object_that_the_set_still_holds_is_never_a_delete(
     [(manifest(), "home"), (manifest(namespace="other"), "t"), (manifest("Secret"), "t"), (manifest(name="b"), "t")]
 )
 def test_an_object_elsewhere_is_not_the_same(spelled: Manifest, home: str) -> None:
-    assert not around(spelled, home=home).still_in_set(ours())
+    assert not around(spelled, home=home).is_in_set(ours())
     assert len(sorted_by([candidate(ours())], around(spelled, home=home)).deletes) == 1
 
 
@@ -239,11 +239,11 @@ kinds = one_of(("v1", "ConfigMap"), ("v1", "Namespace"), ("e.com/v1", "Widget"),
 names = one_of("a", "t", "home", "default", "kube-system", INVENTORY)
 places = one_of(None, "t", "home")
 metadata = one_of(
-    held_by(applied()),
-    held_by(entry(OWN, {})),
+    owned_by(applied()),
+    owned_by(entry(OWN, {})),
     {},
-    held_by(applied(manager="x")),
-    held_by(applied(), deletionTimestamp="now"),
+    owned_by(applied(manager="x")),
+    owned_by(applied(), deletionTimestamp="now"),
 )
 candidates = some(
     builds(
@@ -286,24 +286,24 @@ def test_only_what_the_own_manager_applied_and_the_set_does_not_hold_is_ever_a_d
 
 def test_the_file_that_is_read_names_each_object_as_it_was_listed() -> None:
     listed = [ObjectRef("apps/v1beta1", "Deployment", "t", "web"), ObjectRef("v1", "ConfigMap", None, "a")]
-    assert prune_file(listed).decode() == (
+    assert format_prune_file(listed).decode() == (
         'apiVersion: "apps/v1beta1"\nkind: "Deployment"\nmetadata:\n  name: "web"\n  namespace: "t"\n'
         "---\n"
         'apiVersion: "v1"\nkind: "ConfigMap"\nmetadata:\n  name: "a"\n'
     )
-    assert prune_file([]) == b""
+    assert format_prune_file([]) == b""
 
 
 def test_the_file_that_is_deleted_with_names_each_object_as_the_cluster_did_and_nothing_it_holds() -> None:
     found = ours("Deployment", "web", "t", version="apps/v1", metadata={"labels": {"a": CANARY}}, spec={"x": CANARY})
-    assert delete_file([found]).decode() == (
+    assert format_delete_file([found]).decode() == (
         'apiVersion: "apps/v1"\nkind: "Deployment"\nmetadata:\n  name: "web"\n  namespace: "t"\n'
     )
 
 
 def test_what_others_live_in_or_are_a_kind_of_is_deleted_last() -> None:
     order = ["Namespace", "CustomResourceDefinition", "ConfigMap", "Secret"]
-    content = delete_file(map(ours, order)).decode()
+    content = format_delete_file(map(ours, order)).decode()
     found = [goyaml.load(part)["kind"] for part in content.split("---\n")]
     assert found == ["ConfigMap", "Secret", "CustomResourceDefinition", "Namespace"]
 
@@ -313,7 +313,7 @@ hostile = text_of('ab"\\\n:-{}#&*\x00\x85\u2028é😀', 6, 1)
 
 @for_all(some(builds(ObjectRef, hostile, hostile, one_of(None, hostile), hostile), 3, 1))
 def test_names_of_any_kind_stay_one_word_each(listed: list[ObjectRef]) -> None:
-    parts = prune_file(listed).decode().split("\n---\n")
+    parts = format_prune_file(listed).decode().split("\n---\n")
     assert len(parts) == len(listed)
     for part, item in zip(parts, listed, strict=True):
         place = {} if item.namespace is None else {"namespace": item.namespace}
@@ -335,23 +335,23 @@ def test_an_answer_is_paired_with_what_was_asked_and_the_rest_is_gone() -> None:
         ObjectRef("v1", "ConfigMap", "t", "gone"),
     ]
     answers = [live("W", "c", None, version="e.com/v2"), live(name="b", namespace="home"), live()]
-    found = matched(asked, answers)
-    assert [(item.listed.name, item.live.address) for item in found] == [
+    found = match_candidates(asked, answers)
+    assert [(item.ref.name, item.live.address) for item in found] == [
         ("a", "ConfigMap/t/a"),
         ("b", "ConfigMap/home/b"),
         ("c", "W.e.com/c"),
     ]
-    assert [item.listed.namespace is not None for item in found] == [True, False, False]
+    assert [item.ref.namespace is not None for item in found] == [True, False, False]
 
 
 @for_each([live(namespace="other"), live(name="b"), live("Secret"), live(version="e.com/v1")])
 def test_an_answer_to_something_else_is_never_a_candidate(answer: LiveObject) -> None:
-    assert matched([ObjectRef("v1", "ConfigMap", "t", "a")], [answer]) == []
+    assert match_candidates([ObjectRef("v1", "ConfigMap", "t", "a")], [answer]) == []
 
 
 def test_one_answer_is_paired_once() -> None:
     asked = [ObjectRef("v1", "ConfigMap", None, "a"), ObjectRef("v1beta1", "ConfigMap", None, "a")]
-    assert len(matched(asked, [live()])) == 1
+    assert len(match_candidates(asked, [live()])) == 1
 
 
 # changed since it was judged
@@ -359,16 +359,16 @@ def test_one_answer_is_paired_once() -> None:
 
 def test_an_object_that_was_made_anew_or_applied_again_is_not_the_one_that_was_judged() -> None:
     def at(uid: str, *entries: dict[str, Any]) -> LiveObject:
-        return live(metadata=held_by(*entries, uid=uid))
+        return live(metadata=owned_by(*entries, uid=uid))
 
     own, other = applied(time="1"), entry("other", {}, time="1")
     planned = at("u", own, other)
-    assert changed_since(planned, at("u", own), OWN) is None
-    assert changed_since(planned, at("u", own, entry("other", {"f:a": {}}, time="2")), OWN) is None
-    assert "made anew" in str(changed_since(planned, at("v", own, other), OWN))
+    assert describe_change_since_preview(planned, at("u", own), OWN) is None
+    assert describe_change_since_preview(planned, at("u", own, entry("other", {"f:a": {}}, time="2")), OWN) is None
+    assert "made anew" in str(describe_change_since_preview(planned, at("v", own, other), OWN))
     for again in (applied(time="2"), applied({"f:x": {}}, time="1"), entry(OWN, {})):
-        assert "applied it again" in str(changed_since(planned, at("u", again, other), OWN))
-    assert "applied it again" in str(changed_since(planned, at("u"), OWN))
+        assert "applied it again" in str(describe_change_since_preview(planned, at("u", again, other), OWN))
+    assert "applied it again" in str(describe_change_since_preview(planned, at("u"), OWN))
 
 
 @for_each(
@@ -385,7 +385,7 @@ def test_an_object_that_was_made_anew_or_applied_again_is_not_the_one_that_was_j
 def test_what_is_generated_is_told_by_its_name(kind: str, name: str, generated: bool) -> None:
     gone = Candidate(ObjectRef("v1", kind, None, name), live(kind, name))
 
-    assert bool(generated_among([gone], [manifest(name="conf-00aa00aa")])) is generated
+    assert bool(find_generated([gone], [manifest(name="conf-00aa00aa")])) is generated
 
 
 @pytest.mark.parametrize(
@@ -398,5 +398,5 @@ def test_what_is_generated_is_told_by_its_name(kind: str, name: str, generated: 
     ],
 )
 def test_what_a_later_manager_applies_whole_is_kept(other: dict[str, Any], kept: bool) -> None:
-    shared = live(metadata=held_by(applied(time="2026-02-01T00:00:00Z"), other))
+    shared = live(metadata=owned_by(applied(time="2026-02-01T00:00:00Z"), other))
     assert ("applies it too" in why(shared)) == kept
