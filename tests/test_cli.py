@@ -14,7 +14,7 @@ from tests.fakes import CANARY
 
 HERE = Path(__file__).parents[1]
 COMMANDS = [command.name for command in app.registered_commands]
-PATIENCE = 20
+TIMEOUT_SECONDS = 20
 
 
 SESSION = """
@@ -30,7 +30,7 @@ def python(*arguments, **more):
     environment = {"PYTHONPATH": str(HERE), "PYTHONWARNINGS": "error", "PATH": "", **more.pop("env", {})}
     more = {"stdout": subprocess.PIPE, "stderr": subprocess.PIPE, **more}
     return subprocess.run(
-        [sys.executable, *arguments], env=environment, text=True, timeout=PATIENCE, check=False, **more
+        [sys.executable, *arguments], env=environment, text=True, timeout=TIMEOUT_SECONDS, check=False, **more
     )
 
 
@@ -100,14 +100,17 @@ def test_version_beside_other_words(capsys: pytest.CaptureFixture[str]) -> None:
     assert capsys.readouterr().out == f"sluiceway {__version__}\n"
 
 
-def test_help_lists_every_command(capsys: pytest.CaptureFixture[str]) -> None:
+def test_help_lists_everyday_commands_apart_from_those_for_github(capsys: pytest.CaptureFixture[str]) -> None:
+    everyday = ["init", "check", "stacks", "preview", "drift", "diff", "deploy", "schema", "demo"]
+    github = ["scan", "resolve", "apply", "settle", "auto", "pr-preview", "pr-comment", "check-github"]
+    assert everyday + github == COMMANDS
+
     assert run(["--help"]) == 0
     out = capsys.readouterr().out
-    dashboard = {"scan", "resolve", "apply", "settle", "auto", "init", "pr-preview", "pr-comment", "check-github"}
-    assert set(COMMANDS) == {"check", "stacks", "preview", "drift", "diff", "deploy", "schema", "demo", *dashboard}
-    listed = {line.split()[0] for line in out.partition("Commands:\n")[2].splitlines() if line[2:3].strip()}
-    assert listed == set(COMMANDS)
-    assert "..." not in out.partition("Commands:\n")[2]
+    for heading, names in (("Everyday commands", everyday), ("Commands for GitHub Actions jobs", github)):
+        section = out.partition(f"\n{heading}:\n")[2].partition("\n\n")[0]
+        assert [line.split()[0] for line in section.splitlines() if line[2] != " "] == names
+        assert "..." not in section
 
 
 @pytest.mark.parametrize("name", COMMANDS)
@@ -150,7 +153,7 @@ def test_usage_problems(arguments: list[str], said: str, capsys: pytest.CaptureF
 def test_no_arguments_show_the_help(capsys: pytest.CaptureFixture[str]) -> None:
     assert run([]) == 2
     captured = capsys.readouterr()
-    assert "Commands:" in captured.out + captured.err
+    assert "Everyday commands:" in captured.out + captured.err
 
 
 def test_a_bug_below_the_commands_shows_no_traceback(

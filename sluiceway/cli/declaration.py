@@ -8,19 +8,55 @@ import inspect
 import os
 import sys
 from collections.abc import Callable, Sequence
+from enum import StrEnum
 from functools import wraps
 from pathlib import Path
 from typing import Annotated, Any, Final
 
 import typer
-from typer.core import TyperCommand
+from typer.core import TyperCommand, TyperGroup
 
 from sluiceway import __version__
 from sluiceway.commands.arguments import Arguments, Format
 
+
+class Section(StrEnum):
+    """The headings under which ``--help`` lists the commands."""
+
+    EVERYDAY = "Everyday commands"
+    GITHUB = "Commands for GitHub Actions jobs"
+
+
+class _SectionedGroup(TyperGroup):
+    """Lists the commands by section. typer does that only with rich, which is slow to import."""
+
+    def format_commands(self, ctx: Any, formatter: Any) -> None:  # noqa: ARG002 - an override
+        name_width = max(map(len, self.commands))
+        for section in Section:
+            rows = [
+                (name.ljust(name_width), command.get_short_help_str())
+                for name, command in self.commands.items()
+                if isinstance(command, _Command) and command.rich_help_panel == section
+            ]
+            with formatter.section(section):
+                formatter.write_dl(rows)
+
+
+class _Command(TyperCommand):
+    def collect_usage_pieces(self, ctx: Any) -> list[str]:
+        """Drop the braces that typer puts around required arguments. They look like a choice."""
+        return [piece.strip("{}") for piece in super().collect_usage_pieces(ctx)]
+
+    def get_short_help_str(self, limit: int = 0) -> str:  # noqa: ARG002 - see the docstring
+        """Return the whole first sentence, so that a narrow terminal wraps it."""
+        return super().get_short_help_str(sys.maxsize)
+
+
 app = typer.Typer(
+    cls=_SectionedGroup,
     help="Preview kubectl, Helm, OpenTofu, Terraform and Pulumi stacks, find drift, and deploy "
     "what was approved.",
+    epilog="Run `sluiceway COMMAND --help` for a command's options and examples.",
     rich_markup_mode=None,
     pretty_exceptions_enable=False,
     no_args_is_help=True,
@@ -60,14 +96,14 @@ def _shared_options(  # noqa: PLR0913 - each parameter is an option
         typer.Option(metavar="FORMAT=FILE", help="Also write the report to a file. Repeatable."),
     ] = None,
     no_summary: Annotated[
-        bool, typer.Option("--no-summary", help="In GitHub Actions, write no step summary.")
+        bool, typer.Option("--no-summary", help="Don't write a step summary in GitHub Actions.")
     ] = False,
     concurrency: Annotated[
         int | None,
         typer.Option(
             min=1,
             metavar="N",
-            help="Stacks to preview in parallel. [default: CPU cores, at most 8]",
+            help="How many stacks to preview at once. [default: CPU cores, at most 8]",
         ),
     ] = None,
     replay: Annotated[
@@ -75,13 +111,13 @@ def _shared_options(  # noqa: PLR0913 - each parameter is an option
         typer.Option(metavar="FILE[:STEP]", help="Replay a recording instead of running tools."),
     ] = None,
     quiet: Annotated[
-        bool, typer.Option("--quiet", "-q", help="Print no progress or warnings.")
+        bool, typer.Option("--quiet", "-q", help="Don't print progress or warnings.")
     ] = False,
     verbose: Annotated[
         bool, typer.Option("--verbose", "-v", help="Print a stack trace for unexpected errors.")
     ] = False,
     no_color: Annotated[
-        bool, typer.Option("--no-color", help="No colours. The same as NO_COLOR=1.")
+        bool, typer.Option("--no-color", help="Turn off colours. The same as NO_COLOR=1.")
     ] = False,
 ) -> None:
     """Declare the shared options, which are fields of ``Arguments``. This is never called."""
@@ -91,7 +127,7 @@ SHARED_OPTIONS: Final = inspect.signature(_shared_options).parameters
 
 
 def command(
-    *examples: str, without: Sequence[str] = ()
+    *examples: str, section: Section = Section.EVERYDAY, without: Sequence[str] = ()
 ) -> Callable[[Callable[..., int]], Callable[..., None]]:
     """Register a function as a command, with ``examples`` in its help.
 
@@ -119,6 +155,7 @@ def command(
             name=function.__name__.replace("_", "-"),
             help=_format_help(function, examples),
             cls=_Command,
+            rich_help_panel=section,
         )
         return add_to_app(callback)
 
@@ -130,13 +167,3 @@ def _format_help(function: Callable[..., int], examples: Sequence[str]) -> str:
     lines = [inspect.getdoc(function) or "", "", "\b", "Examples:"]
     lines += [f"  {example}" for example in examples]
     return "\n".join(lines)
-
-
-class _Command(TyperCommand):
-    def collect_usage_pieces(self, ctx: Any) -> list[str]:
-        """Drop the braces that typer puts around required arguments. They look like a choice."""
-        return [piece.strip("{}") for piece in super().collect_usage_pieces(ctx)]
-
-    def get_short_help_str(self, limit: int = 0) -> str:  # noqa: ARG002 - see the docstring
-        """Return the whole first sentence, so that a narrow terminal wraps it."""
-        return super().get_short_help_str(sys.maxsize)

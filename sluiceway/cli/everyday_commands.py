@@ -40,7 +40,7 @@ RequiredStacks = Annotated[
 ExitCode = Annotated[
     bool,
     typer.Option(
-        "--exit-code", help="Exit with 3 when there is something to deploy and nothing failed."
+        "--exit-code", help="Exit with 3 if there is something to deploy and nothing failed."
     ),
 ]
 
@@ -59,7 +59,7 @@ def init(
         str | None,
         typer.Option(
             metavar="OWNER/NAME@REF",
-            help="The repository that holds Sluiceway's action.yml, and its ref.",
+            help="The repository and ref of Sluiceway's GitHub action.",
         ),
     ] = None,
 ) -> int:
@@ -80,7 +80,8 @@ def init(
 def check(args: Arguments, output: "Output") -> int:
     """Validate sluiceway.yaml and the files of all stacks.
 
-    It also checks workflows that run Sluiceway, but does not read manifests. Needs no tool or cluster.
+    It also checks workflows that run Sluiceway, but does not read manifests. It needs no tool or
+    cluster.
     """
     from sluiceway.commands import check
 
@@ -93,9 +94,9 @@ def check(args: Arguments, output: "Output") -> int:
     without=["no_summary"],
 )
 def stacks(args: Arguments, output: "Output") -> int:
-    """Show the stacks, declared and found, with their tools and options.
+    """List the stacks with their tools and options.
 
-    Needs no tool or cluster.
+    This includes stacks that are found without an entry. It needs no tool or cluster.
     """
     from sluiceway.commands import stacks
 
@@ -163,14 +164,12 @@ def deploy(  # noqa: PLR0913 - each parameter is an option
         list[str] | None,
         typer.Option(
             metavar="[ID=]HASH",
-            help="The approved hash, one per stack. Without it, you are asked on a terminal.",
+            help="The approved hash, one per stack. Without it, a terminal prompts you.",
         ),
     ] = None,
     repair_drift: Annotated[
         bool,
-        typer.Option(
-            "--repair-drift", help="Also repair drift, with the hash that `drift` showed."
-        ),
+        typer.Option("--repair-drift", help="Also repair drift. Use the hash that `drift` showed."),
     ] = False,
     timeout: Annotated[
         float | None,
@@ -180,7 +179,7 @@ def deploy(  # noqa: PLR0913 - each parameter is an option
         bool | None,
         typer.Option(
             "--wait/--no-wait",
-            help="Wait until the workloads run, or don't, whatever the stack's options say.",
+            help="Whether to wait until the workloads run. Overrides the stack's options.",
         ),
     ] = None,
 ) -> int:
@@ -234,7 +233,7 @@ def demo(
     only_command: Annotated[
         DemoCommand | None,
         typer.Argument(
-            metavar="COMMAND", help="Only this command: preview, drift, diff or deploy."
+            metavar="COMMAND", help="Show only one command: preview, drift, diff or deploy."
         ),
     ] = None,
 ) -> int:

@@ -1,17 +1,20 @@
 """Declares the commands that run in GitHub Actions jobs. A function's docstring is its help."""
 
+from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Final
 
 import typer
 
-from sluiceway.cli.declaration import command
+from sluiceway.cli.declaration import Section, command
 from sluiceway.commands.arguments import Arguments
 
 if TYPE_CHECKING:
     from sluiceway.commands.output import Output
 
 # ruff: noqa: PLC0415 - each command imports its modules when it runs, to keep start-up fast
+
+_github_command = partial(command, section=Section.GITHUB)
 
 ResultFile = Annotated[
     Path | None,
@@ -27,7 +30,7 @@ _STACK_OPTIONS: Final = ("format", "output", "no_summary", "replay", "concurrenc
 """The shared options that only apply to commands which run tools and report rows."""
 
 
-@command(
+@_github_command(
     "sluiceway scan",
     "sluiceway scan --shard 1/5 --rows rows-1.json",
     "sluiceway scan --merge rows-1.json --merge rows-2.json",
@@ -41,7 +44,7 @@ def scan(  # noqa: PLR0913 - each parameter is an option
     shard: Annotated[
         str | None,
         typer.Option(
-            metavar="I/N", help="Preview part I of N without writing the issue. Needs --rows."
+            metavar="I/N", help="Preview shard I of N, and don't write the issue. Needs --rows."
         ),
     ] = None,
     rows: Annotated[
@@ -49,7 +52,9 @@ def scan(  # noqa: PLR0913 - each parameter is an option
     ] = None,
     merge: Annotated[
         list[str] | None,
-        typer.Option(metavar="FILE", help="Write the issue from the rows of a shard. Repeatable."),
+        typer.Option(
+            metavar="FILE", help="Write the issue from a shard's --rows file. Repeatable."
+        ),
     ] = None,
     result: ResultFile = None,
 ) -> int:
@@ -65,26 +70,29 @@ def scan(  # noqa: PLR0913 - each parameter is an option
     return invocation.run(args, output)
 
 
-@command("sluiceway resolve --result result.json", without=_STACK_OPTIONS)
+@_github_command("sluiceway resolve --result result.json", without=_STACK_OPTIONS)
 def resolve(args: Arguments, output: "Output", *, result: ResultFile = None) -> int:
-    """Open a deployment record for each tick of the dashboard.
+    """Create a deployment record for each ticked stack.
 
-    Ticks by people who may not deploy are cleared, with a comment. The output `matrix` is for apply jobs.
+    Ticks by users who may not deploy are cleared, with a comment. The output `matrix` lists the
+    records for the apply jobs.
     """
     from sluiceway.dashboard import entry
 
     return entry.Invocation("resolve", result).run(args, output)
 
 
-@command("sluiceway apply --deployment-id 123456", without=["replay", "concurrency"])
+@_github_command("sluiceway apply --deployment-id 123456", without=["replay", "concurrency"])
 def apply(
     args: Arguments,
     output: "Output",
     *,
-    deployment_id: Annotated[int, typer.Option(min=1, metavar="N", help="The deployment record.")],
+    deployment_id: Annotated[
+        int, typer.Option(min=1, metavar="N", help="The id of the deployment record.")
+    ],
     result: ResultFile = None,
 ) -> int:
-    """Deploy one deployment record, exactly as it was ticked.
+    """Deploy the stack of one record, exactly as it was ticked.
 
     The stack is previewed again, and deployed only if its hash is the ticked one.
     """
@@ -93,18 +101,19 @@ def apply(
     return entry.Invocation("apply", result, deployment=deployment_id).run(args, output)
 
 
-@command("sluiceway settle", without=_STACK_OPTIONS)
+@_github_command("sluiceway settle", without=_STACK_OPTIONS)
 def settle(args: Arguments, output: "Output", *, result: ResultFile = None) -> int:
-    """Close the records of dead runs, and start stacks that were waiting.
+    """Close abandoned records, and start waiting stacks.
 
-    The output `matrix` is for the apply jobs.
+    A record is abandoned if its run ended without a result. The output `matrix` lists the records
+    for the apply jobs.
     """
     from sluiceway.dashboard import entry
 
     return entry.Invocation("settle", result).run(args, output)
 
 
-@command("sluiceway auto", without=["replay"])
+@_github_command("sluiceway auto", without=["replay"])
 def auto(args: Arguments, output: "Output", *, result: ResultFile = None) -> int:
     """Scan, deploy or check, depending on the GitHub event.
 
@@ -115,7 +124,7 @@ def auto(args: Arguments, output: "Output", *, result: ResultFile = None) -> int
     return entry.Invocation("auto", result).run(args, output)
 
 
-@command(
+@_github_command(
     "sluiceway pr-preview --tool kubectl --tool helm --rows rows.json",
     "sluiceway pr-preview --tool helm --skip 'prod/**' --rows rows.json",
     without=["replay", "format", "output"],
@@ -130,18 +139,19 @@ def pr_preview(  # noqa: PLR0913 - each parameter is an option
     tool: Annotated[
         list[str] | None,
         typer.Option(
-            metavar="NAME", help="Preview this tool's stacks; others are named. Repeatable."
+            metavar="NAME", help="Preview this tool's stacks, and only list the others. Repeatable."
         ),
     ] = None,
     skip: Annotated[
         list[str] | None,
-        typer.Option(metavar="GLOB", help="Only name the stacks with such an id. Repeatable."),
+        typer.Option(metavar="GLOB", help="List matching stacks without a preview. Repeatable."),
     ] = None,
     result: ResultFile = None,
 ) -> int:
     """Preview what merging a pull request would deploy.
 
-    It runs what the branch holds: give the job credentials that can't write. Needs git, and no token.
+    The preview runs code from the branch, so give the job read-only credentials. It needs git, but
+    no token.
     """
     from sluiceway.dashboard import entry
 
@@ -151,7 +161,7 @@ def pr_preview(  # noqa: PLR0913 - each parameter is an option
     return invocation.run(args, output)
 
 
-@command("sluiceway pr-comment --rows rows.json", without=_STACK_OPTIONS)
+@_github_command("sluiceway pr-comment --rows rows.json", without=_STACK_OPTIONS)
 def pr_comment(
     args: Arguments,
     output: "Output",
@@ -159,16 +169,17 @@ def pr_comment(
     rows: Annotated[Path, typer.Option(metavar="FILE", help="The file that pr-preview wrote.")],
     result: ResultFile = None,
 ) -> int:
-    """Keep a pull request's one comment, from the rows of pr-preview.
+    """Post the result of pr-preview on the pull request.
 
-    The comment goes when there is nothing to say. Needs no checkout, tool or cluster.
+    It keeps one comment up to date, and deletes it if there is nothing to report. It needs no
+    checkout, tool or cluster.
     """
     from sluiceway.dashboard import entry
 
     return entry.Invocation("pr-comment", result, rows=rows).run(args, output)
 
 
-@command(
+@_github_command(
     "sluiceway check-github",
     "sluiceway check-github --wait 5",
     without=_STACK_OPTIONS,
@@ -180,14 +191,15 @@ def check_github(
     wait: Annotated[
         int,
         typer.Option(
-            min=0, max=60, metavar="MINUTES", help="How long to wait for a person's click on a box."
+            min=0, max=60, metavar="MINUTES", help="How long to wait for you to tick a test box."
         ),
     ] = 0,
     result: ResultFile = None,
 ) -> int:
-    """Try, in a job, what the dashboard assumes of GitHub.
+    """Test that GitHub behaves as the dashboard expects.
 
-    It writes an issue and closes it, and a deployment and deletes it. Needs no checkout, tool or cluster.
+    It creates and closes an issue, and creates and deletes a deployment. It needs no checkout, tool
+    or cluster.
     """
     from sluiceway.dashboard import entry
 
