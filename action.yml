@@ -1,33 +1,33 @@
 name: Sluiceway
-description: Shows every stack in one issue, and deploys exactly what somebody with write access ticked there.
+description: Shows every stack in one issue, and deploys exactly what a user with write access ticked there.
 author: Sluiceway
 
 inputs:
   token:
-    description: The token for GitHub. Its rights are those that the job asks for.
+    description: The GitHub token. The default one has the permissions that the job declares.
     default: ${{ github.token }}
   command:
-    description: auto (what the event asks for), or another command for GitHub, with options; split at blanks.
+    description: The command and its options, split at spaces. auto chooses the command that fits the event.
     default: auto
   root:
-    description: The directory that holds sluiceway.yaml, or that is searched for stacks where there is none.
+    description: The directory that contains sluiceway.yaml. Without that file, the directory is searched for stacks.
     default: .
 
 outputs:
   outcome:
-    description: ok, or failed.
+    description: Either ok or failed.
     value: ${{ steps.run.outputs.outcome || steps.result.outputs.outcome }}
   dashboard-url:
-    description: The page of the dashboard issue.
+    description: The URL of the dashboard issue.
     value: ${{ steps.run.outputs.dashboard-url || steps.result.outputs.dashboard-url }}
   comment-url:
-    description: The page of the comment that pr-comment keeps; empty where there is none.
+    description: The URL of the comment of pr-comment. Empty if there is no comment.
     value: ${{ steps.run.outputs.comment-url || steps.result.outputs.comment-url }}
   matrix:
-    description: What is to be applied by other jobs, for a matrix; empty where there is nothing.
+    description: A matrix of the deployment records that other jobs should apply. Empty if there are none.
     value: ${{ steps.run.outputs.matrix || steps.result.outputs.matrix }}
   rescan:
-    description: true where a scan is due and this job made none, as when somebody asked for one.
+    description: Is true if a scan is due that this job did not run, for example because a user asked for one.
     value: ${{ steps.run.outputs.rescan || steps.result.outputs.rescan }}
   pending:
     description: How many stacks have something to deploy.
@@ -39,7 +39,7 @@ outputs:
     description: How many stacks are in sync.
     value: ${{ steps.run.outputs.in-sync || steps.result.outputs.in-sync }}
   result-file:
-    description: The JSON file that says what came of it; empty where there is none.
+    description: The path of the JSON file with the command's result. Empty if none was written.
     value: ${{ steps.result.outputs.result-file }}
 
 runs:
@@ -61,7 +61,7 @@ runs:
         lock="$GITHUB_ACTION_PATH/requirements-action.lock"
         own="$RUNNER_TEMP/sluiceway-$({ echo "$GITHUB_ACTION_PATH"; cat "$lock"; } | cksum | cut -d ' ' -f 1)"
         python="$own/bin/python"
-        # A runner that keeps its files may have got another Python since.
+        # On a runner that keeps its files, Python may have been replaced since the last install.
         if [ ! -e "$own/ready" ] || ! "$python" -I -c "" 2>/dev/null; then
           { python3 -I -m venv --clear "$own" &&
             env -u PIP_TARGET -u PIP_PREFIX PIP_USER=0 "$python" -I -m pip install --quiet --disable-pip-version-check --no-compile --no-deps --require-hashes --requirement "$lock" &&
@@ -76,13 +76,13 @@ runs:
       id: run
       shell: bash
       env:
-        # Only under this name: variables that begin with INPUT_ are not passed on to tools.
+        # The token has only this name, because variables that begin with INPUT_ are not passed on to tools.
         INPUT_TOKEN: ${{ inputs.token }}
         SLUICEWAY_PYTHON: ${{ steps.install.outputs.python }}
         SLUICEWAY_COMMAND: ${{ inputs.command }}
         SLUICEWAY_ROOT: ${{ inputs.root }}
-      # exec: when a run is cancelled the runner signals this process, and kills it ten seconds later. Sluiceway itself
-      # runs beside it, so that a tool can stop in good order while the next step waits.
+      # When a run is cancelled, the runner signals this process (hence exec) and kills it ten seconds later. Sluiceway
+      # itself runs in a detached process, so that a tool can stop cleanly while the next step waits for it.
       run: |
         set -f
         result="$(mktemp -d "$RUNNER_TEMP/sluiceway-result.XXXXXX")/result.json"

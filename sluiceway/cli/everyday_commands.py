@@ -152,7 +152,7 @@ def diff(args: Arguments, output: "Output", stack: Stack) -> int:
 @command(
     "sluiceway deploy web",
     "sluiceway deploy web --hash 0123456789abcdef",
-    "sluiceway deploy net web --hash net=0123456789abcdef --hash web=fedcba9876543210",
+    "sluiceway deploy net web --hash net=$NET_HASH --hash web=$WEB_HASH",
     without=["concurrency"],
 )
 def deploy(  # noqa: PLR0913 - each parameter is an option

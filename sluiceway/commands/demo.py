@@ -71,7 +71,7 @@ TOUR: Final = (
         step="diff",
     ),
     Stop(
-        caption="Someone changed the cluster by hand: this shows what, and who.",
+        caption="Someone changed the cluster by hand. This shows what changed, and who did it.",
         command=DemoCommand.DRIFT,
         scenario="drift-changed",
         step="drift",
@@ -83,7 +83,7 @@ TOUR: Final = (
         step="preview",
     ),
     Stop(
-        caption="An autoscaler owns a field: here is what to do.",
+        caption="An autoscaler owns a field. The row says what to do.",
         command=DemoCommand.PREVIEW,
         scenario="conflict",
         step="preview",
@@ -213,7 +213,7 @@ def _closing_lines() -> list[Line]:
     return [
         make_line(""),
         _comment(
-            "All this was replayed from recordings of the real tools; only the times are made up. "
+            "This tour was replayed from recordings of the real tools; only the times are made up. "
             "No tool ran, and nothing changed."
         ),
         _comment("In your own repo, run `sluiceway init` and then `sluiceway preview`."),

@@ -91,20 +91,23 @@ def parse_hashes(
         name, separator, digest = value.rpartition("=")
         if not _HASH.fullmatch(digest):
             raise UsageProblem(
-                "--hash takes the 16 characters 0-9 and a-f that `preview` or `drift` showed"
+                "--hash expects the 16 hexadecimal characters that `preview` or `drift` showed"
             )
         if not separator and len(set(stack_ids)) != 1:
-            raise UsageProblem(f"--hash {digest}: several stacks need --hash ID=HASH for each")
+            raise UsageProblem(
+                f"--hash {digest}: with several stacks, pass --hash ID=HASH for each one"
+            )
 
         stack_id = resolve_id(name) if separator else stack_ids[0]
         if stack_id not in stack_ids:
             raise UsageProblem(
                 f"--hash {make_visible(value)}: {make_visible(stack_id)} is not among the stacks "
-                "to deploy: name it too"
+                "to deploy: add it to the command"
             )
         if stack_id in hashes and hashes[stack_id] != digest:
             raise UsageProblem(
-                f"--hash: two hashes for {make_visible(stack_id)}: give the one that was approved"
+                f"--hash: two hashes for {make_visible(stack_id)}: pass only the one that was "
+                "approved"
             )
         hashes[stack_id] = digest
     return hashes
@@ -136,7 +139,7 @@ class Approver:
         self.lacked_hash = True
         command = deploy_command(row, options=self.context.args.options_to_repeat or ())
         return Declined(
-            "Nothing was deployed: without a terminal to ask on, a deploy needs the hash: "
+            "Nothing was deployed. Without a terminal for the prompt, a deploy needs the hash: "
             f"{command}"
         )
 

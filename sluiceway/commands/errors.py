@@ -68,7 +68,7 @@ def exception_reason(error: Exception) -> Reason:
     if isinstance(error, OSError) and error.errno:
         return Reason(
             "preparation-failed",
-            f"The machine refused a file or a process: {os.strerror(error.errno)}",
+            f"The operating system refused a file or process operation: {os.strerror(error.errno)}",
             "Run it again with --verbose to see where.",
             names={"error": type(error).__name__},
         )

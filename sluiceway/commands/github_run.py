@@ -92,7 +92,7 @@ class WorkflowRun:
         """Return the attempt, or raise ``UsageProblem``: each deployment record needs one."""
         if self.attempt is None:
             raise UsageProblem(
-                "this command works in a GitHub Actions job only: GITHUB_RUN_ID is not set"
+                "this command works only in a GitHub Actions job: GITHUB_RUN_ID is not set"
             )
         return self.attempt
 
@@ -103,7 +103,7 @@ def _read_attempt(environ: Mapping[str, str]) -> Attempt | None:
     if not run_id:
         return None
     if not re.fullmatch(_RUN_ID, run_id) or not re.fullmatch(_ATTEMPT_NUMBER, number):
-        raise UsageProblem("GITHUB_RUN_ID and GITHUB_RUN_ATTEMPT are numbers")
+        raise UsageProblem("GITHUB_RUN_ID and GITHUB_RUN_ATTEMPT must be numbers")
     return Attempt(run=int(run_id), number=int(number))
 
 

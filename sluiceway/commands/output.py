@@ -140,9 +140,9 @@ def parse_report_files(values: Iterable[str]) -> dict[Path, Format]:
 
 def _find_syntax_problem(format_name: str, file: str) -> str | None:
     if format_name not in list(Format) or not file:
-        return f"it takes FORMAT=FILE; the formats are {', '.join(Format)}"
+        return f"expected FORMAT=FILE; the formats are {', '.join(Format)}"
     if file == "-":
-        return f"it takes a file; for stdout there is --format {format_name}"
+        return f"expected a file; for stdout, use --format {format_name}"
     return None
 
 
@@ -151,7 +151,7 @@ def _find_write_problem(path: Path) -> str | None:
     try:
         mode = _read_mode(path)
         if mode is None and not directory.is_dir():
-            return f"there is no directory {make_visible(str(path.parent))}: make it first"
+            return f"there is no directory {make_visible(str(path.parent))}: create it first"
     except OSError as error:
         return f"this can't be written: {error.strerror}; name another file"
 

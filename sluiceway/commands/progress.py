@@ -104,7 +104,7 @@ class LogProgress(Progress):
                 # The stack may have finished while this thread waited for the lock.
                 if not finished.is_set():
                     duration = format_duration(time.monotonic() - start)
-                    self._write(stack, f"still at work after {duration}")
+                    self._write(stack, f"still running after {duration}")
 
     def _write(self, stack: Stack, message: str) -> None:
         self._log.write(f"{make_visible(stack.id)}: {message}")

@@ -28,7 +28,7 @@ class ConfigProblems(Exception):
         super().__init__(format_count(len(problems), "problem"))
         self.problems = tuple(problems)
         if any(problem.key or problem.file in CONFIG_NAMES for problem in problems):
-            self.where = "what sluiceway.yaml says"
+            self.where = "sluiceway.yaml or the files that it names"
         else:
             self.where = "the files of stacks that were found"
 
@@ -81,9 +81,9 @@ class Project:
             return self._describe_missing_config()
 
         if self.config.entries:
-            cause = "all that it declares are ignored"
+            cause = "all its stacks are ignored"
         elif self.ignored:
-            cause = "all that were found are ignored"
+            cause = "all stacks that were found are ignored"
         else:
             cause = "it declares none"
         return f"No stacks in {self.config.file}: {cause}."
@@ -96,7 +96,7 @@ class Project:
 
         root = self.root.absolute()
         if parent := _find_parent_with_config(root):
-            advice = f"there is one in {parent}: name that with --root"
+            advice = f"there is one in {parent}: pass that directory as --root"
         else:
             advice = "`sluiceway init` writes one"
         return f"No stacks: there is no sluiceway.yaml in {root}; {advice}."
@@ -106,8 +106,8 @@ class Project:
 
         if name in self.ignored:
             return (
-                f"stack {make_visible(name)} is left out by `ignore` in {self.config.file}: "
-                "take it out of there first"
+                f"stack {make_visible(name)} is excluded by `ignore` in {self.config.file}: "
+                "remove it from that list first"
             )
 
         problem = f"there is no stack {make_visible(name)}"
@@ -120,7 +120,7 @@ class Project:
         listed = ", ".join(map(make_visible, ids[:_MAX_LISTED_IDS]))
         if len(ids) > _MAX_LISTED_IDS:
             listed += f" and {len(ids) - _MAX_LISTED_IDS} more (`sluiceway stacks` lists them)"
-        return f"{problem}; there are: {listed}"
+        return f"{problem}; the stacks are: {listed}"
 
 
 def open_project(args: Arguments, command: str = "", names: Sequence[str] = ()) -> Project:
@@ -172,7 +172,7 @@ def annotate_problems(
 def _open_replay(args: Arguments, recording: str, command: str) -> "Replay":
     if args.root is not None or args.repository is not None:
         raise UsageProblem(
-            "--replay brings its own files and repository: leave out --root and --repository"
+            "--replay uses the recording's files and repository: leave out --root and --repository"
         )
 
     from sluiceway.recordings import RecordingError, Replay  # noqa: PLC0415 - only for replays
@@ -188,8 +188,8 @@ def _warn_of_config_in_parent(root: Path) -> tuple[Problem, ...]:
     if parent is None:
         return ()
     warning = (
-        f"is not here, and the one in {parent} is not read: if it is for these stacks, "
-        "name that with --root"
+        f"is missing here, and the one in {parent} is not read: if it applies to these stacks, "
+        "pass that directory as --root"
     )
     return (Problem(CONFIG_NAMES[0], 0, "", warning),)
 

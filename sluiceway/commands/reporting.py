@@ -91,7 +91,7 @@ def add_summary(context: CommandContext, rows: Sequence[Row], command: str) -> N
                 file.write(f"{separator}{summary}".encode("utf-8", "backslashreplace"))
             else:
                 context.log.write(
-                    "sluiceway: the summary of this step is full: this report is not in it"
+                    "sluiceway: the summary of this step is full, so this report was not added"
                 )
     except OSError as error:
         context.log.write(f"sluiceway: the summary of this step can't be written: {error.strerror}")
@@ -165,8 +165,8 @@ def _annotate_excused_stacks(log: JobLog, rows: Sequence[Row]) -> None:
     if stack_ids:
         log.annotate(
             "notice",
-            "Found, and not looked at in full; their rows say how to set them up or to ignore "
-            f"them: {_join_stacks(stack_ids)}",
+            "These stacks were found but not fully checked. Their rows say how to set them up or "
+            f"ignore them: {_join_stacks(stack_ids)}",
         )
 
 

@@ -14,7 +14,8 @@ def run(args: Arguments, output: Output) -> int:
     """Report each stack with its tool and options."""
     if Format.JUNIT in {args.format, *output.files.values()}:
         raise UsageProblem(
-            "stacks tests nothing, so it has no JUnit report; `sluiceway check` has one"
+            "`sluiceway stacks` checks nothing, so it has no JUnit report; `sluiceway check` has "
+            "one"
         )
 
     project = open_project(args)

@@ -69,7 +69,7 @@ def check_unique(drafts: list[Draft], find_line: Callable[[Path], int]) -> Itera
     for draft in drafts:
         if draft.location in first_by_location:
             earlier = describe(first_by_location[draft.location])
-            problem = f"has the path and name of {earlier}: give one of them another `name`"
+            problem = f"has the same path and name as {earlier}: give one of them another `name`"
             yield draft.key_path, problem
             continue
         if draft.location:
@@ -78,7 +78,9 @@ def check_unique(drafts: list[Draft], find_line: Callable[[Path], int]) -> Itera
         if draft.id in first_by_id:
             earlier = describe(first_by_id[draft.id])
             key_path = (*draft.key_path, "id") if draft.has_explicit_id else draft.key_path
-            problem = f"`{printable(draft.id)}` is the id of {earlier} too: give one another `id`"
+            problem = (
+                f"`{printable(draft.id)}` is the id of {earlier} too: give one of them another `id`"
+            )
             yield key_path, problem
         elif draft.id:
             first_by_id[draft.id] = draft
@@ -112,7 +114,7 @@ def check_dependencies(
         for index, dependency in draft.depends_on:
             key_path = (*draft.key_path, "dependsOn", index)
             if dependency == draft.id:
-                yield key_path, "the stack depends on itself: take it out"
+                yield key_path, "the stack depends on itself: remove this dependency"
             elif dependency in known_ids and is_ignored(dependency):
                 yield key_path, _describe_ignored_dependency(dependency)
             elif dependency not in known_ids and all_ids_known:
@@ -188,8 +190,8 @@ def _find_cycles(drafts_by_id: dict[str, Draft]) -> Iterator[Conflict]:
 
 def _describe_ignored_dependency(dependency: str) -> str:
     return (
-        f"`{printable(dependency)}` is left out by `ignore`, so it would never be deployed: "
-        "take one out"
+        f"`{printable(dependency)}` is excluded by `ignore`, so it would never be deployed: "
+        "remove it here or from `ignore`"
     )
 
 
@@ -197,7 +199,7 @@ def _describe_unknown_dependency(dependency: str, candidates: list[str]) -> str:
     problem = f"no stack has the id `{printable(dependency)}`"
     if suggestion := suggest_name(dependency, candidates):
         return f"{problem}; did you mean `{printable(suggestion)}`?"
-    return f"{problem}: mend it, or take it out"
+    return f"{problem}: fix the id, or remove it"
 
 
 def _describe_cycle(trail: list[str], repeated_id: str) -> str:
@@ -205,4 +207,4 @@ def _describe_cycle(trail: list[str], repeated_id: str) -> str:
     if len(ids) > _MAX_IDS_IN_CYCLE:
         omitted = f"({len(ids) - _MAX_IDS_IN_CYCLE} more)"
         ids = [*ids[: _MAX_IDS_IN_CYCLE - 1], omitted, repeated_id]
-    return "goes in a circle, of which one step has to go: " + " → ".join(map(printable, ids))
+    return "forms a cycle. Remove one of these dependencies: " + " → ".join(map(printable, ids))

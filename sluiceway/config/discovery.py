@@ -110,7 +110,7 @@ def _warn_of_unused_ignore_globs(reading: Reading, ids: Sequence[str]) -> tuple[
         if _matches_any(suggestion, ids):
             messages["ignore", index] = f"matches no stack; did you mean `{suggestion}`?"
         else:
-            messages["ignore", index] = "matches no stack: remove it, or mend the glob"
+            messages["ignore", index] = "matches no stack: fix the glob, or remove it"
     return reading.locate(messages)
 
 
@@ -126,7 +126,7 @@ def _warn_of_missing_paths(
     for entry in entries:
         if not (root / entry.stack.path).exists():
             messages["stacks", entry.index, "path"] = (
-                "is not there, so the stack is empty: mend the path, or take the entry out once "
+                "does not exist, so the stack is empty: fix the path, or remove the entry once "
                 "its deletes are deployed"
             )
     return reading.locate(messages)

@@ -207,7 +207,9 @@ class _TreeBuilder:
 
         self._next_event()  # The end of the document.
         if not self._loader.check_event(yaml.StreamEndEvent):
-            self._report(_start(self._next_event()), (), "holds a second document: keep one")
+            self._report(
+                _start(self._next_event()), (), "contains a second YAML document: keep only one"
+            )
         return root
 
     def _build_node(self, path: Path, depth: int) -> Node:
@@ -216,7 +218,7 @@ class _TreeBuilder:
             return self._resolve_alias(event, path)
 
         if event.tag is not None:
-            problem = f"has the tag `{printable(event.tag)}`: tags mean nothing here, remove it"
+            problem = f"has the tag `{printable(event.tag)}`, but tags are not supported: remove it"
             self._report(_start(event), path, problem)
 
         if event.anchor is not None:
@@ -232,7 +234,7 @@ class _TreeBuilder:
             return node
 
         if event.anchor in self._anchors:
-            mistake = "stands inside its own anchor"
+            mistake = "is inside its own anchor"
         else:
             mistake = "has no anchor above it"
         problem = f"the alias `*{printable(event.anchor)}` {mistake}: write the value out"
@@ -245,7 +247,7 @@ class _TreeBuilder:
             return Node(data, start, source=event.value)
 
         if depth == MAX_DEPTH:
-            problem = f"is nested more than {MAX_DEPTH} deep: nest it less"
+            problem = f"is nested more than {MAX_DEPTH} levels deep: reduce the nesting"
             raise _ParsingStopped(Finding(start, path, problem, exceeds_limit=True))
         if isinstance(event, yaml.SequenceStartEvent):
             return self._build_list(start, path, depth + 1)
@@ -278,7 +280,7 @@ class _TreeBuilder:
                 merge_sources += self._list_merge_sources(position, value_path, value)
             elif key.source in node.children:
                 line = node.child_positions[key.source].line
-                self._report(position, value_path, f"stands twice, first on line {line}: keep one")
+                self._report(position, value_path, f"appears twice, first on line {line}: keep one")
             else:
                 _add_child(node, key.source, position, value)
         self._next_event()  # The end of the mapping.
@@ -320,7 +322,7 @@ def _merge_missing_keys(node: Node, source: Node) -> None:
 def _add_size(node: Node, child: Node) -> None:
     node.size += child.size
     if node.size > MAX_NODES:
-        problem = f"holds more than {MAX_NODES:,} values with its aliases: use fewer"
+        problem = f"has more than {MAX_NODES:,} values when its aliases are expanded: use fewer"
         raise _ParsingStopped(Finding(node.position, (), problem, exceeds_limit=True))
 
 

@@ -36,32 +36,32 @@ def read_source(root: Path) -> tuple[str, str | Finding] | None:
         if not existing:
             if root.is_dir():
                 return None
-            return name, _finding("the root directory is not there: see what `--root` names")
+            return name, _finding("the root directory does not exist: check `--root`")
 
         name = existing[-1]
         if len(existing) > 1:
-            return name, _finding(f"stands beside {CONFIG_NAMES[0]}: keep one of the two")
+            return name, _finding(f"exists as well as {CONFIG_NAMES[0]}: keep one of the two")
         if problem := _find_file_problem(root, root / name):
             return name, _finding(problem)
         return name, decode(read_first_bytes(root / name, MAX_FILE_BYTES + 1))
     except FileNotFoundError:
-        return name, _finding("is a link that leads nowhere: mend it, or remove it")
+        return name, _finding("is a broken link: fix it, or remove it")
     except OSError as error:
-        return name, _finding(f"can't be read ({error.strerror}): see who may read it")
+        return name, _finding(f"can't be read ({error.strerror}): check its permissions")
 
 
 def decode(data: bytes) -> str | Finding:
     """Return the text of a YAML file without its byte order mark, or why it is not valid text."""
     if len(data) > MAX_FILE_BYTES:
         mebibytes = MAX_FILE_BYTES // 1024 // 1024
-        return _finding(f"is larger than {mebibytes} MiB: take out what is not needed")
+        return _finding(f"is larger than {mebibytes} MiB: remove what is not needed")
 
     for mark, encoding in _FOREIGN_BYTE_ORDER_MARKS:
         if data.startswith(mark):
             return _finding(f"is saved as {encoding}: save it as UTF-8", line=1)
     if b"\0" in data:
         line = _count_lines(data[: data.index(b"\0")])
-        return _finding("holds a NUL byte: is it saved as UTF-16? Save it as UTF-8", line)
+        return _finding("contains a NUL byte, so it may be UTF-16: save it as UTF-8", line)
 
     try:
         text = data.decode("utf-8-sig")
@@ -69,13 +69,13 @@ def decode(data: bytes) -> str | Finding:
         # The offset in the error doesn't count the byte order mark.
         mark_length = len(data) - len(error.object)
         line = _count_lines(data[: mark_length + error.start])
-        return _finding("holds bytes that are not UTF-8: save it as UTF-8", line)
+        return _finding("contains bytes that are not UTF-8: save it as UTF-8", line)
 
     if forbidden := _FORBIDDEN_IN_YAML.search(text):
         line = _count_lines(text[: forbidden.start()].encode())
         code_point = f"U+{ord(forbidden.group()):04X}"
         return _finding(
-            f"holds a character that YAML doesn't allow ({code_point}): take it out", line
+            f"contains a character that YAML doesn't allow ({code_point}): remove it", line
         )
     return text
 
@@ -94,9 +94,9 @@ def _find_file_problem(root: Path, path: Path) -> str | None:
     if stat.S_ISDIR(mode):
         return "is a directory, expected a file"
     if not stat.S_ISREG(mode):
-        return "is not a regular file: put one there"
+        return "is not a regular file: replace it with one"
     if not is_inside(path, root):
-        return "is a link that leads out of the repo: put what it leads to there"
+        return "is a link that leads out of the repo: replace it with its target"
     return None
 
 

@@ -58,7 +58,7 @@ def _check_env_file_and_inputs(reading: Reading, entry: Entry | PartialEntry, ro
         if glob.startswith("../") and _leaves_checkout(root, glob):
             reading.add(
                 ("stacks", entry.index, "inputs", index),
-                "leads out of the checkout: no push can change that, so take it out",
+                "points outside the checkout, where no push can change a file: remove it",
             )
 
 
@@ -81,10 +81,15 @@ def _check_stack_path(stack: Stack, root: Path, adapter: Adapter | None) -> list
     if isinstance(adapter, ChecksPath):
         return adapter.check_path(stack, root)
     if not path.exists():
-        return [FileProblem("path", "there is no such directory: mend the path, or make it")]
+        return [
+            FileProblem("path", "there is no such directory: fix the path, or create the directory")
+        ]
     if adapter is None:
         return []
-    problem = f"is a file, and a {stack.tool} stack is a directory: name the one that holds it"
+    problem = (
+        f"is a file, and a {stack.tool} stack is a directory: use the directory that contains the "
+        "file"
+    )
     return [FileProblem("path", problem)]
 
 
@@ -94,7 +99,7 @@ def _find_path_problem(root: Path, path: str) -> str | None:
     parents = [root / parent for parent in Path(path).parents]
     try:
         if any(step.is_symlink() and not step.exists() for step in (full_path, *parents)):
-            return "is a link that leads to nothing, or lies below one: mend the link"
+            return "is a broken link, or is below one: fix the link"
         if problem := _find_link_problem(root, path):
             return problem
 
@@ -103,13 +108,16 @@ def _find_path_problem(root: Path, path: str) -> str | None:
         with suppress(FileNotFoundError, NotADirectoryError, ValueError):
             full_path.stat()
         if "*" in path and not full_path.exists():
-            return "there is no such directory: a path is no glob, write an entry for each stack"
+            return (
+                "there is no such directory, and a path can't be a glob: write an entry for each "
+                "stack"
+            )
 
         # This raises if the directory can't be listed.
         if full_path.is_dir():
             next(full_path.iterdir(), None)
     except OSError as error:
-        return f"can't be read ({error.strerror}): see who may read it"
+        return f"can't be read ({error.strerror}): check its permissions"
     return None
 
 
@@ -120,8 +128,8 @@ def _find_link_problem(root: Path, path: str) -> str | None:
         (root / path).stat()
     except OSError as error:
         if error.errno == errno.ELOOP:
-            return "is a link that leads round in a circle: mend it"
+            return "is a link that forms a loop: fix the link"
 
     if not is_inside(root / path, root):
-        return "is a link that leads out of the repo: put what it leads to there"
+        return "is a link that leads out of the repo: replace it with its target"
     return None

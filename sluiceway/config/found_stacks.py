@@ -67,8 +67,8 @@ def collect_found_stacks(reading: Reading, root: Path, find: AdapterLookup) -> F
 
     if reading.search.reached_limit:
         warning = (
-            f"holds more than {MAX_DIRECTORIES:,} directories, and the others were not searched: "
-            "give their stacks an entry"
+            f"has more than {MAX_DIRECTORIES:,} directories, and the others were not searched: "
+            "add entries for their stacks"
         )
         collected.warnings.append(Problem(".", 0, "", warning))
     return collected
@@ -105,7 +105,7 @@ def _warn_of_shadowed_stack(
 ) -> tuple[Problem, ...]:
     warning = (
         f"has the id `{printable(result.id)}` of the {result.tool} stack in "
-        f"{printable(result.sighting.file)}, which gets no row: to have both, give this entry "
-        "another `name` or `id`"
+        f"{printable(result.sighting.file)}, so that stack gets no row: to keep both, give this "
+        "entry another `name` or `id`"
     )
     return reading.locate({("stacks", entry_index): warning})

@@ -33,24 +33,24 @@ def repo_path(value: str) -> str:
         raise ValueError("is empty: write `.` for the root of the repo")
     _reject_control_characters(value)
     if "\\" in value:
-        raise ValueError("holds a backslash: write forward slashes")
+        raise ValueError("contains a backslash: use forward slashes")
     if value.startswith("/") or _WINDOWS_DRIVE.match(value):
         raise ValueError("is absolute: write it relative to the root of the repo")
 
     segments = value.split("/")
     if ".." in segments:
-        raise ValueError("holds `..`: write it relative to the root of the repo")
+        raise ValueError("contains `..`: write it relative to the root of the repo")
 
     normalized = "/".join(segment for segment in segments if segment not in ("", ".")) or "."
     stripped = value.removeprefix("./").rstrip("/") or "."
     if stripped != normalized:
-        raise ValueError(f"is not written plainly: write `{printable(normalized)}`")
+        raise ValueError(f"has redundant slashes or dots: write `{printable(normalized)}`")
     return normalized
 
 
 def _reject_control_characters(value: str) -> None:
     if _CONTROL_CHARACTER.search(value):
-        raise ValueError("holds a control character or a line break: take it out")
+        raise ValueError("contains a control character or a line break: remove it")
 
 
 def _check_file_path(value: str) -> str:
@@ -64,13 +64,14 @@ def _check_glob(value: str) -> str:
     """Check a glob of stack ids or paths, in the syntax of ``sluiceway.model.globs``."""
     if unsupported := _UNSUPPORTED_GLOB_SYNTAX.search(value):
         raise ValueError(
-            f"holds `{unsupported.group()}`, which no glob here knows: "
-            "only `*`, `**` and `?` are special"
+            f"contains `{unsupported.group()}`, which globs don't support: only `*`, `**` and `?` "
+            "are special"
         )
     glob = repo_path(value)
     if any("**" in segment and segment != "**" for segment in glob.split("/")):
         raise ValueError(
-            "has `**` beside other characters: `**` stands alone between slashes, `*` within a name"
+            "has `**` next to other characters: use `**` alone between slashes, or `*` within a "
+            "name"
         )
     return glob
 
@@ -81,7 +82,7 @@ def _check_input_glob(value: str) -> str:
     parent_steps = value.removesuffix(glob)
     if ".." in glob.split("/") or (parent_steps and glob in ("", ".")):
         raise ValueError(
-            "takes `..` only at its start, and before a name: write it as `../../modules/**`"
+            "may have `..` only at its start, followed by a name, as in `../../modules/**`"
         )
     return parent_steps + _check_glob(glob)
 
@@ -91,11 +92,12 @@ def _check_value_glob(value: str) -> str:
     _reject_control_characters(value)
     if "**" in value:
         raise ValueError(
-            "holds `**`: `*` stands for one name, so that a list shows what it names and no more"
+            "contains `**`, which could reveal more values than you intend: use one `*` for each "
+            "name"
         )
     if _ONLY_WILDCARDS.fullmatch(value):
         raise ValueError(
-            "names nothing, so it would show every value of some depth: name a property"
+            "has only wildcards, so it would show every value at that depth: name a field"
         )
     return value
 
@@ -122,7 +124,7 @@ def _check_role(value: str) -> str:
 
 def _check_login(value: str) -> str:
     if value in _ROLES:
-        raise ValueError(f"is a right and no login: write `tickers: {value}`, without a list")
+        raise ValueError(f"is a role, not a login: write `tickers: {value}`, without a list")
     if value.startswith("@"):
         raise ValueError("starts with `@`: write the login alone")
     if not re.fullmatch(_LOGIN, value):
@@ -133,7 +135,7 @@ def _check_login(value: str) -> str:
 def _check_logins(logins: list[str]) -> list[str]:
     if not logins:
         raise ValueError(
-            "lists nobody: to turn deploys off, write `deploys: false` at the top of the file"
+            "is an empty list: to turn deploys off, write `deploys: false` at the top of the file"
         )
     return logins
 
@@ -165,10 +167,10 @@ ValueGlob = Annotated[str, Text(_check_value_glob, r"(?!.*\*\*)(?![*.\[\]\"]*$)[
 Name = Annotated[str, text_of(r"[A-Za-z0-9._-]+", "letters, digits, `.`, `_` and `-`")]
 Id = Annotated[str, text_of(r"[A-Za-z0-9._/:@+-]+", "letters, digits and `. _ / : @ + -`")]
 Environment = Annotated[
-    str, text_of(_NOT_BLANK + _LINE_CHARACTER + "{1,255}", "one line, at most 255 long")
+    str, text_of(_NOT_BLANK + _LINE_CHARACTER + "{1,255}", "one line of at most 255 characters")
 ]
 Title = Annotated[
-    str, text_of(_NOT_BLANK + _LINE_CHARACTER + "{1,256}", "one line, at most 256 long")
+    str, text_of(_NOT_BLANK + _LINE_CHARACTER + "{1,256}", "one line of at most 256 characters")
 ]
 Repository = Annotated[str, text_of(REPOSITORY, "OWNER/NAME")]
 Login = Annotated[str, Text(_check_login, r"(?!(?:write|maintain|admin)$)" + _LOGIN)]
@@ -206,16 +208,20 @@ class StackDrift(Options):
 
     enabled: Maybe[bool] = Field(
         default=None,
-        description="Whether scans check this stack for drift. Without it what the file says for all.",
+        description=(
+            "Whether scans check this stack for drift. Defaults to the top-level `drift.enabled`."
+        ),
     )
 
 
 class StackKeys(Options):
-    """One stack: a directory or a file that is previewed and deployed alone."""
+    """One stack: a directory or a file that is previewed and deployed as a unit."""
 
     path: StackPath = Field(
-        description="The stack's directory (for kubectl also a single file), relative to the root of the repo, "
-        "with forward slashes; `.` is the root.",
+        description=(
+            "The stack's directory (for kubectl also a single file), relative to the root of the "
+            "repo, with forward slashes; `.` is the root."
+        ),
         examples=["apps/web", "."],
     )
     name: Maybe[Name] = Field(
@@ -227,19 +233,27 @@ class StackKeys(Options):
     )
     tool: Maybe[str] = Field(
         default=None,
-        description="The tool that deploys the stack. Without it, the entry adds settings to a stack that was found.",
+        description=(
+            "The tool that deploys the stack. Without it, the entry adds settings to a stack "
+            "that was found."
+        ),
         examples=["kubectl"],
     )
     options: Maybe[dict[str, Any]] = Field(default=None, description="The options of the tool.")
     inputs: list[InputGlob] = Field(
         default=[],
-        description="Globs of other files that the stack uses, relative to the root; `../` leads to the rest of the "
-        "checkout. A push that changes one previews it.",
+        description=(
+            "Globs of other files that the stack uses, relative to the root; use `../` for the "
+            "rest of the checkout. A push that changes one of them previews the stack."
+        ),
         examples=[["base/**"]],
     )
     preview_timeout: Minutes = Field(
         default=10,
-        description="Time limit of a preview, in minutes. The drift check gets the same again.",
+        description=(
+            "Time limit of a preview, in minutes. The drift check has its own limit of the same "
+            "length."
+        ),
     )
     deploy_timeout: Maybe[Minutes] = Field(
         default=None, description="Time limit of a deploy, in minutes."
@@ -253,14 +267,17 @@ class StackKeys(Options):
     env_file: Maybe[FilePath] = Field(
         default=None,
         description=(
-            "A file of `NAME=value` lines for the tool's environment, relative to the root of the repo. "
-            "Its values are masked in logs, except `HELM_KUBECONTEXT` and `TF_WORKSPACE`."
+            "A file of `NAME=value` lines for the tool's environment, relative to the root of "
+            "the repo. Its values are masked in logs, except `HELM_KUBECONTEXT` and "
+            "`TF_WORKSPACE`."
         ),
     )
     environment: Maybe[Environment] = Field(
         default=None,
-        description="The GitHub environment of the stack's deployment records. Its rules apply only to a job that "
-        "names it.",
+        description=(
+            "The GitHub environment of the stack's deployment records. Its rules apply only to a "
+            "job that names it."
+        ),
     )
     tickers: Maybe[Tickers] = Field(
         default=None,
@@ -269,7 +286,7 @@ class StackKeys(Options):
 
 
 class IgnoredKeys(Options):
-    """Stack ids to leave out, and why."""
+    """Stacks to skip, with a reason."""
 
     glob: Glob = Field(description="A glob of stack ids.")
     reason: Line = Field(description="Why they are skipped.")
@@ -295,12 +312,18 @@ class ScanKeys(Options):
 
     unrelated: list[Glob] = Field(
         default=[],
-        description="Globs of files that belong to no stack: a push that changes only these previews nothing.",
+        description=(
+            "Globs of files that belong to no stack: a push that changes only these previews "
+            "nothing."
+        ),
         examples=[["docs/**", "**/*.md"]],
     )
     log_diff: bool = Field(
         default=False,
-        description="Print the tool's own diff of each pending stack to the job log. It holds values in clear text.",
+        description=(
+            "Print the tool's own diff of each pending stack to the job log. It contains values "
+            "in clear text."
+        ),
     )
 
 
@@ -320,7 +343,8 @@ class DashboardKeys(Options):
     show_values: list[ValueGlob] = Field(
         default=[],
         description=(
-            "Globs of field paths whose values are shown as `old → new`. All other values are hidden."
+            "Globs of field paths whose values are shown as `old → new`. All other values are "
+            "hidden."
         ),
         examples=[["spec.replicas", "spec.template.spec.containers[*].image"]],
     )
@@ -341,16 +365,17 @@ class FileKeys(Options):
     repository: Maybe[Repository] = Field(
         default=None,
         description=(
-            "The repo's `OWNER/NAME`, unless `--repository` or `GITHUB_REPOSITORY` is set. It is part of each "
-            "inventory's name, so spell it as your CI does."
+            "The repo's `OWNER/NAME`, unless `--repository` or `GITHUB_REPOSITORY` is set. It is "
+            "part of each inventory's name, so spell it as your CI does."
         ),
         examples=["octo-org/shop"],
     )
     former_repositories: list[Repository] = Field(
         default=[],
         description=(
-            "The names that this repo had before it was renamed or moved. Stacks with `prune` take over the "
-            "inventories of those names, so list none that another repo deploys under."
+            "The names that this repo had before it was renamed or moved. Stacks with `prune` "
+            "take over the inventories of those names, so don't list a name that another repo "
+            "uses now."
         ),
         examples=[["octo-org/old-shop"]],
     )
@@ -367,8 +392,8 @@ class FileKeys(Options):
     tickers: Tickers = Field(
         default="write",
         description=(
-            "Who may deploy from the dashboard: everyone with that role in the repo, or a list of logins. Write "
-            "access is always required."
+            "Who may deploy from the dashboard: everyone with that role in the repo, or a list "
+            "of logins. Write access is always required."
         ),
     )
     scan: ScanKeys = Field(default=ScanKeys(), description="Settings of scans.")

@@ -176,7 +176,7 @@ def _validate_options(
         return {}
     options_path = (*entry_path, "options")
     if "options" in raw_entry and "tool" not in raw_entry:
-        reading.add(options_path, "options are a tool's: they need `tool` beside them")
+        reading.add(options_path, "options belong to a tool: add `tool` to this entry")
 
     tool = raw_entry.get("tool")
     if not isinstance(tool, str):
@@ -243,7 +243,9 @@ def _resolve_tool(reading: Reading, raw_entry: dict[str, Any], draft: Draft) -> 
         sighting = result.sighting
         if not result.is_stack and sighting.name in ("", name):
             cause = f"{printable(sighting.file)} {sighting.problem}"
-            reading.add(draft.key_path, f"names no stack that was found: {cause}")
+            reading.add(
+                draft.key_path, f"has no `tool`, and no stack was found at its path: {cause}"
+            )
             return ""
 
     if tools_by_name:
@@ -251,7 +253,7 @@ def _resolve_tool(reading: Reading, raw_entry: dict[str, Any], draft: Draft) -> 
     else:
         reading.add(
             (*draft.key_path, "tool"),
-            "is required: the tool that deploys the stack, since none was found there",
+            "is required, because no stack was found at this path: name the tool that deploys it",
         )
     return ""
 
@@ -261,7 +263,7 @@ def _describe_unknown_name(name: str | None, found_names: list[str]) -> str:
     if len(found_names) > _MAX_LISTED_NAMES:
         listed += ", …"
     problem = "is required" if name is None else "no stack of this name was found"
-    return f"{problem}. Name one of those that are there: {listed}"
+    return f"{problem}. The stacks at this path are: {listed}"
 
 
 def _check_conflicts(

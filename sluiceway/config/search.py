@@ -105,7 +105,7 @@ def _is_valid_stack_path(path: str) -> bool:
 
 def _reject_directory_name(result: SearchResult) -> SearchResult:
     problem = (
-        "lies in a directory whose name can't be part of an id, so it has no row: "
+        "is in a directory whose name can't be part of an id, so it has no row: "
         "rename the directory"
     )
     return replace(result, sighting=Sighting("", result.sighting.file, problem, harmless=True))

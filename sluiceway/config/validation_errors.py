@@ -42,7 +42,7 @@ def explain_validation_error(
 
     omitted = error.error_count() - MAX_FINDINGS
     if omitted > 0:
-        findings.append(Finding(findings[-1].position, model_path, f"and {omitted} problems more"))
+        findings.append(Finding(findings[-1].position, model_path, f"and {omitted} more problems"))
     return findings
 
 
@@ -111,7 +111,7 @@ def _make_type_hint(error_type: str, value: Any, node: Node | None) -> str:
     if error_type == "bool_type" and isinstance(value, str):
         return ": write true or false, without quotes"
     if error_type == "list_type" and isinstance(value, (str, dict)):
-        return ": put it behind `- ` on a line of its own"
+        return ": write each item on its own line, after `- `"
     return ""
 
 

@@ -19,7 +19,7 @@ def test_every_problem_at_once_as_an_editor_links_them(program: Program) -> None
     ended = program("check")
     assert ended.code == 2
     assert ended.out.splitlines() == [
-        "sluiceway.yaml:2: error: stacks[0].path: there is no such directory: mend the path, or make it",
+        "sluiceway.yaml:2: error: stacks[0].path: there is no such directory: fix the path, or create the directory",
         "sluiceway.yaml:3: error: stacks[1].options.louder: unknown key; did you mean `loud`? Known here: loud",
     ]
 
@@ -58,14 +58,15 @@ def test_from_within_a_stack_the_config_above_is_named(program: Program) -> None
     assert "; `sluiceway init` writes one." in program("check", "--root", inside).out
     (program.root / ".git").mkdir()
     assert program("check", "--root", inside).out == (
-        f"No stacks: there is no sluiceway.yaml in {inside}; there is one in {program.root}: name that with --root.\n"
+        f"No stacks: there is no sluiceway.yaml in {inside}; there is one in {program.root}: pass "
+        "that directory as --root.\n"
     )
 
 
 def test_a_root_that_is_not_there(program: Program) -> None:
     ended = program("check", "--root", "nowhere")
     assert ended.code == 2
-    assert "the root directory is not there" in ended.out
+    assert "the root directory does not exist" in ended.out
 
 
 def test_in_a_github_job_problems_are_annotations_too(program: Program, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -87,7 +87,7 @@ def test_without_a_hash_and_a_terminal_it_refuses_and_gives_the_command(program:
     assert ended.code == 2
     assert ended.out.startswith("REFUSED   web  1 update")
     assert (
-        "  Note: Nothing was deployed: without a terminal to ask on, a deploy needs the hash: "
+        "  Note: Nothing was deployed. Without a terminal for the prompt, a deploy needs the hash: "
         f"sluiceway deploy web --hash {HASH} --repository a/b\n" in ended.out
     )
     assert "deploy web" not in program.adapter.asked
@@ -189,14 +189,14 @@ def test_one_without_a_hash_among_others(program: Program, deploys: dict[str, ob
 @pytest.mark.parametrize(
     ("arguments", "said"),
     [
-        (["web", "--hash", "xyz"], "--hash takes the 16 characters"),
-        (["web", "--hash", ""], "--hash takes the 16 characters"),
-        (["web", "--hash", HASH.upper()], "--hash takes the 16 characters"),
-        (["web", "--hash", f"{HASH}0"], "--hash takes the 16 characters"),
-        (["web", "--hash", "web="], "--hash takes the 16 characters"),
-        (["web", "db", "--hash", HASH], "several stacks need --hash ID=HASH"),
-        (["web", "--hash", f"db={HASH}"], "db is not among the stacks to deploy: name it too"),
-        (["web", "--hash", f"={HASH}"], " is not among the stacks to deploy: name it too"),
+        (["web", "--hash", "xyz"], "--hash expects the 16 hexadecimal characters"),
+        (["web", "--hash", ""], "--hash expects the 16 hexadecimal characters"),
+        (["web", "--hash", HASH.upper()], "--hash expects the 16 hexadecimal characters"),
+        (["web", "--hash", f"{HASH}0"], "--hash expects the 16 hexadecimal characters"),
+        (["web", "--hash", "web="], "--hash expects the 16 hexadecimal characters"),
+        (["web", "db", "--hash", HASH], "with several stacks, pass --hash ID=HASH"),
+        (["web", "--hash", f"db={HASH}"], "db is not among the stacks to deploy: add it to the command"),
+        (["web", "--hash", f"={HASH}"], " is not among the stacks to deploy: add it to the command"),
         (["web", "--hash", HASH, "--hash", OTHER], "two hashes for web"),
         (["wbe", "--hash", HASH], "did you mean web?"),
         ([], "Missing argument 'STACK...'"),

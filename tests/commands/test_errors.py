@@ -34,7 +34,7 @@ def test_only_our_own_frames_and_no_text() -> None:
 def test_what_the_machine_refused_is_no_bug() -> None:
     reason = exception_reason(OSError(errno.ENOSPC, CANARY, CANARY))
     assert reason.kind == "preparation-failed"
-    assert reason.what == "The machine refused a file or a process: No space left on device"
+    assert reason.what == "The operating system refused a file or process operation: No space left on device"
     assert CANARY not in repr(reason)
 
 

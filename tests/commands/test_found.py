@@ -53,7 +53,7 @@ def test_a_skipped_stack_is_green_in_every_report(program, pulumi, monkeypatch):
     monkeypatch.setenv("GITHUB_ACTIONS", "true")
     ended = program("drift", "--exit-code", *(f"--output={form}=r.{form}" for form in ("junit", "markdown", "html")))
     assert (ended.code, "::error" in ended.err, "::warning" in ended.err) == (0, False, False)
-    assert "::notice::Found, and not looked at in full" in ended.err
+    assert "::notice::These stacks were found but not fully checked" in ended.err
     for words in ("SKIPPED   infra:dev", "Install it.", '`ignore: ["infra:dev"]`', "3 stacks: 2 in sync, 1 skipped"):
         assert words in ended.out
     suite = fromstring((program.root / "r.junit").read_bytes())[0]  # noqa: S314 - our own
@@ -96,10 +96,13 @@ def test_only_check_tells_of_a_project_without_a_stack(program):
 @pytest.mark.usefixtures("pulumi")
 def test_an_ignored_stack_is_said_to_be(program):
     program.declare("web", extra="ignore: ['infra:*']")
-    assert "infra:dev is left out by `ignore`" in program("preview", "infra:dev").err
+    assert "infra:dev is excluded by `ignore`" in program("preview", "infra:dev").err
 
 
 @pytest.mark.usefixtures("pulumi")
 def test_a_file_further_up_is_pointed_to(program):
     (program.root / ".git").mkdir()
-    assert "is not read: if it is for these stacks, name that with --root" in program("preview", "--root=infra").err
+    assert (
+        "is not read: if it applies to these stacks, pass that directory as --root"
+        in program("preview", "--root=infra").err
+    )

@@ -19,5 +19,5 @@ def test_an_event_that_cannot_be_read_is_said(tmp_path: Path, text: str) -> None
 def test_a_run_that_is_no_number_is_said(name: str, value: str) -> None:
     environ = {"GITHUB_RUN_ID": "7", "GITHUB_RUN_ATTEMPT": "1"}
     assert WorkflowRun.from_arguments(Arguments(environ=environ)).attempt == Attempt(7, 1)
-    with pytest.raises(UsageProblem, match="GITHUB_RUN_ID and GITHUB_RUN_ATTEMPT are numbers"):
+    with pytest.raises(UsageProblem, match="GITHUB_RUN_ID and GITHUB_RUN_ATTEMPT must be numbers"):
         WorkflowRun.from_arguments(Arguments(environ={**environ, name: value}))

@@ -117,7 +117,7 @@ def test_nothing_is_written_over_without_force(tmp_path: Path, name: str) -> Non
     (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
     (tmp_path / name).write_text("mine: 1\n")
     before = sorted(tmp_path.rglob("*"))
-    with pytest.raises(UsageProblem, match="is there already"):
+    with pytest.raises(UsageProblem, match="already exists"):
         run(Arguments(root=tmp_path), Output(io.StringIO()), force=False, action=None)
     assert sorted(tmp_path.rglob("*")) == before
     begun(tmp_path, force=True)
@@ -170,8 +170,8 @@ def test_a_link_is_not_written_through_unless_it_leads_to_a_file_of_the_repo(
     link = root / name
     link.parent.mkdir(parents=True)
     link.symlink_to(os.path.relpath(root / to, link.parent))
-    assert "is there already" in refused(root, force=False)
-    assert "is a link that leads nowhere, or out of the repo: remove it" in refused(root, force=True)
+    assert "already exists" in refused(root, force=False)
+    assert "is a link that is broken or points outside the repo: remove it" in refused(root, force=True)
     assert (tmp_path / "outside.yaml").read_text() == "theirs: 1\n"
 
 
@@ -185,13 +185,13 @@ def test_a_link_to_a_file_of_the_repo_keeps_leading_there(tmp_path: Path) -> Non
 
 def test_a_directory_in_the_place_of_a_file_is_refused(tmp_path: Path) -> None:
     (tmp_path / "sluiceway.yaml").mkdir()
-    assert "is no file: move it away" in refused(tmp_path, force=True)
+    assert "is not a regular file: move it away" in refused(tmp_path, force=True)
 
 
 def test_of_two_config_files_one_has_to_go_first(tmp_path: Path) -> None:
     for name in CONFIG_NAMES:
         (tmp_path / name).write_text("mine: 1\n")
-    assert refused(tmp_path, force=True) == "sluiceway.yaml and sluiceway.yml are both there: keep one of the two"
+    assert refused(tmp_path, force=True) == "sluiceway.yaml and sluiceway.yml both exist: keep one of the two"
 
 
 def branches(root: Path) -> tuple[list[str], bool]:
@@ -199,7 +199,7 @@ def branches(root: Path) -> tuple[list[str], bool]:
     said = io.StringIO()
     assert run(Arguments(root=root), Output(said), force=True, action=None) == 0
     workflow = read_workflow(root / WORKFLOW)
-    return workflow["on"]["push"]["branches"], "can't be told" in said.getvalue()
+    return workflow["on"]["push"]["branches"], "could not be detected" in said.getvalue()
 
 
 def test_pushes_to_the_default_branch_are_scanned(tmp_path: Path) -> None:
@@ -237,7 +237,7 @@ def test_a_project_below_the_top_of_the_repo_has_its_workflow_where_github_reads
 def test_what_check_would_refuse_is_to_be_mended_before_it_is_run(tmp_path: Path) -> None:
     said = io.StringIO()
     run(Arguments(root=tmp_path), Output(said), force=False, action=None)
-    assert said.getvalue().index(f"in place of {ACTION}") < said.getvalue().index("`sluiceway check")
+    assert said.getvalue().index(f"replace {ACTION}") < said.getvalue().index("`sluiceway check")
 
 
 def test_a_workflow_above_is_named_as_it_is_seen_from_here(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -247,7 +247,7 @@ def test_a_workflow_above_is_named_as_it_is_seen_from_here(tmp_path: Path, monke
     said = io.StringIO()
     run(Arguments(), Output(said), force=False, action=None)
     assert said.getvalue().count(f"../{WORKFLOW}") == said.getvalue().count(WORKFLOW) > 1
-    assert refused(Path(), force=False).startswith(f"../{WORKFLOW} and sluiceway.yaml are there already: move them")
+    assert refused(Path(), force=False).startswith(f"../{WORKFLOW} and sluiceway.yaml already exist: move them")
 
 
 def test_a_root_that_is_not_there_is_not_made(tmp_path: Path) -> None:

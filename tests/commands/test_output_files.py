@@ -68,18 +68,21 @@ def test_check_and_stacks_write_copies_too(program: Program) -> None:
 def test_stacks_has_no_tests(program: Program, arguments: tuple[str, ...]) -> None:
     ended = program("stacks", *arguments)
     assert (ended.code, ended.out) == (2, "")
-    assert ended.err == "sluiceway: stacks tests nothing, so it has no JUnit report; `sluiceway check` has one\n"
+    assert (
+        ended.err
+        == "sluiceway: `sluiceway stacks` checks nothing, so it has no JUnit report; `sluiceway check` has one\n"
+    )
 
 
 @pytest.mark.parametrize(
     ("typed", "why"),
     [
-        ("report.html", "it takes FORMAT=FILE; the formats are text, json, markdown, html, junit"),
-        ("pdf=report.pdf", "it takes FORMAT=FILE"),
-        ("html=", "it takes FORMAT=FILE"),
+        ("report.html", "expected FORMAT=FILE; the formats are text, json, markdown, html, junit"),
+        ("pdf=report.pdf", "expected FORMAT=FILE"),
+        ("html=", "expected FORMAT=FILE"),
         ("html=gone/report.html", "there is no directory gone"),
         ("html=web", "this is a directory"),
-        ("html=-", "for stdout there is --format html"),
+        ("html=-", "for stdout, use --format html"),
         ("html=sluiceway.yaml/report.html", "this can't be written: Not a directory; name another file"),
         (f"html={'x' * 300}", "this can't be written: File name too long; name another file"),
     ],

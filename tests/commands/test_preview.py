@@ -108,7 +108,7 @@ def test_a_problem_in_the_config_runs_nothing(program: Program) -> None:
     ended = program("preview", "--format", "json")
     assert (ended.code, ended.out, program.adapter.asked) == (2, "", [])
     assert "sluiceway.yaml:2: error: stacks[0].colour: unknown key" in ended.err
-    assert ended.err.endswith("sluiceway: 1 problem in what sluiceway.yaml says; nothing was run\n")
+    assert ended.err.endswith("sluiceway: 1 problem in sluiceway.yaml or the files that it names; nothing was run\n")
 
 
 @pytest.mark.parametrize("config", ["stacks: []\n", None])
@@ -131,9 +131,9 @@ def test_a_directory_without_a_config_is_not_green(program: Program, act: str) -
     ("name", "said"),
     [
         ("wbe", "there is no stack wbe; did you mean web?"),
-        ("nothing-like-it", "there is no stack nothing-like-it; there are: db, web"),
-        ("a\x1b[2Jb", "there is no stack a\\x1b[2Jb; there are: db, web"),
-        ("old", "stack old is left out by `ignore` in sluiceway.yaml: take it out of there first"),
+        ("nothing-like-it", "there is no stack nothing-like-it; the stacks are: db, web"),
+        ("a\x1b[2Jb", "there is no stack a\\x1b[2Jb; the stacks are: db, web"),
+        ("old", "stack old is excluded by `ignore` in sluiceway.yaml: remove it from that list first"),
     ],
 )
 def test_an_unknown_stack(program: Program, name: str, said: str) -> None:

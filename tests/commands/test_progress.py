@@ -53,7 +53,7 @@ def test_long_work_gives_signs_of_life_but_not_into_a_question_or_after_its_end(
         time.sleep(0.03)
         assert log.getvalue() == "web: started\n"
     limit = time.monotonic() + 10
-    while log.getvalue().count("web: still at work after ") < 2:
+    while log.getvalue().count("web: still running after ") < 2:
         assert time.monotonic() < limit
         time.sleep(0.005)
     plain.close()

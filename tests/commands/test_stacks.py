@@ -32,4 +32,4 @@ def test_problems(program: Program) -> None:
 
 def test_all_ignored(program: Program) -> None:
     program.declare("web", extra="ignore: [web]\n")
-    assert program("stacks").out == "No stacks in sluiceway.yaml: all that it declares are ignored.\n"
+    assert program("stacks").out == "No stacks in sluiceway.yaml: all its stacks are ignored.\n"

@@ -122,8 +122,8 @@ def test_a_glob_that_matches_nothing_is_a_warning(repo: Repo) -> None:
     found = repo.stacks()
     assert found.stacks == ()
     assert found.warnings == (
-        Problem("sluiceway.yaml", 4, "ignore[1]", "matches no stack: remove it, or mend the glob"),
-        Problem("sluiceway.yaml", 5, "ignore[2]", "matches no stack: remove it, or mend the glob"),
+        Problem("sluiceway.yaml", 4, "ignore[1]", "matches no stack: fix the glob, or remove it"),
+        Problem("sluiceway.yaml", 5, "ignore[2]", "matches no stack: fix the glob, or remove it"),
     )
 
 
@@ -131,8 +131,11 @@ def test_an_adapter_that_checks_no_path_is_given_directories_only(repo: Repo) ->
     repo.write("stacks:\n  - path: web\n    tool: kubectl\n  - tool: kubectl\n    path: file\n", "other")
     (repo.root / "file").touch()
     assert repo.told() == [
-        "sluiceway.yaml:2 stacks[0].path: there is no such directory: mend the path, or make it",
-        "sluiceway.yaml:5 stacks[1].path: is a file, and a kubectl stack is a directory: name the one that holds it",
+        "sluiceway.yaml:2 stacks[0].path: there is no such directory: fix the path, or create the directory",
+        (
+            "sluiceway.yaml:5 stacks[1].path: is a file, and a kubectl stack is a directory: use the "
+            "directory that contains the file"
+        ),
     ]
     assert repo.adapter.checked == []
 
@@ -140,18 +143,21 @@ def test_an_adapter_that_checks_no_path_is_given_directories_only(repo: Repo) ->
 def test_a_glob_in_the_place_of_a_path(repo: Repo) -> None:
     repo.write('stacks: [{path: "apps/*", tool: kubectl}]')
     assert repo.told() == [
-        "sluiceway.yaml:1 stacks[0].path: there is no such directory: a path is no glob, write an entry for each stack"
+        (
+            "sluiceway.yaml:1 stacks[0].path: there is no such directory, and a path can't be a glob: "
+            "write an entry for each stack"
+        )
     ]
 
 
 @pytest.mark.parametrize(
     ("target", "expected"),
     [
-        ("../outside", "is a link that leads out of the repo: put what it leads to there"),
-        ("/", "is a link that leads out of the repo: put what it leads to there"),
-        ("../repo-2", "is a link that leads out of the repo: put what it leads to there"),
-        ("nowhere", "is a link that leads to nothing, or lies below one: mend the link"),
-        ("web", "is a link that leads to nothing, or lies below one: mend the link"),
+        ("../outside", "is a link that leads out of the repo: replace it with its target"),
+        ("/", "is a link that leads out of the repo: replace it with its target"),
+        ("../repo-2", "is a link that leads out of the repo: replace it with its target"),
+        ("nowhere", "is a broken link, or is below one: fix the link"),
+        ("web", "is a broken link, or is below one: fix the link"),
     ],
 )
 def test_a_link_that_leads_elsewhere(repo: Repo, target: str, expected: str) -> None:
@@ -167,7 +173,7 @@ def test_a_path_below_a_link_out_of_the_repo(repo: Repo) -> None:
     repo.write("stacks: [{path: apps/web, tool: kubectl}]")
     (repo.root / "apps").symlink_to("../outside")
     assert repo.told() == [
-        "sluiceway.yaml:1 stacks[0].path: is a link that leads out of the repo: put what it leads to there"
+        "sluiceway.yaml:1 stacks[0].path: is a link that leads out of the repo: replace it with its target"
     ]
 
 
@@ -185,7 +191,7 @@ def test_a_repo_reached_through_a_link(repo: Repo) -> None:
 
 def test_a_path_that_no_file_system_takes(repo: Repo) -> None:
     repo.write(f"stacks: [{{path: {'x' * 5000}, tool: kubectl}}]")
-    assert repo.told() == ["sluiceway.yaml:1 stacks[0].path: can't be read (File name too long): see who may read it"]
+    assert repo.told() == ["sluiceway.yaml:1 stacks[0].path: can't be read (File name too long): check its permissions"]
 
 
 def test_a_directory_that_may_not_be_read(repo: Repo, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -195,14 +201,14 @@ def test_a_directory_that_may_not_be_read(repo: Repo, monkeypatch: pytest.Monkey
         raise PermissionError(13, "Permission denied")
 
     monkeypatch.setattr(Path, "iterdir", denied)  # a test may run as root, whom no mode keeps out
-    assert repo.told() == ["sluiceway.yaml:1 stacks[0].path: can't be read (Permission denied): see who may read it"]
+    assert repo.told() == ["sluiceway.yaml:1 stacks[0].path: can't be read (Permission denied): check its permissions"]
 
 
 @pytest.mark.parametrize(
     ("target", "expected"),
     [
-        ("../secret.env", "is a link that leads out of the repo: put what it leads to there"),
-        ("web.env", "is a link that leads round in a circle: mend it"),
+        ("../secret.env", "is a link that leads out of the repo: replace it with its target"),
+        ("web.env", "is a link that forms a loop: fix the link"),
     ],
 )
 def test_an_env_file_stays_in_the_repo(repo: Repo, target: str, expected: str) -> None:

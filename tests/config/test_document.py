@@ -137,7 +137,7 @@ def test_a_key_that_stands_twice_names_both_lines_and_the_first_holds() -> None:
     assert node is not None
     assert node.data == {"a": 1, "b": 2}
     assert [(finding.position, finding.path, finding.problem) for finding in findings] == [
-        (Position(3, 1), ("a",), "stands twice, first on line 1: keep one")
+        (Position(3, 1), ("a",), "appears twice, first on line 1: keep one")
     ]
 
 
@@ -148,7 +148,7 @@ def test_an_empty_file(text: str) -> None:
 
 @pytest.mark.parametrize("text", ["a: 1\n---\nb: 1\n", "a: 1\n---\n"])
 def test_a_second_document(text: str) -> None:
-    assert told(text) == ["2:1 holds a second document: keep one"]
+    assert told(text) == ["2:1 contains a second YAML document: keep only one"]
 
 
 @pytest.mark.parametrize("text", ["---\na: 1\n", "a: 1\n...\n", "%YAML 1.2\n---\na: 1\n"])
@@ -160,7 +160,7 @@ def test_one_document_however_it_is_marked(text: str) -> None:
 def test_tags_mean_nothing(tag: str) -> None:
     (problem,) = told(f"a: 1\nb: {tag} x\n")
     assert problem.startswith("2:4 has the tag `")
-    assert problem.endswith("`: tags mean nothing here, remove it")
+    assert problem.endswith("`, but tags are not supported: remove it")
 
 
 @pytest.mark.parametrize("key", ["? [a]\n", "? {a: b}\n"])
@@ -184,7 +184,7 @@ START = "is not YAML: a tab, `@`, `%` or backquote can't start a value: indent w
         ("a: [1", "1:4 is not YAML: a `[` without its `]`, or a missing comma"),
         ("a: {b: 1\nc: 2\n", "1:4 is not YAML: a `{` without its `}`, or a missing comma"),
         ("a: *b", "1:4 the alias `*b` has no anchor above it: write the value out"),
-        ("a: &b [*b]", "1:8 the alias `*b` stands inside its own anchor: write the value out"),
+        ("a: &b [*b]", "1:8 the alias `*b` is inside its own anchor: write the value out"),
     ]
 )
 def test_text_that_is_no_yaml(text: str, expected: str) -> None:
@@ -212,7 +212,7 @@ def test_what_was_pasted_is_named_where_it_stands(text: str, place: str, cause: 
 def test_nesting_has_a_limit() -> None:
     assert data("[" * MAX_DEPTH + "]" * MAX_DEPTH)
     assert told("- " * (MAX_DEPTH + 1) + "a") == [
-        f"1:{2 * MAX_DEPTH + 1} is nested more than {MAX_DEPTH} deep: nest it less"
+        f"1:{2 * MAX_DEPTH + 1} is nested more than {MAX_DEPTH} levels deep: reduce the nesting"
     ]
 
 
@@ -234,7 +234,7 @@ def test_a_bomb_is_refused_fast(most: int, monkeypatch: pytest.MonkeyPatch) -> N
         "- &a [x]\n" + "- *a\n" * most,
     ):
         (problem,) = told(bomb)
-        assert f"holds more than {most:,} values with its aliases: use fewer" in problem
+        assert f"has more than {most:,} values when its aliases are expanded: use fewer" in problem
     assert time.process_time() - begun < 5
 
 

@@ -32,13 +32,13 @@ def test_no_file_is_none(tmp_path: Path) -> None:
 def test_both_at_once_are_refused(tmp_path: Path) -> None:
     for name in ("sluiceway.yaml", "sluiceway.yml"):
         (tmp_path / name).write_text("stacks: []\n")
-    assert refusal(tmp_path) == "sluiceway.yml stands beside sluiceway.yaml: keep one of the two"
+    assert refusal(tmp_path) == "sluiceway.yml exists as well as sluiceway.yaml: keep one of the two"
 
 
 @pytest.mark.parametrize("root", ["missing", "file/below"])
 def test_a_root_that_is_not_there_is_not_a_repo_without_stacks(tmp_path: Path, root: str) -> None:
     (tmp_path / "file").touch()
-    assert refusal(tmp_path / root) == "sluiceway.yaml the root directory is not there: see what `--root` names"
+    assert refusal(tmp_path / root) == "sluiceway.yaml the root directory does not exist: check `--root`"
 
 
 def test_a_directory_of_that_name(tmp_path: Path) -> None:
@@ -48,7 +48,7 @@ def test_a_directory_of_that_name(tmp_path: Path) -> None:
 
 def test_a_pipe_of_that_name_does_not_hang(tmp_path: Path) -> None:
     os.mkfifo(tmp_path / "sluiceway.yml")
-    assert refusal(tmp_path) == "sluiceway.yml is not a regular file: put one there"
+    assert refusal(tmp_path) == "sluiceway.yml is not a regular file: replace it with one"
 
 
 def test_a_file_that_may_not_be_read(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -58,7 +58,7 @@ def test_a_file_that_may_not_be_read(tmp_path: Path, monkeypatch: pytest.MonkeyP
         raise PermissionError(13, "Permission denied")
 
     monkeypatch.setattr(Path, "open", denied)  # a test may run as root, whom no mode keeps out
-    assert refusal(tmp_path) == "sluiceway.yaml can't be read (Permission denied): see who may read it"
+    assert refusal(tmp_path) == "sluiceway.yaml can't be read (Permission denied): check its permissions"
 
 
 def test_a_root_that_may_not_be_read(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -66,7 +66,7 @@ def test_a_root_that_may_not_be_read(tmp_path: Path, monkeypatch: pytest.MonkeyP
         raise PermissionError(13, "Permission denied")
 
     monkeypatch.setattr(Path, "lstat", denied)
-    assert refusal(tmp_path) == "sluiceway.yaml can't be read (Permission denied): see who may read it"
+    assert refusal(tmp_path) == "sluiceway.yaml can't be read (Permission denied): check its permissions"
 
 
 def test_a_link_inside_the_repo_is_followed(tmp_path: Path) -> None:
@@ -86,9 +86,9 @@ def test_a_repo_reached_through_a_link_is_read(tmp_path: Path) -> None:
 @pytest.mark.parametrize(
     ("target", "expected"),
     [
-        ("../outside.yaml", "is a link that leads out of the repo: put what it leads to there"),
-        ("nowhere", "is a link that leads nowhere: mend it, or remove it"),
-        ("sluiceway.yaml", "can't be read (Too many levels of symbolic links): see who may read it"),
+        ("../outside.yaml", "is a link that leads out of the repo: replace it with its target"),
+        ("nowhere", "is a broken link: fix it, or remove it"),
+        ("sluiceway.yaml", "can't be read (Too many levels of symbolic links): check its permissions"),
     ],
 )
 def test_a_link_that_leads_elsewhere(tmp_path: Path, target: str, expected: str) -> None:
@@ -108,13 +108,13 @@ def test_utf_8_with_and_without_a_byte_order_mark() -> None:
     [
         ("a: 1".encode("utf-16"), "1 is saved as UTF-16: save it as UTF-8"),
         ("a: 1".encode("utf-32"), "1 is saved as UTF-32: save it as UTF-8"),
-        ("a: 1\n".encode("utf-16-le"), "1 holds a NUL byte: is it saved as UTF-16? Save it as UTF-8"),
-        (b"a: 1\r\nb: \0", "2 holds a NUL byte: is it saved as UTF-16? Save it as UTF-8"),
-        (b"a: 1\nb: \xe9\n", "2 holds bytes that are not UTF-8: save it as UTF-8"),
-        (b"\xef\xbb\xbfa: 1\nb: 2\n\xe9\n", "3 holds bytes that are not UTF-8: save it as UTF-8"),
-        (b"a: 1\rb: 2\r\n\xed\xa0\x80", "3 holds bytes that are not UTF-8: save it as UTF-8"),
-        (b"a: 1\n\nb: \x1b[0m", "3 holds a character that YAML doesn't allow (U+001B): take it out"),
-        (b"#" * (MAX_FILE_BYTES + 1), "0 is larger than 4 MiB: take out what is not needed"),
+        ("a: 1\n".encode("utf-16-le"), "1 contains a NUL byte, so it may be UTF-16: save it as UTF-8"),
+        (b"a: 1\r\nb: \0", "2 contains a NUL byte, so it may be UTF-16: save it as UTF-8"),
+        (b"a: 1\nb: \xe9\n", "2 contains bytes that are not UTF-8: save it as UTF-8"),
+        (b"\xef\xbb\xbfa: 1\nb: 2\n\xe9\n", "3 contains bytes that are not UTF-8: save it as UTF-8"),
+        (b"a: 1\rb: 2\r\n\xed\xa0\x80", "3 contains bytes that are not UTF-8: save it as UTF-8"),
+        (b"a: 1\n\nb: \x1b[0m", "3 contains a character that YAML doesn't allow (U+001B): remove it"),
+        (b"#" * (MAX_FILE_BYTES + 1), "0 is larger than 4 MiB: remove what is not needed"),
     ],
     ids=range(9),
 )

@@ -71,13 +71,19 @@ def test_an_entry_adds_its_settings_and_the_files_hold_for_the_others(repo):
 @pytest.mark.parametrize(
     ("entries", "problem"),
     [
-        ("{path: infra}", ".name: is required. Name one of those that are there: dev, prod"),
-        ("{path: infra, name: qa}", ".name: no stack of this name was found. Name one of those that are there: dev"),
-        ("{path: infra, name: dev, options: {}}", ".options: options are a tool's: they need `tool` beside them"),
+        ("{path: infra}", ".name: is required. The stacks at this path are: dev, prod"),
+        ("{path: infra, name: qa}", ".name: no stack of this name was found. The stacks at this path are: dev"),
+        ("{path: infra, name: dev, options: {}}", ".options: options belong to a tool: add `tool` to this entry"),
         ("{path: infra, name: qa, tool: pulumi}", ".name: there is no infra/Pulumi.qa.yaml: correct the name"),
         ("{path: infra, name: dev, tool: pulumi, options: {x: 1}}", ".options.x: unknown key. Known here: exactPlan"),
-        ("{path: web, name: dev}", ".tool: is required: the tool that deploys the stack, since none was found there"),
-        ("{path: bare, name: dev}", ": names no stack that was found: bare/Pulumi.yaml is a project without a stack"),
+        (
+            "{path: web, name: dev}",
+            ".tool: is required, because no stack was found at this path: name the tool that deploys it",
+        ),
+        (
+            "{path: bare, name: dev}",
+            ": has no `tool`, and no stack was found at its path: bare/Pulumi.yaml is a project without a stack",
+        ),
         ("{path: infra, name: dev, dependsOn: ['infra:prd']}", ".dependsOn[0]: no stack has the id `infra:prd`; did y"),
         (
             "{path: web, tool: kubectl, dependsOn: ['infra:dev']}, {path: infra, name: dev, id: d}",

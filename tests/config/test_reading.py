@@ -228,7 +228,7 @@ def test_a_long_circle_is_named_in_short(told: Told) -> None:
         f"  - {{path: s{at}, tool: kubectl, dependsOn: [s{(at + 1) % 1100}]}}\n" for at in range(1100)
     )
     circle = "s0 → s1 → s2 → s3 → s4 → s5 → s6 → (1093 more) → s0"
-    assert told(text) == [f"1101 stacks[1099].dependsOn[0]: goes in a circle, of which one step has to go: {circle}"]
+    assert told(text) == [f"1101 stacks[1099].dependsOn[0]: forms a cycle. Remove one of these dependencies: {circle}"]
 
 
 def test_dependencies_that_meet_again_are_no_circle(config: Callable[[str], Config]) -> None:
@@ -247,7 +247,7 @@ stacks:
 )
 def test_too_many_problems_are_counted(told, monkeypatch, text, line):
     monkeypatch.setattr(validation_errors, "MAX_FINDINGS", 10)
-    assert told(text)[10:] == [f"{line} : and 5 problems more"]
+    assert told(text)[10:] == [f"{line} : and 5 more problems"]
 
 
 def test_what_a_file_holds_is_never_repeated(load: Callable[[str], Config | tuple[Problem, ...]]) -> None:

@@ -16,7 +16,7 @@ SECONDS = 180.0
 _HASH = re.compile(r"\b[0-9a-f]{16}\b")
 _SHOWN_HASH = re.compile(r"^(?:  Hash: |\S+=)([0-9a-f]{16})$", re.MULTILINE)
 _PROGRESS = re.compile(
-    r"^\S+: (?:started|still at work .*|[a-z -]+ after \d+\.\d s(?: \(\d+ of \d+ done\))?)\n", re.MULTILINE
+    r"^\S+: (?:started|still running .*|[a-z -]+ after \d+\.\d s(?: \(\d+ of \d+ done\))?)\n", re.MULTILINE
 )
 """What stands in one line of a terminal, and is gone when a command ends."""
 

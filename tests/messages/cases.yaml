@@ -83,7 +83,7 @@ problems:
           - {path: b, tool: kubectl, tickers: []}
       a/a.yaml: ""
       b/a.yaml: ""
-  - says: "Stacks together:"
+  - says: "Conflicts between entries:"
     files:
       sluiceway.yaml: |
         ignore: [old, "gone*"]
@@ -135,7 +135,7 @@ problems:
       g/x: ""
       h/x: ""
       i/x: ""
-  - says: "The files of Helm stacks (beside it stand a link out of the repo, one to nothing, and files that are none):"
+  - says: "The files of Helm stacks (with a link out of the repo, a broken link and special files):"
     files:
       sluiceway.yaml: |
         stacks:
@@ -171,7 +171,7 @@ problems:
       h/Chart.yaml: "name: h\n"
       h/null.yaml: {link: /dev/null}
       h/large.yaml: {repeat: ["# a line of a comment that says nothing\n", 600000]}
-  - says: "The files of kubectl stacks (links lead out of the repo, to nothing and to themselves):"
+  - says: "The files of kubectl stacks (with a link out of the repo, broken links and a loop):"
     files:
       sluiceway.yaml: |
         stacks:
@@ -203,7 +203,7 @@ problems:
       sluiceway.yaml: |
         stacks:
           - {path: gone, tool: kubectl, options: {prune: true, allowEmpty: true}}
-  - says: "A file that is no YAML:"
+  - says: "Invalid YAML:"
     files:
       sluiceway.yaml: |
         stacks:
@@ -217,7 +217,7 @@ problems:
   - says: "No-break spaces, as in text from a web page:"
     files:
       sluiceway.yaml: {repeat: ["stacks:\n- path: a\n", 1, "\_", 2, "tool: kubectl\n", 1]}
-  - says: "A space without width:"
+  - says: "A zero-width space:"
     files:
       sluiceway.yaml: {repeat: ["\u200bstacks: []\n", 1]}
   - says: "Two files that were joined:"
@@ -241,10 +241,10 @@ problems:
   - says: "A key without a colon:"
     files:
       sluiceway.yaml: "stacks: []\nignore\ndashboard: {}\n"
-  - says: "A line that fits nothing:"
+  - says: "A line with the wrong indentation:"
     files:
       sluiceway.yaml: "stacks: []\n  - a\n"
-  - says: "Another:"
+  - says: "Text after a closing quote:"
     files:
       sluiceway.yaml: "a: 'b' c\n"
   - says: "A list with something else in it:"
@@ -281,7 +281,7 @@ problems:
   - says: ""
     files:
       sluiceway.yaml: "stacks: &a [*a]\n"
-  - says: "Nothing in it, and no mapping:"
+  - says: "An empty file, and one that is not a mapping:"
     files:
       sluiceway.yaml: "# nothing yet\n"
   - says: ""
@@ -302,7 +302,7 @@ problems:
         d: &d [*c, *c, *c, *c, *c, *c, *c, *c, *c]
         e: &e [*d, *d, *d, *d, *d, *d, *d, *d, *d]
         f: [*e, *e, *e, *e, *e, *e, *e, *e, *e]
-  - says: "More problems than are told one by one (these are the last):"
+  - says: "More problems than are listed (these are the last):"
     last: 2
     files:
       sluiceway.yaml: {repeat: ["ignore: [", 1, "1,", 1002, "]\n", 1]}
@@ -321,7 +321,7 @@ problems:
   - says: "A file of more than 4 MiB:"
     files:
       sluiceway.yaml: {repeat: ["# a line of a comment that says nothing\n", 120000]}
-  - says: "What stands in its place:"
+  - says: "Something other than one regular file:"
     files:
       sluiceway.yaml: {directory: true}
   - says: ""
@@ -341,7 +341,7 @@ problems:
       sluiceway.yaml: "stacks: []\n"
       sluiceway.yml: "stacks: []\n"
 
-  - says: "A root that is not there:"
+  - says: "A root that does not exist:"
     files: null
   - says: "A workflow that runs Sluiceway:"
     files:
@@ -357,7 +357,7 @@ problems:
               - uses: actions/checkout@v6
               - uses: your-org/sluiceway@main
               - uses: your-org/sluiceway@main
-  - says: "Advice, which stops nothing. The default branch of this repo is `trunk`:"
+  - says: "Warnings about a workflow. The default branch of this repo is `trunk`:"
     files:
       .git/HEAD: "ref: refs/heads/trunk\n"
       .github/workflows/sluiceway.yml: |
@@ -398,7 +398,7 @@ problems:
             steps:
               - run: sluiceway scan
                 env: {GITHUB_TOKEN: "${{ github.token }}"}
-  - says: "What is valid, and goes wrong on GitHub:"
+  - says: "Valid workflows that go wrong on GitHub:"
     files:
       web/Chart.yaml: "apiVersion: v2\nname: web\nversion: 1.0.0\n"
       sluiceway.yaml: |
@@ -460,7 +460,7 @@ problems:
             steps: [{uses: acme/sluiceway@v1}]
           preview:
             steps: [{uses: acme/sluiceway@v1, with: {command: pr-preview --rows rows.json}}]
-  - says: "A workflow that is none:"
+  - says: "Files that are not workflows:"
     files:
       .github/workflows/sluiceway.yml: "# later\n"
   - says: ""
@@ -497,11 +497,11 @@ problems:
           - {path: net, tool: opentofu}
       net/main.tf: "terraform {\n  backend \"s3\" {}\n}\n"
 
-unseen: # and why no case can show it
+unseen: # messages that no case can produce, with the reason
   "the others were not searched": it takes 200,000 directories
-  "such as a terminal colour code": said of manifests; sluiceway.yaml is refused for it before it is parsed
-  "it has no default": every key says what it is for
-  "is a link that leads round in a circle": a newer Python follows it, and says that it leads nowhere
+  "such as a terminal colour code": only for manifests; sluiceway.yaml is rejected before it is parsed
+  "it has no default": every key has a description
+  "is a link that forms a loop": a newer Python reports it as a broken link
 
 refusals:
   - typed: preview wbe

@@ -16,7 +16,7 @@ def test_what_the_code_can_say_is_found() -> None:
     assert "is absolute: write it relative to the root of the repo" in problems
     assert "the alias `*\0` \0: write the value out" in problems
     assert not {words for words in problems if "Glob" in words or "context that names" in words}
-    assert "--hash takes the 16 characters 0-9 and a-f that `preview` or `drift` showed" in refusals
+    assert "--hash expects the 16 hexadecimal characters that `preview` or `drift` showed" in refusals
     assert reasons["\0 holds no object at all"].startswith("If that is meant, set allowEmpty: true")
     assert len(reasons) > 40
 

@@ -93,7 +93,7 @@ def test_a_repo_without_workflows_is_fine(tmp_path: Path) -> None:
         ("# later\n", "1: error: is empty: "),
         ("- push\n", "1: error: expected a mapping with `on` and `jobs`: see docs/dashboard.md for an example"),
         ("jobs: {}\n", "1: error: has no `on`, so it never runs: "),
-        ("[" * 40 + "]" * 40, f"1: warning: {'[0]' * 32}: is nested more than 32 deep: nest it less"),
+        ("[" * 40 + "]" * 40, f"1: warning: {'[0]' * 32}: is nested more than 32 levels deep: reduce the nesting"),
         ("on: push".encode("utf-16"), "1: warning: is saved as UTF-16: save it as UTF-8"),
     ],
 )

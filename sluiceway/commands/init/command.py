@@ -32,8 +32,8 @@ _ACTION_REFERENCE = re.compile(r"[A-Za-z0-9][A-Za-z0-9_-]*/[A-Za-z0-9._-]+@[A-Za
 _PROTECT_CREDENTIALS = (
     "Protect the default branch. Under Settings > Environments, create `sluiceway-dashboard` and "
     "let only that branch deploy to it. Keep all credentials there, and none in the repository's "
-    "secrets: any branch can read those. A private repository on GitHub Free can't have this: "
-    "there, anyone who can push a branch can deploy, whatever `tickers` says."
+    "secrets: any branch can read those. Private repositories on GitHub Free lack these "
+    "protections, so there anyone who can push a branch can deploy, whatever `tickers` says."
 )
 
 
@@ -63,7 +63,7 @@ def run(args: Arguments, output: Output, *, force: bool, action: str | None) -> 
     """Write both files or neither. Existing files are overwritten only with ``force``."""
     root = args.root or Path()
     if action is not None and not _ACTION_REFERENCE.fullmatch(action):
-        raise UsageProblem(f"--action {make_visible(action)}: it takes OWNER/NAME@REF")
+        raise UsageProblem(f"--action {make_visible(action)}: expected OWNER/NAME@REF")
     if not root.is_dir():
         raise UsageProblem(f"--root {make_visible(str(root))}: there is no such directory")
 
@@ -103,10 +103,10 @@ def _refuse_to_overwrite(targets: list[_Target]) -> None:
     existing = [target.label for target in targets if target.exists]
     if not existing:
         return
-    verb, pronoun = ("is", "it") if len(existing) == 1 else ("are", "them")
+    verb, pronoun = ("exists", "it") if len(existing) == 1 else ("exist", "them")
     raise UsageProblem(
-        f"{' and '.join(existing)} {verb} there already: move {pronoun} away, "
-        f"or write over {pronoun} with --force"
+        f"{' and '.join(existing)} already {verb}: move {pronoun} away, "
+        f"or overwrite {pronoun} with --force"
     )
 
 
@@ -114,7 +114,7 @@ def _choose_config_file(candidates: list[_Target]) -> _Target:
     """Return the config file that exists, or else the one with the usual name."""
     existing = [candidate for candidate in candidates if candidate.exists]
     if len(existing) > 1:
-        raise UsageProblem(f"{' and '.join(CONFIG_NAMES)} are both there: keep one of the two")
+        raise UsageProblem(f"{' and '.join(CONFIG_NAMES)} both exist: keep one of the two")
     return existing[0] if existing else candidates[0]
 
 
@@ -153,10 +153,11 @@ def _prepare_target(target: _Target) -> None:
     is_broken_link = path.is_symlink() and not path.exists()
     if is_broken_link or not is_inside(path, target.base):
         raise UsageProblem(
-            f"{make_visible(str(path))} is a link that leads nowhere, or out of the repo: remove it"
+            f"{make_visible(str(path))} is a link that is broken or points outside the repo: "
+            "remove it"
         )
     if path.exists() and not path.is_file():
-        raise UsageProblem(f"{make_visible(str(path))} is no file: move it away")
+        raise UsageProblem(f"{make_visible(str(path))} is not a regular file: move it away")
 
 
 def _restore(backups: Mapping[Path, bytes | None]) -> None:
@@ -193,7 +194,7 @@ def _describe_stacks(config_file: _Target, proposals: Proposals, repository: str
     if not repository and has_pruning_stack(proposals):
         yield (
             f"Before you deploy, set `repository: OWNER/NAME` in {file}: "
-            "prune tells repos apart by it."
+            "prune uses it to recognise this repo's objects."
         )
 
 
@@ -206,21 +207,21 @@ def _list_dashboard_tasks(
 ) -> Iterator[str]:
     file = workflow_file.label
     if not action:
-        yield f"In {file}, put the repository that holds Sluiceway's action in place of {ACTION}."
+        yield f"In {file}, replace {ACTION} with the repository of Sluiceway's action."
     yield (
         "If the action's repository is private, allow its use there: "
         "Settings > Actions > General > Access."
     )
     if not branch:
         yield (
-            f"Which branch is the default one can't be told here: if it isn't {BRANCH}, "
+            f"The default branch could not be detected. If it isn't {BRANCH}, "
             f"put its name in {file}."
         )
     yield _PROTECT_CREDENTIALS
     yield from dict.fromkeys(tool_steps.to_do for tool_steps in steps if tool_steps.to_do)
     yield (
         f"Run `{_format_command('check', root)}`, and commit both files. "
-        "The first run makes the dashboard issue."
+        "The first run creates the dashboard issue."
     )
 
 

@@ -28,10 +28,11 @@ from sluiceway.model.text import make_visible
 _COMMENT_WIDTH = 118
 _MAX_LISTED_PATHS = 6
 
-_HEADER = "# What Sluiceway previews and deploys. All keys: docs/configuration.md of Sluiceway.\n"
+_HEADER = (
+    "# What Sluiceway previews and deploys. Sluiceway's docs/configuration.md lists all keys.\n"
+)
 _REPOSITORY_COMMENT = (
-    "# prune tells this repo's objects from those of other repos by this name. "
-    "Spell it as GitHub does.\n"
+    "# prune uses this name to recognise this repo's objects. Spell it as GitHub does.\n"
 )
 _NO_STACKS = """\
 # Nothing here looks like a stack. Declare one like this, in place of the line below:
@@ -49,7 +50,7 @@ _NO_STACKS_OF_TOOL = """\
 stacks: []
 """
 _SETTINGS = """\
-# Scans also look for what was changed by hand.
+# Scans also check for changes made outside the code.
 drift:
   enabled: true
 
@@ -57,7 +58,7 @@ drift:
 scan:
   unrelated: ["**/*.md", "**/.github/**"]
 
-# Everyone with write access may deploy by a tick on the dashboard. To narrow that:
+# Everyone with write access may deploy by ticking a box on the dashboard. To restrict that:
 # tickers: maintain
 """
 _SHOW_VALUES = """\

@@ -81,16 +81,19 @@ def _propose_found_stacks(root: Path) -> Proposals:
 def _propose_search_result(result: SearchResult, root: Path) -> Proposal:
     tool = result.tool
     explanation = (
-        f"Stacks of {tool} are found without an entry too. With one, a missing tool or login fails."
+        f"Sluiceway finds {tool} stacks even without an entry. With one, a missing tool or login "
+        "is a failure."
     )
     proposal = Proposal(result.path, {}, name=result.sighting.name, explained=(explanation,))
 
     if not result.is_stack:
-        reason = f"files of {tool} that make no stack; `sluiceway check` says why"
-        notice = f"Some files of {tool} make no stack: `sluiceway check` says what they lack."
+        reason = f"{tool} files that don't form a stack; `sluiceway check` says why"
+        notice = f"Some {tool} files don't form a stack: `sluiceway check` says what they lack."
         return replace(proposal, left_out=reason, notices=(notice,))
     if problem := _find_problem(tool, proposal, root):
-        return replace(proposal, unsure=f"`sluiceway check` names a file of it that {problem}")
+        return replace(
+            proposal, unsure=f"`sluiceway check` reports that one of its files {problem}"
+        )
     return proposal
 
 
@@ -167,8 +170,8 @@ def _warn_of_enclosing_programs(
             continue
         path = enclosing[0]
         doubt = (
-            f"lies in {path}, and {program_tools[path]} may deploy it from there: "
-            "if so, take it out"
+            f"is inside {path}, and {program_tools[path]} may deploy it from there: if so, remove "
+            "this entry"
         )
         updated.append((tool, _add_doubt(proposal, doubt)))
     return updated
@@ -217,7 +220,9 @@ def _leave_out_project_inputs(
         if not is_in_project and proposal.path not in parents:
             return proposals
 
-    reason = "files in or beside a project that has no stack yet, and whose program may deploy them"
+    reason = (
+        "files in or next to a project that has no stack yet, and whose program may deploy them"
+    )
     return [(tool, _leave_out(proposal, reason)) for tool, proposal in proposals]
 
 

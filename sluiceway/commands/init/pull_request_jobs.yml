@@ -1,7 +1,7 @@
 pr-preview:
   name: Preview the pull request
-  # A preview runs what the branch holds, so not for forks; and Dependabot's runs get no secrets. Of edits,
-  # only a new base counts.
+  # A preview runs code from the branch, so forks are excluded. So is Dependabot, whose runs get no secrets. An
+  # edit of the pull request counts only if it changes the base.
   if: >-
     github.event_name == 'pull_request' && !github.event.repository.fork &&
     (github.event.action != 'edited' || github.event.changes.base) &&
@@ -14,14 +14,14 @@ pr-preview:
   steps:
     - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
       with:
-        fetch-depth: 2 # the merge, and the default branch without it
+        fetch-depth: 2 # the merge commit and its parent on the default branch
         persist-credentials: false
     # <install>
     # <preview_credentials>
     - uses: YOUR.ORG/sluiceway@main
       with:
         command: pr-preview<tools> --rows sluiceway-rows.json
-      timeout-minutes: 30 # before the job's limit, so that the comment can say so
+      timeout-minutes: 30 # shorter than the job's limit, so that the comment can report a timeout
     - uses: actions/upload-artifact@b7c566a772e6b6bfb58ed0dc250532a479d7789f # v6.0.0
       if: ${{ !cancelled() }}
       with:
@@ -33,7 +33,8 @@ pr-preview:
 pr-comment:
   name: Comment on the pull request
   needs: pr-preview
-  # Neither job has `concurrency`, by which an older run can cancel a newer one: the last push has the say anyway.
+  # Neither job sets `concurrency`, which could let an older run cancel a newer one. The comment follows the
+  # latest push anyway.
   if: >-
     !cancelled() && github.event_name == 'pull_request' &&
     (needs.pr-preview.result == 'success' || needs.pr-preview.result == 'failure')

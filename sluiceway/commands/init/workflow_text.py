@@ -24,16 +24,16 @@ BRANCH = "main"
 
 _COMMENT_WIDTH = 120
 _ABOUT_PULL_REQUEST_JOBS = (
-    "The two jobs below show in a comment what merging a pull request would deploy "
-    "(docs/pull-requests.md of Sluiceway). To use them, take the first `# ` off each of their "
+    "The two jobs below comment on a pull request with what merging it would deploy (see "
+    "Sluiceway's docs/pull-requests.md). To use them, remove the first `# ` from each of their "
     "lines."
 )
 _ABOUT_PREVIEW_ACCOUNT = (
     "They need an account that can preview and can't write: examples/preview-account has one."
 )
 _ABOUT_UNSAFE_TOOLS = (
-    "Stacks of {tools} are only named there, and their credentials are left out: their preview "
-    "runs any code that the branch holds, and can read the secrets in their state."
+    "Stacks of {tools} are listed without a preview, and their credentials are left out: their "
+    "preview would run any code in the branch, and could read the secrets in their state."
 )
 
 _SLOT = re.compile(r"^(?P<indent> *)# <(?P<field>\w+)>\n", re.MULTILINE)
@@ -68,7 +68,7 @@ def job_steps(top: Path, paths: Mapping[str, Sequence[str]]) -> dict[str, JobSte
             steps[tool] = adapter.job_steps(top, paths.get(tool, ()))
         else:
             steps[tool] = JobSteps(
-                f"# Here go {tool} and its credentials.\n",
+                f"# Install {tool} and set up its credentials here.\n",
                 to_do=f"Give the job {tool} and its credentials.",
             )
     return steps

@@ -127,7 +127,7 @@ def test_manifests_that_no_module_reads_stay_a_stack(tmp_path):
     files = {"main.tf": s3("top") + code, "k8s/all.yaml": app("a"), "net/a.tf": s3("n"), "net/k/all.yaml": app("b")}
     repo = Initialised(tmp_path, files)
     assert list(repo.stacks) == [".", "k8s", "net", "net/k"]
-    assert "Lies in net, and terraform may deploy it" in repo.comments
+    assert "Is inside net, and terraform may deploy it" in repo.comments
 
 
 def test_a_cloud_block_is_called_untested_and_tags_need_a_workspace(tmp_path):

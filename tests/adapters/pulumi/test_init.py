@@ -22,7 +22,7 @@ def test_stacks_get_an_entry_samples_are_ignored_and_nothing_is_said_of_kubernet
     assert [(it.id, it.origin) for it in discover(tmp_path).stacks] == [("infra:1.10", "entry"), ("infra:dev", "entry")]
     text = (tmp_path / "sluiceway.yaml").read_text()
     assert [it["glob"] for it in yaml.safe_load(text)["ignore"]] == ["examples/**", "examples:*", "tests/**"]
-    assert ("showValues" in text, "prune" in text, "# - bare: files of pulumi" in text) == (False, False, True)
+    assert ("showValues" in text, "prune" in text, "# - bare: pulumi files" in text) == (False, False, True)
     steps = yaml.safe_load((tmp_path / ".github/workflows/sluiceway.yml").read_text())["jobs"]["dashboard"]["steps"]
     assert [it for it in steps if "working-directory" in it] == [
         {"run": "pulumi install", "working-directory": "infra"}
@@ -33,7 +33,7 @@ def test_stacks_get_an_entry_samples_are_ignored_and_nothing_is_said_of_kubernet
 def test_manifests_in_a_project_may_be_the_programs(tmp_path):
     lay_out(tmp_path, pulumi_project("infra", "dev") | {"infra/k8s/b.yaml": app("b")})
     assert begun(tmp_path) == {"infra": "pulumi", "infra/k8s": "kubectl"}
-    assert "# Lies in infra, and pulumi may deploy it from there" in (tmp_path / "sluiceway.yaml").read_text()
+    assert "# Is inside infra, and pulumi may deploy it from there" in (tmp_path / "sluiceway.yaml").read_text()
 
 
 def test_projects_without_stack_files_get_pulumis_login_and_no_kubeconfig(tmp_path):

@@ -124,7 +124,7 @@ other keys:
     - values: ['chart: ./, version: 1.2.3']
       problem: 'version: a chart of this repo is deployed as it stands here: leave `version` out'
     - values: ['chart: ./, valuesFiles: values.yaml']
-      problem: 'valuesFiles: expected a list, found text: put it behind `- ` on a line of its own'
+      problem: 'valuesFiles: expected a list, found text: write each item on its own line, after `- `'
     - values: ["chart: ./, createNamespace: 'true'"]
       problem: 'createNamespace: expected true or false, found text: write true or false, without quotes'
     - values: ['chart: ./, createNamespace: null']

@@ -16,7 +16,7 @@ keys of the file:
     - values: ['ignore: [{glob: a, reason: b, "<text>": c}]']
       problem: 'ignore[0]["<text>"]: unknown key. Known here: glob, reason'
     - values: ['stacks: web']
-      problem: 'stacks: expected a list, found text: put it behind `- ` on a line of its own'
+      problem: 'stacks: expected a list, found text: write each item on its own line, after `- `'
     - values: ['stacks:']
       problem: 'stacks: expected a list, found no value'
     - values: ['stacks: [web]']
@@ -43,7 +43,7 @@ keys of the file:
     - values: ["dashboard: {label: 'a,b'}"]
       problem: 'dashboard.label: expected the name of a label: one line of at most 50 characters, without a comma'
     - values: ["dashboard: {title: ' '}"]
-      problem: 'dashboard.title: expected one line, at most 256 long'
+      problem: 'dashboard.title: expected one line of at most 256 characters'
     - values: ['dashboard: {recentlyDeployed: 101}']
       problem: 'dashboard.recentlyDeployed: expected a whole number from 0 to 100, found another number'
     - values: ['dashboard: {timeZone: CEST}', 'dashboard: {timeZone: ../../etc/passwd}', 'dashboard: {timeZone: Europe}']
@@ -92,17 +92,17 @@ keys of an entry:
     - values: ['context: kind']
       problem: 'context: is an option of the tool: write it under `options` as `options: {context: …}`'
     - values: ['inputs: base/**']
-      problem: 'inputs: expected a list, found text: put it behind `- ` on a line of its own'
+      problem: 'inputs: expected a list, found text: write each item on its own line, after `- `'
     - values: ['inputs: [/etc]']
       problem: 'inputs[0]: is absolute: write it relative to the root of the repo'
     - values: ["inputs: ['a/../x']", "inputs: ['../']", "inputs: ['../..']"]
-      problem: 'inputs[0]: takes `..` only at its start, and before a name: write it as `../../modules/**`'
+      problem: 'inputs[0]: may have `..` only at its start, followed by a name, as in `../../modules/**`'
     - values: ["inputs: ['a{b,c}']"]
-      problem: 'inputs[0]: holds `{`, which no glob here knows: only `*`, `**` and `?` are special'
+      problem: 'inputs[0]: contains `{`, which globs don''t support: only `*`, `**` and `?` are special'
     - values: ["inputs: ['!a']"]
-      problem: 'inputs[0]: holds `!`, which no glob here knows: only `*`, `**` and `?` are special'
+      problem: 'inputs[0]: contains `!`, which globs don''t support: only `*`, `**` and `?` are special'
     - values: ["inputs: ['a**']"]
-      problem: 'inputs[0]: has `**` beside other characters: `**` stands alone between slashes, `*` within a name'
+      problem: 'inputs[0]: has `**` next to other characters: use `**` alone between slashes, or `*` within a name'
     - values: ['previewTimeout: 0', 'previewTimeout: 1.5']
       problem: 'previewTimeout: expected a whole number from 1 to 10080, found another number'
     - values: ["previewTimeout: '5'", 'previewTimeout: 5m']
@@ -110,7 +110,7 @@ keys of an entry:
     - values: ['previewTimeout: true']
       problem: 'previewTimeout: expected a whole number from 1 to 10080, found true'
     - values: ['dependsOn: db']
-      problem: 'dependsOn: expected a list, found text: put it behind `- ` on a line of its own'
+      problem: 'dependsOn: expected a list, found text: write each item on its own line, after `- `'
     - values: ['dependsOn: [1]']
       problem: 'dependsOn[0]: expected text, found a number: write it in quotes, `"1"`'
     - values: ['drift: true']
@@ -122,19 +122,19 @@ keys of an entry:
     - values: ['drift: {enable: true}']
       problem: 'drift.enable: unknown key; did you mean `enabled`? Known here: enabled'
     - values: ['envFile: ../.env']
-      problem: 'envFile: holds `..`: write it relative to the root of the repo'
+      problem: 'envFile: contains `..`: write it relative to the root of the repo'
     - values: ['envFile: .', 'envFile: a/']
       problem: 'envFile: names a directory, expected a file'
     - values: ["environment: ''"]
-      problem: 'environment: expected one line, at most 255 long'
+      problem: 'environment: expected one line of at most 255 characters'
     - values: ['tickers: everyone', 'tickers: {}']
       problem: 'tickers: expected `write`, `maintain` or `admin`, or a list of logins'
     - values: ['tickers: []']
-      problem: 'tickers: lists nobody: to turn deploys off, write `deploys: false` at the top of the file'
+      problem: 'tickers: is an empty list: to turn deploys off, write `deploys: false` at the top of the file'
     - values: ["tickers: ['@octocat']"]
       problem: 'tickers[0]: starts with `@`: write the login alone'
     - values: ['tickers: [admin]']
-      problem: 'tickers[0]: is a right and no login: write `tickers: admin`, without a list'
+      problem: 'tickers[0]: is a role, not a login: write `tickers: admin`, without a list'
     - values: ['tickers: [a b]']
       problem: 'tickers[0]: expected a GitHub login: letters, digits and `-`'
     - values: ['deployTimeout: 9999999999999999999999999']
@@ -151,13 +151,13 @@ a path stays inside the repo and has one spelling:
     - values: [/srv/web, 'C:/web']
       problem: 'is absolute: write it relative to the root of the repo'
     - values: [apps\web]
-      problem: 'holds a backslash: write forward slashes'
+      problem: 'contains a backslash: use forward slashes'
     - values: [../web, apps/../web, ..]
-      problem: 'holds `..`: write it relative to the root of the repo'
+      problem: 'contains `..`: write it relative to the root of the repo'
     - values: ["a\0b", "a\nb"]
-      problem: 'holds a control character or a line break: take it out'
+      problem: 'contains a control character or a line break: remove it'
     - values: [apps//web, apps/./web]
-      problem: 'is not written plainly: write `apps/web`'
+      problem: 'has redundant slashes or dots: write `apps/web`'
   editorAccepts: ['C:/web', apps//web, apps/./web]
 
 a shown value names something:
@@ -166,9 +166,9 @@ a shown value names something:
   valid: [spec.replicas, 'spec.containers[*].image', 'metadata.labels["app.kubernetes.io/*"]', spec.*.image]
   invalid:
     - values: ['', '*', '*.*', '[*]', '*[*].*', ., '*["*"]']
-      problem: 'names nothing, so it would show every value of some depth: name a property'
+      problem: 'has only wildcards, so it would show every value at that depth: name a field'
     - values: ['**', spec.**]
-      problem: 'holds `**`: `*` stands for one name, so that a list shows what it names and no more'
+      problem: 'contains `**`, which could reveal more values than you intend: use one `*` for each name'
 
 an entry has a path and a tool:
   file: 'stacks: [$value]'
@@ -176,7 +176,7 @@ an entry has a path and a tool:
   invalid:
     - values:
         - {path: web}
-      problem: 'tool: is required: the tool that deploys the stack, since none was found there'
+      problem: 'tool: is required, because no stack was found at this path: name the tool that deploys it'
     - values:
         - {tool: kubectl}
       problem: "path: is required: the stack's directory (for kubectl also a single file), relative to the root of the\
@@ -184,8 +184,8 @@ an entry has a path and a tool:
     - values:
         - {path: web, options: {prune: true}}
       problem:
-        - 'tool: is required: the tool that deploys the stack, since none was found there'
-        - "options: options are a tool's: they need `tool` beside them"
+        - 'tool: is required, because no stack was found at this path: name the tool that deploys it'
+        - "options: options belong to a tool: add `tool` to this entry"
     - values:
         - {path: web, tool: helm}
       problem:

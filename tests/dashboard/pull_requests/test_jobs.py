@@ -32,7 +32,7 @@ def test_the_preview_gets_only_the_tools_that_have_an_account_for_it(tmp_path):
 
     assert parsed(preview["command"].split())["tool"] == ("helm", "kubectl")
     assert (preview["root"], comment["root"]) == ("deploy", "deploy")
-    assert "Stacks of opentofu and pulumi are only named there" in " ".join(text.replace("#", "").split())
+    assert "Stacks of opentofu and pulumi are listed without a preview" in " ".join(text.replace("#", "").split())
     assert re.findall(r"secrets\.(\w+)", yaml.safe_dump(jobs["pr-preview"])) == ["KUBECONFIG_PREVIEW"]
     assert not re.search("secrets|checkout", yaml.safe_dump(jobs["pr-comment"]))
     assert (jobs["pr-preview"]["permissions"], jobs["pr-comment"]["permissions"]) == (

@@ -5,22 +5,22 @@
 name: Sluiceway
 
 on:
-  push: # scans what the push touches; GitHub starts nothing for a push that a job made with its own token
+  push: # scans the affected stacks; a push made with a job's own token starts no run
     branches: [main]
-  issues: # somebody ticked a box
+  issues: # deploys a stack when someone ticks its box
     types: [edited]
-  pull_request: # checks sluiceway.yaml; no token, no cluster
-    types: [opened, synchronize, reopened, edited] # `edited`: it may now be aimed at the default branch
+  pull_request: # checks sluiceway.yaml, without a token or a cluster
+    types: [opened, synchronize, reopened, edited] # an edit can change the base to the default branch
   merge_group: # the same, for a merge queue
-  schedule: # scans everything, and gives a result to what a run left behind
+  schedule: # scans all stacks, and closes the records that an interrupted run left open
     - cron: "17 4 * * *"
   workflow_dispatch:
 
 permissions: {} # each job below asks for what it needs
 
-# Ticks wait for ticks of their issue, pushes for pushes, scans of everything for one another. A run that waits may be
-# replaced by a newer one, which sees all that it would have seen; one that has begun is never cancelled. A pull request,
-# and an edit that is none of ours, stay by themselves.
+# There are three queues: the ticks of an issue, pushes, and full scans. A newer run may replace a waiting one,
+# and then does its work too. A running one is never cancelled. Pull requests and unrelated edits each get a group
+# of their own, so that they never replace a waiting run.
 concurrency:
   group: >-
     sluiceway-${{ github.event_name == 'push' && 'pushes' ||
@@ -28,7 +28,7 @@ concurrency:
     github.event.changes.body && github.event.issue.user.type == 'Bot' && github.event.sender.type != 'Bot' &&
     format('ticks-{0}', github.event.issue.number) || github.run_id }}
   cancel-in-progress: false
-  # queue: max # on github.com: no waiting run is cancelled, and each costs its minutes
+  # queue: max # on github.com, this keeps every waiting run, and each one uses minutes
 
 jobs:
   check:
@@ -44,7 +44,7 @@ jobs:
           persist-credentials: false
       - uses: YOUR.ORG/sluiceway@main
 
-  # A push: the stacks that it touches, in one job.
+  # Scans the stacks that a push affects, in one job.
   scan:
     name: Scan
     if: github.event_name == 'push' && !github.event.repository.fork
@@ -71,12 +71,13 @@ jobs:
         with:
           command: scan
 
-  # From ticks to records of what was approved, one for each job of the matrix below. It needs no cluster.
+  # Creates a deployment record for each tick. The matrix below runs one job per record. It needs no cluster.
   resolve:
     name: Read the ticks
     needs: scan
-    # Not in a fork, of branches only the default one, and of issues only where a person edited the text of a bot's. That
-    # it is the dashboard, and who ticked, Sluiceway asks GitHub.
+    # This job never runs in a fork, or for a branch other than the default one. An issue event counts only if a
+    # user edited the body of a bot's issue. Sluiceway then asks GitHub whether that issue is the dashboard, and
+    # who ticked it.
     if: >-
       !cancelled() && !github.event.repository.fork && (github.event_name == 'push' || github.event_name == 'schedule' ||
       (github.event_name == 'workflow_dispatch' && github.ref_name == github.event.repository.default_branch) ||
@@ -131,7 +132,7 @@ jobs:
         with:
           command: apply --deployment-id ${{ matrix.deployment }}
 
-  # Results for what a run left behind, and the start of stacks that waited for those above. It needs no cluster.
+  # Closes abandoned records, and starts the stacks that waited for those above. It needs no cluster.
   settle:
     name: Settle
     needs: [resolve, deploy]
@@ -185,7 +186,7 @@ jobs:
         with:
           command: apply --deployment-id ${{ matrix.deployment }}
 
-  # All stacks, each job a part of them. They need no token: what they find goes to the next job as files.
+  # Scans all stacks in shards. These jobs need no token, because they pass their rows to the next job as files.
   preview:
     name: Preview
     needs: [resolve, settle, deploy-next]
@@ -223,7 +224,7 @@ jobs:
           if-no-files-found: error
           retention-days: 1
 
-  # Where a part is missing, the dashboard stays as it was, and the run is red.
+  # If a shard is missing, the dashboard stays unchanged and the run fails.
   merge:
     name: Write the dashboard
     needs: preview

@@ -1,15 +1,15 @@
-# Sluiceway's dashboard: https://docs.github.com/actions explains the keys, docs/dashboard.md of Sluiceway the rest.
+# Runs Sluiceway's dashboard. See Sluiceway's docs/dashboard.md, and https://docs.github.com/actions for the keys.
 name: Sluiceway
 
 on:
-  push: # scans what the push touches; GitHub starts nothing for a push that a job made with its own token
+  push: # scans the affected stacks; a push made with a job's own token starts no run
     branches: [main]
-  issues: # somebody ticked a box
+  issues: # deploys a stack when someone ticks its box
     types: [edited]
-  pull_request: # checks sluiceway.yaml; no token, no cluster
-    types: [opened, synchronize, reopened, edited] # `edited`: it may now be aimed at the default branch
+  pull_request: # checks sluiceway.yaml, without a token or a cluster
+    types: [opened, synchronize, reopened, edited] # an edit can change the base to the default branch
   merge_group: # the same, for a merge queue
-  schedule: # scans everything, and gives a result to what a run left behind
+  schedule: # scans all stacks, and closes the records that an interrupted run left open
     - cron: "17 4 * * *"
   workflow_dispatch:
 
@@ -31,26 +31,27 @@ jobs:
 
   dashboard:
     name: Dashboard
-    # It has rights and credentials, so it names its events. Not in a fork, and of issues only where a person edited the
-    # text of a bot's. That it is the dashboard, and who ticked, Sluiceway asks GitHub.
+    # This job has write permissions and credentials, so it runs only for these events, and never in a fork. An
+    # issue event counts only if a user edited the body of a bot's issue. Sluiceway then asks GitHub whether that
+    # issue is the dashboard, and who ticked it.
     if: >-
       !github.event.repository.fork &&
       (github.event_name == 'push' || github.event_name == 'schedule' || github.event_name == 'workflow_dispatch' ||
       (github.event_name == 'issues' &&
       github.event.changes.body && github.event.issue.user.type == 'Bot' && github.event.sender.type != 'Bot'))
-    # Keep the credentials in this environment, and let only the default branch use it: a workflow of any branch can read
-    # the repository's own secrets. Give it no reviewers, since the tick is the review.
+    # Keep the credentials in this environment, and let only the default branch use it, because a workflow on any
+    # branch can read the repository's own secrets. Don't add required reviewers: the tick is the review.
     environment: sluiceway-dashboard
     runs-on: ubuntu-latest
-    timeout-minutes: 60 # Sluiceway reads this, and interrupts a deploy five minutes ahead of it
+    timeout-minutes: 60 # Sluiceway reads this limit, and interrupts a deploy five minutes before it
     permissions:
       contents: read # the checkout, and which files a push changed
       issues: write # the dashboard, its label and its comments
       deployments: write # the records of what was approved
       actions: read # whether a run that left a record open has ended
-    # Ticks wait for ticks of their issue, pushes for pushes, scans of everything for one another. A run that waits may be
-    # replaced by a newer one, which sees all that it would have seen; one that has begun is never cancelled. A pull
-    # request, and an edit that the condition above leaves out, stay by themselves, so that they take nobody's place.
+    # There are three queues: the ticks of an issue, pushes, and full scans. A newer run may replace a waiting
+    # one, and then does its work too. A running one is never cancelled. Pull requests and unrelated edits each
+    # get a group of their own, so that they never replace a waiting run.
     concurrency:
       group: >-
         sluiceway-${{ github.event_name == 'push' && 'pushes' ||
@@ -58,7 +59,7 @@ jobs:
         github.event.changes.body && github.event.issue.user.type == 'Bot' && github.event.sender.type != 'Bot' &&
         format('ticks-{0}', github.event.issue.number) || github.run_id }}
       cancel-in-progress: false
-      # queue: max # on github.com: no waiting run is cancelled, and each costs its minutes
+      # queue: max # on github.com, this keeps every waiting run, and each one uses minutes
     steps:
       - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
         with:
@@ -77,14 +78,14 @@ jobs:
       # Don't set GITHUB_TOKEN: Sluiceway has its own token, which no tool gets.
       - uses: YOUR.ORG/sluiceway@main
 
-  # The two jobs below show in a comment what merging a pull request would deploy (docs/pull-requests.md of Sluiceway).
-  # To use them, take the first `# ` off each of their lines. They need an account that can preview and can't write:
-  # examples/preview-account has one.
+  # The two jobs below comment on a pull request with what merging it would deploy (see Sluiceway's docs/pull-
+  # requests.md). To use them, remove the first `# ` from each of their lines. They need an account that can preview and
+  # can't write: examples/preview-account has one.
 
   # pr-preview:
   #   name: Preview the pull request
-  #   # A preview runs what the branch holds, so not for forks; and Dependabot's runs get no secrets. Of edits,
-  #   # only a new base counts.
+  #   # A preview runs code from the branch, so forks are excluded. So is Dependabot, whose runs get no secrets. An
+  #   # edit of the pull request counts only if it changes the base.
   #   if: >-
   #     github.event_name == 'pull_request' && !github.event.repository.fork &&
   #     (github.event.action != 'edited' || github.event.changes.base) &&
@@ -97,7 +98,7 @@ jobs:
   #   steps:
   #     - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
   #       with:
-  #         fetch-depth: 2 # the merge, and the default branch without it
+  #         fetch-depth: 2 # the merge commit and its parent on the default branch
   #         persist-credentials: false
   #     # The runner's kubectl is used. It must be within one minor version of the cluster; to name one:
   #     # - uses: azure/setup-kubectl@829323503d1be3d00ca8346e5391ca0b07a9ab0d # v5.1.0
@@ -113,7 +114,7 @@ jobs:
   #     - uses: YOUR.ORG/sluiceway@main
   #       with:
   #         command: pr-preview --tool kubectl --rows sluiceway-rows.json
-  #       timeout-minutes: 30 # before the job's limit, so that the comment can say so
+  #       timeout-minutes: 30 # shorter than the job's limit, so that the comment can report a timeout
   #     - uses: actions/upload-artifact@b7c566a772e6b6bfb58ed0dc250532a479d7789f # v6.0.0
   #       if: ${{ !cancelled() }}
   #       with:
@@ -125,7 +126,8 @@ jobs:
   # pr-comment:
   #   name: Comment on the pull request
   #   needs: pr-preview
-  #   # Neither job has `concurrency`, by which an older run can cancel a newer one: the last push has the say anyway.
+  #   # Neither job sets `concurrency`, which could let an older run cancel a newer one. The comment follows the
+  #   # latest push anyway.
   #   if: >-
   #     !cancelled() && github.event_name == 'pull_request' &&
   #     (needs.pr-preview.result == 'success' || needs.pr-preview.result == 'failure')

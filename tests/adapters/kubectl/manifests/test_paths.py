@@ -62,9 +62,9 @@ def test_a_file_is_read_whatever_its_name_and_nothing_beside_it(tmp_path: Path, 
         ("pipe.yaml", {}, "no regular file"),
         ("gone", {}, "allowEmpty: true"),
         ("bare", {}, "allowEmpty: true"),
-        ("dangling", {"allowEmpty": True}, "leads to nothing"),
-        ("dangling/web", {"allowEmpty": True}, "leads to nothing"),
-        ("web/*.yaml", {"allowEmpty": True}, "no glob"),
+        ("dangling", {"allowEmpty": True}, "is a broken link"),
+        ("dangling/web", {"allowEmpty": True}, "is a broken link"),
+        ("web/*.yaml", {"allowEmpty": True}, "can't be a glob"),
     ],
 )
 def test_a_path_that_is_refused(tmp_path: Path, path: str, options: dict[str, bool], said: str) -> None:
