@@ -52,7 +52,7 @@ sys.path[:0] = [str(ROOT / "docs"), str(ROOT)]  # the modules beside this one, a
 from issues import ISSUES, pictured  # noqa: E402 - a module beside this one, whoever runs it
 from pictures import PICTURES, Lines, drawn  # noqa: E402 - a module beside this one, whoever runs it
 
-from tests.messages.catalog import problems_told, reasons_told, refusals_told  # noqa: E402 - the same
+from tests.messages.catalog import format_problems, format_reasons, format_refusals  # noqa: E402 - the same
 from tests.recorded import VERSIONS, minor_of, recorded  # noqa: E402 - the same
 
 SHARED_BY = 6
@@ -84,7 +84,7 @@ def _made(words: list[str]) -> str:
         "picture": picture,
         "api": api,
         "file": file,
-        "messages": lambda what: {"reasons": reasons_told, "refusals": refusals_told, "problems": problems_told}[
+        "messages": lambda what: {"reasons": format_reasons, "refusals": format_refusals, "problems": format_problems}[
             what
         ](),
     }

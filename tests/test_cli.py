@@ -12,7 +12,7 @@ from sluiceway import __version__
 from sluiceway.cli import app, run
 from tests.fakes import CANARY
 
-HERE = Path(__file__).parents[1]
+ROOT = Path(__file__).parents[1]
 COMMANDS = [command.name for command in app.registered_commands]
 TIMEOUT_SECONDS = 20
 
@@ -27,7 +27,7 @@ for words in sys.argv[1:]:
 
 
 def python(*arguments, **more):
-    environment = {"PYTHONPATH": str(HERE), "PYTHONWARNINGS": "error", "PATH": "", **more.pop("env", {})}
+    environment = {"PYTHONPATH": str(ROOT), "PYTHONWARNINGS": "error", "PATH": "", **more.pop("env", {})}
     more = {"stdout": subprocess.PIPE, "stderr": subprocess.PIPE, **more}
     return subprocess.run(
         [sys.executable, *arguments], env=environment, text=True, timeout=TIMEOUT_SECONDS, check=False, **more
@@ -39,7 +39,7 @@ def test_version():
     assert (ended.returncode, ended.stdout, ended.stderr) == (0, f"sluiceway {__version__}\n", "")
 
 
-def test_what_a_command_does_not_use_it_does_not_load(tmp_path):
+def test_commands_import_only_what_they_use(tmp_path):
     """One process runs the commands in turn, each of which may load more than the one before."""
     loaded_from = {
         "--version": set(),
@@ -57,21 +57,21 @@ def test_what_a_command_does_not_use_it_does_not_load(tmp_path):
     assert [modules & watched for modules in after] == list(accumulate(loaded_from.values(), set.union))
 
 
-def test_python_has_no_last_word_on_a_full_disk():
+def test_full_disk_prints_one_message():
     with Path("/dev/full").open("w") as full:
         ended = python("-m", "sluiceway", "--help", stdout=full)
     assert (ended.returncode, ended.stderr) == (1, "sluiceway: stdout can't be written: No space left on device\n")
 
 
-def test_nor_on_a_reader_that_is_gone():
+def test_closed_pipe_prints_nothing():
     reader, writer = os.pipe()
     os.close(reader)
-    with os.fdopen(writer, "w") as gone:
-        ended = python("-m", "sluiceway", "--help", stdout=gone)
+    with os.fdopen(writer, "w") as closed_pipe:
+        ended = python("-m", "sluiceway", "--help", stdout=closed_pipe)
     assert (ended.returncode, ended.stderr) == (1, "")
 
 
-def test_a_narrow_terminal_folds_what_a_command_does(capsys, monkeypatch):
+def test_narrow_terminal_wraps_command_summaries(capsys, monkeypatch):
     monkeypatch.setenv("COLUMNS", "50")
     assert run(["--help"]) == 0
     assert "Validate sluiceway.yaml and the\n                files of all stacks." in capsys.readouterr().out
@@ -95,7 +95,7 @@ def test_the_shell_completes_stack_ids_and_never_fails(config, ids, tmp_path, ca
     assert (out.split(), err) == (ids, "")
 
 
-def test_version_beside_other_words(capsys: pytest.CaptureFixture[str]) -> None:
+def test_version_with_other_arguments(capsys: pytest.CaptureFixture[str]) -> None:
     assert run(["--version", "check"]) == 0
     assert capsys.readouterr().out == f"sluiceway {__version__}\n"
 
@@ -125,7 +125,7 @@ def test_help_of_every_command_has_an_example(name: str, capsys: pytest.CaptureF
 
 
 def test_usage_is_written_as_in_the_docs(capsys: pytest.CaptureFixture[str]) -> None:
-    documented = (HERE / "docs" / "command-line.md").read_text(encoding="utf-8").replace("[OPTIONS] ", "")
+    documented = (ROOT / "docs" / "command-line.md").read_text(encoding="utf-8").replace("[OPTIONS] ", "")
     for name in COMMANDS:
         assert run([name, "--help"]) == 0
         usage = capsys.readouterr().out.partition("\n")[0].removeprefix("Usage: ")
@@ -133,7 +133,7 @@ def test_usage_is_written_as_in_the_docs(capsys: pytest.CaptureFixture[str]) -> 
 
 
 @pytest.mark.parametrize(
-    ("arguments", "said"),
+    ("arguments", "message"),
     [
         (["previw"], "No such command"),
         (["preview", "--formt", "json"], "--format"),
@@ -143,10 +143,10 @@ def test_usage_is_written_as_in_the_docs(capsys: pytest.CaptureFixture[str]) -> 
         (["preview", "--replay", "x", "--root", "y"], "leave out --root and --repository"),
     ],
 )
-def test_usage_problems(arguments: list[str], said: str, capsys: pytest.CaptureFixture[str]) -> None:
+def test_usage_problems(arguments: list[str], message: str, capsys: pytest.CaptureFixture[str]) -> None:
     assert run(arguments) == 2
     captured = capsys.readouterr()
-    assert said in captured.err
+    assert message in captured.err
     assert captured.out == ""
 
 
@@ -156,7 +156,7 @@ def test_no_arguments_show_the_help(capsys: pytest.CaptureFixture[str]) -> None:
     assert "Everyday commands:" in captured.out + captured.err
 
 
-def test_a_bug_below_the_commands_shows_no_traceback(
+def test_bug_outside_of_a_command_shows_no_traceback(
     monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
     def broken(_first: str) -> None:

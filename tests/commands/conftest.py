@@ -1,4 +1,4 @@
-"""A repo of stacks whose tool is scripted, and the program as a person calls it."""
+"""A repo of stacks whose tool is scripted, and the program as a user runs it."""
 
 import json
 import os
@@ -74,13 +74,13 @@ def environment(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
 
 @pytest.fixture
 def program(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]) -> Program:
-    made = Program(tmp_path / "repo", FakeAdapter(), capsys)
-    monkeypatch.setattr(fakes, "INSTALLED", made.adapter)
+    program = Program(tmp_path / "repo", FakeAdapter(), capsys)
+    monkeypatch.setattr(fakes, "INSTALLED", program.adapter)
     monkeypatch.setitem(registry.BUILT_IN, "fake", "tests.fakes:INSTALLED")
-    made.root.mkdir()
-    monkeypatch.chdir(made.root)
-    made.declare("web", "db")
-    return made
+    program.root.mkdir()
+    monkeypatch.chdir(program.root)
+    program.declare("web", "db")
+    return program
 
 
 @dataclass
@@ -92,20 +92,20 @@ class Terminal:
     patch: pytest.MonkeyPatch
 
     def types(self, text: str, *, before: str = "") -> None:
-        """Answer with ``text`` once a question stands there; ``before`` is typed now."""
+        """Answer with ``text`` once the prompt appears; ``before`` is typed now."""
         # Here and not in the fixture: between the two, pytest puts its own stdin back.
         self.patch.setattr(sys, "stdin", self.stdin)
         for stream in (sys.stdout, sys.stderr):
             self.patch.setattr(stream, "isatty", lambda: True)
         os.write(self.master, before.encode())
-        left = [text.encode()]
+        pending_input = [text.encode()]
 
-        def waits(*arguments: Any) -> Any:
-            if left:
-                os.write(self.master, left.pop())
+        def select_with_answer(*arguments: Any) -> Any:
+            if pending_input:
+                os.write(self.master, pending_input.pop())
             return select.select(*arguments)
 
-        self.patch.setattr(deploy, "select", SimpleNamespace(select=waits))
+        self.patch.setattr(deploy, "select", SimpleNamespace(select=select_with_answer))
 
 
 @pytest.fixture

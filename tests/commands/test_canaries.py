@@ -32,7 +32,7 @@ def spilling(place: Workplace) -> None:
     raise Spilling
 
 
-def unpreparable(_self: FakeAdapter, *_given: object) -> None:
+def unpreparable(_self: FakeAdapter, *_argument: object) -> None:
     raise Spilling
 
 
@@ -51,7 +51,7 @@ REACHED: dict[str, list[tuple[str, ...]]] = {
 
 
 @pytest.mark.parametrize(("step", "command"), [(step, command) for step in REACHED for command in REACHED[step]])
-def test_no_surface_shows_it(
+def test_secret_appears_in_no_output(
     program: Program, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, step: str, command: tuple[str, ...]
 ) -> None:
     monkeypatch.setenv("GITHUB_STEP_SUMMARY", str(tmp_path / "summary"))

@@ -12,7 +12,7 @@ def test_no_problems(program: Program) -> None:
     assert program.adapter.asked == []
 
 
-def test_every_problem_at_once_as_an_editor_links_them(program: Program) -> None:
+def test_all_problems_are_reported_with_file_and_line(program: Program) -> None:
     (program.root / "sluiceway.yaml").write_text(
         "stacks:\n  - {path: gone, tool: fake}\n  - {path: web, tool: fake, options: {louder: true}}\n"
     )
@@ -38,7 +38,7 @@ def test_markdown(program: Program) -> None:
     assert program("check", "--format", "markdown").out == "No problems in 2 stacks.\n"
 
 
-def test_warnings_are_shown_and_stop_nothing(program: Program) -> None:
+def test_warnings_do_not_fail(program: Program) -> None:
     program.declare("web", extra="ignore: [gone]\n")
     ended = program("check")
     assert ended.code == 0
@@ -52,7 +52,7 @@ def test_no_config(program: Program) -> None:
     assert (ended.code, ended.out) == (0, nothing)
 
 
-def test_from_within_a_stack_the_config_above_is_named(program: Program) -> None:
+def test_config_in_a_parent_directory_is_suggested(program: Program) -> None:
     (program.root / "web").mkdir(exist_ok=True)
     inside = str(program.root / "web")
     assert "; `sluiceway init` writes one." in program("check", "--root", inside).out
@@ -63,13 +63,13 @@ def test_from_within_a_stack_the_config_above_is_named(program: Program) -> None
     )
 
 
-def test_a_root_that_is_not_there(program: Program) -> None:
+def test_missing_root(program: Program) -> None:
     ended = program("check", "--root", "nowhere")
     assert ended.code == 2
     assert "the root directory does not exist" in ended.out
 
 
-def test_in_a_github_job_problems_are_annotations_too(program: Program, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_problems_are_annotated_in_a_github_job(program: Program, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("GITHUB_ACTIONS", "true")
     program.declare("web", more=", colour: red")
     ended = program("check")
@@ -77,7 +77,7 @@ def test_in_a_github_job_problems_are_annotations_too(program: Program, monkeypa
     assert ended.err.startswith("::error file=sluiceway.yaml,line=2::stacks[0].colour: unknown key")
 
 
-def test_a_problem_in_a_preview_is_an_annotation(program: Program, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_preview_annotates_config_problems(program: Program, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("GITHUB_ACTIONS", "true")
     program.declare("web", more=", colour: red")
     ended = program("preview")
@@ -98,7 +98,7 @@ def lay(top: Path, text: str, git: str = "") -> None:
         (top / ".git" / "HEAD").write_text(git)
 
 
-def test_problems_of_a_workflow_stand_behind_those_of_the_config(program: Program) -> None:
+def test_workflow_problems_follow_config_problems(program: Program) -> None:
     lay(program.root, WRONG)
     ended = program("check")
     assert ended.code == 2
@@ -114,7 +114,7 @@ def test_problems_of_a_workflow_stand_behind_those_of_the_config(program: Progra
     assert document["stacks"] == []
 
 
-def test_advice_on_a_workflow_stops_nothing(program: Program) -> None:
+def test_workflow_warnings_do_not_fail(program: Program) -> None:
     lay(program.root, ADVICE)
     ended = program("check")
     assert ended.code == 0
@@ -124,9 +124,7 @@ def test_advice_on_a_workflow_stops_nothing(program: Program) -> None:
     assert program("check", "--format", "json").json == {"version": 1, "problems": [], "stacks": ["db", "web"]}
 
 
-def test_workflows_are_those_of_the_checkout_that_the_root_lies_in(
-    program: Program, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_workflows_are_read_from_the_top_of_the_checkout(program: Program, monkeypatch: pytest.MonkeyPatch) -> None:
     top = program.root.parent
     lay(top, WRONG, git="ref: refs/heads/main\n")
     lay(program.root, ADVICE)  # where GitHub reads none
@@ -139,14 +137,12 @@ def test_workflows_are_those_of_the_checkout_that_the_root_lies_in(
     assert program("check").err.startswith(f"::error file={WORKFLOW},line=4::jobs.a.permissions: the job `a` runs")
 
 
-def test_a_replay_has_no_workflow(program: Program) -> None:
+def test_replay_checks_no_workflows(program: Program) -> None:
     lay(program.root, WRONG)
     assert program("check", "--replay", recorded("kubectl/concurrency")).code == 0
 
 
-def test_the_default_branch_is_asked_of_the_event_before_the_checkout(
-    program: Program, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_default_branch_comes_from_the_event_first(program: Program, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.delenv("GITHUB_EVENT_PATH", raising=False)
     rights = "contents: read, issues: write, deployments: write, actions: read"
     text = f"on: {{push: {{branches: [main]}}}}\npermissions: {{{rights}}}\n{ADVICE.partition(chr(10))[2]}"

@@ -39,7 +39,7 @@ def tour(program: Program, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> T
     return shown
 
 
-def test_each_stop_shows_the_command_and_what_it_gives(tour: Tour) -> None:
+def test_each_stop_shows_its_command_and_output(tour: Tour) -> None:
     ended = tour()
     assert ended.code == 0
     typed = [line for line in ended.out.splitlines() if line.startswith(("# ", "$ "))]
@@ -60,7 +60,7 @@ def test_each_stop_shows_the_command_and_what_it_gives(tour: Tour) -> None:
 
 
 @pytest.mark.parametrize("command", list(DemoCommand))
-def test_one_command_of_it(tour: Tour, command: DemoCommand) -> None:
+def test_tour_can_be_limited_to_one_command(tour: Tour, command: DemoCommand) -> None:
     ended = tour(command)
     assert ended.code == 0
     first, *_ = (stop for stop in STOPS if stop.command is command)
@@ -95,7 +95,7 @@ def test_the_whole_tour_needs_no_tool(program: Program, monkeypatch: pytest.Monk
     assert sorted(program.root.iterdir()) == before
 
 
-def test_a_stop_that_does_not_end_as_it_should_fails_the_tour(program: Program, tour: Tour) -> None:
+def test_unexpected_exit_code_fails_the_tour(program: Program, tour: Tour) -> None:
     program.adapter.drifts = {"web": CONFLICT}
     assert tour().code == 1
     assert tour(DemoCommand.PREVIEW).code == 0
@@ -107,13 +107,13 @@ def test_a_stop_may_show_a_failure(program: Program, tour: Tour, monkeypatch: py
     assert tour().code == 0
 
 
-def test_a_recording_that_is_not_there_is_named(tour: Tour, tmp_path: Path) -> None:
+def test_missing_recording_is_reported(tour: Tour, tmp_path: Path) -> None:
     ended = tour(recordings=tmp_path / "nowhere")
     assert ended.code == 2
     assert "there is no recording at" in ended.err
 
 
-def test_the_tour_takes_the_newest_version_that_is_recorded(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_tour_uses_the_newest_recorded_version(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(demo, "_WHEEL_RECORDINGS", tmp_path)
     for version, name in (("v4.3.0", "drift"), ("v4.10.0", "drift"), ("v4.11.0", "other")):
         (tmp_path / "helm" / version).mkdir(parents=True)

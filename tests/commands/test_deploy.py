@@ -18,7 +18,7 @@ def pending(program: Program) -> None:
     program.adapter.deploys = {"web": Deployed(("applied ConfigMap/shop/args",))}
 
 
-def test_what_was_approved_is_deployed(program: Program) -> None:
+def test_approved_stack_is_deployed(program: Program) -> None:
     ended = program("deploy", "web", "--hash", HASH)
     assert ended.code == 0
     lines = ended.out.splitlines()
@@ -28,13 +28,13 @@ def test_what_was_approved_is_deployed(program: Program) -> None:
 
 @pytest.mark.parametrize("typed", ["web/", "./web", "./web/"])
 @pytest.mark.parametrize("before", ["", "web=", "web/="])
-def test_a_stack_may_be_typed_as_a_shell_completes_it(program: Program, typed: str, before: str) -> None:
+def test_stack_name_may_be_spelled_as_a_shell_completes_it(program: Program, typed: str, before: str) -> None:
     (row,) = program("deploy", typed, "web", "--hash", f"{before}{HASH}", "--format", "json").json["stacks"]
     assert (row["stack"], row["outcome"]) == ("web", "deployed")
 
 
 @pytest.mark.parametrize("typed", ["/web", "../web", "web/..", ""])
-def test_another_path_is_no_stack(program: Program, typed: str) -> None:
+def test_other_paths_are_not_stack_names(program: Program, typed: str) -> None:
     assert program("deploy", typed, "--hash", HASH).code == 2
 
 
@@ -44,7 +44,7 @@ def test_json(program: Program) -> None:
     assert row["done"] == {"applied": ["ConfigMap/shop/args"], "deleted": []}
 
 
-def test_another_hash_ends_as_moved_and_shows_the_new_one(program: Program) -> None:
+def test_stale_hash_ends_as_moved_and_shows_the_new_hash(program: Program) -> None:
     ended = program("deploy", "web", "--hash", OTHER)
     assert ended.code == 1
     assert ended.out.startswith("MOVED ")
@@ -53,14 +53,14 @@ def test_another_hash_ends_as_moved_and_shows_the_new_one(program: Program) -> N
     assert "deploy web" not in program.adapter.asked
 
 
-def test_a_hash_over_drift_needs_the_flag(program: Program) -> None:
+def test_drift_hash_needs_repair_drift(program: Program) -> None:
     program.adapter.drifts = {"web": DriftFound((DRIFT,))}
     ended = program("deploy", "web", "--hash", DRIFT_HASH)
     assert (ended.code, "--repair-drift" in ended.out) == (1, True)
     assert program("deploy", "web", "--hash", DRIFT_HASH, "--repair-drift").code == 0
 
 
-def test_a_failed_deploy_says_what_was_done(program: Program) -> None:
+def test_failed_deploy_reports_what_was_done(program: Program) -> None:
     program.adapter.deploys = {"web": Failure(CONFLICT.reason, done=("applied a/b",))}
     ended = program("deploy", "web", "--hash", HASH)
     assert ended.code == 1
@@ -82,7 +82,7 @@ def test_upkeep_of_a_stack_in_sync_needs_no_hash(program: Program) -> None:
     assert (ended.code, ended.out[:8]) == (0, "DEPLOYED")
 
 
-def test_without_a_hash_and_a_terminal_it_refuses_and_gives_the_command(program: Program) -> None:
+def test_without_hash_or_terminal_it_prints_the_deploy_command(program: Program) -> None:
     ended = program("deploy", "web", "--repository", "a/b")
     assert ended.code == 2
     assert ended.out.startswith("REFUSED   web  1 update")
@@ -94,12 +94,12 @@ def test_without_a_hash_and_a_terminal_it_refuses_and_gives_the_command(program:
     assert program("deploy", "web", "--format", "json").json["stacks"][0]["outcome"] == "refused"
 
 
-def test_the_command_for_drift_has_the_flag(program: Program) -> None:
+def test_suggested_command_keeps_repair_drift(program: Program) -> None:
     program.adapter.drifts = {"web": DriftFound((DRIFT,))}
     assert f"--hash {DRIFT_HASH} --repair-drift\n" in program("deploy", "web", "--repair-drift").out
 
 
-def test_a_person_says_yes(program: Program, terminal: Terminal) -> None:
+def test_yes_at_the_prompt_deploys(program: Program, terminal: Terminal) -> None:
     terminal.types("y\n")
     ended = program("deploy", "web")
     assert ended.code == 0
@@ -111,7 +111,7 @@ def test_a_person_says_yes(program: Program, terminal: Terminal) -> None:
 
 
 @pytest.mark.parametrize("answer", ["n\n", "\n", "yes please\n", "\x04", "Yn\n"])
-def test_anything_else_is_no(program: Program, terminal: Terminal, answer: str) -> None:
+def test_any_other_answer_declines(program: Program, terminal: Terminal, answer: str) -> None:
     terminal.types(answer)
     ended = program("deploy", "web")
     assert ended.code == 1
@@ -122,13 +122,13 @@ def test_anything_else_is_no(program: Program, terminal: Terminal, answer: str) 
     assert "deploy web" not in program.adapter.asked
 
 
-def test_what_was_typed_before_the_question_approves_nothing(program: Program, terminal: Terminal) -> None:
+def test_input_typed_before_the_prompt_is_ignored(program: Program, terminal: Terminal) -> None:
     terminal.types("n\n", before="y\n")
     assert program("deploy", "web").code == 1
     assert "deploy web" not in program.adapter.asked
 
 
-def test_the_question_never_stands_in_json(program: Program, terminal: Terminal) -> None:
+def test_prompt_is_not_written_into_json(program: Program, terminal: Terminal) -> None:
     terminal.types("YES\n")
     ended = program("deploy", "web", "--format", "json")
     assert ended.json["stacks"][0]["outcome"] == "deployed"
@@ -136,7 +136,7 @@ def test_the_question_never_stands_in_json(program: Program, terminal: Terminal)
     assert "Deploy web? [y/N] " in ended.err
 
 
-def test_a_piped_report_is_asked_about_on_stderr(
+def test_prompt_goes_to_stderr_if_stdout_is_piped(
     program: Program, terminal: Terminal, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     terminal.types("y\n")
@@ -146,19 +146,21 @@ def test_a_piped_report_is_asked_about_on_stderr(
     assert ended.out.startswith("DEPLOYED")
 
 
-def test_nowhere_to_ask(program: Program, terminal: Terminal, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_no_prompt_without_a_terminal_for_output(
+    program: Program, terminal: Terminal, monkeypatch: pytest.MonkeyPatch
+) -> None:
     terminal.types("y\n")
     for stream in ("stdout", "stderr"):
         monkeypatch.setattr(f"sys.{stream}.isatty", lambda: False)
     assert program("deploy", "web").code == 2
 
 
-def test_several_in_order_with_a_hash_for_each(program: Program) -> None:
+def test_several_stacks_deploy_in_order(program: Program) -> None:
     program.declare("app", "base", more=", dependsOn: [base]")
     program.adapter.previews = {"app": (UPDATE,), "base": (CREATE,)}
     program.adapter.deploys = {}
-    given = [f"app={diff_hash(Diff('app', (UPDATE,)))}", f"base={diff_hash(Diff('base', (CREATE,)))}"]
-    ended = program("deploy", "app", "base", "--hash", given[0], "--hash", given[1], "--format", "json")
+    hashes = [f"app={diff_hash(Diff('app', (UPDATE,)))}", f"base={diff_hash(Diff('base', (CREATE,)))}"]
+    ended = program("deploy", "app", "base", "--hash", hashes[0], "--hash", hashes[1], "--format", "json")
     assert ended.code == 0
     assert [(row["stack"], row["outcome"]) for row in ended.json["stacks"]] == [
         ("base", "deployed"),
@@ -166,19 +168,19 @@ def test_several_in_order_with_a_hash_for_each(program: Program) -> None:
     ]
 
 
-def test_a_failed_one_holds_back_those_behind_it(program: Program) -> None:
+def test_failed_stack_blocks_its_dependents(program: Program) -> None:
     program.declare("app", "base", more=", dependsOn: [base]")
     program.adapter.previews = {"app": (UPDATE,), "base": (CREATE,)}
     program.adapter.deploys = {"base": CONFLICT}
-    given = [f"app={diff_hash(Diff('app', (UPDATE,)))}", f"base={diff_hash(Diff('base', (CREATE,)))}"]
-    ended = program("deploy", "app", "base", "--hash", given[0], "--hash", given[1])
+    hashes = [f"app={diff_hash(Diff('app', (UPDATE,)))}", f"base={diff_hash(Diff('base', (CREATE,)))}"]
+    ended = program("deploy", "app", "base", "--hash", hashes[0], "--hash", hashes[1])
     assert ended.code == 1
     assert "Note: Held back: it depends on base, which failed.\n" in ended.out
     assert "deploy app" not in program.adapter.asked
 
 
 @pytest.mark.parametrize(("deploys", "code"), [({}, 2), ({"web": CONFLICT}, 1)])
-def test_one_without_a_hash_among_others(program: Program, deploys: dict[str, object], code: int) -> None:
+def test_one_of_several_stacks_lacks_a_hash(program: Program, deploys: dict[str, object], code: int) -> None:
     program.adapter.previews = {"web": (UPDATE,), "db": (UPDATE,)}
     program.adapter.deploys = deploys
     ended = program("deploy", "web", "db", "--hash", f"web={HASH}", "--format", "json")
@@ -187,7 +189,7 @@ def test_one_without_a_hash_among_others(program: Program, deploys: dict[str, ob
 
 
 @pytest.mark.parametrize(
-    ("arguments", "said"),
+    ("arguments", "message"),
     [
         (["web", "--hash", "xyz"], "--hash expects the 16 hexadecimal characters"),
         (["web", "--hash", ""], "--hash expects the 16 hexadecimal characters"),
@@ -204,19 +206,19 @@ def test_one_without_a_hash_among_others(program: Program, deploys: dict[str, ob
         (["web", "--timeout", "soon"], "--timeout"),
     ],
 )
-def test_usage_problems(program: Program, arguments: list[str], said: str) -> None:
+def test_usage_problems(program: Program, arguments: list[str], message: str) -> None:
     ended = program("deploy", *arguments)
     assert (ended.code, ended.out) == (2, "")
-    assert said in ended.err
+    assert message in ended.err
     assert program.adapter.asked == []
 
 
-@pytest.mark.parametrize("given", [[HASH], [f"web={HASH}"], [HASH, HASH]])
-def test_forms_of_a_hash(program: Program, given: list[str]) -> None:
-    assert program("deploy", "web", *(word for one in given for word in ("--hash", one))).code == 0
+@pytest.mark.parametrize("hashes", [[HASH], [f"web={HASH}"], [HASH, HASH]])
+def test_forms_of_a_hash(program: Program, hashes: list[str]) -> None:
+    assert program("deploy", "web", *(word for value in hashes for word in ("--hash", value))).code == 0
 
 
-def test_an_id_may_hold_an_equals_sign(program: Program) -> None:
+def test_id_may_contain_an_equals_sign(program: Program) -> None:
     program.declare("a=b")
     program.adapter.previews = {"a=b": (UPDATE,)}
     assert program("deploy", "a=b", "--hash", f"a=b={diff_hash(Diff('a=b', (UPDATE,)))}").code == 0
@@ -236,7 +238,7 @@ def test_a_time_limit(program: Program) -> None:
     assert limits == [7, 1.5]
 
 
-def test_a_bug_in_an_adapter_shows_its_type_only(program: Program) -> None:
+def test_adapter_bug_shows_only_its_type(program: Program) -> None:
     program.adapter.deploys = {"web": RuntimeError(CANARY)}
     ended = program("deploy", "web", "--hash", HASH, "--verbose")
     assert ended.code == 1
@@ -247,7 +249,7 @@ def test_a_bug_in_an_adapter_shows_its_type_only(program: Program) -> None:
     assert CANARY not in ended.out + ended.err
 
 
-def test_wait_says_so_where_a_tool_cannot(program: Program) -> None:
+def test_wait_is_reported_if_the_tool_does_not_support_it(program: Program) -> None:
     ended = program("deploy", "db", "--wait", "--format=json")
     (row,) = ended.json["stacks"]
     assert (ended.code, row["notes"]) == (

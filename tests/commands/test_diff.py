@@ -17,7 +17,7 @@ def showing(place: Workplace) -> ToolDiff:
     return ToolDiff(differs=True)
 
 
-def test_the_tools_diff_is_shown_without_what_is_secret(program: Program) -> None:
+def test_diff_is_shown_with_secrets_masked(program: Program) -> None:
     program.adapter.diffs = {"web": showing}
     ended = program("diff", "web")
     assert ended.code == 0
@@ -25,7 +25,7 @@ def test_the_tools_diff_is_shown_without_what_is_secret(program: Program) -> Non
     assert ended.err == "web | noise\n"
 
 
-def test_in_a_github_log_it_can_issue_no_command(program: Program, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_diff_cannot_issue_workflow_commands(program: Program, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("GITHUB_ACTIONS", "true")
     program.adapter.diffs = {"web": showing}
     ended = program("diff", "web")
@@ -36,9 +36,7 @@ def test_in_a_github_log_it_can_issue_no_command(program: Program, monkeypatch: 
     assert ended.err == ""
 
 
-def test_a_diff_program_that_marks_what_changed_within_a_value_shows_none(
-    program: Program, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_word_diff_does_not_reveal_a_secret(program: Program, monkeypatch: pytest.MonkeyPatch) -> None:
     marked = f"+password: {CANARY[:3]}\x1b[7m{CANARY[3:]}\x1b[0m\n"
 
     def marking(place: Workplace) -> ToolDiff:
@@ -73,7 +71,7 @@ def test_usage_problems(program: Program, arguments: list[str]) -> None:
     assert program.adapter.asked == []
 
 
-def test_a_bug_shows_its_type_only(program: Program, tmp_path: Path) -> None:
+def test_bug_shows_only_its_type(program: Program, tmp_path: Path) -> None:
     program.adapter.diffs = {"web": RuntimeError(CANARY)}
     ended = program("diff", "web", "--verbose")
     assert ended.code == 1

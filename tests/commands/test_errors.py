@@ -23,7 +23,7 @@ def broken() -> Exception:
     raise AssertionError
 
 
-def test_only_our_own_frames_and_no_text() -> None:
+def test_traceback_has_only_our_frames_and_no_message() -> None:
     error = broken()
     first, frame, cause = safe_traceback(error).splitlines()
     assert frame.startswith("  sluiceway/commands/output.py:")
@@ -31,14 +31,14 @@ def test_only_our_own_frames_and_no_text() -> None:
     assert (first, cause) == ("AttributeError", "ValueError")
 
 
-def test_what_the_machine_refused_is_no_bug() -> None:
+def test_system_error_is_not_reported_as_a_bug() -> None:
     reason = exception_reason(OSError(errno.ENOSPC, CANARY, CANARY))
     assert reason.kind == "preparation-failed"
     assert reason.what == "The operating system refused a file or process operation: No space left on device"
     assert CANARY not in repr(reason)
 
 
-def test_all_else_is() -> None:
+def test_other_exceptions_are_bugs() -> None:
     assert exception_reason(OSError(CANARY)).kind == "internal-error"
     assert CANARY not in repr(exception_reason(KeyError(CANARY)))
 
@@ -71,7 +71,7 @@ def closed_pipe():
 
 
 @pytest.mark.parametrize("arguments", [["preview"], ["preview", "--format=json"], ["check"], ["--help"], ["schema"]])
-def test_a_full_disk_is_said(program, arguments):
+def test_full_disk_is_reported(program, arguments):
     ended = writing_to(Path("/dev/full").open("w"), program, *arguments)  # noqa: SIM115 - closed there
     assert ended.code == 1
     assert ended.err.endswith("sluiceway: stdout can't be written: No space left on device\n")
@@ -79,12 +79,12 @@ def test_a_full_disk_is_said(program, arguments):
 
 
 @pytest.mark.parametrize("arguments", [["preview", "-q"], ["stacks"], ["schema"]])
-def test_a_reader_that_is_gone_is_no_news(program, arguments):
+def test_closed_pipe_prints_no_message(program, arguments):
     ended = writing_to(closed_pipe(), program, *arguments)
     assert (ended.code, ended.err) == (1, "")
 
 
-def test_a_reader_that_is_gone_does_not_stop_a_deploy(program):
+def test_closed_pipe_does_not_stop_a_deploy(program):
     program.adapter.previews = {"web": (UPDATE,)}
     approved = f"--hash={diff_hash(Diff('web', (UPDATE,)))}"
     ended = writing_to(closed_pipe(), program, "deploy", "web", "-q", approved, "--output=text=report.txt")
@@ -103,7 +103,7 @@ def test_closed_streams(program):
     assert with_none.code == 0
 
 
-def test_an_encoding_that_can_not_hold_a_name(program):
+def test_name_that_the_stream_cannot_encode(program):
     program.declare("dé")
     file = program.root / "out"
     assert writing_to(file.open("w", encoding="ascii"), program, "stacks").code == 0

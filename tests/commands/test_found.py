@@ -32,23 +32,23 @@ def pulumi(program, monkeypatch):
         ("stacks: [{path: infra, name: dev}]", [1, 1, 1, 1, 1]),
     ],
 )
-def test_a_failure_counts_as_far_as_the_stack_was_asked_for(program, pulumi, text, codes):
+def test_failure_counts_only_if_the_stack_was_requested(program, pulumi, text, codes):
     file = program.root / "sluiceway.yaml"
     file.write_text(text) if text else file.unlink()
-    found = []
+    exit_codes = []
     for reason in (MISSING, OLD, NO_LOGIN, DENIED, THROWS):
         pulumi.previews = {"infra:dev": Failure(reason)}
-        found.append(program("preview").code)
-    assert found == codes
+        exit_codes.append(program("preview").code)
+    assert exit_codes == codes
 
 
 @pytest.mark.parametrize("command", ["preview", "drift", "diff", "deploy"])
-def test_who_names_a_stack_asks_for_it(program, pulumi, command):
+def test_naming_a_found_stack_requests_it(program, pulumi, command):
     pulumi.version = MISSING
     assert program(command, "./infra/:dev").code == 1
 
 
-def test_a_skipped_stack_is_green_in_every_report(program, pulumi, monkeypatch):
+def test_skipped_stack_fails_no_report(program, pulumi, monkeypatch):
     pulumi.version = MISSING
     monkeypatch.setenv("GITHUB_ACTIONS", "true")
     ended = program("drift", "--exit-code", *(f"--output={form}=r.{form}" for form in ("junit", "markdown", "html")))
@@ -60,33 +60,33 @@ def test_a_skipped_stack_is_green_in_every_report(program, pulumi, monkeypatch):
     assert [suite.get(name) for name in ("tests", "errors", "failures", "skipped")] == ["3", "0", "0", "1"]
     assert "### `infra:dev`: skipped" in (program.root / "r.markdown").read_text()
     assert 'data-state="skipped"' in (program.root / "r.html").read_text()
-    (row,) = [it for it in program("preview", "--format=json").json["stacks"] if "excused" in it]
+    (row,) = [item for item in program("preview", "--format=json").json["stacks"] if "excused" in item]
     assert (row["stack"], row["state"], row["reason"]["kind"]) == ("infra:dev", "preview-failed", "tool-missing")
 
 
-def test_a_drift_check_is_excused_too_and_a_difference_is_still_one(program, pulumi):
+def test_excused_drift_check_still_reports_differences(program, pulumi):
     pulumi.drifts = {"infra:dev": Failure(THROWS)}
     assert program("drift", "--exit-code").code == 0
     pulumi.previews = {"infra:dev": [Change("urn", "Item", "a", "create")]}
     assert program("preview", "--exit-code").code == 3
 
 
-def test_exit_code_never_says_in_sync_of_a_repo_of_which_nothing_was_seen(program, pulumi):
+def test_exit_code_fails_if_no_stack_was_previewed(program, pulumi):
     (program.root / "sluiceway.yaml").unlink()
     assert program("preview", "--exit-code").code == 0
     pulumi.version = MISSING
     assert program("preview", "--exit-code").code == 2
 
 
-def test_the_command_that_is_shown_deploys_ids_that_look_like_options(program, pulumi):
+def test_suggested_command_handles_ids_that_look_like_options(program, pulumi):
     lay_out(program.root, pulumi_project("-a b", "dev", "-x"))
-    pulumi.previews = {it: [Change("urn", "Item", "a", "create")] for it in ("-a b:dev", "-a b:-x")}
+    pulumi.previews = {item: [Change("urn", "Item", "a", "create")] for item in ("-a b:dev", "-a b:-x")}
     command = shlex.split(program("preview").out.splitlines()[-1])
     assert program(*command[1:]).out.endswith("2 stacks: 2 deployed\n")
 
 
 @pytest.mark.usefixtures("pulumi")
-def test_only_check_tells_of_a_project_without_a_stack(program):
+def test_only_check_reports_a_project_without_stacks(program):
     lay_out(program.root, pulumi_project("bare"))
     ended = program("check")
     assert (ended.code, ended.out.startswith("bare/Pulumi.yaml: warning: is a project without a stack")) == (0, True)
@@ -94,13 +94,13 @@ def test_only_check_tells_of_a_project_without_a_stack(program):
 
 
 @pytest.mark.usefixtures("pulumi")
-def test_an_ignored_stack_is_said_to_be(program):
+def test_naming_an_ignored_stack_is_explained(program):
     program.declare("web", extra="ignore: ['infra:*']")
     assert "infra:dev is excluded by `ignore`" in program("preview", "infra:dev").err
 
 
 @pytest.mark.usefixtures("pulumi")
-def test_a_file_further_up_is_pointed_to(program):
+def test_config_in_a_parent_directory_is_suggested(program):
     (program.root / ".git").mkdir()
     assert (
         "is not read: if it applies to these stacks, pass that directory as --root"

@@ -7,7 +7,7 @@ from sluiceway.commands.github_run import Attempt, WorkflowRun
 
 
 @pytest.mark.parametrize("text", ["[" * 100_000, '{"a":' * 100_000, "", "\ufeff{}", '{"a": NaN', "1" * 5000])
-def test_an_event_that_cannot_be_read_is_said(tmp_path: Path, text: str) -> None:
+def test_unreadable_event_is_rejected(tmp_path: Path, text: str) -> None:
     path = tmp_path / "event.json"
     path.write_text(text, encoding="utf-8")
     with pytest.raises(UsageProblem, match=r"GITHUB_EVENT_PATH: .* can't be read"):
@@ -16,7 +16,7 @@ def test_an_event_that_cannot_be_read_is_said(tmp_path: Path, text: str) -> None
 
 @pytest.mark.parametrize("name", ["GITHUB_RUN_ID", "GITHUB_RUN_ATTEMPT"])
 @pytest.mark.parametrize("value", ["1" * 5000, "1" * 19, "-1", "1\n", "\u0661", "x"])
-def test_a_run_that_is_no_number_is_said(name: str, value: str) -> None:
+def test_non_numeric_run_is_rejected(name: str, value: str) -> None:
     environ = {"GITHUB_RUN_ID": "7", "GITHUB_RUN_ATTEMPT": "1"}
     assert WorkflowRun.from_arguments(Arguments(environ=environ)).attempt == Attempt(7, 1)
     with pytest.raises(UsageProblem, match="GITHUB_RUN_ID and GITHUB_RUN_ATTEMPT must be numbers"):

@@ -29,10 +29,10 @@ ROOT = Path(__file__).parents[2]
 def begun(root: Path, *, force: bool = False, action: str | None = None) -> dict[str, str]:
     """Write both files and return the tool of each stack of the new ``sluiceway.yaml``, which has no problem."""
     assert run(Arguments(root=root), Output(io.StringIO()), force=force, action=action) == 0
-    found = discover(root)
-    assert isinstance(found, Discovered), found
-    assert not found.warnings
-    return {stack.path: stack.tool for stack in found.stacks}
+    discovered = discover(root)
+    assert isinstance(discovered, Discovered), discovered
+    assert not discovered.warnings
+    return {stack.path: stack.tool for stack in discovered.stacks}
 
 
 def copied(name: str, place: Path) -> Path:
@@ -45,11 +45,11 @@ def test_manifests_and_a_kustomization_are_found(tmp_path: Path) -> None:
     assert begun(copied("kubernetes-basic", tmp_path)) == {"app": "kubectl", "tools": "kubectl"}
 
 
-def test_charts_that_no_other_depends_on_are_found(tmp_path: Path) -> None:
+def test_only_top_level_charts_are_proposed(tmp_path: Path) -> None:
     assert begun(copied("helm-basic", tmp_path)) == {"charts/web": "helm", "charts/worker": "helm"}
 
 
-def test_a_base_is_no_stack_and_its_overlays_are(tmp_path: Path) -> None:
+def test_overlays_are_proposed_but_not_their_base(tmp_path: Path) -> None:
     for name, reads in {"base": "all.yaml", "overlays/a": "../../base", "overlays/b": "../../base"}.items():
         (tmp_path / name).mkdir(parents=True)
         (tmp_path / name / "kustomization.yaml").write_text(f"resources: [{reads}]\n")
@@ -57,7 +57,7 @@ def test_a_base_is_no_stack_and_its_overlays_are(tmp_path: Path) -> None:
     assert begun(tmp_path) == {"overlays/a": "kubectl", "overlays/b": "kubectl"}
 
 
-def test_one_thing_is_left_to_fill_in_and_each_option_is_explained_once(tmp_path: Path) -> None:
+def test_config_has_one_placeholder_and_explains_each_option_once(tmp_path: Path) -> None:
     chart(tmp_path, "charts/web")
     for name in ("web", "db"):
         write(tmp_path, f"k8s/{name}/all.yaml", app(name))
@@ -71,7 +71,7 @@ def test_one_thing_is_left_to_fill_in_and_each_option_is_explained_once(tmp_path
     assert (written["drift"], written["dashboard"]) == ({"enabled": True}, {"showValues": list(COMMON_PATHS)})
 
 
-def test_examples_give_way_to_a_stack_of_any_tool(tmp_path: Path) -> None:
+def test_examples_are_left_out_if_there_is_a_real_stack(tmp_path: Path) -> None:
     write(tmp_path, "examples/one/all.yaml")
     assert begun(tmp_path) == {"examples/one": "kubectl"}
     chart(tmp_path, "web")
@@ -82,18 +82,18 @@ def test_examples_give_way_to_a_stack_of_any_tool(tmp_path: Path) -> None:
 @pytest.mark.parametrize(
     "name", ["no", "1.10", "1e3", "0o7", "09", "ab: c #d", "[a]", "*", "größe", " a ", "it's", "~", "a\xa0b"]
 )
-def test_an_odd_path_is_read_as_it_was_found(tmp_path: Path, name: str) -> None:
+def test_unusual_path_survives_a_round_trip(tmp_path: Path, name: str) -> None:
     write(tmp_path, f"{name}/all.yaml")
     assert begun(tmp_path) == {name: "kubectl"}
 
 
 @pytest.mark.parametrize("name", ["a\nstacks: 1", "a\\b", os.fsdecode(b"\xff")])
-def test_a_name_that_is_no_path_stays_in_its_comment(tmp_path: Path, name: str) -> None:
+def test_invalid_path_cannot_escape_its_comment(tmp_path: Path, name: str) -> None:
     write(tmp_path, f"{name}/all.yaml")
     assert begun(tmp_path) == {}
 
 
-def test_a_repo_with_nothing_gets_a_file_without_stacks(tmp_path: Path) -> None:
+def test_empty_repo_gets_a_file_without_stacks(tmp_path: Path) -> None:
     (tmp_path / "values.yaml").write_text("a: 1\n")
     assert begun(tmp_path) == {}
     text = (tmp_path / "sluiceway.yaml").read_text()
@@ -104,7 +104,7 @@ def test_a_repo_with_nothing_gets_a_file_without_stacks(tmp_path: Path) -> None:
     assert isinstance(discover(tmp_path), Discovered)
 
 
-def test_what_check_would_refuse_is_a_comment_that_says_why(tmp_path: Path) -> None:
+def test_invalid_stack_is_left_out_with_its_reason(tmp_path: Path) -> None:
     (tmp_path / "app").mkdir()
     (tmp_path / "app" / "a.yaml").write_text("apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n")
     (tmp_path / "app" / "b.yaml").symlink_to("/etc/hostname")
@@ -113,7 +113,7 @@ def test_what_check_would_refuse_is_a_comment_that_says_why(tmp_path: Path) -> N
 
 
 @pytest.mark.parametrize("name", ["sluiceway.yaml", "sluiceway.yml", WORKFLOW])
-def test_nothing_is_written_over_without_force(tmp_path: Path, name: str) -> None:
+def test_nothing_is_overwritten_without_force(tmp_path: Path, name: str) -> None:
     (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
     (tmp_path / name).write_text("mine: 1\n")
     before = sorted(tmp_path.rglob("*"))
@@ -127,14 +127,14 @@ def test_nothing_is_written_over_without_force(tmp_path: Path, name: str) -> Non
 def refused(root: Path, *, force: bool) -> str:
     """Return why nothing is written; no file is."""
 
-    def held() -> dict[Path, bytes]:
+    def content() -> dict[Path, bytes]:
         return {path: path.read_bytes() for path in root.rglob("*") if path.is_file()}
 
-    before = held()
-    with pytest.raises(UsageProblem) as why:
+    before = content()
+    with pytest.raises(UsageProblem) as raised:
         run(Arguments(root=root), Output(io.StringIO()), force=force, action=None)
-    assert held() == before
-    return str(why.value)
+    assert content() == before
+    return str(raised.value)
 
 
 def test_both_files_are_written_or_none(tmp_path: Path) -> None:
@@ -144,9 +144,7 @@ def test_both_files_are_written_or_none(tmp_path: Path) -> None:
     begun(tmp_path)
 
 
-def test_what_was_there_stands_again_where_the_other_file_cannot_be_written(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_old_file_is_restored_if_the_other_write_fails(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     def full(path: Path, content: bytes) -> None:
         if path.name == Path(WORKFLOW).name:
             raise OSError(errno.ENOSPC, "No space left on device")
@@ -162,9 +160,7 @@ def test_what_was_there_stands_again_where_the_other_file_cannot_be_written(
 
 @pytest.mark.parametrize("to", ["nowhere.yaml", "sluiceway.yaml", "../outside.yaml"])
 @pytest.mark.parametrize("name", ["sluiceway.yaml", WORKFLOW])
-def test_a_link_is_not_written_through_unless_it_leads_to_a_file_of_the_repo(
-    tmp_path: Path, name: str, to: str
-) -> None:
+def test_broken_or_escaping_link_is_refused(tmp_path: Path, name: str, to: str) -> None:
     (tmp_path / "outside.yaml").write_text("theirs: 1\n")
     root = tmp_path / "repo"
     link = root / name
@@ -175,7 +171,7 @@ def test_a_link_is_not_written_through_unless_it_leads_to_a_file_of_the_repo(
     assert (tmp_path / "outside.yaml").read_text() == "theirs: 1\n"
 
 
-def test_a_link_to_a_file_of_the_repo_keeps_leading_there(tmp_path: Path) -> None:
+def test_link_within_the_repo_is_kept(tmp_path: Path) -> None:
     (tmp_path / "real.yaml").write_text("mine: 1\n")
     (tmp_path / "sluiceway.yaml").symlink_to("real.yaml")
     begun(tmp_path, force=True)
@@ -183,12 +179,12 @@ def test_a_link_to_a_file_of_the_repo_keeps_leading_there(tmp_path: Path) -> Non
     assert "mine" not in (tmp_path / "real.yaml").read_text()
 
 
-def test_a_directory_in_the_place_of_a_file_is_refused(tmp_path: Path) -> None:
+def test_directory_in_place_of_a_file_is_refused(tmp_path: Path) -> None:
     (tmp_path / "sluiceway.yaml").mkdir()
     assert "is not a regular file: move it away" in refused(tmp_path, force=True)
 
 
-def test_of_two_config_files_one_has_to_go_first(tmp_path: Path) -> None:
+def test_two_config_files_are_refused(tmp_path: Path) -> None:
     for name in CONFIG_NAMES:
         (tmp_path / name).write_text("mine: 1\n")
     assert refused(tmp_path, force=True) == "sluiceway.yaml and sluiceway.yml both exist: keep one of the two"
@@ -196,10 +192,10 @@ def test_of_two_config_files_one_has_to_go_first(tmp_path: Path) -> None:
 
 def branches(root: Path) -> tuple[list[str], bool]:
     """Return the branches whose pushes the workflow scans, and whether it is said that this is a guess."""
-    said = io.StringIO()
-    assert run(Arguments(root=root), Output(said), force=True, action=None) == 0
+    printed = io.StringIO()
+    assert run(Arguments(root=root), Output(printed), force=True, action=None) == 0
     workflow = read_workflow(root / WORKFLOW)
-    return workflow["on"]["push"]["branches"], "could not be detected" in said.getvalue()
+    return workflow["on"]["push"]["branches"], "could not be detected" in printed.getvalue()
 
 
 def test_pushes_to_the_default_branch_are_scanned(tmp_path: Path) -> None:
@@ -216,14 +212,14 @@ def test_pushes_to_the_default_branch_are_scanned(tmp_path: Path) -> None:
     ("name", "pattern"),
     [("no", "no"), ("1.0", "1.0"), ("a+b", "a\\+b"), ("!a", "\\!a"), ("größe", "größe"), ("a#b,c]", "a#b,c\\]")],
 )
-def test_a_branch_is_written_so_that_the_filter_means_it_alone(tmp_path: Path, name: str, pattern: str) -> None:
+def test_branch_filter_matches_only_the_branch(tmp_path: Path, name: str, pattern: str) -> None:
     (tmp_path / ".git").mkdir()
     (tmp_path / ".git" / "HEAD").write_text(f"ref: refs/heads/{name}\n")
     assert branches(tmp_path) == ([pattern], False)
     assert yaml.safe_load((tmp_path / WORKFLOW).read_text("utf-8"))[True]["push"]["branches"] == [pattern]
 
 
-def test_a_project_below_the_top_of_the_repo_has_its_workflow_where_github_reads_it(tmp_path: Path) -> None:
+def test_workflow_is_written_at_the_top_of_the_checkout(tmp_path: Path) -> None:
     (tmp_path / ".git").mkdir()
     project = tmp_path / "deploy" / 'a "b"'
     project.mkdir(parents=True)
@@ -234,35 +230,35 @@ def test_a_project_below_the_top_of_the_repo_has_its_workflow_where_github_reads
     assert [step["with"] for step in uses] == [{"root": 'deploy/a "b"'}] * 2
 
 
-def test_what_check_would_refuse_is_to_be_mended_before_it_is_run(tmp_path: Path) -> None:
-    said = io.StringIO()
-    run(Arguments(root=tmp_path), Output(said), force=False, action=None)
-    assert said.getvalue().index(f"replace {ACTION}") < said.getvalue().index("`sluiceway check")
+def test_placeholder_step_comes_before_the_check_step(tmp_path: Path) -> None:
+    printed = io.StringIO()
+    run(Arguments(root=tmp_path), Output(printed), force=False, action=None)
+    assert printed.getvalue().index(f"replace {ACTION}") < printed.getvalue().index("`sluiceway check")
 
 
-def test_a_workflow_above_is_named_as_it_is_seen_from_here(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_workflow_path_is_relative_to_the_current_directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     (tmp_path / ".git").mkdir()
     (tmp_path / "deploy").mkdir()
     monkeypatch.chdir(tmp_path / "deploy")
-    said = io.StringIO()
-    run(Arguments(), Output(said), force=False, action=None)
-    assert said.getvalue().count(f"../{WORKFLOW}") == said.getvalue().count(WORKFLOW) > 1
+    printed = io.StringIO()
+    run(Arguments(), Output(printed), force=False, action=None)
+    assert printed.getvalue().count(f"../{WORKFLOW}") == printed.getvalue().count(WORKFLOW) > 1
     assert refused(Path(), force=False).startswith(f"../{WORKFLOW} and sluiceway.yaml already exist: move them")
 
 
-def test_a_root_that_is_not_there_is_not_made(tmp_path: Path) -> None:
+def test_missing_root_is_not_created(tmp_path: Path) -> None:
     with pytest.raises(UsageProblem, match="there is no such directory"):
         run(Arguments(root=tmp_path / "nowhere"), Output(io.StringIO()), force=False, action=None)
     assert not (tmp_path / "nowhere").exists()
 
 
-def test_a_directory_that_is_called_as_an_expression_is_none() -> None:
+def test_directory_name_is_not_evaluated_as_an_expression() -> None:
     name = "a/${{ github.token }}"
     written = yaml.safe_load(workflow_text(root=name))["jobs"]["dashboard"]["steps"][-1]["with"]["root"]
     assert Expressions({"github": {"token": "CANARY"}}).filled(written) == name
 
 
-def test_the_action_is_named_where_it_was_given(tmp_path: Path) -> None:
+def test_action_option_replaces_the_placeholder(tmp_path: Path) -> None:
     begun(tmp_path, action="acme/sluiceway@v1")
     text = (tmp_path / WORKFLOW).read_text()
     assert (text.count("acme/sluiceway@v1"), ACTION in text) == (4, False)
@@ -274,7 +270,7 @@ def test_the_example_is_what_init_writes() -> None:
     assert (ROOT / "examples" / "dashboard" / WORKFLOW).read_text("utf-8") == workflow_text()
 
 
-def test_the_workflow_gives_each_job_the_least_that_works() -> None:
+def test_jobs_get_minimal_permissions() -> None:
     workflow = yaml.safe_load(workflow_text())
     assert workflow["permissions"] == {}
     jobs = workflow["jobs"]
@@ -295,29 +291,29 @@ def test_the_workflow_gives_each_job_the_least_that_works() -> None:
     assert all(step["with"] == {"persist-credentials": False} for job in jobs.values() for step in job["steps"][:1])
 
 
-def test_the_job_gets_the_steps_of_the_tools_that_are_found_and_a_cluster_once(tmp_path: Path) -> None:
+def test_job_sets_up_each_tool_and_the_cluster_once(tmp_path: Path) -> None:
     def written() -> tuple[list[str], str]:
-        said = io.StringIO()
-        run(Arguments(root=tmp_path), Output(said), force=True, action=None)
+        printed = io.StringIO()
+        run(Arguments(root=tmp_path), Output(printed), force=True, action=None)
         steps = read_workflow(tmp_path / WORKFLOW)["jobs"]["dashboard"]["steps"][1:-1]
-        return [step.get("name") or step["uses"].partition("@")[0] for step in steps], said.getvalue()
+        return [step.get("name") or step["uses"].partition("@")[0] for step in steps], printed.getvalue()
 
     write(tmp_path, "net/main.tf", 'terraform {\n  backend "s3" {}\n}\n')
-    steps, said = written()
-    assert (steps, "KUBECONFIG" in said) == (["hashicorp/setup-terraform"], False)
+    steps, printed = written()
+    assert (steps, "KUBECONFIG" in printed) == (["hashicorp/setup-terraform"], False)
 
     write(tmp_path, "k8s/all.yaml")
     chart(tmp_path, "web")
-    steps, said = written()
+    steps, printed = written()
     assert steps == ["Install helm's diff plugin", "hashicorp/setup-terraform", "Give the tools their cluster"]
-    assert said.count("KUBECONFIG") == 1
+    assert printed.count("KUBECONFIG") == 1
 
 
-def test_the_set_up_names_what_github_keeps_silent_about(tmp_path: Path) -> None:
-    said = io.StringIO()
-    run(Arguments(root=tmp_path), Output(said), force=False, action="acme/sluiceway@v1")
+def test_next_steps_name_the_required_github_settings(tmp_path: Path) -> None:
+    printed = io.StringIO()
+    run(Arguments(root=tmp_path), Output(printed), force=False, action="acme/sluiceway@v1")
     docs = (ROOT / "docs" / "dashboard.md").read_text("utf-8")
-    assert all("Settings > Actions > General > Access" in text for text in (said.getvalue(), docs))
+    assert all("Settings > Actions > General > Access" in text for text in (printed.getvalue(), docs))
     assert all("queue: max" in text for text in (workflow_text(), docs))
     assert f"gh workflow run {Path(WORKFLOW).name}" in docs
 
@@ -345,15 +341,15 @@ def test_the_docs_name_each_permission() -> None:
 def test_the_repo_is_named_after_its_origin(tmp_path: Path, url: str, name: str) -> None:
     write(tmp_path, ".git/config", f'[remote "fork"]\n\turl = host:a/b\n[remote "origin"]\n\turl = {url}\n')
     write(tmp_path, "k8s/all.yaml")
-    said = io.StringIO()
-    run(Arguments(root=tmp_path), Output(said), force=False, action=None)
+    printed = io.StringIO()
+    run(Arguments(root=tmp_path), Output(printed), force=False, action=None)
     assert open_project(Arguments(root=tmp_path, environ={})).repository == name
-    assert ("`repository: OWNER/NAME`" in said.getvalue()) == (not name)
-    assert "CANARY" not in said.getvalue() + (tmp_path / "sluiceway.yaml").read_text("utf-8")
+    assert ("`repository: OWNER/NAME`" in printed.getvalue()) == (not name)
+    assert "CANARY" not in printed.getvalue() + (tmp_path / "sluiceway.yaml").read_text("utf-8")
 
 
 @pytest.mark.parametrize(("flag", "variable", "name"), [("a/b", "c/d", "a/b"), (None, "c/d", "c/d"), (None, "", "e/f")])
-def test_the_name_in_the_file_counts_last(tmp_path: Path, flag: str | None, variable: str, name: str) -> None:
+def test_repository_key_has_the_lowest_precedence(tmp_path: Path, flag: str | None, variable: str, name: str) -> None:
     write(tmp_path, "sluiceway.yaml", "repository: e/f\n")
     settings = Arguments(root=tmp_path, repository=flag, environ={"GITHUB_REPOSITORY": variable})
     assert open_project(settings).repository == name

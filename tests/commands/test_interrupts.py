@@ -31,7 +31,7 @@ def private_files(program):
 
 
 @pytest.mark.parametrize("number", [signal.SIGINT, signal.SIGTERM, signal.SIGHUP])
-def test_in_a_preview_it_ends_the_tool_and_leaves_nothing(program, number):
+def test_interrupted_preview_stops_the_tool_and_cleans_up(program, number):
     program.adapter.previews = {"web": interrupting(number)}
     ended = program("preview", "web")
     assert ended.code == 128 + number
@@ -41,7 +41,7 @@ def test_in_a_preview_it_ends_the_tool_and_leaves_nothing(program, number):
     assert private_files(program) == []
 
 
-def test_in_a_deploy_it_says_what_was_and_was_not_deployed(program):
+def test_interrupted_deploy_reports_what_was_deployed(program):
     program.adapter.previews = {"web": (UPDATE,), "db": (UPDATE,)}
     program.adapter.deploys = {"db": interrupting(signal.SIGTERM)}
     hashes = [f"--hash={name}={diff_hash(Diff(name, (UPDATE,)))}" for name in ("db", "web")]
@@ -57,7 +57,7 @@ def test_in_a_deploy_it_says_what_was_and_was_not_deployed(program):
     assert private_files(program) == []
 
 
-def test_at_the_question_it_deploys_nothing(program, terminal, monkeypatch):
+def test_interrupted_prompt_deploys_nothing(program, terminal, monkeypatch):
     def interrupted(*_arguments):
         signal.raise_signal(signal.SIGINT)
         return [], [], []

@@ -27,7 +27,7 @@ def test_plain_lines() -> None:
     assert stream.getvalue() == f"  - DELETE x\n\nplain{300 * 'x'}\n"
 
 
-def test_coloured_lines_say_the_same(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_coloured_lines_have_the_same_text(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("TERM", "xterm-256color")
     monkeypatch.delenv("NO_COLOR", raising=False)
     stream = io.StringIO()
@@ -45,12 +45,12 @@ def test_coloured_lines_say_the_same(monkeypatch: pytest.MonkeyPatch) -> None:
         ({}, True, False),
     ],
 )
-def test_who_wants_colours(environ: dict[str, str], no_color: bool, expected: bool) -> None:
+def test_wants_colours(environ: dict[str, str], no_color: bool, expected: bool) -> None:
     assert wants_colours(Screen(), environ, no_color=no_color) is expected
     assert wants_colours(io.StringIO(), environ, no_color=no_color) is False
 
 
-def test_a_stream_that_is_lost_is_written_to_no_more() -> None:
+def test_failed_stream_is_not_written_again() -> None:
     with Path("/dev/full").open("w") as full:
         output = Output(full)
         output.text("x")
@@ -80,13 +80,13 @@ def read(master: int, lines: int) -> list[str]:
 LONG = make_line("PENDING   web  ", "3 updates, 3 objects changed outside the code", hang=10)
 
 
-def test_on_a_terminal_a_line_that_is_too_wide_is_folded(narrow: tuple[TextIO, int]) -> None:
+def test_long_line_is_wrapped_on_a_terminal(narrow: tuple[TextIO, int]) -> None:
     stream, master = narrow
     Output(stream).lines([LONG, make_line("x" * 50, copyable=True)])
     assert read(master, 3) == ["PENDING   web  3 updates, 3 objects", "          changed outside the code", 50 * "x"]
 
 
-def test_what_is_coloured_is_folded_alike(narrow: tuple[TextIO, int], monkeypatch: pytest.MonkeyPatch) -> None:
+def test_coloured_line_is_wrapped_too(narrow: tuple[TextIO, int], monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("TERM", "xterm")
     stream, master = narrow
     Output(stream, colours=True).lines([make_line(Span("DELETE " * 8, "delete"), hang=2)])
@@ -95,7 +95,7 @@ def test_what_is_coloured_is_folded_alike(narrow: tuple[TextIO, int], monkeypatc
     assert all("\x1b[1;31m" in text for text in (first, second))
 
 
-def test_in_a_pipe_nothing_is_folded() -> None:
+def test_nothing_is_wrapped_in_a_pipe() -> None:
     reader, writer = os.pipe()
     with os.fdopen(writer, "w") as stream, os.fdopen(reader) as piped:
         Output(stream).lines([LONG])
@@ -111,7 +111,7 @@ def test_in_a_pipe_nothing_is_folded() -> None:
         ("ascii", "2 -> 3 ... \\u6f22"),
     ],
 )
-def test_signs_that_the_stream_cant_hold_are_written_in_ascii(encoding: str, written: str) -> None:
+def test_unencodable_symbols_become_ascii(encoding: str, written: str) -> None:
     stream = io.TextIOWrapper(io.BytesIO(), encoding=encoding)
     Output(stream).lines([make_line("2 → 3 … \u6f22")])
     stream.seek(0)

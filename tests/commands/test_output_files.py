@@ -18,7 +18,7 @@ def files(program: Program) -> set[str]:
     return {path.name for path in program.root.iterdir() if path.is_file()} - {"sluiceway.yaml"}
 
 
-def test_one_run_gives_every_form(program: Program) -> None:
+def test_one_run_writes_every_format(program: Program) -> None:
     program.adapter.previews = {"web": (UPDATE, DELETE)}
     ended = program(
         "preview", *(f"--output={form}=report.{form}" for form in ("text", "json", "markdown", "html", "junit"))
@@ -34,7 +34,7 @@ def test_one_run_gives_every_form(program: Program) -> None:
 
 
 @pytest.mark.parametrize("form", ["html", "junit"])
-def test_stdout_takes_each_form(program: Program, form: str) -> None:
+def test_stdout_supports_every_format(program: Program, form: str) -> None:
     ended = program("preview", "--format", form, f"--output={form}=copy")
     assert ended.code == 0
 
@@ -45,7 +45,7 @@ def test_stdout_takes_each_form(program: Program, form: str) -> None:
 
 
 @pytest.mark.parametrize(("arguments", "failures"), [((), 0), (("--exit-code",), 1)])
-def test_junit_fails_for_a_difference_where_the_exit_code_does(
+def test_junit_fails_for_a_difference_with_exit_code(
     program: Program, arguments: tuple[str, ...], failures: int
 ) -> None:
     program.adapter.previews = {"web": (UPDATE,)}
@@ -65,7 +65,7 @@ def test_check_and_stacks_write_copies_too(program: Program) -> None:
 
 
 @pytest.mark.parametrize("arguments", [("--format", "junit"), ("--output", "junit=x.xml")])
-def test_stacks_has_no_tests(program: Program, arguments: tuple[str, ...]) -> None:
+def test_stacks_has_no_junit_report(program: Program, arguments: tuple[str, ...]) -> None:
     ended = program("stacks", *arguments)
     assert (ended.code, ended.out) == (2, "")
     assert (
@@ -75,7 +75,7 @@ def test_stacks_has_no_tests(program: Program, arguments: tuple[str, ...]) -> No
 
 
 @pytest.mark.parametrize(
-    ("typed", "why"),
+    ("typed", "message"),
     [
         ("report.html", "expected FORMAT=FILE; the formats are text, json, markdown, html, junit"),
         ("pdf=report.pdf", "expected FORMAT=FILE"),
@@ -87,17 +87,17 @@ def test_stacks_has_no_tests(program: Program, arguments: tuple[str, ...]) -> No
         (f"html={'x' * 300}", "this can't be written: File name too long; name another file"),
     ],
 )
-def test_a_copy_that_can_not_be_made_is_told_before_anything_runs(program: Program, typed: str, why: str) -> None:
+def test_invalid_output_is_rejected_before_anything_runs(program: Program, typed: str, message: str) -> None:
     ended = program("preview", "--output", typed)
     assert (ended.code, ended.out, program.adapter.asked) == (2, "", [])
-    assert why in ended.err
+    assert message in ended.err
 
 
 @pytest.mark.parametrize(
     ("typed", "asked", "rights"),
     [("html=report.html", ".", os.W_OK | os.X_OK), ("html=pipe", "pipe", os.W_OK)],
 )
-def test_a_place_where_one_may_not_write_is_told_before_anything_runs(
+def test_read_only_directory_is_rejected_before_anything_runs(
     program: Program, monkeypatch: pytest.MonkeyPatch, typed: str, asked: str, rights: int
 ) -> None:
     def refused(path: Path, mode: int) -> bool:
@@ -110,9 +110,7 @@ def test_a_place_where_one_may_not_write_is_told_before_anything_runs(
     assert ended.err == f"sluiceway: --output {typed}: this can't be written: Permission denied; name another file\n"
 
 
-def test_a_place_that_can_not_be_looked_at_is_told_before_anything_runs(
-    program: Program, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_inaccessible_path_is_rejected_before_anything_runs(program: Program, monkeypatch: pytest.MonkeyPatch) -> None:
     def refused(_path: Path) -> int:
         raise PermissionError(13, "Permission denied")
 
@@ -132,7 +130,7 @@ def test_two_reports_for_one_file(program: Program) -> None:
     ("previews", "arguments", "code"),
     [({}, (), 1), ({"web": (UPDATE,)}, ("--exit-code",), 1), ({"web": CONFLICT}, (), 1)],
 )
-def test_what_could_not_be_written_is_told_and_fails(
+def test_write_error_is_reported_and_fails(
     program: Program,
     monkeypatch: pytest.MonkeyPatch,
     previews: dict[str, object],
@@ -150,7 +148,7 @@ def test_what_could_not_be_written_is_told_and_fails(
     assert "web" in ended.out
 
 
-def test_a_failed_write_leaves_what_was_there_and_nothing_beside_it(
+def test_failed_write_keeps_the_old_file_and_leaves_no_temporary_file(
     program: Program, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     (program.root / "report.html").write_text("before")
@@ -165,7 +163,7 @@ def test_a_failed_write_leaves_what_was_there_and_nothing_beside_it(
     assert files(program) == {"report.html"}
 
 
-def test_a_copy_has_the_rights_of_any_new_file(program: Program) -> None:
+def test_report_has_the_permissions_of_a_new_file(program: Program) -> None:
     before = os.umask(0o027)
     try:
         program("preview", "--output=html=report.html")
@@ -174,7 +172,7 @@ def test_a_copy_has_the_rights_of_any_new_file(program: Program) -> None:
     assert stat.S_IMODE((program.root / "report.html").stat().st_mode) == 0o640
 
 
-def test_a_link_keeps_leading_to_the_file_and_a_pipe_stays_a_pipe(program: Program) -> None:
+def test_links_and_pipes_are_preserved(program: Program) -> None:
     (program.root / "link").symlink_to("real")
     (program.root / "real").write_text("before")
     os.mkfifo(program.root / "pipe")

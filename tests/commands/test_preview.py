@@ -35,16 +35,16 @@ def test_text_goes_to_stdout_and_progress_to_stderr(program: Program) -> None:
     assert "web: pending after " in ended.err
 
 
-def test_quiet_says_nothing_on_stderr(program: Program) -> None:
+def test_quiet_prints_nothing_on_stderr(program: Program) -> None:
     assert program("preview", "--quiet").err == ""
 
 
-def test_only_the_stacks_that_are_named(program: Program) -> None:
+def test_only_named_stacks_are_previewed(program: Program) -> None:
     assert [row["stack"] for row in program("preview", "web", "web", "--format", "json").json["stacks"]] == ["web"]
     assert "preview db" not in program.adapter.asked
 
 
-def test_json_stands_alone_on_stdout(program: Program) -> None:
+def test_stdout_has_only_json(program: Program) -> None:
     program.adapter.previews = {"web": (UPDATE, DELETE), "db": CONFLICT}
     ended = program("preview", "--format", "json")
     assert ended.code == 1
@@ -77,7 +77,7 @@ def test_exit_codes(program: Program, previews: dict[str, object], arguments: tu
     assert program("preview", *arguments).code == code
 
 
-def test_drift_stands_beside_the_preview_and_one_hash_covers_both(program: Program) -> None:
+def test_drift_includes_the_preview_under_one_hash(program: Program) -> None:
     program.adapter.previews, program.adapter.drifts = {"web": (UPDATE,)}, {"web": DriftFound((DRIFT,))}
     ended = program("drift", "web", "--format", "json")
     (row,) = ended.json["stacks"]
@@ -88,7 +88,7 @@ def test_drift_stands_beside_the_preview_and_one_hash_covers_both(program: Progr
 
 
 @pytest.mark.parametrize(
-    ("found", "arguments", "code"),
+    ("drift_result", "arguments", "code"),
     [
         (DriftFound((DRIFT,)), (), 0),
         (DriftFound((DRIFT,)), ("--exit-code",), 3),
@@ -98,12 +98,12 @@ def test_drift_stands_beside_the_preview_and_one_hash_covers_both(program: Progr
         (RuntimeError(CANARY), ("--exit-code",), 1),
     ],
 )
-def test_exit_codes_of_drift(program: Program, found: object, arguments: tuple[str, ...], code: int) -> None:
-    program.adapter.drifts = {"web": found}
+def test_exit_codes_of_drift(program: Program, drift_result: object, arguments: tuple[str, ...], code: int) -> None:
+    program.adapter.drifts = {"web": drift_result}
     assert program("drift", "web", *arguments).code == code
 
 
-def test_a_problem_in_the_config_runs_nothing(program: Program) -> None:
+def test_invalid_config_runs_nothing(program: Program) -> None:
     program.declare("web", more=", colour: red")
     ended = program("preview", "--format", "json")
     assert (ended.code, ended.out, program.adapter.asked) == (2, "", [])
@@ -112,7 +112,7 @@ def test_a_problem_in_the_config_runs_nothing(program: Program) -> None:
 
 
 @pytest.mark.parametrize("config", ["stacks: []\n", None])
-def test_a_config_without_stacks_is_no_failure(program: Program, config: str | None) -> None:
+def test_config_without_stacks_succeeds(program: Program, config: str | None) -> None:
     file = program.root / "sluiceway.yaml"
     file.write_text(config or f"{file.read_text()}\nignore: ['**']\n")
     ended = program("preview", "--format", "json")
@@ -120,7 +120,7 @@ def test_a_config_without_stacks_is_no_failure(program: Program, config: str | N
 
 
 @pytest.mark.parametrize("act", ["preview", "drift"])
-def test_a_directory_without_a_config_is_not_green(program: Program, act: str) -> None:
+def test_directory_without_a_config_fails(program: Program, act: str) -> None:
     (program.root / "sluiceway.yaml").unlink()
     ended = program(act, "--quiet", "--format", "json")
     assert (ended.code, ended.json) == (2, {"version": 1, "stacks": []})
@@ -128,7 +128,7 @@ def test_a_directory_without_a_config_is_not_green(program: Program, act: str) -
 
 
 @pytest.mark.parametrize(
-    ("name", "said"),
+    ("name", "message"),
     [
         ("wbe", "there is no stack wbe; did you mean web?"),
         ("nothing-like-it", "there is no stack nothing-like-it; the stacks are: db, web"),
@@ -136,13 +136,13 @@ def test_a_directory_without_a_config_is_not_green(program: Program, act: str) -
         ("old", "stack old is excluded by `ignore` in sluiceway.yaml: remove it from that list first"),
     ],
 )
-def test_an_unknown_stack(program: Program, name: str, said: str) -> None:
+def test_an_unknown_stack(program: Program, name: str, message: str) -> None:
     program.declare("web", "db", "old", extra="ignore: [old]\n")
     ended = program("preview", name)
-    assert (ended.code, ended.out, ended.err) == (2, "", f"sluiceway: {said}\n")
+    assert (ended.code, ended.out, ended.err) == (2, "", f"sluiceway: {message}\n")
 
 
-def test_warnings_stop_nothing(program: Program) -> None:
+def test_warnings_do_not_fail(program: Program) -> None:
     program.declare("web", extra="ignore: [gone]\n")
     ended = program("preview")
     assert ended.code == 0
@@ -156,7 +156,7 @@ def shouting(place: Workplace) -> tuple[()]:
     return ()
 
 
-def test_a_tools_stderr_is_relayed_by_stack_without_what_is_secret(program: Program) -> None:
+def test_tool_stderr_is_prefixed_and_masked(program: Program) -> None:
     program.declare("web", more=", envFile: secrets.env")
     (program.root / "secrets.env").write_text(f"export TOKEN='{CANARY}'\n")
     program.adapter.previews = {"web": shouting}
@@ -171,7 +171,7 @@ def seeing_kubeconfig(place: Workplace) -> tuple[()]:
     return ()
 
 
-def test_a_relative_kubeconfig_counts_from_where_the_person_stands(
+def test_relative_kubeconfig_is_resolved_from_the_current_directory(
     program: Program, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     program.declare("web", "db", more=", envFile: secrets.env")
@@ -188,10 +188,10 @@ def test_a_relative_kubeconfig_counts_from_where_the_person_stands(
     assert "No file in KUBECONFIG" not in err
 
 
-def test_a_kubeconfig_that_is_not_there_is_told_once(program: Program, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_missing_kubeconfig_is_reported_once(program: Program, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("KUBECONFIG", "gone.yaml")
-    said = f"sluiceway: No file in KUBECONFIG exists: {program.root}/gone.yaml. The tools will use"
-    assert program("preview", "--quiet").err.count(said) == 1
+    message = f"sluiceway: No file in KUBECONFIG exists: {program.root}/gone.yaml. The tools will use"
+    assert program("preview", "--quiet").err.count(message) == 1
     monkeypatch.setenv("KUBECONFIG", "gone.yaml:/dev/null")
     assert program("preview", "--quiet").err == ""
 
@@ -212,7 +212,7 @@ def test_a_missing_env_file_fails_its_stack(program: Program) -> None:
     assert "envFile secrets.env: can't be read: No such file or directory." in program("preview").out
 
 
-def test_the_tools_environment_has_no_inputs_of_the_action(program: Program, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_action_inputs_are_not_passed_to_tools(program: Program, monkeypatch: pytest.MonkeyPatch) -> None:
     def asking(place: Workplace) -> tuple[()]:
         place.runner.run(Command(("sh", "-c", 'echo "token: $INPUT_TOKEN, own: $OWN" >&2'), place.root))
         return ()
@@ -224,17 +224,17 @@ def test_the_tools_environment_has_no_inputs_of_the_action(program: Program, mon
 
 
 @pytest.mark.parametrize(
-    ("given", "environ", "expected"), [(["--repository=a/b"], "c/d", "a/b"), ([], "c/d", "c/d"), ([], "", "")]
+    ("options", "environ", "expected"), [(["--repository=a/b"], "c/d", "a/b"), ([], "c/d", "c/d"), ([], "", "")]
 )
-def test_the_repositorys_name(
+def test_repository_name(
     program: Program,
     monkeypatch: pytest.MonkeyPatch,
-    given: list[str],
+    options: list[str],
     environ: str,
     expected: str,
 ) -> None:
     monkeypatch.setenv("GITHUB_REPOSITORY", environ)
-    program("preview", "web", *given)
+    program("preview", "web", *options)
     assert program.adapter.places[0].repository == expected
 
 
@@ -245,28 +245,28 @@ def test_another_root(program: Program, monkeypatch: pytest.MonkeyPatch) -> None
     assert f"sluiceway deploy web --hash {HASH} --root {program.root}" in ended.out
 
 
-def test_values_that_may_be_shown(program: Program) -> None:
+def test_show_values(program: Program) -> None:
     program.declare("web", extra="dashboard: {showValues: [spec.replicas]}\n")
     program("preview", "web")
     (place,) = program.adapter.places
     assert [place.shows(path) for path in ("spec.replicas", "spec.paused")] == [True, False]
 
 
-def test_nothing_private_is_left(program: Program, tmp_path: Path) -> None:
-    left = []
+def test_private_files_are_removed(program: Program, tmp_path: Path) -> None:
+    leftovers = []
 
     def looking(place: Workplace) -> tuple[()]:
         (place.private / "manifests.yaml").write_text(CANARY)
-        left.append(place.private)
+        leftovers.append(place.private)
         raise RuntimeError
 
     program.adapter.previews = {"web": looking}
     program("preview")
-    assert left[0].is_relative_to(tmp_path / "tmp")
+    assert leftovers[0].is_relative_to(tmp_path / "tmp")
     assert [path for path in (tmp_path / "tmp").rglob("*") if path.is_file()] == []
 
 
-def test_no_safe_place_for_private_files_is_said_at_once(program: Program, tmp_path: Path) -> None:
+def test_unsafe_temporary_directory_fails_early(program: Program, tmp_path: Path) -> None:
     (tmp_path / "tmp").rmdir()
     (tmp_path / "tmp").write_text("")
     ended = program("preview", "--format", "json")
@@ -282,7 +282,7 @@ def test_in_a_github_job_a_failure_is_an_annotation(program: Program, monkeypatc
     assert ended.err == "::error::web: fake exited with an error (2). Its words are in the log.\n"
 
 
-def test_in_a_github_job_a_tool_can_issue_no_command(program: Program, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_tool_cannot_issue_workflow_commands(program: Program, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("GITHUB_ACTIONS", "true")
     program.adapter.previews = {"web": shouting}
     first, *lines, last = program("preview", "web", "--quiet").err.splitlines()
@@ -290,7 +290,7 @@ def test_in_a_github_job_a_tool_can_issue_no_command(program: Program, monkeypat
     assert lines == ["web |  and ***", "web | at a://***@d red"]
 
 
-def test_stacks_that_share_an_object_say_so_and_keep_their_hash(program: Program) -> None:
+def test_shared_object_adds_a_note_and_keeps_the_hash(program: Program) -> None:
     same = Footprint("cluster", (UPDATE.address,))
     program.adapter.previews = {
         "web": Preview(Diff("web", (UPDATE,)), footprint=same),

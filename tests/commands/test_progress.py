@@ -45,7 +45,7 @@ def test_plain_lines() -> None:
         assert log.getvalue() == "db\\x1b[2J: started\nweb: in sync after 1 min 1 s\n"
 
 
-def test_long_work_gives_signs_of_life_but_not_into_a_question_or_after_its_end() -> None:
+def test_reminders_stop_during_a_prompt_and_after_the_end() -> None:
     log = io.StringIO()
     plain = LogProgress(JobLog(log, github=False), interval=0.005)
     with plain.paused():
@@ -57,9 +57,9 @@ def test_long_work_gives_signs_of_life_but_not_into_a_question_or_after_its_end(
         assert time.monotonic() < limit
         time.sleep(0.005)
     plain.close()
-    said = log.getvalue()
+    logged = log.getvalue()
     time.sleep(0.03)
-    assert log.getvalue() == said
+    assert log.getvalue() == logged
 
 
 def test_plain_lines_count_several_stacks() -> None:
@@ -71,7 +71,7 @@ def test_plain_lines_count_several_stacks() -> None:
     assert [text[-15:] for text in log.getvalue().splitlines()] == ["s (1 of 2 done)", "s (2 of 2 done)"]
 
 
-def test_live_says_how_many_of_several_are_done(screen: Screen) -> None:
+def test_terminal_counts_finished_stacks(screen: Screen) -> None:
     live = TerminalProgress(screen)
     live.set_total(2)
     live.begin(WEB)
@@ -86,10 +86,10 @@ def test_live_says_how_many_of_several_are_done(screen: Screen) -> None:
     assert "0:00:00 1 of 2 done" in plain_text(screen)
 
 
-def test_a_row_is_not_wiped_away_by_what_is_drawn_below_it(screen: Screen) -> None:
+def test_status_lines_do_not_erase_a_row(screen: Screen) -> None:
     live = TerminalProgress(screen)
-    for one in (WEB, DB):
-        live.begin(one)
+    for running in (WEB, DB):
+        live.begin(running)
     with live.paused():
         screen.write("first line\nsecond line\n")
     live.close()
@@ -117,7 +117,7 @@ def test_quiet() -> None:
         pass
 
 
-def test_live_shows_each_stack_at_work_with_a_clock(screen: Screen) -> None:
+def test_terminal_shows_each_running_stack_with_a_clock(screen: Screen) -> None:
     live = TerminalProgress(screen)
     live.begin(WEB)
     live.begin(DB)
@@ -130,7 +130,7 @@ def test_live_shows_each_stack_at_work_with_a_clock(screen: Screen) -> None:
     assert not screen.closed
 
 
-def test_nothing_is_drawn_while_the_terminal_is_someone_elses(screen: Screen) -> None:
+def test_nothing_is_drawn_while_paused(screen: Screen) -> None:
     live = TerminalProgress(screen)
     live.begin(WEB)
     with live.paused():
@@ -141,7 +141,7 @@ def test_nothing_is_drawn_while_the_terminal_is_someone_elses(screen: Screen) ->
     live.close()
 
 
-def test_a_log_line_goes_above_and_is_whole(screen: Screen) -> None:
+def test_log_line_appears_above_the_status_lines(screen: Screen) -> None:
     live = TerminalProgress(screen)
     log = JobLog(live, github=False)  # type: ignore[arg-type]  # a text stream in all that a log needs
     log.write("before")
@@ -157,7 +157,7 @@ def test_a_log_line_goes_above_and_is_whole(screen: Screen) -> None:
     assert shown.endswith("after\n")
 
 
-def test_when_the_last_stack_ends_nothing_is_left_at_the_foot(screen: Screen) -> None:
+def test_status_lines_are_erased_after_the_last_stack(screen: Screen) -> None:
     live = TerminalProgress(screen)
     live.begin(WEB)
     live.end(WEB, ROW)
@@ -175,7 +175,7 @@ def test_no_colours(screen: Screen) -> None:
     assert "\x1b[3" not in screen.getvalue()
 
 
-def test_the_log_says_what_is_waited_for_when_that_is_news() -> None:
+def test_log_shows_only_new_waiting_lines() -> None:
     log = io.StringIO()
     plain = LogProgress(JobLog(log, github=False))
     for lines in (["a", "b"], ["a", "b"], ["a", "c\n"], list("abcdefg")):
@@ -183,7 +183,7 @@ def test_the_log_says_what_is_waited_for_when_that_is_news() -> None:
     assert log.getvalue().replace("web: ", "").splitlines() == [*"ab", "c\\n", *"bcde", "waiting for 2 more"]
 
 
-def test_a_terminal_shows_what_is_waited_for_below_its_stack(screen: Screen) -> None:
+def test_terminal_shows_waiting_lines_below_their_stack(screen: Screen) -> None:
     live = TerminalProgress(screen)
     live.show_waiting(WEB, ["waiting for [bold]it"])
     live.begin(WEB)

@@ -31,12 +31,12 @@ SAMPLE = {"changed-secret", "drift-and-change", "masked-values", "mixed"}
 
 def steps() -> list[tuple[Path, str, str]]:
     """Return the last preview or drift check of each recording of the newest tools: recording, step, command."""
-    found = []
+    cases = []
     newest = [RECORDINGS / tool / listed[-1] for tool, listed in VERSIONS.items()]
     for path in (path for place in newest for path in sorted(place.glob("*.yaml"))):
-        asked = re.findall(r"(?m)^- (preview|drift): ([\w-]+)$", path.read_text(encoding="utf-8"))
-        found += [(path, step, does) for does, step in asked[-1:]]
-    return found
+        steps = re.findall(r"(?m)^- (preview|drift): ([\w-]+)$", path.read_text(encoding="utf-8"))
+        cases += [(path, step, does) for does, step in steps[-1:]]
+    return cases
 
 
 STEPS = steps()
@@ -52,7 +52,7 @@ def case(path: Path, step: str, does: str) -> object:
 
 
 @pytest.mark.parametrize(("path", "step", "does"), [case(*step) for step in STEPS])
-def test_no_value_is_in_any_form(
+def test_no_format_contains_a_value(
     path: Path, step: str, does: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("GITHUB_ACTIONS", "true")
@@ -65,7 +65,7 @@ def test_no_value_is_in_any_form(
         assert not SPELLINGS.search(text)
 
 
-def test_a_value_would_be_seen() -> None:
+def test_check_would_detect_a_value() -> None:
     assert len(STEPS) > 60
     for content in (MARK, *(f"{'x' * pad}{MARK}y" for pad in range(3))):
         assert SPELLINGS.search(content)

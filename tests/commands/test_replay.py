@@ -52,7 +52,7 @@ def asking(place: Workplace, argument: str = "diff", *, shown: bool = False) -> 
     return (Change(name, "ConfigMap", name, "create"),)
 
 
-def test_a_preview_is_answered_from_a_recording_in_its_own_files(program: Program, recording: Path) -> None:
+def test_preview_replays_with_the_recorded_files(program: Program, recording: Path) -> None:
     (program.root / "sluiceway.yaml").unlink()
     ended = program("preview", "--replay", str(recording), "--format", "json")
     (row,) = ended.json["stacks"]
@@ -72,7 +72,7 @@ def test_each_command_finds_its_own_step(program: Program, recording: Path) -> N
 
 
 @pytest.mark.parametrize("command", ["check", "stacks"])
-def test_its_files_can_be_looked_at(program: Program, recording: Path, command: str) -> None:
+def test_recorded_files_can_be_checked(program: Program, recording: Path, command: str) -> None:
     ended = program(command, "--replay", str(recording), "--format", "json")
     assert ended.code == 0
     assert len(ended.json["stacks"]) == 1
@@ -95,17 +95,17 @@ def test_a_bug_in_a_replay_is_still_a_bug(program: Program, recording: Path) -> 
 
 
 @pytest.mark.parametrize(
-    ("text", "said"),
+    ("text", "message"),
     [("{}:second", "no recorded step 'second'; it has: first, shown"), ("{}/files", "there is no recording at")],
 )
-def test_what_can_not_be_opened(program: Program, recording: Path, text: str, said: str) -> None:
+def test_invalid_recording_is_rejected(program: Program, recording: Path, text: str, message: str) -> None:
     ended = program("preview", "--replay", text.format(recording))
     assert (ended.code, ended.out) == (2, "")
-    assert said in ended.err
+    assert message in ended.err
 
 
 @pytest.mark.parametrize("option", ["--root=x", "--repository=a/b"])
-def test_it_brings_its_own_files_and_name(program: Program, recording: Path, option: str) -> None:
+def test_replay_rejects_root_and_repository(program: Program, recording: Path, option: str) -> None:
     ended = program("preview", "--replay", str(recording), option)
     assert ended.code == 2
     assert "leave out --root and --repository" in ended.err

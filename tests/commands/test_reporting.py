@@ -19,7 +19,7 @@ def summary(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> Path:
     return tmp_path / "summary"
 
 
-def test_the_summary_is_the_markdown_report_and_is_added(program: Program, summary: Path) -> None:
+def test_markdown_report_is_appended_to_the_summary(program: Program, summary: Path) -> None:
     program.adapter.previews = {"web": (UPDATE,)}
     summary.write_text("before\n")
     ended = program("preview", "--format=markdown")
@@ -30,13 +30,13 @@ def test_the_summary_is_the_markdown_report_and_is_added(program: Program, summa
 
 
 @pytest.mark.parametrize("command", [("drift",), ("deploy", "web", f"--hash={diff_hash(Diff('web', (UPDATE,)))}")])
-def test_drift_and_deploy_have_one_too(program: Program, summary: Path, command: tuple[str, ...]) -> None:
+def test_drift_and_deploy_write_a_summary(program: Program, summary: Path, command: tuple[str, ...]) -> None:
     program.adapter.previews = {"web": (UPDATE,)}
     assert program(*command).code == 0
     assert summary.read_text().startswith(f"## sluiceway {command[0]}\n")
 
 
-def test_it_can_be_declined_and_is_none_elsewhere(
+def test_no_summary_outside_of_github_or_if_disabled(
     program: Program, summary: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     program("preview", "--no-summary")
@@ -48,7 +48,7 @@ def test_it_can_be_declined_and_is_none_elsewhere(
     assert not summary.exists()
 
 
-def test_it_is_kept_below_what_github_takes(program: Program, summary: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_summary_stays_within_the_size_limit(program: Program, summary: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(module, "MAX_SUMMARY_BYTES", 400)
     errs = [program("preview").err for _ in range(7)]
     assert ["the summary of this step is full" in err for err in (errs[0], errs[-1])] == [False, True]
@@ -56,14 +56,14 @@ def test_it_is_kept_below_what_github_takes(program: Program, summary: Path, mon
     assert summary.stat().st_size <= 400
 
 
-def test_one_that_can_not_be_written_is_told_and_fails_nothing(program: Program, summary: Path) -> None:
+def test_unwritable_summary_is_logged_and_does_not_fail(program: Program, summary: Path) -> None:
     summary.mkdir()
     ended = program("preview", "--quiet")
     assert ended.code == 0
     assert "sluiceway: the summary of this step can't be written: Is a directory\n" in ended.err
 
 
-def test_what_a_deploy_would_take_away_is_one_notice(program: Program) -> None:
+def test_deletes_are_listed_in_one_notice(program: Program) -> None:
     program.adapter.previews = {"web": (UPDATE, DELETE), "db": (DELETE,)}
     notice = "::notice::A deploy would delete or replace objects: db (1 delete), web (1 delete)\n"
     assert notice in program("preview").err
@@ -79,7 +79,7 @@ def test_many_stacks_are_counted_in_the_notice(program: Program) -> None:
     assert "stack-09 (1 delete), 2 more stacks\n" in program("preview").err
 
 
-def test_a_failure_is_an_annotation_and_stands_in_the_summary(program: Program, summary: Path) -> None:
+def test_failure_is_annotated_and_in_the_summary(program: Program, summary: Path) -> None:
     program.adapter.previews = {"web": CONFLICT}
     assert "::error::web: fake exited with an error (2). Its words are in the log.\n" in program("preview").err
     assert "### `web`: preview failed\n\nWhy: fake exited" in summary.read_text()
@@ -100,7 +100,7 @@ def test_a_failed_drift_check_is_an_annotation_too(program: Program) -> None:
         ("", (), "sluiceway.yaml"),
     ],
 )
-def test_a_problem_is_at_its_line_as_github_knows_the_file(
+def test_annotation_path_is_relative_to_the_workspace(
     program: Program, monkeypatch: pytest.MonkeyPatch, workspace: str, arguments: tuple[str, ...], file: str
 ) -> None:
     program.declare("web", more=", colour: red")

@@ -49,8 +49,8 @@ def test_case(name, editor, tmp_path):
         text = group["file"].replace("$value", json.dumps(value)).replace("$text", str(value))
         (tmp_path / "sluiceway.yaml").write_text(text, encoding="utf-8")
         reading = read_config(tmp_path)
-        assert [f"{it.line} {it.key}: {it.problem}" for it in reading.problems] == problems, text
-        assert all(it.file == "sluiceway.yaml" for it in reading.problems)
+        assert [f"{problem.line} {problem.key}: {problem.problem}" for problem in reading.problems] == problems, text
+        assert all(problem.file == "sluiceway.yaml" for problem in reading.problems)
         if not problems:
             written = [entry.get("options", {}) for entry in reading.root.data.get("stacks", ())]
             assert [entry.stack.options for entry in reading.config.entries] == written, text

@@ -17,7 +17,7 @@ from tests.fakes import FakeAdapter
 class Checking(FakeAdapter):
     """An adapter that finds what it was told to in the files of a stack, and knows what it was asked for."""
 
-    found: dict[str, list[FileProblem]] = field(default_factory=dict)
+    file_problems: dict[str, list[FileProblem]] = field(default_factory=dict)
     checked: list[Stack] = field(default_factory=list)
     model: type[Options] = KubectlOptions
 
@@ -27,7 +27,7 @@ class Checking(FakeAdapter):
     def check_files(self, stack: Stack, root: Path) -> list[FileProblem]:
         assert (root / stack.path).is_dir()
         self.checked.append(stack)
-        return self.found.get(stack.id, [])
+        return self.file_problems.get(stack.id, [])
 
 
 @dataclass
@@ -46,11 +46,11 @@ class Repo:
         return discover(self.root, {"kubectl": self.adapter}.get)
 
     def stacks(self) -> Discovered:
-        found = self.discover()
-        assert isinstance(found, Discovered), found
-        return found
+        result = self.discover()
+        assert isinstance(result, Discovered), result
+        return result
 
-    def told(self) -> list[str]:
+    def problem_lines(self) -> list[str]:
         problems = self.discover()
         assert isinstance(problems, tuple), problems
         return [f"{problem.file}:{problem.line} {problem.key}: {problem.problem}" for problem in problems]
@@ -62,11 +62,11 @@ def repo(tmp_path: Path) -> Repo:
     return Repo(tmp_path / "repo")
 
 
-def test_no_file_is_no_stacks(repo: Repo) -> None:
-    found = repo.stacks()
-    assert found.stacks == ()
-    assert found.config.file is None
-    assert found.warnings == ()
+def test_missing_file_means_no_stacks(repo: Repo) -> None:
+    result = repo.stacks()
+    assert result.stacks == ()
+    assert result.config.file is None
+    assert result.warnings == ()
 
 
 def test_stacks_are_sorted_by_code_unit(repo: Repo) -> None:
@@ -76,7 +76,7 @@ def test_stacks_are_sorted_by_code_unit(repo: Repo) -> None:
     assert [stack.id for stack in repo.stacks().stacks] == ["B", "a", "a-b", "a/b", "b", "\U0001f680", "\ufb01"]
 
 
-def test_what_the_entry_says_is_on_the_stack(repo: Repo) -> None:
+def test_entry_settings_reach_the_stack(repo: Repo) -> None:
     repo.write(
         "stacks: [{path: web, name: eu, tool: kubectl, options: {prune: true, recursive: false}, envFile: eu.env, "
         "inputs: [base/**], deployTimeout: 3}]\ndrift: {enabled: true}",
@@ -97,40 +97,40 @@ def test_what_the_entry_says_is_on_the_stack(repo: Repo) -> None:
     assert repo.adapter.checked == [expected]
 
 
-def test_the_root_is_a_stack(repo: Repo) -> None:
+def test_root_can_be_a_stack(repo: Repo) -> None:
     repo.write("stacks: [{path: ., tool: kubectl}, {path: ., name: eu, tool: kubectl}]")
     assert [stack.id for stack in repo.stacks().stacks] == [".", ".:eu"]
 
 
-def test_ignored_stacks_are_left_out_and_not_looked_at(repo: Repo) -> None:
+def test_ignored_stacks_are_not_checked(repo: Repo) -> None:
     repo.write(
         "stacks: [{path: web, tool: kubectl}, {path: old/gone, tool: kubectl}]\n"
         "ignore: [{glob: 'old/*', reason: moves}]",
         "web",
     )
-    found = repo.stacks()
-    assert [stack.id for stack in found.stacks] == ["web"]
+    result = repo.stacks()
+    assert [stack.id for stack in result.stacks] == ["web"]
     assert [stack.id for stack in repo.adapter.checked] == ["web"]
-    assert len(found.config.entries) == 2
-    assert found.warnings == ()
+    assert len(result.config.entries) == 2
+    assert result.warnings == ()
 
 
 def test_a_glob_that_matches_nothing_is_a_warning(repo: Repo) -> None:
     repo.write(
         "stacks: [{path: web, tool: kubectl}]\nignore:\n  - 'web*'\n  - legacy\n  - {glob: x, reason: y}\n", "web"
     )
-    found = repo.stacks()
-    assert found.stacks == ()
-    assert found.warnings == (
+    result = repo.stacks()
+    assert result.stacks == ()
+    assert result.warnings == (
         Problem("sluiceway.yaml", 4, "ignore[1]", "matches no stack: fix the glob, or remove it"),
         Problem("sluiceway.yaml", 5, "ignore[2]", "matches no stack: fix the glob, or remove it"),
     )
 
 
-def test_an_adapter_that_checks_no_path_is_given_directories_only(repo: Repo) -> None:
+def test_adapter_without_check_path_gets_only_directories(repo: Repo) -> None:
     repo.write("stacks:\n  - path: web\n    tool: kubectl\n  - tool: kubectl\n    path: file\n", "other")
     (repo.root / "file").touch()
-    assert repo.told() == [
+    assert repo.problem_lines() == [
         "sluiceway.yaml:2 stacks[0].path: there is no such directory: fix the path, or create the directory",
         (
             "sluiceway.yaml:5 stacks[1].path: is a file, and a kubectl stack is a directory: use the "
@@ -140,9 +140,9 @@ def test_an_adapter_that_checks_no_path_is_given_directories_only(repo: Repo) ->
     assert repo.adapter.checked == []
 
 
-def test_a_glob_in_the_place_of_a_path(repo: Repo) -> None:
+def test_glob_as_path_is_rejected(repo: Repo) -> None:
     repo.write('stacks: [{path: "apps/*", tool: kubectl}]')
-    assert repo.told() == [
+    assert repo.problem_lines() == [
         (
             "sluiceway.yaml:1 stacks[0].path: there is no such directory, and a path can't be a glob: "
             "write an entry for each stack"
@@ -160,24 +160,24 @@ def test_a_glob_in_the_place_of_a_path(repo: Repo) -> None:
         ("web", "is a broken link, or is below one: fix the link"),
     ],
 )
-def test_a_link_that_leads_elsewhere(repo: Repo, target: str, expected: str) -> None:
+def test_broken_or_escaping_link_is_rejected(repo: Repo, target: str, expected: str) -> None:
     for directory in ("outside", "repo-2"):
         (repo.root.parent / directory).mkdir()
     repo.write("stacks: [{path: web, tool: kubectl}]")
     (repo.root / "web").symlink_to(target)
-    assert repo.told() == [f"sluiceway.yaml:1 stacks[0].path: {expected}"]
+    assert repo.problem_lines() == [f"sluiceway.yaml:1 stacks[0].path: {expected}"]
 
 
 def test_a_path_below_a_link_out_of_the_repo(repo: Repo) -> None:
     (repo.root.parent / "outside/web").mkdir(parents=True)
     repo.write("stacks: [{path: apps/web, tool: kubectl}]")
     (repo.root / "apps").symlink_to("../outside")
-    assert repo.told() == [
+    assert repo.problem_lines() == [
         "sluiceway.yaml:1 stacks[0].path: is a link that leads out of the repo: replace it with its target"
     ]
 
 
-def test_a_link_inside_the_repo_is_a_directory(repo: Repo) -> None:
+def test_link_inside_the_repo_is_followed(repo: Repo) -> None:
     repo.write("stacks: [{path: web, tool: kubectl}]", "apps/web")
     (repo.root / "web").symlink_to("apps/web")
     assert [stack.path for stack in repo.stacks().stacks] == ["web"]
@@ -189,19 +189,23 @@ def test_a_repo_reached_through_a_link(repo: Repo) -> None:
     assert [stack.id for stack in Repo(repo.root.parent / "link").stacks().stacks] == ["web"]
 
 
-def test_a_path_that_no_file_system_takes(repo: Repo) -> None:
+def test_path_that_the_file_system_rejects(repo: Repo) -> None:
     repo.write(f"stacks: [{{path: {'x' * 5000}, tool: kubectl}}]")
-    assert repo.told() == ["sluiceway.yaml:1 stacks[0].path: can't be read (File name too long): check its permissions"]
+    assert repo.problem_lines() == [
+        "sluiceway.yaml:1 stacks[0].path: can't be read (File name too long): check its permissions"
+    ]
 
 
-def test_a_directory_that_may_not_be_read(repo: Repo, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_unreadable_directory(repo: Repo, monkeypatch: pytest.MonkeyPatch) -> None:
     repo.write("stacks: [{path: web, tool: kubectl}]", "web")
 
     def denied(_: Path) -> None:
         raise PermissionError(13, "Permission denied")
 
     monkeypatch.setattr(Path, "iterdir", denied)  # a test may run as root, whom no mode keeps out
-    assert repo.told() == ["sluiceway.yaml:1 stacks[0].path: can't be read (Permission denied): check its permissions"]
+    assert repo.problem_lines() == [
+        "sluiceway.yaml:1 stacks[0].path: can't be read (Permission denied): check its permissions"
+    ]
 
 
 @pytest.mark.parametrize(
@@ -211,19 +215,19 @@ def test_a_directory_that_may_not_be_read(repo: Repo, monkeypatch: pytest.Monkey
         ("web.env", "is a link that forms a loop: fix the link"),
     ],
 )
-def test_an_env_file_stays_in_the_repo(repo: Repo, target: str, expected: str) -> None:
+def test_env_file_must_be_in_the_repo(repo: Repo, target: str, expected: str) -> None:
     repo.write("stacks:\n  - path: web\n    tool: kubectl\n    envFile: web.env\n", "web")
     (repo.root.parent / "secret.env").write_text("A=b")
     (repo.root / "web.env").symlink_to(target)
-    assert repo.told() == [f"sluiceway.yaml:4 stacks[0].envFile: {expected}"]
+    assert repo.problem_lines() == [f"sluiceway.yaml:4 stacks[0].envFile: {expected}"]
 
 
-def test_an_env_file_may_be_made_later_by_the_job(repo: Repo) -> None:
+def test_env_file_may_be_missing(repo: Repo) -> None:
     repo.write("stacks: [{path: web, tool: kubectl, envFile: made/by/ci.env}]", "web")
     assert repo.stacks().stacks[0].env_file == "made/by/ci.env"
 
 
-def test_the_adapter_says_what_is_wrong_with_the_files(repo: Repo) -> None:
+def test_adapter_reports_file_problems(repo: Repo) -> None:
     repo.write(
         "stacks:\n"
         "  - path: web\n"
@@ -235,7 +239,7 @@ def test_the_adapter_says_what_is_wrong_with_the_files(repo: Repo) -> None:
         "web",
         "db",
     )
-    repo.adapter.found = {
+    repo.adapter.file_problems = {
         "web": [
             FileProblem("options.recursive", "is a kustomization"),
             FileProblem("options.valuesFiles[2].x", "is not there"),
@@ -244,7 +248,7 @@ def test_the_adapter_says_what_is_wrong_with_the_files(repo: Repo) -> None:
         ],
         "db": [FileProblem("path", "holds no manifest")],
     }
-    assert repo.told() == [
+    assert repo.problem_lines() == [
         "web/x.yaml:12 stacks[0].path: holds a NUL byte",
         "sluiceway.yaml:2 stacks[0]: is odd",
         "sluiceway.yaml:4 stacks[0].options.valuesFiles[2].x: is not there",
@@ -253,7 +257,7 @@ def test_the_adapter_says_what_is_wrong_with_the_files(repo: Repo) -> None:
     ]
 
 
-def test_problems_of_the_file_and_of_the_stacks_are_told_together(repo: Repo) -> None:
+def test_config_and_file_problems_are_reported_together(repo: Repo) -> None:
     repo.write(
         "stacks:\n"
         "  - {path: gone, tool: kubectl}\n"
@@ -265,8 +269,8 @@ def test_problems_of_the_file_and_of_the_stacks_are_told_together(repo: Repo) ->
         "web",
         "db",
     )
-    repo.adapter.found = {"db": [FileProblem("path", "holds no manifest")]}
-    assert [problem.split(": ", 1)[0] for problem in repo.told()] == [
+    repo.adapter.file_problems = {"db": [FileProblem("path", "holds no manifest")]}
+    assert [problem.split(": ", 1)[0] for problem in repo.problem_lines()] == [
         "sluiceway.yaml:2 stacks[0].path",
         "sluiceway.yaml:3 stacks[1].options.prune",
         "sluiceway.yaml:4 stacks[2].path",
@@ -275,7 +279,7 @@ def test_problems_of_the_file_and_of_the_stacks_are_told_together(repo: Repo) ->
     ]
 
 
-def test_what_is_wrong_with_an_entry_hides_nothing_of_its_files(repo: Repo) -> None:
+def test_files_of_an_invalid_entry_are_still_checked(repo: Repo) -> None:
     repo.write(
         "stacks:\n"
         "  - path: ./web/\n"
@@ -292,8 +296,8 @@ def test_what_is_wrong_with_an_entry_hides_nothing_of_its_files(repo: Repo) -> N
         "web",
     )
     (repo.root / "web.env").symlink_to("../secret.env")
-    repo.adapter.found = {"web": [FileProblem("path", "holds no manifest")]}
-    assert [problem.split(": ", 1)[0] for problem in repo.told()] == [
+    repo.adapter.file_problems = {"web": [FileProblem("path", "holds no manifest")]}
+    assert [problem.split(": ", 1)[0] for problem in repo.problem_lines()] == [
         "sluiceway.yaml:2 stacks[0].path",
         "sluiceway.yaml:4 stacks[0].options.prune",
         "sluiceway.yaml:4 stacks[0].options.colour",
@@ -317,7 +321,7 @@ class Listing(Options):
     more: list[Line] = Field(default=[])
 
 
-def test_of_a_list_with_wrong_items_the_others_are_checked_where_they_stand(repo: Repo) -> None:
+def test_valid_list_items_keep_their_original_index(repo: Repo) -> None:
     repo.adapter.model = Listing
     repo.write(
         "stacks:\n"
@@ -333,8 +337,8 @@ def test_of_a_list_with_wrong_items_the_others_are_checked_where_they_stand(repo
         "      more: c\n",
         "web",
     )
-    repo.adapter.found = {"web": [FileProblem(f"options.files[{at}]", "is not there") for at in range(3)]}
-    assert [problem.split(": ", 1)[0] for problem in repo.told()] == [
+    repo.adapter.file_problems = {"web": [FileProblem(f"options.files[{at}]", "is not there") for at in range(3)]}
+    assert [problem.split(": ", 1)[0] for problem in repo.problem_lines()] == [
         "sluiceway.yaml:6 stacks[0].options.files[0]",
         "sluiceway.yaml:7 stacks[0].options.files[1]",
         "sluiceway.yaml:8 stacks[0].options.files[2]",
@@ -347,7 +351,7 @@ def test_of_a_list_with_wrong_items_the_others_are_checked_where_they_stand(repo
 
 def test_a_file_that_cannot_be_read_is_the_only_problem(repo: Repo) -> None:
     (repo.root / "sluiceway.yml").write_bytes(b"\xff\xfea\0")
-    assert repo.told() == ["sluiceway.yml:1 : is saved as UTF-16: save it as UTF-8"]
+    assert repo.problem_lines() == ["sluiceway.yml:1 : is saved as UTF-16: save it as UTF-8"]
 
 
 @pytest.mark.slow

@@ -30,7 +30,7 @@ def data(text: str) -> Any:
     return node.data
 
 
-def told(text: str) -> list[str]:
+def problem_lines(text: str) -> list[str]:
     return [f"{finding.position.line}:{finding.position.column} {finding.problem}" for finding in parse(text)[1]]
 
 
@@ -67,13 +67,13 @@ def told(text: str) -> list[str]:
         ("|\n  a\n  b", "a\nb\n"),
     ]
 )
-def test_a_scalar_reads_as_yaml_1_2_reads_it(written: str, value: object) -> None:
-    found = data(f"key: {written}\n")["key"]
-    assert found == value
-    assert type(found) is type(value)
+def test_scalars_follow_yaml_1_2(written: str, value: object) -> None:
+    parsed = data(f"key: {written}\n")["key"]
+    assert parsed == value
+    assert type(parsed) is type(value)
 
 
-def test_a_number_of_many_digits_is_no_whole_number() -> None:
+def test_very_long_integer_becomes_a_float() -> None:
     assert parse_scalar("9" * 5000) == float("inf")
     assert parse_scalar("0x" + "f" * 5000) == float("inf")
 
@@ -83,11 +83,11 @@ def test_lists_and_mappings_nest() -> None:
     assert data(text) == {"a": [{"b": [1, {"c": "d"}], "e": None}, []], "f": {}}
 
 
-def test_keys_are_text_as_written() -> None:
+def test_keys_are_always_strings() -> None:
     assert data("1: a\ntrue: b\n~: c\n'': d\n") == {"1": "a", "true": "b", "~": "c", "": "d"}
 
 
-def test_every_key_and_item_knows_its_place() -> None:
+def test_every_key_and_item_has_its_position() -> None:
     node, _ = parse("# comment\na:\n  - x\n  -\n    b: 1\n    c: {d: 2}\n")
     assert node is not None
     assert find_position(node, ()) == Position(2, 1)
@@ -97,7 +97,7 @@ def test_every_key_and_item_knows_its_place() -> None:
     assert find_position(node, ("a", 1, "c", "d")) == Position(6, 9)
 
 
-def test_what_is_not_there_stands_where_it_would_belong() -> None:
+def test_missing_key_has_the_position_of_its_parent() -> None:
     node, _ = parse("a:\n  - b: 1\n")
     assert node is not None
     assert find_position(node, ("a", 0, "missing", "deeper")) == find_position(node, ("a", 0))
@@ -108,16 +108,16 @@ def test_anchors_and_aliases() -> None:
     assert data("a: &x {b: 1}\nc: *x\nd: [*x]\n") == {"a": {"b": 1}, "c": {"b": 1}, "d": [{"b": 1}]}
 
 
-def test_an_anchor_set_twice_means_the_latest() -> None:
+def test_redefined_anchor_uses_the_latest_value() -> None:
     assert data("[&x 1, *x, &x 2, *x]") == [1, 1, 2, 2]
 
 
-def test_merging_adds_what_a_mapping_does_not_say_itself() -> None:
+def test_merge_adds_only_missing_keys() -> None:
     text = "- &a {x: 1, y: 1}\n- &b {y: 2, z: 2}\n- {<<: *a, y: 3}\n- {<<: [*a, *b], w: 0}\n"
     assert data(text)[2:] == [{"x": 1, "y": 3}, {"x": 1, "y": 1, "z": 2, "w": 0}]
 
 
-def test_a_merged_key_stands_where_it_was_written() -> None:
+def test_merged_key_keeps_its_original_position() -> None:
     node, _ = parse("- &a\n  x: 1\n- <<: *a\n")
     assert node is not None
     assert find_position(node, (1, "x")) == Position(2, 3)
@@ -129,10 +129,10 @@ def test_a_quoted_merge_key_is_a_key() -> None:
 
 @pytest.mark.parametrize("value", ["1", "[a]", "[{}, 1]"])
 def test_only_mappings_merge(value: str) -> None:
-    assert told(f"a: 1\n<<: {value}\n") == ["2:1 expected a mapping, or a list of mappings, to merge"]
+    assert problem_lines(f"a: 1\n<<: {value}\n") == ["2:1 expected a mapping, or a list of mappings, to merge"]
 
 
-def test_a_key_that_stands_twice_names_both_lines_and_the_first_holds() -> None:
+def test_duplicate_key_is_reported_and_the_first_wins() -> None:
     node, findings = parse("a: 1\nb: 2\na: 3\n")
     assert node is not None
     assert node.data == {"a": 1, "b": 2}
@@ -143,29 +143,29 @@ def test_a_key_that_stands_twice_names_both_lines_and_the_first_holds() -> None:
 
 @for_each(["", "# only a comment\n", "---\n", "---\n# nothing\n...\n", "~", "\n\n"])
 def test_an_empty_file(text: str) -> None:
-    assert told(text) == ["1:1 is empty: write at least `stacks: []`, or remove the file"]
+    assert problem_lines(text) == ["1:1 is empty: write at least `stacks: []`, or remove the file"]
 
 
 @pytest.mark.parametrize("text", ["a: 1\n---\nb: 1\n", "a: 1\n---\n"])
 def test_a_second_document(text: str) -> None:
-    assert told(text) == ["2:1 contains a second YAML document: keep only one"]
+    assert problem_lines(text) == ["2:1 contains a second YAML document: keep only one"]
 
 
 @pytest.mark.parametrize("text", ["---\na: 1\n", "a: 1\n...\n", "%YAML 1.2\n---\na: 1\n"])
-def test_one_document_however_it_is_marked(text: str) -> None:
+def test_document_markers_are_optional(text: str) -> None:
     assert data(text) == {"a": 1}
 
 
 @for_each(["!!str", "!", "!x", "!!python/object/apply:os.system", "!!binary"])
-def test_tags_mean_nothing(tag: str) -> None:
-    (problem,) = told(f"a: 1\nb: {tag} x\n")
+def test_tags_are_rejected(tag: str) -> None:
+    (problem,) = problem_lines(f"a: 1\nb: {tag} x\n")
     assert problem.startswith("2:4 has the tag `")
     assert problem.endswith("`, but tags are not supported: remove it")
 
 
 @pytest.mark.parametrize("key", ["? [a]\n", "? {a: b}\n"])
-def test_a_key_is_text(key: str) -> None:
-    assert told(f"a: 1\n{key}: b\n") == ["2:3 has a key that is a list or a mapping, expected text"]
+def test_key_must_be_a_scalar(key: str) -> None:
+    assert problem_lines(f"a: 1\n{key}: b\n") == ["2:3 has a key that is a list or a mapping, expected text"]
 
 
 COLON = "is not YAML: a `: ` where no key is allowed: check the indentation, and quote text that contains `: `"
@@ -187,10 +187,10 @@ START = "is not YAML: a tab, `@`, `%` or backquote can't start a value: indent w
         ("a: &b [*b]", "1:8 the alias `*b` is inside its own anchor: write the value out"),
     ]
 )
-def test_text_that_is_no_yaml(text: str, expected: str) -> None:
+def test_invalid_yaml(text: str, expected: str) -> None:
     node, _ = parse(text)
     assert node is None
-    assert told(text) == [expected]
+    assert problem_lines(text) == [expected]
 
 
 @for_each(
@@ -204,26 +204,26 @@ def test_text_that_is_no_yaml(text: str, expected: str) -> None:
         ("# c\nOur stacks\n\nstacks: []\n", "2:1", "a title"),
     ]
 )
-def test_what_was_pasted_is_named_where_it_stands(text: str, place: str, cause: str) -> None:
-    (problem,) = told(text)
+def test_pasted_characters_are_reported_at_their_position(text: str, place: str, cause: str) -> None:
+    (problem,) = problem_lines(text)
     assert problem.startswith(f"{place} is not YAML: {cause}")
 
 
 def test_nesting_has_a_limit() -> None:
     assert data("[" * MAX_DEPTH + "]" * MAX_DEPTH)
-    assert told("- " * (MAX_DEPTH + 1) + "a") == [
+    assert problem_lines("- " * (MAX_DEPTH + 1) + "a") == [
         f"1:{2 * MAX_DEPTH + 1} is nested more than {MAX_DEPTH} levels deep: reduce the nesting"
     ]
 
 
 @for_each(["[", "[\n", "- ", "{a: ", "? "])
 def test_endless_nesting_is_refused(opening: str) -> None:
-    (problem,) = told(opening * 100_000)
+    (problem,) = problem_lines(opening * 100_000)
     assert "nested" in problem
 
 
 @pytest.mark.parametrize("most", [2000, pytest.param(document.MAX_NODES, marks=pytest.mark.slow)])
-def test_a_bomb_is_refused_fast(most: int, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_alias_bomb_is_refused_fast(most: int, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(document, "MAX_NODES", most)
     levels = "".join(f"{at}: &{at} [{', '.join([f'*{before}'] * 10)}]\n" for before, at in pairwise("abcdefghi"))
     keys = ", ".join(f"k{at}: 1" for at in range(1000))
@@ -233,7 +233,7 @@ def test_a_bomb_is_refused_fast(most: int, monkeypatch: pytest.MonkeyPatch) -> N
         f"- &a {{{keys}}}\n- {{<<: [{'*a, ' * (most // 2)}]}}\n",
         "- &a [x]\n" + "- *a\n" * most,
     ):
-        (problem,) = told(bomb)
+        (problem,) = problem_lines(bomb)
         assert f"has more than {most:,} values when its aliases are expanded: use fewer" in problem
     assert time.process_time() - begun < 5
 
@@ -251,13 +251,13 @@ def any_tree(dice: Random, depth: int = 3) -> Any:
 
 
 @for_all(any_tree, examples=100)
-def test_what_a_json_writer_wrote_is_read_back(value: Any) -> None:
+def test_json_round_trips(value: Any) -> None:
     tree = {"a": value}
     assert data(json.dumps(tree)) == tree
     assert data(json.dumps(tree, ensure_ascii=False, indent=1)) == tree
 
 
-def test_problems_stand_in_the_order_of_the_file() -> None:
+def test_problems_are_sorted_by_position() -> None:
     findings = [
         Finding(Position(2, 9), ("b",), "second of its line"),
         Finding(Position(10, 1), ("c",), "last"),
@@ -270,7 +270,7 @@ def test_problems_stand_in_the_order_of_the_file() -> None:
     )
 
 
-def test_a_problem_of_another_file_names_it_and_keeps_its_turn() -> None:
+def test_problem_in_another_file_is_sorted_by_its_key() -> None:
     findings = [
         Finding(Position(9, 1), ("b",), "later"),
         Finding(Position(3, 1), ("a",), "earlier", "web/x.yaml", 77),
@@ -281,6 +281,6 @@ def test_a_problem_of_another_file_names_it_and_keeps_its_turn() -> None:
     ]
 
 
-def test_text_of_a_file_is_made_fit_for_one_line() -> None:
+def test_printable_escapes_and_shortens() -> None:
     assert printable("é a\nb\x1b[0m\u2028") == "é a\\nb\\x1b[0m\\u2028"
     assert printable("x" * 300) == "x" * (MAX_PRINTED_LENGTH - 1) + "…"

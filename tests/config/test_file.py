@@ -36,22 +36,22 @@ def test_both_at_once_are_refused(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("root", ["missing", "file/below"])
-def test_a_root_that_is_not_there_is_not_a_repo_without_stacks(tmp_path: Path, root: str) -> None:
+def test_missing_root_is_a_problem(tmp_path: Path, root: str) -> None:
     (tmp_path / "file").touch()
     assert refusal(tmp_path / root) == "sluiceway.yaml the root directory does not exist: check `--root`"
 
 
-def test_a_directory_of_that_name(tmp_path: Path) -> None:
+def test_directory_is_rejected(tmp_path: Path) -> None:
     (tmp_path / "sluiceway.yaml").mkdir()
     assert refusal(tmp_path) == "sluiceway.yaml is a directory, expected a file"
 
 
-def test_a_pipe_of_that_name_does_not_hang(tmp_path: Path) -> None:
+def test_pipe_does_not_hang(tmp_path: Path) -> None:
     os.mkfifo(tmp_path / "sluiceway.yml")
     assert refusal(tmp_path) == "sluiceway.yml is not a regular file: replace it with one"
 
 
-def test_a_file_that_may_not_be_read(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_unreadable_file(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     (tmp_path / "sluiceway.yaml").touch()
 
     def denied(*_: object) -> None:
@@ -61,7 +61,7 @@ def test_a_file_that_may_not_be_read(tmp_path: Path, monkeypatch: pytest.MonkeyP
     assert refusal(tmp_path) == "sluiceway.yaml can't be read (Permission denied): check its permissions"
 
 
-def test_a_root_that_may_not_be_read(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_unreadable_root(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     def denied(*_: object) -> None:
         raise PermissionError(13, "Permission denied")
 
@@ -91,7 +91,7 @@ def test_a_repo_reached_through_a_link_is_read(tmp_path: Path) -> None:
         ("sluiceway.yaml", "can't be read (Too many levels of symbolic links): check its permissions"),
     ],
 )
-def test_a_link_that_leads_elsewhere(tmp_path: Path, target: str, expected: str) -> None:
+def test_broken_or_escaping_link_is_rejected(tmp_path: Path, target: str, expected: str) -> None:
     (tmp_path / "outside.yaml").write_text("a")
     (tmp_path / "repo").mkdir()
     (tmp_path / "repo/sluiceway.yaml").symlink_to(target)
@@ -118,5 +118,5 @@ def test_utf_8_with_and_without_a_byte_order_mark() -> None:
     ],
     ids=range(9),
 )
-def test_bytes_that_are_no_text(data: bytes, expected: str) -> None:
+def test_invalid_bytes_are_rejected(data: bytes, expected: str) -> None:
     assert wrong(data) == expected

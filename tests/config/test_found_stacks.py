@@ -13,31 +13,31 @@ WEB = {"web/all.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n"}
 def repo(tmp_path):
     lay_out(tmp_path, pulumi_project("infra", "dev", "prod") | WEB)
 
-    def found(text=None, files=None, wanted=()):
+    def result(text=None, files=None, wanted=()):
         lay_out(tmp_path, {**(files or {}), **({} if text is None else {"sluiceway.yaml": text})})
         return discover(tmp_path, wanted=wanted)
 
-    return found
+    return result
 
 
-def origins(found):
-    assert isinstance(found, Discovered), found
-    return {stack.id: stack.origin for stack in found.stacks}
+def origins(result):
+    assert isinstance(result, Discovered), result
+    return {stack.id: stack.origin for stack in result.stacks}
 
 
-def said(problems):
-    return [f"{it.file}:{it.line} {it.key}: {it.problem}" for it in problems]
+def problem_lines(problems):
+    return [f"{item.file}:{item.line} {item.key}: {item.problem}" for item in problems]
 
 
-def test_a_repo_needs_no_file(repo):
-    found = repo(files=pulumi_project(".", "top") | pulumi_project(".deploy", "a"))
-    assert [(it.id, it.path, it.name, it.tool) for it in found.stacks] == [
+def test_repo_needs_no_config_file(repo):
+    result = repo(files=pulumi_project(".", "top") | pulumi_project(".deploy", "a"))
+    assert [(item.id, item.path, item.name, item.tool) for item in result.stacks] == [
         (".:top", ".", "top", "pulumi"),
         (".deploy:a", ".deploy", "a", "pulumi"),
         ("infra:dev", "infra", "dev", "pulumi"),
         ("infra:prod", "infra", "prod", "pulumi"),
     ]
-    assert (found.config.file, found.warnings, found.remarks) == (None, (), ())
+    assert (result.config.file, result.warnings, result.remarks) == (None, (), ())
 
 
 @pytest.mark.parametrize(
@@ -51,19 +51,19 @@ def test_a_repo_needs_no_file(repo):
         ("stacks: [{path: web, tool: kubectl, dependsOn: ['infra:dev']}]", "entry", "found"),
     ],
 )
-def test_a_stack_knows_whether_it_was_asked_for(repo, text, dev, prod):
-    found = origins(repo(text))
-    assert (found["infra:dev"], found["infra:prod"]) == (dev, prod)
+def test_origin_says_whether_a_stack_was_requested(repo, text, dev, prod):
+    result = origins(repo(text))
+    assert (result["infra:dev"], result["infra:prod"]) == (dev, prod)
 
 
-def test_an_entry_adds_its_settings_and_the_files_hold_for_the_others(repo):
+def test_entry_adds_settings_to_a_found_stack(repo):
     entry = "{path: infra, name: prod, id: live, dependsOn: ['infra:dev'], drift: {enabled: false}, tickers: admin}"
-    found = repo(f"drift: {{enabled: true}}\nstacks: [{entry}]")
-    assert [(it.id, it.tool, it.name, it.drift_enabled, it.depends_on) for it in found.stacks] == [
+    result = repo(f"drift: {{enabled: true}}\nstacks: [{entry}]")
+    assert [(item.id, item.tool, item.name, item.drift_enabled, item.depends_on) for item in result.stacks] == [
         ("infra:dev", "pulumi", "dev", True, ()),
         ("live", "pulumi", "prod", False, ("infra:dev",)),
     ]
-    assert found.config.entry("live").tickers == "admin"
+    assert result.config.entry("live").tickers == "admin"
     (_, prod) = repo("stacks: [{path: infra, name: prod, tool: pulumi, options: {exactPlan: false}}]").stacks
     assert prod.options == {"exactPlan": False}
 
@@ -91,62 +91,65 @@ def test_an_entry_adds_its_settings_and_the_files_hold_for_the_others(repo):
         ),
     ],
 )
-def test_an_entry_that_fits_no_found_stack_is_a_problem(repo, entries, problem):
-    (told,) = said(repo(f"stacks: [{entries}]", pulumi_project("bare")))
-    assert told.startswith(f"sluiceway.yaml:1 stacks[0]{problem}")
+def test_entry_without_a_matching_found_stack_is_a_problem(repo, entries, problem):
+    (line,) = problem_lines(repo(f"stacks: [{entries}]", pulumi_project("bare")))
+    assert line.startswith(f"sluiceway.yaml:1 stacks[0]{problem}")
 
 
 def test_the_entry_of_another_tool_keeps_its_id(repo):
-    found = repo("stacks: [{path: web, tool: kubectl, id: 'infra:dev'}]")
-    assert [(it.id, it.tool) for it in found.stacks] == [("infra:dev", "kubectl"), ("infra:prod", "pulumi")]
-    (warning,) = said(found.warnings)
+    result = repo("stacks: [{path: web, tool: kubectl, id: 'infra:dev'}]")
+    assert [(item.id, item.tool) for item in result.stacks] == [("infra:dev", "kubectl"), ("infra:prod", "pulumi")]
+    (warning,) = problem_lines(result.warnings)
     assert "stacks[0]: has the id `infra:dev` of the pulumi stack in infra/Pulumi.dev.yaml" in warning
 
 
-def test_broken_files_stop_only_a_repo_that_asked_and_never_what_it_ignores(repo):
+def test_broken_files_are_errors_only_if_requested_and_not_ignored(repo):
     broken = {"infra/Pulumi.yaml": "name: [", "infra/Pulumi.qa.yml": ""}
     problems = repo(files=broken)
-    assert [it.file for it in problems] == ["infra/Pulumi.yaml", "infra/Pulumi.qa.yml"]
-    assert [it.file for it in repo("stacks: [{path: infra, name: dev}]")] == [it.file for it in problems]
+    assert [item.file for item in problems] == ["infra/Pulumi.yaml", "infra/Pulumi.qa.yml"]
+    assert [item.file for item in repo("stacks: [{path: infra, name: dev}]")] == [item.file for item in problems]
     assert repo("stacks: [{path: web, tool: kubectl}]").warnings == problems
     ignoring = repo("ignore: ['infra:*']")
     assert (ignoring.stacks, ignoring.warnings) == ((), ())
 
 
 def test_a_project_without_a_stack_is_a_remark_that_can_be_ignored(repo):
-    found = repo(files=pulumi_project("bare") | {"template/Pulumi.yaml": "{{ x }}: ["})
-    assert ([it.file for it in found.remarks], found.warnings) == (["bare/Pulumi.yaml", "template/Pulumi.yaml"], ())
-    found = repo("ignore: ['bare:*', 'templ*']")
-    assert (found.remarks, found.warnings) == ((), ())
+    result = repo(files=pulumi_project("bare") | {"template/Pulumi.yaml": "{{ x }}: ["})
+    assert ([item.file for item in result.remarks], result.warnings) == (
+        ["bare/Pulumi.yaml", "template/Pulumi.yaml"],
+        (),
+    )
+    result = repo("ignore: ['bare:*', 'templ*']")
+    assert (result.remarks, result.warnings) == ((), ())
 
 
 @pytest.mark.parametrize("glob", ["infra", "infra/**"])
-def test_ignoring_a_directory_says_how_to_name_its_stacks(repo, glob):
-    assert said(repo(f"ignore: ['{glob}']").warnings) == [
+def test_ignoring_a_directory_suggests_the_right_glob(repo, glob):
+    assert problem_lines(repo(f"ignore: ['{glob}']").warnings) == [
         "sluiceway.yaml:1 ignore[0]: matches no stack; did you mean `infra:*`?"
     ]
 
 
-def test_other_peoples_code_and_copies_are_not_searched_unless_an_entry_names_them(repo, tmp_path):
+def test_foreign_directories_are_searched_only_for_an_entry(repo, tmp_path):
     places = (".git/x", "a/node_modules/x", "env/x", "target/x", "sub", "infra/bin/x", "out", "a\\b", "a\nb", "\udcff")
     files = {name: text for place in places for name, text in pulumi_project(place, "dev").items()}
     marks = dict.fromkeys(("env/pyvenv.cfg", "target/CACHEDIR.TAG", "sub/.git"), "")
     (tmp_path / "link").symlink_to("infra")
     (tmp_path / "infra/circle").symlink_to("..")
-    found = repo(files=files | marks | {".gitignore": "/out\nPulumi.*.yaml\n", "infra/.gitignore": "bin/\n"})
-    assert (list(origins(found)), len(found.remarks)) == (["infra:dev", "infra:prod"], 3)
+    result = repo(files=files | marks | {".gitignore": "/out\nPulumi.*.yaml\n", "infra/.gitignore": "bin/\n"})
+    assert (list(origins(result)), len(result.remarks)) == (["infra:dev", "infra:prod"], 3)
     assert "out:dev" in origins(repo("stacks: [{path: out, name: dev}]"))
 
 
-def test_a_search_ends_at_its_limit_and_says_so(repo, monkeypatch):
+def test_search_warns_at_its_limit(repo, monkeypatch):
     monkeypatch.setattr(search, "MAX_DIRECTORIES", 4)
-    found = repo(files=pulumi_project("a/b/c", "dev"))
-    assert list(origins(found)) == ["infra:dev", "infra:prod"]
-    assert "the others were not searched" in said(found.warnings)[0]
+    result = repo(files=pulumi_project("a/b/c", "dev"))
+    assert list(origins(result)) == ["infra:dev", "infra:prod"]
+    assert "the others were not searched" in problem_lines(result.warnings)[0]
 
 
-def test_nothing_is_searched_for_stacks_that_have_an_entry(repo):
+def test_no_search_if_all_wanted_stacks_have_entries(repo):
     text = "stacks: [{path: web, tool: kubectl}]\nignore: ['infra:prod']"
-    found = repo(text, wanted=["web"])
-    assert (list(origins(found)), found.warnings) == (["web"], ())
+    result = repo(text, wanted=["web"])
+    assert (list(origins(result)), result.warnings) == (["web"], ())
     assert list(origins(repo(text, wanted=["web", "infra:dev"]))) == ["infra:dev", "web"]

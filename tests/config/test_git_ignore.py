@@ -36,13 +36,13 @@ def ignored(root, path):
         ("[^a]\n[z-a\n[z-a]x", "b", "a"),
     ],
 )
-def test_a_line_means_what_it_means_to_git(tmp_path, text, out, kept):
+def test_patterns_match_as_in_git(tmp_path, text, out, kept):
     (tmp_path / ".gitignore").write_bytes(text.encode())
     assert (ignored(tmp_path, out), ignored(tmp_path, kept)) == (True, False)
 
 
 @pytest.mark.slow
-def test_random_files_leave_out_what_git_leaves_out(tmp_path):
+def test_random_files_agree_with_git(tmp_path):
     git = [shutil.which("git"), "-C", tmp_path, "-c", "core.excludesFile="]
     paths = ["/".join(names) for depth in (1, 2, 3) for names in product(("a", "b", "ab"), repeat=depth)]
     for path in paths:
@@ -60,5 +60,5 @@ def test_random_files_leave_out_what_git_leaves_out(tmp_path):
         texts = {place: "\n".join(line() for _ in range(3)) for place in (".", "a")}
         for place, text in texts.items():
             (tmp_path / place / ".gitignore").write_text(text)
-        said = subprocess.run([*git, "check-ignore", *paths], capture_output=True, text=True, check=False)
-        assert [path for path in paths if ignored(tmp_path, path)] == said.stdout.split(), texts
+        result = subprocess.run([*git, "check-ignore", *paths], capture_output=True, text=True, check=False)
+        assert [path for path in paths if ignored(tmp_path, path)] == result.stdout.split(), texts

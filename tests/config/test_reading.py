@@ -14,7 +14,7 @@ from sluiceway.config.validation_errors import list_keys
 from sluiceway.model.stacks import Problem, Stack
 from tests.fakes import FakeAdapter
 
-Told = Callable[[str], list[str]]
+ProblemLines = Callable[[str], list[str]]
 
 
 @pytest.fixture
@@ -38,7 +38,7 @@ def config(load: Callable[[str], Config | tuple[Problem, ...]]) -> Callable[[str
 
 
 @pytest.fixture
-def told(load: Callable[[str], Config | tuple[Problem, ...]]) -> Told:
+def problem_lines(load: Callable[[str], Config | tuple[Problem, ...]]) -> ProblemLines:
     def wrong(text: str) -> list[str]:
         result = load(text)
         assert isinstance(result, tuple), result
@@ -142,23 +142,23 @@ dashboard:
     )
 
 
-def test_all_is_optional(config: Callable[[str], Config]) -> None:
+def test_all_keys_are_optional(config: Callable[[str], Config]) -> None:
     assert config("stacks: []") == Config(file="sluiceway.yaml")
 
 
-def test_no_file_is_no_stacks(tmp_path: Path) -> None:
+def test_missing_file_means_no_stacks(tmp_path: Path) -> None:
     reading = read_config(tmp_path)
     assert (reading.config, reading.problems) == (Config(file=None), ())
 
 
-def test_an_entry_alone_has_the_defaults(config: Callable[[str], Config]) -> None:
+def test_minimal_entry_has_the_defaults(config: Callable[[str], Config]) -> None:
     (entry,) = config("stacks: [{path: web, tool: kubectl}]").entries
     assert entry == Entry(
         0, Stack(id="web", path="web", tool="kubectl", options={}, preview_timeout=10, deploy_timeout=None)
     )
 
 
-def test_options_that_are_as_by_default_are_left_out(config: Callable[[str], Config]) -> None:
+def test_default_options_are_omitted(config: Callable[[str], Config]) -> None:
     (entry,) = config("stacks: [{path: web, tool: kubectl, options: {prune: false, recursive: true}}]").entries
     assert entry.stack.options == {"recursive": True}
     off = "{prune: false, recursive: false, forceConflicts: false, allowEmpty: false}"
@@ -197,41 +197,43 @@ def test_the_id_of_a_stack(config: Callable[[str], Config], keys: str, stack_id:
         ("drift: {enabled: true}", ", drift: {}", True),
     ],
 )
-def test_an_entry_says_more_about_drift_than_the_file(
+def test_entry_overrides_top_level_drift(
     config: Callable[[str], Config], everywhere: str, here: str, *, enabled: bool
 ) -> None:
     (entry,) = config(f"stacks: [{{path: web, tool: kubectl{here}}}]\n{everywhere}").entries
     assert entry.stack.drift_enabled is enabled
 
 
-def test_an_unknown_tool_lists_the_known_ones(told: Told) -> None:
-    (problem,) = told("stacks:\n  - path: web\n    tool: kubctl\n    options: {whatever: 1}\n")
+def test_an_unknown_tool_lists_the_known_ones(problem_lines: ProblemLines) -> None:
+    (problem,) = problem_lines("stacks:\n  - path: web\n    tool: kubctl\n    options: {whatever: 1}\n")
     assert problem.startswith("3 stacks[0].tool: no tool has the name `kubctl`; did you mean `kubectl`? Known tools: ")
     assert "kubectl" in problem.rpartition(":")[2]
 
 
 @pytest.mark.parametrize("tool", ["''", "' '", "kubectl2/../x", '"a\\nb"'])
-def test_no_tool_has_such_a_name(told: Told, tool: str) -> None:
-    (problem,) = told(f"stacks: [{{path: web, tool: {tool}}}]")
+def test_invalid_tool_name(problem_lines: ProblemLines, tool: str) -> None:
+    (problem,) = problem_lines(f"stacks: [{{path: web, tool: {tool}}}]")
     assert problem.startswith("1 stacks[0].tool: no tool has the name `")
 
 
-def test_the_options_are_those_of_the_tool(told: Told) -> None:
-    assert told("stacks: [{path: web, tool: fake, options: {prune: true}}]") == [
+def test_options_are_validated_by_the_tool(problem_lines: ProblemLines) -> None:
+    assert problem_lines("stacks: [{path: web, tool: fake, options: {prune: true}}]") == [
         "1 stacks[0].options.prune: unknown key. Known here: loud"
     ]
 
 
-def test_a_long_circle_is_named_in_short(told: Told) -> None:
+def test_long_cycle_is_abbreviated(problem_lines: ProblemLines) -> None:
     """It is longer than Python lets a function recurse."""
     text = "stacks:\n" + "".join(
         f"  - {{path: s{at}, tool: kubectl, dependsOn: [s{(at + 1) % 1100}]}}\n" for at in range(1100)
     )
     circle = "s0 → s1 → s2 → s3 → s4 → s5 → s6 → (1093 more) → s0"
-    assert told(text) == [f"1101 stacks[1099].dependsOn[0]: forms a cycle. Remove one of these dependencies: {circle}"]
+    assert problem_lines(text) == [
+        f"1101 stacks[1099].dependsOn[0]: forms a cycle. Remove one of these dependencies: {circle}"
+    ]
 
 
-def test_dependencies_that_meet_again_are_no_circle(config: Callable[[str], Config]) -> None:
+def test_diamond_is_not_a_cycle(config: Callable[[str], Config]) -> None:
     text = """
 stacks:
   - {path: a, tool: kubectl, dependsOn: [b, c, b]}
@@ -245,12 +247,12 @@ stacks:
 @pytest.mark.parametrize(
     ("text", "line"), [("".join(f"key{at}: 1\n" for at in range(15)), 10), (f"ignore: [{'1, ' * 15}]", 1)]
 )
-def test_too_many_problems_are_counted(told, monkeypatch, text, line):
+def test_too_many_problems_are_counted(problem_lines, monkeypatch, text, line):
     monkeypatch.setattr(validation_errors, "MAX_FINDINGS", 10)
-    assert told(text)[10:] == [f"{line} : and 5 more problems"]
+    assert problem_lines(text)[10:] == [f"{line} : and 5 more problems"]
 
 
-def test_what_a_file_holds_is_never_repeated(load: Callable[[str], Config | tuple[Problem, ...]]) -> None:
+def test_messages_never_quote_values(load: Callable[[str], Config | tuple[Problem, ...]]) -> None:
     canary = "c4n4ry"
     problems = load(
         f"""
@@ -282,32 +284,34 @@ WORDS = (
 )
 
 
-def near_yaml(dice, depth=3):
+def near_yaml(rng, depth=3):
     """Return text that is near to a config file, so that more than the YAML reader is met."""
-    form, size = dice.randrange(3) if depth else 0, range(dice.randrange(5))
+    form, size = rng.randrange(3) if depth else 0, range(rng.randrange(5))
     if form == 1:
-        return f"[{', '.join(near_yaml(dice, depth - 1) for _ in size)}]"
+        return f"[{', '.join(near_yaml(rng, depth - 1) for _ in size)}]"
     if form == 2:
-        return "{" + ", ".join(f"{dice.choice(WORDS)}: {near_yaml(dice, depth - 1)}" for _ in size) + "}"
-    return dice.choice(WORDS)
+        return "{" + ", ".join(f"{rng.choice(WORDS)}: {near_yaml(rng, depth - 1)}" for _ in size) + "}"
+    return rng.choice(WORDS)
 
 
 @pytest.mark.parametrize("rounds", [50, pytest.param(5000, marks=pytest.mark.slow)])
-def test_no_file_whatever_raises(tmp_path, rounds):
-    dice = Random(1)  # noqa: S311 - no secret
+def test_random_input_never_raises(tmp_path, rounds):
+    rng = Random(1)  # noqa: S311 - no secret
     for _ in range(rounds):
-        entry = f"{{path: a, tool: kubectl, {dice.choice(WORDS)}: {near_yaml(dice)}}}"
-        texts = (near_yaml(dice), f"stacks:\n- {near_yaml(dice)}\n- {near_yaml(dice)}\n", f"stacks: [{entry}]")
-        for data in (dice.randbytes(dice.randrange(200)), *(it.encode("utf-8", "surrogatepass") for it in texts)):
+        entry = f"{{path: a, tool: kubectl, {rng.choice(WORDS)}: {near_yaml(rng)}}}"
+        texts = (near_yaml(rng), f"stacks:\n- {near_yaml(rng)}\n- {near_yaml(rng)}\n", f"stacks: [{entry}]")
+        for data in (rng.randbytes(rng.randrange(200)), *(item.encode("utf-8", "surrogatepass") for item in texts)):
             (tmp_path / "sluiceway.yaml").write_bytes(data)
-            assert all(it.problem.isprintable() and it.key.isprintable() for it in read_config(tmp_path).problems), data
+            assert all(
+                item.problem.isprintable() and item.key.isprintable() for item in read_config(tmp_path).problems
+            ), data
 
 
-def test_ids_never_collide_in_silence(load):
-    dice = Random(1)  # noqa: S311 - no secret
+def test_id_collisions_are_always_reported(load):
+    rng = Random(1)  # noqa: S311 - no secret
     paths, names = ["a", "b", "a:x", "./a", "a/"], ["", "name: x", "name: y", "id: a", "id: 'a:x'", "id: b, name: y"]
     for count in [1, 2, 2, 3, 4, 6] * 20:
-        entries = (f"{{path: '{dice.choice(paths)}', tool: kubectl, {dice.choice(names)}}}" for _ in range(count))
+        entries = (f"{{path: '{rng.choice(paths)}', tool: kubectl, {rng.choice(names)}}}" for _ in range(count))
         result = load(f"stacks: [{', '.join(entries)}]")
         if isinstance(result, Config):
             assert len({entry.stack.id for entry in result.entries}) == count

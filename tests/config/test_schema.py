@@ -17,12 +17,12 @@ COMMITTED = Path(__file__).parents[2] / "schema/sluiceway.schema.json"
 SCHEMA = json_schema()
 
 
-def test_it_is_a_json_schema() -> None:
+def test_schema_is_valid() -> None:
     Draft202012Validator.check_schema(SCHEMA)
     assert SCHEMA["$schema"] == "https://json-schema.org/draft/2020-12/schema"
 
 
-def test_the_committed_schema_is_the_one_that_the_models_give() -> None:
+def test_committed_schema_is_up_to_date() -> None:
     assert COMMITTED.read_text(encoding="utf-8") == json.dumps(SCHEMA, indent=2, ensure_ascii=False) + "\n", (
         "run: sluiceway schema > schema/sluiceway.schema.json"
     )
@@ -41,26 +41,26 @@ def objects(part: Any, at: str = "#") -> Iterator[tuple[str, dict[str, Any]]]:
 
 
 def test_every_mapping_is_strict() -> None:
-    found = dict(objects(SCHEMA))
+    schemas = dict(objects(SCHEMA))
     assert {
         "#",
         "#/$defs/StackKeys",
         "#/$defs/KubectlOptions",
         "#/$defs/HelmOptions",
         "#/$defs/DashboardKeys",
-    } <= found.keys()
-    assert {at for at, part in found.items() if part["additionalProperties"] is not False} == set()
+    } <= schemas.keys()
+    assert {at for at, part in schemas.items() if part["additionalProperties"] is not False} == set()
 
 
-def test_every_key_tells_an_editor_what_it_is() -> None:
+def test_every_key_has_a_description() -> None:
     for at, part in objects(SCHEMA):
         for key, inner in part["properties"].items():
-            told = inner.get("description") or SCHEMA["$defs"][inner["$ref"].rpartition("/")[2]]["description"]
-            assert told.endswith("."), f"{at} {key}"
+            description = inner.get("description") or SCHEMA["$defs"][inner["$ref"].rpartition("/")[2]]["description"]
+            assert description.endswith("."), f"{at} {key}"
             assert inner["title"], f"{at} {key}"
 
 
-def test_every_default_is_right_for_its_own_schema() -> None:
+def test_every_default_is_valid() -> None:
     for _, part in objects(SCHEMA):
         for inner in part["properties"].values():
             if "default" in inner:
@@ -78,7 +78,7 @@ class Release(Options):
     notes: Line = Field(default="x", description="What to say.")
 
 
-def test_another_tool_brings_its_own_options(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_installed_adapter_adds_its_options(monkeypatch: pytest.MonkeyPatch) -> None:
     class Adapter(FakeAdapter):
         def options(self) -> type[Release]:
             return Release

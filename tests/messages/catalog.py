@@ -119,7 +119,7 @@ def _place(path: Path, node: Any) -> str:
 
 def refusals() -> list[Message]:
     """Return why a command line is refused."""
-    calls = (found for found in _calls({"UsageProblem"}) if found[1].args)
+    calls = (item for item in _calls({"UsageProblem"}) if item[1].args)
     return [Message(words, _place(path, call)) for path, call in calls if (words := _words(call.args[0])) is not None]
 
 
@@ -127,13 +127,13 @@ def reasons() -> list[Message]:
     """Return why a stack fails, each with its next step. One without is an error."""
     messages = []
     for path, call in _calls({"Reason"}):
-        given = dict(zip(("kind", "what", "next_step"), call.args, strict=False))
+        values = dict(zip(("kind", "what", "next_step"), call.args, strict=False))
         if any(isinstance(part, ast.Starred) for part in call.args) or not call.args:
             continue
-        step = given.get("next_step")
+        step = values.get("next_step")
         if step is None or _words(step) == "":
             raise LookupError(f"{_place(path, call)}: this reason names no next step")
-        if (words := _words(given["what"])) is not None:
+        if (words := _words(values["what"])) is not None:
             messages.append(Message(words, _place(path, call), _words(step) or ""))
     return messages
 
@@ -149,13 +149,13 @@ def _calls(names: set[str]) -> Iterator[tuple[Path, ast.Call]]:
 
 def cases() -> dict[str, Any]:
     """Return the cases of ``cases.yaml``."""
-    found: dict[str, Any] = yaml.safe_load(CASES.read_text(encoding="utf-8"))
-    return found
+    item: dict[str, Any] = yaml.safe_load(CASES.read_text(encoding="utf-8"))
+    return item
 
 
-def missing(messages: Iterable[Message], said: str) -> list[str]:
+def missing(messages: Iterable[Message], printed: str) -> list[str]:
     """Return the messages that ``said`` has no example of."""
-    return [f"{each.place}: {each.words}" for each in messages if not each.pattern.search(said)]
+    return [f"{message.place}: {message.words}" for message in messages if not message.pattern.search(printed)]
 
 
 def lay(files: dict[str, Any], root: Path) -> None:
@@ -180,7 +180,7 @@ def lay(files: dict[str, Any], root: Path) -> None:
 
 
 @contextmanager
-def elsewhere_than_on_github() -> Iterator[None]:
+def without_github_variables() -> Iterator[None]:
     """Take out of the environment what a runner of GitHub's sets: the docs are the same wherever they are made."""
     with patch.dict(os.environ):
         for name in [name for name in os.environ if name.startswith("GITHUB_")]:
@@ -190,51 +190,51 @@ def elsewhere_than_on_github() -> Iterator[None]:
 
 def typed(words: list[str], files: dict[str, Any] | None) -> str:
     """Return what ``sluiceway WORDS`` says in a repo of ``files``; None: where there is no repo."""
-    said = io.StringIO()
+    printed = io.StringIO()
     with TemporaryDirectory() as directory:
         root = Path(directory, "repo")
         if files is not None:
             root.mkdir()
             lay(files, root)
-        with redirect_stdout(said), redirect_stderr(said), elsewhere_than_on_github():
+        with redirect_stdout(printed), redirect_stderr(printed), without_github_variables():
             run([words[0], "--root", str(root), *words[1:]] if "--replay" not in words else words)
-        return said.getvalue().replace(f"{root}/", "").replace(str(root), ".")
+        return printed.getvalue().replace(f"{root}/", "").replace(str(root), ".")
 
 
-def problems_told() -> str:
+def format_problems() -> str:
     """Return each case of a broken repo as it is written, and what ``check`` says of it."""
     parts = []
     for case in cases()["problems"]:
-        said = "".join(typed(["check"], case["files"]).splitlines(keepends=True)[-case.get("last", 0) :])
+        printed = "".join(typed(["check"], case["files"]).splitlines(keepends=True)[-case.get("last", 0) :])
         files = case["files"] or {}
         shown = files.get("sluiceway.yaml", files.get(WORKFLOW))
         block = f"```text\n{shown}```\n\n" if isinstance(shown, str) else ""
-        parts.append(f"{case['says']}\n\n{block}```text\n{said}```\n")
+        parts.append(f"{case['says']}\n\n{block}```text\n{printed}```\n")
     text = "\n".join(parts)
-    return _whole(problem_messages(), text)
+    return _require_examples(problem_messages(), text)
 
 
-def refusals_told() -> str:
+def format_refusals() -> str:
     """Return each command line that is refused, and what is said of it."""
     parts = []
     for case in cases()["refusals"]:
         words = case["typed"].split()
-        given = case.get("environment", {})
-        with patch.dict(os.environ, given):
-            said = typed(words, REPO)
-        before = "".join(f"{name}={value} " for name, value in given.items())
-        parts.append(f"$ {before}sluiceway {case['typed']}\n{said}")
-    return f"```text\n{_whole(refusals(), ''.join(parts))}```\n"
+        values = case.get("environment", {})
+        with patch.dict(os.environ, values):
+            printed = typed(words, REPO)
+        before = "".join(f"{name}={value} " for name, value in values.items())
+        parts.append(f"$ {before}sluiceway {case['typed']}\n{printed}")
+    return f"```text\n{_require_examples(refusals(), ''.join(parts))}```\n"
 
 
-def reasons_told() -> str:
+def format_reasons() -> str:
     """Return each reason with its next step, with ``…`` for the parts that vary."""
-    lines = {f"{each.words}. {each.next_step}".strip().replace(_GAP, "…") for each in reasons()}
+    lines = {f"{message.words}. {message.next_step}".strip().replace(_GAP, "…") for message in reasons()}
     return "```text\n" + "".join(f"{line}\n" for line in sorted(lines)) + "```\n"
 
 
-def _whole(messages: list[Message], text: str) -> str:
+def _require_examples(messages: list[Message], text: str) -> str:
     unseen = cases()["unseen"]
-    if left := [each for each in missing(messages, text) if not any(words in each for words in unseen)]:
-        raise LookupError("no example in tests/messages/cases.yaml of\n" + "\n".join(left))
+    if uncovered := [message for message in missing(messages, text) if not any(words in message for words in unseen)]:
+        raise LookupError("no example in tests/messages/cases.yaml of\n" + "\n".join(uncovered))
     return text

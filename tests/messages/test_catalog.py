@@ -45,6 +45,6 @@ def test_a_reason_without_a_next_step_is_an_error(
 
 @pytest.mark.slow
 def test_what_no_case_can_show_is_still_said() -> None:
-    said = [message.words for message in catalog.problem_messages()]
+    messages = [message.words for message in catalog.problem_messages()]
 
-    assert [words for words in catalog.cases()["unseen"] if not any(words in each for each in said)] == []
+    assert [words for words in catalog.cases()["unseen"] if not any(words in message for message in messages)] == []
