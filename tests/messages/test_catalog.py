@@ -17,7 +17,7 @@ def test_what_the_code_can_say_is_found() -> None:
     assert "the alias `*\0` \0: write the value out" in problems
     assert not {words for words in problems if "Glob" in words or "context that names" in words}
     assert "--hash expects the 16 hexadecimal characters that `preview` or `drift` showed" in refusals
-    assert reasons["\0 holds no object at all"].startswith("If that is meant, set allowEmpty: true")
+    assert reasons["envFile \0: \0"] == "Each line is NAME=value, a comment, or blank."
     assert len(reasons) > 40
 
 
