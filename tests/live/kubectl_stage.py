@@ -7,7 +7,7 @@ from tests.live.repo import documents
 from tests.live.stage import Fault, Objects, Stage, Trial, text_of, value_of
 
 _NOTHING_DONE = ("nothing was deployed", "nothing was applied")
-_PROGRESS_UNKNOWN = ("can't be told", "It is not known how far the deploy got")
+_PROGRESS_UNKNOWN = ("it is unknown which", "It is not known how far the deploy got")
 
 
 class KubectlStage(Stage):

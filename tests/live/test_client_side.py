@@ -366,7 +366,7 @@ def test_the_row_is_what_the_deploy_then_changes(repo: Repo, options: dict[str, 
     assert shown == {name: paths for name, paths in real.items() if paths}
     afterwards = repo.preview()
     assert afterwards.row["state"] == "in-sync"
-    assert "in order" not in afterwards.notes
+    assert "fixes that" not in afterwards.notes
 
 
 def untrack(repo: Repo, trees: list[Any]) -> None:
@@ -468,7 +468,7 @@ def test_what_the_server_refuses_to_take_out_is_a_failed_deploy(repo: Repo) -> N
     failed = repo.deploy(seen.row["hash"])
 
     assert (failed.code, failed.row["outcome"]) == (1, "failed")
-    assert "what the manifests no longer state of Job.batch j" in failed.row["reason"]["text"]
+    assert "left by a client-side apply of Job.batch j" in failed.row["reason"]["text"]
     assert repo.live("Job", "j", "batch/v1")["spec"]["parallelism"] == 2
     assert repo.preview().row["reason"]["detail"] == "immutable-field"
 

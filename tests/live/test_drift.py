@@ -193,7 +193,7 @@ def test_what_can_not_be_told_is_said(repo: Repo) -> None:
     }
     assert seen.drift == {}
     assert (
-        f"ConfigMap/{repo.namespace}/stripped: it has no managed fields, so who changed it can't be told" in seen.notes
+        f"ConfigMap/{repo.namespace}/stripped: it has no managed fields, so it is unknown who changed it" in seen.notes
     )
 
 
@@ -260,7 +260,7 @@ def test_another_api_version_is_the_same_object_and_can_not_be_told(repo: Repo) 
     repo.write("app/h.yaml", documents(autoscaler("v2", 4)))
     unknown = repo.drift()
     assert (unknown.changes, unknown.drift) == ({address: ["spec.maxReplicas"]}, {})
-    assert "can't be told" in unknown.notes
+    assert "it is unknown" in unknown.notes
     repo.deploy(unknown.row["hash"], "--repair-drift")
     (listed,) = next(iter(repo.inventories().values()))
     assert listed["apiVersion"] == "autoscaling/v2"

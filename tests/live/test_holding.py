@@ -65,7 +65,7 @@ def test_one_deploy_takes_over_all_and_leaves_no_note(repo: Repo, made: tuple[st
     seen = repo.preview()
 
     assert seen.row["state"] == "in-sync"
-    assert ("unchanged objects from kubectl-create" if made == ("create",) else "does not hold it yet") in seen.notes
+    assert ("unchanged objects from kubectl-create" if made == ("create",) else "does not own it yet") in seen.notes
     assert repo.deploy(None).row["outcome"] == "deployed"
     assert repo.preview().row["notes"] == []
     assert repo.deploy(None).row["outcome"] == "in-sync"
@@ -79,7 +79,7 @@ def test_defaults_that_are_stated_once_can_be_taken_out(repo: Repo, first: dict[
     rolling = {"type": "RollingUpdate", "rollingUpdate": {"maxSurge": "25%", "maxUnavailable": "25%"}}
     repo.write("app/web.yaml", documents(deployment(strategy=rolling)))
 
-    assert "does not hold spec.strategy.rollingUpdate.maxSurge" in repo.preview().notes
+    assert "does not own spec.strategy.rollingUpdate.maxSurge" in repo.preview().notes
     assert repo.deploy(None).row["outcome"] == "deployed"
     repo.write("app/web.yaml", documents(deployment(strategy={"type": "Recreate"})))
     repo.put_out()
@@ -98,7 +98,7 @@ def test_a_new_field_manager_prunes_and_tells_what_the_old_one_keeps(repo: Repo)
 
     assert repo.config_maps() == {"a"}
     assert repo.live("ConfigMap", "a")["data"] == {"level": "2", "flag": "1"}
-    told = "1 field that no manifest states is held by kubectl (Apply) and stays: data.flag"
+    told = "1 field that no manifest sets is owned by kubectl (Apply) and stays: data.flag"
     assert told in done.notes
     assert told in repo.preview().notes
     repo.server.patch("v1", "ConfigMap", repo.namespace, "a", {"data": {"flag": None}})

@@ -70,7 +70,7 @@ def story(repo: Repo, write: Callable[[list[Any]], object], **options: Any) -> N
     assert theirs(repo) == written
     after = repo.drift()
     assert after.row["state"] == "in-sync"
-    assert "hold" not in after.notes
+    assert "own" not in after.notes
 
     repo.by_hand("delete", "deployment", "web")
     repo.deploy(repo.drift().row["hash"], "--repair-drift")

@@ -73,14 +73,14 @@ def test_an_object_that_moves_to_a_release_is_not_pruned(mixed: HelmRepo) -> Non
     manifests(mixed, "stays")
     mixed.chart(config_map("own"), config_map("moves"))
     before = mixed.preview("plain")
-    assert (before.changes, "is kept: the stack app holds it" in before.notes) == ({}, True)
+    assert (before.changes, "is kept: the stack app uses it" in before.notes) == ({}, True)
 
     follow(mixed, refusal(mixed, "app"))
     mixed.put_out()
     mixed.configure(Repo.stack(mixed, "plain", prune=True))  # a release that is no stack owns it all the same
     manifests(mixed, "stays", "new")
     after = mixed.put_out(stack="plain")
-    assert f"is kept: the Helm release {mixed.namespace}/app holds it" in after.notes
+    assert f"is kept: the Helm release {mixed.namespace}/app uses it" in after.notes
     assert mixed.live("ConfigMap", "moves")["metadata"]["uid"] == uid
 
     follow(mixed, after.notes)
@@ -101,7 +101,7 @@ def test_an_object_that_leaves_a_release_is_not_deleted_by_helm(mixed: HelmRepo)
     taken = mixed.put_out(stack="plain")
     assert ("from the release of the stack app" in taken.notes, "delete secret" in taken.notes) == (True, False)
     manifests(mixed, "stays")  # as if the stack were one of another repo
-    assert f"is kept: the Helm release {mixed.namespace}/app holds it" in mixed.preview("plain").notes
+    assert f"is kept: the Helm release {mixed.namespace}/app uses it" in mixed.preview("plain").notes
     why = refusal(mixed, "app")
     assert "which the field manager kubectl has taken over" in why
 

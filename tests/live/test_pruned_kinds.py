@@ -268,7 +268,7 @@ def test_namespaces_that_are_needed_stay(repo: Repo) -> None:
 
 
 MEANWHILE = {
-    "made anew": ('"$kubectl" {place} delete configmap c; "$kubectl" {place} create configmap c', "made anew"),
+    "made anew": ('"$kubectl" {place} delete configmap c; "$kubectl" {place} create configmap c', "recreated"),
     "applied again": ('"$kubectl" {place} apply --server-side -f {file}', "applied it again"),
     "other inventory": (
         '"$kubectl" {place} patch configmap {inventory} -p \'{{"data":{{"objects":""}}}}\'',
@@ -328,6 +328,6 @@ def test_nobody_says_that_nothing_was_deleted_when_nobody_could_look(repo: Repo)
 
     assert (failed.code, failed.row["outcome"]) == (1, "failed")
     assert repo.config_maps() == {"k"}
-    assert "can't be told" in failed.notes
+    assert "it is unknown which" in failed.notes
     assert "nothing was deleted" not in failed.notes
     assert "not deleted" not in failed.notes

@@ -364,7 +364,7 @@ def test_the_inventory_of_a_deploy_without_a_repository_name_says_what_to_do(rep
     seen = repo.preview()
 
     assert seen.changes == {}
-    assert f"{inventory} (stack app) holds it; a deploy that gave the repository no name left it" in seen.notes
+    assert f"{inventory} (stack app) uses it; a deploy that gave the repository no name left it" in seen.notes
 
 
 def test_deletes_without_a_repository_name_may_be_another_repos(repo: Repo) -> None:
@@ -390,7 +390,7 @@ def test_the_inventory_of_a_stack_that_has_another_id_now_says_what_to_do(repo: 
     seen = repo.preview()
 
     assert seen.changes == {}
-    assert f"{inventory} (stack old) holds it; this sluiceway.yaml has no stack old" in seen.notes
+    assert f"{inventory} (stack old) uses it; this sluiceway.yaml has no stack old" in seen.notes
     repo.by_hand("delete", "configmap", inventory)
     repo.put_out(stack="new")
     assert repo.config_maps() == {"k"}
@@ -408,7 +408,7 @@ def test_a_stack_that_names_no_namespace_may_hold_it(repo: Repo) -> None:
     seen = repo.preview("one")
 
     assert seen.changes == {}
-    assert "the stack two, which names no namespace, perhaps holds it" in seen.notes
+    assert "the stack two, which names no namespace, perhaps uses it" in seen.notes
 
 
 def in_context(repo: Repo) -> None:
@@ -428,7 +428,7 @@ def test_what_kubectl_says_it_did_is_looked_after(repo: Repo) -> None:
     failed = repo.deploy(seen.row["hash"])
 
     assert (failed.code, failed.row["outcome"]) == (1, "failed")
-    assert f"the cluster still holds ConfigMap/{repo.namespace}/c" in failed.row["reason"]["text"]
+    assert f"the cluster still has ConfigMap/{repo.namespace}/c" in failed.row["reason"]["text"]
     assert failed.row["done"]["deleted"] == []
 
 
@@ -447,7 +447,7 @@ def test_a_renamed_repository_keeps_all_and_says_how_to_take_its_inventory_over(
     repo.put_out(**new)
     holds_now(repo, config_map("a"))
     seen = repo.preview(**new)
-    assert (seen.changes, "holds it; it is of another repository name. If this repo" in seen.notes) == ({}, True)
+    assert (seen.changes, "uses it; it is of another repository name. If this repo" in seen.notes) == ({}, True)
 
     repo.configure(repo.stack(prune=True), formerRepositories=["octo/never", "octo/old", "octo/new"])
     seen = repo.preview(**new)

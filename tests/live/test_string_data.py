@@ -28,7 +28,7 @@ def test_only_a_key_that_stays_is_told(repo: Repo) -> None:
     state(stringData={"kept": "one-value"})
 
     for seen in (repo.put_out(), repo.preview()):
-        assert "1 key that the manifest no longer states stays" in seen.notes
+        assert "1 key that the manifest no longer sets stays" in seen.notes
         assert "c4n4ry" not in seen.out + seen.err
 
     assert repo.live("Secret", "s")["data"].keys() == {"kept", "c4n4ry", "theirs"}

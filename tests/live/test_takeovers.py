@@ -164,7 +164,7 @@ def test_what_was_taken_over_can_be_dropped_and_replaced(repo: Repo, *, half_don
         repo.by_hand("apply", "--server-side", "-f", "app")
     made = repo.live("Deployment", "web", "apps/v1")["spec"]
     repo.write("app/web.yaml", documents(deployment(container=REPLACED)))
-    assert "still held by kubectl-create" in str(repo.preview().row["reason"])
+    assert "still owned by kubectl-create" in str(repo.preview().row["reason"])
 
     repo.write("app/web.yaml", documents(deployment(container=BEFORE)))
     assert repo.deploy(None).row["outcome"] == "deployed"

@@ -109,7 +109,7 @@ def _judge(met: Meeting, answer: Said, stage: KubectlStage, other: Other, held: 
             met.lost.append(name)
         else:
             met.wrong.append(f"{name} of the newer one is gone, and nobody says so")
-    if met.outcome == "deployed" and "someone made it anew since" not in text:
+    if met.outcome == "deployed" and "someone has recreated it since" not in text:
         met.wrong.append("the loser does not say so")
     if met.lost:
         other.repo.put_out(stack=other.stack)

@@ -155,12 +155,12 @@ def _is_about_inventory(names: Mapping[str, str]) -> bool:
 def _next_step_for_inventory(usual_step: str, names: Mapping[str, str]) -> str:
     if "verb" in names:
         return (
-            "Grant it: with prune a stack needs get, list, create and patch on ConfigMaps (docs: "
-            "rights)."
+            "Grant it: with prune a stack needs get, list, create and patch on ConfigMaps (see "
+            "Permissions in the docs)."
         )
     if "quota" in names:
         return "Make room for one more ConfigMap in the ResourceQuota."
     return (
-        f"{usual_step} Give it what is asked for with the options inventoryLabels and "
+        f"{usual_step} Add the required metadata with the options inventoryLabels and "
         "inventoryAnnotations."
     )

@@ -36,8 +36,8 @@ errors:
   - id: conflict
     pattern: '<denies>Apply failed with \d+ conflicts?: (?=conflicts? with ")'
     detail: conflict
-    what: another field manager ({managers}) holds {fields}that the manifests set
-    next: "Preview again: the row says who holds what now."
+    what: another field manager ({managers}) owns {fields}that the manifests set
+    next: "Preview again: the row names the current owners."
 
   # kubectl remembers for hours what the cluster served.
   - id: version-not-served
@@ -67,7 +67,7 @@ errors:
   - id: remote-base
     pattern: 'error: accumulating [^\n`]{0,2000}?(?:failed to run ''[^''\n]{0,200}git |: Get \"https?:)'
     what: a remote base of the kustomization can't be fetched
-    next: Check its address, and the network and the rights of the job.
+    next: Check its address, and the network and the permissions of the job.
 
   - id: file-missing
     pattern: '<named file>evalsymlink failure on '
@@ -91,7 +91,7 @@ errors:
   - id: generator-file-missing
     pattern: '<kustomize>loading KV pairs: [a-z ]{1,40}: \[[^\n]{1,1000}\]: evalsymlink failure on '
     what: a generator of the kustomization names a file that is not there
-    next: Which one stands in the job log.
+    next: The job log names the file.
 
   - id: bad-literal
     pattern: '<kustomize>loading KV pairs: literal sources \['
@@ -101,11 +101,11 @@ errors:
   - id: malformed-yaml
     pattern: '<kustomize>MalformedYAMLError: [^\n]{1,400} in File: (?P<file>[\w./-]{1,300})'
     what: "{file}, which a kustomization reads, can't be read as YAML"
-    next: What is wrong there stands in the job log.
+    next: The job log shows the error.
 
   - id: resource-twice
     pattern: '<kustomize>may not add resource with an already registered id: <resource id>'''
-    what: "{kind} {object} stands twice in what a kustomization reads"
+    what: "{kind} {object} is declared twice in the files that a kustomization reads"
     next: Take one of the two out, or make it a patch.
 
   - id: patch-without-target
@@ -129,7 +129,7 @@ errors:
     pattern:
       - '<kustomize>trouble configuring builtin Patch[A-Za-z0-9]{1,60} with config: '
       - '`\n(?:options:\n(?: [^\n]*\n)*)?(?:patch|jsonOp): '
-    what: a patch that stands in the kustomization can't be used
+    what: an inline patch in the kustomization can't be used
     next: >-
       Is it YAML, and does it say the apiVersion, kind and name of what it patches? The log leaves it out, as it may
       hold values.
@@ -148,12 +148,12 @@ errors:
   - id: not-base64
     pattern: '<refused> to proper version: [^\n]{0,300}: illegal base64 data '
     what: a value of {kind} {object} is not base64
-    next: Encode what stands under data, or put it as text under stringData.
+    next: Encode the values under data, or put it as text under stringData.
 
   - id: wrong-type
     pattern: '<refused>(?:: [^\n]{1,400}(?:\n[^\n]{1,400})?: expected | to proper version: )'
     what: a value of {kind} {object} is not of the type that its field has
-    next: Which field and why stands in the job log.
+    next: The job log names the field and the cause.
 
   - id: wrong-type-in-metadata
     pattern:

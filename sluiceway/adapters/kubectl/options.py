@@ -60,7 +60,7 @@ class KubectlOptions(Options):
     )
     force_conflicts: bool = Field(
         default=False,
-        description="Let every deploy take fields that another field manager holds, without "
+        description="Let every deploy take fields that another field manager owns, without "
         "`--repair-drift`.",
     )
     allow_empty: bool = Field(

@@ -127,7 +127,7 @@ def _advise_on_kept_field(
         managers = sorted({entry.manager for entry in entries if not entry.is_applied_by(manager)})
         if managers:
             return (
-                f"The manifest does not state {field}, and {join_names(managers)} keeps it in the "
+                f"The manifest does not set {field}, and {join_names(managers)} keeps it in the "
                 "cluster. Make this change once by hand (`kubectl edit`), and take it out."
             )
 
@@ -149,7 +149,7 @@ def _advise_on_takeover(live: LiveObject, manager: str) -> str:
     if not managers:
         return usual_step
     return (
-        f"{usual_step} The object is still held by {join_names(sorted(managers))}, so its old "
+        f"{usual_step} The object is still owned by {join_names(sorted(managers))}, so its old "
         "values stay beside the new ones. Where the change replaces one: deploy the manifest "
         "once as it was before, which takes the object over, and make the change then."
     )

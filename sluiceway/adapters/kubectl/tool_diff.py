@@ -73,6 +73,6 @@ def _warn_of_deferred_objects(kubectl: Kubectl, split: Split) -> None:
     ]
     if addresses:
         kubectl.workplace.warn(
-            "left out, because the cluster can't check it before a part of the set is there: "
+            "left out, because the cluster can't check it until a part of the set is applied: "
             f"{join_names(addresses)}"
         )

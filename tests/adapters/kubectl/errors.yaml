@@ -25,28 +25,28 @@ config-shape.diff:
 conflict-clientside.diff:
   entry: conflict
   detail: conflict
-  what: another field manager (kubectl-client-side-apply) holds data.a that the manifests set
+  what: another field manager (kubectl-client-side-apply) owns data.a that the manifests set
   names: {manager: kubectl-client-side-apply, field: data.a, object: ConfigMap csa}
 conflict-created.diff:
   entry: conflict
   detail: conflict
-  what: another field manager (kubectl-patch) holds data.a that the manifests set
+  what: another field manager (kubectl-patch) owns data.a that the manifests set
   names: {manager: kubectl-patch, field: data.a, object: ConfigMap cs}
 conflict-list.apply:
   entry: conflict
   detail: conflict
-  what: another field manager (team-a) holds spec.externalIPs, spec.ports[].targetPort that the manifests set
+  what: another field manager (team-a) owns spec.externalIPs, spec.ports[].targetPort that the manifests set
   names: {manager: team-a, field: "spec.externalIPs, spec.ports[].targetPort"}
 conflict-list.diff:
   entry: conflict
   detail: conflict
-  what: another field manager (team-a) holds spec.externalIPs, spec.ports[].targetPort that the manifests set
+  what: another field manager (team-a) owns spec.externalIPs, spec.ports[].targetPort that the manifests set
   names: {manager: team-a, field: "spec.externalIPs, spec.ports[].targetPort", object: Service svc}
 conflict-managers.apply:
   entry: conflict
   detail: conflict
   what: >-
-    another field manager (kubectl, team-a) holds spec.replicas, spec.template.spec.containers[].image,
+    another field manager (kubectl, team-a) owns spec.replicas, spec.template.spec.containers[].image,
     spec.template.spec.containers[].env[].value that the manifests set
   names:
     manager: kubectl, team-a
@@ -55,7 +55,7 @@ conflict-managers.diff:
   entry: conflict
   detail: conflict
   what: >-
-    another field manager (kubectl, team-a) holds spec.replicas, spec.template.spec.containers[].image,
+    another field manager (kubectl, team-a) owns spec.replicas, spec.template.spec.containers[].image,
     spec.template.spec.containers[].env[].value that the manifests set
   names:
     manager: kubectl, team-a
@@ -65,7 +65,7 @@ conflict-many.diff:
   entry: conflict
   detail: conflict
   what: >-
-    another field manager (team-a) holds spec.replicas, spec.template.spec.containers[].image,
+    another field manager (team-a) owns spec.replicas, spec.template.spec.containers[].image,
     spec.template.spec.containers[].env[].value that the manifests set
   names:
     manager: team-a
@@ -74,27 +74,27 @@ conflict-many.diff:
 conflict-one.apply:
   entry: conflict
   detail: conflict
-  what: another field manager (team-a) holds spec.replicas that the manifests set
+  what: another field manager (team-a) owns spec.replicas that the manifests set
   names: {manager: team-a, field: spec.replicas}
 conflict-one.diff:
   entry: conflict
   detail: conflict
-  what: another field manager (team-a) holds spec.replicas that the manifests set
+  what: another field manager (team-a) owns spec.replicas that the manifests set
   names: {manager: team-a, field: spec.replicas, object: Deployment web}
 conflict-secret.apply:
   entry: conflict
   detail: conflict
-  what: another field manager (team-a) holds stringData that the manifests set
+  what: another field manager (team-a) owns stringData that the manifests set
   names: {manager: team-a, field: stringData}
 conflict-secret.diff:
   entry: conflict
   detail: conflict
-  what: another field manager (team-a) holds stringData that the manifests set
+  what: another field manager (team-a) owns stringData that the manifests set
   names: {manager: team-a, field: stringData, object: Secret sec}
 conflict-two.apply:
   entry: conflict
   detail: conflict
-  what: another field manager (kubectl-create) holds data that the manifests set
+  what: another field manager (kubectl-create) owns data that the manifests set
   names: {manager: kubectl-create, field: data}
 context.apply:
   entry: context-missing
@@ -141,7 +141,7 @@ export-uid.apply:
 first-apply.diff:
   entry: conflict
   detail: conflict
-  what: another field manager (before-first-apply) holds data.k that the manifests set
+  what: another field manager (before-first-apply) owns data.k that the manifests set
   names: {manager: before-first-apply, field: data.k, object: ConfigMap bare}
 flag.diff:
   next: See its error in the job log.
@@ -354,7 +354,7 @@ kustomize-outside.get:
   names: {file: ../base/cm.yaml}
 kustomize-patch-inline.get:
   entry: bad-inline-patch
-  what: a patch that stands in the kustomization can't be used
+  what: an inline patch in the kustomization can't be used
 kustomize-patch.get:
   entry: patch-without-target
   what: a patch is for Deployment web.x, which the kustomization doesn't read
@@ -367,7 +367,7 @@ kustomize-remote.get:
   what: a remote base of the kustomization can't be fetched
 kustomize-twice.get:
   entry: resource-twice
-  what: ConfigMap a stands twice in what a kustomization reads
+  what: ConfigMap a is declared twice in the files that a kustomization reads
   names: {kind: ConfigMap, object: a}
 list-forbidden.get:
   entry: no-right
@@ -476,7 +476,7 @@ policy-inventory.diff:
     the admission policy errors denied sluiceway-0123456789abcdef (configmaps); that is the stack's own inventory, the
     ConfigMap that prune needs
   next: >-
-    See the job log for the policy's message. Give it what is asked for with the options inventoryLabels and
+    See the job log for the policy's message. Add the required metadata with the options inventoryLabels and
     inventoryAnnotations.
   names:
     resource: configmaps

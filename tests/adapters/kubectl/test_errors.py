@@ -16,7 +16,7 @@ def test_at_most_five_fields_are_named() -> None:
 def test_a_manager_whose_name_is_no_plain_name_is_not_shown() -> None:
     reason = reason_of(f'error: Apply failed with 1 conflict: conflict with "my {CANARY} tool": .spec.replicas\n')
     assert dict(reason.names) == {"field": "spec.replicas"}
-    assert "another field manager (unknown) holds spec.replicas" in reason.text
+    assert "another field manager (unknown) owns spec.replicas" in reason.text
 
 
 def test_an_error_in_a_base_is_told_as_one_of_the_kustomization_itself() -> None:

@@ -138,7 +138,7 @@ def test_a_file_of_comments_does_not_split_a_directory(tmp_path: Path) -> None:
 @pytest.mark.parametrize(
     ("name", "text", "why"),
     [
-        ("b.yaml", manifest("ConfigMap", "a"), "one object stands twice"),
+        ("b.yaml", manifest("ConfigMap", "a"), "one object is declared twice"),
         ("b.yaml", app() + "  image: web:${TAG}\n", "b.yaml is a template"),
         ("b.yaml", app() + "  replicas: {{ count }}\n", "b.yaml is a template"),
         ("b.yaml", manifest("Deployment", "a", version="apps/v1"), "b.yaml is a patch"),
@@ -147,7 +147,7 @@ def test_a_file_of_comments_does_not_split_a_directory(tmp_path: Path) -> None:
         ("b.yaml", manifest("Secret", "a") + "data: [\n", "b.yaml can't be read as YAML"),
         ("", "resources: [a.yaml, gone.yaml]", "not in the repo"),
         ("", "secretGenerator: [{name: a, envs: [.env]}]", "not in the repo"),
-        ("", "resources: [..]", "holds no kustomization"),
+        ("", "resources: [..]", "has no kustomization"),
         ("", "helmCharts: [{name: a}]", "helmCharts"),
         ("", "resources: [", "no objects"),
         ("", "resources: [.]", "parts of"),

@@ -136,8 +136,8 @@ def _find_migrations(pairs: Sequence[Pair], manager: str, notes: list[str]) -> l
                 migrations.append(migration)
         except UnreadableFields:
             notes.append(
-                f"{pair.address}: its managed fields can't be read, so what a deploy takes out of "
-                "an object that was applied client-side can't be told"
+                f"{pair.address}: its managed fields can't be read, so it is unknown what a "
+                "deploy removes from this object, which was applied client-side"
             )
     return migrations
 
@@ -191,9 +191,9 @@ def _add_prediction(
     if migration.defaultable_paths and probe is None:
         if _may_lose_values(migration, merged):
             removals.notes.append(
-                f"{live.address} was applied client-side before: the deploy takes out what its "
-                "manifest no longer states. Defaults may take its place: the cluster refused the "
-                "dry run of a copy, which would have shown them"
+                f"{live.address} was applied client-side before: the deploy removes the fields "
+                "that its manifest no longer sets. Defaults may take its place: the cluster "
+                "refused the dry run of a copy, which would have shown them"
             )
         explicit_paths = find_last_applied_paths(migration) | added_by_others
         migration = migration.restricted_to(explicit_paths | {LAST_APPLIED_PATH})
@@ -210,8 +210,8 @@ def _add_prediction(
     if not keeps_additions:
         removals.notes.append(
             f"{live.address} has no managed fields, so the deploy takes out what others added to "
-            f"it too. To keep that, state it, or take the annotation {LAST_APPLIED} off the "
-            "object first"
+            "it too. To keep those fields, add them to the manifest, or first remove the "
+            f"annotation {LAST_APPLIED} from the object"
         )
 
 

@@ -73,7 +73,7 @@ def adopt_client_side_entries(
         if fields := join_names(sorted(mismatches)):
             reason = Reason(
                 "preparation-failed",
-                f"Now that the stack holds {diff.address}, its diff is not what the row showed: "
+                f"Now that the stack owns {diff.address}, its diff is not what the row showed: "
                 f"{fields}",
                 "Preview again: the row is exact now.",
                 names={"object": diff.address, "field": fields},

@@ -150,9 +150,9 @@ def _check_migrations(stderr: str) -> None:
     names = join_names(objects)
     reason = Reason(
         "tool-error",
-        f"The cluster refuses to take out what the manifests no longer state of {names}, applied "
-        "client-side before",
-        "Why stands in the job log. Preview again: it says what can't be changed.",
+        "The cluster refused to remove fields that the manifests no longer set, left by a "
+        f"client-side apply of {names}",
+        "The job log shows why. Preview again: it says what can't be changed.",
         exit_code=0,
         names={"objects": names},
     )
@@ -171,8 +171,8 @@ def _check_deletes_were_not_applied(plan: KubectlPlan, output: ApplyOutput) -> N
         return
     reason = Reason(
         "tool-error",
-        f"kubectl has just applied {addresses}, which should go: the manifests hold what the "
-        "preview did not see there",
+        f"kubectl has just applied {addresses}, which should be deleted: the manifests contain an "
+        "object that the preview overlooked",
         "Please report it, and show how that manifest is written.",
         names={"objects": addresses},
     )
@@ -223,8 +223,8 @@ def _list_caveats(plan: KubectlPlan, applied_names: Counter[str]) -> list[str]:
     )
     if ambiguous:
         notes.append(
-            f"only some of {ambiguous} were applied; which can't be told, for kubectl names no "
-            "namespace"
+            f"only some of {ambiguous} were applied; it is unknown which, because kubectl prints "
+            "no namespaces"
         )
 
     inventory = plan.saved.kubectl.inventory

@@ -45,7 +45,7 @@ _WIDE_ENCODINGS = {
     b"\x00\x00\xfe\xff": "UTF-32",
 }
 
-_CONTENT_AFTER_END = "holds more behind the end of a document: kubectl would drop it in silence"
+_CONTENT_AFTER_END = "has content after the end of a document: kubectl would silently drop it"
 
 
 @dataclass(frozen=True, slots=True)
@@ -79,7 +79,7 @@ def decode_file(file: str, data: bytes) -> str:
     data = _CARRIAGE_RETURNS.sub(b"\n", data)
     if b"\0" in data:
         line = data.count(b"\n", 0, data.index(b"\0")) + 1
-        raise RefusedManifest(file, line, "holds a NUL byte: save it as UTF-8 text")
+        raise RefusedManifest(file, line, "contains a NUL byte: save it as UTF-8 text")
 
     try:
         return data.decode("utf-8")
@@ -126,8 +126,8 @@ def skip_comments(text: str, start: int = 0) -> int:
 def describe_hidden_separator(line_break: str) -> str:
     """Describe a separator that YAML recognises, but kubectl's splitting does not."""
     return (
-        f"has the line end U+{ord(line_break):04X} at a `---`, where kubectl would drop what "
-        "follows in silence: end lines with LF"
+        f"has the line end U+{ord(line_break):04X} at a `---`, where kubectl would silently drop "
+        "what follows: end lines with LF"
     )
 
 
@@ -141,7 +141,7 @@ def _normalise_separator(file: str, line: int, separator: str) -> str:
     if not comment:
         return f"{SEPARATOR}\n"
     if not comment.startswith("#"):
-        problem = "has a document separator with more than a comment behind it"
+        problem = "has a document separator followed by more than a comment"
         raise RefusedManifest(file, line, problem)
 
     # YAML forbids most control characters, even in a comment.
@@ -208,7 +208,7 @@ def _check_invisible_characters(document: Document) -> None:
         raise document.error_at_index(match.start(), describe_hidden_separator(match["break"]))
     if match := _MARK_AT_LINE_START.search("\n" + document.text):
         problem = (
-            "has a byte order mark (U+FEFF) within it, as where files were joined: take it out"
+            "has a byte order mark (U+FEFF) in the middle, perhaps from joining files: remove it"
         )
         raise document.error_at_index(match.start(), problem)
 

@@ -191,9 +191,7 @@ def _check_nothing_is_dropped(piece: Document, *, is_utf16: bool) -> None:
     line = 1 if hides_text_in_separator else goyaml.find_second_document(piece.text)
     if line:
         cause = _explain_dropped_text(piece.text, is_utf16=is_utf16)
-        raise piece.error_at_line(
-            line, f"kustomize would drop what stands here in silence: {cause}"
-        )
+        raise piece.error_at_line(line, f"kustomize would drop this text silently: {cause}")
 
 
 def _explain_dropped_text(text: str, *, is_utf16: bool) -> str:
@@ -204,7 +202,7 @@ def _explain_dropped_text(text: str, *, is_utf16: bool) -> str:
             name = "CR" if line_break == "\r" else f"U+{ord(line_break):04X}"
             return f"the file has the line end {name}, save it with LF"
     return (
-        "a document has ended before it; check the indentation, and that `---` stands between "
+        "a document has ended before it; check the indentation, and that `---` appears between "
         "objects only"
     )
 

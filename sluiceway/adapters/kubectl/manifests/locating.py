@@ -45,7 +45,7 @@ def _explain_stale_resource_version(
     for manifest in manifests:
         if manifest.name == reason.names["object"] and manifest.metadata.get("resourceVersion"):
             cause = (
-                f"{manifest.location} states a metadata.resourceVersion that {manifest.kind} "
+                f"{manifest.location} sets a metadata.resourceVersion that {manifest.kind} "
                 f"{manifest.name} no longer has"
             )
             return replace(

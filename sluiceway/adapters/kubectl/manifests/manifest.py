@@ -62,7 +62,7 @@ class RefusedManifest(StepFailed):
         if line:
             location += f":{line}"
             names["line"] = str(line)
-        next_step = "Mend the file; nothing was sent anywhere."
+        next_step = "Fix the file. Nothing was sent to the cluster."
         what = f"{location}: {problem}"
         super().__init__(Reason("preparation-failed", what, next_step, names=names))
         self.file = file
@@ -74,6 +74,6 @@ def duplicate_object_error(duplicate: Manifest, first: Manifest) -> RefusedManif
     return RefusedManifest(
         duplicate.file,
         duplicate.line,
-        f"{duplicate.kind} {duplicate.name} stands twice, the first time at {first.location}: "
-        "kubectl would show one of them and apply both",
+        f"{duplicate.kind} {duplicate.name} is declared twice, first at {first.location}: kubectl "
+        "would show one of them and apply both",
     )

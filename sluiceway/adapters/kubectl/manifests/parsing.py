@@ -23,7 +23,7 @@ from sluiceway.adapters.kubectl.manifests.manifest import Manifest, RefusedManif
 from sluiceway.adapters.kubernetes import gojson, goyaml
 from sluiceway.adapters.kubernetes.objects import LiveObject, as_string
 
-_NOT_AN_OBJECT = "holds a document that is no object"
+_NOT_AN_OBJECT = "has a document that is not an object"
 
 
 @dataclass(frozen=True, slots=True)
@@ -96,7 +96,7 @@ def _read_text_after_json(document: Document, json_end: int) -> str:
     text = document.text
     content_start = skip_comments(text, json_end)
     if content_start < len(text) and not END_MARKER.match(text, content_start):
-        problem = "holds text behind a JSON value that is no JSON: mend it, or take it out"
+        problem = "has text after a JSON value that is not JSON: fix it or remove it"
         raise document.error_at_index(content_start, problem)
 
     remainder = text[json_end:].lstrip(" \t")
@@ -137,18 +137,16 @@ def _find_list_problem(list_manifest: Manifest) -> str:
         return f"has an empty top-level items: {consequence}"
     # `kubectl get` prints the kind after the items, so a truncated export lacks it.
     if not list_manifest.api_version or not list_manifest.kind:
-        return "holds a list without its apiVersion or kind: see whether it is cut off"
+        return "has a list without its apiVersion or kind: check whether it is cut off"
     return ""
 
 
 def _build_item_manifest(item: Any, list_manifest: Manifest) -> Manifest:
     file, line = list_manifest.file, list_manifest.line
     if not isinstance(item, dict):
-        raise RefusedManifest(file, line, "holds a list with an item that is no object")
+        raise RefusedManifest(file, line, "has a list with an item that is no object")
     if "items" in item:
-        raise RefusedManifest(
-            file, line, "holds a list in a list: kubectl reads the outer one only"
-        )
+        raise RefusedManifest(file, line, "has a list in a list: kubectl reads the outer one only")
 
     # An item of a typed list, such as a ConfigMapList, may leave both of these out.
     if not as_string(item.get("apiVersion")) and not as_string(item.get("kind")):

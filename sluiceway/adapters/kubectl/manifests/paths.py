@@ -48,13 +48,13 @@ def list_manifest_names(directory: Path, root: Path, *, recursive: bool) -> list
 def find_file_problem(path: Path, root: Path) -> str | None:
     """Return why a manifest file must not or cannot be read, or None if it can."""
     if path.is_symlink() and not is_inside(path, root):
-        return "is a link that leads out of the repo: put what it leads to there"
+        return "is a link that leads out of the repo: replace it with a copy of its target"
     try:
         mode = path.stat().st_mode
     except OSError:
-        return "can't be read (a link to nothing, or no permission): mend it, or remove it"
+        return "can't be read (a link to nothing, or no permission): fix it or remove it"
     if not stat.S_ISREG(mode):
-        return "is no regular file: put one there"
+        return "is not a regular file: replace it with one"
     return None
 
 
@@ -79,8 +79,7 @@ def check_directory_stack(stack: Stack, root: Path) -> list[FileProblem]:
     try:
         if find_kustomization(directory):
             problem = (
-                f"{stack.path} holds a kustomization, which lists its own files: leave recursive "
-                "out"
+                f"{stack.path} has a kustomization, which lists its own files: leave recursive out"
             )
             return [FileProblem("options.recursive", problem)] if target.recursive else []
         if target.recursive and stack.path == ".":
@@ -101,7 +100,7 @@ def check_file_stack(stack: Stack, root: Path) -> list[FileProblem]:
         problem = f"names a kustomization: write its directory, `{Path(stack.path).parent}`"
         return [FileProblem("path", problem)]
     if not path.exists():
-        problem = f"there is no such file or directory: mend the path, {_ALLOW_EMPTY_HINT}"
+        problem = f"there is no such file or directory: fix the path, {_ALLOW_EMPTY_HINT}"
         return [] if target.allow_empty else [FileProblem("path", problem)]
     if target.recursive:
         problem = f"{stack.path} is a single file: leave recursive out"
@@ -134,7 +133,7 @@ def _check_manifest_files(stack: Stack, root: Path, target: KubectlTarget) -> li
     if not names and not target.allow_empty:
         scope = "and below " if target.recursive else ""
         problem = (
-            f"{stack.path} {scope}holds no kustomization and no manifest (*.yaml, *.yml or *.json)"
+            f"{stack.path} {scope}has no kustomization and no manifest (*.yaml, *.yml or *.json)"
         )
         return [FileProblem("path", f"{problem}: add one, {_ALLOW_EMPTY_HINT}")]
 

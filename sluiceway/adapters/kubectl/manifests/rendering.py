@@ -128,7 +128,7 @@ def _run_kustomize(workplace: Workplace, commands: Commands, kustomization: str)
 
     rendered = render_kustomize_output(outcome.stdout, f"{workplace.stack.path}/{kustomization}")
     notes = [
-        f"{location} reads a remote base: what it holds is not in this repo"
+        f"{location} reads a remote base: its content is not in this repo"
         for location in inputs.remote_bases
     ]
     return replace(rendered, notes=(*rendered.notes, *notes), empty_files=tuple(inputs.empty_files))
@@ -178,8 +178,8 @@ class _SetBuilder:
         parsed = parse_document(document)
         for line in parsed.repeated_key_lines:
             self._notes.append(
-                f"{document.file}:{line}: a key stands twice in one map; the last one counts, as "
-                "for kubectl, which does not say so"
+                f"{document.file}:{line}: a key appears twice in one map; kubectl silently uses "
+                "the last one"
             )
 
         texts = [self._dump_json(document, tree) for tree in parsed.rewritten_trees]
@@ -259,7 +259,7 @@ def _accept_empty_set(workplace: Workplace, target: KubectlTarget, rendered: Ren
     if not target.allow_empty:
         raise _empty_set_error(
             path,
-            f"{path} holds no object at all",
+            f"{path} contains no objects",
             "If that is meant, set allowEmpty: true; with prune, everything the stack deployed "
             "is then deleted.",
         )
@@ -284,7 +284,7 @@ def _check_complete_checkout(directory: Path, path: str) -> None:
         cause, remedy = "the checkout is sparse", "Run it in a full checkout"
     else:
         return
-    what = f"{path} has no manifests here, but Git may hold some: {cause}"
+    what = f"{path} has no manifests here, but Git may have some: {cause}"
     raise _empty_set_error(path, what, f"{remedy}; until then nothing is deleted.")
 
 

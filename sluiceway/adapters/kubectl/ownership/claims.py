@@ -116,7 +116,7 @@ def find_claims(
             for entry in losers
             if entry in other_entries
         ]
-        caveat = "its managed fields can't be read, so who changed it can't be told"
+        caveat = "its managed fields can't be read, so it is unknown who changed it"
     return replace(result, claims=tuple(claim for claim in claims if claim.paths), caveat=caveat)
 
 
@@ -143,11 +143,11 @@ def _find_caveat(
     live: LiveObject, stack_entry: ManagedFieldsEntry | None, others: list[ManagedFieldsEntry]
 ) -> str | None:
     if not others:
-        return "it has no managed fields, so who changed it can't be told"
+        return "it has no managed fields, so it is unknown who changed it"
     if stack_entry and stack_entry.api_version != live.api_version:
         return (
-            "the manifests last applied it in another API version, so what of it changed outside "
-            "the code can't be told"
+            "the manifests last applied it in another API version, so it is unknown what changed "
+            "outside the code"
         )
 
     managers = sorted_unique(
@@ -155,8 +155,8 @@ def _find_caveat(
     )
     if managers:
         return (
-            f"{', '.join(managers)} holds fields of it in another API version than "
-            f"{live.api_version}, so whether those drifted can't be told"
+            f"{', '.join(managers)} owns fields of it in another API version than "
+            f"{live.api_version}, so it is unknown whether they drifted"
         )
     return None
 

@@ -32,8 +32,8 @@ from sluiceway.model.reasons import Reason
 from sluiceway.model.results import DriftFound
 
 _NO_INVENTORY_NOTE = (
-    "without prune there is no inventory, so whether an object was deleted outside the code "
-    "can't be told"
+    "without prune there is no inventory, so Sluiceway can't detect whether an object was "
+    "deleted outside the code"
 )
 
 
@@ -155,7 +155,8 @@ def _find_conflict(kubectl: Kubectl, objects: Iterable[ObjectClaims]) -> Reason 
     repair = DEPLOY_REPAIR.for_stack(kubectl.workplace.stack.id)
     return Reason(
         "tool-error",
-        f"another field manager holds what the deploy would change: {describe_fields(conflicts)}",
+        "another field manager owns fields that the deploy would change: "
+        f"{describe_fields(conflicts)}",
         f"To take it back, {repair}, or set forceConflicts: true. To leave it to them, list it in "
         "ignoreDifferences or take it out of the manifests.",
         detail="conflict",

@@ -147,12 +147,10 @@ class _OwnershipInspector:
         if unowned := [path for path in unowned if get_at_path(manifest.tree, path) != {}]:
             managed_fields = live.metadata.get("managedFields")
             declared = with_managed_fields(LiveObject(manifest.tree), managed_fields)
-            notes.append(f"the stack does not hold {_format_fields(declared, unowned)} yet")
+            notes.append(f"the stack does not own {_format_fields(declared, unowned)} yet")
         if undeclared := self._without_ignored(comparison.undeclared):
             fields = _format_fields(live, undeclared)
-            notes.append(
-                f"the stack still holds {fields}, which no manifest states (the value stays)"
-            )
+            notes.append(f"the stack still owns {fields}, which no manifest sets (the value stays)")
         return notes
 
     def describe_undeclared_fields(self) -> Iterator[str]:
@@ -160,7 +158,7 @@ class _OwnershipInspector:
         if count := self._count_orphaned_secret_keys():
             stay, pronoun = ("stays", "it") if count == 1 else ("stay", "them")
             yield (
-                f"{format_count(count, 'key')} that the manifest no longer states {stay} in the "
+                f"{format_count(count, 'key')} that the manifest no longer sets {stay} in the "
                 f"cluster: no deploy removes what was written as stringData. Take {pronoun} out "
                 "with `kubectl edit secret`"
             )
@@ -172,18 +170,18 @@ class _OwnershipInspector:
             if paths := [path for path in kept_paths if path not in OWNERSHIP_PATHS]:
                 are, stay = ("is", "stays") if len(paths) == 1 else ("are", "stay")
                 yield (
-                    f"{format_count(len(paths), 'field')} that no manifest states {are} held by "
+                    f"{format_count(len(paths), 'field')} that no manifest sets {are} owned by "
                     f"{_format_owner(entry)} and {stay}: {_format_fields(self._live, paths)}. "
-                    "Take out by hand what should go, and state what should stay"
+                    "Remove unwanted fields by hand, and add the others to the manifest"
                 )
 
     def _describe_unowned_object(self) -> str:
         entries = [
             entry for entry in self._other_entries if entry.manager not in _ADDING_CONTROLLERS
         ]
-        note = "the stack does not hold it yet"
+        note = "the stack does not own it yet"
         if owners := join_names(sorted_unique(map(_format_owner, entries))):
-            note += f"; it is held by {owners}"
+            note += f"; it is owned by {owners}"
         return note
 
     def _find_paths_of_former_owner(self, entry: ManagedFieldsEntry) -> list[Path]:

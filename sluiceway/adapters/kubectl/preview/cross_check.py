@@ -113,6 +113,6 @@ def _mismatch_reason(
         f"kubectl and Sluiceway read the manifests differently: only {reader} finds {objects} in "
         "them",
         "Nothing was changed. Save that manifest as plain YAML, in UTF-8 with LF, and please "
-        "report how it stood.",
+        "report how it was written.",
         names={"objects": objects},
     )

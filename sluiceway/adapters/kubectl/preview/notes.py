@@ -38,8 +38,8 @@ def collect_notes(saved: SavedSet, pairing: Pairing) -> Iterator[str]:
         yield from saved.pruning.notes
     if saved.deletes and (empty_files := join_names(saved.rendered.empty_files)):
         yield (
-            f"{empty_files}: empty, no object in it. If that is a mistake, this row deletes what "
-            "it held"
+            f"{empty_files}: empty, with no object in it. If that is a mistake, note that this "
+            "row deletes the objects that were there"
         )
     yield from pairing.readings.notes
 
@@ -103,7 +103,7 @@ def assess_upkeep(
         return Upkeep(lacks_ownership or inventory_differs or shares_fields, notes)
 
     for note in format_grouped_notes(leftovers.fixed_by_deploy):
-        notes.append(f"{note}; {deploy_phrase} puts that in order")
+        notes.append(f"{note}; {deploy_phrase} fixes that")
     is_inventory_outdated = (
         inventory_differs and saved.pruning is not None and saved.pruning.is_inventory_incomplete
     )
@@ -137,5 +137,6 @@ def _describe_ongoing_deletion(live: LiveObject) -> str:
     if live.finalizers:
         state += f" and waits for its finalizers ({', '.join(live.finalizers)})"
     return (
-        f"{state}; no deploy can take that back, and the first one after it is gone makes it anew"
+        f"{state}; no deploy can take that back, and the first one after it is gone creates it "
+        "again"
     )

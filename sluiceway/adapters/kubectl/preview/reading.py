@@ -50,7 +50,7 @@ def read_until_stable(kubectl: Kubectl) -> ClusterReadings:
 
     notes = [
         f"{address} was written by someone else while the preview ran, {1 + MAX_RACE_RETRIES} "
-        "times: a change of theirs may read as one of this row"
+        "times: their change may appear on this row"
         for address in readings.find_raced_addresses()
     ]
     return replace(readings, notes=tuple(notes))

@@ -154,8 +154,8 @@ def _explain_options(stack: ObjectSet) -> tuple[str, ...]:
             "deletes it."
         ),
         (
-            "forceConflicts: a deploy puts back what was changed by hand, as `kubectl apply` does; "
-            "the row says by whom."
+            "forceConflicts: a deploy puts back what was changed by hand, as `kubectl apply` "
+            "does; the row says by whom."
         ),
     ]
     if stack.layout is Layout.TREE:

@@ -119,7 +119,7 @@ class Kustomizations:
             return replace(file, left_out=left_out)
 
         if not find_kustomization(self._root / path):
-            left_out = f"it lists {path}, which holds no kustomization"
+            left_out = f"it lists {path}, which has no kustomization"
             return ObjectSet(path, Layout.DIRECTORY, left_out=left_out)
 
         base = os.path.relpath((self._root / path).resolve(), self._root.resolve())

@@ -16,7 +16,7 @@ from sluiceway.adapters.layout import (
     split_words,
 )
 
-_DUPLICATE_REASON = "one object stands twice in it"
+_DUPLICATE_REASON = "one object is declared twice in it"
 _SHARED_FILE_DOUBT = (
     "the environments beside it seem to share this file: declare it once for each, with a `name`"
 )

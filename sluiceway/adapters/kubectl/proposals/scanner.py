@@ -24,7 +24,7 @@ from sluiceway.model import sops
 from sluiceway.repo_files import read_file
 
 # These reasons for leaving a file out follow its name in a sentence.
-NOT_A_MANIFEST = "is no manifest"
+NOT_A_MANIFEST = "is not a manifest"
 REMOVED_API = "has an API version that Kubernetes no longer serves"
 _TEMPLATE = "is a template"
 

@@ -34,7 +34,7 @@ from sluiceway.model.results import Deployed, Failure
 
 _ByAddress = dict[str, LiveObject]
 
-_PREVIEW_AGAIN = "Preview again; what should go is still listed."
+_PREVIEW_AGAIN = "Preview again; the objects to delete are still in the inventory."
 
 
 class LateTakeover(NamedTuple):
@@ -80,7 +80,7 @@ def delete_objects(
         after = _read_deletes(kubectl, pruning)
     except StepFailed as error:
         note = (
-            f"the set was applied; which of {', '.join(planned)} are gone can't be told. The next "
+            f"the set was applied; it is unknown which of {', '.join(planned)} are gone. The next "
             "preview shows what is left"
         )
         notes = (note, *_finalizer_notes(before.values()))
@@ -118,7 +118,7 @@ def find_late_takeover(
     except StepFailed as error:
         addresses = ", ".join(live.address for live in deleted)
         note = (
-            f"whether someone took over {addresses} meanwhile could not be looked at again: "
+            f"whether someone took over {addresses} meanwhile could not be checked: "
             f"{error.reason.what}"
         )
         return LateTakeover(None, [note])
@@ -160,7 +160,7 @@ def _find_new_reason_to_keep(previewed: LiveObject, live: LiveObject, rules: Rul
     if change := describe_change_since_preview(previewed, live, rules.manager):
         return change
     if rules.is_in_set(live):
-        return "the set that was just applied holds it"
+        return "the set that was just applied contains it"
     # It does no harm if someone else has started to delete the object.
     return None if live.deletion_time else rules.find_reason_to_keep(live)
 
@@ -231,7 +231,7 @@ def _find_surviving_objects(remaining: _ByAddress) -> Reason | None:
         return None
     return Reason(
         "tool-error",
-        f"kubectl delete exited with code 0, and the cluster still holds {addresses}",
+        f"kubectl delete exited with code 0, and the cluster still has {addresses}",
         "They stay listed; the next deploy tries again.",
         exit_code=0,
         names={"objects": addresses},
@@ -261,4 +261,4 @@ def _finalizer_notes(live_objects: Iterable[LiveObject]) -> list[str]:
 
 
 def _recreated_note(address: str) -> str:
-    return f"{address} was deleted, and someone made it anew since"
+    return f"{address} was deleted, and someone has recreated it since"

@@ -34,8 +34,8 @@ _HASHED_NAME = re.compile(
     re.VERBOSE,
 )
 
-_DELETED_WITH_NEXT_DEPLOY = "It goes with the next deploy that has something else to do"
-_DELETED_WHEN_UNUSED = "It goes with a later deploy, when nothing does"
+_DELETED_WITH_NEXT_DEPLOY = "The next deploy that has other changes will delete it"
+_DELETED_WHEN_UNUSED = "A later deploy will delete it once it is unused"
 
 
 class Selection(NamedTuple):
@@ -192,8 +192,8 @@ def _select_unused_by_pods(
 
     due_namespaces = {candidate.live.namespace for candidate in due}
     notes = [
-        f"the pods of {namespace} can't be listed, so whether one still reads a generated object "
-        "that goes can't be told"
+        f"the pods of {namespace} can't be listed, so it is unknown whether one still reads a "
+        "generated object that is deleted"
         for namespace in pods.denied_namespaces
         if namespace in due_namespaces
     ]

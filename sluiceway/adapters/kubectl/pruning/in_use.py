@@ -9,8 +9,8 @@ from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.adapters.kubernetes.waiting.pods import replaces_pods
 
 NO_WAIT_ADVICE = (
-    "New pods may need the very volume, port or quota that old objects hold. Then a deploy "
-    "without the wait gets out: --no-wait, or wait: false"
+    "New pods may need a volume, port or quota that the old objects still use. In that case, "
+    "deploy without waiting: --no-wait, or wait: false"
 )
 
 _REFERENCED_KINDS = {

@@ -45,8 +45,8 @@ class UnreadableInventory(StepFailed):
         reason = Reason(
             "unreadable-output",
             f"The inventory {address} can't be read:{location} expected {expected}",
-            "Someone edited it. Put the line right; or delete the ConfigMap, and nothing it "
-            "lists is ever pruned.",
+            "Someone edited it. Correct the line, or delete the ConfigMap. If you delete it, "
+            "nothing that it lists is ever pruned.",
             detail="inventory-unreadable",
             names={"inventory": address, "line": str(line)},
         )
@@ -150,7 +150,7 @@ def _parse_line(inventory: LiveObject, number: int, line: str) -> ObjectRef:
     if not isinstance(node, dict) or not _REQUIRED_KEYS <= node.keys() <= _ALLOWED_KEYS:
         expected = "apiVersion, kind, name and at most namespace"
     elif not all(isinstance(value, str) and value for value in node.values()):
-        expected = "texts that are not empty"
+        expected = "strings that are not empty"
     elif any(map(_INVALID_IN_ARGUMENT.search, node.values())) or node["kind"].startswith("-"):
         expected = "the names of an object"
     else:

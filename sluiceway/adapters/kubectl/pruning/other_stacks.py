@@ -36,8 +36,8 @@ from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef, as_stri
 from sluiceway.model.text import join_names
 
 _LIST_DENIED_NOTE = (
-    "the other inventories of the namespace can't be listed, so whether another stack holds an "
-    "object that goes can't be told"
+    "the other inventories of the namespace can't be listed, so it is unknown whether another "
+    "stack uses an object that is deleted"
 )
 
 _ORPHAN_ADVICE = (

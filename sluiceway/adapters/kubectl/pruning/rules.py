@@ -126,7 +126,7 @@ class Rules:
 
         managers = dict.fromkeys(entry.manager for entry in entries if entry.manager)
         owners = ", ".join(managers) or "someone else"
-        return f"the field manager {self.manager} no longer applies it; it is held by {owners}"
+        return f"the field manager {self.manager} no longer applies it; it is owned by {owners}"
 
     def _check_needed_by_set(self, live: LiveObject) -> str | None:
         if live.is_namespace and (manifest := self._first_manifest_by_namespace.get(live.name)):
@@ -140,7 +140,7 @@ class Rules:
 
     def _check_needed_by_others(self, live: LiveObject) -> str | None:
         use = self._use_index.find(live)
-        return f"{use.user} holds it{use.advice}" if use else None
+        return f"{use.user} uses it{use.advice}" if use else None
 
     def _check_applied_by_later_manager(self, live: LiveObject) -> str | None:
         """Look for a manager that applies all the stack's fields too, as another repo's stack may.
@@ -189,7 +189,7 @@ def describe_change_since_preview(
 ) -> str | None:
     """Return why an object is no longer the one that the preview judged, or None if it is."""
     if previewed.uid != current.uid:
-        return "it was made anew since the preview"
+        return "it was recreated since the preview"
     if _find_apply_entries(previewed, manager) != _find_apply_entries(current, manager):
         return f"the field manager {manager} applied it again since the preview"
     return None

@@ -113,7 +113,7 @@ def test_a_block_that_keeps_its_last_lines_keeps_them_at_the_end_of_a_file(endin
 def test_what_stands_behind_the_end_of_a_document_would_be_dropped_so_it_is_refused(more: str) -> None:
     line, problem = refusal(config_map("a") + more)
     assert line >= 5
-    assert "drop it in silence" in problem
+    assert "silently drop it" in problem
 
 
 @pytest.mark.parametrize("end", ["\r", "\r\n", "\r\r\n"])
@@ -217,7 +217,7 @@ def test_a_generated_name(metadata: str, generated: bool) -> None:
 
 @for_each(["foo\n", "- a\n", "5\n", f"[{json_map('a')}]\n", "''\n", "false\n", "0\n"])
 def test_a_document_that_is_no_object_is_refused(content: str) -> None:
-    assert "no object" in refusal(content)[1]
+    assert "not an object" in refusal(content)[1]
 
 
 def test_text_that_is_no_yaml_is_refused_with_its_line_and_without_what_stands_there() -> None:

@@ -73,7 +73,7 @@ def test_the_first_of_those_that_an_error_may_be_about_is_named(said: str, wrong
 
 def test_a_conflict_about_an_annotation_is_left_as_it_is() -> None:
     said = 'error: Apply failed with 1 conflict: conflict with "a" using v1: .metadata.annotations.b'
-    assert why(said, manifest()).startswith("another field manager (a) holds metadata.annotations.b that")
+    assert why(said, manifest()).startswith("another field manager (a) owns metadata.annotations.b that")
 
 
 @pytest.mark.parametrize("prune", [False, True])

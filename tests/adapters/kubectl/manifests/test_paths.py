@@ -59,7 +59,7 @@ def test_a_file_is_read_whatever_its_name_and_nothing_beside_it(tmp_path: Path, 
         ("web/kustomization.yaml", {}, "write its directory, `web`"),
         ("web/a.yaml", {"recursive": True}, "leave recursive out"),
         ("out.yaml", {}, "leads out of the repo"),
-        ("pipe.yaml", {}, "no regular file"),
+        ("pipe.yaml", {}, "not a regular file"),
         ("gone", {}, "allowEmpty: true"),
         ("bare", {}, "allowEmpty: true"),
         ("dangling", {"allowEmpty": True}, "is a broken link"),
@@ -130,9 +130,7 @@ def make(root: Path, *names: str) -> None:
 
 
 def problems(root: Path, path: str = "web", **options: bool) -> list[tuple[str, str]]:
-    return [
-        (found.key, found.problem) for found in check_directory_stack(Stack(path, path, "kubectl", options), root)
-    ]
+    return [(found.key, found.problem) for found in check_directory_stack(Stack(path, path, "kubectl", options), root)]
 
 
 # which files
@@ -231,7 +229,7 @@ def test_links_that_lead_out_of_the_repo_by_any_way(tmp_path: Path) -> None:
         (tmp_path / "repo" / "web" / f"{name}.yaml").symlink_to(target)
     (tmp_path / "repo" / "web" / "d.yaml").symlink_to("a.yaml")
     found = [find_file_problem(tmp_path / "repo" / "web" / f"{name}.yaml", tmp_path / "repo") for name in "abcd"]
-    assert found == ["is a link that leads out of the repo: put what it leads to there"] * 4
+    assert found == ["is a link that leads out of the repo: replace it with a copy of its target"] * 4
 
 
 def test_links_to_nothing_and_other_things_are_problems(tmp_path: Path) -> None:
@@ -241,8 +239,8 @@ def test_links_to_nothing_and_other_things_are_problems(tmp_path: Path) -> None:
     (tmp_path / "d.yaml").mkdir()
     assert "can't be read" in str(find_file_problem(tmp_path / "a.yaml", tmp_path))
     assert "can't be read" in str(find_file_problem(tmp_path / "b.yaml", tmp_path))
-    assert find_file_problem(tmp_path / "c.yaml", tmp_path) == "is no regular file: put one there"
-    assert find_file_problem(tmp_path / "d.yaml", tmp_path) == "is no regular file: put one there"
+    assert find_file_problem(tmp_path / "c.yaml", tmp_path) == "is not a regular file: replace it with one"
+    assert find_file_problem(tmp_path / "d.yaml", tmp_path) == "is not a regular file: replace it with one"
 
 
 # the check of discovery
@@ -265,7 +263,7 @@ def test_a_directory_with_no_manifest_is_a_problem(tmp_path: Path) -> None:
     make(tmp_path, "web/README.md", "web/sub/a.yaml")
     ((key, problem),) = problems(tmp_path)
     assert key == "path"
-    assert "holds no kustomization and no manifest" in problem
+    assert "has no kustomization and no manifest" in problem
     assert problems(tmp_path, recursive=True) == []
 
 
@@ -299,7 +297,7 @@ def test_every_file_that_cannot_be_read_is_named(tmp_path: Path) -> None:
     os.mkfifo(web / "d.json")
     found = dict(enumerate(problem for _key, problem in problems(tmp_path / "repo")))
     assert ["web/b.yaml is a link that leads out" in found[0], "web/c.yaml can't be read" in found[1]] == [True, True]
-    assert found[2] == "web/d.json is no regular file: put one there"
+    assert found[2] == "web/d.json is not a regular file: replace it with one"
     assert len(found) == 3
 
 

@@ -152,7 +152,7 @@ def test_a_file_with_stray_characters_is_refused_or_reads_the_same_wherever_it_s
 def test_one_object_twice_is_refused_with_both_places(tmp_path: Path, first: str, second: str) -> None:
     error = refusal(tmp_path, {"a.yaml": first, "b.yaml": f"# c\n{second}"})
     assert (error.file, error.line) == ("web/b.yaml", 2)
-    assert "a stands twice, the first time at web/a.yaml:1" in error.problem
+    assert "a is declared twice, first at web/a.yaml:1" in error.problem
 
 
 @pytest.mark.parametrize(
@@ -243,13 +243,13 @@ def test_a_link_to_nothing_or_to_itself_is_refused(tmp_path: Path) -> None:
 def test_what_is_no_regular_file_is_refused_and_never_waited_for(tmp_path: Path) -> None:
     (tmp_path / "web").mkdir()
     os.mkfifo(tmp_path / "web" / "a.yaml")
-    assert "no regular file" in refusal(tmp_path, {}).problem
+    assert "not a regular file" in refusal(tmp_path, {}).problem
 
 
 def test_a_link_to_a_directory_with_the_name_of_a_manifest_is_refused(tmp_path: Path) -> None:
     (tmp_path / "other").mkdir()
     link(tmp_path / "web" / "a.yaml", "../other")
-    assert "no regular file" in refusal(tmp_path, {}).problem
+    assert "not a regular file" in refusal(tmp_path, {}).problem
 
 
 def test_a_file_that_may_not_be_read_is_refused(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -255,7 +255,7 @@ def test_without_managed_fields_it_cannot_be_told_which_is_never_no_drift(manage
     found = updated(sides(before, data={"a": CANARY}), OWN)
     assert found.change is None
     assert "ConfigMap/t/a" in str(found.note)
-    assert "can't be told" in str(found.note)
+    assert "it is unknown" in str(found.note)
     assert CANARY not in str(found.note)
 
 
@@ -263,7 +263,7 @@ def test_managed_fields_of_no_known_shape_cannot_be_told() -> None:
     before = live(data={"a": "1"}, metadata=owned_by(applied(), entry("other", {"x:data": {}})))
     found = updated(sides(before, data={"a": "2"}), OWN)
     assert found.change is None
-    assert "can't be told" in str(found.note)
+    assert "it is unknown" in str(found.note)
 
 
 def test_an_entry_of_another_version_is_a_note_beside_what_can_be_told() -> None:
@@ -281,7 +281,7 @@ def test_an_own_entry_of_another_version_leaves_nothing_that_can_be_told() -> No
     own = applied(of_spec("replicas"), apiVersion="v1beta1")
     found = updated(sides(scaled(own, entry("other", of_spec("replicas"))), spec={"replicas": 1, "paused": False}), OWN)
     assert found.change is None
-    assert "can't be told" in str(found.note)
+    assert "it is unknown" in str(found.note)
 
 
 # deletes

@@ -21,9 +21,9 @@ def held(*entries: dict[str, Any], kind: str = "ConfigMap") -> Leftovers:
 @for_each(
     [
         ([applied(data("k"))], []),
-        ([entry(OWN, data("k"))], ["the stack does not hold it yet; it is held by kubectl (Update)"]),
-        ([applied(data()), entry("edit", data("k"))], ["the stack does not hold data.k yet"]),
-        ([applied(data("k", "old"))], ["the stack still holds data.old, which no manifest states (the value stays)"]),
+        ([entry(OWN, data("k"))], ["the stack does not own it yet; it is owned by kubectl (Update)"]),
+        ([applied(data()), entry("edit", data("k"))], ["the stack does not own data.k yet"]),
+        ([applied(data("k", "old"))], ["the stack still owns data.old, which no manifest sets (the value stays)"]),
     ]
 )
 def test_what_a_deploy_puts_in_order(entries: list[dict[str, Any]], said: list[str]) -> None:
@@ -106,5 +106,5 @@ def test_items_are_named_as_on_a_row() -> None:
     fields: dict[str, Any] = {"f:env": {'k:{"name":"A"}': {".": {}, "f:name": {}}}}
     now = live(metadata=owned_by(applied(fields)), env=[{"name": "A"}, {"name": "B"}])
     unheld, unstated = find_leftovers([Pair(manifest(env=[{"name": "B"}]), now)], OWN, set()).fixed_by_deploy
-    assert "does not hold env[B] yet" in unheld
-    assert "still holds env[A]," in unstated
+    assert "does not own env[B] yet" in unheld
+    assert "still owns env[A]," in unstated

@@ -154,7 +154,7 @@ def test_an_exported_manifest_is_no_race() -> None:
     assert isinstance(raced, Failure)
     assert isinstance(stale, Failure)
     assert "Preview again." in raced.reason.text
-    assert f"{exported.location} states a metadata.resourceVersion that ConfigMap a no longer has" in stale.reason.text
+    assert f"{exported.location} sets a metadata.resourceVersion that ConfigMap a no longer has" in stale.reason.text
     assert "Preview again." not in stale.reason.text
 
 

@@ -101,7 +101,7 @@ def test_who_came_after_the_delete_made_it_anew_and_lost_nothing() -> None:
 
     assert reason is not None
     assert reason.names["objects"] == "ConfigMap/t/b"
-    assert notes == ["ConfigMap/t/a was deleted, and someone made it anew since"]
+    assert notes == ["ConfigMap/t/a was deleted, and someone has recreated it since"]
 
 
 def test_a_look_that_fails_is_a_note() -> None:
@@ -109,9 +109,7 @@ def test_a_look_that_fails_is_a_note() -> None:
 
     assert reason is None
     (note,) = notes
-    assert note.startswith(
-        "whether someone took over ConfigMap/t/a, ConfigMap/t/b meanwhile could not be looked at again"
-    )
+    assert note.startswith("whether someone took over ConfigMap/t/a, ConfigMap/t/b meanwhile could not be checked")
     assert "the cluster can't be reached" in note
 
 

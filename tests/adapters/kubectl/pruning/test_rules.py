@@ -117,10 +117,10 @@ def test_what_takes_more_with_it_goes_with_a_warning(found: LiveObject, warning:
         ),
         (live(), "no managed fields"),
         (live(metadata={"managedFields": []}), "no managed fields"),
-        (live(metadata=owned_by(entry(OWN, {}))), f"{OWN} no longer applies it; it is held by {OWN}"),
-        (live(metadata=owned_by(applied(manager="gitops"), entry("x", {}))), "it is held by gitops, x"),
+        (live(metadata=owned_by(entry(OWN, {}))), f"{OWN} no longer applies it; it is owned by {OWN}"),
+        (live(metadata=owned_by(applied(manager="gitops"), entry("x", {}))), "it is owned by gitops, x"),
         (live(metadata=owned_by(applied(subresource="status"))), "no longer applies it"),
-        (live(metadata=owned_by(entry("", {}))), "it is held by someone else"),
+        (live(metadata=owned_by(entry("", {}))), "it is owned by someone else"),
         (
             ours(metadata={"deletionTimestamp": "2026-11-30T12:00:00Z"}),
             "being deleted already, since 2026-11-30T12:00:00Z",
@@ -199,12 +199,12 @@ def test_a_definition_whose_kind_the_set_uses_is_kept(needs: Manifest, kept: boo
     ]
 )
 def test_what_another_stack_holds_is_kept(held: OtherUse, kept: bool) -> None:
-    assert why(ours(), around(holders=(held,))) == ("the inventory x holds it" if kept else "")
+    assert why(ours(), around(holders=(held,))) == ("the inventory x uses it" if kept else "")
 
 
 def test_an_object_of_the_cluster_is_held_whatever_namespace_is_written() -> None:
     held = used("", "Namespace", "written", "shop", "the stack other")
-    assert why(ours("Namespace", "shop", None), around(holders=(held,))) == "the stack other holds it"
+    assert why(ours("Namespace", "shop", None), around(holders=(held,))) == "the stack other uses it"
 
 
 # the same object, spelled otherwise
@@ -365,7 +365,7 @@ def test_an_object_that_was_made_anew_or_applied_again_is_not_the_one_that_was_j
     planned = at("u", own, other)
     assert describe_change_since_preview(planned, at("u", own), OWN) is None
     assert describe_change_since_preview(planned, at("u", own, entry("other", {"f:a": {}}, time="2")), OWN) is None
-    assert "made anew" in str(describe_change_since_preview(planned, at("v", own, other), OWN))
+    assert "recreated" in str(describe_change_since_preview(planned, at("v", own, other), OWN))
     for again in (applied(time="2"), applied({"f:x": {}}, time="1"), entry(OWN, {})):
         assert "applied it again" in str(describe_change_since_preview(planned, at("u", again, other), OWN))
     assert "applied it again" in str(describe_change_since_preview(planned, at("u"), OWN))
