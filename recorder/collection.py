@@ -13,8 +13,8 @@ from recorder import orphans, snapshots, store
 from recorder.clusters.base import ClusterError
 from recorder.clusters.client import AdminError
 from recorder.failures import commands_failure, snapshot_failure
+from recorder.record.finishing import TakeError
 from recorder.record.scheduler import Scheduler
-from recorder.record.take import TakeError
 from recorder.replay import CommandsDifferError, Replays, replay
 from recorder.scenarios.check import tools_of
 from recorder.snapshots import DataSnapshots, WordingSnapshots

@@ -8,7 +8,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from typing import Any
 
-from recorder.record.take import Finished
+from recorder.record.finishing import Finished
 from recorder.record.volatile import DECLARE, ITEMS, STAND_IN, position
 from recorder.replay import Replayed, replay
 from recorder.rules.applying import outputs

@@ -19,7 +19,7 @@ from recorder.clusters.client import AdminError, KubeClient
 from recorder.clusters.kind import find_kind_programs
 from recorder.clusters.local import find_local_programs
 from recorder.clusters.start import open_cluster
-from recorder.record.take import TakeError
+from recorder.record.finishing import TakeError
 from recorder.services.starting import need_programs
 from recorder.tools import FoundTool
 from sluiceway.processes.temp_dirs import private_directory, remove_abandoned_directories

@@ -20,8 +20,8 @@ from recorder import store
 from recorder.clusters.start import open_cluster
 from recorder.providers import mirror, pulumi_home
 from recorder.record.differences import checked_replay
+from recorder.record.finishing import Finished
 from recorder.record.resources import Resources
-from recorder.record.take import Finished
 from recorder.record.takes import Setup, find_tools, record
 from recorder.replay import Replayed, Replays
 from recorder.scenarios.model import Scenario

@@ -17,11 +17,11 @@ from recorder.clusters.client import AdminError
 from recorder.clusters.process_group import ProcessGroup
 from recorder.providers import mirror, pulumi_home, shelf
 from recorder.record.differences import difference, difference_from_kept
+from recorder.record.finishing import Finished, Take, TakeError, TakenStep, UnsteadyError, finish
 from recorder.record.meanwhile import Meanwhile
 from recorder.record.pace import Pace, Timeline
 from recorder.record.resources import Resources, Standing
 from recorder.record.runner import RecordingRunner, Tape
-from recorder.record.take import Finished, Take, TakeError, TakenStep, UnsteadyError, finish
 from recorder.rules.loading import UNDECLARED, declared_variables, rules_of
 from recorder.scenarios import workdir
 from recorder.scenarios.check import providers_of, tools_of

@@ -7,8 +7,8 @@ from pathlib import Path
 import pytest
 
 from recorder.clusters.base import Cluster, ClusterError
+from recorder.record.finishing import TakeError
 from recorder.record.resources import Resources
-from recorder.record.take import TakeError
 from recorder.tools import MissingToolError
 from tests.recorder.repo import HELM, OTHER, VERSION, Repo
 from tests.recorder.stand import SaidCluster, in_cache

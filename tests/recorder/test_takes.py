@@ -12,7 +12,7 @@ from recorder import store
 from recorder.clusters import admin as admin_module
 from recorder.clusters.base import ClusterError
 from recorder.record import takes as recording
-from recorder.record.take import Finished, TakeError
+from recorder.record.finishing import Finished, TakeError
 from recorder.record.takes import Setup, record, take
 from recorder.rules import loading
 from recorder.scenarios.model import Scenario, ScenarioError

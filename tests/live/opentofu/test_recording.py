@@ -3,8 +3,8 @@
 import pytest
 
 from recorder import store
+from recorder.record.finishing import finish
 from recorder.record.resources import Resources
-from recorder.record.take import finish
 from recorder.record.takes import Setup, take
 from recorder.scenarios.model import Scenario
 from tests.live.opentofu.repo import LIVE, need

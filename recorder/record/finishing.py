@@ -9,9 +9,9 @@ from typing import Any
 
 from recorder import store
 from recorder.record import volatile
+from recorder.record.kubernetes_placeholders import StandIns
 from recorder.record.pace import Timeline
 from recorder.record.runner import Taken, Tape
-from recorder.record.standins import StandIns
 from recorder.rules.applying import apply, outputs, reworded
 from recorder.rules.loading import UNDECLARED
 from recorder.rules.values import Values, is_json, joined

@@ -6,8 +6,8 @@ import pytest
 import yaml
 
 from recorder.record import volatile
+from recorder.record.kubernetes_placeholders import StandIns
 from recorder.record.pace import Timeline
-from recorder.record.standins import StandIns
 from tests.strategies import between, flags, for_all, one_of
 
 START = datetime(2026, 11, 30, 12, 30, 0, tzinfo=UTC).timestamp()

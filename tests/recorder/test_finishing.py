@@ -7,9 +7,9 @@ from unittest.mock import Mock
 import pytest
 
 from recorder.record.differences import checked_replay, difference
+from recorder.record.finishing import Finished, Take, TakeError, TakenStep, UnsteadyError, finish
 from recorder.record.pace import Timeline
 from recorder.record.runner import Taken, Tape
-from recorder.record.take import Finished, Take, TakeError, TakenStep, UnsteadyError, finish
 from recorder.replay import Replayed
 from recorder.scenarios.model import Ask, Scenario
 from sluiceway.adapters.recording import AnyOrder, Fixed, Numbered, RecordingRules
