@@ -236,7 +236,7 @@ def plays(request: pytest.FixtureRequest, snapshot: SnapshotAssertion, record_mo
     old_format = not is_updating and snapshots.has_old_format(file)
     if test.played in scheduler.due(record_mode):
         try:
-            replayed = scheduler.recorded(test.played)
+            replayed = scheduler.record(test.played)
         except Exception:
             test.add_report_section("call", "stderr of the tools", scheduler.stderr(test.played))
             raise

@@ -15,7 +15,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
-from recorder.rules.loading import declared_variables, rules_of
+from recorder.rules.loading import declared_variables, load_rules
 from sluiceway.processes.temp_dirs import private_directory
 
 VERSION_SECONDS = 20.0
@@ -218,7 +218,7 @@ def get_tool(name: str) -> Tool:
     """Return a known tool, or describe the tool of a third-party adapter."""
     if name in TOOLS:
         return TOOLS[name]
-    program = rules_of(name).program or name
+    program = load_rules(name).program or name
     return Tool(program=program, folder=name, version_arguments=(), home="the tool's maintainers")
 
 
@@ -351,7 +351,7 @@ def _read_third_party_version(
 ) -> str | None:
     """Try the two usual version commands, with the variables that the tool's adapter declares."""
     with private_directory() as state_directory:
-        variables = {**environment, **declared_variables(rules_of(name), state_directory)}
+        variables = {**environment, **declared_variables(load_rules(name), state_directory)}
         for argument in ("--version", "version"):
             version = _run_version_command(executable, [argument], variables)
             if version is not None:

@@ -1,1 +1,6 @@
-"""Recording a scenario: takes against a cluster, until two of them are the same."""
+"""Records scenarios with the real tools.
+
+``scheduler`` starts a ``job`` for each recording. ``takes`` repeats a scenario until two takes are
+equal: ``playing`` runs one take, ``finishing`` turns it into a recording, and ``differences``
+compares the results.
+"""

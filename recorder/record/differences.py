@@ -1,139 +1,176 @@
-"""Compares two takes, or a take and its replay. Says where they differ and what to declare, never what was printed."""
+"""Compares a take with another take, with the saved recording, or with its own replay.
+
+The messages say where the difference is and which recording rule would remove it. They never quote
+tool output, which may contain secrets.
+"""
 
 import json
 import os
 import re
 from collections import Counter
-from collections.abc import Iterator, Mapping
+from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any
 
-from recorder.record.finishing import Finished
-from recorder.record.volatile import DECLARE, ITEMS, STAND_IN, position
+from recorder.record.finishing import FinishedTake
+from recorder.record.volatile import DECLARE, ITEMS, STAND_IN, describe_position
 from recorder.replay import Replayed, replay
-from recorder.rules.applying import outputs
-from recorder.rules.loading import UNDECLARED
+from recorder.rules.applying import read_streams
+from recorder.rules.loading import DEFAULT_RULES
 from recorder.rules.values import is_json
 from recorder.scenarios.model import Scenario
 from recorder.scenarios.player import Seen
 from sluiceway.recordings import RecordedStep, RecordingError, load_recording
 
-_MISREAD = (
+_REPLAY_ADVICE = (
     "If the adapter parses a value that has a stand-in, give the stand-in a text of the same form. "
     "If a pattern replaces or sorts too much, narrow it. "
-    "A replay has only the contents of files: no modes, links, empty directories, or files that the tool wrote."
+    "A replay has only the contents of files: no modes, links, empty directories, "
+    "or files that the tool wrote."
 )
 
-
-def difference(one: Finished, other: Finished) -> str | None:
-    """Return where two takes first differ and what would make them alike; None when they are."""
-    for ours, theirs in zip(one.recording.steps, other.recording.steps, strict=True):
-        for found in _in_step(ours, theirs):
-            return f"step {ours.name}, {found}"
-    step = _shown_otherwise(one, other.seen)
-    return step and f"step {step}, in what Sluiceway showed"
+_PLACEHOLDER_NUMBER = re.compile(r"-\d+>")
+_PLACEHOLDER_INSIDE_WORD = re.compile(r"[\w.-]<[\w-]+>|<[\w-]+>[\w.-]")
 
 
-def difference_from_kept(finished: Finished) -> str:
-    """Return how a take differs from the recording in its place, as the end of a sentence about the take."""
+def describe_difference(first: FinishedTake, second: FinishedTake) -> str | None:
+    """Return where two takes first differ, followed by lines of advice. None if they are equal."""
+    for first_step, second_step in zip(first.recording.steps, second.recording.steps, strict=True):
+        if difference := _compare_steps(first_step, second_step):
+            return f"step {first_step.name}, {difference}"
+
+    if step_name := _find_step_with_other_results(first, second.seen):
+        return f"step {step_name}, in what Sluiceway showed"
+    return None
+
+
+def describe_difference_from_saved(take: FinishedTake) -> str:
+    """Return how a take differs from the saved recording, to complete "the take ..."."""
     try:
-        kept = load_recording(finished.recording.path)
+        saved = load_recording(take.recording.path)
     except RecordingError:
         return "has no recording to match"
-    for old, new in zip(kept.steps, finished.recording.steps, strict=False):
+
+    for old, new in zip(saved.steps, take.recording.steps, strict=False):
         if (old.name, old.action, old.files) != (new.name, new.action, new.files):
             return f"differs from the recording in step {new.name} or its files"
-        for place in _in_step(old, new):
-            return f"differs from the recording in step {new.name}, {place.splitlines()[0].removesuffix('.')}"
+        if difference := _compare_steps(old, new):
+            return f"differs from the recording in step {new.name}, {without_advice(difference)}"
     return "differs from the recording in its heading or its number of steps"
 
 
-def checked_replay(scenario: Scenario, finished: Finished) -> Replayed:
-    """Replay a new recording; raise :class:`RecordingError` when the adapter makes something else of it than live."""
-    told = (
-        f"{finished.recording.path}: its replay does not show what was seen while it was recorded"
-    )
+def without_advice(difference: str) -> str:
+    return difference.splitlines()[0].removesuffix(".")
+
+
+def verify_replay(scenario: Scenario, take: FinishedTake) -> Replayed:
+    """Replay a new recording. Raises ``RecordingError`` if the results are not the live ones."""
+    problem = f"{take.recording.path}: its replay does not show what was seen while it was recorded"
     try:
-        # A take shows no values: a shortened one could hold half of an id, which has no stand-in.
-        replayed = replay(replace(scenario, show_values=()), finished.recording)
+        # A take shows no values, because a shortened value could contain half of an id, which no
+        # placeholder would replace. The replay that is compared with it must not show them either.
+        replayed = replay(replace(scenario, show_values=()), take.recording)
     except RecordingError as error:
-        raise RecordingError(f"{told}.\n{_MISREAD}\n{error}") from None
+        raise RecordingError(f"{problem}.\n{_REPLAY_ADVICE}\n{error}") from None
     except Exception as error:
-        error.add_note(f"{told}.\n{_MISREAD}")
+        error.add_note(f"{problem}.\n{_REPLAY_ADVICE}")
         raise
-    if step := _shown_otherwise(finished, replayed.seen):
-        raise RecordingError(f"{told} (step {step}).\n{_MISREAD}")
-    return replay(scenario, finished.recording)
+
+    if step_name := _find_step_with_other_results(take, replayed.seen):
+        raise RecordingError(f"{problem} (step {step_name}).\n{_REPLAY_ADVICE}")
+    return replay(scenario, take.recording)
 
 
-def _in_step(one: RecordedStep, other: RecordedStep) -> Iterator[str]:
-    asked = [[repr(command.invocation) for command in step.commands] for step in (one, other)]
-    if asked[0] != asked[1] and Counter(asked[0]) == Counter(asked[1]):
-        yield f"in the order of the commands.\n{DECLARE} their patterns in unordered_commands."
-    for number, (ours, theirs) in enumerate(zip(one.commands, other.commands, strict=False), 1):
-        if ours.invocation != theirs.invocation:
-            yield (
-                f"command {number}, in its arguments, directory or variables.\nAn id can stand there only if an "
-                "earlier command of the step printed it, and a private path only with a placeholder."
+def _compare_steps(first: RecordedStep, second: RecordedStep) -> str | None:
+    first_calls = [repr(command.invocation) for command in first.commands]
+    second_calls = [repr(command.invocation) for command in second.commands]
+    if first_calls != second_calls and Counter(first_calls) == Counter(second_calls):
+        return f"in the order of the commands.\n{DECLARE} their patterns in unordered_commands."
+
+    command_pairs = zip(first.commands, second.commands, strict=False)
+    for number, (first_command, second_command) in enumerate(command_pairs, 1):
+        if first_command.invocation != second_command.invocation:
+            return (
+                f"command {number}, in its arguments, directory or variables.\n"
+                "An id can appear there only if an earlier command of the step printed it, "
+                "and a private path only with a placeholder."
             )
-        if ours.exit_code != theirs.exit_code:
-            yield f"command {number} ({ours.invocation}), in its exit code"
-        for stream, before in outputs(ours).items():
-            if before != (after := outputs(theirs)[stream]):
-                yield f"command {number} ({ours.invocation}), {stream}, {_in_text(before, after)}"
-    if one != other:
-        yield "in the number of commands"
+
+        location = f"command {number} ({first_command.invocation})"
+        if first_command.exit_code != second_command.exit_code:
+            return f"{location}, in its exit code"
+
+        second_outputs = read_streams(second_command)
+        for stream, output in read_streams(first_command).items():
+            if output != second_outputs[stream]:
+                return f"{location}, {stream}, {_explain_outputs(output, second_outputs[stream])}"
+
+    return "in the number of commands" if first != second else None
 
 
-def _in_text(one: str, other: str) -> str:
-    start = len(os.path.commonprefix([one, other]))  # noqa: RUF071 # texts, not paths
-    # Without the numbers of stand-ins, since ids are numbered in the order they come in.
-    ours, theirs = (re.sub(r"-\d+>", ">", text) for text in (one, other))
-    lines = [sorted(text.splitlines()) for text in (ours, theirs)]
-    line = one.split("\n")[one.count("\n", 0, start)]
-    if ours != theirs and _words(ours) == _words(theirs):
-        if lines[0] == lines[1] and not is_json(one):
-            return f"{position(one, start)}: the lines come in another order.\n{DECLARE} an AnyOrder for them."
-        if is_json(one) or is_json(line):
-            return f"{position(one, start)}: the items of the JSON come in another order.\n{DECLARE} {ITEMS}."
-    advice = [f"{DECLARE} {STAND_IN}, and an AnyOrder if lines or JSON items come in any order."]
-    if re.search(r"[\w.-]<[\w-]+>|<[\w-]+>[\w.-]", line):
-        advice.append(
-            "A stand-in replaces only the first group of its pattern: write other groups as (?:...)."
+def _explain_outputs(first: str, second: str) -> str:
+    """Return where two different outputs diverge, and which rule is probably missing."""
+    offset = len(os.path.commonprefix([first, second]))  # noqa: RUF071 # These are not paths.
+    position = describe_position(first, offset)
+    line = first.split("\n")[first.count("\n", 0, offset)]
+
+    # Ids are numbered in order of appearance, so a different order also changes their numbers.
+    first_text = _PLACEHOLDER_NUMBER.sub(">", first)
+    second_text = _PLACEHOLDER_NUMBER.sub(">", second)
+    if first_text != second_text and _sorted_words(first_text) == _sorted_words(second_text):
+        has_same_lines = sorted(first_text.splitlines()) == sorted(second_text.splitlines())
+        if has_same_lines and not is_json(first):
+            return f"{position}: the lines come in another order.\n{DECLARE} an AnyOrder for them."
+        if is_json(first) or is_json(line):
+            return f"{position}: the items of the JSON come in another order.\n{DECLARE} {ITEMS}."
+
+    explanation = [
+        f"{position}.",
+        f"{DECLARE} {STAND_IN}, and an AnyOrder if lines or JSON items come in any order.",
+    ]
+    if _PLACEHOLDER_INSIDE_WORD.search(line):
+        explanation.append(
+            "A stand-in replaces only the first group of its pattern: "
+            "write other groups as (?:...)."
         )
     if line.endswith("\r"):
-        advice.append(r"This line ends with CRLF: in a pattern, write \r?$ for $.")
-    return "\n".join([f"{position(one, start)}.", *advice])
+        explanation.append(r"This line ends with CRLF: in a pattern, write \r?$ for $.")
+    return "\n".join(explanation)
 
 
-def _words(text: str) -> list[str]:
+def _sorted_words(text: str) -> list[str]:
     return sorted(re.findall(r"\w+", text))
 
 
-def _shown_otherwise(finished: Finished, seen: Mapping[str, list[Seen]]) -> str | None:
-    """Return the first step whose rows in ``seen`` are not those of the take."""
-    comparable = _unkeyed if finished.rules == UNDECLARED else _outline
-    ours, theirs = comparable(finished.seen), comparable(seen)
-    return next((step for step in ours if ours[step] != theirs[step]), None)
+def _find_step_with_other_results(
+    take: FinishedTake, other_results: Mapping[str, list[Seen]]
+) -> str | None:
+    make_comparable = _remove_hashes if take.rules == DEFAULT_RULES else _summarise
+    expected = make_comparable(take.seen)
+    actual = make_comparable(other_results)
+    return next((name for name in expected if expected[name] != actual[name]), None)
 
 
-def _unkeyed(seen: Mapping[str, list[Seen]]) -> Any:
-    """Return what was seen without the hashes: they are keyed with a uid, for which a recording has a stand-in."""
-    text = json.dumps(seen)
-    for row in (row for stacks in seen.values() for row in stacks if row.get("hash")):
-        text = text.replace(row["hash"], "")
-    return json.loads(text)
+def _remove_hashes(results: Mapping[str, list[Seen]]) -> Any:
+    """Remove the hashes. Their key is a uid, which a recording replaces by a placeholder."""
+    results_json = json.dumps(results)
+    for rows in results.values():
+        for row in rows:
+            if row.get("hash"):
+                results_json = results_json.replace(row["hash"], "")
+    return json.loads(results_json)
 
 
-def _outline(seen: Mapping[str, list[Seen]]) -> Any:
-    """Return what no id, time or order can reach. An adapter may show those in any form: cut, added up, hashed."""
+def _summarise(results: Mapping[str, list[Seen]]) -> Any:
+    """Keep only the fields that no id, time or order can affect.
 
-    def outline(row: Seen) -> list[object]:
-        kinds = ((row.get(key) or {}).get("kind") for key in ("reason", "driftReason"))
-        return [
-            *map(row.get, ("state", "outcome", "counts", "differs")),
-            len(row.get("drift", ())),
-            *kinds,
-        ]
+    An adapter with its own rules may show such values in any form: shortened, summed or hashed.
+    """
 
-    return {step: list(map(outline, rows)) for step, rows in seen.items()}
+    def summarise_row(row: Seen) -> list[object]:
+        summary: list[object] = [row.get(key) for key in ("state", "outcome", "counts", "differs")]
+        summary.append(len(row.get("drift", ())))
+        summary += [(row.get(key) or {}).get("kind") for key in ("reason", "driftReason")]
+        return summary
+
+    return {name: [summarise_row(row) for row in rows] for name, rows in results.items()}

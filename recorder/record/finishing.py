@@ -1,43 +1,47 @@
-"""A take: one playing of a scenario against a cluster, made into a recording."""
+"""Turns a take, which is one run of a scenario against the real tools, into a recording.
+
+Private paths and volatile values are replaced by placeholders. A take is refused if anything is
+left that another run would print differently.
+"""
 
 import json
 import re
 import time
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field, replace
+from itertools import chain
 from typing import Any
 
 from recorder import store
 from recorder.record import volatile
-from recorder.record.kubernetes_placeholders import StandIns
+from recorder.record.kubernetes_placeholders import KubernetesPlaceholders
 from recorder.record.pace import Timeline
-from recorder.record.runner import Taken, Tape
-from recorder.rules.applying import apply, outputs, reworded
-from recorder.rules.loading import UNDECLARED
-from recorder.rules.values import Values, is_json, joined
+from recorder.record.runner import Tape, TapedCommand
+from recorder.rules.applying import apply_rules, map_invocation, read_streams
+from recorder.rules.loading import DEFAULT_RULES
+from recorder.rules.values import TakeValues, is_json, join_pieces
 from recorder.scenarios.model import Ask, Scenario
 from sluiceway.adapters.recording import RecordingRules
-from sluiceway.processes import Outcome
 from sluiceway.recordings import PathPlaceholders, RecordedCommand, RecordedStep, Recording
 from sluiceway.recordings.format import as_bytes, as_text
 from sluiceway.recordings.reading import read_files
 
-# The two sides of one object in a diff carry different resource versions only when someone wrote between kubectl's
-# two reads: a dry run keeps the version.
-_RACED = re.compile(rb"(?m)^-  resourceVersion: .*\n\+  resourceVersion: ")
+# A dry run keeps the resource version. The two sides of a diff have different versions only if
+# someone wrote the object between kubectl's two reads.
+_CHANGED_RESOURCE_VERSION = re.compile(rb"(?m)^-  resourceVersion: .*\n\+  resourceVersion: ")
 
 
 class TakeError(Exception):
-    """A take that can't become a recording, as it is or at all. Names places and kinds, never what was printed."""
+    """A take can't become a recording. The message says where, but never quotes tool output."""
 
 
-class UnsteadyError(TakeError):
-    """A take that another try may get right: someone wrote to the cluster meanwhile."""
+class ConcurrentWriteError(TakeError):
+    """Someone else wrote to the cluster during the take. Another take may succeed."""
 
 
 @dataclass(slots=True)
-class TakenStep:
-    """One recorded step: its commands, the files of the root as it saw them, and what Sluiceway made of it."""
+class TakeStep:
+    """One recorded step: its commands, the repo's files, and the results that Sluiceway showed."""
 
     ask: Ask
     tape: Tape
@@ -47,142 +51,160 @@ class TakenStep:
 
 @dataclass(frozen=True, slots=True)
 class Take:
-    """One playing of ``scenario``. ``own`` are the recorder's private paths, by placeholder."""
+    """The raw result of running a scenario once."""
 
     scenario: Scenario
     cluster: str
     versions: Mapping[str, str]
     timeline: Timeline
-    own: PathPlaceholders
-    steps: list[TakenStep]
-    rules: RecordingRules = UNDECLARED
+    recorder_paths: PathPlaceholders
+    steps: list[TakeStep]
+    rules: RecordingRules = DEFAULT_RULES
 
 
 @dataclass(frozen=True, slots=True)
-class Finished:
-    """A recording, and what Sluiceway showed while it was made, by step."""
+class FinishedTake:
+    """A recording, and the results that Sluiceway showed in each step while it was made."""
 
     recording: Recording
     seen: Mapping[str, list[dict[str, Any]]]
-    rules: RecordingRules = UNDECLARED
+    rules: RecordingRules = DEFAULT_RULES
 
 
-def finish(take: Take) -> Finished:
-    """Return the recording that ``take`` makes; raise :class:`TakeError` when it would not be stable."""
-    for step in take.steps:
-        for command in step.tape.commands:
-            _check(step, command)
-    raw = [[_command(take, command) for command in step.tape.commands] for step in take.steps]
-    stated = _stated(take)
-    values = Values(take.rules, _texts(raw), stated)
-    declared = apply(take.rules, values, raw)
-    shown = json.dumps({step.ask.name: step.seen for step in take.steps})
-    built_in: Callable[[str], str] = str
+def finish_take(take: Take) -> FinishedTake:
+    """Return the recording of ``take``. Raises ``TakeError`` if it would not be reproducible."""
+    raw_steps = [
+        [_read_command(take, step, command) for command in step.tape.commands]
+        for step in take.steps
+    ]
+
+    # The adapter's own rules are applied first.
+    scenario_text = _collect_scenario_text(take)
+    values = TakeValues(take.rules, _list_outputs(chain(*raw_steps)), scenario_text)
+    normalised_steps = apply_rules(take.rules, values, raw_steps)
+
+    # The built-in placeholders follow, in the outputs and in the results alike.
+    results_json = json.dumps({step.ask.name: step.seen for step in take.steps})
+    replace_built_in: Callable[[str], str] = str
     if take.rules.kubernetes:
-        built_in = StandIns(take.timeline, [*_texts(declared), shown], stated).replace
-    steps = tuple(
-        _recorded(step, commands, built_in)
-        for step, commands in zip(take.steps, declared, strict=True)
+        texts = [*_list_outputs(chain(*normalised_steps)), results_json]
+        replace_built_in = KubernetesPlaceholders(take.timeline, texts, scenario_text).replace
+    recorded_steps = tuple(
+        _build_recorded_step(step, commands, replace_built_in)
+        for step, commands in zip(take.steps, normalised_steps, strict=True)
     )
-    for step, commands, written in zip(take.steps, raw, declared, strict=True):
-        for trouble in _troubles(commands, values, built_in, stated):
-            raise TakeError(f"step {step.ask.name}, {trouble}")
-        if sum(map(is_json, _texts([written]))) < sum(map(is_json, _texts([commands]))):
-            raise TakeError(
-                f"step {step.ask.name}: sorting lines breaks the JSON.\nGive the AnyOrder a command or a stream that "
-                f"prints no JSON. To sort inside JSON, use {volatile.ITEMS}."
-            )
+
+    for step, raw, normalised in zip(take.steps, raw_steps, normalised_steps, strict=True):
+        _check_placeholders(step, raw, values, replace_built_in, scenario_text)
+        _check_sorting_kept_json(step, raw, normalised)
+
     scenario = take.scenario
-    place = store.place(scenario, take.versions[scenario.tool])
     recording = Recording(
-        place,
+        store.place(scenario, take.versions[scenario.tool]),
         scenario.name,
         scenario.description,
         scenario.repository,
         take.cluster,
         take.versions,
-        steps,
+        recorded_steps,
         scenario.digest,
     )
-    return Finished(recording, json.loads(built_in(shown)), take.rules)
+    return FinishedTake(recording, json.loads(replace_built_in(results_json)), take.rules)
 
 
-def _check(step: TakenStep, command: Taken) -> None:
-    place = f"step {step.ask.name}: {command.invocation}"
-    if command.outcome is None:
-        raise TakeError(f"{place}: nobody waited for it")
-    if command.outcome.ended not in ("exited", "not-started"):
-        raise TakeError(
-            f"{place}: ended as {command.outcome.ended}, which is no behaviour of the tool"
-        )
-    if _RACED.search(command.outcome.stdout):
-        raise UnsteadyError(f"{place}: someone wrote an object while it was read")
-    if any(command.places.contains_placeholder(text) for text in _printed(command.outcome)):
-        raise TakeError(f"{place}: the output holds the text of a placeholder, such as <root>")
+def _read_command(take: Take, step: TakeStep, command: TapedCommand) -> RecordedCommand:
+    """Check that a command ended normally, and replace the private paths in it."""
+    location = f"step {step.ask.name}: {command.invocation}"
+    outcome = command.outcome
+    if outcome is None:
+        raise TakeError(f"{location}: nobody waited for it")
+    if outcome.ended not in ("exited", "not-started"):
+        raise TakeError(f"{location}: ended as {outcome.ended}, so its output can't be recorded")
+    if _CHANGED_RESOURCE_VERSION.search(outcome.stdout):
+        raise ConcurrentWriteError(f"{location}: someone wrote an object while it was read")
+
+    outputs = []
+    for output in (as_text(outcome.stdout), outcome.stderr):
+        if command.placeholders.contains_placeholder(output):
+            raise TakeError(f"{location}: the output contains a placeholder, such as <root>")
+        outputs.append(as_bytes(take.recorder_paths.hide(command.placeholders.hide(output))))
+
+    invocation = map_invocation(command.invocation, take.recorder_paths.hide)
+    return RecordedCommand(invocation, outcome.exit_code, *outputs)
 
 
-def _printed(outcome: Outcome) -> tuple[str, str]:
-    return as_text(outcome.stdout), outcome.stderr
-
-
-def _command(take: Take, command: Taken) -> RecordedCommand:
-    assert command.outcome is not None  # noqa: S101 - finish checked it
-    stdout, stderr = (
-        as_bytes(take.own.hide(command.places.hide(text))) for text in _printed(command.outcome)
-    )
-    return RecordedCommand(
-        reworded(command.invocation, take.own.hide), command.outcome.exit_code, stdout, stderr
-    )
-
-
-def _texts(steps: list[list[RecordedCommand]]) -> list[str]:
-    return [
-        text for commands in steps for command in commands for text in outputs(command).values()
-    ]
-
-
-def _stated(take: Take) -> str:
-    """Return all that the scenario states itself, also where only an arranged step saw it."""
+def _collect_scenario_text(take: Take) -> str:
+    """Return everything that the scenario's author wrote: the steps and all versions of the files."""
     scenario = take.scenario
-    trees = (
-        read_files(scenario.home / "examples" / scenario.example),
-        *(step.files for step in take.steps),
-    )
-    return "\n".join(
-        {repr(scenario.steps), *(as_text(data) for files in trees for data in files.values())}
-    )
+    file_trees: list[Mapping[str, bytes]] = [step.files for step in take.steps]
+    file_trees.append(read_files(scenario.home / "examples" / scenario.example))
+
+    texts = {repr(scenario.steps)}
+    for files in file_trees:
+        texts.update(as_text(content) for content in files.values())
+    return "\n".join(texts)
 
 
-def _recorded(
-    step: TakenStep, commands: list[RecordedCommand], built_in: Callable[[str], str]
+def _list_outputs(commands: Iterable[RecordedCommand]) -> list[str]:
+    return [output for command in commands for output in read_streams(command).values()]
+
+
+def _build_recorded_step(
+    step: TakeStep, commands: list[RecordedCommand], replace_built_in: Callable[[str], str]
 ) -> RecordedStep:
-    def stable(text: bytes) -> bytes:
-        return as_bytes(built_in(as_text(text)))
+    recorded_commands = []
+    for command in commands:
+        stdout = as_bytes(replace_built_in(as_text(command.stdout)))
+        stderr = as_bytes(replace_built_in(as_text(command.stderr)))
+        recorded_commands.append(replace(command, stdout=stdout, stderr=stderr))
+    return RecordedStep(step.ask.name, step.ask.does, tuple(recorded_commands), step.files)
 
-    written = (
-        replace(each, stdout=stable(each.stdout), stderr=stable(each.stderr)) for each in commands
-    )
-    return RecordedStep(step.ask.name, step.ask.does, tuple(written), step.files)
 
+def _check_placeholders(
+    step: TakeStep,
+    raw_commands: list[RecordedCommand],
+    values: TakeValues,
+    replace_built_in: Callable[[str], str],
+    scenario_text: str,
+) -> None:
+    """Raise ``TakeError`` if a placeholder is missing or makes JSON invalid.
 
-def _troubles(
-    commands: list[RecordedCommand], values: Values, built_in: Callable[[str], str], stated: str
-) -> Iterator[str]:
-    """Yield where a stand-in is missing or does harm, with lines counted as the tool printed them."""
-    for number, command in enumerate(commands, 1):
-        for stream, text in outputs(command).items():
-            place = f"command {number} ({command.invocation}), {stream}"
-            # What is declared is blanked, and ends as a placeholder does.
-            undeclared = built_in(
-                joined(values.in_output(text), lambda value: re.sub(r".", ">", value.text))
-            )
-            for offset, what in sorted(volatile.find(undeclared, stated=stated, now=time.time())):
-                yield (
-                    f"{place}, {volatile.position(undeclared, offset)}: {what} has no stand-in.\n"
-                    f"{volatile.DECLARE} {volatile.STAND_IN}, or one of the constants if it never changes."
+    The check reads the unsorted output, so that line numbers match what the tool printed.
+    """
+    for number, command in enumerate(raw_commands, 1):
+        for stream, output in read_streams(command).items():
+            location = f"step {step.ask.name}, command {number} ({command.invocation}), {stream}"
+
+            # Declared values are overwritten with ">", the character that ends a placeholder.
+            pieces = values.split_output(output)
+            blanked = join_pieces(pieces, lambda value: re.sub(r".", ">", value.text))
+            remainder = replace_built_in(blanked)
+
+            leftovers = list(volatile.find(remainder, scenario_text=scenario_text, now=time.time()))
+            if leftovers:
+                offset, description = min(leftovers)
+                position = volatile.describe_position(remainder, offset)
+                raise TakeError(
+                    f"{location}, {position}: {description} has no stand-in.\n{volatile.DECLARE} "
+                    f"{volatile.STAND_IN}, or one of the constants if it never changes."
                 )
-            if name := values.breaks_json(text):
-                yield (
-                    f"{place}: the stand-in {name} breaks the JSON.\nPut only the value in its pattern's group. "
+
+            if rule_name := values.find_rule_that_breaks_json(output):
+                raise TakeError(
+                    f"{location}: the stand-in {rule_name} breaks the JSON.\n"
+                    "Put only the value in its pattern's group. "
                     'For a number, give it text="0" (Fixed) or text="{n}" (Numbered).'
                 )
+
+
+def _check_sorting_kept_json(
+    step: TakeStep, raw_commands: list[RecordedCommand], sorted_commands: list[RecordedCommand]
+) -> None:
+    json_count_before = sum(map(is_json, _list_outputs(raw_commands)))
+    json_count_after = sum(map(is_json, _list_outputs(sorted_commands)))
+    if json_count_after < json_count_before:
+        raise TakeError(
+            f"step {step.ask.name}: sorting lines breaks the JSON.\n"
+            "Give the AnyOrder a command or a stream that prints no JSON. "
+            f"To sort inside JSON, use {volatile.ITEMS}."
+        )

@@ -1,126 +1,150 @@
-"""The built-in stand-ins: for what differs between two runs of kubectl or Helm.
+"""The built-in placeholders for values that differ between two runs of kubectl or Helm.
 
-Numbered by first appearance, so that equality within a recording is kept. A stand-in is of the kind that it replaces
-(text stays text, the number of a temporary directory a number), so that a document reads as it did.
+Values are numbered by their first appearance, so equal values stay equal within a recording. A
+placeholder has the type of the value that it replaces (a port stays a number), so that the output
+parses as it did before.
 """
 
 import re
+from collections import defaultdict
 from collections.abc import Iterable
 from datetime import UTC, datetime
+from functools import partial
 
 from recorder.record.pace import Timeline
 
 DRY_RUN_ADDRESS = "10.96.0.0"
-"""The clusterIP that a dry run gives a new Service: the same in every run, so it stays."""
+"""The clusterIP that a dry run gives a new Service. It is the same in every run, so it stays."""
 
-_CHOSEN_PORTS = range(30086, 32768)
-"""Where the server picks a node port at random. Stand-ins count from 40001, which no Service can have."""
+_RANDOM_NODE_PORTS = range(30086, 32768)
+"""The range from which the API server picks node ports at random."""
 
-_UUID = r"[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}"
-_UID = re.compile(rf"\buid\\?[\"']?: ?\\?[\"']?({_UUID})\b")
-_CLUSTER_ADDRESS = re.compile(r'\bclusterIP"?: ?"?(\d+(?:\.\d+){3})\b')
-_RESOURCE_VERSION = re.compile(
-    r"(?P<before>\bresourceVersion\\?[\"']?: ?\\?[\"'])(?P<value>\d+)(?=\\?[\"'])"
+_NODE_PORT_PLACEHOLDER_BASE = 40000
+"""Placeholders count up from here, outside the range that a Service can use."""
+
+# Timestamps that are removed.
+_DIFF_HEADER_TIME = re.compile(
+    r"(?m)^((?:---|\+\+\+) [^\t\n]+)\t\d{4}-\d\d-\d\d \d\d:\d\d:\d\d(?:\.\d+)? [-+]\d{4}$"
 )
-_TEMPORARY = re.compile(
-    r"(?P<before><tmp>/(?:LIVE-|MERGED-|existing-values|new-values)|\btmpcharts-)(?P<value>\d+)",
-)
-_CERTIFICATE = re.compile(r'(?P<before>"ca\.crt": ?")(?P<value>-----BEGIN CERTIFICATE-----[^"]*)')
-"""Each cluster has its own, in the ConfigMap whose uid is the key of the seals."""
-_PORT = re.compile(r"(?P<before>(?:127\.0\.0\.1|localhost|\[::1\]):)(?P<value>\d+)\b")
-_NODE_PORT = re.compile(
-    r'(?P<before>\b(?:n|healthCheckN)odePort(?:\\?"?|",\s+"change": "\w+",\s+"oldValue"): ?)'
-    r"(?P<value>\d{5})\b"
-)
-"""In an object, or as a changed field in the structured output of Helm's diff plugin."""
-_TIME = re.compile(r"\b\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d+)?(?:Z|[-+]\d\d:\d\d)")
-_FILE_TIME = re.compile(rf'(modtime":"){_TIME.pattern}')
-"""Of each file of the chart, in a release that Helm 4 prints as JSON."""
+_KLOG_PREFIX = re.compile(r"(?m)^([IWEF])\d{4} \d\d:\d\d:\d\d\.\d+ +\d+ (?=\S+:\d+\])")
+_PLUGIN_LOG_PREFIX = re.compile(r"(?m)^\d{4}/\d\d/\d\d \d\d:\d\d:\d\d (?=\S)")
+
+# Timestamps that are replaced.
+_ISO_TIME = re.compile(r"\b\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d+)?(?:Z|[-+]\d\d:\d\d)")
 _HELM_TIME = re.compile(
     r"\b(?:Mon|Tue|Wed|Thu|Fri|Sat|Sun) [A-Z][a-z]{2} [ \d]\d \d\d:\d\d:\d\d \d{4}\b"
 )
-_EPOCH = re.compile(r"(?P<before>\bmodifiedAt\\?[\"']?: ?\\?[\"'])(?P<value>\d+)(?=\\?[\"'])")
-_HEADER_TIME = re.compile(
-    r"(?m)^((?:---|\+\+\+) [^\t\n]+)\t\d{4}-\d\d-\d\d \d\d:\d\d:\d\d(?:\.\d+)? [-+]\d{4}$"
+_MODIFIED_AT = re.compile(r"(?P<key>\bmodifiedAt\\?[\"']?: ?\\?[\"'])(?P<value>\d+)(?=\\?[\"'])")
+_CHART_FILE_TIME = re.compile(rf'(modtime":"){_ISO_TIME.pattern}')
+"""Helm 4 prints this for each file of the chart in a release's JSON."""
+
+# Values that are recognised by their key once, and then replaced wherever they appear.
+_UUID = r"[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}"
+_UID = re.compile(rf"\buid\\?[\"']?: ?\\?[\"']?({_UUID})\b")
+_CLUSTER_IP = re.compile(r'\bclusterIP"?: ?"?(\d+(?:\.\d+){3})\b')
+
+# Values that are replaced only after their key.
+_RESOURCE_VERSION = re.compile(
+    r"(?P<key>\bresourceVersion\\?[\"']?: ?\\?[\"'])(?P<value>\d+)(?=\\?[\"'])"
 )
-_LOG_PREFIX = re.compile(r"(?m)^([IWEF])\d{4} \d\d:\d\d:\d\d\.\d+ +\d+ (?=\S+:\d+\])")
-_PLUGIN_PREFIX = re.compile(r"(?m)^\d{4}/\d\d/\d\d \d\d:\d\d:\d\d (?=\S)")
+_TEMP_DIRECTORY = re.compile(
+    r"(?P<key><tmp>/(?:LIVE-|MERGED-|existing-values|new-values)|\btmpcharts-)(?P<value>\d+)",
+)
+_LOOPBACK_PORT = re.compile(r"(?P<key>(?:127\.0\.0\.1|localhost|\[::1\]):)(?P<value>\d+)\b")
+_CA_CERTIFICATE = re.compile(r'(?P<key>"ca\.crt": ?")(?P<value>-----BEGIN CERTIFICATE-----[^"]*)')
+"""Each cluster has its own certificate, in the ConfigMap whose uid is the key of the seals."""
+
+_NODE_PORT = re.compile(
+    r'(?P<key>\b(?:n|healthCheckN)odePort(?:\\?"?|",\s+"change": "\w+",\s+"oldValue"): ?)'
+    r"(?P<value>\d{5})\b"
+)
+"""A node port in an object, or as a changed field in the JSON of Helm's diff plugin."""
 
 
-class StandIns:
-    """The stand-ins of one recording. ``texts`` are all its texts: a uid is known by one place and replaced in all.
+class KubernetesPlaceholders:
+    """The placeholders of one recording.
 
-    A node port stays if it is in ``stated``, the texts of the scenario and its example.
+    ``texts`` are all texts of the recording. A node port that appears in ``scenario_text`` was
+    chosen by the scenario's author and is not replaced.
     """
 
-    def __init__(self, timeline: Timeline, texts: Iterable[str], stated: str = "") -> None:
-        self._stated = set(re.findall(r"\d+", stated))
+    def __init__(self, timeline: Timeline, texts: Iterable[str], scenario_text: str = "") -> None:
         self._timeline = timeline
-        self._numbers: dict[tuple[str, str], int] = {}
-        self._counts: dict[str, int] = {}
-        self._by_value = {value: name for text in texts for name, value in _found(text)}
-        values = "|".join(map(re.escape, self._by_value))
-        # A name may hold a uid (job-<uid>); an address is one only where no digit or dot goes on.
-        self._values = (
-            re.compile(rf"(?<![0-9a-f.])(?:{values})(?![0-9a-f]|\.\d)") if values else None
-        )
+        self._scenario_numbers = set(re.findall(r"\d+", scenario_text))
+        self._numbers_by_kind: dict[str, dict[str, int]] = defaultdict(dict)
+        self._kinds_by_id = _find_ids(texts)
+
+        self._id_pattern = None
+        if self._kinds_by_id:
+            # A name may contain a uid (job-<uid>), but an address must not be part of a longer one.
+            alternatives = "|".join(map(re.escape, self._kinds_by_id))
+            self._id_pattern = re.compile(rf"(?<![0-9a-f.])(?:{alternatives})(?![0-9a-f]|\.\d)")
 
     def replace(self, text: str) -> str:
-        """Return ``text`` with stand-ins. Call it for the texts of a recording in their order."""
-        text = _LOG_PREFIX.sub(r"\1 ", _PLUGIN_PREFIX.sub("", _HEADER_TIME.sub(r"\1", text)))
-        text = _FILE_TIME.sub(r"\1<file-time>", text)
-        text = _TIME.sub(lambda found: self._time(found[0], datetime.fromisoformat(found[0])), text)
-        # The zone of recorded processes is UTC.
-        text = _HELM_TIME.sub(lambda found: self._time(found[0], _helm_time(found[0])), text)
-        text = _EPOCH.sub(
-            lambda found: found["before"] + self._time(found["value"], _epoch(found["value"])), text
-        )
-        if self._values is not None:
-            text = self._values.sub(
-                lambda found: self._named(self._by_value[found[0]], found[0]), text
-            )
-        text = _RESOURCE_VERSION.sub(
-            lambda found: found["before"] + self._named("resource-version", found["value"]), text
-        )
-        text = _CERTIFICATE.sub(
-            lambda found: found["before"] + self._named("certificate", found["value"]), text
-        )
-        text = _TEMPORARY.sub(
-            lambda found: f"{found['before']}{self._number('temporary', found['value'])}", text
-        )
-        text = _NODE_PORT.sub(lambda found: found["before"] + self._node_port(found["value"]), text)
-        return _PORT.sub(lambda found: found["before"] + self._named("port", found["value"]), text)
+        """Return ``text`` with placeholders. Call this for a recording's texts in their order."""
+        text = _DIFF_HEADER_TIME.sub(r"\1", text)
+        text = _PLUGIN_LOG_PREFIX.sub("", text)
+        text = _KLOG_PREFIX.sub(r"\1 ", text)
 
-    def _time(self, text: str, time: datetime) -> str:
-        step = self._timeline.step_of(time.timestamp())
-        return text if step is None else f"<time-step-{step}>"
+        text = _CHART_FILE_TIME.sub(r"\1<file-time>", text)
+        text = _ISO_TIME.sub(self._replace_iso_time, text)
+        text = _HELM_TIME.sub(self._replace_helm_time, text)
+        text = _MODIFIED_AT.sub(self._replace_modified_at, text)
 
-    def _node_port(self, port: str) -> str:
-        chosen = int(port) in _CHOSEN_PORTS and port not in self._stated
-        return str(40000 + self._number("node-port", port)) if chosen else port
+        if self._id_pattern is not None:
+            text = self._id_pattern.sub(self._replace_id, text)
 
-    def _named(self, name: str, value: str) -> str:
-        return f"<{name}-{self._number(name, value)}>"
+        text = _RESOURCE_VERSION.sub(partial(self._replace_value, "resource-version"), text)
+        text = _CA_CERTIFICATE.sub(partial(self._replace_value, "certificate"), text)
+        text = _TEMP_DIRECTORY.sub(self._replace_temp_directory, text)
+        text = _NODE_PORT.sub(self._replace_node_port, text)
+        return _LOOPBACK_PORT.sub(partial(self._replace_value, "port"), text)
 
-    def _number(self, name: str, value: str) -> int:
-        if (name, value) not in self._numbers:
-            self._counts[name] = self._counts.get(name, 0) + 1
-            self._numbers[name, value] = self._counts[name]
-        return self._numbers[name, value]
+    def _replace_iso_time(self, match: re.Match[str]) -> str:
+        return self._time_placeholder(datetime.fromisoformat(match[0])) or match[0]
+
+    def _replace_helm_time(self, match: re.Match[str]) -> str:
+        # Recorded processes run in UTC.
+        moment = datetime.strptime(f"{match[0]} +0000", "%a %b %d %H:%M:%S %Y %z")
+        return self._time_placeholder(moment) or match[0]
+
+    def _replace_modified_at(self, match: re.Match[str]) -> str:
+        moment = datetime.fromtimestamp(int(match["value"]), UTC)
+        return match["key"] + (self._time_placeholder(moment) or match["value"])
+
+    def _time_placeholder(self, moment: datetime) -> str | None:
+        """Return None for a time before the cluster was created, which is a constant."""
+        step_number = self._timeline.step_at(moment.timestamp())
+        return None if step_number is None else f"<time-step-{step_number}>"
+
+    def _replace_id(self, match: re.Match[str]) -> str:
+        kind = self._kinds_by_id[match[0]]
+        return f"<{kind}-{self._number(kind, match[0])}>"
+
+    def _replace_value(self, kind: str, match: re.Match[str]) -> str:
+        return f"{match['key']}<{kind}-{self._number(kind, match['value'])}>"
+
+    def _replace_temp_directory(self, match: re.Match[str]) -> str:
+        return f"{match['key']}{self._number('temporary', match['value'])}"
+
+    def _replace_node_port(self, match: re.Match[str]) -> str:
+        port = match["value"]
+        if int(port) not in _RANDOM_NODE_PORTS or port in self._scenario_numbers:
+            return match[0]
+        return f"{match['key']}{_NODE_PORT_PLACEHOLDER_BASE + self._number('node-port', port)}"
+
+    def _number(self, kind: str, value: str) -> int:
+        numbers = self._numbers_by_kind[kind]
+        return numbers.setdefault(value, len(numbers) + 1)
 
 
-def _helm_time(text: str) -> datetime:
-    return datetime.strptime(f"{text} +0000", "%a %b %d %H:%M:%S %Y %z")
-
-
-def _epoch(text: str) -> datetime:
-    return datetime.fromtimestamp(int(text), UTC)
-
-
-def _found(text: str) -> Iterable[tuple[str, str]]:
-    yield from (("uid", value) for value in _UID.findall(text))
-    yield from (
-        ("cluster-ip", value)
-        for value in _CLUSTER_ADDRESS.findall(text)
-        if value != DRY_RUN_ADDRESS
-    )
+def _find_ids(texts: Iterable[str]) -> dict[str, str]:
+    """Map each uid and cluster IP in ``texts`` to the name of its placeholder."""
+    kinds_by_id = {}
+    for text in texts:
+        for uid in _UID.findall(text):
+            kinds_by_id[uid] = "uid"
+        for address in _CLUSTER_IP.findall(text):
+            if address != DRY_RUN_ADDRESS:
+                kinds_by_id[address] = "cluster-ip"
+    return kinds_by_id

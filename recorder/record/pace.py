@@ -1,4 +1,9 @@
-"""Starts each step of a take in a second of its own, so that a slow machine records what a fast one does."""
+"""Paces a take, so that a slow machine records the same output as a fast one.
+
+Kubernetes timestamps have whole seconds. Each step therefore starts in a second of its own, which
+lets a timestamp be replaced by the number of its step. Steps and commands also wait until the
+controllers have finished reacting to the previous write.
+"""
 
 import threading
 import time
@@ -9,104 +14,95 @@ from recorder.clusters.admin import Admin, Object
 from recorder.clusters.settle import settle
 from sluiceway.processes import Command
 
-SLACK = 0.02
-"""How far past a full second a step starts, in seconds: past any doubt about which second it is."""
+MARGIN_SECONDS = 0.02
+"""How long after a full second a step starts, so that it is clearly inside that second."""
+
+_MANAGED_FIELDS_SORT_KEYS = ("operation", "time", "manager", "apiVersion", "subresource")
 
 
 @dataclass(slots=True)
 class Timeline:
-    """The starts of a take's steps, in whole seconds since the epoch, each with the step's number.
+    """The times at which the steps of a take started, in seconds since the epoch."""
 
-    ``since`` is when the cluster was made: from there to the first step everything is step 0. ``now`` gives seconds
-    since the epoch, ``sleep`` waits for seconds.
-    """
-
-    since: float
+    cluster_created_at: float
     now: Callable[[], float] = time.time
     sleep: Callable[[float], None] = time.sleep
     starts: list[tuple[int, int]] = field(default_factory=list)
+    """The whole second in which each step started, and the step's number."""
 
-    def begin(self, step: int) -> None:
-        """Wait until just after the next full second, where step number ``step`` begins."""
-        self.align()
-        self.starts.append((int(self.now()), step))
+    def begin(self, step_number: int) -> None:
+        self.wait_for_next_second()
+        self.starts.append((int(self.now()), step_number))
 
-    def align(self) -> None:
-        """Wait until just after the next full second: times have whole seconds, so a write lands in one of them."""
+    def wait_for_next_second(self) -> None:
         now = self.now()
-        self.sleep(int(now) + 1 + SLACK - now)
+        self.sleep(int(now) + 1 + MARGIN_SECONDS - now)
 
-    def step_of(self, second: float) -> int | None:
-        """Return the step that a time (seconds since the epoch) was made in; None for a time before the cluster."""
-        if second < int(self.since):
+    def step_at(self, timestamp: float) -> int | None:
+        """Return the number of the step that was running at ``timestamp``.
+
+        That is 0 before the first step, and None before the cluster was created.
+        """
+        if timestamp < int(self.cluster_created_at):
             return None
-        return max((step for start, step in self.starts if start <= second), default=0)
+        return max((number for start, number in self.starts if start <= timestamp), default=0)
 
 
 @dataclass
-class Pace:
-    """Holds back the steps and commands of one take until its cluster is at rest; none without an ``admin``.
-
-    With ``pods``, a step also waits until the pods of the step before are ready.
-    """
+class Pacer:
+    """Delays the steps and commands of one take until its cluster has settled."""
 
     admin: Admin | None
+    """None if the take has no cluster. Nothing is delayed then."""
+
     timeline: Timeline
-    pods: bool
-    _written: bool = False
+    wait_for_pods: bool
+    """Whether a step also waits until the pods of the previous step are ready."""
+
+    _last_command_wrote: bool = False
     _lock: threading.Lock = field(default_factory=threading.Lock)
 
     def before_step(self, number: int) -> None:
-        """Wait until step ``number`` may begin, in a second of its own."""
         if self.admin is None:
             return
         if self.timeline.starts:
-            self._rest(self.admin, ready=self.pods)
-        self._written = False
+            self._settle(self.admin, wait_for_pods=self.wait_for_pods)
+        self._last_command_wrote = False
         self.timeline.begin(number)
 
     def before_command(self, command: Command) -> None:
-        """Wait until ``command`` may start: one that raced the controllers would be retried in some takes only."""
+        """Wait for the controllers. A command that raced them would be retried in some takes."""
         if self.admin is None:
             return
         with self._lock:
-            if self._written:
-                self._rest(self.admin, ready=False)
-            self._written = command.writes
+            if self._last_command_wrote:
+                self._settle(self.admin, wait_for_pods=False)
+            self._last_command_wrote = command.writes
         if command.writes:
-            self.timeline.align()
+            self.timeline.wait_for_next_second()
 
-    def _rest(self, admin: Admin, *, ready: bool) -> None:
-        began, _ = self.timeline.starts[-1]
-        for path, item in settle(admin, ready=ready).items():
-            metadata = item["metadata"]
-            if entries := _backdated(metadata.get("managedFields", []), began):
-                admin.patch(
-                    path,
-                    {
-                        "metadata": {
-                            "resourceVersion": metadata["resourceVersion"],
-                            "managedFields": entries,
-                        }
-                    },
-                )
+    def _settle(self, admin: Admin, *, wait_for_pods: bool) -> None:
+        step_start, _ = self.timeline.starts[-1]
+        for path, live_object in settle(admin, ready=wait_for_pods).items():
+            metadata = live_object["metadata"]
+            entries = _backdate_managed_fields(metadata.get("managedFields", []), step_start)
+            if entries:
+                patch = {"resourceVersion": metadata["resourceVersion"], "managedFields": entries}
+                admin.patch(path, {"metadata": patch})
 
 
-def _backdated(entries: list[Object], second: int) -> list[Object]:
-    """Return managed fields with no time after ``second``; nothing where that would leave their order as it is.
+def _backdate_managed_fields(entries: list[Object], latest_second: int) -> list[Object]:
+    """Return ``entries`` with no time after ``latest_second``, if that changes their order.
 
-    The server sorts them by whole seconds before names, so their order tells whether a controller answered a write
-    within the same second. Another take is no cure: a machine that is slow enough misses the second every time.
+    The server sorts managed fields by time before name. Their order therefore depends on whether a
+    controller answered a write within the same second. Repeating the take does not help, because a
+    slow machine misses that second every time. The result is empty if no patch is needed.
     """
-    latest = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(second))
-    dated = [
-        {**entry, "time": latest} if entry.get("time", "") > latest else entry for entry in entries
-    ]
-    order = [
-        [
-            entry.get(key, "")
-            for key in ("operation", "time", "manager", "apiVersion", "subresource")
-        ]
-        for entry in dated
-    ]
-    return [] if order == sorted(order) else dated
+    latest = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(latest_second))
+    backdated = []
+    sort_keys = []
+    for original in entries:
+        entry = {**original, "time": latest} if original.get("time", "") > latest else original
+        backdated.append(entry)
+        sort_keys.append([entry.get(key, "") for key in _MANAGED_FIELDS_SORT_KEYS])
+    return [] if sort_keys == sorted(sort_keys) else backdated

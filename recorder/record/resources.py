@@ -1,4 +1,4 @@
-"""Where scenarios are recorded: the tools of each version, and a cluster for each minor that is asked for."""
+"""The tools and clusters that the recordings of one run share."""
 
 import os
 import shutil
@@ -9,7 +9,6 @@ from contextlib import AbstractContextManager, ExitStack
 from dataclasses import dataclass, field
 from functools import cache
 from pathlib import Path
-from types import TracebackType
 from typing import NamedTuple, Protocol, Self
 
 from recorder import tools
@@ -24,28 +23,26 @@ from recorder.services.starting import need_programs
 from recorder.tools import FoundTool
 from sluiceway.processes.temp_dirs import private_directory, remove_abandoned_directories
 
-_HELPERS = ("diff",)
-"""What kubectl and helm start themselves, taken from the system."""
+_SYSTEM_PROGRAMS = ("diff",)
+"""Programs that kubectl and helm start themselves. They are taken from the system's PATH."""
 
 
 @dataclass(frozen=True, slots=True)
-class Standing:
-    """A cluster that stands until the run ends. ``since`` is when it was made, in seconds since the epoch."""
+class RunningCluster:
+    """A cluster that runs until the end of the pytest run."""
 
     cluster: Cluster
     admin: Admin
-    since: float
+    created_at: float
 
 
 class OpenCluster(Protocol):
-    """What makes a cluster (``recorder.clusters.start.open_cluster``)."""
+    """The signature of ``recorder.clusters.start.open_cluster``."""
 
-    def __call__(self, kind: str, minor: str, *, nodes: int) -> AbstractContextManager[Cluster]:
-        """Return a context manager that makes a cluster, and throws it away at the end."""
-        ...
+    def __call__(self, kind: str, minor: str, *, nodes: int) -> AbstractContextManager[Cluster]: ...
 
 
-class _Wanted(NamedTuple):
+class _ClusterSpec(NamedTuple):
     kind: str
     minor: str
     nodes: int
@@ -53,127 +50,127 @@ class _Wanted(NamedTuple):
 
 @dataclass
 class Resources:
-    """The tools and clusters of one run; a context manager that ends them all. Used from several threads.
-
-    ``open_cluster`` makes a cluster of a kind and a minor with so many nodes, ``need`` finds a tool.
-    """
+    """A thread-safe context manager that provides tools and clusters, and removes them on exit."""
 
     open_cluster: OpenCluster = open_cluster
-    need: Callable[[str, str], FoundTool] = tools.need
+    find_tool: Callable[[str, str], FoundTool] = tools.need
     environment: Mapping[str, str] = field(default_factory=lambda: os.environ, repr=False)
 
     def __enter__(self) -> Self:
-        self._held = ExitStack()
-        # What a recorder that was killed left behind holds values too.
+        # A recorder that was killed leaves directories behind, which may contain secrets.
         remove_abandoned_directories()
-        self.directory = self._held.enter_context(private_directory())
-        self._standing: dict[_Wanted, Standing | Exception] = {}
-        self._locks: dict[_Wanted, threading.Lock] = {}
+
+        self._cleanup = ExitStack()
+        self.directory = self._cleanup.enter_context(private_directory())
+        self._clusters: dict[_ClusterSpec, RunningCluster | Exception] = {}
+        self._cluster_locks: dict[_ClusterSpec, threading.Lock] = {}
         self._lock = threading.Lock()
-        self.missing = cache(_missing)  # a Docker engine that does not answer is slow to say so
+        # Cached, because it takes long to find out that a Docker engine does not answer.
+        self.describe_missing_program = cache(_describe_missing_program)
         return self
 
-    def __exit__(
-        self,
-        kind: type[BaseException] | None,
-        error: BaseException | None,
-        trace: TracebackType | None,
-    ) -> None:
-        self._held.close()
+    def __exit__(self, *_exception: object) -> None:
+        self._cleanup.close()
 
-    def tools(self, tool: str, version: str) -> Path:
-        """Return a directory to be a ``PATH``: ``tool`` in exactly ``version``, and what it starts itself."""
+    def tool_directory(self, tool: str, version: str) -> Path:
+        """Return a directory for ``PATH`` with only ``tool`` and the programs that it starts."""
         directory = self.directory / "tools" / f"{tool}-{version}"
         with self._lock:
             if not directory.is_dir():
-                found = self.need(tool, version.removeprefix("v"))
-                helpers = {name: self._helper(name) for name in _HELPERS}
+                programs = {tool: self.find_tool(tool, version.removeprefix("v")).path.resolve()}
+                for name in _SYSTEM_PROGRAMS:
+                    programs[name] = self._find_system_program(name)
+
                 directory.mkdir(parents=True)
-                (directory / tool).symlink_to(found.path.resolve())
-                for name, helper in helpers.items():
-                    (directory / name).symlink_to(helper)
+                for name, path in programs.items():
+                    (directory / name).symlink_to(path)
         return directory
 
-    def plugin(self) -> FoundTool:
-        """Return Helm's diff plugin."""
-        return self.need(tools.PLUGIN, tools.PLUGIN_WANTED)
+    def find_diff_plugin(self) -> FoundTool:
+        return self.find_tool(tools.PLUGIN, tools.PLUGIN_WANTED)
 
-    def standing(self, kind: str, minor: str, *, nodes: int = 0) -> Standing:
-        """Return the cluster of ``kind``, ``minor`` and ``nodes`` that stand in; made when first asked for."""
-        # kind always brings a node of its own, which each take cordons or not.
-        wanted = _Wanted(kind, minor, nodes if kind == "local" else 0)
+    def get_cluster(self, kind: str, minor: str, *, nodes: int = 0) -> RunningCluster:
+        """Return the cluster with these properties, and start it on the first call."""
+        # A kind cluster always has one real node, which each take cordons or uncordons.
+        spec = _ClusterSpec(kind, minor, nodes if kind == "local" else 0)
         with self._lock:
-            lock = self._locks.setdefault(wanted, threading.Lock())
-        with lock:
-            if wanted not in self._standing:
-                self._standing[wanted] = self._tried(wanted)
-        standing = self._standing[wanted]
-        if isinstance(standing, Exception):
-            raise standing
-        return standing
+            cluster_lock = self._cluster_locks.setdefault(spec, threading.Lock())
 
-    def variables(self, tool: str, version: str, home: Path, temporary: Path) -> dict[str, str]:
-        """Return the environment of every recorded process; nothing else is in it."""
-        path = self._path(tool, version)
-        plugins = {"HELM_PLUGINS": str(self._plugins())} if tool == "helm" else {}
-        return {
+        with cluster_lock:
+            if spec not in self._clusters:
+                try:
+                    self._clusters[spec] = self._start_cluster(spec)
+                except (ClusterError, AdminError, tools.MissingToolError, OSError) as error:
+                    # Remember the error, so that the start is not retried for every scenario.
+                    self._clusters[spec] = error
+
+        cluster_or_error = self._clusters[spec]
+        if isinstance(cluster_or_error, Exception):
+            raise cluster_or_error
+        return cluster_or_error
+
+    def base_environment(
+        self, tool: str, version: str, home: Path, temp_directory: Path
+    ) -> dict[str, str]:
+        """Return the variables that every recorded process gets in place of the user's."""
+        variables = {
             "HOME": str(home),
             "LC_ALL": "C",
-            "PATH": path,
-            "TMPDIR": str(temporary),
+            "PATH": self._search_path(tool, version),
+            "TMPDIR": str(temp_directory),
             "TZ": "UTC",
-            **plugins,
         }
+        if tool == "helm":
+            variables["HELM_PLUGINS"] = str(self._plugin_directory())
+        return variables
 
-    def _path(self, tool: str, version: str) -> str:
+    def _search_path(self, tool: str, version: str) -> str:
         if tool in ("kubectl", "helm"):
-            return str(self.tools(tool, version))
-        # Another tool may need an interpreter, files beside it or any program: it runs where it is installed.
-        found = self.need(tool, version.removeprefix("v"))
-        return os.pathsep.join([str(found.path.parent), *os.get_exec_path(self.environment)])
+            return str(self.tool_directory(tool, version))
 
-    def _plugins(self) -> Path:
-        """Return a directory that holds the diff plugin and no other, to be ``HELM_PLUGINS``."""
+        # Other tools may need an interpreter, neighbouring files or any other program, so they run
+        # from where they are installed.
+        install_directory = self.find_tool(tool, version.removeprefix("v")).path.parent
+        return os.pathsep.join([str(install_directory), *os.get_exec_path(self.environment)])
+
+    def _plugin_directory(self) -> Path:
+        """Return a directory for ``HELM_PLUGINS`` that contains only the diff plugin."""
         directory = self.directory / "plugins"
         with self._lock:
             if not directory.is_dir():
-                found = self.plugin()
+                plugin = self.find_diff_plugin()
                 directory.mkdir()
-                (directory / tools.PLUGIN_FOLDER).symlink_to(found.path.resolve())
+                (directory / tools.PLUGIN_FOLDER).symlink_to(plugin.path.resolve())
         return directory
 
-    def _tried(self, wanted: _Wanted) -> Standing | Exception:
-        # A cluster that can't be made is not tried again for every scenario.
-        try:
-            return self._stand(wanted)
-        except (ClusterError, AdminError, tools.MissingToolError, OSError) as error:
-            return error
-
-    def _stand(self, wanted: _Wanted) -> Standing:
-        since = time.time()
-        cluster = self._held.enter_context(
-            self.open_cluster(wanted.kind, wanted.minor, nodes=wanted.nodes)
+    def _start_cluster(self, spec: _ClusterSpec) -> RunningCluster:
+        created_at = time.time()
+        cluster = self._cleanup.enter_context(
+            self.open_cluster(spec.kind, spec.minor, nodes=spec.nodes)
         )
-        private = self.directory / f"{wanted.kind}-{wanted.minor}-{wanted.nodes}"
-        private.mkdir(mode=0o700)
-        kube = KubeClient(cluster.kubeconfig, private)
-        self._held.callback(kube.close)
-        return Standing(cluster, Admin(kube), since)
 
-    def _helper(self, name: str) -> Path:
-        found = shutil.which(name, path=self.environment.get("PATH", ""))
-        if found is None:
+        client_directory = self.directory / f"{spec.kind}-{spec.minor}-{spec.nodes}"
+        client_directory.mkdir(mode=0o700)
+        client = KubeClient(cluster.kubeconfig, client_directory)
+        self._cleanup.callback(client.close)
+        return RunningCluster(cluster, Admin(client), created_at)
+
+    def _find_system_program(self, name: str) -> Path:
+        path = shutil.which(name, path=self.environment.get("PATH", ""))
+        if path is None:
             raise TakeError(f"{name} is not on PATH, and a recorded tool starts it")
-        return Path(found).resolve()
+        return Path(path).resolve()
 
 
-def _missing(kind: str, minor: str | None, nodes: int, services: tuple[str, ...]) -> str:
-    """Return which program the cluster or the services lack, and how to get it; nothing if all are there."""
+def _describe_missing_program(
+    cluster_kind: str, minor: str | None, nodes: int, services: tuple[str, ...]
+) -> str:
+    """Return which program the cluster or a service lacks and how to get it, or an empty string."""
     try:
         need_programs(services)
-        if minor and kind == "kind":
+        if minor and cluster_kind == "kind":
             find_kind_programs(minor)
-        elif minor and kind == "local":
+        elif minor and cluster_kind == "local":
             find_local_programs(minor, nodes)
     except (ClusterError, tools.MissingToolError) as error:
         return str(error)

@@ -1,4 +1,4 @@
-"""The recording ``Runner``: runs what an adapter asks for, and keeps what the tool printed."""
+"""A ``Runner`` that runs an adapter's commands and records what the tool printed."""
 
 import threading
 from collections.abc import Callable
@@ -10,83 +10,88 @@ from sluiceway.recordings import Invocation, PathPlaceholders
 
 
 @dataclass(slots=True)
-class Taken:
-    """One command of a take, with private paths still in its output, and how it ended (None: it still runs)."""
+class TapedCommand:
+    """One command of a take. Its output still contains private paths."""
 
     invocation: Invocation
-    places: PathPlaceholders
+    placeholders: PathPlaceholders
     outcome: Outcome | None = None
-    look: int = 0
+    """None while the command is running."""
+
+    poll_number: int = 0
+    """Which poll of a wait the command belongs to, counted from 1. It is 0 for other commands."""
+
+
+@dataclass(frozen=True, slots=True)
+class _TapedProcess:
+    """A running command whose outcome goes onto the tape when it is waited for."""
+
+    process: Running
+    command: TapedCommand
+
+    def wait(self) -> Outcome:
+        self.command.outcome = self.process.wait()
+        return self.command.outcome
 
 
 @dataclass(slots=True)
 class Tape:
-    """The commands of one recorded step, in the order they were started, from any thread."""
+    """The commands of one recorded step, in the order they were started. Thread-safe."""
 
-    commands: list[Taken] = field(default_factory=list)
-    _running: list["_Recorded"] = field(default_factory=list)
+    commands: list[TapedCommand] = field(default_factory=list)
+    _processes: list[_TapedProcess] = field(default_factory=list)
     _lock: threading.Lock = field(default_factory=threading.Lock)
 
-    def start(self, command: Command, places: PathPlaceholders, runner: Runner) -> "_Recorded":
-        """Start ``command`` and keep its place in the order."""
+    def start(self, command: Command, placeholders: PathPlaceholders, runner: Runner) -> Running:
         with self._lock:
-            taken = Taken(Invocation.from_command(command, places), places, look=command.look)
-            # How often a wait looks is chance, and only its last look decides.
-            while self.commands and 0 < self.commands[-1].look < taken.look:
-                self.commands.pop()
-            running = runner.start(command)
-            self.commands.append(taken)
-            recorded = _Recorded(running, taken)
-            self._running.append(recorded)
-        return recorded
+            invocation = Invocation.from_command(command, placeholders)
+            taped = TapedCommand(invocation, placeholders, poll_number=command.look)
 
-    def keep_looks(self) -> None:
-        """Keep the looks that a wait has taken so far, although later ones follow."""
+            # The number of polls varies between takes and only the last one decides the result,
+            # so each poll replaces the earlier ones.
+            while self.commands and 0 < self.commands[-1].poll_number < taped.poll_number:
+                self.commands.pop()
+
+            process = _TapedProcess(runner.start(command), taped)
+            self.commands.append(taped)
+            self._processes.append(process)
+        return process
+
+    def keep_polls(self) -> None:
+        """Keep the polls that are on the tape now, even if later ones follow."""
         with self._lock:
-            for taken in self.commands:
-                taken.look = 0
+            for command in self.commands:
+                command.poll_number = 0
 
     def finish(self) -> None:
-        """Wait for the commands that the adapter gave up: how they end must not depend on when it did so."""
-        for recorded in self._running:
-            if recorded.taken.outcome is None:
-                recorded.wait()
+        """Wait for commands that the adapter abandoned, so that timing can't change their end."""
+        for process in self._processes:
+            if process.command.outcome is None:
+                process.wait()
 
 
 @dataclass(frozen=True, slots=True)
 class RecordingRunner:
-    """A ``Runner`` that hands everything on to ``inner`` and keeps it on ``tape``, which is None in arranged steps.
-
-    ``before`` is called with each command, and returns when that may start.
-    """
+    """Runs commands with ``inner`` and records them on ``tape``."""
 
     inner: Runner
     root: Path
-    private: Path
+    private_directory: Path
     tape: Tape | None
-    before: Callable[[Command], None]
+    """None in an arranged step, which is run but not recorded."""
+
+    before_command: Callable[[Command], None]
+    """Called with each command, which starts when the call returns."""
 
     def start(self, command: Command) -> Running:
-        """Start ``command`` when its time has come."""
-        self.before(command)
+        self.before_command(command)
         if self.tape is None:
             return self.inner.start(command)
-        return self.tape.start(
-            command,
-            PathPlaceholders(self.root, self.private, command.placeholders, command.originals),
-            self.inner,
+
+        placeholders = PathPlaceholders(
+            self.root, self.private_directory, command.placeholders, command.originals
         )
+        return self.tape.start(command, placeholders, self.inner)
 
     def run(self, command: Command) -> Outcome:
-        """Start ``command`` and wait for it."""
         return self.start(command).wait()
-
-
-@dataclass(frozen=True, slots=True)
-class _Recorded:
-    running: Running
-    taken: Taken
-
-    def wait(self) -> Outcome:
-        self.taken.outcome = self.running.wait()
-        return self.taken.outcome

@@ -1,13 +1,13 @@
-"""Decides which recordings a pytest run makes, makes them in the background, and shows how that goes."""
+"""Decides which recordings a pytest run makes, and makes them in background threads.
 
-import os
-import shutil
+The first test that needs a recording starts all of them. Each test then waits for its own.
+"""
+
 import signal
-import sys
 import threading
 from collections.abc import Sequence
 from concurrent.futures import Future, ThreadPoolExecutor
-from contextlib import AbstractContextManager, ExitStack, nullcontext
+from contextlib import ExitStack
 from dataclasses import dataclass, field
 from functools import partial
 from pathlib import Path
@@ -19,10 +19,12 @@ import pytest
 from recorder import store
 from recorder.clusters.start import open_cluster
 from recorder.providers import mirror, pulumi_home
-from recorder.record.differences import checked_replay
-from recorder.record.finishing import Finished
+from recorder.record.differences import verify_replay
+from recorder.record.finishing import FinishedTake
+from recorder.record.job import RecordingJob, require_tools
+from recorder.record.progress import Progress
 from recorder.record.resources import Resources
-from recorder.record.takes import Setup, find_tools, record
+from recorder.record.takes import record
 from recorder.replay import Replayed, Replays
 from recorder.scenarios.model import Scenario
 from recorder.versions import server_minor
@@ -31,222 +33,203 @@ from sluiceway.processes.signals import forget_interrupt
 from sluiceway.recordings import RecordingError, load_recording
 from sluiceway.recordings.reading import find_recording
 
-# Makes room below the cursor, writes there, and puts the cursor back where pytest left it.
-_BELOW = "\x1bD\x1bM\x1b7\r\n\x1b[K{}\x1b8"
+ScenarioVersion = tuple[Path, str]
+"""Identifies a test: the file of a scenario, and a version of its tool."""
 
-
-class Progress:
-    """One line that changes below pytest's own on a terminal; a line for each change in a log."""
-
-    def __init__(self, config: pytest.Config) -> None:
-        self._config = config
-
-    def show(self, line: str) -> None:
-        """Show ``line`` in place of the last one. An empty line takes it away."""
-        with self._uncaptured():
-            if sys.stdout.isatty() and os.environ.get("TERM") != "dumb":
-                sys.stdout.write(_BELOW.format(line[: shutil.get_terminal_size().columns - 1]))
-                sys.stdout.flush()
-                return
-        if line:
-            self.tell(line)
-
-    def tell(self, text: str) -> None:
-        """Write ``text`` on lines of its own, to stay."""
-        if self._config.pluginmanager.has_plugin("terminalreporter"):
-            writer = self._config.get_terminal_writer()
-            with self._uncaptured():
-                writer.line(f"\n{text}" if writer.width_of_current_line else text)
-                writer.flush()
-
-    def _uncaptured(self) -> AbstractContextManager[None]:
-        capture = self._config.pluginmanager.get_plugin("capturemanager")
-        return capture.global_and_fixture_disabled() if capture else nullcontext()
-
-
-Played = tuple[Path, str]
-"""A scenario's file, and a version of its tool."""
-
-NEW_CLUSTER = "kind"
-"""What a new recording is made with, unless ``--cluster`` says otherwise: the reference."""
-
-
-def _on_interrupt(handler: Any) -> None:
-    signal.signal(signal.SIGINT, handler)
-
-
-def _interrupt_once(*_: object) -> None:
-    # One Ctrl-C comes twice, from the terminal and from sluiceway-recorder. The second must not stop the cleaning up.
-    _on_interrupt(lambda *_: None)
-    raise KeyboardInterrupt
+DEFAULT_CLUSTER_KIND = "kind"
+"""The cluster that a new recording is made on, unless ``--cluster`` names another."""
 
 
 @dataclass
-class _Order:
-    """One recording in the making. ``takes`` gets a line for each take as it begins, and None after the last."""
+class _PendingRecording:
+    """The state that a background job shares with the test that waits for it."""
 
-    result: Future[Finished] = field(default_factory=Future)
-    takes: SimpleQueue[str | None] = field(default_factory=SimpleQueue)
+    result: Future[FinishedTake] = field(default_factory=Future)
     stderr: list[str] = field(default_factory=list)
+    announcements: SimpleQueue[str | None] = field(default_factory=SimpleQueue)
+    """A line for each take as it begins, and None after the last take."""
 
-    def taking(self, number: int, why: str) -> None:
-        """Announce a take."""
-        self.takes.put(f"take {number}: {why}" if why else f"take {number}")
+    def announce_take(self, number: int, reason: str) -> None:
+        self.announcements.put(f"take {number}: {reason}" if reason else f"take {number}")
 
 
 class Scheduler:
-    """Records the scenarios of a run: one after the other on each cluster, the clusters side by side."""
+    """Records scenarios one at a time on each cluster, and on different clusters concurrently."""
 
-    def __init__(self, config: pytest.Config, tests: Sequence[Played], replays: Replays) -> None:
-        self._replays = replays
-        self._tests = tests
+    def __init__(
+        self, config: pytest.Config, tests: Sequence[ScenarioVersion], replays: Replays
+    ) -> None:
         self._config = config
-        self._cluster: str | None = config.getoption("cluster")
-        self._due: list[Played] | None = None
-        self._orders: dict[Played, _Order] = {}
+        self._tests = tests
+        self._replays = replays
+        self._requested_cluster_kind: str | None = config.getoption("cluster")
+        self._tests_to_record: list[ScenarioVersion] | None = None
+        self._pending: dict[ScenarioVersion, _PendingRecording] = {}
         self._workers: dict[tuple[str, str | None], ThreadPoolExecutor] = {}
-        self._held = ExitStack()
+        self._cleanup = ExitStack()
         self._progress = Progress(config)
-        self._saved = {"new": 0, "changed": 0, "unchanged": 0}
+        self._saved_counts = {"new": 0, "changed": 0, "unchanged": 0}
         self._stopped = threading.Event()
 
-    def due(self, record_mode: str) -> list[Played]:
+    def due(self, record_mode: str) -> list[ScenarioVersion]:
         """Return the tests whose recordings this run makes."""
-        if self._due is None:
-            self._due = [test for test in self._tests if self._is_due(test, record_mode)]
-        return self._due
+        if self._tests_to_record is None:
+            self._tests_to_record = [
+                test for test in self._tests if self._needs_recording(test, record_mode)
+            ]
+        return self._tests_to_record
 
-    def recorded(self, test: Played) -> Replayed:
-        """Record the test's scenario and return its replay. It is saved only if that shows what was seen live."""
-        if not self._orders:
-            self._begin()
-        finished = self._wait_for(test)
-        replayed = checked_replay(self._scenario(test), finished)
-        is_kept = store.is_up_to_date(finished.recording)
-        outcome = (
-            "unchanged" if is_kept else "changed" if find_recording(self._place(test)) else "new"
-        )
-        store.save(finished.recording)
-        self._saved[outcome] += 1
+    def record(self, test: ScenarioVersion) -> Replayed:
+        """Wait for the test's recording, verify it by a replay, save it, and return the replay."""
+        if not self._pending:
+            self._start_all()
+        take = self._wait_for(test)
+        replayed = verify_replay(self._scenario(test), take)
+
+        if store.is_up_to_date(take.recording):
+            outcome = "unchanged"
+        elif find_recording(self._recording_path(test)):
+            outcome = "changed"
+        else:
+            outcome = "new"
+        store.save(take.recording)
+        self._saved_counts[outcome] += 1
         return replayed
 
-    def stderr(self, test: Played) -> str:
-        """Return what the tools wrote there while the test's scenario was recorded."""
-        return "\n".join(self._orders[test].stderr) if test in self._orders else ""
+    def stderr(self, test: ScenarioVersion) -> str:
+        """Return what the tools wrote to stderr while the test's scenario was recorded."""
+        return "\n".join(self._pending[test].stderr) if test in self._pending else ""
 
     def summary(self) -> str:
-        """Return what became of the recordings; nothing if none was to be made."""
-        if not self._orders:
+        """Return the counts of recordings by outcome, or an empty string if none was started."""
+        if not self._pending:
             return ""
-        counts = ", ".join(f"{count} {outcome}" for outcome, count in self._saved.items())
-        if lost := len(self._orders) - sum(self._saved.values()):
-            counts += f", {lost} not saved"
-        differs = self._saved["new"] or self._saved["changed"]
-        return (
-            f"{counts}. Go through them with: sluiceway-recorder review"
-            if differs
-            else f"{counts}."
-        )
+
+        counts = ", ".join(f"{count} {outcome}" for outcome, count in self._saved_counts.items())
+        if unsaved_count := len(self._pending) - sum(self._saved_counts.values()):
+            counts += f", {unsaved_count} not saved"
+
+        if self._saved_counts["new"] or self._saved_counts["changed"]:
+            return f"{counts}. Go through them with: sluiceway-recorder review"
+        return f"{counts}."
 
     def interrupt(self) -> None:
-        """End the tools that run, so that :meth:`close` need not wait for them."""
+        """Interrupt the running tools, so that ``close`` does not have to wait for them."""
         self._stopped.set()
         interrupt_all(signal.SIGINT)
 
     def close(self) -> None:
-        """Give up the takes that run, drop those that wait, and end every cluster."""
+        """Abandon running takes, cancel waiting ones, and stop all clusters."""
         self._stopped.set()
         for worker in self._workers.values():
             worker.shutdown(wait=True, cancel_futures=True)
-        self._held.close()
+        self._cleanup.close()
         if self._workers:
             forget_interrupt()
 
-    def _scenario(self, test: Played) -> Scenario:
-        return self._replays.checked(test[0])
-
-    def _place(self, test: Played) -> Path:
-        return store.place(self._scenario(test), test[1])
-
-    def _is_due(self, test: Played, record_mode: str) -> bool:
+    def _needs_recording(self, test: ScenarioVersion, record_mode: str) -> bool:
         if record_mode == "once":
-            return find_recording(self._place(test)) is None
+            return find_recording(self._recording_path(test)) is None
         if record_mode == "new_episodes":
-            # A scenario's commands depend on each other through the cluster: what is new is recorded with all the rest.
+            # Commands depend on each other through the cluster, so new ones can't be appended. The
+            # whole scenario is recorded again.
             try:
                 self._replays.of(*test)
-            # any other error is raised again by its own test
-            except Exception as error:  # noqa: BLE001
+            except Exception as error:  # noqa: BLE001 # The test itself raises it again.
                 return isinstance(error, RecordingError)
         return record_mode in ("all", "rewrite")
 
-    def _begin(self) -> None:
-        """Start all recordings in the background. What is missing for any of them is told before the first starts."""
+    def _start_all(self) -> None:
+        """Start all recordings. Missing tools are reported before the first one starts."""
         if threading.current_thread() is threading.main_thread():
-            self._config.add_cleanup(partial(_on_interrupt, signal.getsignal(signal.SIGINT)))
-            _on_interrupt(_interrupt_once)
-        resources = self._held.enter_context(
-            Resources(partial(open_cluster, home=self._scenario(self._tests[0]).home))
-        )
-        ready: list[tuple[_Order, Setup, ThreadPoolExecutor]] = []
-        missing: list[str] = []
-        for test in self._due or ():
-            order = self._orders[test] = _Order()
-            kind, stopped = self._kind(test), self._stopped.is_set
-            setup = Setup(
-                self._scenario(test),
-                test[1],
-                resources,
-                kind,
-                order.stderr.append,
-                stopped,
-                order.taking,
+            previous_handler = signal.signal(signal.SIGINT, _interrupt_only_once)
+            self._config.add_cleanup(lambda: _restore_interrupt_handler(previous_handler))
+
+        home = self._scenario(self._tests[0]).home
+        resources = self._cleanup.enter_context(Resources(partial(open_cluster, home=home)))
+
+        runnable_jobs = []
+        problems = []
+        for test in self._tests_to_record or ():
+            pending = self._pending[test] = _PendingRecording()
+            job = RecordingJob(
+                scenario=self._scenario(test),
+                version=test[1],
+                resources=resources,
+                cluster_kind=self._choose_cluster_kind(test),
+                log=pending.stderr.append,
+                is_stopped=self._stopped.is_set,
+                on_take=pending.announce_take,
             )
             try:
-                find_tools(setup)
-                ready.append((order, setup, self._worker(setup)))
-            except Exception as error:  # noqa: BLE001 # raised by the test that it belongs to
-                order.result.set_exception(error)
-                missing.append(str(error))
-        for text in dict.fromkeys(missing):
-            self._progress.tell(text)
-        for order, setup, worker in ready:
-            order.result = worker.submit(record, setup)
+                require_tools(job)
+                runnable_jobs.append((job, pending, self._get_worker(job)))
+            except Exception as error:  # noqa: BLE001 # The job's own test raises it.
+                pending.result.set_exception(error)
+                problems.append(str(error))
 
-    def _worker(self, setup: Setup) -> ThreadPoolExecutor:
-        # One take at a time on a cluster: it empties the namespaces, and cordons the node or not.
-        key = (
-            setup.kind,
-            server_minor(setup.scenario.home / "scenarios", setup.scenario.tool, setup.version),
-        )
-        if setup.scenario.tool in (*mirror.TOOLS, pulumi_home.TOOL):  # their takes share nothing
-            key = (setup.scenario.tool, setup.version)
+        for problem in dict.fromkeys(problems):
+            self._progress.print(problem)
+        for job, pending, worker in runnable_jobs:
+            pending.result = worker.submit(record, job)
+
+    def _choose_cluster_kind(self, test: ScenarioVersion) -> str:
+        if self._requested_cluster_kind:
+            return self._requested_cluster_kind
+        try:
+            previous_kind = load_recording(self._recording_path(test)).cluster
+        except RecordingError:
+            return DEFAULT_CLUSTER_KIND
+        return DEFAULT_CLUSTER_KIND if previous_kind == "none" else previous_kind
+
+    def _get_worker(self, job: RecordingJob) -> ThreadPoolExecutor:
+        scenario = job.scenario
+        key: tuple[str, str | None]
+        if scenario.tool in (*mirror.TOOLS, pulumi_home.TOOL):
+            # Takes of these tools share nothing, so each version gets its own worker.
+            key = (scenario.tool, job.version)
+        else:
+            # A take empties namespaces and cordons the node, so a cluster runs one at a time.
+            minor = server_minor(scenario.home / "scenarios", scenario.tool, job.version)
+            key = (job.cluster_kind, minor)
+
         if key not in self._workers:
             self._workers[key] = ThreadPoolExecutor(1, thread_name_prefix="record")
         return self._workers[key]
 
-    def _wait_for(self, test: Played) -> Finished:
-        order = self._orders[test]
-        order.result.add_done_callback(lambda _result: order.takes.put(None))
-        file, version = test
-        which = f"{list(self._orders).index(test) + 1} of {len(self._orders)}"
-        name = f"{file.parent.name}/{file.stem} {version}"
-        try:
-            for number, take in enumerate(iter(order.takes.get, None), 1):
-                line = f"recording {which}: {name}, {take}"
-                if number == 1:
-                    self._progress.show(line)
-                else:  # the reason stays, and is not cut to the terminal's width
-                    self._progress.tell(line)
-            return order.result.result()
-        finally:
-            self._progress.show("")
+    def _wait_for(self, test: ScenarioVersion) -> FinishedTake:
+        pending = self._pending[test]
+        pending.result.add_done_callback(lambda _result: pending.announcements.put(None))
 
-    def _kind(self, test: Played) -> str:
-        if self._cluster:
-            return self._cluster
+        file, version = test
+        position = f"{list(self._pending).index(test) + 1} of {len(self._pending)}"
+        heading = f"recording {position}: {file.parent.name}/{file.stem} {version}"
         try:
-            made_with = load_recording(self._place(test)).cluster
-        except RecordingError:
-            return NEW_CLUSTER
-        return made_with if made_with != "none" else NEW_CLUSTER
+            for number, announcement in enumerate(iter(pending.announcements.get, None), 1):
+                if number == 1:
+                    self._progress.set_status(f"{heading}, {announcement}")
+                else:
+                    # The reason for a repeated take must stay visible, at its full length.
+                    self._progress.print(f"{heading}, {announcement}")
+            return pending.result.result()
+        finally:
+            self._progress.set_status("")
+
+    def _scenario(self, test: ScenarioVersion) -> Scenario:
+        file, _version = test
+        return self._replays.checked(file)
+
+    def _recording_path(self, test: ScenarioVersion) -> Path:
+        _file, version = test
+        return store.place(self._scenario(test), version)
+
+
+def _interrupt_only_once(*_: object) -> None:
+    # One Ctrl-C arrives twice, from the terminal and from sluiceway-recorder. The second signal
+    # must not interrupt the clean-up.
+    signal.signal(signal.SIGINT, lambda *_: None)
+    raise KeyboardInterrupt
+
+
+def _restore_interrupt_handler(handler: Any) -> None:
+    signal.signal(signal.SIGINT, handler)

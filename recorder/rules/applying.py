@@ -1,118 +1,149 @@
-"""Rewrites the commands of a take by an adapter's rules: sorts first, and then numbers the ids."""
+"""Normalises the commands of a take by an adapter's recording rules.
+
+Unordered commands and messages are sorted first and ids are numbered afterwards, so that every
+take of a scenario results in the same text.
+"""
 
 import re
 from collections.abc import Callable, Iterator, Sequence
 from itertools import chain, groupby
-from typing import Any
 
-from recorder.rules.order import in_order, placed, sort_key
-from recorder.rules.runs import Message, runs
-from recorder.rules.values import DISTINCT, Known, Pieces, Value, Values, joined
+from recorder.rules.order import LocatedMessage, SortKey, build_sort_key, list_messages, sort_runs
+from recorder.rules.runs import Message, parse_runs
+from recorder.rules.values import (
+    MIN_DISTINCT_LENGTH,
+    Pieces,
+    TakeValues,
+    Value,
+    ValueIndex,
+    join_pieces,
+)
 from sluiceway.adapters.recording import Numbered, RecordingRules
 from sluiceway.recordings import Invocation, RecordedCommand
 from sluiceway.recordings.format import as_bytes, as_text
 
 
-def apply(
-    rules: RecordingRules, values: Values, steps: Sequence[Sequence[RecordedCommand]]
+def apply_rules(
+    rules: RecordingRules, values: TakeValues, steps: Sequence[Sequence[RecordedCommand]]
 ) -> list[list[RecordedCommand]]:
-    """Return the commands of each step as every take has them."""
-    batches = [
-        (step, batch)
-        for step, commands in enumerate(steps)
-        for batch in _batches(rules, values, commands)
-    ]
-    key = sort_key(
-        [
-            it
-            for at, (_, batch) in enumerate(batches)
-            for command in batch
-            for it in command.messages(at)
-        ]
-    )
-    written: list[list[RecordedCommand]] = [[] for _ in steps]
-    for step, batch in batches:
-        # Equal commands keep their order, which is the one that a replay answers them in.
-        written[step] += [
-            command.written(key) for command in sorted(batch, key=lambda command: key(command.line))
-        ]
-    return written
+    """Return the normalised commands of each step."""
+    batches_by_step = [_parse_into_batches(rules, values, commands) for commands in steps]
+
+    messages: list[LocatedMessage] = []
+    for batch_index, batch in enumerate(chain.from_iterable(batches_by_step)):
+        for command in batch:
+            messages += command.list_messages(batch_index)
+    key = build_sort_key(messages)
+
+    normalised_steps = []
+    for batches in batches_by_step:
+        normalised_commands = []
+        for batch in batches:
+            # The sort is stable: a replay answers equal commands in the order they were recorded.
+            batch.sort(key=lambda command: key(command.command_line))
+            normalised_commands += [command.normalise(key) for command in batch]
+        normalised_steps.append(normalised_commands)
+    return normalised_steps
 
 
-def _batches(
-    rules: RecordingRules, values: Values, commands: Sequence[RecordedCommand]
-) -> Iterator[list["_Command"]]:
-    """Yield the commands of a step in batches. Those of one batch may change places."""
+def _parse_into_batches(
+    rules: RecordingRules, values: TakeValues, commands: Sequence[RecordedCommand]
+) -> list[list["_ParsedCommand"]]:
+    """Parse the commands of one step. Only the commands within a batch may change places."""
 
     def is_unordered(command: RecordedCommand) -> bool:
-        return any(
-            re.search(pattern, str(command.invocation)) for pattern in rules.unordered_commands
-        )
+        command_line = str(command.invocation)
+        return any(re.search(pattern, command_line) for pattern in rules.unordered_commands)
 
-    earlier = Known()
-    for unordered, following in groupby(commands, is_unordered):
-        batch = []
-        for command in following:
-            batch.append(_Command(command, rules, values, earlier))
-            earlier.add(batch[-1].to_pass_on())
-        yield from [batch] if unordered else ([each] for each in batch)
+    printed_earlier = ValueIndex()
+    batches = []
+    for are_unordered, neighbours in groupby(commands, is_unordered):
+        parsed_commands = []
+        for command in neighbours:
+            parsed = _ParsedCommand(command, rules, values, printed_earlier)
+            printed_earlier.add(parsed.list_reusable_values())
+            parsed_commands.append(parsed)
+
+        if are_unordered:
+            batches.append(parsed_commands)
+        else:
+            batches += [[parsed] for parsed in parsed_commands]
+    return batches
 
 
-class _Command:
-    """A command whose words and messages are cut at their values."""
+class _ParsedCommand:
+    """A command whose arguments are split at their values, and whose outputs into runs."""
 
     def __init__(
-        self, command: RecordedCommand, rules: RecordingRules, values: Values, earlier: Known
+        self,
+        command: RecordedCommand,
+        rules: RecordingRules,
+        values: TakeValues,
+        printed_earlier: ValueIndex,
     ) -> None:
-        self._command, self._values = command, values
-        asked = command.invocation
-        words = (*asked.argv, asked.cwd, *asked.env.values())
-        self._words = {word: values.in_argument(word, earlier) for word in words}
-        self.line: Pieces = [piece for word in words for piece in (*self._words[word], " ")]
-        self._runs: dict[str, Message] = {}
-        for stream, text in outputs(command).items():
-            order = [
-                it
-                for it in rules.order
-                if it.stream in (None, stream) and re.search(it.command, str(asked))
+        self._command = command
+        self._values = values
+        invocation = command.invocation
+
+        self._pieces_by_word: dict[str, Pieces] = {}
+        self.command_line: Pieces = []
+        for word in (*invocation.argv, invocation.cwd, *invocation.env.values()):
+            self._pieces_by_word[word] = values.split_argument(word, printed_earlier)
+            self.command_line += [*self._pieces_by_word[word], " "]
+
+        self._runs_by_stream: dict[str, Message] = {}
+        for stream, output in read_streams(command).items():
+            order_rules = [
+                rule
+                for rule in rules.order
+                if rule.stream in (None, stream) and re.search(rule.command, str(invocation))
             ]
-            self._runs[stream] = runs(text.removesuffix("\n") + "\n", order, values)
+            terminated_output = output.removesuffix("\n") + "\n"
+            self._runs_by_stream[stream] = parse_runs(terminated_output, order_rules, values)
 
-    def to_pass_on(self) -> Iterator[Value]:
-        """Yield the values that a later command may take. Not a short duration: its ``30s`` is another one."""
-        for piece in chain.from_iterable(in_order(message, len) for message in self._runs.values()):
-            if isinstance(piece, Value) and (
-                isinstance(piece.rule, Numbered) or len(piece.text) >= DISTINCT
-            ):
-                yield piece
+    def list_reusable_values(self) -> Iterator[Value]:
+        """Yield the printed values that a later command may have as an argument.
 
-    def messages(self, place: int) -> Iterator[tuple[tuple[int, ...], Pieces]]:
-        """Yield each message behind the command line, which tells whose it is."""
-        return placed([*chain(*self._runs.values())], (place,), self.line)
+        Short values other than ids are left out: a later ``30s`` is not the one printed here.
+        """
+        for runs in self._runs_by_stream.values():
+            for piece in sort_runs(runs, key=len):
+                if not isinstance(piece, Value):
+                    continue
+                if isinstance(piece.rule, Numbered) or len(piece.text) >= MIN_DISTINCT_LENGTH:
+                    yield piece
 
-    def written(self, key: Callable[[Pieces], Any]) -> RecordedCommand:
-        """Return the command with its messages sorted by ``key``, and with stand-ins."""
-        words = {
-            word: joined(pieces, self._values.stand_in) for word, pieces in self._words.items()
+    def list_messages(self, batch_index: int) -> Iterator[LocatedMessage]:
+        runs = list(chain.from_iterable(self._runs_by_stream.values()))
+        return list_messages(runs, (batch_index,), prefix=self.command_line)
+
+    def normalise(self, key: SortKey) -> RecordedCommand:
+        """Return the command with its messages sorted by ``key`` and its values replaced."""
+        replaced_words = {
+            word: join_pieces(pieces, self._values.placeholder_for)
+            for word, pieces in self._pieces_by_word.items()
         }
-        texts = []
-        for stream, before in outputs(self._command).items():
-            text = joined(in_order(self._runs[stream], key), self._values.stand_in)
-            texts.append(as_bytes(text if before.endswith("\n") else text.removesuffix("\n")))
-        return RecordedCommand(
-            reworded(self._command.invocation, words.__getitem__), self._command.exit_code, *texts
-        )
+        invocation = map_invocation(self._command.invocation, replaced_words.__getitem__)
+
+        outputs = []
+        for stream, original in read_streams(self._command).items():
+            pieces = sort_runs(self._runs_by_stream[stream], key)
+            output = join_pieces(pieces, self._values.placeholder_for)
+            if not original.endswith("\n"):
+                output = output.removesuffix("\n")
+            outputs.append(as_bytes(output))
+        return RecordedCommand(invocation, self._command.exit_code, *outputs)
 
 
-def outputs(command: RecordedCommand) -> dict[str, str]:
-    """Return what ``command`` printed, by stream."""
+def read_streams(command: RecordedCommand) -> dict[str, str]:
+    """Return what ``command`` printed, by the name of the stream."""
     return {"stdout": as_text(command.stdout), "stderr": as_text(command.stderr)}
 
 
-def reworded(asked: Invocation, change: Callable[[str], str]) -> Invocation:
-    """Return ``asked`` with ``change`` done to its arguments, its directory and the values of its variables."""
+def map_invocation(invocation: Invocation, convert: Callable[[str], str]) -> Invocation:
+    """Apply ``convert`` to the arguments, the directory and the values of the variables."""
     return Invocation(
-        tuple(map(change, asked.argv)),
-        change(asked.cwd),
-        {name: change(it) for name, it in asked.env.items()},
+        tuple(map(convert, invocation.argv)),
+        convert(invocation.cwd),
+        {name: convert(value) for name, value in invocation.env.items()},
     )

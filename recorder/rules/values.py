@@ -1,157 +1,183 @@
-"""Finds the values that an adapter declared stand-ins for, and writes the stand-ins."""
+"""Finds the volatile values that an adapter declared rules for, and writes their placeholders."""
 
 import json
 import re
 from collections import defaultdict
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator
 from typing import NamedTuple
 
 from sluiceway.adapters.recording import Fixed, Numbered, RecordingRules
 
-DISTINCT = 6
-"""From this length on, a value that turns up in another place is no coincidence."""
+MIN_DISTINCT_LENGTH = 6
+"""A value of at least this length does not appear in a second place by coincidence."""
 
-# A word also starts behind an escaped line break, and behind a colour code.
+# A word also starts after an escaped line break or tab, and after a colour code.
 _WORD_START = re.compile(r"(?<![A-Za-z0-9])|(?<=\\[nt])|(?<=[\[;]\dm)|(?<=[\[;]\d\dm)")
 
 
 class Value(NamedTuple):
-    """A text that ``rule`` found. Without a rule it is a constant, and stays."""
+    """A string that ``rule`` matched. A value without a rule is a constant and is not replaced."""
 
     text: str
     rule: Numbered | Fixed | None
 
 
 Pieces = list[str | Value]
-"""A text, cut at its values."""
+"""A string split into its values and the plain text between them."""
+
+Occurrence = tuple[int, Value]
+"""A value and the offset at which it starts."""
 
 
-def spans(pattern: str, text: str) -> Iterator[tuple[int, int]]:
-    """Yield the start and end of each value that ``pattern`` finds: its first group that matched, or the match."""
-    for found in re.finditer(pattern, text, re.MULTILINE):
-        group = next(
-            (number for number, part in enumerate(found.groups(), 1) if part is not None), 0
-        )
-        # A line's end is no part of a value, although ``.*`` takes the CR of a CRLF.
-        if value := found[group].rstrip("\r\n"):
-            yield found.start(group), found.start(group) + len(value)
-
-
-def joined(pieces: Pieces, write: Callable[[Value], str]) -> str:
-    """Return the text, with what ``write`` makes of each value."""
-    return "".join(piece if isinstance(piece, str) else write(piece) for piece in pieces)
-
-
-class Known:
-    """Values that are recognised by their text, wherever they stand as a word."""
+class ValueIndex:
+    """A set of values that are recognised by their text wherever they appear as a whole word."""
 
     def __init__(self) -> None:
         self._by_length: dict[int, dict[str, Value]] = defaultdict(dict)
 
     def add(self, values: Iterable[Value]) -> None:
-        """Recognise ``values`` from now on."""
         for value in values:
             self._by_length[len(value.text)].setdefault(value.text, value)
 
     def __contains__(self, value: Value) -> bool:
         return value.text in self._by_length.get(len(value.text), ())
 
-    def find(self, text: str) -> Iterator[tuple[int, Value]]:
-        """Yield each value in ``text`` with its start, the longest first."""
+    def find(self, text: str) -> Iterator[Occurrence]:
+        """Yield the indexed values that appear in ``text``, longest first."""
         for length, values in sorted(self._by_length.items(), reverse=True):
-            for start in map(re.Match.start, _WORD_START.finditer(text)):
+            for word_start in _WORD_START.finditer(text):
+                start = word_start.start()
                 end = start + length
-                if (value := values.get(text[start:end])) and not text[end : end + 1].isalnum():
+                value = values.get(text[start:end])
+                if value and not text[end : end + 1].isalnum():
                     yield start, value
 
 
-class Values:
-    """The values in the ``outputs`` of one take. What the scenario ``stated`` itself is constant."""
+class TakeValues:
+    """The volatile values in the outputs of one take.
 
-    def __init__(self, rules: RecordingRules, outputs: Iterable[str], stated: str) -> None:
-        self._patterns: list[tuple[str, Numbered | Fixed | None]] = [
-            (pattern, None) for pattern in rules.constants
-        ]
+    A value that appears in ``scenario_text`` was written by the scenario's author, so it is a
+    constant even if a rule matches it.
+    """
+
+    def __init__(self, rules: RecordingRules, outputs: Iterable[str], scenario_text: str) -> None:
+        # Constants come first, because the first of two overlapping matches wins.
+        self._patterns: list[tuple[str, Numbered | Fixed | None]] = []
+        self._patterns += [(pattern, None) for pattern in rules.constants]
         self._patterns += [(rule.pattern, rule) for rule in rules.stand_ins]
-        self._numbers: Mapping[str, dict[str, int]] = defaultdict(dict)
-        pieces = (piece for text in outputs for piece in _cut(text, self._matches(text)))
-        distinct = [
-            piece for piece in pieces if isinstance(piece, Value) and len(piece.text) >= DISTINCT
+        self._numbers_by_rule: dict[str, dict[str, int]] = defaultdict(dict)
+
+        distinct_values: list[Value] = []
+        for output in outputs:
+            distinct_values += [
+                piece
+                for piece in _split(output, self._match_patterns(output))
+                if isinstance(piece, Value) and len(piece.text) >= MIN_DISTINCT_LENGTH
+            ]
+
+        printed = ValueIndex()
+        printed.add(distinct_values)
+        self._scenario_constants = {value.text for _, value in printed.find(scenario_text)}
+
+        self._ids = ValueIndex()
+        self._ids.add(value for value in distinct_values if isinstance(value.rule, Numbered))
+
+    def split_output(self, output: str) -> Pieces:
+        """Split an output at the patterns' matches, and at ids that were matched elsewhere."""
+        occurrences = []
+        for start, value in (*self._match_patterns(output), *self._ids.find(output)):
+            is_constant = value.text in self._scenario_constants
+            occurrences.append((start, Value(value.text, None) if is_constant else value))
+        return _split(output, occurrences)
+
+    def split_argument(self, argument: str, printed_earlier: ValueIndex) -> Pieces:
+        """Split an argument at the values that earlier commands printed.
+
+        Other values must stay, because a replayed adapter can only pass on a placeholder that it
+        has read from an output.
+        """
+        matches = [
+            (start, value)
+            for start, value in self._match_patterns(argument)
+            if value.rule is None or value in printed_earlier
         ]
-        printed, self._ids = Known(), Known()
-        printed.add(distinct)
-        self._stated = {value.text for _, value in printed.find(stated)}
-        self._ids.add(value for value in distinct if isinstance(value.rule, Numbered))
+        return _split(argument, (*matches, *printed_earlier.find(argument)))
 
-    def in_output(self, text: str) -> Pieces:
-        """Cut an output at what a pattern finds, and at the ids that a pattern found elsewhere."""
-        found = (*self._matches(text), *self._ids.find(text))
-        return _cut(
-            text,
-            ((at, Value(it.text, None) if it.text in self._stated else it) for at, it in found),
-        )
-
-    def in_argument(self, text: str, printed: Known) -> Pieces:
-        """Cut an argument at what was ``printed`` before: only there does a replayed adapter pass on a stand-in."""
-        matches = (
-            (at, value)
-            for at, value in self._matches(text)
-            if value.rule is None or value in printed
-        )
-        return _cut(text, (*matches, *printed.find(text)))
-
-    def stand_in(self, value: Value) -> str:
-        """Return the stand-in of ``value``. Ids are numbered in the order they are asked for."""
+    def placeholder_for(self, value: Value) -> str:
+        """Return what replaces ``value``. Ids are numbered in the order of these calls."""
         rule = value.rule
         if rule is None:
             return value.text
         if isinstance(rule, Fixed):
             return f"<{rule.name}>" if rule.text is None else rule.text
-        numbers = self._numbers[rule.name]
-        return (rule.text or f"<{rule.name}-{{n}}>").format(
-            n=numbers.setdefault(value.text, len(numbers) + 1)
-        )
 
-    def breaks_json(self, text: str) -> str | None:
-        """Return the name of a stand-in with which ``text``, or a line of it, is no longer JSON."""
-        for document in [text] if is_json(text) else filter(is_json, text.split("\n")):
-            pieces = self.in_output(document)
-            for rule in dict.fromkeys(
-                piece.rule for piece in pieces if isinstance(piece, Value) and piece.rule
-            ):
-                alone = [
-                    it.text if isinstance(it, Value) and it.rule != rule else it for it in pieces
-                ]
-                if not is_json(joined(alone, self.stand_in)):
+        numbers = self._numbers_by_rule[rule.name]
+        number = numbers.setdefault(value.text, len(numbers) + 1)
+        template = rule.text or f"<{rule.name}-{{n}}>"
+        return template.format(n=number)
+
+    def find_rule_that_breaks_json(self, output: str) -> str | None:
+        """Return the name of a rule whose placeholder makes JSON or JSON lines invalid."""
+        documents = [output] if is_json(output) else filter(is_json, output.split("\n"))
+        for document in documents:
+            pieces = self.split_output(document)
+            rules = [piece.rule for piece in pieces if isinstance(piece, Value) and piece.rule]
+            for rule in dict.fromkeys(rules):
+                if not is_json(self._apply_single_rule(rule, pieces)):
                     return rule.name
         return None
 
-    def _matches(self, text: str) -> Iterator[tuple[int, Value]]:
+    def _apply_single_rule(self, rule: Numbered | Fixed, pieces: Pieces) -> str:
+        def render(value: Value) -> str:
+            return self.placeholder_for(value) if value.rule == rule else value.text
+
+        return join_pieces(pieces, render)
+
+    def _match_patterns(self, text: str) -> Iterator[Occurrence]:
         for pattern, rule in self._patterns:
-            yield from (
-                (start, Value(text[start:end], rule)) for start, end in spans(pattern, text)
-            )
+            for start, end in find_spans(pattern, text):
+                yield start, Value(text[start:end], rule)
+
+
+def find_spans(pattern: str, text: str) -> Iterator[tuple[int, int]]:
+    """Yield the start and end of each value: the first group that matched, or the whole match."""
+    for match in re.finditer(pattern, text, re.MULTILINE):
+        matched_groups = [
+            number for number, content in enumerate(match.groups(), 1) if content is not None
+        ]
+        group = matched_groups[0] if matched_groups else 0
+        # A line ending is not part of a value, although ``.*`` matches the CR of a CRLF.
+        value = match[group].rstrip("\r\n")
+        if value:
+            yield match.start(group), match.start(group) + len(value)
+
+
+def join_pieces(pieces: Pieces, render: Callable[[Value], str]) -> str:
+    return "".join(piece if isinstance(piece, str) else render(piece) for piece in pieces)
 
 
 def is_json(text: str) -> bool:
-    """Tell whether ``text`` is a JSON array or object."""
+    """Return whether ``text`` is a JSON array or object."""
     try:
         return isinstance(json.loads(text), dict | list)
     except (ValueError, RecursionError):
         return False
 
 
-def _cut(text: str, found: Iterable[tuple[int, Value]]) -> Pieces:
-    """Cut ``text`` at the values that were ``found``; of two that overlap, the first one counts."""
-    taken: set[int] = set()
-    values = {}
-    for start, value in found:
-        if taken.isdisjoint(span := range(start, start + len(value.text))):
-            taken.update(span)
-            values[start] = value
+def _split(text: str, occurrences: Iterable[Occurrence]) -> Pieces:
+    """Split ``text`` at the occurrences. If two overlap, the one that is listed first wins."""
+    covered_offsets: set[int] = set()
+    values_by_start = {}
+    for start, value in occurrences:
+        offsets = range(start, start + len(value.text))
+        if covered_offsets.isdisjoint(offsets):
+            covered_offsets.update(offsets)
+            values_by_start[start] = value
+
     pieces: Pieces = []
     end = 0
-    for start, value in sorted(values.items()):
+    for start, value in sorted(values_by_start.items()):
         pieces += [text[end:start], value]
         end = start + len(value.text)
-    return [*pieces, text[end:]]
+    pieces.append(text[end:])
+    return pieces

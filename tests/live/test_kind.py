@@ -10,9 +10,10 @@ from recorder.clusters import kind
 from recorder.clusters.admin import Admin, wait_until
 from recorder.clusters.base import ClusterError
 from recorder.clusters.settle import settle
-from recorder.record.pace import Pace, Timeline
+from recorder.record.job import RecordingJob
+from recorder.record.pace import Pacer, Timeline
 from recorder.record.resources import Resources
-from recorder.record.takes import Setup, record
+from recorder.record.takes import record
 from recorder.scenarios.model import Scenario
 from recorder.versions import BUILTIN_DIRECTORY, newest
 from tests.live.kind import install
@@ -34,7 +35,7 @@ def stage(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Resources]:
 
 @pytest.fixture
 def admin(stage: Resources) -> Admin:
-    made = stage.standing("kind", MINOR).admin
+    made = stage.get_cluster("kind", MINOR).admin
     made.reset(["shop"])
     return made
 
@@ -42,7 +43,7 @@ def admin(stage: Resources) -> Admin:
 @pytest.mark.parametrize("name", ["update", "immutable-template"])
 def test_a_recording_on_kind_is_the_one_that_is_kept(stage: Resources, name: str) -> None:
     made = record(
-        Setup(Scenario.load(BUILTIN_DIRECTORY / "kubectl" / f"{name}.yaml"), VERSION, stage, "kind")
+        RecordingJob(Scenario.load(BUILTIN_DIRECTORY / "kubectl" / f"{name}.yaml"), VERSION, stage, "kind")
     ).recording
     assert made.cluster == "kind"
     assert store.holds(made)
@@ -61,7 +62,7 @@ def test_not_even_a_daemon_set_starts_a_pod_until_pods_are_allowed(admin: Admin)
 
 
 def test_managers_that_wrote_in_one_step_are_in_order_of_name_however_late_one_was(admin: Admin) -> None:
-    maps, pace = "/api/v1/namespaces/shop/configmaps", Pace(admin, Timeline(0), pods=False)
+    maps, pace = "/api/v1/namespaces/shop/configmaps", Pacer(admin, Timeline(0), wait_for_pods=False)
 
     def managers() -> list[str]:
         return [entry["manager"] for entry in admin.kube.get(f"{maps}/a")["metadata"]["managedFields"]]
@@ -71,7 +72,7 @@ def test_managers_that_wrote_in_one_step_are_in_order_of_name_however_late_one_w
     pace.before_step(2)
     for manager in ("person", "controller"):
         admin.patch(f"{maps}/a?fieldManager={manager}", {"data": {manager: ""}})
-        pace.timeline.align()
+        pace.timeline.wait_for_next_second()
     assert managers() == ["starter", "person", "controller"]
     pace.before_step(3)
     assert managers() == ["starter", "controller", "person"]
@@ -83,5 +84,5 @@ def test_a_cluster_whose_node_is_not_ready_is_refused_and_deleted(
     monkeypatch.setenv("PATH", install(tmp_path, ready=False))
     monkeypatch.setattr(kind, "READY_SECONDS", 1)
     with Resources() as stage, pytest.raises(ClusterError, match="but its node is not ready"):
-        stage.standing("kind", MINOR)
+        stage.get_cluster("kind", MINOR)
     assert kind.list_clusters() == []

@@ -7,8 +7,9 @@ from pathlib import Path
 import pytest
 
 from recorder import store
+from recorder.record.job import RecordingJob
 from recorder.record.resources import Resources
-from recorder.record.takes import Setup, record
+from recorder.record.takes import record
 from recorder.scenarios.model import Scenario
 from recorder.versions import versions
 from tests.live import helm_repo, registry
@@ -30,7 +31,7 @@ def stage() -> Iterator[Resources]:
 @pytest.mark.parametrize("name", ["drift-changed", "prune"])
 def test_a_scenario_recorded_again_is_the_one_that_is_kept(stage: Resources, name: str, version: str) -> None:
     scenario = Scenario.load(HOME / "scenarios" / "kubectl" / f"{name}.yaml")
-    finished = record(Setup(scenario, version, stage, "local"))
+    finished = record(RecordingJob(scenario, version, stage, "local"))
     assert dict(finished.recording.outputs()) == dict(store.kept(scenario, version).outputs())
     assert store.holds(finished.recording)
 
@@ -44,6 +45,6 @@ def test_services_give_the_same_recording_either_way(stage: Resources, name, eng
     monkeypatch.setenv("PATH", str(tmp_path), prepend=os.pathsep)
     monkeypatch.setenv("DOCKER_HOST", f"unix://{tmp_path}/none")  # the machine's own docker finds no engine
     scenario = Scenario.load(HOME / "scenarios" / "helm" / f"{name}.yaml")
-    finished = record(Setup(scenario, versions(HOME / "scenarios", "helm")[-1], stage, "local"))
+    finished = record(RecordingJob(scenario, versions(HOME / "scenarios", "helm")[-1], stage, "local"))
     assert store.holds(finished.recording)
     assert (tmp_path / "calls").exists() == engine

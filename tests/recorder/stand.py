@@ -1,4 +1,4 @@
-"""A stage with a cluster that is only said to be there, and a clock that only moves when someone waits."""
+"""Fake clusters for the recorder, and a clock that only advances when something sleeps."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass, field
@@ -9,7 +9,7 @@ from recorder import tools
 from recorder.clusters.admin import Admin, ApiClient
 from recorder.clusters.base import ClusterError
 from recorder.record.pace import Timeline
-from recorder.record.resources import Resources, Standing
+from recorder.record.resources import Resources, RunningCluster
 
 NOW = 1_796_000_000.0
 
@@ -31,8 +31,8 @@ class Clock:
 
 
 @dataclass
-class SaidCluster:
-    """What the recorder asks a cluster for."""
+class FakeCluster:
+    """The part of a cluster that the recorder uses."""
 
     minor: str
     kubeconfig: Path
@@ -67,8 +67,8 @@ class Nobody:
 
 
 @dataclass
-class SaidAdmin(Admin):
-    """Does nothing, and keeps an account of it."""
+class FakeAdmin(Admin):
+    """Logs the calls that it receives."""
 
     kube: ApiClient = field(default_factory=Nobody)
     account: list[str] = field(default_factory=list)
@@ -86,16 +86,16 @@ class SaidAdmin(Admin):
 
 
 @dataclass
-class SaidStage(Resources):
-    """A stage whose clusters are only said to be there."""
+class FakeResources(Resources):
+    """Resources with fake clusters."""
 
-    admin: SaidAdmin = field(default_factory=SaidAdmin)
+    admin: FakeAdmin = field(default_factory=FakeAdmin)
     asked: list[tuple[str, str, int]] = field(default_factory=list)
     lost: bool = False
 
-    def standing(self, kind: str, minor: str, *, nodes: int = 0) -> Standing:
+    def get_cluster(self, kind: str, minor: str, *, nodes: int = 0) -> RunningCluster:
         self.asked.append((kind, minor, nodes))
-        return Standing(SaidCluster(minor, self.directory / "kubeconfig", lost=self.lost), self.admin, NOW)
+        return RunningCluster(FakeCluster(minor, self.directory / "kubeconfig", lost=self.lost), self.admin, NOW)
 
 
 def in_cache(cache: Path) -> Any:

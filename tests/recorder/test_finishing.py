@@ -6,10 +6,10 @@ from unittest.mock import Mock
 
 import pytest
 
-from recorder.record.differences import checked_replay, difference
-from recorder.record.finishing import Finished, Take, TakeError, TakenStep, UnsteadyError, finish
+from recorder.record.differences import describe_difference, verify_replay
+from recorder.record.finishing import ConcurrentWriteError, FinishedTake, Take, TakeError, TakeStep, finish_take
 from recorder.record.pace import Timeline
-from recorder.record.runner import Taken, Tape
+from recorder.record.runner import Tape, TapedCommand
 from recorder.replay import Replayed
 from recorder.scenarios.model import Ask, Scenario
 from sluiceway.adapters.recording import AnyOrder, Fixed, Numbered, RecordingRules
@@ -21,8 +21,8 @@ UID = "2f1a7f0e-9d6c-4d1b-8a57-0c2a4f0e1b11"
 PLACES = PathPlaceholders(Path("/own/root"), Path("/own/private-x1"), {"<set>": "/own/private-x1/manifests.yaml"})
 
 
-def command(*words: str, outcome: Outcome | None = None) -> Taken:
-    return Taken(
+def command(*words: str, outcome: Outcome | None = None) -> TapedCommand:
+    return TapedCommand(
         Invocation(("kubectl", *words), "<root>/app", {"KUBERC": "off"}), PLACES, outcome or Outcome("exited", 0)
     )
 
@@ -31,28 +31,24 @@ def printed(stdout: str = "", stderr: str = "", code: int = 0) -> Outcome:
     return Outcome("exited", code, stdout.encode(), stderr)
 
 
-def take(*commands: Taken, name: str = "preview", seen: list[dict[str, object]] | None = None) -> Take:
+def take(*commands: TapedCommand, name: str = "preview", seen: list[dict[str, object]] | None = None) -> Take:
     return Take(
         Scenario(Path("/repo/scenarios/kubectl/update.yaml"), "What is shown.", "small", "octo-org/shop", (), (), ()),
         "local",
         {"kubectl": "v1.34.0", "server": "v1.34.4"},
         Timeline(START, starts=[(int(START), 1)]),
         PathPlaceholders(Path("/own/root"), Path("/own"), {}),
-        [
-            TakenStep(
-                Ask(name, "preview", recorded=True), Tape(list(commands)), {"app/a.yaml": b"a: CANARY"}, seen or []
-            )
-        ],
+        [TakeStep(Ask(name, "preview", recorded=True), Tape(list(commands)), {"app/a.yaml": b"a: CANARY"}, seen or [])],
     )
 
 
-def first(finished: Finished) -> RecordedCommand:
+def first(finished: FinishedTake) -> RecordedCommand:
     return finished.recording.steps[0].commands[0]
 
 
 def test_a_recording_says_what_it_is_and_holds_the_commands_in_order() -> None:
     version, diff = command("version"), command("diff", "-f", "<set>", outcome=printed("a\n", "b\n", 1))
-    made = finish(take(version, diff)).recording
+    made = finish_take(take(version, diff)).recording
     assert made.path == Path("/repo/recordings/kubectl/v1.34.0/update.yaml")
     assert (made.scenario, made.description, made.repository) == ("update", "What is shown.", "octo-org/shop")
     assert (made.cluster, made.versions) == ("local", {"kubectl": "v1.34.0", "server": "v1.34.4"})
@@ -63,18 +59,18 @@ def test_a_recording_says_what_it_is_and_holds_the_commands_in_order() -> None:
 def test_private_paths_and_volatile_things_have_stand_ins_also_in_what_was_seen() -> None:
     text = f"/own/private-x1/manifests.yaml /own/tmp/LIVE-77/a\nuid: {UID}\n"
     seen: list[dict[str, object]] = [{"time": "2026-11-30T12:30:02Z", "owner": UID}]
-    finished = finish(take(command("diff", outcome=printed(text)), seen=seen))
+    finished = finish_take(take(command("diff", outcome=printed(text)), seen=seen))
     assert first(finished).stdout == b"<set> <tmp>/tmp/LIVE-77/a\nuid: <uid-1>\n"
     assert finished.seen == {"preview": [{"time": "<time-step-1>", "owner": "<uid-1>"}]}
 
 
 def test_output_that_is_no_text_is_kept_byte_for_byte() -> None:
-    finished = finish(take(command("diff", outcome=Outcome("exited", 0, b"\xff\xfe\r\n"))))
+    finished = finish_take(take(command("diff", outcome=Outcome("exited", 0, b"\xff\xfe\r\n"))))
     assert first(finished).stdout == b"\xff\xfe\r\n"
 
 
 def test_a_tool_that_could_not_be_started_is_a_behaviour_too() -> None:
-    finished = finish(take(command("version", outcome=Outcome("not-started", stderr="not found on PATH"))))
+    finished = finish_take(take(command("version", outcome=Outcome("not-started", stderr="not found on PATH"))))
     assert first(finished).exit_code is None
     assert first(finished).stderr == b"not found on PATH"
 
@@ -83,36 +79,38 @@ RACED = f'   name: a\n-  resourceVersion: "12"\n+  resourceVersion: "13"\n   uid
 
 
 def test_an_object_that_was_written_while_it_was_read_is_a_race() -> None:
-    with pytest.raises(UnsteadyError, match="step preview: kubectl diff: someone wrote an object while it was read"):
-        finish(take(command("diff", outcome=printed(RACED))))
+    with pytest.raises(
+        ConcurrentWriteError, match="step preview: kubectl diff: someone wrote an object while it was read"
+    ):
+        finish_take(take(command("diff", outcome=printed(RACED))))
 
 
 def test_the_same_version_on_both_sides_is_no_race() -> None:
     calm = '-  generation: 1\n+  generation: 2\n   resourceVersion: "12"\n+  resourceVersion: "1"\n'
-    assert finish(take(command("diff", outcome=printed(calm)))).recording
+    assert finish_take(take(command("diff", outcome=printed(calm)))).recording
 
 
 @pytest.mark.parametrize("ended", ["timed-out", "too-large", "interrupted"])
 def test_how_the_recorder_ended_a_tool_is_no_behaviour_of_it(ended: str) -> None:
     with pytest.raises(TakeError, match=f"step preview: kubectl diff: ended as {ended}"):
-        finish(take(command("diff", outcome=Outcome(ended))))  # type: ignore[arg-type]
+        finish_take(take(command("diff", outcome=Outcome(ended))))  # type: ignore[arg-type]
 
 
 def test_a_command_that_nobody_waited_for_is_refused() -> None:
     taken = command("diff")
     taken.outcome = None
     with pytest.raises(TakeError, match="nobody waited for it"):
-        finish(take(taken))
+        finish_take(take(taken))
 
 
 def test_output_that_holds_a_placeholder_can_not_be_filled_in_again() -> None:
     with pytest.raises(TakeError, match="holds the text of a placeholder"):
-        finish(take(command("diff", outcome=printed("<h1>see <root></h1>"))))
+        finish_take(take(command("diff", outcome=printed("<h1>see <root></h1>"))))
 
 
 def test_a_volatile_thing_without_stand_in_is_refused_by_place_and_kind() -> None:
     with pytest.raises(TakeError) as error:
-        finish(take(command("diff", outcome=printed("fine\nopen /home/canary/.kube/config\n"))))
+        finish_take(take(command("diff", outcome=printed("fine\nopen /home/canary/.kube/config\n"))))
     assert str(error.value).startswith(
         "step preview, command 1 (kubectl diff), stdout, line 2, column 6: a path of a machine has no stand-in."
     )
@@ -122,11 +120,11 @@ def test_a_volatile_thing_without_stand_in_is_refused_by_place_and_kind() -> Non
 def test_what_the_manifests_state_is_no_volatile_thing() -> None:
     made = take(command("diff", outcome=printed("path: /home/app/\n")))
     made.steps[0].files = {"app/a.yaml": b"path: /home/app/\n"}
-    assert first(finish(made)).stdout == b"path: /home/app/\n"
+    assert first(finish_take(made)).stdout == b"path: /home/app/\n"
 
 
-def declared(made: Take, **rules: Any) -> Finished:
-    return finish(replace(made, rules=RecordingRules(**rules)))
+def declared(made: Take, **rules: Any) -> FinishedTake:
+    return finish_take(replace(made, rules=RecordingRules(**rules)))
 
 
 @pytest.mark.parametrize(
@@ -145,7 +143,7 @@ def test_declared_rules_go_before_the_built_in_ones(rules: dict[str, Any], expec
 
 def test_a_path_of_the_take_that_a_tool_printed_can_be_an_argument() -> None:
     assert (
-        str(finish(take(command("/own/state/plan"))).recording.steps[0].commands[0].invocation)
+        str(finish_take(take(command("/own/state/plan"))).recording.steps[0].commands[0].invocation)
         == "kubectl <tmp>/state/plan"
     )
 
@@ -181,7 +179,7 @@ def test_a_time_that_two_takes_can_share_is_refused(form: str) -> None:
 def test_the_advice_fits_the_difference(one: str, other: str, said: str) -> None:
     rules = [Fixed("took", r"\d+(ms|s)")]
     takes = (declared(take(command("up", outcome=printed(text))), stand_ins=rules) for text in (one, other))
-    assert said in str(difference(*takes))
+    assert said in str(describe_difference(*takes))
 
 
 ONE, TWO = command("up", outcome=printed('{"a":1}\n{"b":2}\n')), command("show")
@@ -198,8 +196,8 @@ ONE, TWO = command("up", outcome=printed('{"a":1}\n{"b":2}\n')), command("show")
         ([ONE], "in the number of commands"),
     ],
 )
-def test_two_takes_that_differ_say_where(commands: list[Taken], said: str) -> None:
-    assert said in str(difference(declared(take(ONE, TWO)), declared(take(*commands))))
+def test_two_takes_that_differ_say_where(commands: list[TapedCommand], said: str) -> None:
+    assert said in str(describe_difference(declared(take(ONE, TWO)), declared(take(*commands))))
 
 
 def test_ids_and_order_may_reach_the_row_but_not_change_its_state(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -207,7 +205,7 @@ def test_ids_and_order_may_reach_the_row_but_not_change_its_state(monkeypatch: p
     alike = Replayed(None, {"preview": [{"state": "pending", "notes": ["plan <id-", "took 0 s"]}]})
     wrong = [Replayed(None, {"preview": [{"state": "failed"}]}), RecordingError("no answer"), KeyError()]
     monkeypatch.setattr("recorder.record.differences.replay", Mock(side_effect=[alike, alike, *wrong]))
-    assert checked_replay(made.scenario, declared(made)) is alike
+    assert verify_replay(made.scenario, declared(made)) is alike
     for kind in (RecordingError, RecordingError, KeyError):
         with pytest.raises(kind, match="give the stand-in a text of the same form"):
-            checked_replay(made.scenario, declared(made))
+            verify_replay(made.scenario, declared(made))

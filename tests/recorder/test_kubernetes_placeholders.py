@@ -6,7 +6,7 @@ import pytest
 import yaml
 
 from recorder.record import volatile
-from recorder.record.kubernetes_placeholders import StandIns
+from recorder.record.kubernetes_placeholders import KubernetesPlaceholders
 from recorder.record.pace import Timeline
 from tests.strategies import between, flags, for_all, one_of
 
@@ -20,7 +20,7 @@ def timeline() -> Timeline:
 
 
 def replaced(*texts: str) -> list[str]:
-    stand_ins = StandIns(timeline(), texts, "port: 31000")
+    stand_ins = KubernetesPlaceholders(timeline(), texts, "port: 31000")
     return [stand_ins.replace(text) for text in texts]
 
 
@@ -158,8 +158,8 @@ def test_a_document_stays_what_it_was_and_runs_of_one_behaviour_become_the_same(
 def test_what_has_no_stand_in_is_found_by_line_and_kind(text: str, what: str) -> None:
     ((offset, found),) = volatile.find(f"fine\n{text}\n")
     assert found == what
-    assert volatile.position(f"fine\n{text}\n", offset).startswith("line 2, ")
-    assert list(volatile.find(f"fine\n{text}\n", stated=f"a: {text}")) == []
+    assert volatile.describe_position(f"fine\n{text}\n", offset).startswith("line 2, ")
+    assert list(volatile.find(f"fine\n{text}\n", scenario_text=f"a: {text}")) == []
 
 
 @pytest.mark.parametrize(
@@ -181,4 +181,4 @@ def test_what_is_stable_is_not_found(text: str) -> None:
 
 def test_a_node_port_that_the_diff_plugin_lists_gets_the_same_stand_in() -> None:
     text = 'nodePort: 31440\n"field": "nodePort",\n  "change": "remove",\n  "oldValue": 31440\n'
-    assert StandIns(Timeline(0), [text]).replace(text) == text.replace("31440", "40001")
+    assert KubernetesPlaceholders(Timeline(0), [text]).replace(text) == text.replace("31440", "40001")

@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from recorder.record.meanwhile import Meanwhile
+from recorder.record.meanwhile import MeanwhileQueue
 from recorder.scenarios.model import Outside
 from sluiceway.processes import Command
 
@@ -24,7 +24,7 @@ VERBS = ("get", "diff", "apply", "get", "delete", "get")
     ],
 )
 def test_each_step_waits_for_its_command_and_for_the_steps_before_it(conditions, positions):
-    meanwhile = Meanwhile(Outside(("kubectl",), **condition) for condition in conditions)
+    meanwhile = MeanwhileQueue(Outside(("kubectl",), **condition) for condition in conditions)
     commands = [Command(("kubectl", verb), Path(), writes=verb in ("apply", "delete")) for verb in VERBS]
 
     ran_before = [position for position, command in enumerate(commands) for _ in meanwhile.due_before(command)]
@@ -34,7 +34,7 @@ def test_each_step_waits_for_its_command_and_for_the_steps_before_it(conditions,
 
 
 def test_a_step_between_looks_runs_before_the_second_look():
-    meanwhile = Meanwhile([Outside(("kubectl",), between_looks=True)])
+    meanwhile = MeanwhileQueue([Outside(("kubectl",), between_looks=True)])
     commands = [Command(("kubectl",), Path(), writes=not look, look=look) for look in (0, 1, 1, 2, 3)]
 
     assert [position for position, command in enumerate(commands) for _ in meanwhile.due_before(command)] == [3]

@@ -4,9 +4,9 @@ from pathlib import Path
 import pytest
 
 from recorder.clusters.settle import READINGS
-from recorder.record.pace import SLACK, Pace, Timeline
+from recorder.record.pace import MARGIN_SECONDS, Pacer, Timeline
 from sluiceway.processes import Command
-from tests.recorder.stand import NOW, Clock, SaidAdmin
+from tests.recorder.stand import NOW, Clock, FakeAdmin
 
 
 @dataclass
@@ -28,7 +28,7 @@ def timeline(clock: SetClock, since: float = 100.0) -> Timeline:
 def test_a_step_begins_just_after_the_next_full_second() -> None:
     clock = SetClock(107.35)
     timeline(clock).begin(1)
-    assert clock.time == 108 + SLACK
+    assert clock.time == 108 + MARGIN_SECONDS
 
 
 def test_two_steps_never_share_a_second() -> None:
@@ -45,20 +45,20 @@ def test_a_time_belongs_to_the_step_that_ran_then() -> None:
     steps.begin(2)
     clock.sleep(3.7)
     steps.begin(5)
-    assert [steps.step_of(second) for second in (100, 107, 108, 111, 112, 500)] == [0, 0, 2, 2, 5, 5]
+    assert [steps.step_at(second) for second in (100, 107, 108, 111, 112, 500)] == [0, 0, 2, 2, 5, 5]
 
 
 def test_a_time_before_the_cluster_belongs_to_no_step() -> None:
-    assert timeline(SetClock(107.35), since=100.9).step_of(99) is None
-    assert timeline(SetClock(107.35), since=100.9).step_of(100) == 0
+    assert timeline(SetClock(107.35), since=100.9).step_at(99) is None
+    assert timeline(SetClock(107.35), since=100.9).step_at(100) == 0
 
 
 def test_a_write_waits_for_a_full_second_and_the_next_command_for_the_controllers(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     monkeypatch.setattr("recorder.clusters.admin.POLL_SECONDS", 0)
-    admin, clock = SaidAdmin(), Clock()
-    pace = Pace(admin, clock.timeline(NOW), pods=False)
+    admin, clock = FakeAdmin(), Clock()
+    pace = Pacer(admin, clock.timeline(NOW), wait_for_pods=False)
     pace.before_step(1)
     for verb in ("diff", "apply", "get", "get"):
         pace.before_command(Command(("tool", verb), Path("/repo"), writes=verb == "apply"))

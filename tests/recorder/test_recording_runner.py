@@ -103,7 +103,7 @@ def test_of_each_wait_only_the_last_look_is_kept(tool: Tool) -> None:
 def test_a_look_that_was_kept_stays_beside_the_last(tool: Tool) -> None:
     tape = Tape()
     recording(tool, tape).run(replace(command("first"), look=1))
-    tape.keep_looks()
+    tape.keep_polls()
     for word, look in (("second", 2), ("third", 3)):
         recording(tool, tape).run(replace(command(word), look=look))
     assert [taken.invocation.argv[1] for taken in tape.commands] == ["first", "third"]

@@ -13,7 +13,7 @@ import pytest
 from recorder import pins, tools
 from recorder.record import volatile
 from recorder.replay import Replayed, Replays
-from recorder.rules.loading import rules_of
+from recorder.rules.loading import load_rules
 from recorder.scenarios.model import Scenario
 from recorder.shown import MARKER
 from recorder.versions import server_minor, versions
@@ -148,7 +148,7 @@ def volatile_lines(texts: Iterable[str]) -> set[str]:
 def test_nothing_in_a_recording_is_of_one_run_or_one_machine(played, tool: str) -> None:
     here = [str(Path.home()), socket.gethostname(), str(HOME)]
     texts = {}
-    constants = "\n".join(rules_of(tool).constants)
+    constants = "\n".join(load_rules(tool).constants)
     for scenario, _, replayed in played:
         recording = replayed.recording
         files = b"\n".join(data for step in recording.steps for data in step.files.values()).decode("utf-8", "replace")
@@ -159,7 +159,7 @@ def test_nothing_in_a_recording_is_of_one_run_or_one_machine(played, tool: str) 
     suspects = volatile_lines(texts)
     for text, places in texts.items():
         if lines := "\n".join(suspects.intersection(text.split("\n"))):
-            assert [place for *place, files in places if any(volatile.find(lines, stated=files))] == []
+            assert [place for *place, files in places if any(volatile.find(lines, scenario_text=files))] == []
         for name in (name for name in here if name in text):
             assert not re.search(rf"(?<![\w-]){re.escape(name)}(?![\w-])", text), places[0][:2]
 

@@ -7,13 +7,14 @@ from pathlib import Path
 import pytest
 
 from recorder import store
-from recorder.record import takes
-from recorder.record.takes import Setup, record
+from recorder.record import playing
+from recorder.record.job import RecordingJob
+from recorder.record.takes import record
 from recorder.replay import replay
 from recorder.scenarios.model import Scenario
 from sluiceway.recordings import Invocation, RecordedCommand, Recording, RecordingError
 from tests.recorder.repo import VERSION, Repo
-from tests.recorder.stand import Clock, SaidStage, in_cache
+from tests.recorder.stand import Clock, FakeResources, in_cache
 
 TEXT = """\
 description: A stack in sync, before and after an edit.
@@ -37,9 +38,9 @@ def repo(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Repo:
     made.kubectl(script="[ $1 = diff ] && echo a warning with CANARY >&2 || :")
     scenario = Scenario.load(made.scenario("a", TEXT))
     if not RECORDED:
-        monkeypatch.setattr(takes, "Timeline", Clock().timeline)
-        with SaidStage(need=in_cache(made.cache)) as stage:
-            RECORDED.append(record(Setup(scenario, VERSION, stage, "local")).recording)
+        monkeypatch.setattr(playing, "Timeline", Clock().timeline)
+        with FakeResources(find_tool=in_cache(made.cache)) as stage:
+            RECORDED.append(record(RecordingJob(scenario, VERSION, stage, "local")).recording)
     store.save(replace(RECORDED[0], path=store.place(scenario, VERSION)))
     return made
 

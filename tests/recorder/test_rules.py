@@ -9,8 +9,8 @@ from typing import Any
 import pytest
 
 from recorder.rules import loading
-from recorder.rules.applying import apply, outputs
-from recorder.rules.values import Values, spans
+from recorder.rules.applying import apply_rules, read_streams
+from recorder.rules.values import TakeValues, find_spans
 from recorder.yaml_lines import ScenarioError
 from sluiceway.adapters.recording import AnyOrder, Fixed, Numbered, RecordingRules
 from sluiceway.recordings import Invocation, RecordedCommand
@@ -25,8 +25,8 @@ def command(line: str, stdout: str = "", stderr: str = "", **env: str) -> Record
 
 def applied(*commands: RecordedCommand, **declared: Any) -> list[RecordedCommand]:
     rules = RecordingRules(stand_ins=STAND_INS, constants=["limit 5ms"], **declared)
-    values = Values(rules, [text for each in commands for text in outputs(each).values()], "tenant: stated1")
-    return apply(rules, values, [commands])[0]
+    values = TakeValues(rules, [text for each in commands for text in read_streams(each).values()], "tenant: stated1")
+    return apply_rules(rules, values, [commands])[0]
 
 
 @pytest.mark.parametrize(
@@ -68,7 +68,7 @@ def test_order(order: list[AnyOrder], text: str, expected: str) -> None:
 
 
 def test_a_value_leaves_the_end_of_its_line() -> None:
-    assert list(spans("at (.*)", "at noon\r\n")) == [(3, 7)]
+    assert list(find_spans("at (.*)", "at noon\r\n")) == [(3, 7)]
 
 
 def test_only_the_command_and_the_stream_that_are_named_are_sorted() -> None:
@@ -147,4 +147,4 @@ def test_a_mistake_is_named(declared: dict[str, Any], said: str, monkeypatch: py
     adapter = SimpleNamespace(recording_rules=lambda: RecordingRules(**declared))
     monkeypatch.setattr(loading, "find_adapter", lambda _tool: adapter)
     with pytest.raises(ScenarioError, match=re.escape(f"recording_rules() of mint: {said}")):
-        loading.rules_of("mint")
+        loading.load_rules("mint")

@@ -11,15 +11,18 @@ import pytest
 from recorder import store
 from recorder.clusters import admin as admin_module
 from recorder.clusters.base import ClusterError
+from recorder.record import outside, playing
 from recorder.record import takes as recording
-from recorder.record.finishing import Finished, TakeError
-from recorder.record.takes import Setup, record, take
+from recorder.record.finishing import FinishedTake, TakeError
+from recorder.record.job import RecordingJob
+from recorder.record.playing import play_take
+from recorder.record.takes import record
 from recorder.rules import loading
 from recorder.scenarios.model import Scenario, ScenarioError
 from recorder.tools import MissingToolError
 from sluiceway.adapters.recording import RecordingRules
 from tests.recorder.repo import HELM, HELM_4, OTHER, VERSION, Repo
-from tests.recorder.stand import Clock, SaidAdmin, SaidStage, in_cache
+from tests.recorder.stand import Clock, FakeAdmin, FakeResources, in_cache
 from tests.recorder.test_writing import sample
 
 STEPS = """\
@@ -38,30 +41,30 @@ def repo(tmp_path: Path) -> Repo:
 
 
 @pytest.fixture
-def stage(repo: Repo) -> Iterator[SaidStage]:
-    with SaidStage(need=in_cache(repo.cache)) as made:
+def stage(repo: Repo) -> Iterator[FakeResources]:
+    with FakeResources(find_tool=in_cache(repo.cache)) as made:
         yield made
 
 
 @pytest.fixture(autouse=True)
 def clock(monkeypatch: pytest.MonkeyPatch) -> Clock:
     made = Clock()
-    monkeypatch.setattr(recording, "Timeline", made.timeline)
+    monkeypatch.setattr(playing, "Timeline", made.timeline)
     monkeypatch.setattr(admin_module, "POLL_SECONDS", 0)
     return made
 
 
-Open = Callable[..., Setup]
+Open = Callable[..., RecordingJob]
 
 
 @pytest.fixture
-def session(repo: Repo, stage: SaidStage) -> Open:
+def session(repo: Repo, stage: FakeResources) -> Open:
     def opened(
         steps: str, *, version: str = VERSION, kind: str = "local", tool: str = "kubectl", **rest: object
-    ) -> Setup:
+    ) -> RecordingJob:
         repo.versions(VERSION, OTHER)
         scenario = Scenario.load(repo.scenario("a", STEPS + steps, tool=tool))
-        return Setup(scenario, version, stage, kind, **rest)  # type: ignore[arg-type]
+        return RecordingJob(scenario, version, stage, kind, **rest)  # type: ignore[arg-type]
 
     return opened
 
@@ -76,7 +79,7 @@ def counting(tmp_path: Path, answers: Mapping[int, str], last: str) -> str:
     )
 
 
-def test_two_takes_that_are_alike_make_a_recording(repo: Repo, session: Open, stage: SaidStage) -> None:
+def test_two_takes_that_are_alike_make_a_recording(repo: Repo, session: Open, stage: FakeResources) -> None:
     repo.kubectl()
     finished = record(session("  - preview: recorded\n"))
     assert stage.admin.account == ["reset shop", "reset shop"]
@@ -86,7 +89,7 @@ def test_two_takes_that_are_alike_make_a_recording(repo: Repo, session: Open, st
     assert finished.seen["preview"][0]["state"] == "in-sync"
 
 
-def test_one_take_is_enough_when_it_gives_what_is_kept(repo: Repo, session: Open, stage: SaidStage) -> None:
+def test_one_take_is_enough_when_it_gives_what_is_kept(repo: Repo, session: Open, stage: FakeResources) -> None:
     repo.kubectl()
     store.save(record(session("  - preview: recorded\n")).recording)
     stage.admin.account.clear()
@@ -94,14 +97,14 @@ def test_one_take_is_enough_when_it_gives_what_is_kept(repo: Repo, session: Open
     assert stage.admin.account == ["reset shop"]
 
 
-def test_takes_that_differ_are_taken_again(repo: Repo, session: Open, stage: SaidStage, tmp_path: Path) -> None:
+def test_takes_that_differ_are_taken_again(repo: Repo, session: Open, stage: FakeResources, tmp_path: Path) -> None:
     repo.kubectl(script=counting(tmp_path, {1: "one", 2: "two"}, "three"))
     finished = record(session("  - preview: recorded\n"))
     assert finished.recording.steps[0].commands[1].stderr == b"three\n"
     assert len(stage.admin.account) == 4
 
 
-def test_a_raced_take_is_taken_again(repo: Repo, session: Open, stage: SaidStage, tmp_path: Path) -> None:
+def test_a_raced_take_is_taken_again(repo: Repo, session: Open, stage: FakeResources, tmp_path: Path) -> None:
     sides = """'-  resourceVersion: "1"' '+  resourceVersion: "2"'"""
     script = (
         counting(tmp_path, {}, "calm") + f"\n[ $(/usr/bin/wc -l < {tmp_path}/count) -gt 1 ] || printf '%s\\n' {sides}"
@@ -112,7 +115,7 @@ def test_a_raced_take_is_taken_again(repo: Repo, session: Open, stage: SaidStage
 
 
 def test_a_recording_that_is_never_the_same_is_given_up_and_says_where(
-    repo: Repo, session: Open, stage: SaidStage, tmp_path: Path
+    repo: Repo, session: Open, stage: FakeResources, tmp_path: Path
 ) -> None:
     repo.kubectl(script=counting(tmp_path, {}, f"$(/usr/bin/wc -l < {tmp_path}/count) CANARY"))
     with pytest.raises(TakeError) as error:
@@ -124,18 +127,20 @@ def test_a_recording_that_is_never_the_same_is_given_up_and_says_where(
 
 def test_what_sluiceway_showed_must_be_alike_too(repo: Repo, session: Open, monkeypatch: pytest.MonkeyPatch) -> None:
     repo.kubectl()
-    takes = iter([Finished(sample(), {"p": []}), Finished(sample(), {"p": [{}]}), Finished(sample(), {"p": [{}]})])
-    monkeypatch.setattr(recording, "finish", lambda _: next(takes))
+    takes = iter(
+        [FinishedTake(sample(), {"p": []}), FinishedTake(sample(), {"p": [{}]}), FinishedTake(sample(), {"p": [{}]})]
+    )
+    monkeypatch.setattr(recording, "finish_take", lambda _: next(takes))
     assert record(session("  - preview: recorded\n")).seen == {"p": [{}]}
 
 
 def test_recorded_processes_see_nothing_of_the_person(
-    repo: Repo, session: Open, stage: SaidStage, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    repo: Repo, session: Open, stage: FakeResources, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     for name in ("KUBECONFIG", "KUBERC", "KUBECTL_EXTERNAL_DIFF", "LANG", "HTTPS_PROXY", "GOGC"):
         monkeypatch.setenv(name, "of-the-person")
     repo.kubectl(script=f"/usr/bin/env > {tmp_path}/env-$1")
-    take(session("  - outside: [kubectl, scale]\n  - preview: arranged\n  - check_version: recorded\n"))
+    play_take(session("  - outside: [kubectl, scale]\n  - preview: arranged\n  - check_version: recorded\n"))
     seen = sorted(path.name for path in tmp_path.glob("env-*"))
     assert seen == ["env-diff", "env-get", "env-scale"]
     for name in seen:
@@ -152,17 +157,17 @@ def test_recorded_processes_see_nothing_of_the_person(
 
 def test_each_step_starts_with_an_empty_home_and_finds_one_kubectl(repo: Repo, session: Open, tmp_path: Path) -> None:
     repo.kubectl(script=f"/bin/ls -A $HOME >> {tmp_path}/homes; : > $HOME/cache; /bin/ls $PATH > {tmp_path}/path")
-    take(session("  - outside: [kubectl, get]\n  - outside: [kubectl, get]\n  - check_version: recorded\n"))
+    play_take(session("  - outside: [kubectl, get]\n  - outside: [kubectl, get]\n  - check_version: recorded\n"))
     assert (tmp_path / "homes").read_text() == ""
     assert (tmp_path / "path").read_text().split() == ["diff", "kubectl"]
 
 
 def test_the_cluster_is_settled_after_whatever_may_have_written_and_steps_have_seconds_of_their_own(
-    repo: Repo, session: Open, stage: SaidStage, clock: Clock
+    repo: Repo, session: Open, stage: FakeResources, clock: Clock
 ) -> None:
     repo.kubectl()
     steps = "  - outside: [kubectl, scale]\n  - remove: app\n  - write: app/b.yaml\n    text: '{}'\n"
-    made = take(session(steps + "  - outside: [kubectl, scale]\n  - check_version: recorded\n"))
+    made = play_take(session(steps + "  - outside: [kubectl, scale]\n  - check_version: recorded\n"))
     assert stage.admin.account == ["reset shop", *["look"] * 6]
     assert stage.admin.pods is False
     assert [step for _, step in made.timeline.starts] == [1, 4, 5]
@@ -173,7 +178,7 @@ def test_the_cluster_is_settled_after_whatever_may_have_written_and_steps_have_s
 def test_a_recorded_step_keeps_the_files_as_it_saw_them(repo: Repo, session: Open) -> None:
     repo.kubectl()
     steps = "  - check_version: recorded\n  - edit: app/settings.yaml\n    old: CANARY\n    new: again\n"
-    made = take(session(steps + "  - check_version: recorded\n    name: after\n"))
+    made = play_take(session(steps + "  - check_version: recorded\n    name: after\n"))
     assert [b"CANARY" in step.files["app/settings.yaml"] for step in made.steps] == [True, False]
 
 
@@ -183,7 +188,7 @@ def test_what_a_step_built_is_neither_kept_nor_there_for_the_next(repo: Repo, se
     )
     more = "'# more'"
     steps = f"  - preview: arranged\n  - write: app/more.yaml\n    text: {more}\n  - preview: recorded\n"
-    made = take(session(steps))
+    made = play_take(session(steps))
     assert (tmp_path / "seen").read_text().split() == ["settings.yaml", "more.yaml", "settings.yaml"]
     assert sorted(made.steps[0].files) == ["app/more.yaml", "app/settings.yaml", "sluiceway.yaml"]
     assert made.steps[0].files["app/settings.yaml"] == (repo.root / "examples/small/app/settings.yaml").read_bytes()
@@ -191,7 +196,7 @@ def test_what_a_step_built_is_neither_kept_nor_there_for_the_next(repo: Repo, se
 
 def test_someone_else_sees_what_someone_else_built(repo: Repo, session: Open, tmp_path: Path) -> None:
     repo.kubectl(script=f"/bin/ls -A app >> {tmp_path}/seen; : > app/built.tgz")
-    take(session("  - outside: [kubectl, a]\n  - outside: [kubectl, b]\n  - check_version: recorded\n"))
+    play_take(session("  - outside: [kubectl, a]\n  - outside: [kubectl, b]\n  - check_version: recorded\n"))
     assert (tmp_path / "seen").read_text().split() == ["settings.yaml", "built.tgz", "settings.yaml"]
 
 
@@ -201,7 +206,7 @@ def settled(waited: list[bool], _admin: object, *, ready: bool) -> dict[str, obj
 
 
 def test_helm_is_recorded_on_nodes_with_its_plugin_and_says_which(
-    repo: Repo, session: Open, stage: SaidStage, monkeypatch: pytest.MonkeyPatch
+    repo: Repo, session: Open, stage: FakeResources, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     waited: list[bool] = []
     monkeypatch.setattr("recorder.record.pace.settle", partial(settled, waited))
@@ -216,12 +221,12 @@ def test_helm_is_recorded_on_nodes_with_its_plugin_and_says_which(
 
 
 def test_kubectl_is_recorded_without_nodes_and_waits_for_no_pod(
-    repo: Repo, session: Open, stage: SaidStage, monkeypatch: pytest.MonkeyPatch
+    repo: Repo, session: Open, stage: FakeResources, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     waited: list[bool] = []
     monkeypatch.setattr("recorder.record.pace.settle", partial(settled, waited))
     repo.kubectl()
-    take(session("  - outside: [kubectl, scale]\n  - check_version: recorded\n"))
+    play_take(session("  - outside: [kubectl, scale]\n  - check_version: recorded\n"))
     assert stage.asked == [("local", "1.34", 0)]
     assert waited == [False]
 
@@ -242,13 +247,13 @@ def test_someone_elses_kubectl_is_of_the_servers_minor_and_their_helm_of_the_ver
         repo.helm(each, script=f'echo "helm {each} $(/bin/ls $HELM_PLUGINS)" >> {tmp_path}/said')
     repo.plugin()
     steps = "  - outside: [kubectl, get]\n  - outside: [helm-3, list]\n  - outside: [helm, list]\n"
-    take(session(f"{steps}  - check_version: recorded\n", tool="helm", version=version))
+    play_take(session(f"{steps}  - check_version: recorded\n", tool="helm", version=version))
     said = [line.rstrip() for line in (tmp_path / "said").read_text().splitlines()]
     assert said == [f"kubectl {kubectl}", f"helm {HELM} diff", f"helm {version} diff"]
 
 
 def test_a_version_check_needs_no_cluster_and_waits_for_no_second(
-    repo: Repo, session: Open, stage: SaidStage, clock: Clock
+    repo: Repo, session: Open, stage: FakeResources, clock: Clock
 ) -> None:
     repo.kubectl()
     finished = record(session("  - check_version: recorded\n", kind="none"))
@@ -264,7 +269,7 @@ def test_a_scenario_that_needs_a_cluster_is_refused_where_there_is_none(repo: Re
 
 
 def test_a_cluster_that_is_not_the_recorders_own_any_more_is_not_touched(
-    repo: Repo, session: Open, stage: SaidStage
+    repo: Repo, session: Open, stage: FakeResources
 ) -> None:
     repo.kubectl()
     stage.lost = True
@@ -279,7 +284,7 @@ def test_someone_elses_command_runs_in_the_root_and_may_be_of_another_version(
     repo.kubectl(script=f'echo "{VERSION} $*" >> {tmp_path}/said')
     repo.kubectl(OTHER, script=f'echo "{OTHER} $*" >> {tmp_path}/said; /bin/ls >> {tmp_path}/said')
     steps = "  - outside: [kubectl, a]\n  - outside: [kubectl-1.37, b, 'c d']\n  - check_version: recorded\n"
-    take(session(steps))
+    play_take(session(steps))
     assert (tmp_path / "said").read_text().splitlines() == [f"{VERSION} a", f"{OTHER} b c d", "app", "sluiceway.yaml"]
 
 
@@ -289,7 +294,7 @@ def test_someone_elses_command_that_fails_ends_the_scenario_and_its_words_go_to_
     repo.kubectl(script="echo CANARY refused >&2; exit 3")
     said: list[str] = []
     with pytest.raises(ScenarioError) as error:
-        take(session("  - outside: [kubectl, scale]\n  - check_version: recorded\n", say=said.append))
+        play_take(session("  - outside: [kubectl, scale]\n  - check_version: recorded\n", log=said.append))
     assert "a.yaml:5: kubectl ended with exit code 3\n" in str(error.value)
     assert said == ["CANARY refused"]
 
@@ -297,10 +302,10 @@ def test_someone_elses_command_that_fails_ends_the_scenario_and_its_words_go_to_
 def test_someone_elses_command_that_hangs_ends_the_scenario(
     repo: Repo, session: Open, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(recording, "OUTSIDE_SECONDS", 0.2)
+    monkeypatch.setattr(outside, "TIMEOUT_SECONDS", 0.2)
     repo.kubectl(script="PATH=/usr/bin:/bin exec sleep 30")
-    with pytest.raises(ScenarioError, match=r"a.yaml:5: kubectl: not within 0.2 seconds"):
-        take(session("  - outside: [kubectl, wait]\n  - check_version: recorded\n"))
+    with pytest.raises(ScenarioError, match=r"a.yaml:5: kubectl timed out after 0.2 seconds"):
+        play_take(session("  - outside: [kubectl, wait]\n  - check_version: recorded\n"))
 
 
 @pytest.mark.parametrize("does", ["preview", "drift", "diff", "deploy"])
@@ -313,19 +318,19 @@ def test_an_arranged_step_that_fails_stops_the_recording(repo: Repo, session: Op
 @pytest.mark.parametrize("step", ["deploy: arranged", "outside: [kubectl, scale]"])
 def test_a_step_that_may_fail_does_not_stop_it(repo: Repo, session: Open, step: str) -> None:
     repo.kubectl(script="exit 3")
-    assert len(take(session(f"  - {step}\n    may_fail: true\n  - check_version: recorded\n")).steps) == 1
+    assert len(play_take(session(f"  - {step}\n    may_fail: true\n  - check_version: recorded\n")).steps) == 1
 
 
 def test_someone_elses_command_can_be_killed_on_its_way(repo: Repo, session: Open, tmp_path: Path) -> None:
     repo.kubectl(script=f"echo began > {tmp_path}/began; PATH=/usr/bin:/bin exec sleep 30")
-    take(session("  - outside: [kubectl, wait]\n    killed_after: 1\n  - check_version: recorded\n"))
+    play_take(session("  - outside: [kubectl, wait]\n    killed_after: 1\n  - check_version: recorded\n"))
     assert (tmp_path / "began").exists()
 
 
 def test_a_step_has_its_own_variables_and_the_next_has_not(repo: Repo, session: Open, tmp_path: Path) -> None:
     repo.kubectl(script=f"echo $1 $WHO >> {tmp_path}/seen")
     steps = ("outside: [kubectl, wait], environment: {WHO: ada}", "preview: recorded, environment: {WHO: job}")
-    take(session("".join(f"  - {{{step}}}\n" for step in (*steps, "outside: [kubectl, get]"))))
+    play_take(session("".join(f"  - {{{step}}}\n" for step in (*steps, "outside: [kubectl, get]"))))
     seen = (tmp_path / "seen").read_text().splitlines()
     assert (seen[0], "diff job" in seen, seen[-1]) == ("wait ada", True, "get")
 
@@ -334,8 +339,8 @@ def test_the_kill_waits_for_the_object_that_the_step_names(repo: Repo, session: 
     hook = {"kind": "Secret", "metadata": {"name": "hook"}}
     made = tmp_path / "made"
     repo.kubectl(script=f"[ $1 = wait ] || exit 0; PATH=/usr/bin:/bin; sleep 1.3; touch {made}; exec sleep 30")
-    monkeypatch.setattr(SaidAdmin, "read_objects", lambda _self: {"secrets/hook": hook} if made.exists() else {})
-    take(
+    monkeypatch.setattr(FakeAdmin, "read_objects", lambda _self: {"secrets/hook": hook} if made.exists() else {})
+    play_take(
         session(
             "  - outside: [kubectl, wait]\n    killed_after: 1\n    not_before: Secret/hook\n  - preview: recorded\n"
         )
@@ -346,14 +351,14 @@ def test_the_kill_waits_for_the_object_that_the_step_names(repo: Repo, session: 
 def test_a_command_that_ends_before_it_is_killed_is_not_what_the_scenario_tells(repo: Repo, session: Open) -> None:
     repo.kubectl()
     with pytest.raises(ScenarioError, match=r"a.yaml:5: kubectl ended before it was killed, after 5 seconds"):
-        take(session("  - outside: [kubectl, wait]\n    killed_after: 5\n  - check_version: recorded\n"))
+        play_take(session("  - outside: [kubectl, wait]\n    killed_after: 5\n  - check_version: recorded\n"))
 
 
 def test_a_deploy_that_waits_for_ever_is_ended_and_is_no_recording(
     repo: Repo, session: Open, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(recording, "STEP_MINUTES", 0.5 / 60)
-    monkeypatch.setattr(recording, "GRACE_SECONDS", 0.1)
+    monkeypatch.setattr(playing, "MAX_STEP_MINUTES", 0.5 / 60)
+    monkeypatch.setattr(playing, "GRACE_SECONDS", 0.1)
     repo.kubectl(script="PATH=/usr/bin:/bin; [ $1 = diff ] && exec sleep 30")
     with pytest.raises(ScenarioError, match=r"a.yaml:5: kubectl diff .* timed out"):
         record(session("  - preview: recorded\n"))
@@ -362,7 +367,7 @@ def test_a_deploy_that_waits_for_ever_is_ended_and_is_no_recording(
 def test_a_recorder_that_was_stopped_begins_no_step(repo: Repo, session: Open) -> None:
     repo.kubectl()
     with pytest.raises(TakeError, match="a: stopped before step 1"):
-        take(session("  - preview: recorded\n", stopped=lambda: True))
+        play_take(session("  - preview: recorded\n", is_stopped=lambda: True))
 
 
 def declare(monkeypatch: pytest.MonkeyPatch, **rules: Any) -> None:
@@ -382,7 +387,7 @@ def test_another_tool_has_its_name_its_programs_its_variables_and_its_state(
     monkeypatch.setattr("recorder.scenarios.player.Player.play", lambda *_: [])
     said: list[str] = []
     steps = "  - outside: [mt, a]\n  - preview: recorded\n  - outside: [mint, b]\n"
-    opened = session(steps, tool="mint", version="v1.0.0", say=said.append)
+    opened = session(steps, tool="mint", version="v1.0.0", log=said.append)
     repo.write("scenarios/versions.yaml", "mint: [v1.0.0]\nservers: {mint: none}\n")
     record(opened)
     assert said == ["a / a / a", "a b / a b / b"] * 2
@@ -395,7 +400,7 @@ def test_without_a_cluster_a_missing_rule_is_not_left_to_luck(
     repo.kubectl().write_text(f"#!/bin/sh\necho {VERSION} $$\n")
     takes: dict[int, str] = {}
     with pytest.raises(TakeError, match="two takes differ in step check_version, command 1"):
-        record(session("  - check_version: recorded\n", taking=takes.__setitem__))
+        record(session("  - check_version: recorded\n", on_take=takes.__setitem__))
     assert takes == {1: "", 2: "to confirm take 1, which has no recording to match"}
 
 
@@ -405,6 +410,6 @@ def test_each_repeated_take_says_why(repo: Repo, session: Open) -> None:
     repo.kubectl().write_text(f"#!/bin/sh\necho {VERSION} $$\n")
     takes: dict[int, str] = {}
     with pytest.raises(TakeError, match="no two of 10 takes"):
-        record(session("  - check_version: recorded\n", taking=takes.__setitem__))
+        record(session("  - check_version: recorded\n", on_take=takes.__setitem__))
     assert takes[2].startswith("to confirm take 1, which differs from the recording in step check_version, command 1")
     assert takes[3].startswith("takes 1 and 2 differ in step check_version, command 1 (kubectl version")

@@ -3,9 +3,10 @@
 import pytest
 
 from recorder import store
-from recorder.record.finishing import finish
+from recorder.record.finishing import finish_take
+from recorder.record.job import RecordingJob
+from recorder.record.playing import play_take
 from recorder.record.resources import Resources
-from recorder.record.takes import Setup, take
 from recorder.scenarios.model import Scenario
 from tests.live.opentofu.repo import LIVE, need
 from tests.live.repo import ROOT
@@ -19,6 +20,6 @@ def test_a_scenario_recorded_again_is_the_one_that_is_kept(name: str, tool: str)
     need(tool)
     scenario, version = Scenario.load(ROOT / "scenarios" / tool / f"{name}.yaml"), f"v{LIVE[tool]}"
     with Resources() as resources:
-        recording = finish(take(Setup(scenario, version, resources, "none"))).recording
+        recording = finish_take(play_take(RecordingJob(scenario, version, resources, "none"))).recording
     assert dict(recording.outputs()) == dict(store.kept(scenario, version).outputs())
     assert store.holds(recording)
