@@ -282,7 +282,7 @@ def _opened(recording: str, act: str) -> Iterator[CommandContext]:
 
 def _answered(row: Row, recording: str) -> Row:
     if missing_answer_reason() in (row.reason, row.drift_reason):
-        raise LookupError(f"{recording} does not answer: mend it, or record it anew")
+        raise LookupError(f"{recording} does not answer: fix it, or record it again")
     return row
 
 

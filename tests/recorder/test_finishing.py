@@ -103,8 +103,8 @@ def test_a_command_that_nobody_waited_for_is_refused() -> None:
         finish_take(take(taken))
 
 
-def test_output_that_holds_a_placeholder_can_not_be_filled_in_again() -> None:
-    with pytest.raises(TakeError, match="holds the text of a placeholder"):
+def test_output_that_contains_a_placeholder_is_refused() -> None:
+    with pytest.raises(TakeError, match="contains a placeholder"):
         finish_take(take(command("diff", outcome=printed("<h1>see <root></h1>"))))
 
 
