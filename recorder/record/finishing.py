@@ -134,7 +134,7 @@ def _read_command(take: Take, step: TakeStep, command: TapedCommand) -> Recorded
 
 
 def _collect_scenario_text(take: Take) -> str:
-    """Return everything that the scenario's author wrote: the steps and all versions of the files."""
+    """Return what the scenario's author wrote: the steps and every version of each file."""
     scenario = take.scenario
     file_trees: list[Mapping[str, bytes]] = [step.files for step in take.steps]
     file_trees.append(read_files(scenario.home / "examples" / scenario.example))

@@ -1,4 +1,4 @@
-"""Detects text that must not be recorded, because another run or machine would print it differently."""
+"""Detects values that another run or machine would print differently."""
 
 import re
 import time

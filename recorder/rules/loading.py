@@ -29,7 +29,7 @@ _ITEM_TYPES_BY_FIELD: dict[str, tuple[type, ...]] = {
 
 
 def load_rules(tool: str) -> RecordingRules:
-    """Return the rules of the adapter for ``tool``. Raises ``ScenarioError`` if they are invalid."""
+    """Return the recording rules of ``tool``. Raises ``ScenarioError`` if they are invalid."""
     adapter = find_adapter(tool)
     if not isinstance(adapter, HasRecordingRules):
         return DEFAULT_RULES
