@@ -254,7 +254,7 @@ class Comparison:
     """The difference between a base commit and a head commit."""
 
     files: frozenset[str] | None
-    """None if any file may have changed: GitHub's list is full, or the head is not ahead."""
+    """None if any file may have changed: the list is full or unusable, or the head is not ahead."""
     ahead: bool | None
     """Whether the head is the base or descends from it. None if that is unknown."""
 
@@ -263,7 +263,7 @@ class Comparison:
         """Parse a comparison. A renamed file counts under both of its names."""
         ahead = data["status"] in {"ahead", "identical"}
         files = data.get("files")
-        if not ahead or files is None or len(files) >= MAX_COMPARED_FILES:
+        if not ahead or not isinstance(files, list) or len(files) >= MAX_COMPARED_FILES:
             return cls(None, ahead)
 
         names: set[str] = set()

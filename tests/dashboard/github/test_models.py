@@ -60,6 +60,13 @@ def test_malformed_response_is_unreadable_and_never_crashes(data: Any) -> None:
     assert github.compare("a", "b") == Comparison(files=None, ahead=None)
 
 
+@pytest.mark.parametrize("files", [None, {}, "", 0, {"filename": "a.yaml"}, "a.yaml"])
+def test_changed_files_are_unknown_if_they_are_not_a_list(files: Any) -> None:
+    github, _ = answering({"status": "ahead", "files": files})
+
+    assert github.compare("a", "b") == Comparison(files=None, ahead=True)
+
+
 @pytest.mark.parametrize("data", [None, {}, ["words"], [{"id": None}], [{"id": 1}]])
 def test_malformed_page_is_unreadable(data: Any) -> None:
     with pytest.raises(Unreachable):
