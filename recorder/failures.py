@@ -7,8 +7,8 @@ from itertools import islice
 from typing import Any, Final
 
 from recorder.replay import CommandsDifferError
-from recorder.shown import Shown
 from recorder.snapshots import Steps
+from recorder.stack_snapshot import Shown
 from sluiceway.model.paths import Path, write_path
 from sluiceway.model.trees import MISSING
 

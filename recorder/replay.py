@@ -14,7 +14,7 @@ from recorder.inputs import InputsRunner
 from recorder.scenarios.check import Checkouts, check
 from recorder.scenarios.model import Ask, Scenario
 from recorder.scenarios.player import Player, Seen
-from recorder.shown import Printed, Shown, shown
+from recorder.stack_snapshot import Printed, Shown, shown
 from recorder.store import how_to_record, kept, refuse_copied
 from sluiceway.config.discovery import Discovered
 from sluiceway.job_log.escapes import make_encodable, strip_escapes

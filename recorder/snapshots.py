@@ -15,7 +15,7 @@ from syrupy.extensions.single_file import SingleFileSnapshotExtension, WriteMode
 from syrupy.location import PyTestLocation
 
 from recorder.orphans import Played
-from recorder.shown import Shown
+from recorder.stack_snapshot import Shown
 from recorder.store import SNAPSHOTS, WORDING
 
 FORMAT: Final = 2

@@ -15,7 +15,7 @@ from recorder.record import volatile
 from recorder.replay import Replayed, Replays
 from recorder.rules.loading import load_rules
 from recorder.scenarios.model import Scenario
-from recorder.shown import MARKER
+from recorder.stack_snapshot import MARKER
 from recorder.versions import server_minor, versions
 from sluiceway.model.rows import Row
 from sluiceway.reports.html import rows_html

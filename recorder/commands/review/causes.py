@@ -13,7 +13,7 @@ from recorder.commands.compare import changed_line
 from recorder.commands.review.hunks import NEW_STEP, REMOVED_STEP, Hunk, undo_hunks
 from recorder.commands.review.pairs import Pair
 from recorder.replay import replay_step
-from recorder.shown import Shown
+from recorder.stack_snapshot import Shown
 from sluiceway.model.paths import Path
 from sluiceway.model.trees import MISSING, changed_paths, get_at_path
 

@@ -13,7 +13,7 @@ from recorder import snapshots
 from recorder.commands.review.git import Index
 from recorder.replay import replay
 from recorder.scenarios.model import Scenario, ScenarioError
-from recorder.shown import Shown
+from recorder.stack_snapshot import Shown
 from recorder.store import WORDING, refuse_copied
 from recorder.tools import version_numbers
 from sluiceway.processes.temp_dirs import private_directory

@@ -8,7 +8,7 @@ import pytest
 from recorder import snapshots, store
 from recorder.replay import replay
 from recorder.scenarios.model import Scenario
-from recorder.shown import Printed, Shown, shown
+from recorder.stack_snapshot import Printed, Shown, shown
 from sluiceway.adapters.kubectl.adapter import KubectlAdapter
 from sluiceway.job_log import gaps
 from sluiceway.model.changes import Change
@@ -54,7 +54,7 @@ def split(reason, *notes, log=""):
 
 def test_rewording_changes_no_data(monkeypatch):
     before = split(unreadable("line 1", "a list"), "Service/shop/web goes.", log=f"a{gaps.LINE_CUT_NOTE}")
-    monkeypatch.setattr("recorder.shown._CUTS", {" (cut)": " <line cut>"})
+    monkeypatch.setattr("recorder.stack_snapshot._CUTS", {" (cut)": " <line cut>"})
     reworded = replace(unreadable("the first line", "items"), what="Unreadable", next_step="")
     after = split(reworded, "It deletes `Service/shop/web`, see --help.", log="a (cut)")
 
