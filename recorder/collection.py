@@ -15,8 +15,8 @@ from recorder.clusters.client import AdminError
 from recorder.failures import commands_failure, snapshot_failure
 from recorder.record.finishing import TakeError
 from recorder.record.scheduler import Scheduler
-from recorder.replay import CommandsDifferError, Replays, replay
-from recorder.scenarios.check import tools_of
+from recorder.replay import CommandsDifferError, ReplayCache, replay
+from recorder.scenarios.check import resolve_tools
 from recorder.snapshots import DataSnapshots, WordingSnapshots
 from recorder.tools import MissingToolError
 from recorder.versions import FILE as VERSIONS
@@ -26,7 +26,7 @@ from sluiceway.adapters.registry import known_tools
 from sluiceway.recordings import RecordingError
 
 DIRECTORY = "scenarios"
-REPLAYS: pytest.StashKey[Replays] = pytest.StashKey()
+REPLAYS: pytest.StashKey[ReplayCache] = pytest.StashKey()
 SCHEDULER: pytest.StashKey[Scheduler] = pytest.StashKey()
 
 READABLE: Final = (
@@ -42,11 +42,11 @@ READABLE: Final = (
 
 def pytest_sessionstart(session: pytest.Session) -> None:
     """Begin with nothing replayed."""
-    session.config.stash[REPLAYS] = Replays()
+    session.config.stash[REPLAYS] = ReplayCache()
 
 
 @pytest.fixture(scope="session")
-def replays(pytestconfig: pytest.Config) -> Replays:
+def replays(pytestconfig: pytest.Config) -> ReplayCache:
     """Give the replays of this run, for tests that want to look at one without playing it again."""
     return pytestconfig.stash[REPLAYS]
 
@@ -125,13 +125,16 @@ class VersionsFile(pytest.File):
     def collect(self) -> Iterator["OrphansTest"]:
         """Look for orphans. A run that records, updates snapshots or selects looks only for misplaced scenarios."""
         scenarios = self.path.parent
-        found = [*orphans.misplaced(scenarios)]
+        found = [*orphans.find_misplaced_scenarios(scenarios)]
         if not (
             _records(self.config)
             or self.config.option.keyword
             or self.config.option.update_snapshots
         ):
-            found += [*orphans.recordings(scenarios), *orphans.snapshots(scenarios)]
+            found += [
+                *orphans.find_orphaned_recordings(scenarios),
+                *orphans.find_orphaned_snapshots(scenarios),
+            ]
         if found:
             test = OrphansTest.from_parent(self, name="orphans")
             test.lines = [f"{path.relative_to(scenarios.parent)}: {why}" for path, why in found]
@@ -179,7 +182,7 @@ class ScenarioFile(pytest.Module):
         """Why the scenario can't be played, as far as its files show."""
         try:
             for version in self._versions:
-                tools_of(self.config.stash[REPLAYS].checked(self.path), version)
+                resolve_tools(self.config.stash[REPLAYS].checked(self.path), version)
         # an adapter's bug too fails this file's test, and no other
         except Exception as error:  # noqa: BLE001
             return error
@@ -231,7 +234,7 @@ def plays(request: pytest.FixtureRequest, snapshot: SnapshotAssertion, record_mo
     scheduler, replays = request.config.stash[SCHEDULER], request.config.stash[REPLAYS]
     scenario = replays.checked(test.path)
     name = f"{scenario.tool}/{scenario.name} {test.version}"
-    file = store.snapshot(scenario, test.version)
+    file = store.snapshot_path(scenario, test.version)
     is_updating = request.config.option.update_snapshots
     old_format = not is_updating and snapshots.has_old_format(file)
     if test.played in scheduler.due(record_mode):

@@ -8,7 +8,7 @@ from typing import Any, Final
 
 from recorder.replay import CommandsDifferError
 from recorder.snapshots import Steps
-from recorder.stack_snapshot import Shown
+from recorder.stack_snapshot import StackSnapshot
 from sluiceway.model.paths import Path, write_path
 from sluiceway.model.trees import MISSING
 
@@ -61,8 +61,8 @@ def _has_other_data(expected: Steps, actual: Steps) -> bool:
 
 
 def _previews(
-    expected: Sequence[Shown], actual: Sequence[Shown]
-) -> tuple[list[Shown], list[Shown]]:
+    expected: Sequence[StackSnapshot], actual: Sequence[StackSnapshot]
+) -> tuple[list[StackSnapshot], list[StackSnapshot]]:
     """Return both sides of an unfinished step, reduced to the previews that it did finish."""
     snapshot = {stack.stack: stack.data for stack in expected}
     before, after = [], []
@@ -74,8 +74,8 @@ def _previews(
                 "shape",
                 *(() if "driftReason" in stack.data else ("drift", "hash")),
             )
-            before.append(Shown({key: snapshot[stack.stack].get(key) for key in keys}, []))
-            after.append(Shown({key: stack.data.get(key) for key in keys}, []))
+            before.append(StackSnapshot({key: snapshot[stack.stack].get(key) for key in keys}, []))
+            after.append(StackSnapshot({key: stack.data.get(key) for key in keys}, []))
     return before, after
 
 
@@ -86,7 +86,7 @@ def differences(name: str, expected: Steps, actual: Steps) -> Iterator[str]:
             {stack.stack: stack for stack in steps.get(step, ())} for steps in (expected, actual)
         )
         for stack in dict.fromkeys([*after, *before]):
-            old, new = (side.get(stack, Shown({}, [])) for side in (before, after))
+            old, new = (side.get(stack, StackSnapshot({}, [])) for side in (before, after))
             if old != new:
                 yield f"\n{name}, step {step}, stack {stack}"
                 lines = _stack_lines(old, new)
@@ -95,7 +95,7 @@ def differences(name: str, expected: Steps, actual: Steps) -> Iterator[str]:
                     yield f"  and {more} more lines"
 
 
-def _stack_lines(old: Shown, new: Shown) -> Iterator[str]:
+def _stack_lines(old: StackSnapshot, new: StackSnapshot) -> Iterator[str]:
     if old.text != new.text:
         yield "  text:"
         yield from (f"    {line}" for line in _line_diff(old.text, new.text, context=3))

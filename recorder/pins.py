@@ -16,7 +16,7 @@ FILE: Final = "scenario-digests.txt"
 _HEADING: Final = "# Written by `sluiceway-recorder pin`: a recording's content, its scenario's digest, and its name."
 
 
-def scenario_digest(recording: Recording) -> str:
+def find_scenario_digest(recording: Recording) -> str:
     """Return the digest of the scenario that ``recording`` was made from; empty if that is not known."""
     if recording.scenario_digest:
         return recording.scenario_digest

@@ -11,11 +11,11 @@ from pathlib import Path
 
 from recorder import pins
 from recorder.inputs import InputsRunner
-from recorder.scenarios.check import Checkouts, check
-from recorder.scenarios.model import Ask, Scenario
-from recorder.scenarios.player import Player, Seen
-from recorder.stack_snapshot import Printed, Shown, shown
-from recorder.store import how_to_record, kept, refuse_copied
+from recorder.scenarios.check import Checkouts, check_scenario
+from recorder.scenarios.model import ActionStep, Scenario
+from recorder.scenarios.player import Player, StackResult
+from recorder.stack_snapshot import PrintedOutput, StackSnapshot, shown
+from recorder.store import check_recorded_version, how_to_record, load
 from sluiceway.config.discovery import Discovered
 from sluiceway.job_log.escapes import make_encodable, strip_escapes
 from sluiceway.model.rows import Row
@@ -31,14 +31,14 @@ _NEWER_KEYS = ("context", "workspace")
 
 
 @dataclass
-class Replayed:
+class ReplayResult:
     """What a scenario's recording gives: ``seen`` and ``shown`` by step, the rows, and all masked lines of the log."""
 
     recording: Recording
-    seen: dict[str, list[Seen]] = field(default_factory=dict)
+    seen: dict[str, list[StackResult]] = field(default_factory=dict)
     rows: list[Row] = field(default_factory=list)
     relayed: list[str] = field(default_factory=list)
-    shown: dict[str, list[Shown]] = field(default_factory=dict)
+    shown: dict[str, list[StackSnapshot]] = field(default_factory=dict)
 
 
 class CommandsDifferError(RecordingError):
@@ -47,34 +47,34 @@ class CommandsDifferError(RecordingError):
     ``replayed`` holds the steps up to ``step``. ``is_complete``: the step ran to its end, and left commands over.
     """
 
-    def __init__(self, text: str, replayed: Replayed, step: str, *, is_complete: bool) -> None:
+    def __init__(self, text: str, replayed: ReplayResult, step: str, *, is_complete: bool) -> None:
         super().__init__(text)
         self.replayed = replayed
         self.step = step
         self.is_complete = is_complete
 
 
-class Replays:
+class ReplayCache:
     """The scenarios of one pytest run: each file is checked once, and replayed once for each version."""
 
     def __init__(self) -> None:
         self._checked: dict[Path, tuple[Scenario, Checkouts]] = {}
-        self._replayed: dict[tuple[Path, str, bool], Replayed] = {}
+        self._replayed: dict[tuple[Path, str, bool], ReplayResult] = {}
 
     def checked(self, file: Path) -> Scenario:
         """Return the scenario in ``file``; raise ``ScenarioError`` for a mistake in it."""
         if file not in self._checked:
             scenario = Scenario.load(file)
-            self._checked[file] = scenario, check(scenario)
+            self._checked[file] = scenario, check_scenario(scenario)
         return self._checked[file][0]
 
-    def of(self, file: Path, version: str, *, old_format: bool = False) -> Replayed:
+    def of(self, file: Path, version: str, *, old_format: bool = False) -> ReplayResult:
         """Return the replay of its recording with ``version``. Raises as :func:`replay` does."""
         key = file, version, old_format
         if key not in self._replayed:
             scenario = self.checked(file)
-            recording = kept(scenario, version)
-            refuse_copied(scenario, version, recording)
+            recording = load(scenario, version)
+            check_recorded_version(scenario, version, recording)
             self._replayed[key] = replay(
                 scenario, recording, self._checked[file][1], old_format=old_format
             )
@@ -92,15 +92,15 @@ def replay(
     checkouts: Checkouts | None = None,
     *,
     old_format: bool = False,
-) -> Replayed:
+) -> ReplayResult:
     """Play ``scenario`` from ``recording``. ``checkouts`` are from ``check``, if it has run already.
 
     With ``old_format`` the result is what a snapshot of format 1 holds. Raises ``RecordingError`` when the recording
     is of another scenario, when a command has no answer, and when one is left over.
     """
-    checkouts = checkouts or check(scenario)
+    checkouts = checkouts or check_scenario(scenario)
     refuse_outdated(scenario, recording, checkouts)
-    result = Replayed(recording)
+    result = ReplayResult(recording)
     with private_directory() as scratch:
         for ask in scenario.recorded:
             # The recording has the same files, so they need not be read again for each version.
@@ -111,10 +111,10 @@ def replay(
 
 def replay_step(
     scenario: Scenario, recording: Recording, name: str, *, old_format: bool = False
-) -> list[Shown]:
+) -> list[StackSnapshot]:
     """Play one step, with the files that ``recording`` holds for it, and return what it showed."""
     ask = next(ask for ask in scenario.recorded if ask.name == name)
-    result = Replayed(recording)
+    result = ReplayResult(recording)
     with private_directory() as scratch:
         _play_step(scenario, ask, scratch, result, None, old_format=old_format)
     return result.shown[name]
@@ -123,9 +123,9 @@ def replay_step(
 class _StepReplay:
     """One play of one step. It masks and keeps what a job would print."""
 
-    def __init__(self, recording: Recording, ask: Ask, scratch: Path) -> None:
+    def __init__(self, recording: Recording, ask: ActionStep, scratch: Path) -> None:
         self.replay = Replay(recording, recording.step(ask.name))
-        self.printed: dict[str, Printed] = defaultdict(Printed)
+        self.printed: dict[str, PrintedOutput] = defaultdict(PrintedOutput)
         self.lines: list[str] = []
         self.shows_inputs = False
         self._ask = ask
@@ -170,9 +170,9 @@ class _StepReplay:
 
 def _play_step(  # noqa: PLR0913
     scenario: Scenario,
-    ask: Ask,
+    ask: ActionStep,
     scratch: Path,
-    result: Replayed,
+    result: ReplayResult,
     discovered: Discovered | None,
     *,
     old_format: bool,
@@ -194,7 +194,7 @@ def _play_step(  # noqa: PLR0913
             {key: value for key, value in seen.items() if key not in _NEWER_KEYS}
             for seen in player.seen
         )
-        result.shown[ask.name] = [Shown(json.loads(json.dumps(seen)), []) for seen in older]
+        result.shown[ask.name] = [StackSnapshot(json.loads(json.dumps(seen)), []) for seen in older]
     else:
         rows = {row.stack: row for row in player.rows}
         is_worth_repeating = (
@@ -228,7 +228,7 @@ def _play_step(  # noqa: PLR0913
 
 
 def _rows_with_all_values(
-    recording: Recording, ask: Ask, scratch: Path, discovered: Discovered | None
+    recording: Recording, ask: ActionStep, scratch: Path, discovered: Discovered | None
 ) -> dict[str, Row]:
     """Play the step again as if ``showValues`` matched every path. Showing values runs no other command."""
     step = _StepReplay(recording, ask, scratch)
@@ -250,7 +250,7 @@ def refuse_outdated(scenario: Scenario, recording: Recording, expected: Checkout
                 f"{recording.path}: the files of step {name} are not what {scenario.file.name} now makes of "
                 f"examples/{scenario.example}{advice}"
             )
-    if scenario.digest and pins.scenario_digest(recording) not in ("", scenario.digest):
+    if scenario.digest and pins.find_scenario_digest(recording) not in ("", scenario.digest):
         raise RecordingError(
             f"{recording.path} was recorded before the steps or the setting of {scenario.file.name} changed{advice}"
         )

@@ -6,7 +6,7 @@ from pathlib import Path
 
 from recorder import tools, versions
 from recorder.providers import mirror, pulumi_home
-from recorder.scenarios.check import providers_of, tools_of
+from recorder.scenarios.check import list_providers, resolve_tools
 from recorder.scenarios.model import Scenario
 from recorder.services.catalog import SERVICES
 from recorder.yaml_lines import ScenarioError
@@ -66,12 +66,12 @@ def for_names(home: Path, arguments: Iterable[str]) -> list[Requirement]:
 def for_recording(scenario: Scenario, version: str, cluster_kind: str) -> list[Requirement]:
     """Return the tools that record ``scenario`` with one ``version`` of its tool."""
     requirements = []
-    for tool, tool_version in tools_of(scenario, version).values():
+    for tool, tool_version in resolve_tools(scenario, version).values():
         requirements.append((tool, tool_version.removeprefix("v")))
 
     if any(tool == "helm" for tool, _ in requirements):
         requirements += _for_helpers(tools.PLUGIN)
-    requirements += _for_helpers(*providers_of(scenario))
+    requirements += _for_helpers(*list_providers(scenario))
 
     service_programs = {SERVICES[name].process[0] for name in scenario.services}
     requirements += _for_helpers(*sorted(service_programs - {"python"}))
@@ -90,7 +90,7 @@ def matrix_entry(scenarios: Sequence[Scenario], version: str) -> dict[str, str]:
     entry = {}
     install_arguments = []
     for scenario in scenarios:
-        for program, (_, program_version) in tools_of(scenario, version).items():
+        for program, (_, program_version) in resolve_tools(scenario, version).items():
             entry[program] = program_version
         for tool, wanted in for_recording(scenario, version, "kind"):
             install_arguments.append(tools.format_requirement(tool, wanted))

@@ -14,13 +14,13 @@ from syrupy.extensions.json import JSONSnapshotExtension
 from syrupy.extensions.single_file import SingleFileSnapshotExtension, WriteMode
 from syrupy.location import PyTestLocation
 
-from recorder.orphans import Played
-from recorder.stack_snapshot import Shown
-from recorder.store import SNAPSHOTS, WORDING
+from recorder.orphans import ToolScenarios
+from recorder.stack_snapshot import StackSnapshot
+from recorder.store import SNAPSHOTS_DIRECTORY, WORDING_SUFFIX
 
 FORMAT: Final = 2
 
-Steps = Mapping[str, Sequence[Shown]]
+Steps = Mapping[str, Sequence[StackSnapshot]]
 """What each step showed, by its name."""
 
 _HEADING: Final = re.compile(r"=== step ([^:]*): stack (.*)")
@@ -37,7 +37,7 @@ class _BesideScenario(SingleFileSnapshotExtension):
     def dirname(cls, *, test_location: PyTestLocation) -> str:
         """Return where a scenario's snapshots are: not where syrupy's other extensions look for theirs."""
         scenario = Path(test_location.filepath)
-        return str(scenario.parent / SNAPSHOTS / scenario.stem)
+        return str(scenario.parent / SNAPSHOTS_DIRECTORY / scenario.stem)
 
     def discover_snapshots(self, **terms: Any) -> SnapshotCollections:
         """Return the snapshots that ``--snapshot-update`` may delete. Without it, the test of orphans names them."""
@@ -45,7 +45,7 @@ class _BesideScenario(SingleFileSnapshotExtension):
         unused = SnapshotCollections()
         if not test.config.option.update_snapshots:
             return unused
-        played = Played(test.path.parent)
+        played = ToolScenarios(test.path.parent)
         for collection in super().discover_snapshots(**terms):
             file = Path(collection.location)
             if played.why_not(file.parent.name, file.stem):
@@ -65,7 +65,7 @@ class WordingSnapshots(_BesideScenario):
     """The ``.txt`` files."""
 
     _write_mode = WriteMode.TEXT
-    file_extension = WORDING.removeprefix(".")
+    file_extension = WORDING_SUFFIX.removeprefix(".")
 
 
 def data_document(steps: Steps, *, old_format: bool = False) -> Any:
@@ -97,14 +97,14 @@ def has_old_format(file: Path) -> bool:
     return file.is_file() and file.read_bytes().startswith(b"[")
 
 
-def read(file: Path) -> dict[str, list[Shown]]:
+def read(file: Path) -> dict[str, list[StackSnapshot]]:
     """Return what the data snapshot ``file`` and its wording hold; nothing if it is missing or damaged."""
     try:
         document = json.loads(file.read_bytes())
-        wording = _read_wording(file.with_suffix(WORDING))
+        wording = _read_wording(file.with_suffix(WORDING_SUFFIX))
         return {
             step["step"]: [
-                Shown(data, wording.get((step["step"], data["stack"]), []))
+                StackSnapshot(data, wording.get((step["step"], data["stack"]), []))
                 for data in step["stacks"]
             ]
             for step in (document if isinstance(document, list) else document["steps"])
@@ -128,13 +128,13 @@ def write(file: Path, steps: Steps) -> None:
     """Write the data snapshot ``file`` and its wording, as ``--snapshot-update`` would."""
     file.parent.mkdir(parents=True, exist_ok=True)
     file.write_text(_json_text(data_document(steps)), "utf-8")
-    file.with_suffix(WORDING).write_text(wording_document(steps), "utf-8")
+    file.with_suffix(WORDING_SUFFIX).write_text(wording_document(steps), "utf-8")
 
 
 def remove(file: Path) -> None:
     """Remove the data snapshot ``file`` and its wording."""
     file.unlink(missing_ok=True)
-    file.with_suffix(WORDING).unlink(missing_ok=True)
+    file.with_suffix(WORDING_SUFFIX).unlink(missing_ok=True)
 
 
 def _json_text(document: Any) -> str:

@@ -7,7 +7,7 @@ from dataclasses import dataclass, field, replace
 from typing import Any, Final
 
 from recorder.inputs import input_lines
-from recorder.scenarios.player import Seen
+from recorder.scenarios.player import StackResult
 from sluiceway.job_log import gaps
 from sluiceway.model.changes import ShownValue
 from sluiceway.model.rows import Row
@@ -23,7 +23,7 @@ _TOKEN: Final = re.compile(r"[^\s,;()`]+")
 
 
 @dataclass
-class Printed:
+class PrintedOutput:
     """What a step printed for one stack besides its row, already masked."""
 
     log: list[str] = field(default_factory=list)
@@ -37,7 +37,7 @@ class Printed:
 
 
 @dataclass(frozen=True, slots=True)
-class Shown:
+class StackSnapshot:
     """One stack in one step. Rewording a message changes ``text`` and never ``data``."""
 
     data: dict[str, Any]
@@ -50,8 +50,11 @@ class Shown:
 
 
 def shown(
-    seen: Seen, row: Row | None, printed: Printed, row_with_all_values: Row | None = None
-) -> Shown:
+    seen: StackResult,
+    row: Row | None,
+    printed: PrintedOutput,
+    row_with_all_values: Row | None = None,
+) -> StackSnapshot:
     """Split a stack's result. ``row_with_all_values`` is its row if ``showValues`` matched every path."""
     known_names = set(_known_names(row)) if row else set()
     data = _with_values_unmarked(seen)
@@ -72,7 +75,7 @@ def shown(
         "inputs": [_unmarked(line) for line in input_lines(printed.inputs)],
     }
     text += [f"log: {_unmarked(line)}".rstrip() for line in printed.messages]
-    return Shown(data | {key: value for key, value in extras.items() if value}, text)
+    return StackSnapshot(data | {key: value for key, value in extras.items() if value}, text)
 
 
 def _reason_data(reason: dict[str, Any], known_names: set[str]) -> dict[str, Any]:
@@ -124,7 +127,7 @@ def _value_lines(values: Iterable[ShownValue]) -> list[str]:
     ]
 
 
-def _with_values_unmarked(seen: Seen) -> dict[str, Any]:
+def _with_values_unmarked(seen: StackResult) -> dict[str, Any]:
     """Return a copy of ``seen``. A marker stays wherever no value may be, so that a search for markers finds it."""
 
     def unmark(node: dict[str, Any]) -> dict[str, Any]:

@@ -16,30 +16,30 @@ from sluiceway.recordings.format import MANIFEST, SUFFIX
 from sluiceway.recordings.missing import record_advice
 from sluiceway.recordings.reading import load_recording, parse_recording, read_files
 
-SNAPSHOTS = "snapshots"
-WORDING = ".txt"
+SNAPSHOTS_DIRECTORY = "snapshots"
+WORDING_SUFFIX = ".txt"
 """The suffix of a wording snapshot, which lies beside the data snapshot."""
 
 
-def place(scenario: Scenario, version: str) -> Path:
+def recording_path(scenario: Scenario, version: str) -> Path:
     """Return the file of ``scenario``'s recording with the tool's ``version``."""
     return scenario.home / "recordings" / scenario.tool / version / f"{scenario.name}{SUFFIX}"
 
 
-def snapshot(scenario: Scenario, version: str) -> Path:
+def snapshot_path(scenario: Scenario, version: str) -> Path:
     """Return the file of that recording's data snapshot."""
-    return scenario.file.parent / SNAPSHOTS / scenario.name / f"{version}.json"
+    return scenario.file.parent / SNAPSHOTS_DIRECTORY / scenario.name / f"{version}.json"
 
 
-def kept(scenario: Scenario, version: str) -> Recording:
+def load(scenario: Scenario, version: str) -> Recording:
     """Return ``scenario``'s recording with ``version``; raise ``RecordingError`` that says how to record it."""
     try:
-        return load_recording(place(scenario, version))
+        return load_recording(recording_path(scenario, version))
     except RecordingError as error:
         raise RecordingError(f"{error}{how_to_record(scenario, version)}") from None
 
 
-def refuse_copied(scenario: Scenario, version: str, recording: Recording) -> None:
+def check_recorded_version(scenario: Scenario, version: str, recording: Recording) -> None:
     """Raise ``RecordingError`` if ``recording`` stands in the place of a ``version`` that did not make it."""
     if recording.versions.get(scenario.tool) != version:
         raise RecordingError(
@@ -55,7 +55,7 @@ def how_to_record(scenario: Scenario, version: str) -> str:
     return f"\n  {record_advice(scenario.tool, scenario.name, version)}{elsewhere}"
 
 
-def added_files(directory: Path) -> list[Path]:
+def find_extra_files(directory: Path) -> list[Path]:
     """Return the files in a recording of format 1 that are no part of it."""
     named = {
         f"files/{step.name}/{file}"
@@ -69,7 +69,7 @@ def added_files(directory: Path) -> list[Path]:
     return [directory / name for name in sorted(read_files(directory).keys() - named - {MANIFEST})]
 
 
-def holds(recording: Recording) -> bool:
+def matches_saved(recording: Recording) -> bool:
     """Tell whether ``recording``'s file says the same already, whichever cluster and server made either."""
     try:
         there = load_recording(recording.path)
@@ -84,9 +84,9 @@ def holds(recording: Recording) -> bool:
 
 def is_up_to_date(recording: Recording) -> bool:
     """Tell whether ``recording``'s file :func:`holds` the same, and is known to be of the same scenario."""
-    return holds(recording) and recording.scenario_digest in (
+    return matches_saved(recording) and recording.scenario_digest in (
         "",
-        pins.scenario_digest(load_recording(recording.path)),
+        pins.find_scenario_digest(load_recording(recording.path)),
     )
 
 

@@ -17,7 +17,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from recorder.tools import TOOLS, satisfies, version_numbers
-from recorder.yaml_lines import Located
+from recorder.yaml_lines import LocatedNode
 
 FILE = "versions.yaml"
 
@@ -175,23 +175,23 @@ def script_after_sync(directory: Path) -> str | None:
     return node.text() if node else None
 
 
-def _load(directory: Path) -> Located:
-    return Located.load(directory / FILE)
+def _load(directory: Path) -> LocatedNode:
+    return LocatedNode.load(directory / FILE)
 
 
-def _read_sections(directory: Path) -> dict[str, Located]:
+def _read_sections(directory: Path) -> dict[str, LocatedNode]:
     return _as_dict(_load(directory))
 
 
-def _read_section(directory: Path, key: str) -> dict[str, Located]:
+def _read_section(directory: Path, key: str) -> dict[str, LocatedNode]:
     return _as_dict(_read_sections(directory).get(key))
 
 
-def _as_dict(node: Located | None) -> dict[str, Located]:
+def _as_dict(node: LocatedNode | None) -> dict[str, LocatedNode]:
     return node.mapping(node.keys()) if node else {}
 
 
-def _parse_versions(tool: str, node: Located) -> tuple[str, ...]:
+def _parse_versions(tool: str, node: LocatedNode) -> tuple[str, ...]:
     # The tool of a third-party adapter may have versions of two numbers, as jq and make do.
     pattern = _THREE_NUMBERS if tool in TOOLS else _TWO_OR_THREE_NUMBERS
     problem = "expected a full version, such as v1.34.0"
@@ -199,7 +199,7 @@ def _parse_versions(tool: str, node: Located) -> tuple[str, ...]:
     return tuple(sorted(unique, key=version_numbers))
 
 
-def _parse_servers(node: Located | None) -> dict[str, str]:
+def _parse_servers(node: LocatedNode | None) -> dict[str, str]:
     """Return the Kubernetes minor for each version prefix of one tool."""
     minor_by_prefix = {}
     for prefix, minor_node in _as_dict(node).items():

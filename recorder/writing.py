@@ -34,7 +34,7 @@ _NOT_PLAIN = re.compile(r"(?i)^(?!<?[a-z_/])|: | #|[: ]$|^(?:y|n|yes|no|on|off|t
 _NOT_PLAIN_IN_BRACES = re.compile(r"[][{},:?]")
 
 
-def inline(text: str, *, in_braces: bool = False) -> str:
+def format_inline(text: str, *, in_braces: bool = False) -> str:
     """Return ``text`` on one line, quoted only where it has to be."""
     if _NO_UTF8.search(text):
         return f"!!binary {base64.b64encode(as_bytes(text)).decode()}"
@@ -45,13 +45,13 @@ def inline(text: str, *, in_braces: bool = False) -> str:
     return text
 
 
-def block(data: bytes, indent: int) -> str:
+def format_block(data: bytes, indent: int) -> str:
     """Return ``data`` as the value of a key that is indented by ``indent``."""
     text, margin = as_text(data), " " * (indent + 2)
     if _NO_UTF8.search(text):
         return "!!binary |\n" + textwrap.indent(base64.encodebytes(data).decode().rstrip(), margin)
     if not text.strip():
-        return inline(text)
+        return format_inline(text)
     if _ONLY_IN_QUOTES.search(text):
         return (
             '"'
@@ -83,22 +83,22 @@ def dump(recording: Recording) -> str:
 
 def _lines(recording: Recording) -> Iterator[str]:
     yield f"format: {FORMAT}"
-    yield f"scenario: {inline(recording.scenario)}"
-    yield f"description: {inline(recording.description)}"
-    yield f"repository: {inline(recording.repository)}"
-    yield f"cluster: {inline(recording.cluster)}"
+    yield f"scenario: {format_inline(recording.scenario)}"
+    yield f"description: {format_inline(recording.description)}"
+    yield f"repository: {format_inline(recording.repository)}"
+    yield f"cluster: {format_inline(recording.cluster)}"
     yield f"versions: {_in_braces(recording.versions)}"
     yield f"digest: {digest_steps(recording.steps)}"
     if recording.scenario_digest:
-        yield f"scenario_digest: {inline(recording.scenario_digest)}"
+        yield f"scenario_digest: {format_inline(recording.scenario_digest)}"
     yield "steps:"
     outputs = _Outputs(recording)
     for step, files in with_changed_files(recording.steps):
-        yield f"- {inline(step.action)}: {inline(step.name)}"
+        yield f"- {format_inline(step.action)}: {format_inline(step.name)}"
         if files:
             yield "  files:"
         for name, data in files.items():
-            yield f"    {inline(name)}: {'null' if data is None else block(data, 4)}"
+            yield f"    {format_inline(name)}: {'null' if data is None else format_block(data, 4)}"
         yield "  commands:" if step.commands else "  commands: []"
         for command in step.commands:
             yield from _command(command, outputs)
@@ -107,9 +107,9 @@ def _lines(recording: Recording) -> Iterator[str]:
 def _command(command: RecordedCommand, outputs: "_Outputs") -> Iterator[str]:
     asked = command.invocation
     run = " ".join(word if _BARE_WORD.fullmatch(word) else shlex.quote(word) for word in asked.argv)
-    yield f"  - run: {inline(run)}"
+    yield f"  - run: {format_inline(run)}"
     if asked.cwd != ROOT:
-        yield f"    in: {inline(asked.cwd)}"
+        yield f"    in: {format_inline(asked.cwd)}"
     if asked.env:
         yield f"    env: {_in_braces(asked.env)}"
     if command.exit_code != 0:
@@ -122,7 +122,7 @@ def _command(command: RecordedCommand, outputs: "_Outputs") -> Iterator[str]:
 
 def _in_braces(texts: Mapping[str, str]) -> str:
     pairs = (
-        f"{inline(name, in_braces=True)}: {inline(text, in_braces=True)}"
+        f"{format_inline(name, in_braces=True)}: {format_inline(text, in_braces=True)}"
         for name, text in texts.items()
     )
     return "{" + ", ".join(pairs) + "}"
@@ -139,9 +139,9 @@ class _Outputs:
     def written(self, data: bytes, verb: str) -> str:
         """Return ``data`` as the value of ``stdout`` or ``stderr``."""
         if self._times[data] == 1:
-            return block(data, 4)
+            return format_block(data, 4)
         if data in self._anchors:
             return f"*{self._anchors[data]}"
         self._verbs[verb] += 1
         self._anchors[data] = verb if self._verbs[verb] == 1 else f"{verb}-{self._verbs[verb]}"
-        return f"&{self._anchors[data]} {block(data, 4)}"
+        return f"&{self._anchors[data]} {format_block(data, 4)}"

@@ -20,7 +20,7 @@ class ScenarioError(Exception):
     """A scenario that can't be read or played. The text says where and what, and holds no value of a manifest."""
 
 
-def told(problems: Iterable[Problem]) -> str:
+def format_problems(problems: Iterable[Problem]) -> str:
     """Return a line for each problem: ``file:line: key: problem``."""
     return "\n".join(
         ": ".join(filter(None, (f"{it.file}:{it.line or 1}", it.key, it.problem)))
@@ -29,14 +29,14 @@ def told(problems: Iterable[Problem]) -> str:
 
 
 @dataclass(frozen=True, slots=True)
-class Located:
+class LocatedNode:
     """One node of a YAML file, read on demand; each reader raises :class:`ScenarioError` with ``file:line``."""
 
     node: yaml.Node
     file: Path
 
     @classmethod
-    def load(cls, file: Path) -> "Located":
+    def load(cls, file: Path) -> "LocatedNode":
         """Read ``file``, which must hold one document."""
         try:
             data = file.read_bytes()
@@ -46,7 +46,7 @@ class Located:
 
     @classmethod
     @lru_cache(maxsize=8)  # versions.yaml is read several times for each scenario
-    def _parse(cls, data: bytes, file: Path) -> "Located":
+    def _parse(cls, data: bytes, file: Path) -> "LocatedNode":
         text = decode(data)
         # The reader of sluiceway.yaml explains bad YAML. It refuses every tag; here YAML's own (!!str) are fine.
         findings = parse(text, "is empty")[1] if isinstance(text, str) else [text]
@@ -54,7 +54,7 @@ class Located:
             [it for it in findings if "`tag:yaml.org," not in it.problem], str(file)
         )
         if wrong or not isinstance(text, str):
-            raise ScenarioError(told(wrong))
+            raise ScenarioError(format_problems(wrong))
         try:
             return cls(cast("yaml.Node", yaml.compose(text, Loader=yaml.CSafeLoader)), file)
         except yaml.YAMLError as error:
@@ -81,17 +81,17 @@ class Located:
 
     def mapping(
         self, known: Collection[str], *, required: Collection[str] = ()
-    ) -> dict[str, "Located"]:
+    ) -> dict[str, "LocatedNode"]:
         """Return the node's keys and values; a key that is not ``known`` is an error."""
         if not isinstance(self.node, yaml.MappingNode):
             self.fail("a mapping is expected")
-        result: dict[str, Located] = {}
+        result: dict[str, LocatedNode] = {}
         for key_node, value in self.node.value:
-            key = Located(key_node, self.file)
+            key = LocatedNode(key_node, self.file)
             name = key.text()
             if name not in known:
                 key.fail(f"unknown key {name!r}; known here: {', '.join(known)}")
-            result[name] = Located(value, self.file)
+            result[name] = LocatedNode(value, self.file)
         for name in required:
             if name not in result:
                 self.fail(f"the key {name!r} is missing")
@@ -101,13 +101,13 @@ class Located:
         """Return the keys of a mapping, in the order they are written."""
         if not isinstance(self.node, yaml.MappingNode):
             self.fail("a mapping is expected")
-        return [Located(key, self.file).text() for key, _ in self.node.value]
+        return [LocatedNode(key, self.file).text() for key, _ in self.node.value]
 
-    def items(self) -> list["Located"]:
+    def items(self) -> list["LocatedNode"]:
         """Return the items of a list."""
         if not isinstance(self.node, yaml.SequenceNode):
             self.fail("a list is expected")
-        return [Located(item, self.file) for item in self.node.value]
+        return [LocatedNode(item, self.file) for item in self.node.value]
 
     def text(self) -> str:
         """Return a scalar as it is written."""
@@ -134,7 +134,7 @@ class Located:
         """Return the node as plain data, with every scalar as it is written."""
         if isinstance(self.node, yaml.MappingNode):
             return {
-                str(key.value): Located(value, self.file).as_texts()
+                str(key.value): LocatedNode(value, self.file).as_texts()
                 for key, value in self.node.value
             }
         if isinstance(self.node, yaml.SequenceNode):

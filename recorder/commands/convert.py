@@ -64,11 +64,11 @@ def _find_old_recordings(directory: Path) -> Iterator[Path]:
 def _convert_recording(directory: Path) -> None:
     file = directory.with_name(directory.name + SUFFIX)
     recording = replace(load_recording(directory), path=file)
-    if file.exists() and not store.holds(recording):
+    if file.exists() and not store.matches_saved(recording):
         raise RecordingError(
             f"{file} is there already, and differs from {directory}: remove one of them"
         )
-    if extra_files := store.added_files(directory):
+    if extra_files := store.find_extra_files(directory):
         raise RecordingError(
             f"{extra_files[0]} is no part of the recording, and would be lost: move it away"
         )

@@ -15,9 +15,9 @@ from recorder.commands.review.git import Index, ReviewError
 from recorder.commands.review.pairs import RecordingName, group_by_recording
 from recorder.commands.scenarios import Home, exit_on_usage_error
 from recorder.commands.selection import find_scenario_files
-from recorder.scenarios.model import Scenario, digest_of
+from recorder.scenarios.model import Scenario, compute_digest
 from recorder.versions import versions
-from recorder.yaml_lines import Located, ScenarioError
+from recorder.yaml_lines import LocatedNode, ScenarioError
 from sluiceway.model.text import format_count
 from sluiceway.processes.temp_dirs import private_directory
 from sluiceway.recordings import Recording, RecordingError
@@ -36,7 +36,7 @@ def pin(home: Home = Path()) -> None:
     with exit_on_usage_error(), private_directory() as scratch:
         history = _History(home, scratch)
         for scenario, version, recording in _find_recordings_without_digest(home):
-            if digest := pins.scenario_digest(recording):
+            if digest := pins.find_scenario_digest(recording):
                 pinned.append((recording, digest))
             elif problem := history.check(scenario, version):
                 advice = store.how_to_record(scenario, version)
@@ -56,7 +56,7 @@ def _find_recordings_without_digest(home: Path) -> Iterator[tuple[Scenario, str,
         scenario = Scenario.load(file)
         for version in versions(home / "scenarios", scenario.tool):
             try:
-                recording = store.kept(scenario, version)
+                recording = store.load(scenario, version)
             except RecordingError as error:
                 raise ScenarioError(str(error)) from None
             if not recording.scenario_digest:
@@ -107,9 +107,9 @@ class _History:
         try:
             text = self._index.text_at(commit, file.relative_to(self._index.home).as_posix())
             copy.write_text(text, "utf-8")
-            document = Located.load(copy)
+            document = LocatedNode.load(copy)
             # This raises unless the document is a mapping.
             document.keys()
         except (ReviewError, ScenarioError, ValueError):
             return ""
-        return digest_of(document)
+        return compute_digest(document)

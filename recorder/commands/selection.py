@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from pathlib import Path
 
-from recorder.scenarios.check import check
+from recorder.scenarios.check import check_scenario
 from recorder.scenarios.model import Scenario
 from recorder.versions import all_versions, versions
 from recorder.yaml_lines import ScenarioError
@@ -23,7 +23,7 @@ def load_scenarios(
     for file in _filter_by_versions(home, files, required_versions, unlisted=unlisted):
         try:
             scenario = Scenario.load(file)
-            check(scenario, versions(home / "scenarios", scenario.tool))
+            check_scenario(scenario, versions(home / "scenarios", scenario.tool))
             scenarios.append(scenario)
         except ScenarioError as error:
             errors.append(error)

@@ -15,8 +15,8 @@ def find_unrecorded(scenarios: Iterable[Scenario]) -> list[tuple[Scenario, str]]
     unrecorded = []
     for scenario in scenarios:
         for version in versions(scenario.home / "scenarios", scenario.tool):
-            has_snapshot = store.snapshot(scenario, version).is_file()
-            if not has_snapshot or find_recording(store.place(scenario, version)) is None:
+            has_snapshot = store.snapshot_path(scenario, version).is_file()
+            if not has_snapshot or find_recording(store.recording_path(scenario, version)) is None:
                 unrecorded.append((scenario, version))
     return unrecorded
 
@@ -35,7 +35,7 @@ def remove_unlisted(scenarios: Iterable[Scenario]) -> list[str]:
 def _remove_recording(scenario: Scenario, version: str) -> bool:
     """Remove a recording if the recorder wrote it. The orphan test reports any other file."""
     try:
-        recording = store.kept(scenario, version)
+        recording = store.load(scenario, version)
     except RecordingError:
         return False
     if recording.versions.get(scenario.tool) != version:
@@ -44,7 +44,7 @@ def _remove_recording(scenario: Scenario, version: str) -> bool:
         shutil.rmtree(recording.path)
     else:
         recording.path.unlink()
-    snapshots.remove(store.snapshot(scenario, version))
+    snapshots.remove(store.snapshot_path(scenario, version))
     if not any(recording.path.parent.iterdir()):
         recording.path.parent.rmdir()
     return True

@@ -18,10 +18,10 @@ from recorder.scenarios.model import Scenario
 def load(file: Path, version: str) -> tuple[bytes, list[str]]:
     """Return the case of a scenario and version, and the names of its recorded steps."""
     scenario = replace(Scenario.load(file), document=None)
-    snapshot = store.snapshot(scenario, version)
+    snapshot = store.snapshot_path(scenario, version)
     case = (
         scenario,
-        store.kept(scenario, version),
+        store.load(scenario, version),
         snapshots.read(snapshot),
         snapshots.has_old_format(snapshot),
     )

@@ -14,12 +14,12 @@ from typing import Any
 
 from recorder.record.finishing import FinishedTake
 from recorder.record.volatile import DECLARE, ITEMS, STAND_IN, describe_position
-from recorder.replay import Replayed, replay
+from recorder.replay import ReplayResult, replay
 from recorder.rules.applying import read_streams
 from recorder.rules.loading import DEFAULT_RULES
 from recorder.rules.values import is_json
 from recorder.scenarios.model import Scenario
-from recorder.scenarios.player import Seen
+from recorder.scenarios.player import StackResult
 from sluiceway.recordings import RecordedStep, RecordingError, load_recording
 
 _REPLAY_ADVICE = (
@@ -63,7 +63,7 @@ def without_advice(difference: str) -> str:
     return difference.splitlines()[0].removesuffix(".")
 
 
-def verify_replay(scenario: Scenario, take: FinishedTake) -> Replayed:
+def verify_replay(scenario: Scenario, take: FinishedTake) -> ReplayResult:
     """Replay a new recording. Raises ``RecordingError`` if the results are not the live ones."""
     problem = f"{take.recording.path}: its replay does not show what was seen while it was recorded"
     try:
@@ -143,7 +143,7 @@ def _sorted_words(text: str) -> list[str]:
 
 
 def _find_step_with_other_results(
-    take: FinishedTake, other_results: Mapping[str, list[Seen]]
+    take: FinishedTake, other_results: Mapping[str, list[StackResult]]
 ) -> str | None:
     make_comparable = _remove_hashes if take.rules == DEFAULT_RULES else _summarise
     expected = make_comparable(take.seen)
@@ -151,7 +151,7 @@ def _find_step_with_other_results(
     return next((name for name in expected if expected[name] != actual[name]), None)
 
 
-def _remove_hashes(results: Mapping[str, list[Seen]]) -> Any:
+def _remove_hashes(results: Mapping[str, list[StackResult]]) -> Any:
     """Remove the hashes. Their key is a uid, which a recording replaces by a placeholder."""
     results_json = json.dumps(results)
     for rows in results.values():
@@ -161,13 +161,13 @@ def _remove_hashes(results: Mapping[str, list[Seen]]) -> Any:
     return json.loads(results_json)
 
 
-def _summarise(results: Mapping[str, list[Seen]]) -> Any:
+def _summarise(results: Mapping[str, list[StackResult]]) -> Any:
     """Keep only the fields that no id, time or order can affect.
 
     An adapter with its own rules may show such values in any form: shortened, summed or hashed.
     """
 
-    def summarise_row(row: Seen) -> list[object]:
+    def summarise_row(row: StackResult) -> list[object]:
         summary: list[object] = [row.get(key) for key in ("state", "outcome", "counts", "differs")]
         summary.append(len(row.get("drift", ())))
         summary += [(row.get(key) or {}).get("kind") for key in ("reason", "driftReason")]

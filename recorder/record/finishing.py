@@ -20,7 +20,7 @@ from recorder.record.runner import Tape, TapedCommand
 from recorder.rules.applying import apply_rules, map_invocation, read_streams
 from recorder.rules.loading import DEFAULT_RULES
 from recorder.rules.values import TakeValues, is_json, join_pieces
-from recorder.scenarios.model import Ask, Scenario
+from recorder.scenarios.model import ActionStep, Scenario
 from sluiceway.adapters.recording import RecordingRules
 from sluiceway.recordings import PathPlaceholders, RecordedCommand, RecordedStep, Recording
 from sluiceway.recordings.format import as_bytes, as_text
@@ -43,7 +43,7 @@ class ConcurrentWriteError(TakeError):
 class TakeStep:
     """One recorded step: its commands, the repo's files, and the results that Sluiceway showed."""
 
-    ask: Ask
+    ask: ActionStep
     tape: Tape
     files: Mapping[str, bytes]
     seen: list[dict[str, Any]] = field(default_factory=list)
@@ -100,7 +100,7 @@ def finish_take(take: Take) -> FinishedTake:
 
     scenario = take.scenario
     recording = Recording(
-        store.place(scenario, take.versions[scenario.tool]),
+        store.recording_path(scenario, take.versions[scenario.tool]),
         scenario.name,
         scenario.description,
         scenario.repository,

@@ -4,7 +4,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 
 from recorder.record.resources import Resources
-from recorder.scenarios.check import providers_of, tools_of
+from recorder.scenarios.check import list_providers, resolve_tools
 from recorder.scenarios.model import Scenario
 from recorder.tools import FLOORS, MissingToolError
 from recorder.versions import server_minor
@@ -44,12 +44,12 @@ class RecordingJob:
 def require_tools(job: RecordingJob) -> None:
     """Raise ``MissingToolError`` if a program that the job needs is missing. Starts nothing."""
     scenario = job.scenario
-    for tool, version in tools_of(scenario, job.version).values():
+    for tool, version in resolve_tools(scenario, job.version).values():
         job.resources.tool_directory(tool, version)
         if tool == "helm":
             job.resources.find_diff_plugin()
 
-    for provider in providers_of(scenario):
+    for provider in list_providers(scenario):
         job.resources.find_tool(provider, FLOORS[provider])
 
     problem = job.resources.describe_missing_program(

@@ -19,9 +19,9 @@ from recorder.record.resources import RunningCluster
 from recorder.record.runner import RecordingRunner, Tape
 from recorder.rules.loading import declared_variables, load_rules
 from recorder.scenarios import workdir
-from recorder.scenarios.check import tools_of
-from recorder.scenarios.model import Ask, Outside, Publish, ScenarioError, Step
-from recorder.scenarios.player import Player, Seen, failure_of
+from recorder.scenarios.check import resolve_tools
+from recorder.scenarios.model import ActionStep, Outside, Publish, ScenarioError, Step
+from recorder.scenarios.player import Player, StackResult, describe_failure
 from recorder.services.charts import publish, remove_times
 from recorder.services.starting import open_services
 from recorder.tools import FLOORS, PLUGIN, PULUMI_SDK, get_tool
@@ -75,7 +75,7 @@ class _TakePlayer:
         self.source = directory / "source"
         self.service_variables = service_variables
         self.cleanup = cleanup
-        self.tools = tools_of(job.scenario, job.version)
+        self.tools = resolve_tools(job.scenario, job.version)
         self.rules = load_rules(job.scenario.tool)
         self.recorded_steps: list[TakeStep] = []
 
@@ -86,7 +86,7 @@ class _TakePlayer:
         self.pacer = Pacer(self.admin, self.timeline, wait_for_pods=job.node_count > 0)
 
     def play(self) -> Take:
-        workdir.start(self.scenario, self.source)
+        workdir.create(self.scenario, self.source)
         shutil.copytree(self.source, self.root, symlinks=True)
 
         if self.cluster and self.admin:
@@ -114,7 +114,7 @@ class _TakePlayer:
         )
 
     def _run_step(self, step: Step, number: int) -> None:
-        if isinstance(step, Ask):
+        if isinstance(step, ActionStep):
             self._begin_step(number)
             self._run_sluiceway(step, number)
         elif isinstance(step, Outside):
@@ -123,15 +123,15 @@ class _TakePlayer:
         elif isinstance(step, Publish):
             self._publish(step, number)
         else:
-            workdir.change(step, self.source)
-            workdir.change(step, self.root)
+            workdir.apply_step(step, self.source)
+            workdir.apply_step(step, self.root)
 
     def _begin_step(self, number: int) -> None:
         if self.job.is_stopped():
             raise TakeError(f"{self.scenario.name}: stopped before step {number}")
         self.pacer.before_step(number)
 
-    def _run_sluiceway(self, step: Ask, number: int) -> None:
+    def _run_sluiceway(self, step: ActionStep, number: int) -> None:
         workdir.check_out(self.source, self.root, self.rules.state_files)
         if self.scenario.git:
             workdir.track_files(self.root)
@@ -290,10 +290,10 @@ def _check_no_timeout(tape: Tape) -> None:
             )
 
 
-def _check_no_failure(step: Ask, results: list[Seen]) -> None:
+def _check_no_failure(step: ActionStep, results: list[StackResult]) -> None:
     failures = ""
     for result in results:
-        if failure := failure_of(result):
+        if failure := describe_failure(result):
             failures += f"\n  {result['stack']}: {failure}"
     if failures:
         raise ScenarioError(f"the arranged {step.does} failed{failures}{_MAY_FAIL_ADVICE}")

@@ -25,7 +25,7 @@ from recorder.record.job import RecordingJob, require_tools
 from recorder.record.progress import Progress
 from recorder.record.resources import Resources
 from recorder.record.takes import record
-from recorder.replay import Replayed, Replays
+from recorder.replay import ReplayCache, ReplayResult
 from recorder.scenarios.model import Scenario
 from recorder.versions import server_minor
 from sluiceway.processes import interrupt_all
@@ -57,7 +57,7 @@ class Scheduler:
     """Records scenarios one at a time on each cluster, and on different clusters concurrently."""
 
     def __init__(
-        self, config: pytest.Config, tests: Sequence[ScenarioVersion], replays: Replays
+        self, config: pytest.Config, tests: Sequence[ScenarioVersion], replays: ReplayCache
     ) -> None:
         self._config = config
         self._tests = tests
@@ -79,7 +79,7 @@ class Scheduler:
             ]
         return self._tests_to_record
 
-    def record(self, test: ScenarioVersion) -> Replayed:
+    def record(self, test: ScenarioVersion) -> ReplayResult:
         """Wait for the test's recording, verify it by a replay, save it, and return the replay."""
         if not self._pending:
             self._start_all()
@@ -221,7 +221,7 @@ class Scheduler:
 
     def _recording_path(self, test: ScenarioVersion) -> Path:
         _file, version = test
-        return store.place(self._scenario(test), version)
+        return store.recording_path(self._scenario(test), version)
 
 
 def _interrupt_only_once(*_: object) -> None:

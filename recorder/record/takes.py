@@ -35,7 +35,7 @@ def record(job: RecordingJob) -> FinishedTake:
             job.log(f"taken again: {last_problem}")
             continue
 
-        if store.holds(take.recording):
+        if store.matches_saved(take.recording):
             return take
 
         if previous_take is None:

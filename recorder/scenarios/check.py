@@ -6,12 +6,12 @@ from pathlib import Path
 
 from recorder.providers import mirror, pulumi_home, shelf
 from recorder.scenarios import workdir
-from recorder.scenarios.model import Ask, Outside, Publish, Scenario, ScenarioError
+from recorder.scenarios.model import ActionStep, Outside, Publish, Scenario, ScenarioError
 from recorder.scenarios.player import WrongStacks, chosen, discover_stacks
 from recorder.services.catalog import SERVICES
 from recorder.tools import PULUMI_SDK, get_tool
 from recorder.versions import all_versions, outside_tool
-from recorder.yaml_lines import told
+from recorder.yaml_lines import format_problems
 from sluiceway.adapters.registry import BUILT_IN
 from sluiceway.config.discovery import Discovered
 from sluiceway.config.file_checks import parse_key_path
@@ -32,7 +32,7 @@ Checkouts = dict[str, Checkout]
 """The checkout of each recorded step, by the step's name."""
 
 
-def check(scenario: Scenario, versions: Iterable[str] = ()) -> Checkouts:
+def check_scenario(scenario: Scenario, versions: Iterable[str] = ()) -> Checkouts:
     """Go through ``scenario``, and return the checkouts whose files its recordings must hold.
 
     Raises :class:`ScenarioError`, with file and line, when it can't be played with ``versions``.
@@ -42,9 +42,9 @@ def check(scenario: Scenario, versions: Iterable[str] = ()) -> Checkouts:
     _check_services(scenario)
     with private_directory() as scratch:
         root = scratch / "root"
-        workdir.start(scenario, root)
+        workdir.create(scenario, root)
         for index, step in enumerate(scenario.steps):
-            if isinstance(step, Ask):
+            if isinstance(step, ActionStep):
                 discovered = discovered or _discover(scenario, index, root)
                 _check_stacks(scenario, index, step, discovered.stacks)
                 if step.recorded:
@@ -56,10 +56,10 @@ def check(scenario: Scenario, versions: Iterable[str] = ()) -> Checkouts:
                     )
             elif not isinstance(step, Outside):
                 with scenario.at("steps", index):
-                    workdir.change(step, root)
+                    workdir.apply_step(step, root)
                 discovered = None
     for version in versions:
-        tools_of(scenario, version)
+        resolve_tools(scenario, version)
     return checkouts
 
 
@@ -90,13 +90,15 @@ def _discover(scenario: Scenario, index: int, root: Path) -> Discovered:
         lines = [
             f"{scenario.where(*parse_key_path(it.key))}: at step {index + 1}, {it.key}: {it.problem}"
             if scenario.stacks and not changed and it.file == workdir.CONFIG
-            else f"{scenario.where('steps', index)}: {told([it])}"
+            else f"{scenario.where('steps', index)}: {format_problems([it])}"
             for it in wrong.problems
         ]
         raise ScenarioError("\n".join(lines)) from None
 
 
-def _check_stacks(scenario: Scenario, index: int, ask: Ask, stacks: tuple[Stack, ...]) -> None:
+def _check_stacks(
+    scenario: Scenario, index: int, ask: ActionStep, stacks: tuple[Stack, ...]
+) -> None:
     with scenario.at("steps", index, "stack"):
         for stack in chosen(ask, stacks):
             # Only the scenario's tool is on PATH. Another package's adapter may well run it under another name.
@@ -109,7 +111,7 @@ def _check_stacks(scenario: Scenario, index: int, ask: Ask, stacks: tuple[Stack,
                 )
 
 
-def tools_of(scenario: Scenario, version: str) -> dict[str, tuple[str, str]]:
+def resolve_tools(scenario: Scenario, version: str) -> dict[str, tuple[str, str]]:
     """Return the tool and version behind each name that ``scenario`` runs when it is recorded with ``version``."""
     found = dict.fromkeys(
         (scenario.tool, get_tool(scenario.tool).program), (scenario.tool, version)
@@ -129,14 +131,14 @@ def tools_of(scenario: Scenario, version: str) -> dict[str, tuple[str, str]]:
 def _programs(scenario: Scenario) -> Iterator[tuple[int, str]]:
     """Yield each tool that a step runs beside the adapter, with the step's index."""
     for index, step in enumerate(scenario.steps):
-        for each in step.meanwhile if isinstance(step, Ask) else [step]:
+        for each in step.meanwhile if isinstance(step, ActionStep) else [step]:
             if isinstance(each, Publish):
                 yield index, "helm"
             elif isinstance(each, Outside) and each.argv[0] != shelf.PROGRAM:
                 yield index, each.argv[0]
 
 
-def providers_of(scenario: Scenario) -> list[str]:
+def list_providers(scenario: Scenario) -> list[str]:
     """Return the providers that the scenario's example or steps name; for Pulumi, what runs its provider."""
     if scenario.tool == pulumi_home.TOOL:
         return [PULUMI_SDK]

@@ -17,11 +17,11 @@ from typing import Any, Final, Literal, get_args
 from recorder.clusters.admin import SYSTEM_NAMESPACES
 from recorder.providers import shelf
 from recorder.services.catalog import SERVICES
-from recorder.yaml_lines import Located, ScenarioError
+from recorder.yaml_lines import LocatedNode, ScenarioError
 from sluiceway.model.paths import Segment
 
-Does = Literal["check_version", "prepare", "preview", "drift", "diff", "deploy"]
-ASKS: Final[tuple[Does, ...]] = get_args(Does)
+Action = Literal["check_version", "prepare", "preview", "drift", "diff", "deploy"]
+ASKS: Final[tuple[Action, ...]] = get_args(Action)
 NAMESPACE = "shop"
 """Where a scenario's stacks are deployed when it names no other: a fixed name, so that outputs are the same."""
 OWN_TOOL = "<tool>"
@@ -96,7 +96,7 @@ class Publish:
 
 
 @dataclass(frozen=True, slots=True)
-class Ask:
+class ActionStep:
     """A step of Sluiceway on ``stack`` (empty: each stack in turn), recorded or only arranged.
 
     A deploy approves whatever its fresh preview shows, unless ``hash`` says what was approved. An arranged step
@@ -107,7 +107,7 @@ class Ask:
     """
 
     name: str
-    does: Does
+    does: Action
     recorded: bool
     stack: str = ""
     hash: str = ""
@@ -120,7 +120,7 @@ class Ask:
     wait: bool | None = None
 
 
-Step = Edit | Write | Remove | Pack | Outside | Publish | Ask
+Step = Edit | Write | Remove | Pack | Outside | Publish | ActionStep
 
 
 @dataclass(frozen=True, slots=True)
@@ -142,7 +142,7 @@ class Scenario:
     """Whether snapshots hold the private files that commands name. No part of a recording either."""
     git: bool = field(default=False, kw_only=True)
     """Whether the repo is a git checkout, in which all files are tracked that no ``.gitignore`` names."""
-    document: Located | None = field(default=None, compare=False, repr=False, kw_only=True)
+    document: LocatedNode | None = field(default=None, compare=False, repr=False, kw_only=True)
 
     @property
     def name(self) -> str:
@@ -160,22 +160,22 @@ class Scenario:
         return self.file.parents[2]
 
     @property
-    def recorded(self) -> tuple[Ask, ...]:
+    def recorded(self) -> tuple[ActionStep, ...]:
         """The steps whose commands a recording holds."""
-        return tuple(step for step in self.steps if isinstance(step, Ask) and step.recorded)
+        return tuple(step for step in self.steps if isinstance(step, ActionStep) and step.recorded)
 
     @property
     def needs_cluster(self) -> bool:
         """Whether a step reaches a cluster; a version check does not."""
         return any(
-            isinstance(step, Outside) or (isinstance(step, Ask) and step.does not in _FILES)
+            isinstance(step, Outside) or (isinstance(step, ActionStep) and step.does not in _FILES)
             for step in self.steps
         )
 
     @property
     def digest(self) -> str:
         """What changes with the steps, or with where they are played. Empty for a scenario without a file."""
-        return digest_of(self.document) if self.document else ""
+        return compute_digest(self.document) if self.document else ""
 
     def where(self, *path: Segment) -> str:
         """Return ``file:line`` of the key or item at ``path``, such as ``"steps", 0``."""
@@ -209,11 +209,11 @@ class Scenario:
             "stacks",
             "steps",
         )
-        document = Located.load(file)
+        document = LocatedNode.load(file)
         parts = document.mapping(keys, required=("description", "example", "repository", "steps"))
         tool = file.absolute().parent.name
         steps = tuple(_for_tool(step, tool) for step in _named(parts["steps"].items()))
-        if not any(isinstance(step, Ask) and step.recorded for step in steps):
+        if not any(isinstance(step, ActionStep) and step.recorded for step in steps):
             parts["steps"].fail("no step is recorded")
         return cls(
             file=file.absolute(),
@@ -237,7 +237,7 @@ class Scenario:
 _PLAYED_KEYS: Final = ("example", "namespaces", "services", "pods", "git", "stacks", "steps")
 
 
-def digest_of(document: Located) -> str:
+def compute_digest(document: LocatedNode) -> str:
     """Return :attr:`Scenario.digest` for a scenario's file. Comments, quotes and the order of keys don't count."""
     played = {key: value for key, value in document.as_texts().items() if key in _PLAYED_KEYS}
     return f"sha256:{hashlib.sha256(json.dumps(played, sort_keys=True).encode()).hexdigest()[:32]}"
@@ -246,7 +246,7 @@ def digest_of(document: Located) -> str:
 _FILES: Final = ("check_version", "prepare")
 
 
-def _step(node: Located) -> Step:
+def _step(node: LocatedNode) -> Step:
     keys = node.keys()
     kind = keys[0] if keys else ""
     if kind not in _STEPS:
@@ -254,26 +254,26 @@ def _step(node: Located) -> Step:
     return _STEPS[kind](node)
 
 
-def _edit(node: Located) -> Edit:
+def _edit(node: LocatedNode) -> Edit:
     parts = node.mapping(("edit", "old", "new"), required=("old", "new"))
     return Edit(_inside(parts["edit"]), parts["old"].text(), parts["new"].text())
 
 
-def _write(node: Located) -> Write:
+def _write(node: LocatedNode) -> Write:
     parts = node.mapping(("write", "text"), required=("text",))
     return Write(_inside(parts["write"]), parts["text"].text())
 
 
-def _remove(node: Located) -> Remove:
+def _remove(node: LocatedNode) -> Remove:
     return Remove(_inside(node.mapping(("remove",))["remove"]))
 
 
-def _pack(node: Located) -> Pack:
+def _pack(node: LocatedNode) -> Pack:
     parts = node.mapping(("pack", "to"), required=("to",))
     return Pack(_inside(parts["pack"]), _inside(parts["to"]))
 
 
-def _outside(node: Located, other_keys: tuple[str, ...] = ()) -> Outside:
+def _outside(node: LocatedNode, other_keys: tuple[str, ...] = ()) -> Outside:
     keys = ("outside", "killed_after", "not_before", "may_fail", "running", "killed", "environment")
     parts = node.mapping((*keys, *other_keys))
     argv = parts["outside"].texts() or parts["outside"].fail("a command is expected")
@@ -310,12 +310,12 @@ def _for_tool(step: Step, tool: str) -> Step:
             else outside
         )
 
-    if isinstance(step, Ask):
+    if isinstance(step, ActionStep):
         return replace(step, meanwhile=tuple(map(own, step.meanwhile)))
     return own(step) if isinstance(step, Outside) else step
 
 
-def _meanwhile(node: Located) -> Outside:
+def _meanwhile(node: LocatedNode) -> Outside:
     if next(iter(node.keys()), "") != "outside":
         node.fail("an outside step is expected")
     keys = ("after", "before")
@@ -330,31 +330,31 @@ def _meanwhile(node: Located) -> Outside:
     return replace(outside, after=after, before=before, between_looks=between_looks)
 
 
-def _publish(node: Located) -> Publish:
+def _publish(node: LocatedNode) -> Publish:
     parts = node.mapping(("publish", "to"), required=("to",))
     return Publish(_inside(parts["publish"]), parts["to"].one_of(("registry", "charts")))
 
 
-def _services(node: Located) -> tuple[str, ...]:
+def _services(node: LocatedNode) -> tuple[str, ...]:
     return tuple(sorted({item.one_of(tuple(SERVICES)) for item in node.items()}))
 
 
-def _seconds(node: Located) -> float:
+def _seconds(node: LocatedNode) -> float:
     return float(node.matching(r"[1-9]\d?", "a number of seconds is expected, 1 to 99"))
 
 
-def _name(node: Located) -> str:
+def _name(node: LocatedNode) -> str:
     # It follows the colon of --replay, and is a directory in a recording of format 1.
     return node.matching(
         r"\w[^/\\:\x00-\x1f]*", "a name is expected: a letter or digit first, and no slash or colon"
     )
 
 
-def _flag(parts: dict[str, Located], key: str) -> bool:
+def _flag(parts: dict[str, LocatedNode], key: str) -> bool:
     return key in parts and parts[key].one_of(("true", "false")) == "true"
 
 
-def _variables(parts: dict[str, Located]) -> Variables:
+def _variables(parts: dict[str, LocatedNode]) -> Variables:
     if (node := parts.get("environment")) is None:
         return ()
     for name in node.keys():  # noqa: SIM118 - it is no dict
@@ -363,7 +363,7 @@ def _variables(parts: dict[str, Located]) -> Variables:
     return tuple((name, value.text()) for name, value in node.mapping(node.keys()).items())
 
 
-def _ask(does: Does, node: Located) -> Ask:
+def _ask(does: Action, node: LocatedNode) -> ActionStep:
     only_deploys = ("hash", "repair_drift", "wait") if does == "deploy" else ()
     keys = ("name", "stack", "may_fail", "environment", "user", "parallel", "meanwhile")
     parts = node.mapping((does, *keys, *only_deploys))
@@ -372,7 +372,7 @@ def _ask(does: Does, node: Located) -> Ask:
         parts["may_fail"].fail(
             "may_fail is for arranged steps: the failure of a recorded step goes into the snapshot"
         )
-    return Ask(
+    return ActionStep(
         name=_name(parts["name"]) if "name" in parts else "",
         does=does,
         recorded=recorded,
@@ -390,7 +390,7 @@ def _ask(does: Does, node: Located) -> Ask:
     )
 
 
-_STEPS: Final[dict[str, Callable[[Located], Step]]] = {
+_STEPS: Final[dict[str, Callable[[LocatedNode], Step]]] = {
     "edit": _edit,
     "write": _write,
     "remove": _remove,
@@ -401,7 +401,7 @@ _STEPS: Final[dict[str, Callable[[Located], Step]]] = {
 }
 
 
-def _namespaces(node: Located) -> tuple[str, ...]:
+def _namespaces(node: LocatedNode) -> tuple[str, ...]:
     names: list[str] = []
     for item in node.items():
         name = item.matching(
@@ -417,14 +417,14 @@ def _namespaces(node: Located) -> tuple[str, ...]:
     return tuple(names)
 
 
-def _stack(node: Located, tool: str) -> dict[str, Any]:
+def _stack(node: LocatedNode, tool: str) -> dict[str, Any]:
     entry = node.plain()
     if not isinstance(entry, dict) or "path" not in entry:
         node.fail("an entry of sluiceway.yaml's stacks is expected: a mapping with path")
     return entry | {"tool": tool} if entry.get("tool") == OWN_TOOL else entry
 
 
-def _inside(node: Located) -> str:
+def _inside(node: LocatedNode) -> str:
     text = node.text()
     path = PurePosixPath(text)
     if path.is_absolute() or ".." in path.parts or not path.parts:
@@ -434,19 +434,19 @@ def _inside(node: Located) -> str:
     return text
 
 
-def _named(nodes: list[Located]) -> tuple[Step, ...]:
+def _named(nodes: list[LocatedNode]) -> tuple[Step, ...]:
     """Name each unnamed step after what it does. Names of recorded steps are unique: the second is numbered 2."""
     taken: Counter[str] = Counter()
     result: list[Step] = []
     for node in nodes:
         step = _step(node)
-        if isinstance(step, Ask):
+        if isinstance(step, ActionStep):
             name = step.name or step.does
             taken[name] += step.recorded
             if step.recorded and taken[name] > 1:
                 name = f"{name}-{taken[name]}"
             if step.recorded and any(
-                isinstance(it, Ask) and it.recorded and it.name == name for it in result
+                isinstance(it, ActionStep) and it.recorded and it.name == name for it in result
             ):
                 node.fail(f"an earlier step is named {name} too: give one of them another name")
             step = replace(step, name=name)
@@ -454,4 +454,14 @@ def _named(nodes: list[Located]) -> tuple[Step, ...]:
     return tuple(result)
 
 
-__all__ = ["ASKS", "Ask", "Edit", "Outside", "Remove", "Scenario", "ScenarioError", "Step", "Write"]
+__all__ = [
+    "ASKS",
+    "ActionStep",
+    "Edit",
+    "Outside",
+    "Remove",
+    "Scenario",
+    "ScenarioError",
+    "Step",
+    "Write",
+]

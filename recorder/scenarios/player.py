@@ -7,8 +7,8 @@ from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Any
 
-from recorder.scenarios.model import Ask, ScenarioError
-from recorder.yaml_lines import told
+from recorder.scenarios.model import ActionStep, ScenarioError
+from recorder.yaml_lines import format_problems
 from sluiceway.adapters.base import Adapter, Preview, ReadsElsewhere
 from sluiceway.adapters.registry import find_adapter
 from sluiceway.config.discovery import Discovered, discover
@@ -28,7 +28,7 @@ from sluiceway.runs.job import Job
 from sluiceway.runs.preview import preview_stack
 
 OpenRunner = Callable[[Stack, float | None, Path], AbstractContextManager[Runner]]
-Seen = dict[str, Any]
+StackResult = dict[str, Any]
 """What Sluiceway made of one stack in one step: its row as JSON without ``seconds``, and the saved plan's shape."""
 
 
@@ -40,7 +40,7 @@ class WrongStacks(ScenarioError):
     """``sluiceway.yaml``, or the files of its stacks, have these ``problems``."""
 
     def __init__(self, problems: tuple[Problem, ...]) -> None:
-        super().__init__(told(problems))
+        super().__init__(format_problems(problems))
         self.problems = problems
 
 
@@ -84,10 +84,10 @@ class Player(Host):
     """Play as snapshots of format 1 were made: no shown values, no masked names, and no environment for the adapter."""
     has_hidden_values: bool = False
     """Whether an adapter had a value that ``showValues`` does not match."""
-    seen: list[Seen] = field(default_factory=list)
+    seen: list[StackResult] = field(default_factory=list)
     """The result of the last step, also if an adapter raised an exception."""
 
-    _ask: Ask = field(init=False, repr=False)
+    _ask: ActionStep = field(init=False, repr=False)
     _first_stack: Stack = field(init=False, repr=False)
     _exceptions: list[Exception] = field(default_factory=list, init=False, repr=False)
     _shared: dict[object, Any] = field(default_factory=dict, init=False, repr=False)
@@ -95,7 +95,7 @@ class Player(Host):
     def shared_cache(self, stack: Stack) -> dict[object, Any]:  # noqa: ARG002
         return self._shared if self._ask.parallel else {}
 
-    def play(self, ask: Ask, discovered: Discovered | None = None) -> list[Seen]:
+    def play(self, ask: ActionStep, discovered: Discovered | None = None) -> list[StackResult]:
         """Do ``ask`` and return each stack's result. Raises the first exception of an adapter.
 
         ``discovered`` is the configuration of ``root``, if the caller has read it already.
@@ -103,7 +103,7 @@ class Player(Host):
         with self.open_private_directory() as private:
             return self._play(ask, discovered or discover_stacks(self.root, self.find), private)
 
-    def _play(self, ask: Ask, discovered: Discovered, private: Path) -> list[Seen]:
+    def _play(self, ask: ActionStep, discovered: Discovered, private: Path) -> list[StackResult]:
         stacks = chosen(ask, discovered.stacks)
         self._ask, self._first_stack, self._exceptions = ask, stacks[0], []
         self._shared = {}
@@ -179,8 +179,12 @@ class Player(Host):
         return {} if self.old_format else dict(self._ask.environment)
 
     def _seen(
-        self, job: Job, ask: Ask, stacks: tuple[Stack, ...], shapes: dict[str, tuple[str, ...]]
-    ) -> list[Seen]:
+        self,
+        job: Job,
+        ask: ActionStep,
+        stacks: tuple[Stack, ...],
+        shapes: dict[str, tuple[str, ...]],
+    ) -> list[StackResult]:
         if ask.does == "check_version":
             # A version is asked once a job.
             return [{"stack": stacks[0].id, **_reason(_version(job, stacks[0]))}]
@@ -196,7 +200,7 @@ class Player(Host):
             for stack in stacks
         ]
 
-    def _reads(self, job: Job, ask: Ask, stack: Stack) -> Seen:
+    def _reads(self, job: Job, ask: ActionStep, stack: Stack) -> StackResult:
         """Return the files elsewhere whose change makes the dashboard preview ``stack``."""
         adapter = job.host.find_adapter(stack.tool)
         if (
@@ -209,7 +213,7 @@ class Player(Host):
         globs = adapter.reads(stack, job.root)
         return {"reads": list(globs)} if globs else {}
 
-    def _tool_diff(self, job: Job, stack: Stack) -> Seen:
+    def _tool_diff(self, job: Job, stack: Stack) -> StackResult:
         result = diff_stack(job, stack)
         if isinstance(result, ToolDiff):
             return {"differs": result.differs}
@@ -217,7 +221,7 @@ class Player(Host):
             self.write_output(stack, "message", note)
         return _reason(result.reason)
 
-    def _row(self, job: Job, ask: Ask, stack: Stack) -> Row:
+    def _row(self, job: Job, ask: ActionStep, stack: Stack) -> Row:
         if ask.does == "deploy":
             row = deploy_stack(
                 job,
@@ -240,7 +244,7 @@ def discover_stacks(root: Path, find: Callable[[str], Adapter | None] = find_ada
     return discovered
 
 
-def chosen(ask: Ask, stacks: tuple[Stack, ...]) -> tuple[Stack, ...]:
+def chosen(ask: ActionStep, stacks: tuple[Stack, ...]) -> tuple[Stack, ...]:
     """Return the stacks that ``ask`` is for: at least one."""
     if not stacks:
         raise ScenarioError(
@@ -254,7 +258,7 @@ def chosen(ask: Ask, stacks: tuple[Stack, ...]) -> tuple[Stack, ...]:
     return found
 
 
-def failure_of(seen: Seen) -> str | None:
+def describe_failure(seen: StackResult) -> str | None:
     """Return why a step failed for a stack, None if it did not. A deploy that was refused or moved has failed."""
     if reason := seen.get("reason") or seen.get("driftReason"):
         return str(reason["text"])
@@ -263,13 +267,13 @@ def failure_of(seen: Seen) -> str | None:
     return None
 
 
-def _document(row: Row, shape: tuple[str, ...] | None) -> Seen:
-    document: Seen = {**row_document(row)}
+def _document(row: Row, shape: tuple[str, ...] | None) -> StackResult:
+    document: StackResult = {**row_document(row)}
     del document["seconds"]
     return document if shape is None else {**document, "shape": list(shape)}
 
 
-def _approval(ask: Ask) -> Callable[[Row], Decision]:
+def _approval(ask: ActionStep) -> Callable[[Row], Decision]:
     return lambda row: Approved(ask.hash or row.hash or "")
 
 
@@ -291,7 +295,7 @@ def _prepared(job: Job, stacks: tuple[Stack, ...]) -> dict[str, Reason]:
     return {stack_id: failure.reason for stack_id, failure in failures.items()}
 
 
-def _reason(reason: Reason | None) -> Seen:
+def _reason(reason: Reason | None) -> StackResult:
     if reason is None:
         return {"reason": None}
     return {

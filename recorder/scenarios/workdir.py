@@ -21,7 +21,7 @@ CONFIG = "sluiceway.yaml"
 _LEFT_OUT = ("README.md", "Chart.lock", "*.tgz", ".terraform*", "terraform.tfstate*")
 
 
-def start(scenario: Scenario, root: Path) -> None:
+def create(scenario: Scenario, root: Path) -> None:
     """Copy the scenario's example to ``root``, which must not exist, and write its stacks to ``sluiceway.yaml``."""
     example = scenario.home / "examples" / scenario.example
     if not example.is_dir():
@@ -36,7 +36,7 @@ def start(scenario: Scenario, root: Path) -> None:
         (root / CONFIG).write_text(text, "utf-8")
     if scenario.git:
         # Enough for a replay to find the top of the checkout. What git prints is recorded.
-        change(Write(".git/HEAD", "ref: refs/heads/main\n"), root)
+        apply_step(Write(".git/HEAD", "ref: refs/heads/main\n"), root)
 
 
 def track_files(root: Path) -> None:
@@ -68,7 +68,7 @@ def check_out(source: Path, root: Path, state_files: Iterable[str]) -> None:
     shutil.rmtree(before)
 
 
-def change(step: Edit | Write | Remove | Pack, root: Path) -> None:
+def apply_step(step: Edit | Write | Remove | Pack, root: Path) -> None:
     """Do ``step`` to the files in ``root``; raise :class:`ScenarioError` when it can't be done as it says."""
     path = root / step.file
     changed = path.parent if isinstance(step, Remove) else path
@@ -118,7 +118,7 @@ def _pack(step: Pack, path: Path, root: Path) -> None:
     packed = io.BytesIO()
     with gzip.GzipFile(fileobj=packed, mode="wb", compresslevel=0, mtime=0) as stream:
         stream.write(archive.getvalue()[:end])
-    change(Remove(step.directory), root)
+    apply_step(Remove(step.directory), root)
     _write_bytes(f"pack {step.directory}", path, packed.getvalue())
 
 

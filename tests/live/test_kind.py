@@ -46,7 +46,7 @@ def test_a_recording_on_kind_is_the_one_that_is_kept(stage: Resources, name: str
         RecordingJob(Scenario.load(BUILTIN_DIRECTORY / "kubectl" / f"{name}.yaml"), VERSION, stage, "kind")
     ).recording
     assert made.cluster == "kind"
-    assert store.holds(made)
+    assert store.matches_saved(made)
 
 
 def test_not_even_a_daemon_set_starts_a_pod_until_pods_are_allowed(admin: Admin) -> None:

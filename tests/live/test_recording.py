@@ -32,8 +32,8 @@ def stage() -> Iterator[Resources]:
 def test_a_scenario_recorded_again_is_the_one_that_is_kept(stage: Resources, name: str, version: str) -> None:
     scenario = Scenario.load(HOME / "scenarios" / "kubectl" / f"{name}.yaml")
     finished = record(RecordingJob(scenario, version, stage, "local"))
-    assert dict(finished.recording.outputs()) == dict(store.kept(scenario, version).outputs())
-    assert store.holds(finished.recording)
+    assert dict(finished.recording.outputs()) == dict(store.load(scenario, version).outputs())
+    assert store.matches_saved(finished.recording)
 
 
 @pytest.mark.parametrize("engine", [True, False], ids=["containers", "processes"])
@@ -46,5 +46,5 @@ def test_services_give_the_same_recording_either_way(stage: Resources, name, eng
     monkeypatch.setenv("DOCKER_HOST", f"unix://{tmp_path}/none")  # the machine's own docker finds no engine
     scenario = Scenario.load(HOME / "scenarios" / "helm" / f"{name}.yaml")
     finished = record(RecordingJob(scenario, versions(HOME / "scenarios", "helm")[-1], stage, "local"))
-    assert store.holds(finished.recording)
+    assert store.matches_saved(finished.recording)
     assert (tmp_path / "calls").exists() == engine

@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from recorder.scenarios.check import check
+from recorder.scenarios.check import check_scenario
 from recorder.scenarios.model import Scenario, ScenarioError
 from tests.recorder.repo import SCENARIO, VERSION, Repo
 
@@ -22,7 +22,7 @@ def repo(tmp_path: Path) -> Repo:
 
 def mistake(file: Path) -> str:
     with pytest.raises(ScenarioError) as error:
-        check(Scenario.load(file), [VERSION])
+        check_scenario(Scenario.load(file), [VERSION])
     return str(error.value).removeprefix(f"{file}:")
 
 

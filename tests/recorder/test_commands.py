@@ -150,7 +150,9 @@ def test_sync_records_a_new_version_and_only_then_removes_the_replaced_one(repo:
 
 @pytest.mark.slow
 def test_our_matrix_has_a_job_for_each_version_and_the_workflow_installs_its_tools(tmp_path, monkeypatch) -> None:
-    monkeypatch.setattr("recorder.commands.selection.check", lambda *_: None)  # each scenario's own test does that
+    monkeypatch.setattr(
+        "recorder.commands.selection.check_scenario", lambda *_: None
+    )  # each scenario's own test does that
     root = Path(__file__).parents[2]
     jobs = json.loads(run(Repo(root, tmp_path), "matrix").stdout)["include"]
     assert [(job["tool"], job["version"]) for job in jobs] == [(tool, it) for tool in VERSIONS for it in VERSIONS[tool]]

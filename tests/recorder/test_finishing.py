@@ -10,8 +10,8 @@ from recorder.record.differences import describe_difference, verify_replay
 from recorder.record.finishing import ConcurrentWriteError, FinishedTake, Take, TakeError, TakeStep, finish_take
 from recorder.record.pace import Timeline
 from recorder.record.runner import Tape, TapedCommand
-from recorder.replay import Replayed
-from recorder.scenarios.model import Ask, Scenario
+from recorder.replay import ReplayResult
+from recorder.scenarios.model import ActionStep, Scenario
 from sluiceway.adapters.recording import AnyOrder, Fixed, Numbered, RecordingRules
 from sluiceway.processes import Outcome
 from sluiceway.recordings import Invocation, PathPlaceholders, RecordedCommand, RecordedStep, RecordingError
@@ -38,7 +38,14 @@ def take(*commands: TapedCommand, name: str = "preview", seen: list[dict[str, ob
         {"kubectl": "v1.34.0", "server": "v1.34.4"},
         Timeline(START, starts=[(int(START), 1)]),
         PathPlaceholders(Path("/own/root"), Path("/own"), {}),
-        [TakeStep(Ask(name, "preview", recorded=True), Tape(list(commands)), {"app/a.yaml": b"a: CANARY"}, seen or [])],
+        [
+            TakeStep(
+                ActionStep(name, "preview", recorded=True),
+                Tape(list(commands)),
+                {"app/a.yaml": b"a: CANARY"},
+                seen or [],
+            )
+        ],
     )
 
 
@@ -202,8 +209,8 @@ def test_two_takes_that_differ_say_where(commands: list[TapedCommand], said: str
 
 def test_ids_and_order_may_reach_the_row_but_not_change_its_state(monkeypatch: pytest.MonkeyPatch) -> None:
     made = take(ONE, seen=[{"state": "pending", "notes": ["took 3 s", "plan 2f1a"]}])
-    alike = Replayed(None, {"preview": [{"state": "pending", "notes": ["plan <id-", "took 0 s"]}]})
-    wrong = [Replayed(None, {"preview": [{"state": "failed"}]}), RecordingError("no answer"), KeyError()]
+    alike = ReplayResult(None, {"preview": [{"state": "pending", "notes": ["plan <id-", "took 0 s"]}]})
+    wrong = [ReplayResult(None, {"preview": [{"state": "failed"}]}), RecordingError("no answer"), KeyError()]
     monkeypatch.setattr("recorder.record.differences.replay", Mock(side_effect=[alike, alike, *wrong]))
     assert verify_replay(made.scenario, declared(made)) is alike
     for kind in (RecordingError, RecordingError, KeyError):

@@ -36,5 +36,8 @@ def test_what_no_test_plays_is_an_orphan(tmp_path: Path, added: str, why: str | 
     repo.write(f"{KEPT}/recording.yaml", FORMAT_1)
     for file in (f"{KEPT}/one/1.stdout", f"{KEPT}/files/one/a", added):
         repo.write(file, "")
-    found = [*orphans.recordings(tmp_path / "scenarios"), *orphans.snapshots(tmp_path / "scenarios")]
+    found = [
+        *orphans.find_orphaned_recordings(tmp_path / "scenarios"),
+        *orphans.find_orphaned_snapshots(tmp_path / "scenarios"),
+    ]
     assert [reason for _, reason in found] == ([why] if why else [])

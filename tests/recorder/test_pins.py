@@ -29,7 +29,7 @@ class Project(Home):
 
     @property
     def recording(self):
-        return store.kept(self.scenario, VERSION)
+        return store.load(self.scenario, VERSION)
 
     def pin(self, code):
         result = CliRunner().invoke(app, ["pin", f"--home={self.path}"], catch_exceptions=False)

@@ -7,8 +7,8 @@ from pathlib import Path
 
 import pytest
 
-from recorder.scenarios.model import Ask, Does, ScenarioError
-from recorder.scenarios.player import Player, Seen, failure_of
+from recorder.scenarios.model import Action, ActionStep, ScenarioError
+from recorder.scenarios.player import Player, StackResult, describe_failure
 from sluiceway.adapters.base import Adapter, Preview, Workplace
 from sluiceway.model.changes import Diff
 from sluiceway.model.reasons import Reason
@@ -53,8 +53,8 @@ class Stage:
     def player(self) -> Player:
         return Player(self.root, "octo-org/shop", self.open_runner, self.root, find=self.find)
 
-    def play(self, does: Does, **terms: object) -> list[Seen]:
-        return self.player.play(Ask(does, does, recorded=True, **terms))  # type: ignore[arg-type]
+    def play(self, does: Action, **terms: object) -> list[StackResult]:
+        return self.player.play(ActionStep(does, does, recorded=True, **terms))  # type: ignore[arg-type]
 
 
 @pytest.fixture
@@ -141,13 +141,13 @@ def test_the_tools_own_diff_is_asked_or_says_why_not(stage: Stage) -> None:
 
 
 def test_each_way_in_which_a_step_fails_has_its_reason(stage: Stage) -> None:
-    def failure(does: Does, **terms: object) -> str | None:
-        return failure_of(stage.play(does, stack="app", **terms)[0])
+    def failure(does: Action, **terms: object) -> str | None:
+        return describe_failure(stage.play(does, stack="app", **terms)[0])
 
     stage.adapter.previews = {"app": [UPDATE]}
     assert [failure(does) for does in ("check_version", "prepare", "preview", "deploy")] == [None] * 4
     assert failure("deploy", hash="0123456789abcdef").startswith("it ended as moved. Nothing was deployed")
-    assert failure_of({"outcome": "refused", "notes": ["Another note.", "Why."]}) == "it ended as refused. Why."
+    assert describe_failure({"outcome": "refused", "notes": ["Another note.", "Why."]}) == "it ended as refused. Why."
     stage.adapter.drifts = stage.adapter.unprepared = {"app": CONFLICT}
     assert failure("prepare") == CONFLICT.reason.text
     stage.adapter.unprepared = {}
@@ -170,7 +170,7 @@ def test_a_config_with_problems_is_an_error_that_names_them(stage: Stage) -> Non
 
 def test_private_directories_are_gone_afterwards(stage: Stage) -> None:
     player = stage.player
-    player.play(Ask("preview", "preview", recorded=True))
+    player.play(ActionStep("preview", "preview", recorded=True))
     assert {stack for stack, _, _ in stage.opened} == {"app", "tools"}
     assert not any(private.exists() for _, _, private in stage.opened)
     assert [row.stack for row in player.rows] == ["app", "tools"]

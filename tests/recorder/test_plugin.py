@@ -12,7 +12,7 @@ import pytest
 import yaml
 
 import recorder.record.differences
-from recorder.replay import Replayed, replay
+from recorder.replay import ReplayResult, replay
 from sluiceway.recordings import load_recording
 from sluiceway.recordings.reading import read_files
 from tests.recorder.repo import OTHER, SCENARIO, VERSION, Repo
@@ -127,7 +127,7 @@ def test_a_failed_recording_writes_and_deletes_nothing(
     monkeypatch.setattr(
         recorder.record.differences,
         "replay",
-        lambda it, kept: replay(it, kept) if it.name == "sound" else Replayed(kept, {"check_version": []}),
+        lambda it, kept: replay(it, kept) if it.name == "sound" else ReplayResult(kept, {"check_version": []}),
     )
     before = read_files(repo.root)
     record(pytester, "rewrite", failed=2, passed=1).stdout.fnmatch_lines(["*its replay does not show what was seen*"])

@@ -12,7 +12,7 @@ import pytest
 
 from recorder import pins, tools
 from recorder.record import volatile
-from recorder.replay import Replayed, Replays
+from recorder.replay import ReplayCache, ReplayResult
 from recorder.rules.loading import load_rules
 from recorder.scenarios.model import Scenario
 from recorder.stack_snapshot import MARKER
@@ -45,7 +45,7 @@ def tool(request: pytest.FixtureRequest) -> str:
 
 
 @pytest.fixture(scope="module")
-def played(replays: Replays, tool: str) -> list[tuple[Scenario, str, Replayed]]:
+def played(replays: ReplayCache, tool: str) -> list[tuple[Scenario, str, ReplayResult]]:
     """The tool's scenarios in every version. Their own tests share the replays, which have no process or network."""
 
     def refuse(*_: object, **__: object) -> None:
@@ -134,7 +134,7 @@ def test_a_recording_says_which_cluster_and_versions_made_it(played) -> None:
 
 
 def test_every_recording_is_tied_to_the_steps_of_its_scenario(played) -> None:
-    loose = [replayed.recording.path for _, _, replayed in played if not pins.scenario_digest(replayed.recording)]
+    loose = [replayed.recording.path for _, _, replayed in played if not pins.find_scenario_digest(replayed.recording)]
     assert loose == [], "run: sluiceway-recorder pin"
 
 

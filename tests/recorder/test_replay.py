@@ -41,7 +41,7 @@ def repo(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Repo:
         monkeypatch.setattr(playing, "Timeline", Clock().timeline)
         with FakeResources(find_tool=in_cache(made.cache)) as stage:
             RECORDED.append(record(RecordingJob(scenario, VERSION, stage, "local")).recording)
-    store.save(replace(RECORDED[0], path=store.place(scenario, VERSION)))
+    store.save(replace(RECORDED[0], path=store.recording_path(scenario, VERSION)))
     return made
 
 
@@ -50,7 +50,7 @@ def load(repo: Repo) -> Scenario:
 
 
 def kept(repo: Repo) -> Recording:
-    return store.kept(load(repo), VERSION)
+    return store.load(load(repo), VERSION)
 
 
 def test_a_replay_shows_what_was_seen_and_starts_nothing(repo: Repo, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -69,7 +69,7 @@ def test_a_replay_shows_what_was_seen_and_starts_nothing(repo: Repo, monkeypatch
 
 def test_a_recording_that_is_missing_says_how_to_record(repo: Repo) -> None:
     with pytest.raises(RecordingError, match=r"there is no recording at .*\n  record: "):
-        store.kept(load(repo), "v9.0.0")
+        store.load(load(repo), "v9.0.0")
 
 
 def with_commands(repo: Repo, change) -> Recording:

@@ -4,8 +4,8 @@ from pathlib import Path
 
 import pytest
 
-from recorder.scenarios.check import check
-from recorder.scenarios.model import Ask, Edit, Outside, Remove, Scenario, ScenarioError, Write
+from recorder.scenarios.check import check_scenario
+from recorder.scenarios.model import ActionStep, Edit, Outside, Remove, Scenario, ScenarioError, Write
 from tests.recorder.repo import Repo
 
 ALL = """\
@@ -62,19 +62,19 @@ def test_a_scenario_is_read_whole(repo: Repo) -> None:
         stacks=({"path": "app", "tool": "kubectl", "options": {"namespace": "shop", "prune": True}},),
         namespaces=("shop", "other"),
         steps=(
-            Ask("deploy", "deploy", recorded=False),
+            ActionStep("deploy", "deploy", recorded=False),
             Edit("app/settings.yaml", "CANARY", "12"),
             Write("app/more.yaml", "a: 1\n"),
             Remove("app/more.yaml"),
             Outside(("kubectl", "scale", "--replicas=5")),
             Outside(("kubectl", "wait"), killed_after=3),
-            Ask("preview", "preview", recorded=True),
-            Ask("found", "drift", recorded=True, stack="app"),
-            Ask("preview-2", "preview", recorded=True),
-            Ask("deploy", "deploy", recorded=True, hash="0123456789012345", repair_drift=True),
-            Ask("diff", "diff", recorded=False),
-            Ask("check_version", "check_version", recorded=False),
-            Ask("prepare", "prepare", recorded=False),
+            ActionStep("preview", "preview", recorded=True),
+            ActionStep("found", "drift", recorded=True, stack="app"),
+            ActionStep("preview-2", "preview", recorded=True),
+            ActionStep("deploy", "deploy", recorded=True, hash="0123456789012345", repair_drift=True),
+            ActionStep("diff", "diff", recorded=False),
+            ActionStep("check_version", "check_version", recorded=False),
+            ActionStep("prepare", "prepare", recorded=False),
         ),
     )
 
@@ -190,7 +190,7 @@ def test_whatever_is_mistyped_is_accepted_or_told_with_a_line(repo: Repo, count:
         at = chance.randrange(len(ALL))
         file = repo.scenario("a", ALL[:at] + chance.choice(slips) + ALL[at + chance.randrange(4) :])
         try:
-            check(Scenario.load(file), ["v1.34.0"])
+            check_scenario(Scenario.load(file), ["v1.34.0"])
         except ScenarioError as error:
             told.append(str(error))
     assert 0 < len(told) < count

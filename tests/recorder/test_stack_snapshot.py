@@ -8,7 +8,7 @@ import pytest
 from recorder import snapshots, store
 from recorder.replay import replay
 from recorder.scenarios.model import Scenario
-from recorder.stack_snapshot import Printed, Shown, shown
+from recorder.stack_snapshot import PrintedOutput, StackSnapshot, shown
 from sluiceway.adapters.kubectl.adapter import KubectlAdapter
 from sluiceway.job_log import gaps
 from sluiceway.model.changes import Change
@@ -26,7 +26,7 @@ ADVICE = f"record:   sluiceway-recorder record kubectl/prune --version {VERSION}
 
 def first_stack(name, home=ROOT):
     scenario = Scenario.load(home / f"scenarios/kubectl/{name}.yaml")
-    return next(iter(replay(scenario, store.kept(scenario, VERSION)).shown.values()))[0]
+    return next(iter(replay(scenario, store.load(scenario, VERSION)).shown.values()))[0]
 
 
 def test_values_are_shown_as_the_repo_says_unless_the_scenario_does(tmp_path):
@@ -49,7 +49,7 @@ def test_the_log_and_the_diff_are_locked_as_they_are_masked():
 def split(reason, *notes, log=""):
     change = Change("Service/shop/web", "Service", "shop/web", "delete")
     row = Row("app", "kubectl", "pending", changes=(change,), notes=notes, reason=reason)
-    return shown(row_document(row), row, Printed(log=[log], messages=list(notes)))
+    return shown(row_document(row), row, PrintedOutput(log=[log], messages=list(notes)))
 
 
 def test_rewording_changes_no_data(monkeypatch):
@@ -85,8 +85,8 @@ def test_a_marker_outside_of_a_value_stays_for_a_search_to_find():
 def test_snapshots_read_back_as_they_were_written(tmp_path):
     text = ["=== step other: stack x", "", "  indented", ""]
     steps = {
-        "a step": [Shown({"stack": "net:dev"}, text), Shown({"stack": "b"}, [])],
-        "b": [Shown({"stack": "b"}, ["x"])],
+        "a step": [StackSnapshot({"stack": "net:dev"}, text), StackSnapshot({"stack": "b"}, [])],
+        "b": [StackSnapshot({"stack": "b"}, ["x"])],
     }
     snapshots.write(tmp_path / "v1.0.json", steps)
 

@@ -35,8 +35,8 @@ def test_the_servers_version_is_not_compared_where_a_tool_prints_it(kept):
         return replace(sample(printed, kept.path), versions={"server": server})
 
     store.save(on("v1.34.4", b"served: v1.34.4 apps/v1"))
-    assert store.holds(on("v1.34.11", b"served: v1.34.11 apps/v1"))
-    assert not store.holds(on("v1.34.11", b"served: v1.34.11 apps/v2"))
+    assert store.matches_saved(on("v1.34.11", b"served: v1.34.11 apps/v1"))
+    assert not store.matches_saved(on("v1.34.11", b"served: v1.34.11 apps/v2"))
 
 
 def test_an_edited_file_is_replaced(kept):

@@ -23,7 +23,7 @@ def root(tmp_path: Path) -> Path:
 def started(tmp_path: Path, text: str = SCENARIO) -> Path:
     repo = Repo(tmp_path, tmp_path / "cache")
     repo.set_up()
-    workdir.start(Scenario.load(repo.scenario("a", text)), tmp_path / "fresh")
+    workdir.create(Scenario.load(repo.scenario("a", text)), tmp_path / "fresh")
     return tmp_path / "fresh"
 
 
@@ -52,39 +52,39 @@ def test_an_example_that_is_not_there_is_named(tmp_path: Path) -> None:
 
 
 def test_an_edit_replaces_exactly_one_text_and_keeps_every_other_byte(root: Path) -> None:
-    workdir.change(Edit("app/a.txt", "two", "2"), root)
+    workdir.apply_step(Edit("app/a.txt", "two", "2"), root)
     assert (root / "app/a.txt").read_bytes() == b"one\r\n2\r\none more\n"
 
 
 @pytest.mark.parametrize(("old", "times"), [("one", 2), ("three", 0)])
 def test_an_edit_whose_text_does_not_occur_once_is_refused(root: Path, old: str, times: int) -> None:
     with pytest.raises(ScenarioError, match=f"edit app/a.txt: the text to replace occurs {times} times, not once"):
-        workdir.change(Edit("app/a.txt", old, "x"), root)
+        workdir.apply_step(Edit("app/a.txt", old, "x"), root)
     assert (root / "app/a.txt").read_bytes() == b"one\r\ntwo\r\none more\n"
 
 
 def test_an_edit_of_a_file_that_is_not_there_is_refused(root: Path) -> None:
     with pytest.raises(ScenarioError, match=r"edit app/b.txt: there is no such file"):
-        workdir.change(Edit("app/b.txt", "a", "b"), root)
+        workdir.apply_step(Edit("app/b.txt", "a", "b"), root)
 
 
 def test_a_write_makes_the_directories_it_needs_and_may_replace(root: Path) -> None:
-    workdir.change(Write("app/deep/er/b.txt", "b\n"), root)
-    workdir.change(Write("app/a.txt", "new"), root)
+    workdir.apply_step(Write("app/deep/er/b.txt", "b\n"), root)
+    workdir.apply_step(Write("app/a.txt", "new"), root)
     assert read_files(root) == {"app/a.txt": b"new", "app/deep/er/b.txt": b"b\n"}
 
 
 def test_a_removal_takes_a_file_a_directory_or_a_link(root: Path) -> None:
     (root / "link").symlink_to("app")
-    workdir.change(Remove("link"), root)
+    workdir.apply_step(Remove("link"), root)
     assert (root / "app/a.txt").exists()
-    workdir.change(Remove("app"), root)
+    workdir.apply_step(Remove("app"), root)
     assert list(root.iterdir()) == []
 
 
 def test_a_removal_of_what_is_not_there_is_refused(root: Path) -> None:
     with pytest.raises(ScenarioError, match=r"remove app/b.txt: there is no such file"):
-        workdir.change(Remove("app/b.txt"), root)
+        workdir.apply_step(Remove("app/b.txt"), root)
 
 
 def test_a_state_file_inside_a_state_directory_is_kept(root: Path, tmp_path: Path) -> None:
@@ -110,7 +110,7 @@ def test_a_git_scenario_says_that_git_is_missing(root: Path, monkeypatch: pytest
 
 
 def test_pack_moves_a_directory_into_an_archive_without_times(root: Path) -> None:
-    workdir.change(Pack("app", "charts/app.tgz"), root)
+    workdir.apply_step(Pack("app", "charts/app.tgz"), root)
     assert read_files(root).keys() == {"charts/app.tgz"}
     with tarfile.open(root / "charts/app.tgz", "r:gz") as archive:
         (member,) = archive
@@ -120,4 +120,4 @@ def test_pack_moves_a_directory_into_an_archive_without_times(root: Path) -> Non
 
 def test_pack_refuses_what_is_no_directory(root: Path) -> None:
     with pytest.raises(ScenarioError, match=r"pack app/a.txt: there is no such directory"):
-        workdir.change(Pack("app/a.txt", "app.tgz"), root)
+        workdir.apply_step(Pack("app/a.txt", "app.tgz"), root)

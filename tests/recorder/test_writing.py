@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-from recorder.writing import block, dump, inline
+from recorder.writing import dump, format_block, format_inline
 from sluiceway.recordings import Invocation, RecordedCommand, RecordedStep, Recording, RecordingError
 from sluiceway.recordings.format import as_bytes, as_text
 from sluiceway.recordings.reading import parse_recording
@@ -77,7 +77,7 @@ def test_a_file_holds_each_text_once_and_as_it_was_printed():
 @for_all(contents, lambda dice: dice.choice([yaml.SafeLoader, yaml.CSafeLoader]), examples=100)
 def test_any_bytes_read_back_the_same(data, loader):
     text = as_text(data)
-    written = f"a: {block(data, 0)}\nb: {inline(text)}\nc: [{inline(text, in_braces=True)}]\nd: {block(data, 0)}\n"
+    written = f"a: {format_block(data, 0)}\nb: {format_inline(text)}\nc: [{format_inline(text, in_braces=True)}]\nd: {format_block(data, 0)}\n"
     a, b, [c], d = yaml.load(written, loader).values()  # noqa: S506
     assert {each if isinstance(each, bytes) else each.encode() for each in (a, b, c, d)} == {data}
 

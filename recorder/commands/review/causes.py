@@ -13,7 +13,7 @@ from recorder.commands.compare import changed_line
 from recorder.commands.review.hunks import NEW_STEP, REMOVED_STEP, Hunk, undo_hunks
 from recorder.commands.review.pairs import Pair
 from recorder.replay import replay_step
-from recorder.stack_snapshot import Shown
+from recorder.stack_snapshot import StackSnapshot
 from sluiceway.model.paths import Path
 from sluiceway.model.trees import MISSING, changed_paths, get_at_path
 
@@ -134,7 +134,7 @@ class _StepComparison:
         return path
 
 
-def _to_tree(rows: list[Shown]) -> dict[str, Any]:
+def _to_tree(rows: list[StackSnapshot]) -> dict[str, Any]:
     """Return a step's rows by stack, or the row itself if there is only one."""
     tree_by_stack = {}
     for row in rows:

@@ -13,8 +13,8 @@ from recorder import snapshots
 from recorder.commands.review.git import Index
 from recorder.replay import replay
 from recorder.scenarios.model import Scenario, ScenarioError
-from recorder.stack_snapshot import Shown
-from recorder.store import WORDING, refuse_copied
+from recorder.stack_snapshot import StackSnapshot
+from recorder.store import WORDING_SUFFIX, check_recorded_version
 from recorder.tools import version_numbers
 from sluiceway.processes.temp_dirs import private_directory
 from sluiceway.recordings import Recording, RecordingError, load_recording
@@ -51,7 +51,7 @@ class RecordingName(NamedTuple):
     @property
     def snapshots(self) -> set[str]:
         """The paths of the data snapshot and the wording snapshot."""
-        return {self.snapshot, self.snapshot.removesuffix(".json") + WORDING}
+        return {self.snapshot, self.snapshot.removesuffix(".json") + WORDING_SUFFIX}
 
 
 @dataclass(eq=False)
@@ -69,9 +69,9 @@ class Pair:
     old: Recording | None = None
     new: Recording | None = None
     scenario: Scenario | None = None
-    old_snapshot: dict[str, list[Shown]] = field(default_factory=dict)
+    old_snapshot: dict[str, list[StackSnapshot]] = field(default_factory=dict)
     """The snapshot in the index, by step."""
-    new_snapshot: dict[str, list[Shown]] = field(default_factory=dict)
+    new_snapshot: dict[str, list[StackSnapshot]] = field(default_factory=dict)
     """The result of replaying ``new``. The snapshot in the working tree is not read."""
     old_format: bool = False
     """Whether the snapshot in the index has format 1. If so, ``new_snapshot`` has it too."""
@@ -174,7 +174,7 @@ def _load_new(pair: Pair, home: Path) -> None:
         pair.new = _load_if_exists(home, pair.name)
         if pair.new:
             pair.scenario = Scenario.load(home / pair.name.scenario_file)
-            refuse_copied(pair.scenario, pair.name.version, pair.new)
+            check_recorded_version(pair.scenario, pair.name.version, pair.new)
             pair.new_snapshot = replay(pair.scenario, pair.new, old_format=pair.old_format).shown
     except (RecordingError, ScenarioError) as error:
         pair.problem = str(error).replace(f"{home}/", "")

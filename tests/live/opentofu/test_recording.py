@@ -21,5 +21,5 @@ def test_a_scenario_recorded_again_is_the_one_that_is_kept(name: str, tool: str)
     scenario, version = Scenario.load(ROOT / "scenarios" / tool / f"{name}.yaml"), f"v{LIVE[tool]}"
     with Resources() as resources:
         recording = finish_take(play_take(RecordingJob(scenario, version, resources, "none"))).recording
-    assert dict(recording.outputs()) == dict(store.kept(scenario, version).outputs())
-    assert store.holds(recording)
+    assert dict(recording.outputs()) == dict(store.load(scenario, version).outputs())
+    assert store.matches_saved(recording)

@@ -20,5 +20,5 @@ def test_a_scenario_recorded_again_is_the_one_that_is_kept(name: str) -> None:
     scenario, version = Scenario.load(ROOT / "scenarios" / "pulumi" / f"{name}.yaml"), f"v{LIVE}"
     with Resources() as resources:
         recording = finish_take(play_take(RecordingJob(scenario, version, resources, "none"))).recording
-    assert dict(recording.outputs()) == dict(store.kept(scenario, version).outputs())
-    assert store.holds(recording)
+    assert dict(recording.outputs()) == dict(store.load(scenario, version).outputs())
+    assert store.matches_saved(recording)
