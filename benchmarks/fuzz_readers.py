@@ -16,14 +16,14 @@ from pathlib import Path
 from typing import Any
 
 from recorder.writing import dump
-from sluiceway.adapters.errors import UnreadableOutput, returns_failure
+from sluiceway.adapters.errors import StepFailed, UnreadableOutput, returns_failure
 from sluiceway.adapters.helm import errors as helm_failures
 from sluiceway.adapters.helm import manifests, release
 from sluiceway.adapters.helm.chart import charts, semver
-from sluiceway.adapters.helm.chart.yaml_files import Unread
+from sluiceway.adapters.helm.chart.yaml_files import UnreadableFile
 from sluiceway.adapters.helm.diff_plugin import structured
 from sluiceway.adapters.helm.diff_plugin import text as helm_diff
-from sluiceway.adapters.helm.diff_plugin.names import resolve
+from sluiceway.adapters.helm.diff_plugin.names import resolve_path
 from sluiceway.adapters.kubectl import errors as kubectl_failures
 from sluiceway.adapters.kubectl.cluster import diff_output
 from sluiceway.adapters.kubectl.cluster.diff_output import parse_diff
@@ -226,20 +226,22 @@ def _yaml(data: bytes) -> Iterator[str]:
 
 
 def _structured(data: bytes) -> Iterator[str]:
-    found = structured.read_structured(data, "shop")
-    if isinstance(found, Reason):
-        yield from _without_names(_texts(found))
+    try:
+        found = structured.parse_structured_diff(data, "shop")
+    except StepFailed as error:
+        yield from _without_names(_texts(error.reason))
         return
     before, after = {"spec": {"a.b": {"0": [1, {"c": 2}]}}, "data": {"0": 1}}, {"spec": {"a": {"b": [1]}}}
     for entry in found:
         for field in entry.fields:
-            resolve(field.path, field.field, before, after)
+            resolve_path(field.path, field.field, before, after)
 
 
 def _helm_diff(data: bytes) -> Iterator[str]:
-    found = helm_diff.read_diff_output(data, "shop")
-    if isinstance(found, Reason):
-        yield from _without_names(_texts(found))
+    try:
+        found = helm_diff.parse_text_diff(data, "shop")
+    except StepFailed as error:
+        yield from _without_names(_texts(error.reason))
         return
     for sides in found:
         if sides.before is not None and sides.after is not None:
@@ -247,24 +249,29 @@ def _helm_diff(data: bytes) -> Iterator[str]:
 
 
 def _release(data: bytes) -> Iterator[str]:
-    yield from _texts(release.read_release(Outcome("exited", 0, data, ""), "shop"))
-    yield from _texts(release.parse_history(data))
+    for parse in (lambda: release.parse_release(data, "shop"), lambda: release.parse_history(data)):
+        try:
+            yield from _texts(parse())
+        except StepFailed as error:
+            yield from _texts(error.reason)
 
 
 def _render(data: bytes) -> Iterator[str]:
-    manifests.secret_values(data, "shop")
+    manifests.find_secret_values(data, "shop")
     try:
-        for item in manifests.read(data.decode("utf-8", "replace").replace("\r\n", "\n"), "shop"):
-            _ = (item.key, item.kept, item.only_a_test, manifests.decoded_secret(item.tree))
+        for item in manifests.parse_manifests(data.decode("utf-8", "replace").replace("\r\n", "\n"), "shop"):
+            _ = (item.key, item.has_keep_policy, item.is_test_hook, manifests.decode_secret(item.tree))
     except manifests.UnreadableManifest as error:
         yield from _texts(error)
 
 
 def _helm_stderr(data: bytes) -> Iterator[str]:
     text = data.decode("utf-8", "replace")
-    yield repr(helm_failures.read_error(text))
+    yield repr(helm_failures.parse_error(text))
     for doing in ("helm upgrade", "helm diff upgrade"):
-        yield from _texts(helm_failures.failed(Outcome("exited", 1, b"", text), doing, release="web", namespace="shop"))
+        yield from _texts(
+            helm_failures.explain_failure(Outcome("exited", 1, b"", text), doing, release="web", namespace="shop")
+        )
 
 
 def _kubectl_stderr(data: bytes) -> Iterator[str]:
@@ -322,10 +329,10 @@ def _charts(data: bytes) -> Iterator[str]:
     first, _, second = data.partition(b"\n----\n")
     (room() / "base").mkdir(exist_ok=True)
     for name, content in (("", first), ("base", second)):
-        (room() / name / charts.FILE).write_bytes(content)
-    found = charts.read(room(), room())
-    yield found.problem if isinstance(found, Unread) else ""
-    charts.tree(room(), room())
+        (room() / name / charts.CHART_FILE).write_bytes(content)
+    found = charts.read_metadata(room(), room())
+    yield found.problem if isinstance(found, UnreadableFile) else ""
+    charts.find_charts(room(), room())
 
 
 def _proposals(data: bytes) -> Iterator[str]:

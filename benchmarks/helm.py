@@ -20,7 +20,7 @@ from recorder.clusters.start import open_cluster
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.helm import drift
 from sluiceway.adapters.helm.client import HelmClient
-from sluiceway.adapters.helm.diff_plugin.structured import read_structured
+from sluiceway.adapters.helm.diff_plugin.structured import parse_structured_diff
 from sluiceway.adapters.helm.preview import row
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import Command, ProcessRunner
@@ -69,17 +69,14 @@ def write_chart(root: Path, objects: int, version: str) -> None:
 
 
 def _compare(place: Workplace, objects: int, rounds: int) -> None:
-    client = HelmClient.at(place)
+    client = HelmClient.for_stack(place)
     commands, run = client.commands, place.runner.run
 
     def diff_alone() -> None:
-        read_structured(run(commands.diff()).stdout, NAMESPACE)
+        parse_structured_diff(run(commands.diff()).stdout, NAMESPACE)
 
     def preview() -> row.HelmPreview:
-        found = row.preview(place)
-        if not isinstance(found, row.HelmPreview):
-            raise SystemExit(repr(found))
-        return found
+        return row.preview_stack(place)
 
     def in_turn() -> None:
         for command in (commands.diff(), commands.three_way(), commands.three_way("diff")):
@@ -88,7 +85,10 @@ def _compare(place: Workplace, objects: int, rounds: int) -> None:
     found = preview()
     print_ratio(f"{objects} objects, a preview against the plugin's diff alone", preview, diff_alone, rounds)
     print_ratio(
-        f"{objects} objects, drift side by side against in turn", lambda: drift.drift(place, found), in_turn, rounds
+        f"{objects} objects, drift side by side against in turn",
+        lambda: drift.check_drift(place, found),
+        in_turn,
+        rounds,
     )
 
 

@@ -80,7 +80,7 @@ class Case:
             self._chart("after.yaml")
             self._keep(kept, "structured.json", self.commands.diff())
             if installed:
-                self._keep(kept, "release.yaml", self.commands.release())
+                self._keep(kept, "release.yaml", self.commands.get_release())
             self._keep(kept, "render.yaml", self.commands.render())
             if installed:
                 self._keep_if_other(
@@ -90,7 +90,7 @@ class Case:
                 self._keep(kept, "three-way.json", self.commands.three_way())
                 self._keep(kept, "three-way.txt", self.commands.three_way("diff"))
             else:
-                self._keep(kept, "diff.txt", self.commands.diff_for_a_person())
+                self._keep(kept, "diff.txt", self.commands.diff_for_user())
 
     @contextmanager
     def _stage(self) -> Iterator[None]:

@@ -358,12 +358,12 @@ BUGS = {
     },
     "helm": {
         "preview": (
-            *_SHARED, f"{_H}.preview.readings:_entries", f"{_H}.preview.readings:compare", f"{_H}.preview.row:merge",
-            f"{_H}.manifests:secret_values", f"{_H}.client:values_of", f"{_H}.manifests:parse",
+            *_SHARED, f"{_H}.preview.readings:_with_render", f"{_H}.preview.readings:compare", f"{_H}.preview.row:merge_changes",
+            f"{_H}.client:find_secret_values", f"{_H}.client:find_values_to_mask", f"{_H}.client:parse_manifests",
         ),
-        "drift": (f"{_H}.drift:_read_diffs", f"{_H}.drift:drift_in", f"{_H}.diff_plugin.three_way:_by_address"),
+        "drift": (f"{_H}.drift:_read_diffs", f"{_H}.drift:find_drift", f"{_H}.diff_plugin.three_way:_index_by_address"),
         "deploy": (f"{_H}.preview.row:HelmPlan",),
-        "diff": (f"{_H}.tool_diff:_conceal_both_sides",),
+        "diff": (f"{_H}.tool_diff:_mask_both_sides",),
     },
 }  # fmt: skip
 

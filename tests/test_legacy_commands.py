@@ -26,7 +26,7 @@ def workplace(tool, **options):
     return Workplace(Stack("web", "web", tool, options, name="dev"), ROOT, FakeRunner(), PRIVATE)
 
 
-helm = HelmClient.at(workplace("helm", release="web", namespace="shop", chart="./")).commands
+helm = HelmClient.for_stack(workplace("helm", release="web", namespace="shop", chart="./")).commands
 kubectl = Kubectl.for_stack(workplace("kubectl", namespace="shop")).commands
 PULUMI = workplace("pulumi")
 FAST = RenderMode(upgrade=True, schemas=False)
@@ -47,13 +47,13 @@ def older_argvs(command):
         helm_commands.build_dependencies(PRIVATE, {}),
         helm.second_render(FAST),
         helm.dry_upgrade(),
-        helm.crds(),
-        helm.served(PRIVATE / "served", validate=False),
-        helm.unless_sql(),
+        helm.show_crds(),
+        helm.render_capabilities(PRIVATE / "served", validate=False),
+        helm.probe_sql_driver(),
         helm.lookup(PRIVATE / "live"),
-        helm.which_helm(),
-        helm.which_helm_lists(),
-        helm.release(3),
+        helm.short_version(),
+        helm.short_version_for_listing(),
+        helm.get_release(3),
         helm.history(),
         helm.trial_render(FAST, "--include-crds"),
         kubectl.get_files(with_key=True),
@@ -79,11 +79,11 @@ def test_an_older_recording_may_lack_a_command_that_was_added_later(command):
 @pytest.mark.parametrize(
     "command",
     [
-        helm.checked_render(FAST),
+        helm.schema_checked_render(FAST),
         helm.trial_render(FAST, "--include-crds", "--output-dir=/private/out"),
-        helm.crds_of(PRIVATE / "kinds"),
+        helm.show_helper_crds(PRIVATE / "kinds"),
         helm.diff(),
-        helm.release(),
+        helm.get_release(),
         helm.upgrade("--wait"),
         helm.version(),
         kubectl.get_set(with_key=True),
@@ -116,7 +116,7 @@ def test_helm_upgrade_gained_two_flags_one_after_the_other():
 
 
 def test_the_first_render_did_not_check_schemas():
-    assert older_argvs(helm.checked_render(FAST)) == [helm.render(FAST).argv]
+    assert older_argvs(helm.schema_checked_render(FAST)) == [helm.render(FAST).argv]
 
 
 def test_status_in_base64_is_decoded():

@@ -46,9 +46,9 @@ class Tool:
         if self.name == "kubectl":
             return kubectl.explain_failure(outcome, "kubectl diff")
         if example.startswith("dependency-build"):
-            return helm.dependency_build_failed(outcome, "web")
+            return helm.explain_dependency_build_failure(outcome, "web")
         doing = "helm diff upgrade" if re.search("diff|three-way|plugin", example) else "helm upgrade"
-        return helm.failed(outcome, doing, release="web", namespace="shop")
+        return helm.explain_failure(outcome, doing, release="web", namespace="shop")
 
     def reason(self, stderr: str, example: str = "") -> Reason:
         return self.failed(Outcome("exited", self.exit_code, b"", stderr), example)

@@ -1,10 +1,14 @@
-"""Helm: a release made from a chart is a stack.
+"""The adapter for Helm. A stack is one release of one chart.
 
-Start at ``adapter``. Its steps are ``preview``, ``drift``, ``deploy`` and ``tool_diff``; they run the ``commands``
-through a ``client``, and share the other modules.
+``adapter.py`` is the entry point. Its steps are ``preview/``, ``drift.py``, ``deploy/`` and
+``tool_diff.py``, and they run the command lines of ``commands.py`` through ``client.py``.
+
+A preview reads the chart's files (``chart/``), renders them (``render/``), and compares the result
+(``comparison.py``) with what helm stored (``release.py``). It then predicts what helm will do in
+the cluster (``live/``, ``hooks/``, ``crds/``). Only a drift check needs ``diff_plugin/``.
 """
 
 from sluiceway.adapters.helm.adapter import HelmAdapter
 
 adapter = HelmAdapter()
-"""What the entry point ``helm`` of the group ``sluiceway.adapters`` names."""
+"""The object behind the entry point ``helm`` of the group ``sluiceway.adapters``."""

@@ -1,4 +1,4 @@
-"""Runs helm for one stack, and keeps its values and Secrets out of the job log."""
+"""Runs helm for one stack, and keeps the stack's values and Secrets out of the job log."""
 
 import shutil
 from collections.abc import Iterable, Mapping
@@ -6,13 +6,19 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 
 from sluiceway.adapters.base import Workplace
+from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.exits import succeeded
-from sluiceway.adapters.helm import manifests
+from sluiceway.adapters.helm import errors
 from sluiceway.adapters.helm.chart import encrypted
-from sluiceway.adapters.helm.chart.charts import Chart, tree_of
-from sluiceway.adapters.helm.chart.values import values_of, with_cause
+from sluiceway.adapters.helm.chart.charts import Chart, find_stack_charts
+from sluiceway.adapters.helm.chart.values import add_yaml_problem, find_values_to_mask
 from sluiceway.adapters.helm.commands import Commands
-from sluiceway.adapters.helm.errors import failed
+from sluiceway.adapters.helm.manifests import (
+    ChartManifest,
+    decode_output,
+    find_secret_values,
+    parse_manifests,
+)
 from sluiceway.adapters.helm.target import HelmTarget
 from sluiceway.model import sops
 from sluiceway.model.reasons import Reason
@@ -23,94 +29,95 @@ from sluiceway.processes import Command, Outcome, Running
 class HelmClient:
     """Helm, pointed at the release of one stack."""
 
-    place: Workplace
+    workplace: Workplace
     target: HelmTarget
     commands: Commands
     charts: Mapping[str, Chart]
-    """The local chart and those that it depends on, by path."""
+    """The stack's chart and its local dependencies, by path. It is empty for a remote chart."""
 
     @classmethod
-    def at(cls, place: Workplace) -> "HelmClient":
-        """Return the client for the stack of ``place``, and conceal what its values files hold."""
-        target, tree = (
-            HelmTarget.of(place.stack).waiting(wait=place.wait),
-            tree_of(place.stack, place.root),
+    def for_stack(cls, workplace: Workplace) -> "HelmClient":
+        """Create the client, and mask the stack's values before any command can print them."""
+        target = HelmTarget.from_stack(workplace.stack).with_wait(wait=workplace.wait)
+        charts = find_stack_charts(workplace.stack, workplace.root)
+        workplace.conceal(find_values_to_mask(workplace, charts))
+        workplace.spare((target.release, target.namespace))
+
+        # If dependencies had to be built, helm gets the private copy that contains them.
+        chart = str(workplace.built or target.chart)
+        commands = Commands(
+            target=replace(target, chart=chart),
+            directory=workplace.directory,
+            private=workplace.private,
+            originals={chart: target.chart} if workplace.built else {},
         )
-        place.conceal(values_of(place, tree))
-        place.spare((target.release, target.namespace))
-        chart = str(place.built or target.chart)
-        originals = {chart: target.chart} if place.built else {}
-        commands = Commands(replace(target, chart=chart), place.directory, place.private, originals)
-        return cls(place, target, commands, tree)
+        return cls(workplace, target, commands, charts)
 
     @property
     def chart_directory(self) -> Path:
-        """Where a local chart lies in the checkout."""
-        return self.place.directory / self.target.chart
+        """The directory of a local chart in the checkout."""
+        return self.workplace.directory / self.target.chart
 
     def start(self, command: Command) -> Running:
-        """Start a command."""
-        return self.place.runner.start(command)
+        return self.workplace.runner.start(command)
 
     def run(self, command: Command) -> Outcome:
-        """Run a command to its end."""
-        return self.place.runner.run(command)
+        return self.workplace.runner.run(command)
 
-    def read_render(self, outcome: Outcome) -> list[manifests.ChartManifest] | Reason:
-        """Return the objects that ``helm template`` printed, and conceal what their Secrets hold."""
+    def require_success(self, outcome: Outcome, action: str) -> None:
+        """Raise ``StepFailed`` if a command failed. ``action`` names the command for the user."""
         if not succeeded(outcome):
-            refusals = encrypted.in_chart_files(self.place.root, self.charts)
-            is_about_sops = sops.MARKER in outcome.stderr or '"sops"' in outcome.stderr
-            return (next(refusals, None) if is_about_sops else None) or self.failed(
-                outcome, "helm template"
-            )
-        self.conceal_secrets(outcome.stdout)
-        printed = manifests.decoded(outcome.stdout)
-        items = manifests.parse(printed, self.target.namespace, "the render")
-        if isinstance(items, Reason):
-            return items
-        return encrypted.in_render(items, printed, self.place.root, self.charts) or items
+            raise StepFailed(self.explain_failure(outcome, action))
 
-    def encrypted_values(self) -> Reason | None:
-        """Return the refusal of the first values file that SOPS encrypted, or None."""
-        return next(encrypted.in_values(self.place.stack, self.place.root, self.charts), None)
+    def explain_failure(self, outcome: Outcome, action: str) -> Reason:
+        reason = errors.explain_failure(
+            outcome, action, release=self.target.release, namespace=self.target.namespace
+        )
+        return add_yaml_problem(reason, self.workplace)
 
-    def write_chart(self, name: str, files: Mapping[str, str]) -> Path:
-        """Write a small chart into the private directory: what helm has no command for, it does for a chart."""
-        chart = self.place.private / name
+    def read_render(self, outcome: Outcome) -> list[ChartManifest]:
+        """Parse the output of ``helm template``, mask its Secrets, and refuse ciphertext."""
+        root = self.workplace.root
+        mentions_sops = sops.MARKER in outcome.stderr or '"sops"' in outcome.stderr
+        if mentions_sops and not succeeded(outcome):
+            encrypted.check_chart_files(root, self.charts)
+        self.require_success(outcome, "helm template")
+
+        self.mask_secrets(outcome.stdout)
+        render = decode_output(outcome.stdout)
+        manifests = parse_manifests(render, self.target.namespace, "the render")
+        encrypted.check_render(manifests, render, root, self.charts)
+        return manifests
+
+    def refuse_encrypted_values(self) -> None:
+        encrypted.check_values(self.workplace.stack, self.workplace.root, self.charts)
+
+    def write_helper_chart(self, name: str, files: Mapping[str, str]) -> Path:
+        """Write a small chart into the private directory.
+
+        Helm has no command for some things that it does for a chart, such as reading a live
+        object. A helper chart makes it do them.
+        """
+        chart = self.workplace.private / name
         shutil.rmtree(chart, ignore_errors=True)
-        for path, text in {
-            "Chart.yaml": f"apiVersion: v2\nname: {name}\nversion: 1.0.0\n",
-            **files,
-        }.items():
+
+        metadata = f"apiVersion: v2\nname: {name}\nversion: 1.0.0\n"
+        for path, content in {"Chart.yaml": metadata, **files}.items():
             file = chart / path
             file.parent.mkdir(0o700, parents=True, exist_ok=True)
             file.touch(0o600)
-            file.write_text(text, encoding="utf-8")
+            file.write_text(content, encoding="utf-8")
         return chart
 
-    def conceal_secrets(self, printed: bytes) -> None:
-        """Conceal what the Secrets of a printed text hold."""
-        self.place.conceal(manifests.secret_values(printed, self.target.namespace))
+    def mask_secrets(self, output: bytes) -> None:
+        """Mask the values of every Secret in helm's output."""
+        self.workplace.conceal(find_secret_values(output, self.target.namespace))
 
-    def spare_names(self, items: Iterable[manifests.ChartManifest]) -> None:
-        """Keep the kinds, names and namespaces of objects readable in the job log, as they are on a row."""
-        self.place.spare(
-            name
-            for it in (item.object for item in items)
-            for name in (
-                it.api_version,
-                it.group,
-                it.kind,
-                f"{it.kind.lower()}s",
-                it.namespace or "",
-                it.name,
-            )
-        )
-
-    def failed(self, outcome: Outcome, doing: str) -> Reason:
-        """Return why a command of this stack failed."""
-        reason = failed(
-            outcome, doing, release=self.target.release, namespace=self.target.namespace
-        )
-        return with_cause(reason, self.place)
+    def exempt_names(self, manifests: Iterable[ChartManifest]) -> None:
+        """Keep the names of objects readable in the job log. A row shows them anyway."""
+        names: list[str] = []
+        for manifest in manifests:
+            obj = manifest.object
+            plural = f"{obj.kind.lower()}s"
+            names += (obj.api_version, obj.group, obj.kind, plural, obj.namespace or "", obj.name)
+        self.workplace.spare(names)

@@ -1,4 +1,8 @@
-"""Every command line of helm that the adapter runs."""
+"""Builds every helm command line that the adapter runs.
+
+Recordings are matched by command line. A new or changed one needs an entry in
+``recordings/legacy_commands.py``, so that older recordings keep replaying.
+"""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
@@ -6,345 +10,345 @@ from pathlib import Path
 
 from sluiceway.adapters.helm.target import HelmTarget
 from sluiceway.adapters.kubernetes.errors.quoted_values import QuotedValues
-from sluiceway.adapters.kubernetes.kubeconfig import (
-    HELM_CONTEXT_VARIABLE,
-)
+from sluiceway.adapters.kubernetes.kubeconfig import HELM_CONTEXT_VARIABLE
 from sluiceway.adapters.kubernetes.secrets import QUOTING_ERROR_PREFIXES
 from sluiceway.adapters.versions import format_version
 from sluiceway.processes import Command
 
+# The oldest versions that understand these command lines.
 OLDEST_HELM = (3, 18, 0)
 OLDEST_PLUGIN = (3, 15, 11)
-"""The oldest versions that know these command lines."""
 
 PLUGIN_NAME = "helm diff plugin"
+INSTALL_PLUGIN = (
+    "helm plugin install https://github.com/databus23/helm-diff --version "
+    f"v{format_version(OLDEST_PLUGIN)}"
+)
 
-SOUND_HELM = (3, 18, 5)
-"""An older helm is served with a warning."""
-
-INSTALL = f"helm plugin install https://github.com/databus23/helm-diff --version v{format_version(OLDEST_PLUGIN)}"
-UNSIGNED = "--verify=false"
-"""Helm 4 asks for a plugin's signature, and a git repository has none. Helm 3 doesn't know the flag."""
+NO_VERIFY_FLAG = "--verify=false"
+"""Helm 4 wants a plugin's signature, and a git repository has none. Helm 3 lacks this flag."""
 
 PLUGIN_VARIABLES = ("HELM_DIFF_*", "HELM_DEBUG")
-"""A person's own settings: some turn the plugin's diff into another one, one adds words to it."""
+"""Environment variables that change which diff the plugin computes, or add text to it."""
 
-NOT_INSTALLED = "Error: release: not found"
-"""What helm answers about a release that is not there."""
+RELEASE_NOT_FOUND = "Error: release: not found"
+KUBE_VERSION_ERROR = "Error: chart requires kubeVersion: "
 
-OTHER_KUBERNETES = "Error: chart requires kubeVersion: "
-"""How helm begins to say that a chart wants another Kubernetes."""
+CRDS_CREATED = "Error: INSTALLATION FAILED: execution error at (kinds/templates/end.yaml:1:3): made"
+"""The helper chart that creates CRDs then fails on purpose, so that no release is stored."""
 
-CRDS_MADE = "Error: INSTALLATION FAILED: execution error at (kinds/templates/end.yaml:1:3): made"
-"""How the install of our chart ends once it has created its ``crds``: it fails on purpose, so no release is stored."""
+_CRDS_WARNING = 'level=WARN msg="This chart or one of its subcharts contains CRDs.*'
+"""Helm 4 logs this for every render of such a chart."""
 
-_OF_CRDS = 'level=WARN msg="This chart or one of its subcharts contains CRDs.*'
-"""What Helm 4 says in each render of such a chart."""
+_RENDER_ERROR_FOOTER = ("", "Use --debug flag to render out invalid YAML")
 
-_RENDER_FAILED = ("", "Use --debug flag to render out invalid YAML")
-"""What helm adds to whatever makes a render fail."""
+_QUOTED_DOCUMENT_PREFIXES = ("Can't unmarshal ",)
+"""After this, the diff plugin quotes a whole document that it can't read."""
 
-_WHOLE_DOCUMENT = ("Can't unmarshal ",)
-"""How the diff plugin begins to quote a whole document that it can't read."""
+_SYMLINK_NOTICES = ("found symbolic link in path",)
+"""Helm logs this for every link in a chart, and a private copy of a chart consists of links."""
 
-_FOLLOWS_A_LINK = ("found symbolic link in path",)
-"""What helm says of each link in a chart, and a private copy is made of them."""
-
-_STATE = "{{with .Release}}{{.Info.Status}} {{.Version}}"
-_OBJECTS = "\n---\n{{.Manifest}}{{range .Hooks}}\n---\n{{.Manifest}}{{end}}{{end}}\n"
-_KEYS = (
+_STATE_TEMPLATE = "{{with .Release}}{{.Info.Status}} {{.Version}}"
+_VALUE_KEYS_TEMPLATE = (
     ' {{block "keys" .Config}}{ {{range $key, $it := .}}? {{printf "%+q" $key}}: '
     '{{if eq (printf "%.4T" $it) "map["}}{{template "keys" $it}}{{end}}, {{end}} }{{end}}'
 )
-RELEASE_TEMPLATE = _STATE + _KEYS + _OBJECTS
-"""Makes helm print a line with a release's status, revision and the keys of its values, then manifest and hooks."""
+_MANIFESTS_TEMPLATE = "\n---\n{{.Manifest}}{{range .Hooks}}\n---\n{{.Manifest}}{{end}}{{end}}\n"
+RELEASE_TEMPLATE = _STATE_TEMPLATE + _VALUE_KEYS_TEMPLATE + _MANIFESTS_TEMPLATE
+"""Prints a line with a release's status, revision and value keys, then its manifest and hooks."""
 
-_LESS_COLLECTING = {"GOGC": "400"}
-"""Helm and its plugin live for a moment, and spend a good part of it collecting garbage."""
+_GO_TUNING = {"GOGC": "400"}
+"""Helm and its plugin are short-lived, and by default spend much of that time on garbage."""
+
+_API_VERSIONS_PER_FLAG = 200
+"""The operating system limits the length of a single argument."""
 
 
 @dataclass(frozen=True, slots=True)
 class Capabilities:
-    """What a chart is told of a cluster: its version, and each ``group/version`` and ``group/version/Kind``."""
+    """What a chart sees of a cluster in ``.Capabilities``."""
 
     version: str = ""
     served: tuple[str, ...] = ()
+    """Each served ``group/version`` and ``group/version/Kind``."""
 
     @property
     def kinds(self) -> set[tuple[str, str]]:
-        """Group and kind of what is served in any version."""
+        """The group and kind of everything that is served in any version."""
         return {(name.partition("/")[0], name.rpartition("/")[2]) for name in self.served}
 
-    def flags(self) -> tuple[str, ...]:
-        """Return the flags for a render without a cluster; in pieces, since the length of one argument is limited."""
-        lists = (",".join(self.served[at : at + 200]) for at in range(0, len(self.served), 200))
-        return (f"--kube-version={self.version}", *(f"--api-versions={it}" for it in lists))
+    def flags(self) -> list[str]:
+        """Return the flags that give these capabilities to a render without a cluster."""
+        flags = [f"--kube-version={self.version}"]
+        for start in range(0, len(self.served), _API_VERSIONS_PER_FLAG):
+            batch = self.served[start : start + _API_VERSIONS_PER_FLAG]
+            flags.append(f"--api-versions={','.join(batch)}")
+        return flags
+
+
+@dataclass(frozen=True, slots=True)
+class NewKinds:
+    """What the cluster serves before and after a first install creates the chart's CRDs."""
+
+    before: Capabilities
+    after: Capabilities
 
 
 @dataclass(frozen=True, slots=True)
 class RenderMode:
-    """How a chart is rendered. ``upgrade``: as for a release that is there already.
-
-    ``validate`` makes Helm 3 tell the chart the ``.Capabilities`` of the cluster and not its own; Helm 4 refuses it
-    next to ``--dry-run=server``, which tells them by itself. Without ``schemas`` the objects are not held against those
-    of the cluster, which takes longer than all the rest: the first render of a preview does that.
-    """
+    """How a chart is rendered."""
 
     upgrade: bool = False
+    """Render as for a release that is already installed."""
     validate: bool = False
+    """Make Helm 3 use the cluster's ``.Capabilities`` instead of built-in ones.
+
+    Helm 4 does that for ``--dry-run=server``, and rejects the combination with ``--validate``.
+    """
     schemas: bool = True
-    new_kinds: tuple[Capabilities, Capabilities] | None = None
-    """Where a first install creates CRDs: what the cluster serves before and after that."""
+    """Check the objects against the cluster's schemas.
+
+    That takes longer than the rest of a render, so only the first render of a preview does it.
+    """
+    new_kinds: NewKinds | None = None
     cluster_kinds: frozenset[tuple[str, str]] = frozenset()
-    """The kinds of the chart's ``crds`` whose objects have no namespace."""
+    """The cluster-scoped kinds that the chart's ``crds`` directories define."""
     knows_revision: bool = False
-    """Whether the render is a dry run of the upgrade, since objects of the chart depend on ``.Release.Revision``."""
+    """Render with a dry run of the upgrade, because objects depend on ``.Release.Revision``."""
 
-    def flags(self) -> tuple[str, ...]:
-        """Return the flags of ``helm template`` that say so."""
-        asked = {
-            "--is-upgrade": self.upgrade,
-            "--validate": self.validate,
-            "--disable-openapi-validation": not self.schemas,
-        }
-        return tuple(flag for flag, given in asked.items() if given)
+    def flags(self) -> list[str]:
+        """Return the flags of ``helm template`` for this mode."""
+        flags = []
+        if self.upgrade:
+            flags.append("--is-upgrade")
+        if self.validate:
+            flags.append("--validate")
+        if not self.schemas:
+            flags.append("--disable-openapi-validation")
+        return flags
 
 
-PLAIN = RenderMode()
+PLAIN_MODE = RenderMode()
 
 
 def helm_version(root: Path) -> Command:
-    """Ask for helm's version; reaches no cluster."""
     return Command(("helm", "version", "--template={{.Version}}"), root)
 
 
 def plugin_version(root: Path) -> Command:
-    """Ask for the diff plugin's version; reaches no cluster."""
     return Command(("helm", "diff", "version"), root, without=PLUGIN_VARIABLES)
 
 
 def build_dependencies(copy: Path, originals: Mapping[str, str]) -> Command:
-    """Package what the private ``copy`` of a chart lists into its ``charts`` directory."""
-    argv = ("helm", "dependency", "build", ".")
+    """Package the dependencies of a chart's private ``copy`` into its ``charts`` directory."""
     return Command(
-        argv,
+        ("helm", "dependency", "build", "."),
         copy,
         cut=QUOTING_ERROR_PREFIXES,
         sieve=QuotedValues,
         originals=originals,
-        chatter=_FOLLOWS_A_LINK,
+        chatter=_SYMLINK_NOTICES,
     )
 
 
 @dataclass(frozen=True, slots=True)
 class Commands:
-    """The commands of one stack, each run in its directory. ``private`` is where helm's temporary files go."""
+    """The commands of one stack. They run in ``directory``, with temporary files in ``private``.
+
+    A command with ``tried=True`` has a fallback, so its errors stay out of the job log. So do the
+    lines in ``answers``, which are expected results and not problems.
+    """
 
     target: HelmTarget
     directory: Path
     private: Path
     originals: Mapping[str, str] = field(default_factory=dict)
-    """The chart as the stack names it, by the private copy that ``target`` names in its place."""
+    """Maps the private copy that ``target`` names to the chart as the stack names it."""
 
-    def diff(self) -> Command:
-        """Ask what a deploy would change of what helm stored for the release."""
-        return self._run(self._diff_argv("--output=structured"), without=PLUGIN_VARIABLES)
+    # Helm itself
 
-    def three_way(self, output: str = "structured") -> Command:
-        """Ask what a deploy would change of the live objects: the code's changes and the drift."""
-        return self._run(
-            self._diff_argv("--three-way-merge", "--no-hooks", f"--output={output}"),
-            PLUGIN_VARIABLES,
+    def short_version(self) -> Command:
+        """Get helm's version before a render, whose flags depend on it."""
+        return self._helm("version", "--short")
+
+    def short_version_for_listing(self) -> Command:
+        """Do the same before listing objects. A replay must not mistake it for a preview's."""
+        return self._helm("version", "--short=true")
+
+    def version(self) -> Command:
+        """Get helm's version right before an upgrade, whose flags depend on it."""
+        return self._helm("version", "--template={{.Version}}")
+
+    def plugin_directories(self) -> Command:
+        return self._helm("env", "HELM_PLUGINS")
+
+    def probe_sql_driver(self) -> Command:
+        """Fail if helm stores releases in a database. No command prints the storage driver."""
+        command = self._helm("list", self.target.namespace_flag(), "--filter=^$", "--output=json")
+        env = {**command.env, "HELM_DRIVER_SQL_CONNECTION_STRING": "none"}
+        return replace(command, env=env, tried=True)
+
+    # The stored release
+
+    def get_release(self, revision: int | None = None) -> Command:
+        """Print a stored revision, by default the last one."""
+        arguments = ["get", "all", self.target.release, self.target.namespace_flag()]
+        if revision is not None:
+            arguments.append(f"--revision={revision}")
+        command = self._helm(*arguments, f"--template={RELEASE_TEMPLATE}")
+        return replace(command, answers=frozenset({RELEASE_NOT_FOUND}))
+
+    def history(self) -> Command:
+        command = self._helm(
+            "history", self.target.release, self.target.namespace_flag(), "--output=json"
+        )
+        return replace(command, answers=frozenset({RELEASE_NOT_FOUND}))
+
+    def get_metadata(self) -> Command:
+        """Print the release's metadata, which has its apply method and no values."""
+        return self._helm(
+            "get", "metadata", self.target.release, self.target.namespace_flag(), "--output=json"
         )
 
-    def diff_for_a_person(self, told: Capabilities | None = None) -> Command:
-        """Show the same diff as text, with the person's own settings of the plugin."""
-        # our post-renderer writes in another form
-        anew = ("--normalize-manifests",) if self.target.ignored else ()
-        argv = self._diff_argv(
-            "--output=diff", *anew, *(("--disable-validation", *told.flags()) if told else ())
-        )
-        return replace(self._run(argv, without=("HELM_DEBUG",)), shown=True)
+    # The chart
 
-    def render(self, mode: RenderMode = PLAIN) -> Command:
-        """Render the chart."""
-        flags = (
-            *self.target.chart_flags(),
-            *mode.flags(),
-            "--dry-run=server",
-            *self.target.values_flags(),
-        )
-        return replace(self._command("template", *flags), answers=frozenset({_OF_CRDS}))
+    def show_chart(self) -> Command:
+        """Print the ``Chart.yaml`` of the chart that helm picks for a remote reference."""
+        return self._helm("show", "chart", self.target.chart, *self.target.version_flags())
 
-    def checked_render(self, mode: RenderMode) -> Command:
-        """Render the chart, and hold its objects against the schemas of the cluster as a deploy does."""
+    def show_crds(self) -> Command:
+        """Print the files in the ``crds`` directories of the chart and its subcharts."""
+        return self._helm("show", "crds", self.target.chart, *self.target.version_flags())
+
+    def render(self, mode: RenderMode = PLAIN_MODE) -> Command:
+        command = self._with_chart("template", *mode.flags(), "--dry-run=server")
+        return replace(command, answers=frozenset({_CRDS_WARNING}))
+
+    def schema_checked_render(self, mode: RenderMode) -> Command:
+        """Render the chart, and check its objects against the cluster's schemas like a deploy."""
         return self.render(replace(mode, schemas=True))
 
     def second_render(self, mode: RenderMode) -> Command:
-        """Render the chart once more, to see what it draws. The first render has held the values against its schema."""
+        """Render again to find random values. The first render has checked the values schema."""
         command = self.render(mode)
         return replace(command, argv=(*command.argv, "--skip-schema-validation"))
 
+    def plain_render(self) -> Command:
+        """Render without extra flags. The caller retries if ``kubeVersion`` doesn't match."""
+        answers = {f"{KUBE_VERSION_ERROR}*", _CRDS_WARNING, *_RENDER_ERROR_FOOTER}
+        return replace(self.render(), answers=frozenset(answers))
+
+    def trial_render(
+        self, mode: RenderMode, *flags: str, capabilities: Capabilities | None = None
+    ) -> Command:
+        """Try to render the chart for the cluster, or offline with the given ``capabilities``."""
+        if capabilities is None:
+            mode_flags = [*mode.flags(), "--dry-run=server"]
+        else:
+            mode_flags = [*replace(mode, validate=False).flags(), *capabilities.flags()]
+        return replace(self._with_chart("template", *mode_flags, *flags), tried=True)
+
     def dry_upgrade(self) -> Command:
-        """Print the release that an upgrade would make: no other render knows its revision."""
-        flags = (
+        """Print the release that an upgrade would create. No other render knows the revision."""
+        return self._with_chart(
+            "upgrade",
             "--dry-run=server",
             "--reset-values",
             "--disable-openapi-validation",
             "--output=json",
         )
-        return self._command(
-            "upgrade", *self.target.chart_flags(), *flags, *self.target.values_flags()
-        )
-
-    def first_render(self) -> Command:
-        """Render the chart plainly. A ``kubeVersion`` that does not fit is no error yet: see ``render.template``."""
-        return replace(
-            self.render(), answers=frozenset({f"{OTHER_KUBERNETES}*", _OF_CRDS, *_RENDER_FAILED})
-        )
-
-    def chart(self) -> Command:
-        """Read the ``Chart.yaml`` of the chart that helm takes for a reference."""
-        return self._show("chart")
-
-    def crds(self) -> Command:
-        """Read the files in the ``crds`` directories of the chart and its subcharts."""
-        return self._show("crds")
-
-    def trial_render(
-        self, mode: RenderMode, *flags: str, told: Capabilities | None = None
-    ) -> Command:
-        """Try to render the chart, against the cluster or the capabilities ``told``. The caller has a fallback."""
-        how = (*replace(mode, validate=False).flags(), *told.flags()) if told else mode.flags()
-        asks = ("--dry-run=server",) if told is None else ()
-        command = self._command(
-            "template", *self.target.chart_flags(), *how, *asks, *flags, *self.target.values_flags()
-        )
-        return replace(command, tried=True)
-
-    def crds_of(self, chart: Path) -> Command:
-        """Print the ``crds`` of a chart of ours."""
-        return self._command("show", "crds", str(chart))
-
-    def served(self, chart: Path, *, validate: bool) -> Command:
-        """Render the chart of ours that prints what the cluster serves."""
-        flags = (
-            self.target.namespace_flag(),
-            *RenderMode(validate=validate, schemas=False).flags(),
-            "--dry-run=server",
-        )
-        return self._command("template", "served", str(chart), *flags)
-
-    def make_crds(self, chart: Path, *, helm_3: bool) -> Command:
-        """Create the ``crds`` of a chart of ours. A server-side apply would change one that is there."""
-        flags = (
-            self.target.namespace_flag(),
-            "--wait",
-            *(() if helm_3 else ("--server-side=false",)),
-        )
-        command = self._run(
-            ("helm", "install", "sluiceway-kinds", str(chart), *flags), without=("HELM_DEBUG",)
-        )
-        return replace(command, writes=True, answers=frozenset({CRDS_MADE}))
-
-    def unless_sql(self) -> Command:
-        """Ask something that fails where ``HELM_DRIVER`` keeps releases in a database: no command names the driver."""
-        command = self._command(
-            "list", self.target.namespace_flag(), "--filter=^$", "--output=json"
-        )
-        return replace(
-            command,
-            env={**command.env, "HELM_DRIVER_SQL_CONNECTION_STRING": "none"},
-            tried=True,
-        )
-
-    def lookup(self, chart: Path) -> Command:
-        """Render our chart that reads live objects. A dry run of an install tells it the served kinds in every helm."""
-        flags = (self.target.namespace_flag(), "--dry-run=server", "--disable-openapi-validation")
-        argv = ("helm", "install", "sluiceway-live", str(chart), *flags)
-        return self._run(argv, without=("HELM_DEBUG",))
-
-    def plugins(self) -> Command:
-        """Ask where helm looks for plugins."""
-        return self._command("env", "HELM_PLUGINS")
-
-    def which_helm(self) -> Command:
-        """Ask for helm's version before a render, which decides its flags."""
-        return self._command("version", "--short")
-
-    def which_helm_lists(self) -> Command:
-        """Ask the same for a list of the chart's objects. A replay must not take it for the stack's own preview."""
-        return self._command("version", "--short=true")
-
-    def release(self, revision: int | None = None) -> Command:
-        """Read what helm stored for the release: for its last revision, or for the one named."""
-        flags = () if revision is None else (f"--revision={revision}",)
-        argv = ("helm", "get", "all", self.target.release, self.target.namespace_flag(), *flags)
-        return replace(
-            self._run((*argv, f"--template={RELEASE_TEMPLATE}")), answers=frozenset({NOT_INSTALLED})
-        )
-
-    def history(self) -> Command:
-        """Read the revisions of the release and the status of each."""
-        command = self._command(
-            "history", self.target.release, self.target.namespace_flag(), "--output=json"
-        )
-        return replace(command, answers=frozenset({NOT_INSTALLED}))
-
-    def metadata(self) -> Command:
-        """Read the release's metadata, which says how helm applies it; it holds no value."""
-        return self._command(
-            "get", "metadata", self.target.release, self.target.namespace_flag(), "--output=json"
-        )
-
-    def version(self) -> Command:
-        """Ask for helm's version right before a deploy, which decides its flags."""
-        return self._command("version", "--template={{.Version}}")
 
     def upgrade(self, *flags: str) -> Command:
-        """Deploy the release, with the flags that this helm and this deploy want."""
-        chart = self.target.chart_flags()
-        arguments = (
-            "upgrade",
-            *chart,
-            "--install",
-            "--reset-values",
-            *flags,
-            "--hide-notes",
-            *self.target.values_flags(),
+        command = self._with_chart("upgrade", "--install", "--reset-values", *flags, "--hide-notes")
+        # The CRDs on the row are created beforehand, and helm must not touch any others.
+        return replace(command, argv=(*command.argv, "--skip-crds"), writes=True)
+
+    # The diff plugin
+
+    def diff(self) -> Command:
+        """Compare the render with the stored release."""
+        return self._diff("--output=structured", without=PLUGIN_VARIABLES)
+
+    def three_way(self, output: str = "structured") -> Command:
+        """Compare the render with the live objects. This shows both code changes and drift."""
+        return self._diff(
+            "--three-way-merge", "--no-hooks", f"--output={output}", without=PLUGIN_VARIABLES
         )
-        skip = "--skip-crds"  # they are made before, as far as they are on the row
-        return replace(self._command(*arguments, skip), writes=True)
 
-    def _show(self, what: str) -> Command:
-        version = (f"--version={self.target.version}",) if self.target.version else ()
-        return self._command("show", what, self.target.chart, *version)
+    def diff_for_user(self, capabilities: Capabilities | None = None) -> Command:
+        """Show the plain diff as text, with the user's own settings for the plugin."""
+        flags = ["--output=diff"]
+        if self.target.ignored:
+            # Our post-renderer has stored the manifests in another format.
+            flags.append("--normalize-manifests")
+        if capabilities:
+            flags += ["--disable-validation", *capabilities.flags()]
+        return replace(self._diff(*flags, without=("HELM_DEBUG",)), shown=True)
 
-    def _diff_argv(self, *flags: str) -> tuple[str, ...]:
-        upgrade = (
+    # Helper charts
+
+    def show_helper_crds(self, chart: Path) -> Command:
+        return self._helm("show", "crds", str(chart))
+
+    def render_capabilities(self, chart: Path, *, validate: bool) -> Command:
+        """Render the helper chart that prints the cluster's ``.Capabilities``."""
+        mode = RenderMode(validate=validate, schemas=False)
+        flags = [self.target.namespace_flag(), *mode.flags(), "--dry-run=server"]
+        return self._helm("template", "served", str(chart), *flags)
+
+    def lookup(self, chart: Path) -> Command:
+        """Render a helper chart that reads live objects.
+
+        A dry run of an install gives the chart the served kinds in every version of helm.
+        """
+        flags = [self.target.namespace_flag(), "--dry-run=server", "--disable-openapi-validation"]
+        return self._helm("install", "sluiceway-live", str(chart), *flags, without=("HELM_DEBUG",))
+
+    def create_crds(self, chart: Path, *, is_helm_3: bool) -> Command:
+        """Create the ``crds`` of a helper chart, and leave existing ones alone."""
+        flags = [self.target.namespace_flag(), "--wait"]
+        if not is_helm_3:
+            # A server-side apply would overwrite a CRD that exists.
+            flags.append("--server-side=false")
+        command = self._helm(
+            "install", "sluiceway-kinds", str(chart), *flags, without=("HELM_DEBUG",)
+        )
+        return replace(command, writes=True, answers=frozenset({CRDS_CREATED}))
+
+    def _with_chart(self, subcommand: str, *flags: str) -> Command:
+        target = self.target
+        return self._helm(subcommand, *target.chart_arguments(), *flags, *target.values_flags())
+
+    def _diff(self, *flags: str, without: tuple[str, ...]) -> Command:
+        return self._helm(
+            "diff",
             "upgrade",
-            *self.target.chart_flags(),
+            *self.target.chart_arguments(),
             "--install",
             "--reset-values",
             "--dry-run=server",
+            *flags,
+            "--no-color",
+            *self.target.values_flags(),
+            without=without,
         )
-        return ("helm", "diff", *upgrade, *flags, "--no-color", *self.target.values_flags())
 
-    def _command(self, *arguments: str) -> Command:
-        return self._run(("helm", *arguments))
+    def _helm(self, *arguments: str, without: tuple[str, ...] = ()) -> Command:
+        env = {"TMPDIR": str(self.private)}
+        if self.target.context:
+            # Unlike the flag, the variable works for every subcommand, and reaches the helm that
+            # a plugin starts.
+            env[HELM_CONTEXT_VARIABLE] = self.target.context
 
-    def _run(self, argv: tuple[str, ...], without: tuple[str, ...] = ()) -> Command:
-        # Unlike the flag, the variable is understood by every subcommand and reaches the helm that a plugin starts.
-        context = {HELM_CONTEXT_VARIABLE: self.target.context} if self.target.context else {}
         return Command(
-            argv,
+            ("helm", *arguments),
             self.directory,
-            env={"TMPDIR": str(self.private), **context},
+            env=env,
             without=without,
             cut=QUOTING_ERROR_PREFIXES,
             sieve=QuotedValues,
-            tuning=_LESS_COLLECTING,
-            cut_all=_WHOLE_DOCUMENT,
+            tuning=_GO_TUNING,
+            cut_all=_QUOTED_DOCUMENT_PREFIXES,
             originals=self.originals,
-            chatter=_FOLLOWS_A_LINK if self.originals else (),
+            chatter=_SYMLINK_NOTICES if self.originals else (),
         )

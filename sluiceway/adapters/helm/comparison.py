@@ -1,6 +1,6 @@
 """Compares what the chart renders with what helm stored for the release.
 
-The diff plugin does the same, takes longer and misses some changes, so a preview does without it (decision 0087).
+Helm's diff plugin makes the same comparison, but it is slower and misses some changes.
 """
 
 from collections.abc import Callable, Collection, Iterable, Iterator
@@ -9,13 +9,14 @@ from typing import Any, Literal
 
 from sluiceway.adapters.helm.manifests import (
     ChartManifest,
-    Key,
-    clusterwide,
-    decoded_secret,
-    placed,
+    ManifestKey,
+    cluster_scoped_kinds,
+    decode_secret,
+    drop_namespaces,
     without_metadata,
 )
 from sluiceway.adapters.kubernetes import object_changes
+from sluiceway.adapters.kubernetes.edits import ShowsValue
 from sluiceway.adapters.kubernetes.ignore_differences.live_values import keep_ignored
 from sluiceway.adapters.kubernetes.ignore_differences.rules import NO_IGNORE_RULES, IgnoreRules
 from sluiceway.adapters.kubernetes.managed_fields import with_managed_fields
@@ -25,198 +26,230 @@ from sluiceway.model.paths import Path
 from sluiceway.model.trees import MISSING, changed_paths, get_at_path
 
 Op = Literal["create", "update", "delete", "forget", "same"]
+"""``forget`` means that the chart no longer has the object, but helm leaves it in the cluster."""
+
+_ManifestsByKey = dict[ManifestKey, ChartManifest]
 
 
 @dataclass(frozen=True, slots=True)
 class ManifestDiff:
-    """One object on both sides. ``paths`` are those that differ, of an update only; a Secret's are not cut yet.
-
-    ``forget``: the chart no longer has it, and helm leaves it in the cluster.
-    """
+    """One object in the stored release (``before``) and in the render (``after``)."""
 
     op: Op
     before: ChartManifest | None
     after: ChartManifest | None
     paths: tuple[Path, ...] = ()
-    for_a_hook: bool = False
-    """A hook takes the place of the object before it is deleted, and of what that said of being kept."""
+    """The paths that an update changes. They still include the keys of a Secret."""
+    is_replaced_by_hook: bool = False
+    """A hook overwrites the object before helm deletes it, so its keep policy has no effect."""
 
     @property
-    def either(self) -> ChartManifest:
-        """The object on the side that has it; the new one where both have."""
-        item = self.after or self.before
-        assert item is not None  # noqa: S101  # a comparison has a side
-        return item
+    def manifest(self) -> ChartManifest:
+        """The rendered object, or the stored one if the chart no longer has it."""
+        manifest = self.after or self.before
+        assert manifest is not None  # noqa: S101 - a diff has at least one side
+        return manifest
 
     @property
     def address(self) -> str:
-        """The object's address."""
-        return self.either.address
+        return self.manifest.address
 
 
 def compare(
-    before: Iterable[ChartManifest],
-    after: Iterable[ChartManifest],
+    stored: Iterable[ChartManifest],
+    rendered: Iterable[ChartManifest],
     ignored: IgnoreRules = NO_IGNORE_RULES,
 ) -> list[ManifestDiff]:
-    """Compare what helm stored with what the chart renders now: an entry for each object of either.
+    """Return a diff for each object on either side.
 
-    Hooks that only ``helm test`` runs are left out: no deploy makes them. Of two objects with one key the last counts.
-    A plain object that becomes a hook goes, as one that the chart drops, unless the hook is there after the upgrade.
+    Test hooks are left out, because no deploy runs them. Of two objects with one key, the last
+    counts.
     """
-    before, after = list(before), list(after)
-    # the chart may bring, or drop, the kind of an object that stays
-    cluster_kinds = clusterwide([*before, *after])
-    old, new = (
-        {item.key: item for item in placed(side, cluster_kinds) if not item.only_a_test}
-        for side in (before, after)
-    )
-    gone: dict[Key, ManifestDiff] = {}
-    for address, hook in [key for key in old if key not in new]:
-        other = (address, not hook)
-        if other in old or other not in new:
-            continue
-        if hook:  # helm takes over nothing that a hook made: it makes the plain object, or refuses
-            del old[address, hook]
-            continue
-        turned = new.pop(other)
-        if turned.outlives_upgrade:
-            new[address, hook] = turned
-        elif turned.made_by("upgrade"):
-            gone[address, hook] = ManifestDiff("delete", old[address, hook], None, for_a_hook=True)
+    stored = list(stored)
+    rendered = list(rendered)
+    # An object may stay while the chart adds or drops the CRD that defines its scope.
+    cluster_kinds = cluster_scoped_kinds([*stored, *rendered])
+    before = _index_by_key(drop_namespaces(stored, cluster_kinds))
+    after = _index_by_key(drop_namespaces(rendered, cluster_kinds))
+
+    deleted_by_hooks = _pair_converted_hooks(before, after)
     if ignored:
-        new |= {key: _as_stored(old[key], new[key], ignored) for key in old.keys() & new.keys()}
-    keys = [*old, *(key for key in new if key not in old)]
-    return [gone.get(key) or _compared(old.get(key), new.get(key)) for key in keys]
+        for key in before.keys() & after.keys():
+            after[key] = _restore_ignored_fields(before[key], after[key], ignored)
+
+    return [
+        deleted_by_hooks.get(key) or _compare_object(before.get(key), after.get(key))
+        for key in before | after
+    ]
 
 
-def duplicates(items: Iterable[ChartManifest]) -> Iterator[tuple[ChartManifest, ChartManifest]]:
-    """Yield each object that is there a second time, behind the first one of its name."""
-    seen: dict[tuple[str, bool], ChartManifest] = {}
-    for item in (item for item in items if not item.only_a_test):
-        first = seen.setdefault(item.key, item)
-        if first is not item:
-            yield first, item
+def _index_by_key(manifests: Iterable[ChartManifest]) -> _ManifestsByKey:
+    return {manifest.key: manifest for manifest in manifests if not manifest.is_test_hook}
 
 
-def _as_stored(before: ChartManifest, after: ChartManifest, ignored: IgnoreRules) -> ChartManifest:
-    """Return an object of the render with its ignored fields as helm stored them: they are no change.
+def _pair_converted_hooks(
+    before: _ManifestsByKey, after: _ManifestsByKey
+) -> dict[ManifestKey, ManifestDiff]:
+    """Adjust both sides, in place, for objects that become a hook or stop being one.
 
-    Nor are empty annotations, which Helm 4 drops behind a post-renderer.
+    A plain object that becomes a hook counts as dropped, unless the hook outlives the upgrade.
+    Return the diffs of those that the hook overwrites first.
     """
-    tree = (
-        after.tree
-        if after.hook
-        else keep_ignored(after.tree, before.tree, ignored.paths_for(after.object))
-    )
+    deleted = {}
+    for old_key in [key for key in before if key not in after]:
+        address, was_hook = old_key
+        new_key = (address, not was_hook)
+        if new_key in before or new_key not in after:
+            continue
+
+        if was_hook:
+            # Helm never adopts what a hook created. It creates the plain object, or refuses.
+            del before[old_key]
+            continue
+
+        hook = after.pop(new_key)
+        if hook.outlives_upgrade:
+            after[old_key] = hook
+        elif hook.is_applied_on("upgrade"):
+            deleted[old_key] = ManifestDiff(
+                "delete", before[old_key], None, is_replaced_by_hook=True
+            )
+    return deleted
+
+
+def _restore_ignored_fields(
+    before: ChartManifest, after: ChartManifest, ignored: IgnoreRules
+) -> ChartManifest:
+    """Give the ignored fields of a rendered object their stored values, so that they match."""
+    tree = after.tree
+    if not after.is_hook:
+        tree = keep_ignored(after.tree, before.tree, ignored.paths_for(after.object))
+
+    # Helm 4 drops empty annotations when there is a post-renderer.
     if tree["metadata"].get("annotations") == {} and "annotations" not in before.object.metadata:
         tree = without_metadata(tree, "annotations")
     return replace(after, tree=tree)
 
 
-def _compared(before: ChartManifest | None, after: ChartManifest | None) -> ManifestDiff:
+def _compare_object(before: ChartManifest | None, after: ChartManifest | None) -> ManifestDiff:
     if before is None:
         return ManifestDiff("create", None, after)
     if after is None:
-        # helm deletes no hook because the chart dropped it, and nothing that says it is to be kept.
-        return ManifestDiff("forget" if before.kept or before.hook else "delete", before, None)
-    paths = tuple(changed_paths(comparable(before), comparable(after)))
+        # Helm never deletes a hook just because the chart dropped it.
+        stays = before.has_keep_policy or before.is_hook
+        return ManifestDiff("forget" if stays else "delete", before, None)
+
+    paths = tuple(changed_paths(comparable_tree(before), comparable_tree(after)))
     return ManifestDiff("update" if paths else "same", before, after, paths)
 
 
-def comparable(item: ChartManifest | None) -> Any:
-    """Return the object as far as two of them are compared: null says nothing, a Secret's data is decoded."""
-    if item is None:
+def find_duplicates(
+    manifests: Iterable[ChartManifest],
+) -> Iterator[tuple[ChartManifest, ChartManifest]]:
+    """Yield ``(first, duplicate)`` for each object that appears more than once."""
+    seen: _ManifestsByKey = {}
+    for manifest in manifests:
+        if manifest.is_test_hook:
+            continue
+        first = seen.setdefault(manifest.key, manifest)
+        if first is not manifest:
+            yield first, manifest
+
+
+def comparable_tree(manifest: ChartManifest | None) -> Any:
+    """Return an object without its nulls and, if it is a Secret, with its data decoded."""
+    if manifest is None:
         return {}
-    tree = stated(item.tree)
-    return decoded_secret(tree) if item.object.is_secret else tree
+    tree = drop_nulls(manifest.tree)
+    return decode_secret(tree) if manifest.object.is_secret else tree
 
 
-def stated(node: Any) -> Any:
-    """Return a tree without the keys whose value is null: to the API server they are not there.
+def drop_nulls(node: Any, *, is_string_map: bool = False) -> Any:
+    """Remove the keys whose value is null, which the API server treats as absent.
 
-    But in a map of texts: there a null becomes an empty text, or takes one away, by what applies it and what is there.
+    Nulls stay in a map of strings, such as ``labels``. There a null can become an empty string or
+    remove a key, depending on the apply method and on the live object.
     """
-    if isinstance(node, dict):
-        return {
-            key: _texts(child) if key in STRING_MAPS else stated(child)
-            for key, child in node.items()
-            if child is not None
-        }
-    return [stated(child) for child in node] if isinstance(node, list) else node
-
-
-def _texts(node: Any) -> Any:
+    if isinstance(node, list):
+        return [drop_nulls(child) for child in node]
     if not isinstance(node, dict):
-        return stated(node)
-    return {key: child if child is None else stated(child) for key, child in node.items()}
+        return node
+    if is_string_map:
+        return {key: drop_nulls(child) for key, child in node.items()}
+    return {
+        key: drop_nulls(child, is_string_map=key in STRING_MAPS)
+        for key, child in node.items()
+        if child is not None
+    }
 
 
-def covers(printed: Collection[Path], path: Path) -> bool:
-    """Tell whether ``path`` is one of the printed paths or lies below one: an added item is printed as one path.
-
-    A set answers fastest.
-    """
-    return any(path[:length] in printed for length in range(len(path) + 1))
+def covers(paths: Collection[Path], path: Path) -> bool:
+    """Check whether ``path`` is one of ``paths``, or is below one. Pass a set for speed."""
+    return any(path[:length] in paths for length in range(len(path) + 1))
 
 
-def changes_of(
-    compared: Iterable[ManifestDiff],
-    shows: Callable[[str], bool],
-    live: Callable[[ObjectRef], LiveObject | None],
+# From diffs to the changes on a row
+
+
+def to_changes(
+    diffs: Iterable[ManifestDiff],
+    shows: ShowsValue,
+    get_live_object: Callable[[ObjectRef], LiveObject | None],
 ) -> tuple[Change, ...]:
-    """Return the changes of a row, one for each address."""
-    differing = _one_each(_with_short_paths(item) for item in compared if item.op != "same")
-    return tuple(changed(item, item.paths, shows, live(item.either.ref)) for item in differing)
+    """Return one change for each address that differs."""
+    changed = [_shorten_paths(diff) for diff in diffs if diff.op != "same"]
+    return tuple(
+        to_change(diff, shows, get_live_object(diff.manifest.ref))
+        for diff in _merge_by_address(changed)
+    )
 
 
-def _with_short_paths(item: ManifestDiff) -> ManifestDiff:
-    """Name once, and not leaf by leaf, what goes or becomes a scalar, and a new list item: as the diff plugin does."""
-    if item.op != "update":
-        return item
-    sides = comparable(item.before), comparable(item.after)
-    return replace(item, paths=tuple(dict.fromkeys(_short(path, *sides) for path in item.paths)))
+def to_change(
+    diff: ManifestDiff, shows: ShowsValue, live_object: LiveObject | None = None
+) -> Change:
+    """Return the change for a diff. The live object's managed fields help to name list items."""
+    obj = diff.manifest.object
+    if diff.op == "create":
+        return object_changes.create_change(obj)
+    if diff.op == "delete":
+        return object_changes.delete_change(obj)
+    if diff.op == "forget":
+        return Change(obj.address, obj.kind, obj.namespaced_name, "none", tracking="forget")
+
+    managed_fields = live_object.metadata.get("managedFields") if live_object else None
+    before = with_managed_fields(LiveObject(comparable_tree(diff.before)), managed_fields)
+    return object_changes.update_change(before, comparable_tree(diff.after), diff.paths, shows)
 
 
-def _short(path: Path, before: Any, after: Any) -> Path:
-    for length, step in enumerate(path, 1):
-        before, after = get_at_path(before, (step,)), get_at_path(after, (step,))
-        if not isinstance(after, dict | list) or (
-            isinstance(step, int) and before in (MISSING, None)
-        ):
+def _shorten_paths(diff: ManifestDiff) -> ManifestDiff:
+    if diff.op != "update":
+        return diff
+    before = comparable_tree(diff.before)
+    after = comparable_tree(diff.after)
+    paths = dict.fromkeys(_shorten_path(path, before, after) for path in diff.paths)
+    return replace(diff, paths=tuple(paths))
+
+
+def _shorten_path(path: Path, before: Any, after: Any) -> Path:
+    """End a path as the diff plugin does: at a removed field, a scalar or a new list item."""
+    for length, segment in enumerate(path, 1):
+        before = get_at_path(before, (segment,))
+        after = get_at_path(after, (segment,))
+        is_new_item = isinstance(segment, int) and before in (MISSING, None)
+        if is_new_item or not isinstance(after, dict | list):
             return path[:length]
     return path
 
 
-def _one_each(differing: Iterable[ManifestDiff]) -> Iterable[ManifestDiff]:
-    """Return one comparison for each address: a hook may have the name of a plain object."""
-    found: dict[str, ManifestDiff] = {}
-    for item in differing:
-        first = found.setdefault(item.address, item)
-        if first is not item:
-            plain, hook = (item, first) if first.either.hook else (first, item)
-            both = {plain.op, hook.op} == {"update"}
-            found[item.address] = (
-                replace(plain, paths=(*plain.paths, *hook.paths)) if both else plain
-            )
-    return found.values()
-
-
-def changed(
-    item: ManifestDiff,
-    paths: Iterable[Path],
-    shows: Callable[[str], bool],
-    there: LiveObject | None = None,
-) -> Change:
-    """Return the change of an object. The managed fields of the one ``there`` name its list items."""
-    live = item.either.object
-    if item.op == "create":
-        return object_changes.create_change(live)
-    if item.op == "delete":
-        return object_changes.delete_change(live)
-    if item.op == "forget":
-        return Change(live.address, live.kind, live.namespaced_name, "none", tracking="forget")
-    before = with_managed_fields(
-        LiveObject(comparable(item.before)), there and there.metadata.get("managedFields")
-    )
-    return object_changes.update_change(before, comparable(item.after), paths, shows)
+def _merge_by_address(diffs: Iterable[ManifestDiff]) -> Iterable[ManifestDiff]:
+    """Merge the diffs of a hook and a plain object with the same name. The plain one leads."""
+    merged: dict[str, ManifestDiff] = {}
+    for diff in diffs:
+        first = merged.setdefault(diff.address, diff)
+        if first is diff:
+            continue
+        plain, hook = (diff, first) if first.manifest.is_hook else (first, diff)
+        if plain.op == hook.op == "update":
+            plain = replace(plain, paths=(*plain.paths, *hook.paths))
+        merged[diff.address] = plain
+    return merged.values()

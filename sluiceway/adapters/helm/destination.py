@@ -1,4 +1,8 @@
-"""Which cluster helm goes to: the stack's ``context``, else what the environment says, else the current context."""
+"""Finds the cluster that helm connects to.
+
+The stack's ``context`` comes first, then helm's environment variables, and then the kubeconfig's
+current context.
+"""
 
 from collections.abc import Iterator, Mapping
 from pathlib import Path
@@ -11,27 +15,32 @@ from sluiceway.adapters.kubernetes.kubeconfig import (
 )
 from sluiceway.model.stacks import Destination, Stack
 
-_MISSPELLINGS = ("HELM_KUBE_CONTEXT", "HELM_CONTEXT")
+_MISSPELLED_VARIABLES = ("HELM_KUBE_CONTEXT", "HELM_CONTEXT")
 
 
-def destination(stack: Stack, root: Path, environment: Mapping[str, str]) -> Destination | None:
-    """Return the context that says where the stack goes; None if no context does."""
+def find_destination(
+    stack: Stack, root: Path, environment: Mapping[str, str]
+) -> Destination | None:
+    """Return the context that the stack deploys to, or None if no context decides that."""
     if environment.get(HELM_SERVER_VARIABLE):
         return None
-    return kubeconfig.find_destination(
-        helm_context(stack, environment), environment, root / stack.path
-    )
+    context = helm_context(stack, environment)
+    return kubeconfig.find_destination(context, environment, root / stack.path)
 
 
-def surprises(stack: Stack, environment: Mapping[str, str]) -> Iterator[str]:
-    """Yield the reasons why the stack may go to another cluster than its author means."""
+def destination_notes(stack: Stack, environment: Mapping[str, str]) -> Iterator[str]:
+    """Warn about settings that may send the stack to another cluster than the user intends."""
     if environment.get(HELM_SERVER_VARIABLE):
-        yield f"{HELM_SERVER_VARIABLE} is set, so helm goes to that address, whichever context is named"
+        yield (
+            f"{HELM_SERVER_VARIABLE} is set, so helm goes to that address, whichever context is "
+            "named"
+        )
     if helm_context(stack, environment):
         return
-    way_out = "so the current context is used. Name one in options.context"
+
+    consequence = "so the current context is used. Name one in options.context"
     if HELM_CONTEXT_VARIABLE in environment:
-        yield f"{HELM_CONTEXT_VARIABLE} is empty, {way_out}"
-    for name in _MISSPELLINGS:
-        if name in environment:
-            yield f"helm does not read {name}, {way_out}"
+        yield f"{HELM_CONTEXT_VARIABLE} is empty, {consequence}"
+    for variable in _MISSPELLED_VARIABLES:
+        if variable in environment:
+            yield f"helm does not read {variable}, {consequence}"

@@ -1,213 +1,275 @@
-"""The drift check: the plugin's three-way diff, and the live objects themselves where that diff is blind or fails."""
+"""Checks a release for drift: changes that were made outside the code.
 
-from collections.abc import Iterator, Sequence
+The diff plugin's three-way diff shows what a deploy would change in the live objects. Whatever
+the code doesn't explain of that is drift. The plugin misses some drift and invents some, so its
+result is corrected with our own forecast from the live objects.
+"""
+
+from collections.abc import Iterable, Iterator, Sequence
+from contextlib import suppress
 from dataclasses import replace
+from typing import NamedTuple
 
 from sluiceway.adapters.base import Workplace
-from sluiceway.adapters.exits import succeeded
-from sluiceway.adapters.helm.changes import joined, with_holders, without_edits_of, without_paths_of
+from sluiceway.adapters.errors import StepFailed, UnreadableOutput, failure_notes
+from sluiceway.adapters.helm.changes import (
+    merge_changes,
+    subtract_edits,
+    subtract_paths,
+    with_owners,
+)
 from sluiceway.adapters.helm.client import HelmClient
-from sluiceway.adapters.helm.diff_plugin.structured import Entry, read_structured
-from sluiceway.adapters.helm.diff_plugin.text import read_diff_output
-from sluiceway.adapters.helm.diff_plugin.three_way import Diffs, drift_in
-from sluiceway.adapters.helm.ignore_differences import by_address, set_up
-from sluiceway.adapters.helm.live.forecast import Forecast, forecast
+from sluiceway.adapters.helm.diff_plugin.structured import parse_structured_diff
+from sluiceway.adapters.helm.diff_plugin.text import parse_text_diff
+from sluiceway.adapters.helm.diff_plugin.three_way import PluginDiffs, find_drift
+from sluiceway.adapters.helm.ignore_differences import set_up_post_renderer
+from sluiceway.adapters.helm.live.forecast import Forecast, forecast_deploy
+from sluiceway.adapters.helm.manifests import ChartManifest, index_plain_objects
 from sluiceway.adapters.helm.post_renderer import IgnoredFields
 from sluiceway.adapters.helm.preview.notes import deploy_notes
-from sluiceway.adapters.helm.preview.readings import ReleaseReadings, with_live
+from sluiceway.adapters.helm.preview.readings import ReleaseReadings, with_live_objects
 from sluiceway.adapters.helm.preview.row import HelmPreview
-from sluiceway.adapters.helm.preview.seals import seals
+from sluiceway.adapters.helm.preview.seals import compute_seals
 from sluiceway.adapters.kubernetes.edits import as_drift
 from sluiceway.adapters.kubernetes.helm_ownership import HELM_MANAGER
 from sluiceway.adapters.kubernetes.wording import describe_fields
 from sluiceway.model.changes import Change, sort_changes
-from sluiceway.model.reasons import Reason, unreadable
+from sluiceway.model.reasons import Reason
 from sluiceway.model.results import DriftFound, Failure
 from sluiceway.model.text import join_names
-from sluiceway.processes import Outcome, Running
+from sluiceway.processes import Running
 
-_DUPLICATE = "Found duplicate key"
-"""What the plugin writes to stderr when it drops the second of two objects of one name."""
+_DUPLICATE_WARNING = "Found duplicate key"
+"""The plugin logs this when it drops the second of two objects with the same name."""
 
 
-def drift(place: Workplace, preview: HelmPreview) -> DriftFound | Failure:
-    """Return what was changed outside the code. A release that is not installed has none; no value leaves the check."""
-    client, changes = HelmClient.at(place), preview.diff.changes
-    if preview.readings.start is None:
+class _RunningDiffs(NamedTuple):
+    """The three runs of the diff plugin."""
+
+    plain: Running
+    three_way: Running
+    three_way_text: Running
+
+
+def check_drift(workplace: Workplace, preview: HelmPreview) -> DriftFound:
+    client = HelmClient.for_stack(workplace)
+    readings = preview.readings
+    code_changes = preview.diff.changes
+    if readings.base is None:
+        # A release that is not installed has no drift.
         return DriftFound()
-    # A post-renderer needs the live objects. Without one they are read while the diffs run.
-    readings = with_live(client, preview.readings) if client.target.ignored else preview.readings
-    if isinstance(readings, Reason):
-        return Failure(readings)
-    diffs = _start_diffs(client, readings)
-    if isinstance(diffs, Reason):
-        return Failure(diffs)
-    readings = with_live(client, readings)
-    if isinstance(readings, Reason):
-        return Failure(readings)
-    is_new = readings is not preview.readings
-    ours = (
-        forecast(client, readings.compared, readings.live, readings.method)
-        if is_new
-        else preview.forecast
+
+    # A post-renderer needs the live objects first. Without one, they are read while the diffs run.
+    if client.target.ignored:
+        readings = with_live_objects(client, readings)
+    running_diffs = _start_diffs(client, readings)
+    readings = with_live_objects(client, readings)
+
+    try:
+        forecast = _get_forecast(client, preview, readings)
+    except StepFailed:
+        # Let the diffs finish, but report the earlier failure.
+        with suppress(StepFailed):
+            _read_diffs(client, readings, running_diffs)
+        raise
+
+    try:
+        plugin_drift = find_drift(_read_diffs(client, readings, running_diffs), code_changes)
+    except StepFailed as error:
+        return _find_drift_without_plugin(error.failure, forecast)
+
+    result = _combine_with_forecast(client, readings, forecast, plugin_drift, code_changes)
+    if not result.drift:
+        return result
+    seals = compute_seals(client, readings, (*code_changes, *result.drift, *result.changes))
+    return replace(result, seals=seals)
+
+
+def _get_forecast(client: HelmClient, preview: HelmPreview, readings: ReleaseReadings) -> Forecast:
+    """Reuse the preview's forecast, unless the live objects were read only after it."""
+    if readings is not preview.readings:
+        return forecast_deploy(client, readings.diffs, readings.live, readings.apply_method)
+    if preview.forecast_failure:
+        raise StepFailed(preview.forecast_failure)
+    return preview.forecast
+
+
+def _start_diffs(client: HelmClient, readings: ReleaseReadings) -> _RunningDiffs:
+    # The three-way diff makes dry runs, which the cluster may refuse if they reset ignored fields.
+    stored = index_plain_objects(readings.last_manifests)
+    ignored_fields = IgnoredFields(client.target.ignored, stored, readings.live)
+    post_renderer = set_up_post_renderer(
+        client, ignored_fields, readings.rendered, is_helm_3=readings.is_helm_3
     )
-    found = _read_diffs(client, readings, diffs, changes)
-    if isinstance(ours, Reason):
-        return Failure(ours)
-    if isinstance(found, Failure):
-        return _despite_refusal(found, ours)
-    found = _with_ours(client, readings, ours, found, changes)
-    if isinstance(found, Failure) or not found.drift:
-        return found
-    return replace(found, seals=seals(client, readings, (*changes, *found.drift, *found.changes)))
 
-
-def _start_diffs(client: HelmClient, readings: ReleaseReadings) -> Sequence[Running] | Reason:
-    """Start the plain diff, and the three-way one in both of its forms.
-
-    Its dry runs keep the ignored fields, or the cluster may refuse them.
-    """
-    stored = readings.release.items if readings.release else ()
-    fields = IgnoredFields(client.target.ignored, by_address(stored), readings.live)
-    post = set_up(client, fields, readings.items, helm_3=readings.helm_3)
-    if isinstance(post, Reason):
-        return post
-    three_way = (post.on(client.commands.three_way(output)) for output in ("structured", "diff"))
-    return [client.start(command) for command in (client.commands.diff(), *three_way)]
+    commands = client.commands
+    return _RunningDiffs(
+        plain=client.start(commands.diff()),
+        three_way=client.start(post_renderer.add_to(commands.three_way("structured"))),
+        three_way_text=client.start(post_renderer.add_to(commands.three_way("diff"))),
+    )
 
 
 def _read_diffs(
-    client: HelmClient,
-    readings: ReleaseReadings,
-    diffs: Sequence[Running],
-    changes: Sequence[Change],
-) -> DriftFound | Failure:
-    """Return what a deploy would put back, as far as the plugin sees it."""
-    plain = _plain_entries(client, diffs[0].wait(), readings)
-    if isinstance(plain, Reason):
-        return Failure(plain)
-    doing, namespace = "helm diff upgrade --three-way-merge", client.target.namespace
-    outcome = diffs[1].wait()
-    entries = (
-        read_structured(outcome.stdout, namespace)
-        if succeeded(outcome)
-        else client.failed(outcome, doing)
-    )
-    if isinstance(entries, Reason):
-        return Failure(entries)
-    outcome, doing = diffs[2].wait(), f"{doing} --output=diff"
-    sides = (
-        read_diff_output(outcome.stdout, namespace)
-        if succeeded(outcome)
-        else client.failed(outcome, doing)
-    )
-    if isinstance(sides, Reason):
-        return Failure(sides)
-    stored = readings.release.items if readings.release else ()
-    return drift_in(
-        Diffs(plain, entries, sides, stored, client.target.ignored, readings.live), changes
-    )
+    client: HelmClient, readings: ReleaseReadings, running_diffs: _RunningDiffs
+) -> PluginDiffs:
+    namespace = client.target.namespace
 
-
-def _plain_entries(
-    client: HelmClient, outcome: Outcome, readings: ReleaseReadings
-) -> Sequence[Entry] | Reason:
-    if not succeeded(outcome):
-        return client.failed(outcome, "helm diff upgrade")
-    sides = (readings.items, readings.release.items if readings.release else ())
-    if _DUPLICATE in outcome.stderr and all(
-        len({it.address for it in side}) == len(side) for side in sides
+    outcome = running_diffs.plain.wait()
+    client.require_success(outcome, "helm diff upgrade")
+    # The warning is harmless only if we know of such a pair, like a hook and a plain object.
+    if _DUPLICATE_WARNING in outcome.stderr and not (
+        _has_duplicate_address(readings.rendered) or _has_duplicate_address(readings.last_manifests)
     ):
-        return unreadable("helm diff upgrade", "each object once")
-    return read_structured(outcome.stdout, client.target.namespace)
+        raise UnreadableOutput("helm diff upgrade", "each object once")
+    plain = parse_structured_diff(outcome.stdout, namespace)
+
+    outcome = running_diffs.three_way.wait()
+    client.require_success(outcome, "helm diff upgrade --three-way-merge")
+    three_way = parse_structured_diff(outcome.stdout, namespace)
+
+    outcome = running_diffs.three_way_text.wait()
+    client.require_success(outcome, "helm diff upgrade --three-way-merge --output=diff")
+    sides = parse_text_diff(outcome.stdout, namespace)
+
+    return PluginDiffs(
+        plain=plain,
+        three_way=three_way,
+        sides=sides,
+        stored=readings.last_manifests,
+        ignored=client.target.ignored,
+        live=readings.live,
+    )
 
 
-def _with_ours(
+def _has_duplicate_address(manifests: Sequence[ChartManifest]) -> bool:
+    return len({manifest.address for manifest in manifests}) < len(manifests)
+
+
+def _combine_with_forecast(
     client: HelmClient,
     readings: ReleaseReadings,
-    ours: Forecast,
-    found: DriftFound,
-    changes: Sequence[Change],
-) -> DriftFound | Failure:
-    """Add the drift that only the live objects show, and what a repair would do beside it."""
-    found = replace(
-        found, drift=tuple(without_edits_of(without_paths_of(found.drift, ours.spared), changes))
+    forecast: Forecast,
+    plugin_result: DriftFound,
+    code_changes: Sequence[Change],
+) -> DriftFound:
+    """Correct the plugin's drift with what the live objects show, and describe the repair."""
+    plugin_drift = subtract_paths(plugin_result.drift, forecast.false_drift)
+    plugin_drift = subtract_edits(plugin_drift, code_changes)
+    missed_drift = subtract_paths(
+        forecast.drift_missed_by_plugin, merge_changes(code_changes, plugin_drift)
     )
-    unseen = list(without_paths_of(ours.unseen, joined(changes, found.drift)))
-    lasting = list(without_paths_of(unseen, joined(ours.outside, ours.conflicts)))
-    drifted = joined(
-        found.drift,
-        unseen,
-        without_paths_of(ours.conflicts, found.drift),
-        _shifted(ours.outside, changes),
+    unrepairable_drift = subtract_paths(
+        missed_drift, merge_changes(forecast.reverted_drift, forecast.conflicts)
     )
-    notes = (*found.notes, *_not_repaired(client, readings, lasting))
-    found = DriftFound(
-        sort_changes([as_drift(it) for it in with_holders(drifted, ours.held)]), notes
-    )
-    if changes or not drifted:
-        return found
-    if not any(without_paths_of(drifted, lasting)):
-        return replace(found, repairable=False)
-    # Nothing but drift calls for a deploy, and a repair is an upgrade like any other.
-    hooked = readings.hooks.foresee(client, readings.live, ())
-    if isinstance(hooked, Reason):
-        objects = join_names([change.address for change in found.drift])
-        return Failure(
-            hooked,
-            notes=(f"changed outside the code, and a repair would run the hooks: {objects}",),
-        )
-    notes = (*notes, *ours.on_fields, *hooked.notes, *deploy_notes(client, readings, ours))
-    return replace(found, changes=hooked.changes, notes=notes)
-
-
-def _shifted(outside: Sequence[Change], changes: Sequence[Change]) -> Iterator[Change]:
-    """Yield the drift whose paths the code changes only because it puts another item at that index."""
-    return without_edits_of(
-        without_paths_of(outside, list(without_paths_of(outside, changes))), changes
+    all_drift = merge_changes(
+        plugin_drift,
+        missed_drift,
+        subtract_paths(forecast.conflicts, plugin_drift),
+        _find_drift_at_shifted_indexes(forecast.reverted_drift, code_changes),
     )
 
+    owned_drift = with_owners(all_drift, forecast.live_differences)
+    result = DriftFound(
+        drift=sort_changes([as_drift(change) for change in owned_drift]),
+        notes=(*plugin_result.notes, *_unrepairable_notes(client, readings, unrepairable_drift)),
+    )
+    if code_changes or not all_drift:
+        return result
+    if not subtract_paths(all_drift, unrepairable_drift):
+        return replace(result, repairable=False)
+    return _add_repair_effects(client, readings, forecast, result)
 
-def _not_repaired(
-    client: HelmClient, readings: ReleaseReadings, lasting: Sequence[Change]
+
+def _find_drift_at_shifted_indexes(
+    drift: Sequence[Change], code_changes: Sequence[Change]
+) -> list[Change]:
+    """Return the drift whose paths the code changes only because it moves another item there."""
+    at_other_paths = subtract_paths(drift, code_changes)
+    at_same_paths = subtract_paths(drift, at_other_paths)
+    return subtract_edits(at_same_paths, code_changes)
+
+
+def _add_repair_effects(
+    client: HelmClient, readings: ReleaseReadings, forecast: Forecast, result: DriftFound
+) -> DriftFound:
+    """Add the hooks and notes of a deploy to a row that has only drift. A repair is an upgrade."""
+    objects = join_names([change.address for change in result.drift])
+    with failure_notes(f"changed outside the code, and a repair would run the hooks: {objects}"):
+        hook_effects = readings.hooks.predict(client, readings.live, ())
+
+    notes = (
+        *result.notes,
+        *forecast.field_notes,
+        *hook_effects.notes,
+        *deploy_notes(client, readings, forecast),
+    )
+    return replace(result, changes=hook_effects.changes, notes=notes)
+
+
+def _unrepairable_notes(
+    client: HelmClient, readings: ReleaseReadings, drift: Sequence[Change]
 ) -> Iterator[str]:
-    namespace = client.target.namespace_flag()
-    way_out = (
-        f"This does, with all that the release has: `helm get manifest {client.target.release} {namespace} | "
-        f"kubectl apply {namespace} --server-side --force-conflicts --field-manager={HELM_MANAGER} -f -`"
+    if not drift:
+        return
+
+    target = client.target
+    flag = target.namespace_flag()
+    namespaces = {manifest.object.namespace for manifest in readings.stored}
+    # `kubectl apply` would refuse objects of other namespaces, and would reset ignored fields.
+    if namespaces - {None, target.namespace} or target.ignored:
+        advice = "Set it by hand, with `kubectl patch --type=json`"
+    else:
+        advice = (
+            f"This does, with all that the release has: `helm get manifest {target.release} {flag} "
+            f"| kubectl apply {flag} --server-side --force-conflicts "
+            f"--field-manager={HELM_MANAGER} -f -`"
+        )
+    yield (
+        f"no deploy puts back {describe_fields(drift)}: helm patches this release client-side. "
+        f"{advice}"
     )
-    elsewhere = {item.object.namespace for item in readings.stored} - {
-        None,
-        client.target.namespace,
-    }
-    if elsewhere or client.target.ignored:  # kubectl would refuse the one, and reset the other
-        way_out = "Set it by hand, with `kubectl patch --type=json`"
-    if lasting:
-        yield f"no deploy puts back {describe_fields(lasting)}: helm patches this release client-side. {way_out}"
 
 
-def _despite_refusal(failure: Failure, ours: Forecast) -> DriftFound | Failure:
-    """Where drift makes the cluster refuse the three-way diff, return it from the live objects; else the failure."""
-    held = (*ours.outside, *ours.unseen, *ours.conflicts, *ours.in_the_way)
-    changed = list(with_holders(joined(held), held))
-    if not changed:
-        return failure
-    refused = next((it for it in changed if _is_refused(it, failure.reason)), None)
+def _find_drift_without_plugin(plugin_failure: Failure, forecast: Forecast) -> DriftFound:
+    """Report drift from the live objects alone, if it made the cluster refuse the three-way diff.
+
+    If the plugin failed for another reason, raise its failure.
+    """
+    live_differences = (
+        *forecast.reverted_drift,
+        *forecast.drift_missed_by_plugin,
+        *forecast.conflicts,
+        *forecast.blocking_fields,
+    )
+    drift = list(with_owners(merge_changes(live_differences), live_differences))
+    if not drift:
+        raise StepFailed(plugin_failure)
+
+    refused = _find_refused_object(drift, plugin_failure.reason)
     if refused is None:
-        fields = describe_fields(changed)
-        note = f"changed outside the code; if the cluster refuses the chart for that, undo it by hand: {fields}"
-        return replace(failure, notes=(note,))
-    field = failure.reason.names.get("field", "a field that can't be changed in place")
+        note = (
+            "changed outside the code; if the cluster refuses the chart for that, undo it by hand: "
+            f"{describe_fields(drift)}"
+        )
+        raise StepFailed(replace(plugin_failure, notes=(note,)))
+
+    field = plugin_failure.reason.names.get("field", "a field that can't be changed in place")
     note = (
-        f"no deploy can repair this: the cluster refuses what helm would make of {refused.address} ({field}). Undo the "
-        "change with `kubectl edit`, or make it in the chart too, then check again. If the chart itself is what the "
-        "cluster refuses, the job log says why"
+        f"no deploy can repair this: the cluster refuses what helm would make of {refused.address} "
+        f"({field}). Undo the change with `kubectl edit`, or make it in the chart too, then check "
+        "again. If the chart itself is what the cluster refuses, the job log says why"
     )
-    gone = (replace(it, op="delete") for it in ours.gone)
-    return DriftFound(sort_changes([*gone, *map(as_drift, changed)]), (note,), repairable=False)
+    deletions = [replace(change, op="delete") for change in forecast.missing_objects]
+    return DriftFound(sort_changes([*deletions, *map(as_drift, drift)]), (note,), repairable=False)
 
 
-def _is_refused(change: Change, reason: Reason) -> bool:
-    is_invalid = "field" in reason.names or reason.detail == "immutable-field"
-    named = reason.names.get("kind"), reason.names.get("object")
-    return is_invalid and named == (change.type, change.name.rpartition("/")[2])
+def _find_refused_object(drift: Iterable[Change], reason: Reason) -> Change | None:
+    """Return the drift of the object that ``reason`` calls invalid, if there is one."""
+    if "field" not in reason.names and reason.detail != "immutable-field":
+        return None
+    for change in drift:
+        _, _, name = change.name.rpartition("/")
+        if (change.type, name) == (reason.names.get("kind"), reason.names.get("object")):
+            return change
+    return None

@@ -1,14 +1,15 @@
-"""Why helm failed: unwraps its error, and looks the cause up in ``errors.yaml``.
+"""Explains why helm failed: unwraps its error, and looks up the cause in ``errors.yaml``.
 
-Helm wraps one error in the next. The wrappers are taken off one by one from the start, because behind the cause come
-texts of others (a webhook, a chart's ``fail``) that may look like helm's own.
+Helm wraps errors in other errors, as in ``UPGRADE FAILED: pre-upgrade hooks failed: CAUSE``. The
+wrappers are removed one by one from the start. Searching would not be safe, because the cause can
+quote a webhook or a chart, whose text may look like one of helm's errors and contain a secret.
 """
 
 import re
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from pathlib import Path
-from typing import Literal, cast
+from typing import Literal, NamedTuple, cast
 
 from sluiceway.adapters.exits import abnormal_end_reason, exit_code_reason
 from sluiceway.adapters.helm import commands
@@ -23,99 +24,118 @@ from sluiceway.model.reasons import Reason
 from sluiceway.model.text import join_names
 from sluiceway.processes import Outcome
 
-FILE = r"[A-Za-z0-9_.][A-Za-z0-9_./+-]{0,300}"
-"""A file of a chart, as helm names it. One with another character in its name is not shown."""
+CHART_FILE_PATTERN = r"[A-Za-z0-9_.][A-Za-z0-9_./+-]{0,300}"
+"""The path of a file in a chart. A path with any other character is not shown."""
 
 ERRORS = ClusterErrorTables(
     Path(__file__).with_name("errors.yaml"),
-    parts={"file": FILE},
+    parts={"file": CHART_FILE_PATTERN},
     phrases={"drift_offers_repair": [DRIFT_OFFERS_REPAIR.terminal]},
 )
 
-State = Literal[
+UndoState = Literal[
     "rolled-back", "uninstalled", "rollback-failed", "uninstall-failed", "nothing-to-go-back-to"
 ]
-"""What became of a release whose deploy failed, where helm says it."""
+"""What helm reports about its attempt to undo a failed deploy."""
 
-_AFTERMATH: dict[State | None, tuple[str, str]] = {
-    None: ("", ""),
-    "rolled-back": ("; the release was rolled back", ""),
-    "uninstalled": ("; the release was uninstalled", ""),
-    "rollback-failed": (
+
+class _Aftermath(NamedTuple):
+    """What a reason says about an ``UndoState``."""
+
+    description: str
+    next_step: str = ""
+    """Set if helm could not undo the deploy."""
+
+
+_AFTERMATHS: dict[UndoState | None, _Aftermath] = {
+    None: _Aftermath(""),
+    "rolled-back": _Aftermath("; the release was rolled back"),
+    "uninstalled": _Aftermath("; the release was uninstalled"),
+    "rollback-failed": _Aftermath(
         "; the rollback failed too",
-        " Then preview again: it says how to go on.",
+        "Then preview again: it says how to go on.",
     ),
-    "uninstall-failed": (
+    "uninstall-failed": _Aftermath(
         "; the uninstall of what it had installed failed too",
-        " Then preview again: it says how to go on from what is left.",
+        "Then preview again: it says how to go on from what is left.",
     ),
-    "nothing-to-go-back-to": (
+    "nothing-to-go-back-to": _Aftermath(
         "; no revision was ever deployed, so there was none to go back to",
-        " Then deploy again.",
+        "Then deploy again.",
     ),
 }
-"""How a reason ends in each state, and the step that is left where helm could not undo the deploy."""
 
-_HEAD = r"(?m)^Error: "
-_PLUGIN_ENDED = r'(?m)^Error: plugin "diff" exited with error\s*\Z'
-_PLUGIN_LOG = r"(?m)^\d{4}/\d\d/\d\d \d\d:\d\d:\d\d (?!Error: Found duplicate key )"
-"""How the diff plugin logs what ended it. A whole manifest may follow."""
+_MAX_WRAPPERS = 16
 
-_INNER_HELM = rf"Failed to (?:render chart|get release {NAME} in namespace {NAME}): (?:exit status \d+|signal: [a-z ]+): "  # noqa: E501
-"""What the diff plugin puts before the whole stderr of the helm that it ran."""
+# These patterns stay strings, so that they are compiled only if there is an error.
+_ERROR_PREFIX = r"(?m)^Error: "
+_LOGIN_ERROR = rf'[A-Za-z: ]{{1,100}} cluster unreachable: Get "[^"\n]*": {LOGIN_FAILED}'
+_PLUGIN_EXITED = r'(?m)^Error: plugin "diff" exited with error\s*\Z'
+_PLUGIN_NOT_EXECUTABLE = r"(?m)Error: fork/exec [^\n]*: (?P<cause>[a-z ]{1,60})$"
+
+_PLUGIN_FATAL_LOG = r"(?m)^\d{4}/\d\d/\d\d \d\d:\d\d:\d\d (?!Error: Found duplicate key )"
+"""The start of the diff plugin's last words. A whole manifest may follow."""
+
+_PLUGIN_HELM_FAILED = (
+    rf"Failed to (?:render chart|get release {NAME} in namespace {NAME}): "
+    r"(?:exit status \d+|signal: [a-z ]+): "
+)
+"""The diff plugin puts this before the whole stderr of the helm that it ran."""
 
 _ONE_LINE_LOG = (
     r"level=[A-Z]{1,10} |[IWEF](?:\d{4})? |coalesce\.go:\d+: warning: (?!.*\()|walk\.go:\d+: |"
-    r"WARNING: Kubernetes configuration file |Flag --|\d{4}/\d\d/\d\d \d\d:\d\d:\d\d Error: Found duplicate key |\Z"
+    r"WARNING: Kubernetes configuration file |Flag --|"
+    r"\d{4}/\d\d/\d\d \d\d:\d\d:\d\d Error: Found duplicate key |\Z"
 )
-"""How a log begins that surely is one line. Helm 3 writes values of several lines into some of its warnings."""
+"""The start of a log entry that has only one line. Helm 3 logs multi-line values in others."""
 
-_MOST_WRAPPERS = 16
-
-_CONFLICT = (
-    rf"conflict occurred while applying object (?:{NAME})?/(?:(?P<object>{NAME})|[^\s]{{1,300}}) [A-Za-z0-9./-]+, "
-    rf"Kind=(?P<kind>{NAME}): Apply failed with \d+ conflicts?: "
+_CONFLICT_HEADER = (
+    rf"conflict occurred while applying object (?:{NAME})?/(?:(?P<object>{NAME})|[^\s]{{1,300}}) "
+    rf"[A-Za-z0-9./-]+, Kind=(?P<kind>{NAME}): Apply failed with \d+ conflicts?: "
 )
 _CONFLICT_LINE = r"(?P<text>[^\n]*?)(?P<end> && |: (?!\.)|\n|\Z)"
 
 
 @dataclass(frozen=True, slots=True)
 class HelmError:
-    """An error without its wrappers. ``cause`` may hold values: only the patterns of a table may cut from it.
-
-    ``names`` are the object, kind, file and line that the wrappers named; ``hook`` is the event (``pre-upgrade``) of a
-    hook that failed.
-    """
+    """An error of helm, without its wrappers."""
 
     cause: str = field(repr=False)
-    state: State | None
+    """This may contain values. Only what a pattern of ``errors.yaml`` captures may be shown."""
+    undo_state: UndoState | None
     hook: str
+    """The event of the hook that failed, such as ``pre-upgrade``."""
     names: Mapping[str, str]
+    """The object, kind, file and line that the wrappers named."""
 
 
-def failed(outcome: Outcome, doing: str, *, release: str = "", namespace: str = "") -> Reason:
-    """Return why a command failed; ``doing`` says what it was for (``helm upgrade``).
+def explain_failure(
+    outcome: Outcome, action: str, *, release: str = "", namespace: str = ""
+) -> Reason:
+    """Return why a command failed. ``action`` names it for the user, as in ``helm upgrade``."""
+    if reason := abnormal_end_reason(outcome, action, "helm"):
+        return reason
+    if action.startswith("helm diff") and (reason := explain_missing_plugin(outcome)):
+        return reason
 
-    ``release`` and ``namespace`` are what the command was about: the next step names them.
-    """
-    own = {key: name for key, name in (("release", release), ("namespace", namespace)) if name}
-    return (
-        abnormal_end_reason(outcome, doing, "helm")
-        or (no_plugin(outcome) if doing.startswith("helm diff") else None)
-        or _explained(outcome, doing, own)
-        or exit_code_reason(outcome, doing)
-    )
+    stack_names = {}
+    if release:
+        stack_names["release"] = release
+    if namespace:
+        stack_names["namespace"] = namespace
+    return _explain_error(outcome, action, stack_names) or exit_code_reason(outcome, action)
 
 
-def dependency_build_failed(outcome: Outcome, chart: str) -> Reason:
-    """Return why ``helm dependency build`` failed for the chart at a path."""
-    named = chart if chart.isprintable() else "a chart"
-    reason = failed(outcome, f"helm dependency build in {named}")
+def explain_dependency_build_failure(outcome: Outcome, chart_path: str) -> Reason:
+    chart = chart_path if chart_path.isprintable() else "a chart"
+    reason = explain_failure(outcome, f"helm dependency build in {chart}")
     if outcome.ended != "exited":
         return reason
-    names = {**reason.names, "chart": named}
-    head = re.search(_HEAD, outcome.stderr)
-    if head and (match := ERRORS.match(outcome.stderr[head.end() :], "dependency-build")):
+
+    names = {**reason.names, "chart": chart}
+    prefix = re.search(_ERROR_PREFIX, outcome.stderr)
+    match = ERRORS.match(outcome.stderr[prefix.end() :], "dependency-build") if prefix else None
+    if match:
         names |= match.names
         reason = replace(
             reason,
@@ -126,174 +146,216 @@ def dependency_build_failed(outcome: Outcome, chart: str) -> Reason:
     return replace(reason, kind="preparation-failed", names=names)
 
 
-def how_to_install(major: int | None) -> str:
-    """Return the command that installs the diff plugin with a helm of this major version; both where it isn't known."""
-    old, new = f"`{commands.INSTALL}`", f"`{commands.INSTALL} {commands.UNSIGNED}`"
-    return (
-        f"{old}, with Helm 4 {new}"
-        if major is None
-        else old
-        if major == commands.OLDEST_HELM[0]
-        else new
-    )
-
-
-def no_plugin(outcome: Outcome, major: int | None = None) -> Reason | None:
-    """Return the reason where a command failed because helm, of version ``major``, can't run the diff plugin."""
+def explain_missing_plugin(outcome: Outcome, helm_major: int | None = None) -> Reason | None:
+    """Return a reason if a command failed because helm can't start the diff plugin."""
     if 'Error: unknown command "diff" for "helm"' in outcome.stderr.splitlines():
         cause = "helm knows no command diff"
-    elif broken := re.match(r"(?m)Error: fork/exec [^\n]*: ([a-z ]{1,60})$", outcome.stderr):
-        cause = broken[1]
+    elif match := re.match(_PLUGIN_NOT_EXECUTABLE, outcome.stderr):
+        cause = match["cause"]
     else:
         return None
     return Reason(
         "tool-missing",
         f"{commands.PLUGIN_NAME} can't be started: {cause}",
-        f"Run {how_to_install(major)}; helm looks for it in HELM_PLUGINS.",
+        f"Run {plugin_install_command(helm_major)}; helm looks for it in HELM_PLUGINS.",
         names={"tool": commands.PLUGIN_NAME, "needed": format_version(commands.OLDEST_PLUGIN)},
     )
 
 
-def state_of(stderr: str) -> State | None:
-    """Return what became of the release, as far as helm said it."""
-    error = read_error(stderr)
-    return error.state if error else None
+def plugin_install_command(helm_major: int | None) -> str:
+    """Format the command that installs the diff plugin, or both if helm's version is unknown."""
+    for_helm_3 = f"`{commands.INSTALL_PLUGIN}`"
+    for_helm_4 = f"`{commands.INSTALL_PLUGIN} {commands.NO_VERIFY_FLAG}`"
+    if helm_major is None:
+        return f"{for_helm_3}, with Helm 4 {for_helm_4}"
+    return for_helm_3 if helm_major == commands.OLDEST_HELM[0] else for_helm_4
 
 
-def read_error(stderr: str) -> HelmError | None:
-    """Find helm's error in its stderr and unwrap it; None where a line of a value could be taken for it."""
-    plugin = re.search(_PLUGIN_ENDED, stderr)
-    text = stderr[: plugin.start()] if plugin else stderr
-    _, head, last = text.rpartition("\nError: ")
-    if head and re.match(
-        rf'[A-Za-z: ]{{1,100}} cluster unreachable: Get "[^"\n]*": {LOGIN_FAILED}', last
-    ):
-        return _unwrapped(last)
-    logged = re.search(_PLUGIN_LOG, text) if plugin else None
-    cause = text[logged.end() :] if logged else _behind_head(text)
-    return None if cause is None else _unwrapped(cause)
+# Finding the error in stderr
 
 
-def _behind_head(text: str) -> str | None:
-    """Return what follows the first ``Error: ``. Where there are several, only logs of one line may come before it."""
-    heads = [found.end() for found in re.finditer(_HEAD, text)]
-    if not heads:
+def parse_undo_state(stderr: str) -> UndoState | None:
+    error = parse_error(stderr)
+    return error.undo_state if error else None
+
+
+def parse_error(stderr: str) -> HelmError | None:
+    """Find and unwrap helm's error. Return None if a line of a value could be mistaken for it."""
+    plugin_exit = re.search(_PLUGIN_EXITED, stderr)
+    text = stderr[: plugin_exit.start()] if plugin_exit else stderr
+
+    # A login program writes to the same stderr, so in that case helm's error is the last one.
+    _, separator, last_error = text.rpartition("\nError: ")
+    if separator and re.match(_LOGIN_ERROR, last_error):
+        return _unwrap(last_error)
+
+    if plugin_exit and (fatal_log := re.search(_PLUGIN_FATAL_LOG, text)):
+        return _unwrap(text[fatal_log.end() :])
+
+    message = _find_first_error(text)
+    return None if message is None else _unwrap(message)
+
+
+def _find_first_error(stderr: str) -> str | None:
+    """Return what follows the first ``Error: ``, unless that may be part of a logged value."""
+    starts = [prefix.end() for prefix in re.finditer(_ERROR_PREFIX, stderr)]
+    if not starts:
         return None
-    before = text[: heads[0]].splitlines()[:-1]
-    sure = len(heads) == 1 or all(re.match(_ONE_LINE_LOG, line) for line in before)
-    return text[heads[0] :] if sure else None
+
+    earlier_lines = stderr[: starts[0]].splitlines()[:-1]
+    if len(starts) > 1 and not all(re.match(_ONE_LINE_LOG, line) for line in earlier_lines):
+        return None
+    return stderr[starts[0] :]
 
 
-def _unwrapped(cause: str) -> HelmError:
-    state, names = None, dict[str, str]()
-    for _ in range(_MOST_WRAPPERS):
-        if inner := re.match(_INNER_HELM, cause):
-            cause = _behind_head(cause[inner.end() :]) or ""
-        elif wrapper := ERRORS.match(cause, "wrappers"):
-            cause, state = wrapper.rest, state or wrapper.entry.state
+def _unwrap(message: str) -> HelmError:
+    undo_state = None
+    names: dict[str, str] = {}
+    for _ in range(_MAX_WRAPPERS):
+        if plugin_wrapper := re.match(_PLUGIN_HELM_FAILED, message):
+            message = _find_first_error(message[plugin_wrapper.end() :]) or ""
+        elif wrapper := ERRORS.match(message, "wrappers"):
+            message = wrapper.rest
+            undo_state = undo_state or wrapper.entry.state
             names |= wrapper.names
         else:
             break
-    return HelmError(cause, cast("State | None", state), names.pop("hook", ""), names)
+
+    hook = names.pop("hook", "")
+    return HelmError(message, cast("UndoState | None", undo_state), hook, names)
 
 
-def _explained(outcome: Outcome, doing: str, own: Mapping[str, str]) -> Reason | None:
-    error = read_error(outcome.stderr) if (outcome.exit_code or 0) > 0 else None
+# Wording the reason
+
+
+def _explain_error(outcome: Outcome, action: str, stack_names: Mapping[str, str]) -> Reason | None:
+    """Return a reason if the cause is known, or if helm reports what became of the release."""
+    # The stderr of a helm that was killed by a signal is not trusted.
+    error = parse_error(outcome.stderr) if (outcome.exit_code or 0) > 0 else None
     if error is None:
         return None
     match = ERRORS.match(error.cause)
-    if match is not None:
-        names, detail = _names(error, match, own), match.entry.detail
-        cause, step = match.entry.format_what({**own, **names}), _next_step(match, names, own)
-    elif error.state is not None:
-        names, detail = _names(error, None, own), None
-        at = f"at {names['kind']} {names['object']}" if {"kind", "object"} <= names.keys() else None
-        cause, step = (
-            f"it failed {at or 'for a reason that stands in the job log'}",
-            "Mend what it was.",
-        )
-    else:
+    if match is None and error.undo_state is None:
         return None
-    ending, then = _AFTERMATH[error.state]
-    if detail != "conflict":  # its repair deploys all of the release anyway
-        step += then
-    what = f"{doing} exited with code {outcome.exit_code}: {_where(error)}{cause}{ending}"
+
+    names = _collect_names(error, match, stack_names)
+    if match:
+        cause = match.entry.format_what({**stack_names, **names})
+        next_step = _format_next_step(match, names, stack_names)
+    else:
+        cause = _describe_unknown_cause(names)
+        next_step = "Mend what it was."
+
+    detail = match.entry.detail if match else None
+    aftermath = _AFTERMATHS[error.undo_state]
+    if aftermath.next_step:
+        # The next step for a conflict is a repair, which deploys the whole release anyway.
+        if detail != "conflict":
+            next_step += f" {aftermath.next_step}"
+        detail = "rollback-failed"
+
+    description = f"{_describe_location(error)}{cause}{aftermath.description}"
     return Reason(
         "tool-error",
-        what,
-        step,
+        f"{action} exited with code {outcome.exit_code}: {description}",
+        next_step,
         exit_code=outcome.exit_code,
-        detail="rollback-failed" if then else detail,
+        detail=detail,
         names=names,
         id=match.entry.id if match else "",
     )
 
 
-def _names(error: HelmError, match: Match | None, own: Mapping[str, str]) -> dict[str, str]:
-    """Join the names of the wrappers and of the cause; a wrapper's object goes where the cause is about another."""
-    names, found, detail = (
-        dict(error.names),
-        match.names if match else {},
-        match and match.entry.detail,
-    )
-    if ("object" in found and "policy" not in found) or found.get(
-        "kind", names.get("kind")
-    ) != names.get("kind"):
-        names = {key: name for key, name in names.items() if key not in ("kind", "object")}
-    names |= found
-    if match and detail == "conflict":
-        names |= _conflict_names(match.rest)
-    if "below" in names:  # of a registry: its host and the chart's path
+def _collect_names(
+    error: HelmError, match: Match | None, stack_names: Mapping[str, str]
+) -> dict[str, str]:
+    """Merge the names that the wrappers and the cause mention."""
+    names = dict(error.names)
+    cause_names = match.names if match else {}
+
+    # The cause may be about another object than the wrapper.
+    names_an_object = "object" in cause_names and "policy" not in cause_names
+    names_another_kind = "kind" in cause_names and cause_names["kind"] != names.get("kind")
+    if names_an_object or names_another_kind:
+        names.pop("kind", None)
+        names.pop("object", None)
+    names |= cause_names
+
+    if match and match.entry.detail == "conflict":
+        names |= _parse_conflict_names(match.rest)
+    # A registry's URL has the host and the chart's path in separate groups.
+    if "below" in names:
         names["chart"] += names.pop("below")
     if error.hook:
         names["hook"] = error.hook
-    if detail == "release-pending":
-        names |= own
-    if "owner_namespace" in names and "release" in own:  # helm names only the mark that differs
-        names.setdefault("owner", own["release"])
+    if match and match.entry.detail == "release-pending":
+        names |= stack_names
+    # Helm names only the annotation that differs, so the other release has the same name.
+    if "owner_namespace" in names and "release" in stack_names:
+        names.setdefault("owner", stack_names["release"])
     return names
 
 
-def _next_step(match: Match, names: Mapping[str, str], own: Mapping[str, str]) -> str:
-    values = {**match.names, "tool": "helm", "release": "RELEASE", "namespace": "NAMESPACE", **own}
+def _format_next_step(
+    match: Match, names: Mapping[str, str], stack_names: Mapping[str, str]
+) -> str:
+    release = stack_names.get("release", "RELEASE")
+    namespace = stack_names.get("namespace", "NAMESPACE")
     if match.entry.id == "not-owned" and "owner" not in names:
-        unmarked = LiveObject(
-            {"kind": names["kind"], "metadata": {**names, "name": names["object"]}}
-        )
-        return adoption_advice([unmarked], values["release"], values["namespace"])
+        metadata = {"name": names["object"], "namespace": names.get("namespace")}
+        unowned = LiveObject({"kind": names["kind"], "metadata": metadata})
+        return adoption_advice([unowned], release, namespace)
+
+    values = {**match.names, "tool": "helm", "release": release, "namespace": namespace}
     return match.entry.format_next_step(values)
 
 
-def _where(error: HelmError) -> str:
-    names = error.names
-    line = f" (line {names['line']})" if "line" in names else ""
-    place = f"{names['file']}{line}" if "file" in names else ""
+def _describe_unknown_cause(names: Mapping[str, str]) -> str:
+    if "kind" in names and "object" in names:
+        return f"it failed at {names['kind']} {names['object']}"
+    return "it failed for a reason that stands in the job log"
+
+
+def _describe_location(error: HelmError) -> str:
+    """Return a prefix that names the hook or the template in which the error occurred."""
+    file = error.names.get("file", "")
+    if file and "line" in error.names:
+        file += f" (line {error.names['line']})"
+
+    if error.hook and file:
+        return f"in its {error.hook} hooks ({file}), "
     if error.hook:
-        return f"in its {error.hook} hooks{f' ({place})' if place else ''}, "
-    return f"in {place}, " if place else ""
+        return f"in its {error.hook} hooks, "
+    return f"in {file}, " if file else ""
 
 
-def _conflict_names(text: str) -> dict[str, str]:
-    """Return the managers, the fields and the objects of the conflicts; what follows them is not read."""
-    objects, found = [], []
-    at = 0
-    while conflict := re.compile(_CONFLICT).match(text, at):
-        lines, at = _conflict_lines(text, conflict.end())
-        found.append((conflict["kind"], lines))
-        if conflict["object"]:
-            objects.append(f"{conflict['kind']} {conflict['object']}")
-    names = conflicts.parse_conflicts(found)
-    return {**names, "object": join_names(list(dict.fromkeys(objects)))} if objects else names
+def _parse_conflict_names(text: str) -> dict[str, str]:
+    """Return the managers, fields and objects of the conflicts at the start of ``text``."""
+    header_pattern = re.compile(_CONFLICT_HEADER)
+    objects = []
+    lines_by_kind = []
+    position = 0
+    while header := header_pattern.match(text, position):
+        lines, position = _read_conflict_lines(text, header.end())
+        lines_by_kind.append((header["kind"], lines))
+        if header["object"]:
+            objects.append(f"{header['kind']} {header['object']}")
+
+    names = conflicts.parse_conflicts(lines_by_kind)
+    if not objects:
+        return names
+    return {**names, "object": join_names(list(dict.fromkeys(objects)))}
 
 
-def _conflict_lines(text: str, at: int) -> tuple[list[str], int]:
-    """Return the lines of one object's conflicts, and where the next object's begin."""
-    lines: list[str] = []
-    while (line := re.compile(_CONFLICT_LINE).match(text, at)) and conflicts.match_conflict_line(
-        line["text"]
-    ):
+def _read_conflict_lines(text: str, position: int) -> tuple[list[str], int]:
+    """Return the lines of one object's conflicts, and the position after them."""
+    line_pattern = re.compile(_CONFLICT_LINE)
+    lines = []
+    while line := line_pattern.match(text, position):
+        if not conflicts.match_conflict_line(line["text"]):
+            break
         lines.append(line["text"])
-        at = line.end()
+        position = line.end()
         if line["end"] != "\n":
             break
-    return lines, at
+    return lines, position

@@ -1,6 +1,8 @@
-"""``ignoreDifferences`` for a release: sets up the post-renderer that keeps the live values of ignored fields.
+"""Implements ``ignoreDifferences`` for a release, by setting up a post-renderer.
 
-Helm 3 takes a program as post-renderer, Helm 4 only a plugin. Hooks are created anew, so nothing of them is ignored.
+Helm pipes the render through a post-renderer before it applies it. Ours (``post_renderer.py``)
+gives each ignored field its live value. Helm 3 accepts any program as a post-renderer, and Helm 4
+only a plugin. Hooks are recreated by each deploy, so none of their fields is ignored.
 """
 
 import os
@@ -11,24 +13,22 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 
-from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.helm import post_renderer
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.live.lookup import ClusterState
-from sluiceway.adapters.helm.manifests import ChartManifest
-from sluiceway.adapters.helm.post_renderer import IgnoredFields
+from sluiceway.adapters.helm.manifests import ChartManifest, index_plain_objects
+from sluiceway.adapters.helm.post_renderer import IgnoredFields, PostRenderTask
 from sluiceway.adapters.kubernetes.helm_ownership import is_applied_by_helm
 from sluiceway.adapters.kubernetes.ignore_differences.rules import IgnoreRules
-from sluiceway.model.reasons import Reason
 from sluiceway.model.text import join_names
 from sluiceway.model.trees import leaf_paths
 from sluiceway.processes import Command
 
-_NAME = "sluiceway-leave"
-_PLUGIN = f"""\
+_PLUGIN_NAME = "sluiceway-leave"
+_PLUGIN_YAML = f"""\
 apiVersion: v1
 type: postrenderer/v1
-name: {_NAME}
+name: {_PLUGIN_NAME}
 version: 1.0.0
 runtime: subprocess
 runtimeConfig:
@@ -37,103 +37,121 @@ runtimeConfig:
 
 
 @dataclass(frozen=True, slots=True)
-class PostRendering:
-    """What a command of helm needs to use the post-renderer; nothing where it is not needed."""
+class PostRenderer:
+    """The flags and variables that make helm use the post-renderer, or none if it isn't needed."""
 
     flags: tuple[str, ...] = ()
     env: Mapping[str, str] = field(default_factory=dict)
 
-    def on(self, command: Command) -> Command:
-        """Return the command with that."""
+    def add_to(self, command: Command) -> Command:
         return replace(command, argv=(*command.argv, *self.flags), env={**command.env, **self.env})
 
 
-def set_up(
-    client: HelmClient, fields: IgnoredFields, items: Sequence[ChartManifest], *, helm_3: bool
-) -> PostRendering | Reason:
-    """Have helm apply ``items`` so that the ignored fields stay as they are."""
-    objects, live = concerned(fields.rules, items), fields.live
-    if denied := next((live.denied[item.ref] for item in objects if item.ref in live.denied), None):
-        return denied
-    # no others go to disk
-    fields = replace(fields, live=ClusterState({it.ref: live.get(it.ref) for it in objects}))
-    if not any(map(fields.changes, objects)):
-        return PostRendering()
-    plugins = client.place.private / "plugins"
-    write(plugins / _NAME, post_renderer.Task(fields, client.target.namespace, items))
-    if helm_3:
-        return PostRendering(
-            ("--post-renderer=/bin/sh", f"--post-renderer-args={plugins / _NAME}/run.sh")
-        )
-    # The diff is a plugin, and never server-side; another one may fetch the chart.
-    alone = fields.server_side and client.target.is_local
-    return (None if alone else _link_others(client, plugins)) or PostRendering(
-        (f"--post-renderer={_NAME}",), {"HELM_PLUGINS": str(plugins)}
+def set_up_post_renderer(
+    client: HelmClient,
+    ignored_fields: IgnoredFields,
+    rendered: Sequence[ChartManifest],
+    *,
+    is_helm_3: bool,
+) -> PostRenderer:
+    """Write the post-renderer, if helm would otherwise change an ignored field."""
+    affected = find_objects_with_ignored_fields(ignored_fields.rules, rendered)
+    live = ignored_fields.live
+    live.require_readable(manifest.ref for manifest in affected)
+
+    # The task is written to disk, so it gets only the live objects that it needs.
+    needed = ClusterState({manifest.ref: live.get(manifest.ref) for manifest in affected})
+    ignored_fields = replace(ignored_fields, live=needed)
+    if not any(map(ignored_fields.modifies, affected)):
+        return PostRenderer()
+
+    plugins = client.workplace.private / "plugins"
+    plugin = plugins / _PLUGIN_NAME
+    write_plugin(plugin, PostRenderTask(ignored_fields, client.target.namespace, rendered))
+    if is_helm_3:
+        return PostRenderer(("--post-renderer=/bin/sh", f"--post-renderer-args={plugin}/run.sh"))
+
+    # Other plugins may be needed to fetch a remote chart, or for the diff, which is never
+    # server-side.
+    if not (ignored_fields.server_side and client.target.is_local):
+        _link_installed_plugins(client, plugins)
+    return PostRenderer((f"--post-renderer={_PLUGIN_NAME}",), {"HELM_PLUGINS": str(plugins)})
+
+
+def write_plugin(directory: Path, task: PostRenderTask) -> None:
+    # The plugin's Python gets our module path. With -I, neither the stack's directory nor its
+    # environment can add modules.
+    module_path = [str(Path(entry).absolute()) for entry in sys.path]
+    program = (
+        f"import sys; sys.path[:] = {module_path!a}; "
+        f"from {post_renderer.__name__} import main; main(sys.argv[1])"
     )
-
-
-def write(plugin: Path, task: post_renderer.Task) -> None:
-    """Write the plugin. Its Python finds modules where ours does, and none by the stack's directory or environment."""
-    path = [str(Path(entry).absolute()) for entry in sys.path]
-    program = f"import sys; sys.path[:] = {path!a}; from {post_renderer.__name__} import main; main(sys.argv[1])"
-    script = f"exec {shlex.join([sys.executable, '-I', '-c', program, str(plugin / 'task')])}\n"
-    plugin.mkdir(0o700, parents=True, exist_ok=True)
-    for name, content in {
-        "plugin.yaml": _PLUGIN.encode(),
-        "run.sh": os.fsencode(script),
+    command = shlex.join([sys.executable, "-I", "-c", program, str(directory / "task")])
+    files = {
+        "plugin.yaml": _PLUGIN_YAML.encode(),
+        "run.sh": os.fsencode(f"exec {command}\n"),
         "task": pickle.dumps(task),
-    }.items():
-        (plugin / name).touch(0o600)
-        (plugin / name).write_bytes(content)
+    }
+
+    directory.mkdir(0o700, parents=True, exist_ok=True)
+    for name, content in files.items():
+        (directory / name).touch(0o600)
+        (directory / name).write_bytes(content)
 
 
-def _link_others(client: HelmClient, plugins: Path) -> Reason | None:
-    """Put the job's own plugins beside ours: helm finds those that fetch charts only if it is given one directory."""
-    outcome = client.run(client.commands.plugins())
-    if not succeeded(outcome):
-        return client.failed(outcome, "helm env")
-    for directory in filter(None, os.fsdecode(outcome.stdout).rstrip("\n").split(os.pathsep)):
-        for found in (client.place.directory / directory).glob("*/plugin.yaml"):
-            if not (link := plugins / found.parent.name).exists():
-                link.symlink_to(found.parent.absolute())
-    return None
+def _link_installed_plugins(client: HelmClient, plugins: Path) -> None:
+    """Link the user's plugins next to ours. With several directories, helm finds no downloaders."""
+    outcome = client.run(client.commands.plugin_directories())
+    client.require_success(outcome, "helm env")
+
+    directories = os.fsdecode(outcome.stdout).rstrip("\n").split(os.pathsep)
+    for directory in filter(None, directories):
+        for plugin_file in (client.workplace.directory / directory).glob("*/plugin.yaml"):
+            link = plugins / plugin_file.parent.name
+            if not link.exists():
+                link.symlink_to(plugin_file.parent.absolute())
 
 
-def by_address(items: Iterable[ChartManifest]) -> dict[str, ChartManifest]:
-    """Return the objects that are no hooks."""
-    return {item.address: item for item in items if not item.hook}
+def find_objects_with_ignored_fields(
+    rules: IgnoreRules, manifests: Iterable[ChartManifest]
+) -> list[ChartManifest]:
+    return [
+        manifest
+        for manifest in manifests
+        if not manifest.is_hook and rules.paths_for(manifest.object)
+    ]
 
 
-def concerned(ignored: IgnoreRules, items: Iterable[ChartManifest]) -> list[ChartManifest]:
-    """Return the objects that have ignored fields."""
-    return [item for item in items if not item.hook and ignored.paths_for(item.object)]
-
-
-def reset_by_rollback(
-    ignored: IgnoreRules,
+def find_ignored_fields_risk(
+    rules: IgnoreRules,
     stored: Sequence[ChartManifest],
-    items: Iterable[ChartManifest],
+    rendered: Iterable[ChartManifest],
     live: ClusterState,
     *,
-    helm_3: bool,
+    is_helm_3: bool,
 ) -> str | None:
-    """Return why helm must not roll back to ``stored``: it applies that as it stands, past any post-renderer.
+    """Describe which ignored fields a rollback would reset. Return None if there are none.
 
-    That a value is the live one now does not help: others may write while the deploy waits.
+    A rollback applies the stored revision as it is, without a post-renderer. Even a stored value
+    that equals the live one is a risk, because others may write while the deploy waits.
     """
-    there = (it for item in concerned(ignored, stored) if (it := live.get(item.ref)))
-    server_side = not helm_3 and all(map(is_applied_by_helm, there))
-    forth = IgnoredFields(ignored, by_address(stored), live, server_side)
-    applied = (replace(item, tree=forth.stated(item)) for item in concerned(ignored, items))
-    back = replace(forth, before=by_address(applied))
-    reset = [
-        item.address
-        for item in concerned(ignored, stored)
-        if any(map(ignored.paths_for(item.object).covers, leaf_paths(item.tree)))
-        or back.changes(item)
+    affected = find_objects_with_ignored_fields(rules, stored)
+    live_objects = filter(None, (live.get(manifest.ref) for manifest in affected))
+    server_side = not is_helm_3 and all(map(is_applied_by_helm, live_objects))
+
+    upgrade = IgnoredFields(rules, index_plain_objects(stored), live, server_side)
+    upgraded = [
+        replace(manifest, tree=upgrade.apply_to(manifest))
+        for manifest in find_objects_with_ignored_fields(rules, rendered)
     ]
-    return (
-        f"helm's rollback would reset fields that are left to others: {join_names(reset)}"
-        if reset
-        else None
-    )
+    rollback = replace(upgrade, stored=index_plain_objects(upgraded))
+
+    addresses = []
+    for manifest in affected:
+        ignored_paths = rules.paths_for(manifest.object)
+        sets_ignored_field = any(map(ignored_paths.covers, leaf_paths(manifest.tree)))
+        if sets_ignored_field or rollback.modifies(manifest):
+            addresses.append(manifest.address)
+    if not addresses:
+        return None
+    return f"helm's rollback would reset fields that are left to others: {join_names(addresses)}"

@@ -1,4 +1,9 @@
-"""The objects of a render or a stored release, read from the multi-document YAML that helm prints."""
+"""Parses the multi-document YAML that helm prints for a render or a stored release.
+
+An object with the annotation ``helm.sh/hook`` is a *hook*: helm creates it before or after an
+install, upgrade, rollback or uninstall, and doesn't manage it afterwards. All other objects are
+called *plain* here.
+"""
 
 import re
 from collections.abc import Collection, Iterable, Iterator, Mapping
@@ -6,53 +11,51 @@ from dataclasses import dataclass, field, replace
 from typing import Any, Literal
 
 from sluiceway.adapters.errors import UnreadableOutput
-from sluiceway.adapters.helm.errors import FILE
+from sluiceway.adapters.helm.errors import CHART_FILE_PATTERN
 from sluiceway.adapters.kubernetes import goyaml, helm_ownership
 from sluiceway.adapters.kubernetes.objects import (
     LiveObject,
     ObjectRef,
-    as_list,
     as_mapping,
     as_string,
     is_cluster_scoped,
 )
 from sluiceway.adapters.kubernetes.secrets import decode_base64, secret_spellings
-from sluiceway.model.reasons import Reason, unreadable
 
-HOOK, HOOK_DELETE, POLICY = (
-    "helm.sh/hook",
-    "helm.sh/hook-delete-policy",
-    helm_ownership.RESOURCE_POLICY,
-)
-"""The annotations that make an object a hook, that say when helm deletes that, and that keep an object."""
+HOOK_ANNOTATION = "helm.sh/hook"
+DELETE_POLICY_ANNOTATION = "helm.sh/hook-delete-policy"
 
-BEFORE, SUCCEEDED, FAILED = "before-hook-creation", "hook-succeeded", "hook-failed"
-"""The times at which helm may delete the object of a hook."""
+# The delete policies, which say when helm deletes the object of a hook.
+BEFORE_HOOK_CREATION = "before-hook-creation"
+HOOK_SUCCEEDED = "hook-succeeded"
+HOOK_FAILED = "hook-failed"
 
-MARK, ANY = "(drawn)", "*"
-"""What stands for a value that the chart draws at random, and for the random end of a name."""
+# These replace a random value and the random end of a name. Approvals are digests of them, so
+# their spelling must not change.
+RANDOM_VALUE = "(drawn)"
+RANDOM_SUFFIX = "*"
 
-Key = tuple[str, bool]
-"""An address, and whether it is that of a hook."""
+ManifestKey = tuple[str, bool]
+"""An object's address, and whether the object is a hook."""
+
+GroupKind = tuple[str, str]
 
 Event = Literal["install", "upgrade", "rollback", "delete"]
-"""What helm does to a release: it runs the hooks before and after that."""
+"""An operation on a release. Hooks run before and after it."""
 
-_SECRET = "Secret"  # noqa: S105 - the name of a kind
-_TESTS = frozenset({"test", "test-success", "test-failure"})
-_SOURCE = "# Source: "
-_SOURCE_NAME = re.compile(FILE)
-_SEPARATOR = re.compile(r"^---[^\n]*\n?", re.MULTILINE)
-_NOTHING = re.compile(r"(?:[ \t\r\n\x85\u2028\u2029]++|#[^\r\n\x85\u2028\u2029]*+)*+")
+_TEST_EVENTS = frozenset({"test", "test-success", "test-failure"})
+_SOURCE_COMMENT = re.compile(rf"# Source: ({CHART_FILE_PATTERN})")
+_DOCUMENT_SEPARATOR = re.compile(r"^---[^\n]*\n?", re.MULTILINE)
+_SPACE_AND_COMMENTS = re.compile(r"(?:[ \t\r\n\x85\u2028\u2029]++|#[^\r\n\x85\u2028\u2029]*+)*+")
 
 
 class UnreadableManifest(UnreadableOutput):
-    """A document that is no YAML of an object. ``place`` names it; nothing of its text is carried."""
+    """A document is not the YAML of an object. The error names its template, never its text."""
 
 
 @dataclass(frozen=True, slots=True)
 class Document:
-    """One document as text. ``source`` is the template that it comes from, empty where helm does not say."""
+    """The text of one YAML document, and its template if helm names one."""
 
     source: str
     text: str = field(repr=False)
@@ -60,262 +63,240 @@ class Document:
 
 @dataclass(frozen=True, slots=True)
 class ChartManifest:
-    """One object of a render or a release. ``tree`` has the namespace in which helm puts the object."""
+    """One object of a render or a release."""
 
     source: str
-    hook: bool
+    """The template that produced the object, or an empty string."""
+    is_hook: bool
     tree: dict[str, Any] = field(repr=False)
+    """The object, with the namespace in which helm puts it."""
     document: dict[str, Any] | None = field(default=None, repr=False, compare=False)
-    """The object as it was written, or the list that holds it: helm reads there whether it is a hook."""
+    """The object as written, or the ``List`` around it. Helm reads hook annotations from here."""
 
     @property
     def object(self) -> LiveObject:
-        """The object, as the rest of the adapters know it."""
         return LiveObject(self.tree)
 
     @property
     def address(self) -> str:
-        """The address in a diff, alike under every tool."""
         return self.object.address
 
     @property
     def ref(self) -> ObjectRef:
-        """The name under which the cluster has the object."""
         return ObjectRef.of(self.object)
 
     @property
-    def key(self) -> Key:
-        """What tells objects apart: a hook and a plain object of one name are two things to helm."""
-        return (self.address, self.hook)
+    def key(self) -> ManifestKey:
+        """The identity within a release, where a hook and a plain object can share a name."""
+        return (self.address, self.is_hook)
 
     @property
-    def kept(self) -> bool:
-        """Whether the object asks to stay in the cluster when the chart no longer has it."""
-        return says_keep(self.tree)
-
-    @property
-    def group_kind(self) -> tuple[str, str]:
-        """The API group and the kind."""
+    def group_kind(self) -> GroupKind:
         return (self.object.group, self.object.kind)
 
     @property
-    def only_a_test(self) -> bool:
-        """Whether this is a hook that only ``helm test`` runs: no deploy does."""
-        return self.hook and self.events <= _TESTS
+    def is_job(self) -> bool:
+        return self.group_kind == ("batch", "Job")
 
     @property
-    def outlives_upgrade(self) -> bool:
-        """Whether a hook is in the cluster after an upgrade in whose last revision it was a plain object.
-
-        Helm deletes the plain object between the hooks before and those after the upgrade, whoever made it.
-        """
-        if self.deleted(SUCCEEDED):
-            return False
-        return "post-upgrade" in self.events or ("pre-upgrade" in self.events and self.kept)
-
-    def made_by(self, event: Event) -> bool:
-        """Whether such a deploy makes the object: it runs no hooks but those of its own event."""
-        return not self.hook or not self.events.isdisjoint({f"pre-{event}", f"post-{event}"})
+    def has_random_name(self) -> bool:
+        return RANDOM_SUFFIX in self.object.name
 
     @property
-    def only_at_install(self) -> bool:
-        """Whether this is a hook that nothing but the first install runs."""
-        return self.hook and self.events <= {"pre-install", "post-install"}
+    def has_keep_policy(self) -> bool:
+        """Whether the object asks to stay in the cluster when the chart no longer has it."""
+        return helm_ownership.has_keep_policy(self.object)
 
     @property
     def events(self) -> frozenset[str]:
-        """When a hook runs."""
-        return _words(self.document or self.tree, HOOK)
+        """When a hook runs, for example ``pre-upgrade``."""
+        return _split_list(self._document_annotations.get(HOOK_ANNOTATION))
 
     @property
-    def policies(self) -> frozenset[str]:
-        """When the chart wants a hook's object deleted. Any word takes the place of helm's default, known or not."""
-        tree = self.document or self.tree
-        return (
-            _words(tree, HOOK_DELETE) if HOOK_DELETE in _annotations(tree) else frozenset({BEFORE})
-        )
+    def delete_policies(self) -> frozenset[str]:
+        """When a hook is deleted. Any value replaces helm's default, even an unknown one."""
+        policies = self._document_annotations.get(DELETE_POLICY_ANNOTATION, BEFORE_HOOK_CREATION)
+        return _split_list(policies)
 
-    def deleted(self, policy: str) -> bool:
-        """Whether helm deletes a hook's object at that time: a CustomResourceDefinition never."""
-        return policy in self.policies and self.object.kind != "CustomResourceDefinition"
+    @property
+    def is_test_hook(self) -> bool:
+        """Whether only ``helm test`` runs this hook, and no deploy."""
+        return self.is_hook and self.events <= _TEST_EVENTS
 
+    @property
+    def is_install_only_hook(self) -> bool:
+        return self.is_hook and self.events <= {"pre-install", "post-install"}
 
-def clusterwide(items: Iterable[ChartManifest]) -> frozenset[tuple[str, str]]:
-    """Return group and kind of the cluster-scoped custom kinds that ``items`` define."""
-    return frozenset(
-        kind for kind, of_the_cluster in _scopes(item.tree for item in items) if of_the_cluster
-    )
+    @property
+    def outlives_upgrade(self) -> bool:
+        """Whether a hook still exists after the upgrade that turns a plain object into this hook.
 
+        Between the pre-upgrade and the post-upgrade hooks, helm deletes the plain object by its
+        name, even if a hook has just created it.
+        """
+        if self.is_deleted_by(HOOK_SUCCEEDED):
+            return False
+        if "post-upgrade" in self.events:
+            return True
+        return "pre-upgrade" in self.events and self.has_keep_policy
 
-def says_keep(tree: Mapping[str, Any]) -> bool:
-    """Tell whether an object has the annotation that keeps helm from deleting it. Helm reads it from the live one."""
-    return _annotations(tree).get(POLICY) == "keep"
+    def is_applied_on(self, event: Event) -> bool:
+        """Check whether ``event`` applies the object. It skips only the hooks of other events."""
+        return not self.is_hook or not self.events.isdisjoint({f"pre-{event}", f"post-{event}"})
 
+    def is_deleted_by(self, policy: str) -> bool:
+        """Check whether a delete policy deletes this hook. Helm never deletes a CRD that way."""
+        return policy in self.delete_policies and self.object.kind != "CustomResourceDefinition"
 
-def placed(
-    items: Iterable[ChartManifest], cluster_kinds: Collection[tuple[str, str]]
-) -> list[ChartManifest]:
-    """Return the objects, without a namespace where their kind is one of ``cluster_kinds``."""
-    return [
-        replace(it, tree=without_metadata(it.tree, "namespace"))
-        if it.group_kind in cluster_kinds
-        else it
-        for it in items
-    ]
-
-
-def without_metadata(tree: Mapping[str, Any], key: str) -> dict[str, Any]:
-    """Return an object without one key of its metadata."""
-    return {
-        **tree,
-        "metadata": {
-            name: node for name, node in as_mapping(tree.get("metadata")).items() if name != key
-        },
-    }
+    @property
+    def _document_annotations(self) -> Mapping[str, Any]:
+        return LiveObject(self.document or self.tree).annotations
 
 
-def split(printed: str) -> Iterator[Document]:
-    """Yield the documents of a text that hold more than comments."""
-    for part in _SEPARATOR.split(printed):
-        matched = _NOTHING.match(part)
-        if matched is None or matched.end() < len(part):
-            yield Document(_source_of(part), part.strip("\n") + "\n")
+def parse_manifests(text: str, namespace: str, origin: str = "") -> list[ChartManifest]:
+    """Return the objects in ``text``, in order. ``namespace`` is the default for those without.
 
-
-def read(printed: str, namespace: str) -> list[ChartManifest]:
-    """Return the objects of a text, in order; those that write no namespace are in ``namespace``.
-
-    Raises :class:`UnreadableManifest`.
+    ``origin`` names the text in an ``UnreadableManifest`` error.
     """
-    found = [item for document in split(printed) for item in _objects(document)]
-    scopes = dict(_scopes(item.tree for item in found))
-    return [_named(item, namespace, scopes) for item in found]
+    manifests: list[ChartManifest] = []
+    for document in split_documents(text):
+        manifests += _parse_document(document, origin)
+
+    is_cluster_kind = dict(_read_crd_scopes(manifests))
+    return [_fill_in_identity(manifest, namespace, is_cluster_kind) for manifest in manifests]
 
 
-def parse(printed: str, namespace: str, what: str) -> list[ChartManifest] | Reason:
-    """Return the objects of a text as :func:`read` does, or why ``what`` can't be read."""
-    try:
-        return read(printed, namespace)
-    except UnreadableManifest as error:
-        return unreadable(f"{what}: {error.place}", error.expected)
+def split_documents(text: str) -> Iterator[Document]:
+    """Yield the documents that contain more than comments."""
+    for part in _DOCUMENT_SEPARATOR.split(text):
+        if _SPACE_AND_COMMENTS.fullmatch(part):
+            continue
+        first_line = part.lstrip("\n").partition("\n")[0]
+        source = _SOURCE_COMMENT.fullmatch(first_line)
+        yield Document(source[1] if source else "", part.strip("\n") + "\n")
 
 
-def secret_values(printed: bytes, namespace: str) -> list[str]:
-    """Return all that the v1 Secrets of a text hold, decoded. Never raises."""
+def decode_output(stdout: bytes) -> str:
+    """Return helm's output as a string with Unix line endings."""
+    return stdout.decode("utf-8", "replace").replace("\r\n", "\n")
+
+
+def find_secret_values(stdout: bytes, namespace: str) -> list[str]:
+    """Return the values of all Secrets in every spelling. Unreadable documents are skipped."""
     values: list[str] = []
-    for document in split(decoded(printed)):
-        if _SECRET not in document.text:
+    for document in split_documents(decode_output(stdout)):
+        if "Secret" not in document.text:
             continue
         try:
-            found = [_named(item, namespace, {}) for item in _objects(document)]
+            manifests = _parse_document(document)
         except UnreadableManifest:
             continue
-        values.extend(
-            value
-            for item in found
-            if item.object.is_secret
-            for value in secret_spellings(item.tree)
-        )
+        for manifest in manifests:
+            if manifest.object.is_secret:
+                values += secret_spellings(_fill_in_identity(manifest, namespace, {}).tree)
     return values
 
 
-def decoded_secret(tree: dict[str, Any]) -> dict[str, Any]:
-    """Return a Secret with all it holds under ``data``, decoded: where a value is written makes no difference."""
-    held = {key: _decoded_value(value) for key, value in as_mapping(tree.get("data")).items()}
-    held |= {
-        key: value.encode("utf-8", "replace") if type(value) is str else value
-        for key, value in as_mapping(tree.get("stringData")).items()
-    }
-    rest = {key: node for key, node in tree.items() if key not in ("data", "stringData")}
-    return {**rest, "data": held} if held else rest
+def decode_secret(secret: dict[str, Any]) -> dict[str, Any]:
+    """Return a Secret with all values as bytes under ``data``, so that two can be compared."""
+    data = {}
+    for key, value in as_mapping(secret.get("data")).items():
+        decoded = decode_base64(value)
+        data[key] = value if decoded is None else decoded
+    for key, value in as_mapping(secret.get("stringData")).items():
+        data[key] = value.encode("utf-8", "replace") if type(value) is str else value
+
+    other_fields = {key: node for key, node in secret.items() if key not in ("data", "stringData")}
+    return {**other_fields, "data": data} if data else other_fields
 
 
-def _decoded_value(value: Any) -> Any:
-    plain = decode_base64(value)
-    return value if plain is None else plain
+def cluster_scoped_kinds(manifests: Iterable[ChartManifest]) -> frozenset[GroupKind]:
+    """Return the cluster-scoped kinds that the CRDs among ``manifests`` define."""
+    return frozenset(kind for kind, is_cluster in _read_crd_scopes(manifests) if is_cluster)
 
 
-def decoded(printed: bytes) -> str:
-    """Return what helm printed as text, with one kind of line end."""
-    return printed.decode("utf-8", "replace").replace("\r\n", "\n")
+def drop_namespaces(
+    manifests: Iterable[ChartManifest], cluster_kinds: Collection[GroupKind]
+) -> list[ChartManifest]:
+    """Remove the namespace from each object whose kind is one of ``cluster_kinds``."""
+    result = []
+    for manifest in manifests:
+        if manifest.group_kind in cluster_kinds:
+            result.append(replace(manifest, tree=without_metadata(manifest.tree, "namespace")))
+        else:
+            result.append(manifest)
+    return result
 
 
-def _source_of(part: str) -> str:
-    first = part.lstrip("\n").partition("\n")[0]
-    written = first.removeprefix(_SOURCE)
-    return written if written != first and _SOURCE_NAME.fullmatch(written) else ""
+def without_metadata(tree: Mapping[str, Any], key: str) -> dict[str, Any]:
+    """Return a copy of an object without one key of its metadata."""
+    metadata = dict(as_mapping(tree.get("metadata")))
+    metadata.pop(key, None)
+    return {**tree, "metadata": metadata}
 
 
-def _objects(document: Document) -> Iterator[ChartManifest]:
+def index_plain_objects(manifests: Iterable[ChartManifest]) -> dict[str, ChartManifest]:
+    """Return the objects that are not hooks, by address."""
+    return {manifest.address: manifest for manifest in manifests if not manifest.is_hook}
+
+
+def _parse_document(document: Document, origin: str = "") -> list[ChartManifest]:
+    location = document.source or "a document"
+    if origin:
+        location = f"{origin}: {location}"
+
     try:
         tree = goyaml.load(document.text)
     except goyaml.UnreadableYAML as error:
-        raise UnreadableManifest(
-            document.source or "a document", f"YAML (line {error.line})"
-        ) from None
+        raise UnreadableManifest(location, f"YAML (line {error.line})") from None
     if not isinstance(tree, dict):
-        raise UnreadableManifest(document.source or "a document", "an object")
-    yield from (
-        ChartManifest(document.source, HOOK in _annotations(tree), one, tree) for one in _flat(tree)
-    )
+        raise UnreadableManifest(location, "an object")
+
+    is_hook = HOOK_ANNOTATION in LiveObject(tree).annotations
+    return [ChartManifest(document.source, is_hook, item, tree) for item in _flatten_lists(tree)]
 
 
-def _flat(tree: dict[str, Any]) -> Iterator[dict[str, Any]]:
-    """Yield the objects of a list, as helm's own reading of a manifest does: what has ``items`` is a list."""
-    if not isinstance(tree.get("items"), list):
+def _flatten_lists(tree: dict[str, Any]) -> Iterator[dict[str, Any]]:
+    """Yield the objects in a document. To helm, anything with a list of ``items`` is a list."""
+    items = tree.get("items")
+    if not isinstance(items, list):
         if tree.get("apiVersion") or tree.get("kind"):
             yield tree
         return
+
+    # The items of a typed list, such as a ConfigMapList, may leave out their type.
     kind = as_string(tree.get("kind"))
-    own = (
-        {"apiVersion": tree.get("apiVersion"), "kind": kind.removesuffix("List")}
-        if kind != "List"
-        else {}
-    )
-    for item in as_list(tree["items"]):
+    defaults = {}
+    if kind != "List":
+        defaults = {"apiVersion": tree.get("apiVersion"), "kind": kind.removesuffix("List")}
+    for item in items:
         if isinstance(item, dict):
-            yield from _flat({**own, **item})
+            yield from _flatten_lists({**defaults, **item})
 
 
-def _scopes(trees: Iterable[dict[str, Any]]) -> Iterator[tuple[tuple[str, str], bool]]:
-    """Yield each custom kind that the text defines, and whether it is cluster-scoped."""
-    for tree in trees:
-        if tree.get("kind") == "CustomResourceDefinition":
-            spec = as_mapping(tree.get("spec"))
-            yield (
-                (
-                    as_string(spec.get("group")),
-                    as_string(as_mapping(spec.get("names")).get("kind")),
-                ),
-                spec.get("scope") == "Cluster",
-            )
+def _read_crd_scopes(manifests: Iterable[ChartManifest]) -> Iterator[tuple[GroupKind, bool]]:
+    """Yield each kind that a CRD defines, and whether it is cluster-scoped."""
+    for manifest in manifests:
+        if manifest.tree.get("kind") == "CustomResourceDefinition":
+            spec = manifest.object.spec
+            group = as_string(spec.get("group"))
+            kind = as_string(as_mapping(spec.get("names")).get("kind"))
+            yield (group, kind), spec.get("scope") == "Cluster"
 
 
-def _named(
-    item: ChartManifest, namespace: str, scopes: dict[tuple[str, str], bool]
+def _fill_in_identity(
+    manifest: ChartManifest, namespace: str, is_cluster_kind: Mapping[GroupKind, bool]
 ) -> ChartManifest:
-    live = item.object
-    of_the_cluster = is_cluster_scoped(live.group, live.kind) or scopes.get(
-        (live.group, live.kind), False
-    )
-    place = None if of_the_cluster else live.namespace or namespace
-    metadata = {key: node for key, node in live.metadata.items() if key != "namespace"}
-    metadata = (
-        {"name": as_string(metadata.get("generateName")), **metadata}
-        if "name" not in metadata
-        else metadata
-    )
-    if place is not None:
-        metadata["namespace"] = place
-    return replace(item, tree={**item.tree, "metadata": metadata})
+    """Give an object a name, and the namespace that it will have in the cluster."""
+    obj = manifest.object
+    metadata = {key: node for key, node in obj.metadata.items() if key != "namespace"}
+    if "name" not in metadata:
+        metadata = {"name": as_string(metadata.get("generateName")), **metadata}
+    if not is_cluster_scoped(obj.group, obj.kind) and not is_cluster_kind.get(manifest.group_kind):
+        metadata["namespace"] = obj.namespace or namespace
+    return replace(manifest, tree={**manifest.tree, "metadata": metadata})
 
 
-def _annotations(tree: Mapping[str, Any]) -> Mapping[str, Any]:
-    return as_mapping(as_mapping(tree.get("metadata")).get("annotations"))
-
-
-def _words(tree: dict[str, Any], annotation: str) -> frozenset[str]:
-    """Return what an annotation lists, as helm reads it."""
-    return frozenset(
-        word.strip().lower() for word in as_string(_annotations(tree).get(annotation)).split(",")
-    )
+def _split_list(annotation: Any) -> frozenset[str]:
+    """Split a comma-separated annotation as helm does."""
+    return frozenset(word.strip().lower() for word in as_string(annotation).split(","))

@@ -11,7 +11,6 @@ from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.commands import RenderMode
 from sluiceway.adapters.helm.manifests import ChartManifest
-from sluiceway.model.reasons import Reason
 from sluiceway.processes import Command, Outcome
 
 
@@ -27,15 +26,15 @@ def has_plain_render(mode: RenderMode) -> bool:
 
 def read_deploy_render(
     client: HelmClient, mode: RenderMode, *, upgrade: bool
-) -> list[ChartManifest] | Reason | None:
-    """Return the render of a deploy, or the refusal of an install, if the recording has one."""
+) -> list[ChartManifest] | None:
+    """Return the chart as a deploy renders it, if the recording has such a render too."""
     if not has_plain_render(mode):
         return None
 
+    # In these recordings, only the diff plugin reports that helm refuses an install.
     if not upgrade:
         outcome = _run_if_recorded(client, client.commands.diff())
-        if not succeeded(outcome):
-            return client.failed(outcome, "helm diff upgrade")
+        client.require_success(outcome, "helm diff upgrade")
 
     for deploy_mode in (RenderMode(upgrade, validate=True), RenderMode(upgrade)):
         if deploy_mode != mode:

@@ -1,6 +1,7 @@
-"""The options of a stack with ``tool: helm``, checked as helm v3.18.0 and v4.3.0 read them.
+"""Validates the options of a stack with ``tool: helm``, as helm v3.18.0 and v4.3.0 read them.
 
-A rule returns its value, or raises ``ValueError`` with the problem.
+Each validator returns its value, or raises ``ValueError`` with the problem. The patterns also go
+into the JSON schema for editors.
 """
 
 import re
@@ -9,7 +10,7 @@ from typing import Annotated, Any, ClassVar
 
 from pydantic import ConfigDict, Field
 
-from sluiceway.adapters.helm.target import is_local
+from sluiceway.adapters.helm.target import is_local_chart
 from sluiceway.adapters.kubernetes.ignore_differences.option import IgnoreDifferences
 from sluiceway.adapters.options import (
     Line,
@@ -22,55 +23,58 @@ from sluiceway.adapters.options import (
     text_of,
 )
 
-RELEASE = r"(?!.{54})[a-z0-9](?:[a-z0-9-]*[a-z0-9])?(?:\.[a-z0-9](?:[a-z0-9-]*[a-z0-9])?)*"
-"""A release name: between two dots helm wants a name that could stand alone, and refuses ``a..b`` and ``a.-b``."""
+_DNS_LABEL = r"[a-z0-9](?:[a-z0-9-]*[a-z0-9])?"
+_RELEASE_NAME = rf"(?!.{{54}}){_DNS_LABEL}(?:\.{_DNS_LABEL})*"
+"""At most 53 characters. Helm checks each part between dots, so it rejects ``a..b``."""
 
-LOCAL_CHART = r"\.\.?(?:/[^\\\u0000-\u001f]*)?"
-REFERENCE = (
+_LOCAL_CHART = r"\.\.?(?:/[^\\\u0000-\u001f]*)?"
+_REMOTE_CHART = (
     r"[A-Za-z0-9_][A-Za-z0-9._-]*/[A-Za-z0-9_][A-Za-z0-9._-]*"
     r"|oci://[A-Za-z0-9.-]+(?::[0-9]{1,5})?(?:/[a-z0-9][a-z0-9._-]*)+(?:@sha256:[0-9a-f]{64})?"
 )
-"""A chart of a repository that helm knows by name, or of a registry; a digest pins it beside its version."""
+"""Either ``repo/name``, or a chart in an OCI registry, which may be pinned by a digest."""
 
 _NUMBER = "(?:0|[1-9][0-9]*)"
-_PART = f"(?:{_NUMBER}|[0-9]*[A-Za-z-][0-9A-Za-z-]*)"
-VERSION = rf"v?{_NUMBER}\.{_NUMBER}\.{_NUMBER}(?:-{_PART}(?:\.{_PART})*)?(?:\+[0-9A-Za-z-]+(?:\.[0-9A-Za-z-]+)*)?"
-"""One version in full: to helm ``1.2`` is a range, as ``1.x`` is."""
+_PRERELEASE_PART = f"(?:{_NUMBER}|[0-9]*[A-Za-z-][0-9A-Za-z-]*)"
+_EXACT_VERSION = (
+    rf"v?{_NUMBER}\.{_NUMBER}\.{_NUMBER}"
+    rf"(?:-{_PRERELEASE_PART}(?:\.{_PRERELEASE_PART})*)?"
+    r"(?:\+[0-9A-Za-z-]+(?:\.[0-9A-Za-z-]+)*)?"
+)
+"""All three numbers are required, because helm reads ``1.2`` as the range ``1.2.x``."""
 
-VALUES_FILE = r"""(?![-/])(?![^/]*:)[^\\,"\u0000-\u001f]*[^/\\,"\u0000-\u001f]"""
+_VALUES_FILE = r"""(?![-/])(?![^/]*:)[^\\,"\u0000-\u001f]*[^/\\,"\u0000-\u001f]"""
 
-_BAD_ESCAPE = re.compile(r"%(?![0-9A-Fa-f]{2})")
-_TAGGED = re.compile(r"oci://[^@]*/[^/@]*:[^/@]*")
+_INVALID_URL_ESCAPE = re.compile(r"%(?![0-9A-Fa-f]{2})")
+_TAGGED_OCI_CHART = re.compile(r"oci://[^@]*/[^/@]*:[^/@]*")
 
 
-def _chart(value: str) -> str:
-    """Return a local chart (``./x``, ``../x``) or the reference of one (``repo/name``, ``oci://…``)."""
-    _check_plain(value)
-    if is_local(value):
+def _validate_chart(value: str) -> str:
+    _check_characters(value)
+    if is_local_chart(value):
         if value != value.strip():
             raise ValueError("ends in white space, which helm drops: take it out")
         return value
-    if re.fullmatch(REFERENCE, value):
+    if re.fullmatch(_REMOTE_CHART, value):
         return value
+
     if value.startswith("/"):
         raise ValueError(
             "is absolute: write a chart of this repo as `./path`, relative to the stack's directory"
         )
     if value.startswith(("http://", "https://")):
         raise ValueError("is a URL: let `helm repo add` name its repository, and write `repo/name`")
-    if _TAGGED.fullmatch(value):
+    if _TAGGED_OCI_CHART.fullmatch(value):
         raise ValueError("holds a tag: write the version as `version`")
     raise ValueError(
-        "expected `./path` or `../path` for a chart of this repo, or `repo/name` or `oci://host/path` for any other"
+        "expected `./path` or `../path` for a chart of this repo, or `repo/name` or "
+        "`oci://host/path` for any other"
     )
 
 
-def _values_file(value: str) -> str:
-    """Return the path of a values file, relative to the stack's directory.
-
-    Helm reads each as a URL first, and splits the flag as a line of CSV.
-    """
-    _check_plain(value)
+def _validate_values_file(value: str) -> str:
+    """Reject the paths that helm misreads: it splits the flag as CSV, and tries each as a URL."""
+    _check_characters(value)
     if value.strip() == "-":
         raise ValueError("is `-`, which helm takes for its standard input: name a file")
     if value.startswith("-"):
@@ -81,9 +85,9 @@ def _values_file(value: str) -> str:
         raise ValueError(
             "holds a `:`, so that helm takes it for a URL: name a file of this repo, without a `:`"
         )
-    if bad := re.search('[,"]', value):
-        raise ValueError(f"holds `{bad.group()}`, at which helm splits the flag: rename the file")
-    if _BAD_ESCAPE.search(value):
+    if separator := re.search('[,"]', value):
+        raise ValueError(f"holds `{separator[0]}`, at which helm splits the flag: rename the file")
+    if _INVALID_URL_ESCAPE.search(value):
         raise ValueError(
             "holds a `%` that helm takes for an escape of a URL and can't read: rename the file"
         )
@@ -92,27 +96,7 @@ def _values_file(value: str) -> str:
     return value
 
 
-def _misfits(given: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
-    """Yield the key that does not fit the others, and what is wrong: a reference has a version, a local chart none.
-
-    ``given`` holds the options as they are written, right or wrong.
-    """
-    if given.get("waitForJobs") is True and given.get("wait") is False:
-        yield "waitForJobs", "needs `wait`, which is false: take out one of the two"
-    where = given.get("chart")
-    if not isinstance(where, str):
-        return
-    if is_local(where):
-        if "version" in given:
-            yield (
-                "version",
-                "a chart of this repo is deployed as it stands here: leave `version` out",
-            )
-    elif "version" not in given and re.fullmatch(REFERENCE, where):
-        yield "version", "is required for a chart that is not of this repo: write one exact version"
-
-
-def _check_plain(value: str) -> None:
+def _check_characters(value: str) -> None:
     if not value:
         raise ValueError("is empty: write it, or leave it out")
     if not value.isprintable():
@@ -121,31 +105,52 @@ def _check_plain(value: str) -> None:
         raise ValueError("holds a backslash: write forward slashes")
 
 
+def _find_conflicting_options(options: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
+    """Yield each key that conflicts with another, and the problem. ``options`` is not validated."""
+    if options.get("waitForJobs") is True and options.get("wait") is False:
+        yield "waitForJobs", "needs `wait`, which is false: take out one of the two"
+
+    chart = options.get("chart")
+    if not isinstance(chart, str):
+        return
+    if is_local_chart(chart):
+        if "version" in options:
+            yield (
+                "version",
+                "a chart of this repo is deployed as it stands here: leave `version` out",
+            )
+    elif "version" not in options and re.fullmatch(_REMOTE_CHART, chart):
+        yield "version", "is required for a chart that is not of this repo: write one exact version"
+
+
 ReleaseName = Annotated[
     str,
     text_of(
-        RELEASE,
-        "at most 53 lower-case letters, digits, `-` and `.`, a letter or digit first and last and around each `.`",
+        _RELEASE_NAME,
+        "at most 53 lower-case letters, digits, `-` and `.`, a letter or digit first and last and "
+        "around each `.`",
     ),
 ]
-ChartName = Annotated[str, Text(_chart, f"{LOCAL_CHART}|{REFERENCE}")]
+ChartName = Annotated[str, Text(_validate_chart, f"{_LOCAL_CHART}|{_REMOTE_CHART}")]
 ChartVersion = Annotated[
     str,
-    text_of(VERSION, "one exact version, such as `1.2.3` or `1.2.3-rc.1`: no range, no `latest`"),
+    text_of(
+        _EXACT_VERSION, "one exact version, such as `1.2.3` or `1.2.3-rc.1`: no range, no `latest`"
+    ),
 ]
-ValuesFile = Annotated[str, Text(_values_file, VALUES_FILE)]
+ValuesFile = Annotated[str, Text(_validate_values_file, _VALUES_FILE)]
 
 
 class HelmOptions(Options):
     """What a Helm stack is: one release, made from one chart."""
 
-    fits: ClassVar[Misfits | None] = _misfits
+    fits: ClassVar[Misfits | None] = _find_conflicting_options
 
-    # What `_misfits` says, for an editor.
+    # This repeats the rule about `version` for editors.
     model_config = ConfigDict(
         json_schema_extra={
             "if": {
-                "properties": {"chart": {"pattern": f"^(?:{LOCAL_CHART})$"}},
+                "properties": {"chart": {"pattern": f"^(?:{_LOCAL_CHART})$"}},
                 "required": ["chart"],
             },
             "then": {"properties": {"version": False}},
@@ -159,12 +164,15 @@ class HelmOptions(Options):
     )
     context: Maybe[Line] = Field(
         default=None,
-        description="The kubeconfig context (`--kube-context`). Defaults to `HELM_KUBECONTEXT`, then the current one.",
+        description=(
+            "The kubeconfig context (`--kube-context`). Defaults to `HELM_KUBECONTEXT`, then the "
+            "current one."
+        ),
     )
     chart: ChartName = Field(
         description=(
-            "A local chart, as `./path` or `../path` from the stack's directory, or a remote one, as `repo/name` or "
-            "`oci://host/path`."
+            "A local chart, as `./path` or `../path` from the stack's directory, or a remote one, "
+            "as `repo/name` or `oci://host/path`."
         ),
         examples=[
             "./",
@@ -176,8 +184,8 @@ class HelmOptions(Options):
     version: Maybe[ChartVersion] = Field(
         default=None,
         description=(
-            "The exact version of a remote chart (`--version`). Required for a remote chart, not allowed for a "
-            "local one."
+            "The exact version of a remote chart (`--version`). Required for a remote chart, not "
+            "allowed for a local one."
         ),
         examples=["1.2.3"],
     )
@@ -200,17 +208,21 @@ class HelmOptions(Options):
     )
     wait_for_jobs: bool = Field(
         default=False,
-        description="Also wait until the release's Jobs are complete, after helm and without a rollback.",
+        description=(
+            "Also wait until the release's Jobs are complete, after helm and without a rollback."
+        ),
     )
     timeout: Maybe[Minutes] = Field(
         default=None,
         description=(
-            "How many minutes helm waits for each hook, and for the objects (`--timeout`). Without it, what "
-            "`deployTimeout` allows, or else 5."
+            "How many minutes helm waits for each hook, and for the objects (`--timeout`). Without "
+            "it, what `deployTimeout` allows, or else 5."
         ),
         examples=[15],
     )
     rollback: bool = Field(
         default=True,
-        description="Roll back a failed deploy, unless that could delete something that existed before.",
+        description=(
+            "Roll back a failed deploy, unless that could delete something that existed before."
+        ),
     )

@@ -1,4 +1,7 @@
-"""The program that helm runs as its post-renderer: it puts the live values of ignored fields into the render."""
+"""The program that helm runs as its post-renderer. It gives ignored fields their live values.
+
+It runs in a process of its own, and gets its task as a pickle from ``ignore_differences.py``.
+"""
 
 import pickle
 import sys
@@ -7,9 +10,14 @@ from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Any
 
-from sluiceway.adapters.helm import manifests
 from sluiceway.adapters.helm.live.lookup import ClusterState
-from sluiceway.adapters.helm.manifests import ChartManifest, Document
+from sluiceway.adapters.helm.manifests import (
+    ChartManifest,
+    Document,
+    decode_output,
+    parse_manifests,
+    split_documents,
+)
 from sluiceway.adapters.kubernetes import gojson
 from sluiceway.adapters.kubernetes.helm_ownership import HELM_MANAGER
 from sluiceway.adapters.kubernetes.ignore_differences.live_values import (
@@ -21,112 +29,135 @@ from sluiceway.adapters.kubernetes.ignore_differences.rules import IgnoreRules
 from sluiceway.adapters.kubernetes.objects import as_mapping, as_string
 from sluiceway.model.trees import get_at_path, is_same_tree
 
-_FILE = "postrenderer.helm.sh/postrender-filename"
-"""The annotation in which Helm 4 tells a post-renderer the template of an object, and wants to be told it back."""
+_TEMPLATE_ANNOTATION = "postrenderer.helm.sh/postrender-filename"
+"""Helm 4 passes the name of an object's template in this annotation, and expects it back."""
+
+
+def main(task_file: str) -> None:
+    """Read a render from stdin, and write the result to stdout."""
+    task: PostRenderTask = pickle.loads(Path(task_file).read_bytes())  # noqa: S301 - our own private file
+    render = decode_output(sys.stdin.buffer.read())
+    sys.stdout.buffer.write(task.process(render).encode())
 
 
 @dataclass(frozen=True, slots=True)
 class IgnoredFields:
-    """The ignored fields of one run of helm. ``before`` is what the release has, by address."""
+    """Everything that is needed to keep the ignored fields in one run of helm."""
 
     rules: IgnoreRules
-    before: Mapping[str, ChartManifest]
+    stored: Mapping[str, ChartManifest]
+    """The objects of the stored release, by address."""
     live: ClusterState = field(repr=False)
     server_side: bool = False
 
-    def stated(self, item: ChartManifest) -> dict[str, Any]:
-        """Return an object of the render as helm has to apply it."""
-        named = item.ref
-        live = self.live.get(named) or self.live.get(replace(named, namespace=None))
-        if item.hook or live is None:
-            return item.tree
-        fields, before = (
-            self.rules.paths_for(live),
-            self.before.get(item.address) or self.before.get(live.address),
-        )
-        was = before.tree if before else {}
-        at_risk = (
-            at_risk_in_apply(live, HELM_MANAGER)
-            if self.server_side
-            else at_risk_in_patch(was, item.tree, fields)
-        )
-        return keep_ignored(item.tree, live.tree, fields, at_risk)
+    def apply_to(self, manifest: ChartManifest) -> dict[str, Any]:
+        """Return the object that helm has to apply so that the ignored fields don't change."""
+        # The render may give a namespace to an object of a cluster-scoped custom kind.
+        ref = manifest.ref
+        live_object = self.live.get(ref) or self.live.get(replace(ref, namespace=None))
+        if manifest.is_hook or live_object is None:
+            return manifest.tree
 
-    def changes(self, item: ChartManifest) -> bool:
-        """Tell whether that is not as the chart renders it."""
-        return not is_same_tree(self.stated(item), item.tree)
+        ignored_paths = self.rules.paths_for(live_object)
+        if self.server_side:
+            at_risk = at_risk_in_apply(live_object, HELM_MANAGER)
+        else:
+            stored = self.stored.get(manifest.address) or self.stored.get(live_object.address)
+            at_risk = at_risk_in_patch(stored.tree if stored else {}, manifest.tree, ignored_paths)
+        return keep_ignored(manifest.tree, live_object.tree, ignored_paths, at_risk)
+
+    def modifies(self, manifest: ChartManifest) -> bool:
+        return not is_same_tree(self.apply_to(manifest), manifest.tree)
 
 
 @dataclass(frozen=True, slots=True)
-class Task:
-    """What the program is told. ``approved`` is the render of the preview."""
+class PostRenderTask:
+    """The input of the post-renderer."""
 
-    ignored: IgnoredFields
+    ignored_fields: IgnoredFields
     namespace: str
     approved: Sequence[ChartManifest]
+    """The render that the preview saw."""
 
-    def done(self, render: str) -> str:
-        """Return the render with the live values. What is written anew is JSON, which helm can't change by its form."""
-        approved: dict[object, ChartManifest] = {
-            (item.source, item.group_kind): item for item in self.approved
-        }
-        approved |= {item.key: item for item in self.approved}
-        return "".join(self._document(document, approved) for document in manifests.split(render))
+    def process(self, render: str) -> str:
+        # An object with a random name has no matching key, so it is found by template and kind.
+        approved: dict[object, ChartManifest] = {}
+        for manifest in self.approved:
+            approved[manifest.key] = manifest
+            approved[manifest.source, manifest.group_kind] = manifest
 
-    def _document(self, document: Document, approved: dict[object, ChartManifest]) -> str:
-        items = manifests.read(document.text, self.namespace)
-        if not any(_file(item) or self.ignored.changes(item) for item in items):
+        documents = split_documents(render)
+        return "".join(self._process_document(document, approved) for document in documents)
+
+    def _process_document(
+        self, document: Document, approved: Mapping[object, ChartManifest]
+    ) -> str:
+        manifests = parse_manifests(document.text, self.namespace)
+        if not any(map(self._needs_rewriting, manifests)):
             return f"---\n{document.text}"
-        head = f"---\n# Source: {document.source}\n" if document.source else "---\n"
-        return "".join(
-            head + gojson.dump(self._object(item, approved), sys.maxsize) for item in items
-        )
 
-    def _object(self, item: ChartManifest, approved: dict[object, ChartManifest]) -> dict[str, Any]:
-        file = _file(item)
-        if file and (like := approved.get(item.key) or approved.get((file, item.group_kind))):
-            item = replace(item, tree=_mended(item.tree, like.tree))
-        tree = self.ignored.stated(item)
+        # The result is JSON, which helm can reformat without changing a value.
+        header = f"---\n# Source: {document.source}\n" if document.source else "---\n"
+        trees = [self._rewrite_object(manifest, approved) for manifest in manifests]
+        return "".join(header + gojson.dump(tree, sys.maxsize) for tree in trees)
+
+    def _needs_rewriting(self, manifest: ChartManifest) -> bool:
+        was_reformatted_by_helm_4 = bool(_read_template_name(manifest))
+        return was_reformatted_by_helm_4 or self.ignored_fields.modifies(manifest)
+
+    def _rewrite_object(
+        self, manifest: ChartManifest, approved: Mapping[object, ChartManifest]
+    ) -> dict[str, Any]:
+        template = _read_template_name(manifest)
+        if template:
+            original = approved.get(manifest.key) or approved.get((template, manifest.group_kind))
+            if original:
+                manifest = replace(manifest, tree=_undo_reformatting(manifest.tree, original.tree))
+
+        tree = self.ignored_fields.apply_to(manifest)
         metadata = {
-            key: node for key, node in tree["metadata"].items() if not _filled_in(item, key)
+            key: node
+            for key, node in tree["metadata"].items()
+            if not _was_added_by_parser(manifest, key)
         }
-        if file:
-            metadata["annotations"] = {**as_mapping(metadata.get("annotations")), _FILE: file}
+        if template:
+            annotations = as_mapping(metadata.get("annotations"))
+            metadata["annotations"] = {**annotations, _TEMPLATE_ANNOTATION: template}
         return {**tree, "metadata": metadata}
 
 
-def main(task: str) -> None:
-    """Do the task in that file, from stdin to stdout."""
-    told: Task = pickle.loads(Path(task).read_bytes())  # noqa: S301 - our own file, in the private directory
-    sys.stdout.buffer.write(told.done(manifests.decoded(sys.stdin.buffer.read())).encode())
+def _read_template_name(manifest: ChartManifest) -> str:
+    return as_string(manifest.object.annotations.get(_TEMPLATE_ANNOTATION))
 
 
-def _file(item: ChartManifest) -> str:
-    return as_string(get_at_path(item.tree, ("metadata", "annotations", _FILE)))
+def _was_added_by_parser(manifest: ChartManifest, metadata_key: str) -> bool:
+    """Check whether ``parse_manifests`` filled in a name or namespace that the chart left out."""
+    if metadata_key not in ("name", "namespace"):
+        return False
+    document = manifest.document
+    as_written = document if document and "items" not in document else manifest.tree
+    return metadata_key not in as_mapping(as_written.get("metadata"))
 
 
-def _filled_in(item: ChartManifest, key: str) -> bool:
-    """Tell whether a key of the metadata is one that our reading adds, and the chart did not write."""
-    written = item.document if item.document and "items" not in item.document else item.tree
-    return key in ("name", "namespace") and key not in as_mapping(written.get("metadata"))
+def _undo_reformatting(node: Any, approved: Any) -> Any:
+    """Restore the values that Helm 4 changes when it serialises the render for a post-renderer.
 
-
-def _mended(node: Any, approved: Any) -> Any:
-    """Undo what Helm 4 does as it writes the render anew for a post-renderer.
-
-    A folded text gains line ends, the last one of a file loses one, and a null in braces becomes an empty text.
+    A folded string gains line breaks, the last string of a file loses one, and a null inside
+    braces becomes an empty string.
     """
     if isinstance(node, dict):
         return {
-            key: _mended(child, get_at_path(approved, (key,)))
+            key: _undo_reformatting(child, get_at_path(approved, (key,)))
             for key, child in node.items()
-            if key != _FILE
+            if key != _TEMPLATE_ANNOTATION
         }
     if isinstance(node, list):
-        return [_mended(child, get_at_path(approved, (index,))) for index, child in enumerate(node)]
-    alike = (
-        isinstance(node, str)
-        and isinstance(approved, str | None)
-        and node.split() == (approved or "").split()
-    )
-    return approved if alike else node
+        return [
+            _undo_reformatting(child, get_at_path(approved, (index,)))
+            for index, child in enumerate(node)
+        ]
+
+    are_strings = isinstance(node, str) and isinstance(approved, str | None)
+    if are_strings and node.split() == (approved or "").split():
+        return approved
+    return node

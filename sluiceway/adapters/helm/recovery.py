@@ -1,112 +1,150 @@
-"""Explains how to recover a release that helm refuses to deploy."""
+"""Explains how to recover a release that helm refuses to deploy.
 
-from sluiceway.adapters.helm import ignore_differences, release
+A release gets stuck when helm is killed before it can record the end of an operation. There are
+two ways out: a rollback, or deleting the Secret of the stuck revision so that helm forgets it.
+The advice is always one that deletes no object. It is never ``helm uninstall``, because even a
+release in the state ``pending-install`` may be in service.
+"""
+
+from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.helm.client import HelmClient
-from sluiceway.adapters.helm.live import lookup
-from sluiceway.adapters.helm.live.claims import deleted_claims
-from sluiceway.adapters.helm.live.lookup import ClusterState, revision_ref
-from sluiceway.adapters.helm.release import DEPLOYED, SUPERSEDED, UNINSTALLED, History, Release
-from sluiceway.adapters.helm.rollback import at_risk, deleted_by_rollback
+from sluiceway.adapters.helm.ignore_differences import find_objects_with_ignored_fields
+from sluiceway.adapters.helm.live.claims import find_deleted_claims
+from sluiceway.adapters.helm.live.lookup import ClusterState, read_live_objects, revision_ref
+from sluiceway.adapters.helm.release import (
+    DEPLOYED,
+    SUPERSEDED,
+    UNINSTALLED,
+    History,
+    Release,
+    try_read_revision,
+)
+from sluiceway.adapters.helm.rollback import describe_existing, find_deleted_by_rollback
 from sluiceway.adapters.helm.target import HelmTarget
 from sluiceway.model.reasons import Reason
 from sluiceway.model.text import join_names
 
-_CAUSES = {
-    UNINSTALLED: "helm sorts revision 9 behind 10, takes the release for installed, and refuses to deploy it",
-    "uninstalling": "an uninstall is at work on it, or was cut off, and helm refuses to deploy it",
-}
 
-
-def blocked(client: HelmClient, history: History, last: Release | Reason | None) -> Reason:
-    """Return why no deploy of a release can succeed whose history blocks it."""
+def explain_stuck_release(client: HelmClient, history: History, last: Release | None) -> Reason:
+    """Return the reason for a history that blocks upgrades. ``last`` is None if unreadable."""
     target = client.target
-    cause = _CAUSES.get(history.state, "no revision is deployed, and helm refuses to deploy it")
-    if history.pending:
-        cause = (
-            "a deploy is at work on it, or could not record its end, and helm refuses the next one"
-        )
-    way = (
-        _way_out(client, history, last)
-        if isinstance(last, Release)
-        else _forget(target, history.last)
-    )
+    if last is None:
+        advice = _advise_forgetting(target, history.last_revision)
+    else:
+        advice = _choose_advice(client, history, last)
     return Reason(
         "tool-error",
-        f"the release {target.release} is {history.state} since revision {history.last}: {cause}",
-        f"If nothing is at work on it: {way}",
+        f"the release {target.release} is {history.state} since revision {history.last_revision}: "
+        f"{_describe_cause(history)}",
+        f"If nothing is at work on it: {advice}",
         detail="release-pending",
         names={"release": target.release, "namespace": target.namespace},
     )
 
 
-def _way_out(client: HelmClient, history: History, last: Release) -> str:
-    """Name a rollback that deletes nothing: to the last good revision, else to the one that was cut off."""
-    target = client.target
-    if history.pending and ignore_differences.concerned(target.ignored, last.items):
-        return f"{_forget(target, last.revision)} A rollback could reset the fields that are left to others."
-    good = history.newest(DEPLOYED) or history.newest(SUPERSEDED)
-    back = (
-        release.read_revision(client, good)
-        if good and last.state in ("pending-upgrade", "pending-rollback")
-        else None
-    )
-    if not isinstance(back, Release):
-        return _way_on(client, last)
-    if lost := _lost(client, last, back):
-        # Once the cut-off revision is deployed, no deploy deletes what it had still to delete.
-        way = _forget(target, last.revision) if _lost(client, back, last) else _way_on(client, last)
-        return f"{way} Going back to revision {back.revision} could delete {join_names(lost)}."
-    return _rollback(target, back.revision)
-
-
-def _way_on(client: HelmClient, last: Release) -> str:
-    target = client.target
-    way, forget = _rollback(target, last.revision), _forget(target, last.revision)
-    hooks = [item for item in last.items if item.hook]
-    migrates = last.state == "pending-upgrade" and any(item.made_by("upgrade") for item in hooks)
-    if migrates or _lost(client, last, last):
-        return forget
-    if last.state == "pending-install" and any(item.made_by("install") for item in hooks):
-        return f"{way} It runs no hooks of the install; where they still have to run, {forget}"
-    if last.state == UNINSTALLED:
-        erase = f"`kubectl delete secret --selector=owner=helm,name={target.release} {target.namespace_flag()}`"
-        return f"{way} Or, where the history is not needed, {erase} lets a deploy install anew."
-    return way
-
-
-def _lost(client: HelmClient, last: Release, back: Release) -> list[str]:
-    deleted = [item.ref for item in deleted_by_rollback(last.items, back.items)]
-    deleted += deleted_claims(last.items, back.items)
-    live = lookup.read(client, deleted)
-    return (
-        [named.address for named in deleted] if isinstance(live, Reason) else at_risk(deleted, live)
-    )
-
-
-def _rollback(target: HelmTarget, revision: int) -> str:
-    """Name the revision always: without, helm goes back by one, to a failed one too."""
-    return (
-        f"`helm rollback {target.release} {revision} {target.namespace_flag()}` puts out revision {revision} again, "
-        "and deletes nothing. Then preview again, also if that ends with an error."
-    )
-
-
-def _forget(target: HelmTarget, revision: int) -> str:
-    return (
-        f"`kubectl delete secret {revision_ref(target, revision).name} {target.namespace_flag()}` makes helm forget "
-        f"revision {revision}, and leaves every object as it is. Then `sluiceway drift` shows what is to do."
-    )
-
-
-def unread_revision(target: HelmTarget, history: History, live: ClusterState) -> Reason | None:
-    """Return why helm can't store the next revision: it passes over one that it can't read, without a word."""
-    if live.get(revision_ref(target, history.last + 1)) is None:
-        return None
-    revision = history.last + 1
-    return Reason(
+def check_next_revision_is_free(target: HelmTarget, history: History, live: ClusterState) -> None:
+    """Fail if the next revision exists. Helm's history silently skips one that it can't read."""
+    revision = history.last_revision + 1
+    if live.get(revision_ref(target, revision)) is None:
+        return
+    reason = Reason(
         "tool-error",
-        f"helm can't read revision {revision} of the release {target.release}, or another deploy has just begun it",
-        f"If `helm history {target.release} {target.namespace_flag()}` lists it, preview again. If not, "
-        f"{_forget(target, revision)}",
+        f"helm can't read revision {revision} of the release {target.release}, or another deploy "
+        "has just begun it",
+        f"If `helm history {target.release} {target.namespace_flag()}` lists it, preview again. "
+        f"If not, {_advise_forgetting(target, revision)}",
         names={"release": target.release, "namespace": target.namespace},
+    )
+    raise StepFailed(reason)
+
+
+def _describe_cause(history: History) -> str:
+    if history.is_pending:
+        return (
+            "a deploy is at work on it, or could not record its end, and helm refuses the next one"
+        )
+    if history.state == UNINSTALLED:
+        return (
+            "helm sorts revision 9 behind 10, takes the release for installed, and refuses to "
+            "deploy it"
+        )
+    if history.state == "uninstalling":
+        return "an uninstall is at work on it, or was cut off, and helm refuses to deploy it"
+    return "no revision is deployed, and helm refuses to deploy it"
+
+
+def _choose_advice(client: HelmClient, history: History, last: Release) -> str:
+    """Advise a rollback to the last good revision, unless that could destroy something."""
+    target = client.target
+    forget = _advise_forgetting(target, last.revision)
+    if history.is_pending and find_objects_with_ignored_fields(target.ignored, last.manifests):
+        return f"{forget} A rollback could reset the fields that are left to others."
+
+    good_revision = history.find_newest(DEPLOYED) or history.find_newest(SUPERSEDED)
+    good = None
+    if good_revision and last.state in ("pending-upgrade", "pending-rollback"):
+        good = try_read_revision(client, good_revision)
+    if good is None:
+        return _advise_completing(client, last)
+
+    endangered = _find_endangered_objects(client, current=last, target=good)
+    if not endangered:
+        return _advise_rollback(target, good.revision)
+
+    # If the stuck revision became the deployed one, its outstanding deletes would never happen.
+    has_outstanding_deletes = _find_endangered_objects(client, current=good, target=last)
+    advice = forget if has_outstanding_deletes else _advise_completing(client, last)
+    return f"{advice} Going back to revision {good.revision} could delete {join_names(endangered)}."
+
+
+def _advise_completing(client: HelmClient, last: Release) -> str:
+    """Advise a rollback to the stuck revision itself, which completes it, if that is safe."""
+    target = client.target
+    forget = _advise_forgetting(target, last.revision)
+    hooks = [manifest for manifest in last.manifests if manifest.is_hook]
+
+    # A rollback would skip the upgrade's hooks, such as a database migration.
+    if last.state == "pending-upgrade" and any(hook.is_applied_on("upgrade") for hook in hooks):
+        return forget
+    if _find_endangered_objects(client, current=last, target=last):
+        return forget
+
+    rollback = _advise_rollback(target, last.revision)
+    if last.state == "pending-install" and any(hook.is_applied_on("install") for hook in hooks):
+        return f"{rollback} It runs no hooks of the install; where they still have to run, {forget}"
+    if last.state == UNINSTALLED:
+        selector = f"--selector=owner=helm,name={target.release}"
+        erase = f"`kubectl delete secret {selector} {target.namespace_flag()}`"
+        return (
+            f"{rollback} Or, where the history is not needed, {erase} lets a deploy install anew."
+        )
+    return rollback
+
+
+def _find_endangered_objects(client: HelmClient, *, current: Release, target: Release) -> list[str]:
+    """Return the addresses of the live objects that a rollback to ``target`` could delete."""
+    deleted = find_deleted_by_rollback(current.manifests, target.manifests)
+    refs = [manifest.ref for manifest in deleted]
+    refs += find_deleted_claims(current.manifests, target.manifests)
+    try:
+        live = read_live_objects(client, refs)
+    except StepFailed:
+        return [ref.address for ref in refs]
+    return describe_existing(refs, live)
+
+
+def _advise_rollback(target: HelmTarget, revision: int) -> str:
+    # The revision must be named. By default helm goes back by one, even to a failed revision.
+    return (
+        f"`helm rollback {target.release} {revision} {target.namespace_flag()}` puts out revision "
+        f"{revision} again, and deletes nothing. Then preview again, also if that ends with an "
+        "error."
+    )
+
+
+def _advise_forgetting(target: HelmTarget, revision: int) -> str:
+    secret = revision_ref(target, revision).name
+    return (
+        f"`kubectl delete secret {secret} {target.namespace_flag()}` makes helm forget revision "
+        f"{revision}, and leaves every object as it is. Then `sluiceway drift` shows what is to do."
     )

@@ -1,4 +1,4 @@
-"""The options of a Helm stack as plain values: its release, its chart, and the flags that name them."""
+"""The options of a Helm stack as plain values, and the flags that pass them to helm."""
 
 from dataclasses import dataclass, replace
 
@@ -12,7 +12,7 @@ from sluiceway.model.stacks import Stack
 
 @dataclass(frozen=True, slots=True)
 class HelmTarget:
-    """The options of one stack, with their defaults."""
+    """The options of one stack, with defaults filled in. ``options.py`` describes each."""
 
     release: str
     namespace: str
@@ -28,9 +28,10 @@ class HelmTarget:
     context: str | None = None
 
     @classmethod
-    def of(cls, stack: Stack) -> "HelmTarget":
-        """Read a stack's options, which the configuration checked."""
+    def from_stack(cls, stack: Stack) -> "HelmTarget":
+        """Read a stack's options, which have already been validated."""
         options = stack.options
+        wait = options.get("wait", True)
         return cls(
             release=options["release"],
             namespace=options["namespace"],
@@ -39,36 +40,38 @@ class HelmTarget:
             values_files=tuple(options.get("valuesFiles", ())),
             create_namespace=options.get("createNamespace", False),
             ignored=IgnoreRules(options.get(IGNORE_OPTION, ())),
-            wait=options.get("wait", True),
-            rollback=options.get("wait", True) and options.get("rollback", True),
+            wait=wait,
+            rollback=wait and options.get("rollback", True),
             wait_for_jobs=options.get("waitForJobs", False),
             timeout=options.get("timeout"),
             context=options.get("context"),
         )
 
-    def waiting(self, *, wait: bool | None) -> "HelmTarget":
-        """Return it as ``--wait`` or ``--no-wait`` asks. Neither brings a rollback that the options rule out."""
-        return self if wait is None else replace(self, wait=wait, rollback=wait and self.rollback)
+    def with_wait(self, *, wait: bool | None) -> "HelmTarget":
+        """Apply ``--wait`` or ``--no-wait``. Neither enables a rollback that is turned off."""
+        if wait is None:
+            return self
+        return replace(self, wait=wait, rollback=wait and self.rollback)
 
     @property
     def is_local(self) -> bool:
-        """Whether the chart is a directory of the repo, and not a reference."""
-        return is_local(self.chart)
+        return is_local_chart(self.chart)
 
     def namespace_flag(self) -> str:
-        """Return the flag of every command that reaches the cluster."""
         return f"--namespace={self.namespace}"
 
-    def chart_flags(self) -> tuple[str, ...]:
-        """Return what names the release, the chart, the namespace and an exact version, in the one order."""
-        version = (f"--version={self.version}",) if self.version else ()
-        return (self.release, self.chart, self.namespace_flag(), *version)
+    def version_flags(self) -> tuple[str, ...]:
+        return (f"--version={self.version}",) if self.version else ()
+
+    def chart_arguments(self) -> tuple[str, ...]:
+        """Return the arguments that name the release, its chart and its namespace."""
+        return (self.release, self.chart, self.namespace_flag(), *self.version_flags())
 
     def values_flags(self) -> tuple[str, ...]:
-        """Return the flags of the values files, in their order: the later one counts."""
+        """Return a flag for each values file. Later files override earlier ones."""
         return tuple(f"--values={file}" for file in self.values_files)
 
 
-def is_local(chart: str) -> bool:
-    """Tell whether ``chart`` names a directory: ``.``, ``./x`` or ``../x``."""
+def is_local_chart(chart: str) -> bool:
+    """Check whether ``chart`` is a directory of the repo, as opposed to a remote reference."""
     return chart in (".", "..") or chart.startswith(("./", "../"))

@@ -1,56 +1,66 @@
-"""``sluiceway diff``: shows the diff plugin's own text, with the person's own settings of the plugin."""
+"""Shows the diff plugin's own output, for ``sluiceway diff``."""
+
+from contextlib import suppress
 
 from sluiceway.adapters.base import Workplace
-from sluiceway.adapters.exits import succeeded
-from sluiceway.adapters.helm import manifests, release
+from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.commands import RenderMode
 from sluiceway.adapters.helm.crds.directory import may_have_crds
-from sluiceway.adapters.helm.render import template
-from sluiceway.model.reasons import Reason
-from sluiceway.model.results import Failure, ToolDiff
+from sluiceway.adapters.helm.manifests import UnreadableManifest, decode_output, parse_manifests
+from sluiceway.adapters.helm.release import UNINSTALLED, is_release_missing
+from sluiceway.adapters.helm.render.template import Render, finish_plain_render, render_as_deploy
+from sluiceway.model.results import ToolDiff
 from sluiceway.processes import Outcome
 
 
-def tool_diff(place: Workplace) -> ToolDiff | Failure:
-    """Show the diff of the release, after learning what its Secrets hold, old and new: none of that is relayed."""
-    client = HelmClient.at(place)
-    mode = client.encrypted_values() or _conceal_both_sides(client)
-    if isinstance(mode, Reason):
-        return Failure(mode)
-    outcome = client.run(
-        client.commands.diff_for_a_person(mode.new_kinds[1] if mode.new_kinds else None)
-    )
-    if not succeeded(outcome):
-        return Failure(client.failed(outcome, "helm diff upgrade"))
+def show_tool_diff(workplace: Workplace) -> ToolDiff:
+    client = HelmClient.for_stack(workplace)
+    client.refuse_encrypted_values()
+    mode = _mask_both_sides(client)
+
+    capabilities = mode.new_kinds.after if mode.new_kinds else None
+    outcome = client.run(client.commands.diff_for_user(capabilities))
+    client.require_success(outcome, "helm diff upgrade")
     return ToolDiff(differs=bool(outcome.stdout.strip()))
 
 
-def _conceal_both_sides(client: HelmClient) -> RenderMode | Reason:
-    plain, stored = (
-        client.start(client.commands.first_render()),
-        client.run(client.commands.release()),
-    )
-    missing = release.is_missing(stored)
-    first = missing or stored.stdout.startswith(f"{release.UNINSTALLED} ".encode())
-    render, mode = (_first_install(client) if first else None) or template.plainly(client, plain)
-    for doing, outcome in (
-        {"helm template": render} | ({} if missing else {"helm get all": stored})
-    ).items():
-        if not succeeded(outcome):
-            return client.failed(outcome, doing)
-        client.conceal_secrets(outcome.stdout)
-        # behind a release's status
-        objects = manifests.decoded(outcome.stdout).partition("---\n")[2]
-        items = manifests.parse(objects, client.target.namespace, doing)
-        client.spare_names(() if isinstance(items, Reason) else items)
-    return mode
+def _mask_both_sides(client: HelmClient) -> RenderMode:
+    """Mask the Secrets of the render and of the stored release. Return how the chart rendered."""
+    plain_render = client.start(client.commands.plain_render())
+    stored = client.run(client.commands.get_release())
+    is_missing = is_release_missing(stored)
+
+    render = None
+    if is_missing or stored.stdout.startswith(f"{UNINSTALLED} ".encode()):
+        render = _try_render_with_crds(client)
+    if render is None:
+        render = finish_plain_render(client, plain_render)
+
+    _mask_output(client, render.outcome, "helm template")
+    if not is_missing:
+        _mask_output(client, stored, "helm get all")
+    return render.mode
 
 
-def _first_install(client: HelmClient) -> tuple[Outcome, RenderMode] | None:
-    """Render a chart that may bring kinds as its first install does: the plugin has to be told of them."""
-    version = client.run(client.commands.which_helm()) if may_have_crds(client) else None
-    rendered = (
-        template.as_deployed(client, version, upgrade=False) if version and version.stdout else None
-    )
-    return rendered[:2] if isinstance(rendered, tuple) else None
+def _try_render_with_crds(client: HelmClient) -> Render | None:
+    """Render a first install of a chart that may have CRDs. The plugin must be told their kinds."""
+    if not may_have_crds(client):
+        return None
+    version = client.run(client.commands.short_version())
+    if not version.stdout:
+        return None
+    try:
+        return render_as_deploy(client, version, upgrade=False)
+    except StepFailed:
+        return None
+
+
+def _mask_output(client: HelmClient, outcome: Outcome, action: str) -> None:
+    client.require_success(outcome, action)
+    client.mask_secrets(outcome.stdout)
+
+    # In a stored release, a status line comes before the first document.
+    _, _, documents = decode_output(outcome.stdout).partition("---\n")
+    with suppress(UnreadableManifest):
+        client.exempt_names(parse_manifests(documents, client.target.namespace))

@@ -1,4 +1,7 @@
-"""Checks the versions of helm and of its diff plugin."""
+"""Checks the versions of helm and its diff plugin, and knows which versions have bugs.
+
+A parameter named ``outcome`` is that of a command that prints a version.
+"""
 
 from pathlib import Path
 
@@ -6,7 +9,11 @@ from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.helm import commands
-from sluiceway.adapters.helm.errors import failed, how_to_install, no_plugin
+from sluiceway.adapters.helm.errors import (
+    explain_failure,
+    explain_missing_plugin,
+    plugin_install_command,
+)
 from sluiceway.adapters.versions import (
     ToolVersion,
     VersionRequirement,
@@ -15,9 +22,14 @@ from sluiceway.adapters.versions import (
 )
 from sluiceway.processes import Outcome, Runner
 
-_API_VERSION_FIX = (4, 1, 1)
-KEEPS_ON_NEW_API_VERSION = f"v{format_version(_API_VERSION_FIX)}"
-"""Before this, Helm 4 took an object in another apiVersion for a new one, and deleted the old one after the update."""
+_HELM_3 = 3
+_HELM_4 = 4
+
+_OLDEST_SAFE_HELM = (3, 18, 5)
+"""Older versions work, but get a warning."""
+
+API_VERSION_FIX = (4, 1, 1)
+"""Before this, Helm 4 saw an object with a new apiVersion as another one, and deleted the old."""
 
 _REQUIRED_HELM = VersionRequirement(
     tool="helm",
@@ -35,82 +47,83 @@ def require_helm(runner: Runner, root: Path) -> None:
 
 
 def check_helm_version(outcome: Outcome) -> None:
-    """Raise `StepFailed` unless `helm version` printed a supported version."""
+    """Raise ``StepFailed`` unless helm printed a supported version."""
     if outcome.ended != "exited":
-        raise StepFailed(failed(outcome, "helm version"))
-    _REQUIRED_HELM.check(_version(outcome), outcome.exit_code)
+        raise StepFailed(explain_failure(outcome, "helm version"))
+    _REQUIRED_HELM.check(_read_version(outcome), outcome.exit_code)
 
 
-def require_plugin(place: Workplace) -> None:
-    """Raise `StepFailed` if the diff plugin is unusable. Stacks with one environment ask once."""
-    command = commands.plugin_version(place.root)
-    if command.argv in place.shared:
+def require_plugin(workplace: Workplace) -> None:
+    """Raise ``StepFailed`` if the diff plugin is unusable. A success is cached for other stacks."""
+    command = commands.plugin_version(workplace.root)
+    if command.argv in workplace.shared:
         return
-    outcome = place.runner.run(command)
+
+    outcome = workplace.runner.run(command)
     is_unrecorded = outcome.replayed and succeeded(outcome) and not outcome.stdout
-    version = _version(outcome)
+    version = _read_version(outcome)
     if is_unrecorded or (version and not version.is_older_than(commands.OLDEST_PLUGIN)):
-        place.shared[command.argv] = True
+        workplace.shared[command.argv] = True
         return
 
     # The command that installs the plugin depends on helm's major version.
-    helm_version = _version(place.runner.run(commands.helm_version(place.root)))
+    helm_version = _read_version(workplace.runner.run(commands.helm_version(workplace.root)))
     helm_major = helm_version.major if helm_version else None
     if outcome.ended != "exited":
-        raise StepFailed(failed(outcome, "helm diff version"))
-    if version is None and (reason := no_plugin(outcome, helm_major)):
+        raise StepFailed(explain_failure(outcome, "helm diff version"))
+    if version is None and (reason := explain_missing_plugin(outcome, helm_major)):
         raise StepFailed(reason)
-    _required_plugin(helm_major).check(version, outcome.exit_code)
+    _plugin_requirement(helm_major).check(version, outcome.exit_code)
 
 
-def _required_plugin(helm_major: int | None) -> VersionRequirement:
+def _plugin_requirement(helm_major: int | None) -> VersionRequirement:
+    install = plugin_install_command(helm_major)
     return VersionRequirement(
         tool=commands.PLUGIN_NAME,
         minimum=commands.OLDEST_PLUGIN,
         expected_output=f"one like {format_version(commands.OLDEST_PLUGIN)}",
         check_hint="Check that HELM_PLUGINS holds databus23/helm-diff",
-        upgrade_hint=f"Run `helm plugin uninstall diff`, then {how_to_install(helm_major)}.",
+        upgrade_hint=f"Run `helm plugin uninstall diff`, then {install}.",
         names={"tool": commands.PLUGIN_NAME},
     )
 
 
 def is_helm_3(outcome: Outcome) -> bool:
-    """Tell whether the helm that printed its version is Helm 3, which renders and applies otherwise than Helm 4."""
-    version = _version(outcome)
-    return version is not None and version.major == commands.OLDEST_HELM[0]
+    """Check for Helm 3, which renders and applies differently from Helm 4."""
+    version = _read_version(outcome)
+    return version is not None and version.major == _HELM_3
 
 
-def deleting_on_new_api_version(outcome: Outcome) -> str | None:
-    """Return the version that helm printed if that helm deletes an object whose apiVersion changes, else None."""
-    version = _version(outcome)
-    if (
-        version is None
-        or version.major != _API_VERSION_FIX[0]
-        or not version.is_older_than(_API_VERSION_FIX)
-    ):
-        return None
-    return f"v{format_version(version.numbers)}"
+def version_with_api_version_bug(outcome: Outcome) -> str | None:
+    """Return helm's version if that version deletes an object whose apiVersion changes."""
+    version = _read_version(outcome)
+    if version and version.major == _HELM_4 and version.is_older_than(API_VERSION_FIX):
+        return f"v{format_version(version.numbers)}"
+    return None
 
 
-def warning(outcome: Outcome) -> str:
-    """Return what is known to be wrong with the helm that printed its version; empty for nothing."""
-    if faulty := deleting_on_new_api_version(outcome):
+def known_bug_warning(outcome: Outcome) -> str:
+    """Return a warning if this version of helm has a known bug, or else an empty string."""
+    if buggy_version := version_with_api_version_bug(outcome):
         return (
-            f"warning: helm {faulty} deletes an object whose apiVersion changes, so such a row is refused. "
-            f"Install {KEEPS_ON_NEW_API_VERSION} or newer."
+            f"warning: helm {buggy_version} deletes an object whose apiVersion changes, so such a "
+            f"row is refused. Install v{format_version(API_VERSION_FIX)} or newer."
         )
-    version = _version(outcome)
-    if version is None or not version.is_older_than(commands.SOUND_HELM):
+
+    version = _read_version(outcome)
+    if version is None or not version.is_older_than(_OLDEST_SAFE_HELM):
         return ""
-    fault = (
-        "renders some charts wrongly: it takes the number 0 in values for true"
-        if version.numbers == (3, 18, 0)
-        else "has known security faults in reading charts"
+    if version.numbers == (3, 18, 0):
+        bug = "renders some charts wrongly: it takes the number 0 in values for true"
+    else:
+        bug = "has known security faults in reading charts"
+    return (
+        f"warning: helm v{format_version(version.numbers)} {bug}. Install "
+        f"v{format_version(_OLDEST_SAFE_HELM)} or newer."
     )
-    return f"warning: helm v{format_version(version.numbers)} {fault}. Install v{format_version(commands.SOUND_HELM)} or newer."  # noqa: E501
 
 
-def _version(outcome: Outcome) -> ToolVersion | None:
-    if outcome.ended != "exited" or outcome.exit_code != 0:
+def _read_version(outcome: Outcome) -> ToolVersion | None:
+    if not succeeded(outcome):
         return None
     return parse_version(outcome.stdout.decode("utf-8", "replace").strip())

@@ -1,11 +1,12 @@
 """A Runner that answers each command of helm with what it was told, and keeps account of them."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
 from sluiceway.adapters.base import Workplace
+from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import Command, Outcome, Running
@@ -55,7 +56,7 @@ class Answering:
 class World:
     """A stack with a local chart, its runner, and what was concealed: after how many commands each value."""
 
-    place: Workplace
+    workplace: Workplace
     runner: Answering
     concealed: dict[str, int]
 
@@ -70,14 +71,26 @@ def world(root: Path, answers: Mapping[str, Outcome | list[Outcome]], **options:
             concealed.setdefault(value, len(runner.asked))
 
     stack = Stack("shop/web", path="stack", tool="helm", options={**OPTIONS, **options})
-    place = Workplace(stack, root, runner, root / "private", conceal=conceal)
-    return World(place, runner, concealed)
+    workplace = Workplace(stack, root, runner, root / "private", conceal=conceal)
+    return World(workplace, runner, concealed)
 
 
 def answered_by(answers: Mapping[str, Outcome], private: Path = Path("/nonexistent")) -> HelmClient:
     """Return the client of a stack that has no files."""
     stack = Stack("shop/web", path="stack", tool="helm", options=OPTIONS)
-    return HelmClient.at(Workplace(stack, private, Answering(answers), private))
+    return HelmClient.for_stack(Workplace(stack, private, Answering(answers), private))
+
+
+def returns_reason(function: Callable[..., Any]) -> Callable[..., Any]:
+    """Make ``function`` return the reason instead of raising ``StepFailed``."""
+
+    def call(*args: Any, **kwargs: Any) -> Any:
+        try:
+            return function(*args, **kwargs)
+        except StepFailed as error:
+            return error.reason
+
+    return call
 
 
 def printed(stdout: bytes | str = b"", stderr: str = "") -> Outcome:

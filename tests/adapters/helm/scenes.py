@@ -7,6 +7,7 @@ from pathlib import Path
 from typing import Any
 
 from sluiceway.adapters.base import Preview
+from sluiceway.adapters.errors import returns_failure
 from sluiceway.adapters.helm import drift as drifts
 from sluiceway.adapters.helm import manifests
 from sluiceway.adapters.helm.comparison import compare
@@ -44,7 +45,7 @@ def cluster(*there: Tree, gone: Iterable[Tree] = ()) -> Outcome:
     """Return what the chart that reads live objects prints."""
 
     def line(tree: Tree, *, found: bool) -> str:
-        (item,) = manifests.read(manifest(tree), "shop")
+        (item,) = manifests.parse_manifests(manifest(tree), "shop")
         return f"    {json.dumps({'name': lookup_arguments(item.ref), 'object': item.tree if found else {}})}\n"
 
     return printed("".join([*(line(it, found=True) for it in there), *(line(it, found=False) for it in gone)]))
@@ -99,8 +100,8 @@ class PreviewScene:
         def conceal(values: Iterable[str]) -> None:
             self.events.extend(f"conceal {value}" for value in values)
 
-        place = replace(there.place, conceal=conceal, shows=lambda _path: self.shows)
-        return previews.preview(place, keep=keep)
+        workplace = replace(there.workplace, conceal=conceal, shows=lambda _path: self.shows)
+        return returns_failure(previews.preview_stack)(workplace, keep=keep)
 
     def row(self, **options: Any) -> Preview:
         found = self.run(**options)
@@ -157,14 +158,14 @@ class DriftScene:
         def conceal(values: Iterable[str]) -> None:
             self.events.extend(f"conceal {value}" for value in values)
 
-        items = manifests.read(manifest(*self.release), "shop")
+        items = manifests.parse_manifests(manifest(*self.release), "shop")
         last = Release(self.state, 1, items)
         start = None if self.state == "uninstalled" else last
         readings = ReleaseReadings(
-            items, last, start, compared=compare(items, items), method=ApplyMethod(self.server_side)
+            items, last, start, diffs=compare(items, items), apply_method=ApplyMethod(self.server_side)
         )
         preview = previews.HelmPreview(Diff("shop/web", tuple(self.code)), readings=readings, forecast=Forecast())
-        return drifts.drift(replace(there.place, conceal=conceal), preview)
+        return returns_failure(drifts.check_drift)(replace(there.workplace, conceal=conceal), preview)
 
     def found(self) -> DriftFound:
         found = self.check()

@@ -2,7 +2,7 @@
 
 from dataclasses import replace
 
-from sluiceway.adapters.helm.changes import joined, with_holders, with_live_values, without_edits_of
+from sluiceway.adapters.helm.changes import merge_changes, subtract_edits, with_live_values, with_owners
 from sluiceway.model.changes import Change, Edit, Holder, ShownValue
 
 OF_THE_CODE = Edit("change", "env[A].value", ("env[0].value",), (ShownValue("env[A].value", "1", "2"),))
@@ -24,7 +24,7 @@ def change(*edits: Edit, by: str = "") -> Change:
 
 
 def test_a_line_has_the_holders_of_its_item_and_not_those_of_its_index() -> None:
-    (found,) = with_holders([change(OF_THE_CODE)], [change(LIVE, by="ada"), change(OTHER, by="bob")])
+    (found,) = with_owners([change(OF_THE_CODE)], [change(LIVE, by="ada"), change(OTHER, by="bob")])
     assert found == change(OF_THE_CODE, by="ada")
 
 
@@ -36,15 +36,15 @@ def test_a_line_starts_from_what_the_cluster_holds() -> None:
 
 def test_the_codes_line_is_no_drift_at_another_index_and_an_order_explains_no_item() -> None:
     code = change(OF_THE_CODE, Edit("reorder", "env"))
-    assert list(without_edits_of([change(LIVE, OTHER)], [code])) == [change(OTHER)]
+    assert list(subtract_edits([change(LIVE, OTHER)], [code])) == [change(OTHER)]
 
 
 def test_a_missing_item_is_drift_although_the_code_changes_a_part_of_it() -> None:
     missing = Edit("add", "env[A]", ("env[1]",))
-    assert list(without_edits_of([change(missing)], [change(OF_THE_CODE)])) == [change(missing)]
-    assert not list(without_edits_of([change(missing)], [change(missing)]))
+    assert list(subtract_edits([change(missing)], [change(OF_THE_CODE)])) == [change(missing)]
+    assert not list(subtract_edits([change(missing)], [change(missing)]))
 
 
 def test_what_two_readings_find_is_one_line() -> None:
-    (found,) = joined([change(OF_THE_CODE)], [change(LIVE)])
+    (found,) = merge_changes([change(OF_THE_CODE)], [change(LIVE)])
     assert found.edits == (replace(LIVE, keys=("env[0].value", "env[1].value")),)

@@ -17,7 +17,9 @@ OPTIONS = {"release": "web", "namespace": "shop", "chart": "./"}
     ]
 )
 def test_what_yaml_quotes_of_a_render_that_it_can_not_read_is_left_out_of_the_log(quoted: str) -> None:
-    commands = Commands(HelmTarget.of(Stack("web", "web", "helm", OPTIONS)), Path("/repo/web"), Path("/private"))
+    commands = Commands(
+        HelmTarget.from_stack(Stack("web", "web", "helm", OPTIONS)), Path("/repo/web"), Path("/private")
+    )
     said = f"Error: YAML parse error on c/templates/a.yaml: error converting YAML to JSON: yaml: {quoted}"
     for command in (commands.diff(), commands.render(), commands.upgrade()):
         relayed = StderrFilter(command)(said)
@@ -27,7 +29,9 @@ def test_what_yaml_quotes_of_a_render_that_it_can_not_read_is_left_out_of_the_lo
 
 
 def test_a_refused_value_is_left_out_of_the_log() -> None:
-    commands = Commands(HelmTarget.of(Stack("web", "web", "helm", OPTIONS)), Path("/repo/web"), Path("/private"))
+    commands = Commands(
+        HelmTarget.from_stack(Stack("web", "web", "helm", OPTIONS)), Path("/repo/web"), Path("/private")
+    )
     upgrade = commands.upgrade()
-    for command in (commands.three_way(), commands.diff_for_a_person(), commands.render(), upgrade):
+    for command in (commands.three_way(), commands.diff_for_user(), commands.render(), upgrade):
         assert StderrFilter(command)('spec: Invalid value: {"a":"CANARY"}: why') == "spec: Invalid value: ***: why"

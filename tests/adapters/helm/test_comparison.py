@@ -1,7 +1,7 @@
 """Our own reading of an upgrade: what the chart renders against what helm stored."""
 
 from sluiceway.adapters.helm import manifests
-from sluiceway.adapters.helm.comparison import compare, duplicates
+from sluiceway.adapters.helm.comparison import compare, find_duplicates
 from sluiceway.model.paths import write_path
 from tests.strategies import for_each
 
@@ -13,7 +13,7 @@ def config(rest: str = "", more: str = "") -> str:
 
 
 def found(before: str, after: str) -> list[tuple[str, str, list[str]]]:
-    sides = [manifests.read(text, "shop") for text in (before, after)]
+    sides = [manifests.parse_manifests(text, "shop") for text in (before, after)]
     return [(it.address, it.op, [write_path(path) for path in it.paths]) for it in compare(*sides)]
 
 
@@ -115,12 +115,12 @@ def test_a_hook_and_a_plain_object_of_one_name_are_compared_apart() -> None:
     both = f"{config('x: 1')}\n---\n{config('x: 1', HOOK)}"
     changed = f"{config('x: 1')}\n---\n{config('x: 2', HOOK)}"
     assert [op for _, op, _ in found(both, changed)] == ["same", "update"]
-    assert list(duplicates(manifests.read(both, "shop"))) == []
+    assert list(find_duplicates(manifests.parse_manifests(both, "shop"))) == []
 
 
 def test_an_object_that_duplicates_is_named_with_its_first() -> None:
-    items = manifests.read(f"{config('x: 1')}\n---\n{config('x: 2')}", "shop")
-    assert list(duplicates(items)) == [(items[0], items[1])]
+    items = manifests.parse_manifests(f"{config('x: 1')}\n---\n{config('x: 2')}", "shop")
+    assert list(find_duplicates(items)) == [(items[0], items[1])]
 
 
 @for_each(

@@ -2,7 +2,7 @@
 
 import pytest
 
-from sluiceway.adapters.helm.errors import failed, read_error, state_of
+from sluiceway.adapters.helm.errors import explain_failure, parse_error, parse_undo_state
 from sluiceway.processes import Outcome
 from tests.adapters.stderr_examples import CANARY, HELM, everything
 
@@ -17,7 +17,7 @@ def test_a_conflict_is_taken_back_by_a_repair_also_where_the_rollback_failed() -
 
 
 def test_without_a_release_none_is_named() -> None:
-    reason = failed(Outcome("exited", 1, b"", TEXTS["pending.upgrade-4.3.0"]), "helm upgrade")
+    reason = explain_failure(Outcome("exited", 1, b"", TEXTS["pending.upgrade-4.3.0"]), "helm upgrade")
     assert "at work on the release, or was killed" in reason.text
     assert dict(reason.names) == {}
 
@@ -87,11 +87,11 @@ def test_the_plugins_note_of_a_double_object_is_no_error() -> None:
     ],
 )
 def test_the_wrappers_that_no_example_has_are_taken_off(wrapper: str) -> None:
-    assert read_error(f"Error: UPGRADE FAILED: {wrapper}why").cause == "why"
+    assert parse_error(f"Error: UPGRADE FAILED: {wrapper}why").cause == "why"
 
 
 def test_more_wraps_than_helm_makes_end() -> None:
-    assert read_error("Error: " + "UPGRADE FAILED: " * 10_000) is not None
+    assert parse_error("Error: " + "UPGRADE FAILED: " * 10_000) is not None
 
 
 @pytest.mark.parametrize(
@@ -106,16 +106,16 @@ def test_more_wraps_than_helm_makes_end() -> None:
 )
 @pytest.mark.parametrize("version", ["3.18.0", "4.3.0"])
 def test_what_became_of_the_release(case: str, version: str, state: str | None) -> None:
-    assert state_of(TEXTS[f"{case}-{version}"]) == state
+    assert parse_undo_state(TEXTS[f"{case}-{version}"]) == state
 
 
 def test_an_uninstall_that_failed_too() -> None:
-    assert state_of(TEXTS["forbidden.install-3.18.0"]) == "uninstall-failed"
+    assert parse_undo_state(TEXTS["forbidden.install-3.18.0"]) == "uninstall-failed"
     assert "Then preview again" in HELM.reason_of("forbidden.install-3.18.0").next_step
 
 
 def test_the_cause_is_in_no_repr() -> None:
-    found = read_error(f"Error: UPGRADE FAILED: {CANARY}")
+    found = parse_error(f"Error: UPGRADE FAILED: {CANARY}")
     assert found is not None
     assert CANARY in found.cause
     assert CANARY not in repr(found)

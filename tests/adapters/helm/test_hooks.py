@@ -6,12 +6,20 @@ from typing import Any
 
 import pytest
 
+from sluiceway.adapters.errors import returns_failure
 from sluiceway.adapters.helm import manifests
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.deploy.preflight import check_cluster
 from sluiceway.adapters.helm.hooks.effects import HookEffects, Hooks
 from sluiceway.adapters.helm.live.lookup import ClusterState, revision_ref
-from sluiceway.adapters.helm.manifests import BEFORE, FAILED, HOOK, HOOK_DELETE, SUCCEEDED, ChartManifest
+from sluiceway.adapters.helm.manifests import (
+    BEFORE_HOOK_CREATION,
+    DELETE_POLICY_ANNOTATION,
+    HOOK_ANNOTATION,
+    HOOK_FAILED,
+    HOOK_SUCCEEDED,
+    ChartManifest,
+)
 from sluiceway.adapters.helm.preview.plan import HelmPlan
 from sluiceway.adapters.helm.preview.readings import ReleaseReadings
 from sluiceway.adapters.helm.release import Release
@@ -19,7 +27,7 @@ from sluiceway.adapters.kubernetes import object_changes
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
-from tests.adapters.helm.answering import printed, world
+from tests.adapters.helm.answering import printed, returns_reason, world
 from tests.adapters.helm.made import Tree, config, made, manifest, stored
 from tests.adapters.helm.scenes import OLD, RELEASE, PreviewScene
 
@@ -38,12 +46,14 @@ def about(tree: Tree, **metadata: Any) -> Tree:
 
 
 def hook(tree: Tree, policy: str | None = None, events: str = "pre-install,pre-upgrade") -> Tree:
-    return about(tree, annotations={HOOK: events} | ({} if policy is None else {HOOK_DELETE: policy}))
+    return about(
+        tree, annotations={HOOK_ANNOTATION: events} | ({} if policy is None else {DELETE_POLICY_ANNOTATION: policy})
+    )
 
 
 def left(tree: Tree, manager: str = "helm", operation: str = "Apply", at: str = EARLY) -> Tree:
     """Return the object as the cluster holds it."""
-    fields: Tree = {"f:metadata": {"f:annotations": {f"f:{HOOK}": {}}}}
+    fields: Tree = {"f:metadata": {"f:annotations": {f"f:{HOOK_ANNOTATION}": {}}}}
     entry = {"manager": manager, "operation": operation, "time": at, "fieldsType": "FieldsV1", "fieldsV1": fields}
     return about(tree, creationTimestamp=at, managedFields=[entry])
 
@@ -53,7 +63,7 @@ def marked(tree: Tree, release: str = "web") -> Tree:
 
 
 def read(*trees: Tree) -> list[ChartManifest]:
-    return manifests.read(manifest(*trees), "shop")
+    return manifests.parse_manifests(manifest(*trees), "shop")
 
 
 def upgrade(*chart: Tree, before: list[Tree] | None = None, revision: int = 1) -> Hooks:
@@ -62,11 +72,13 @@ def upgrade(*chart: Tree, before: list[Tree] | None = None, revision: int = 1) -
 
 
 def foreseen(root: Path, hooks: Hooks, *there: Tree, earlier: Tree = OLD) -> HookEffects | Reason:
-    client = HelmClient.at(world(root, {RELEASE: printed(stored(earlier, state="failed", revision=2))}).place)
-    objects = dict.fromkeys(hooks.wanted(client)) | {item.ref: item.object for item in read(*there)}
+    client = HelmClient.for_stack(
+        world(root, {RELEASE: printed(stored(earlier, state="failed", revision=2))}).workplace
+    )
+    objects = dict.fromkeys(hooks.list_needed_objects(client.target)) | {item.ref: item.object for item in read(*there)}
     if hooks.last:
         objects[revision_ref(client.target, hooks.last.revision)] = LiveObject(left(made("Secret"), at=ENDED))
-    return hooks.foresee(client, ClusterState(objects), ())
+    return returns_reason(hooks.predict)(client, ClusterState(objects), ())
 
 
 def ops(found: HookEffects | Reason) -> list[str]:
@@ -82,10 +94,10 @@ def words(found: HookEffects | Reason) -> str:
     ("policy", "there", "gone"),
     [
         (None, ["replace"], ["create"]),
-        (f" {BEFORE.upper()} ,odd", ["replace"], ["create"]),
-        (f"{BEFORE},{SUCCEEDED}", ["delete"], []),
-        (SUCCEEDED, ["delete"], []),
-        (FAILED, [], ["create"]),
+        (f" {BEFORE_HOOK_CREATION.upper()} ,odd", ["replace"], ["create"]),
+        (f"{BEFORE_HOOK_CREATION},{HOOK_SUCCEEDED}", ["delete"], []),
+        (HOOK_SUCCEEDED, ["delete"], []),
+        (HOOK_FAILED, [], ["create"]),
         ("odd", [], ["create"]),
         ("", [], ["create"]),
     ],
@@ -107,9 +119,9 @@ def test_a_hook_that_this_deploy_does_not_run_touches_nothing(tmp_path: Path, ev
     ("events", "policy", "stays_plain", "op"),
     [
         ("pre-upgrade", None, False, "delete"),
-        ("post-upgrade", FAILED, False, "replace"),
-        ("pre-upgrade", f"{BEFORE},{SUCCEEDED}", True, "replace"),
-        ("post-upgrade", f"{BEFORE},{SUCCEEDED}", True, "delete"),
+        ("post-upgrade", HOOK_FAILED, False, "replace"),
+        ("pre-upgrade", f"{BEFORE_HOOK_CREATION},{HOOK_SUCCEEDED}", True, "replace"),
+        ("post-upgrade", f"{BEFORE_HOOK_CREATION},{HOOK_SUCCEEDED}", True, "delete"),
     ],
 )
 def test_a_hook_with_the_name_of_a_plain_object(
@@ -121,7 +133,7 @@ def test_a_hook_with_the_name_of_a_plain_object(
 
 def test_it_is_the_list_that_is_a_hook_and_not_what_it_holds() -> None:
     of_list, of_item = read(hook(made("List", items=[SETTINGS])), made("List", items=[hook(CLAIM)]))
-    assert (of_list.hook, of_list.made_by("upgrade"), of_item.hook) == (True, True, False)
+    assert (of_list.is_hook, of_list.is_applied_on("upgrade"), of_item.is_hook) == (True, True, False)
 
 
 def test_the_row_is_the_same_after_the_cluster_removed_a_finished_job(tmp_path: Path) -> None:
@@ -133,8 +145,8 @@ def test_the_row_is_the_same_after_the_cluster_removed_a_finished_job(tmp_path: 
 @pytest.mark.parametrize(
     ("tree", "there", "note"),
     [
-        (hook(job(), SUCCEEDED), False, "also runs: Job migrate"),
-        (hook(job(), FAILED), False, "no later deploy can run it while it is there: Job migrate"),
+        (hook(job(), HOOK_SUCCEEDED), False, "also runs: Job migrate"),
+        (hook(job(), HOOK_FAILED), False, "no later deploy can run it while it is there: Job migrate"),
         (hook(CLAIM), True, "DATA IS LOST: this deploy deletes PersistentVolumeClaim data"),
         (hook(CLAIM), False, "every later deploy will delete PersistentVolumeClaim data"),
         (hook(SETTINGS, "hook-suceeded"), False, "helm passes over an unknown word"),
@@ -152,37 +164,37 @@ def test_a_stack_in_sync_says_that_helm_skips_an_unknown_event(tmp_path: Path) -
 
 # what is left over
 
-KEPT_JOB = hook(job(), FAILED)
+KEPT_JOB = hook(job(), HOOK_FAILED)
 
 
 def test_helm_4_does_not_run_a_job_that_is_left_over(tmp_path: Path) -> None:
     found = foreseen(tmp_path, upgrade(KEPT_JOB), left(KEPT_JOB))
     assert isinstance(found, HookEffects)
-    assert found.idle == ("Job.batch/shop/migrate",)
+    assert found.skipped == ("Job.batch/shop/migrate",)
     assert words(found).startswith("does NOT run again: Job migrate.")
 
 
 @pytest.mark.parametrize(
-    ("helm_3", "there", "why"),
+    ("is_helm_3", "there", "why"),
     [
         (True, left(KEPT_JOB), "existing already"),
         (False, left(KEPT_JOB, operation="Update"), "existing already"),
         (False, left(KEPT_JOB) | {"status": {"conditions": [{"type": "Failed", "status": "True"}]}}, "it has failed"),
-        (False, left(hook(job("migrate:0"), FAILED)), "changes its pod template"),
-        (False, left(hook(job("migrate:0"), FAILED), manager="helm4"), "changes its pod template"),
+        (False, left(hook(job("migrate:0"), HOOK_FAILED)), "changes its pod template"),
+        (False, left(hook(job("migrate:0"), HOOK_FAILED), manager="helm4"), "changes its pod template"),
     ],
 )
-def test_what_helm_would_fail_on_is_refused(tmp_path: Path, helm_3: bool, there: Tree, why: str) -> None:
-    said = words(foreseen(tmp_path, replace(upgrade(KEPT_JOB), helm_3=helm_3), there))
+def test_what_helm_would_fail_on_is_refused(tmp_path: Path, is_helm_3: bool, there: Tree, why: str) -> None:
+    said = words(foreseen(tmp_path, replace(upgrade(KEPT_JOB), is_helm_3=is_helm_3), there))
     assert why in said
     assert "`kubectl delete job.batch/migrate --namespace=shop`" in said
 
 
 @pytest.mark.parametrize(
-    "tree", [hook(CLAIM, FAILED), hook(made("CustomResourceDefinition", "a", "apiextensions.k8s.io/v1"))]
+    "tree", [hook(CLAIM, HOOK_FAILED), hook(made("CustomResourceDefinition", "a", "apiextensions.k8s.io/v1"))]
 )
 def test_nobody_is_told_to_delete_what_holds_data(tmp_path: Path, tree: Tree) -> None:
-    said = words(foreseen(tmp_path, replace(upgrade(tree), helm_3=True), left(tree)))
+    said = words(foreseen(tmp_path, replace(upgrade(tree), is_helm_3=True), left(tree)))
     assert (said.startswith("refused"), "delete" in said) == (True, False)
 
 
@@ -190,13 +202,13 @@ def test_nobody_is_told_to_delete_what_holds_data(tmp_path: Path, tree: Tree) ->
 def test_a_plain_object_tells_how_helm_applies_a_hook_that_was_handed_over(
     tmp_path: Path, operation: str | None, is_refused: bool
 ) -> None:
-    plain, kept = made("Secret"), hook(SETTINGS, FAILED)
+    plain, kept = made("Secret"), hook(SETTINGS, HOOK_FAILED)
     existing = [marked(SETTINGS), *([left(plain, operation=operation)] if operation else [])]
     assert isinstance(foreseen(tmp_path, upgrade(plain, kept, before=[plain]), *existing), Reason) == is_refused
 
 
 def test_helm_3_fails_on_a_hook_that_meets_itself(tmp_path: Path) -> None:
-    hooks = Hooks(read(hook(SETTINGS, FAILED, "pre-install,post-install")), helm_3=True)
+    hooks = Hooks(read(hook(SETTINGS, HOOK_FAILED, "pre-install,post-install")), is_helm_3=True)
     assert words(foreseen(tmp_path, hooks)).startswith("refused: helm would make a hook twice")
 
 
@@ -240,8 +252,8 @@ def test_the_hook_of_a_deploy_that_was_rolled_back_is_the_releases(tmp_path: Pat
 
 def test_what_may_not_be_read_is_not_deleted_unseen(tmp_path: Path) -> None:
     hooks, denied = upgrade(hook(SETTINGS)), Reason("tool-error", "may not get it")
-    live = ClusterState(denied={hooks.items[0].ref: denied})
-    assert hooks.foresee(HelmClient.at(world(tmp_path, {}).place), live, ()) is denied
+    live = ClusterState(denied={hooks.rendered[0].ref: denied})
+    assert returns_reason(hooks.predict)(HelmClient.for_stack(world(tmp_path, {}).workplace), live, ()) is denied
 
 
 # right before helm starts
@@ -253,7 +265,7 @@ def checked(root: Path, tree: Tree, there: Tree) -> HelmPlan | Failure:
     last = Release("deployed", 1, [item])
     plan = HelmPlan(ReleaseReadings([item], last, last), (object_changes.create_change(item.object),))
     now = ReleaseReadings(live=ClusterState({it.ref: it.object for it in read(there)}))
-    return check_cluster(HelmClient.at(world(root, {}).place), plan, now)
+    return returns_failure(check_cluster)(HelmClient.for_stack(world(root, {}).workplace), plan, now)
 
 
 @pytest.mark.parametrize(("there", "why"), [(SETTINGS, NOT_OURS), (marked(SETTINGS), "was not there at the preview")])

@@ -4,13 +4,13 @@ from pathlib import Path
 
 from sluiceway.adapters.helm import ignore_differences, manifests
 from sluiceway.adapters.helm.comparison import compare
-from sluiceway.adapters.helm.ignore_differences import by_address, reset_by_rollback
+from sluiceway.adapters.helm.ignore_differences import find_ignored_fields_risk
 from sluiceway.adapters.helm.live.lookup import ClusterState
-from sluiceway.adapters.helm.manifests import ChartManifest
-from sluiceway.adapters.helm.post_renderer import IgnoredFields, Task
+from sluiceway.adapters.helm.manifests import ChartManifest, index_plain_objects
+from sluiceway.adapters.helm.post_renderer import IgnoredFields, PostRenderTask
 from sluiceway.adapters.kubernetes.ignore_differences.rules import IgnoreRules
 from sluiceway.model.reasons import Reason
-from tests.adapters.helm.answering import answered_by
+from tests.adapters.helm.answering import answered_by, returns_reason
 
 RULES = IgnoreRules([{"kind": "ConfigMap", "name": "a", "paths": ["data.theirs"]}])
 FILE = "annotations: {postrenderer.helm.sh/postrender-filename: web/templates/a.yaml}"
@@ -21,12 +21,12 @@ def text(data: str, more: str = "", name: str = "a") -> str:
 
 
 def read(printed: str) -> list[ChartManifest]:
-    return manifests.read(printed, "shop")
+    return manifests.parse_manifests(printed, "shop")
 
 
 CODE = text("theirs: code, ours: one")
 LIVE = ClusterState({item.ref: item.object for item in read(text("theirs: live, ours: hand"))})
-FIELDS = IgnoredFields(RULES, by_address(read(CODE)), LIVE)
+FIELDS = IgnoredFields(RULES, index_plain_objects(read(CODE)), LIVE)
 
 
 def test_a_left_field_is_no_change_but_in_a_hook() -> None:
@@ -40,7 +40,7 @@ def test_a_left_field_is_no_change_but_in_a_hook() -> None:
 def test_the_program_states_the_live_value_and_keeps_other_documents(tmp_path: Path) -> None:
     plugin, other = tmp_path / "it's $a plugin", text("theirs: code", name="b")
     (tmp_path / "pickle.py").write_text("raise SystemExit(1)")
-    ignore_differences.write(plugin, Task(FIELDS, "shop", read(CODE)))
+    ignore_differences.write_plugin(plugin, PostRenderTask(FIELDS, "shop", read(CODE)))
     done = subprocess.check_output(
         ["/bin/sh", plugin / "run.sh"], input=CODE + other, text=True, cwd=tmp_path, timeout=60
     )
@@ -52,25 +52,30 @@ def test_the_program_states_the_live_value_and_keeps_other_documents(tmp_path: P
 def test_what_helm_4_rewrites_is_as_approved_and_what_is_drawn_is_helms() -> None:
     approved = read(text(r'folded: "a\n b\n", empty: null, drawn: one', name="b"))
     handed = text(r'folded: "a\n\n b", empty: "", drawn: two', FILE, "b")
-    (done,) = read(Task(FIELDS, "shop", approved).done(handed))
+    (done,) = read(PostRenderTask(FIELDS, "shop", approved).process(handed))
     assert done.tree["data"] == {"folded": "a\n b\n", "empty": None, "drawn": "two"}
     assert done.tree["metadata"] == read(handed)[0].tree["metadata"]
 
 
 def test_no_rollback_to_a_revision_that_states_a_left_field() -> None:
-    assert str(reset_by_rollback(RULES, read(text("theirs: live")), read(CODE), LIVE, helm_3=True)).endswith(
+    assert str(find_ignored_fields_risk(RULES, read(text("theirs: live")), read(CODE), LIVE, is_helm_3=True)).endswith(
         "ConfigMap/shop/a"
     )
-    assert reset_by_rollback(RULES, read(text("ours: one")), read(CODE), LIVE, helm_3=True) is None
+    assert find_ignored_fields_risk(RULES, read(text("ours: one")), read(CODE), LIVE, is_helm_3=True) is None
 
 
 def test_the_program_gets_only_the_live_objects_with_ignored_fields_and_needs_those(tmp_path: Path) -> None:
     client, (ours, other) = answered_by({}, tmp_path), read(CODE + text("k: elsewhere", name="b"))
     live = ClusterState({**LIVE.objects, other.ref: other.object})
-    post = ignore_differences.set_up(client, replace(FIELDS, live=live), [ours], helm_3=True)
+    post = returns_reason(ignore_differences.set_up_post_renderer)(
+        client, replace(FIELDS, live=live), [ours], is_helm_3=True
+    )
     task = (tmp_path / "plugins" / "sluiceway-leave" / "task").read_bytes()
     assert (post.flags[0], b"hand" in task, b"elsewhere" in task) == ("--post-renderer=/bin/sh", True, False)
     denied = Reason("tool-error", "may not get it")
     for ref, stops in ((ours.ref, True), (other.ref, False)):
         fields = replace(FIELDS, live=ClusterState(denied={ref: denied}))
-        assert (ignore_differences.set_up(client, fields, [ours, other], helm_3=True) is denied) == stops
+        assert (
+            returns_reason(ignore_differences.set_up_post_renderer)(client, fields, [ours, other], is_helm_3=True)
+            is denied
+        ) == stops

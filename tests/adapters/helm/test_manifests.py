@@ -29,7 +29,7 @@ metadata: {name: b, namespace: other}
 
 
 def read(printed: str) -> list[ChartManifest]:
-    return manifests.read(printed, "shop")
+    return manifests.parse_manifests(printed, "shop")
 
 
 def one(printed: str) -> ChartManifest:
@@ -38,7 +38,7 @@ def one(printed: str) -> ChartManifest:
 
 
 def test_each_document_is_an_object_in_the_place_where_helm_puts_it() -> None:
-    assert [(item.address, item.source, item.hook) for item in read(TWO)] == [
+    assert [(item.address, item.source, item.is_hook) for item in read(TWO)] == [
         ("ConfigMap/shop/a", "web/templates/a.yaml", False),
         ("Deployment.apps/other/b", "web/templates/b.yaml", False),
     ]
@@ -102,13 +102,13 @@ def test_a_list_is_its_items_and_an_object_that_is_only_called_list_is_one() -> 
 )
 def test_hooks_and_those_that_only_helm_test_runs(annotation: str, hook: bool, only_a_test: bool) -> None:
     item = one(f"apiVersion: v1\nkind: ConfigMap\nmetadata: {{name: a, annotations: {{{annotation}}}}}")
-    assert (item.hook, item.only_a_test) == (hook, only_a_test)
+    assert (item.is_hook, item.is_test_hook) == (hook, only_a_test)
 
 
 @for_each([("keep", True), ("Keep", False), ("delete", False)])
 def test_what_is_kept_says_so(policy: str, kept: bool) -> None:
     text = f"apiVersion: v1\nkind: ConfigMap\nmetadata: {{name: a, annotations: {{helm.sh/resource-policy: {policy}}}}}"
-    assert one(text).kept is kept
+    assert one(text).has_keep_policy is kept
 
 
 def test_a_generated_name_stands_for_a_name() -> None:
@@ -135,7 +135,7 @@ HEAD = "apiVersion: v1\nkind: Secret\nmetadata: {name: s}\n"
 
 def test_what_secrets_hold_is_known_in_every_spelling() -> None:
     text = f"{HEAD}data: {{a: Q0FOQVJZLWE=, b: not base64}}\nstringData: {{c: CANARY-c, d: 12345}}\n---\n- odd\n"
-    assert set(manifests.secret_values(text.encode(), "shop")) == {
+    assert set(manifests.find_secret_values(text.encode(), "shop")) == {
         "Q0FOQVJZLWE=",
         "CANARY-a",
         "not base64",
@@ -147,7 +147,7 @@ def test_what_secrets_hold_is_known_in_every_spelling() -> None:
 
 def test_what_a_secret_of_another_shape_holds_is_known() -> None:
     text = f"{HEAD}data: {{a: [Q0FOQVJZLWE=]}}\nstringData: {{b: {{c: [CANARY-c, true, null]}}, d: 98765432.125}}\n"
-    assert set(manifests.secret_values(text.encode(), "shop")) == {
+    assert set(manifests.find_secret_values(text.encode(), "shop")) == {
         "Q0FOQVJZLWE=",
         "CANARY-a",
         "CANARY-c",
@@ -158,18 +158,18 @@ def test_what_a_secret_of_another_shape_holds_is_known() -> None:
 
 @for_all(one_of(any_bytes, lambda dice: any_unicode(dice).encode()))
 def test_where_a_value_of_a_secret_is_written_makes_no_difference(value: bytes) -> None:
-    encoded = manifests.decoded_secret({"data": {"k": b64encode(value).decode()}})
+    encoded = manifests.decode_secret({"data": {"k": b64encode(value).decode()}})
     assert encoded == {"data": {"k": value}}
     try:
         plain = value.decode()
     except UnicodeDecodeError:
         return
-    assert manifests.decoded_secret({"stringData": {"k": plain}}) == encoded
+    assert manifests.decode_secret({"stringData": {"k": plain}}) == encoded
 
 
 def test_no_value_stands_in_a_repr() -> None:
     item = one(f"{HEAD}stringData: {{k: {CANARY}}}")
-    document = next(manifests.split(f"{HEAD}stringData: {{k: {CANARY}}}"))
+    document = next(manifests.split_documents(f"{HEAD}stringData: {{k: {CANARY}}}"))
     assert CANARY not in f"{item!r}{document!r}"
 
 
@@ -177,10 +177,10 @@ def test_no_value_stands_in_a_repr() -> None:
 def test_any_text_is_read_or_refused(text: str) -> None:
     with suppress(UnreadableManifest):
         read(text)
-    manifests.secret_values(text.encode(), "shop")
+    manifests.find_secret_values(text.encode(), "shop")
 
 
 @for_each(["\r", "\x85", "\u2028", "\u2029"])
 def test_a_comment_ends_at_each_line_break_of_yaml(end: str) -> None:
     printed = "---\n# a$# b\n---\n# c$apiVersion: v1$kind: ConfigMap$metadata: {name: a}\n".replace("$", end)
-    assert [item.address for item in manifests.read(printed, "shop")] == ["ConfigMap/shop/a"]
+    assert [item.address for item in manifests.parse_manifests(printed, "shop")] == ["ConfigMap/shop/a"]

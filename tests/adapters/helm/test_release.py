@@ -4,10 +4,10 @@ import json
 from pathlib import Path
 from typing import Any
 
-from sluiceway.adapters.helm.release import History, Release, is_missing, parse_history, read_release
+from sluiceway.adapters.helm.release import History, Release, is_release_missing, parse_history, parse_release
 from sluiceway.model.reasons import Reason
 from sluiceway.processes import Outcome
-from tests.adapters.helm.answering import exited, printed
+from tests.adapters.helm.answering import exited, printed, returns_reason
 from tests.adapters.helm.made import MISSING, any_unicode, config, hook, made, stored
 from tests.adapters.helm.scenes import CANARY
 from tests.strategies import between, for_all, for_each, one_of, some
@@ -15,7 +15,7 @@ from tests.strategies import between, for_all, for_each, one_of, some
 
 @for_each(sorted((Path(__file__).parent / "histories").iterdir()))
 def test_what_helm_printed_is_read(file: Path) -> None:
-    found = parse_history(file.read_bytes())
+    found = returns_reason(parse_history)(file.read_bytes())
     assert isinstance(found, History)
     assert found.state == file.stem.rpartition("-")[0]
 
@@ -37,18 +37,20 @@ def test_what_helm_printed_is_read(file: Path) -> None:
     ]
 )
 def test_what_helm_refuses(states: dict[int, str], blocks: bool) -> None:
-    assert History(states).blocks == blocks
+    assert History(states).blocks_upgrade == blocks
 
 
 @for_all(one_of(None, between(-9, 9), any_unicode, some(between(0, 9), 1)))
 def test_a_state_that_is_not_helms_is_unknown(state: Any) -> None:
-    assert parse_history(json.dumps([{"revision": 1, "status": state}]).encode()) == History({1: "unknown"})
+    assert returns_reason(parse_history)(json.dumps([{"revision": 1, "status": state}]).encode()) == History(
+        {1: "unknown"}
+    )
 
 
 @for_each([None, "2", 2.0, True, [2], 0, -2, CANARY])
 def test_a_revision_that_is_no_number_is_not_read(revision: Any) -> None:
     entries = [{"revision": 1, "status": "deployed"}, {"revision": revision, "status": "deployed"}]
-    reason = parse_history(json.dumps(entries).encode())
+    reason = returns_reason(parse_history)(json.dumps(entries).encode())
     assert isinstance(reason, Reason)
     assert "helm history: expected a revision" in reason.what
     assert CANARY not in repr(reason)
@@ -56,7 +58,7 @@ def test_a_revision_that_is_no_number_is_not_read(revision: Any) -> None:
 
 @for_each(["", "{}", "null", "[", CANARY, "[" * 100_000, '"x"', "NaN", b"\xff[]", f"[{'9' * 5000}]"])
 def test_a_history_that_is_no_list_is_not_read(text: str | bytes) -> None:
-    reason = parse_history(printed(text).stdout)
+    reason = returns_reason(parse_history)(printed(text).stdout)
     assert isinstance(reason, Reason)
     assert "helm history: expected a list of revisions" in reason.what
     assert CANARY not in repr(reason)
@@ -66,13 +68,13 @@ CANARY = "c4n4ry-v4lue"
 
 
 def read(text: str | bytes) -> Release:
-    found = read_release(printed(text), "shop")
+    found = returns_reason(parse_release)(printed(text).stdout, "shop")
     assert isinstance(found, Release)
     return found
 
 
 def refusal(text: str | bytes) -> Reason:
-    found = read_release(printed(text), "shop")
+    found = returns_reason(parse_release)(printed(text).stdout, "shop")
     assert isinstance(found, Reason)
     assert found.kind == "unreadable-output"
     assert CANARY not in f"{found!r}{found.text}"
@@ -84,7 +86,7 @@ def refusal(text: str | bytes) -> Reason:
 
 @for_each(["", "level=WARN msg=x\n", "WARNING: Kubernetes configuration file is world-readable\n"])
 def test_helm_says_that_there_is_no_such_release(before: str) -> None:
-    assert is_missing(exited(before + MISSING))
+    assert is_release_missing(exited(before + MISSING))
 
 
 @for_each(
@@ -102,7 +104,7 @@ def test_helm_says_that_there_is_no_such_release(before: str) -> None:
     ]
 )
 def test_nothing_else_says_so(outcome: Outcome) -> None:
-    assert not is_missing(outcome)
+    assert not is_release_missing(outcome)
 
 
 # what helm stored
@@ -112,14 +114,14 @@ def test_nothing_else_says_so(outcome: Outcome) -> None:
 def test_state_revision_and_objects(state: str) -> None:
     found = read(stored(config("a", k="v"), hook(config("b")), state=state, revision=12))
     assert (found.state, found.revision) == (state, 12)
-    assert [(item.address, item.hook) for item in found.items] == [
+    assert [(item.address, item.is_hook) for item in found.manifests] == [
         ("ConfigMap/shop/a", False),
         ("ConfigMap/shop/b", True),
     ]
 
 
 def test_a_release_without_objects() -> None:
-    assert read("deployed 1\n---\n\n").items == []
+    assert read("deployed 1\n---\n\n").manifests == []
 
 
 def test_lines_may_end_as_on_windows() -> None:
@@ -163,7 +165,7 @@ def test_no_value_stands_in_a_repr() -> None:
 
 @for_all(any_unicode)
 def test_any_text_is_read_or_refused(text: str) -> None:
-    assert isinstance(read_release(printed(text.encode("utf-8", "replace")), "shop"), Release | Reason)
+    assert isinstance(returns_reason(parse_release)(text.encode("utf-8", "replace"), "shop"), Release | Reason)
     assert isinstance(
-        read_release(printed(f"deployed 1\n---\n{text}".encode("utf-8", "replace")), "x"), Release | Reason
+        returns_reason(parse_release)(f"deployed 1\n---\n{text}".encode("utf-8", "replace"), "x"), Release | Reason
     )

@@ -2,7 +2,8 @@ from pathlib import Path
 
 import pytest
 
-from sluiceway.adapters.helm.tool_diff import tool_diff
+from sluiceway.adapters.errors import returns_failure
+from sluiceway.adapters.helm.tool_diff import show_tool_diff
 from sluiceway.model.results import Failure, ToolDiff
 from sluiceway.processes import Outcome
 from tests.adapters.helm.answering import World, exited, printed, world
@@ -27,7 +28,7 @@ def at(tmp_path: Path, diff: Outcome, **answers: Outcome) -> World:
 @pytest.mark.parametrize(("stdout", "differs"), [("shop, settings, ConfigMap (v1) has changed:\n", True), ("", False)])
 def test_the_plugins_own_diff_is_shown(tmp_path: Path, stdout: str, differs: bool) -> None:
     here = at(tmp_path, printed(stdout))
-    assert tool_diff(here.place) == ToolDiff(differs=differs)
+    assert returns_failure(show_tool_diff)(here.workplace) == ToolDiff(differs=differs)
     *before, shown = here.runner.asked
     assert [command.argv[:3] for command in before] == [("helm", "template", "web"), ("helm", "get", "all")]
     assert " ".join(shown.argv) == (
@@ -39,8 +40,8 @@ def test_the_plugins_own_diff_is_shown(tmp_path: Path, stdout: str, differs: boo
 
 def test_what_the_secrets_of_both_sides_hold_is_concealed_before_it_is_shown(tmp_path: Path) -> None:
     here = at(tmp_path, exited("x"))
-    (here.place.directory / "web" / "values.yaml").write_text("password: v4lue-of-the-chart\n")
-    tool_diff(here.place)
+    (here.workplace.directory / "web" / "values.yaml").write_text("password: v4lue-of-the-chart\n")
+    returns_failure(show_tool_diff)(here.workplace)
     assert (here.concealed["v4lue-of-the-chart"], here.concealed[NEW], here.concealed[OLD]) == (0, 2, 2)
     assert len(here.runner.asked) == 3
 
@@ -49,14 +50,14 @@ def test_a_chart_that_wants_a_newer_kubernetes_than_helm_3_knows_is_rendered_for
     refused = exited("Error: chart requires kubeVersion: >=1.34.0-0 which is incompatible with Kubernetes v1.33.0\n")
     here = at(tmp_path, printed("all of it"), template=refused, version=printed("v3.18.0"))
     here.runner.answers |= {"helm template web ./web --namespace=shop --validate": printed(MANIFEST.format(NEW))}
-    assert tool_diff(here.place) == ToolDiff(differs=True)
+    assert returns_failure(show_tool_diff)(here.workplace) == ToolDiff(differs=True)
     assert NEW in here.concealed
 
 
 @pytest.mark.parametrize("version", ["3.18.0", "4.3.0"])
 def test_a_release_that_is_not_installed_has_nothing_to_conceal(tmp_path: Path, version: str) -> None:
     here = at(tmp_path, printed("all of it"), get_all=exited(TEXTS[f"not-found.get-{version}"]))
-    assert tool_diff(here.place) == ToolDiff(differs=True)
+    assert returns_failure(show_tool_diff)(here.workplace) == ToolDiff(differs=True)
     assert NEW in here.concealed
 
 
@@ -70,7 +71,7 @@ def test_a_release_that_is_not_installed_has_nothing_to_conceal(tmp_path: Path, 
 )
 def test_a_command_that_fails(tmp_path: Path, command: str, text: str, words: str) -> None:
     here = at(tmp_path, printed("never shown"), **{command: exited(TEXTS[text])})
-    result = tool_diff(here.place)
+    result = returns_failure(show_tool_diff)(here.workplace)
     assert isinstance(result, Failure)
     assert result.reason.text.startswith(words)
     assert len(here.runner.asked) == (3 if command == "diff upgrade" else 2)

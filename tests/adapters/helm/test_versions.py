@@ -23,13 +23,13 @@ def check(helm: Outcome, plugin: Outcome) -> Reason | None:
     runner = Answering({"helm version": helm, "helm diff version": plugin})
     try:
         versions.require_helm(runner, Path("/repo"))
-        versions.require_plugin(workplace(runner))
+        versions.require_plugin(make_workplace(runner))
     except StepFailed as error:
         return error.reason
     return None
 
 
-def workplace(runner: Answering) -> Workplace:
+def make_workplace(runner: Answering) -> Workplace:
     return Workplace(Stack("app", "app", "helm"), Path("/repo"), runner, Path("/private"))
 
 
@@ -45,9 +45,9 @@ def test_the_plugin_is_asked_only_when_it_is_needed_and_once() -> None:
     runner = Answering({"helm version": printed("v3.18.0"), "helm diff version": printed("3.15.11\n")})
     versions.require_helm(runner, Path("/repo"))
     assert runner.lines == ["helm version --template={{.Version}}"]
-    place = workplace(runner)
-    versions.require_plugin(place)
-    versions.require_plugin(place)
+    workplace = make_workplace(runner)
+    versions.require_plugin(workplace)
+    versions.require_plugin(workplace)
     assert runner.lines[1:] == ["helm diff version"]
     assert [command.cwd for command in runner.asked] == [Path("/repo")] * 2
     assert runner.asked[1].without == ("HELM_DIFF_*", "HELM_DEBUG")
@@ -148,6 +148,9 @@ def test_the_major_version_decides_the_flags_of_a_deploy(outcome: Outcome, major
 
 
 def test_a_warning_names_only_the_fault_that_the_version_has() -> None:
-    said = [versions.warning(printed(it)) for it in ("v3.18.0+gcc58e3f", "v3.18.1", "v3.18.4", "v3.18.5", "v4.0.0")]
+    said = [
+        versions.known_bug_warning(printed(it))
+        for it in ("v3.18.0+gcc58e3f", "v3.18.1", "v3.18.4", "v3.18.5", "v4.0.0")
+    ]
     assert ["number 0" in it for it in said] == [True, False, False, False, False]
     assert ["v3.18.5 or newer" in it for it in said] == [True, True, True, False, False]

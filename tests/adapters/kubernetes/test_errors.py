@@ -10,7 +10,7 @@ import pytest
 
 import sluiceway.adapters
 from sluiceway.adapters.exits import tool_missing_reason
-from sluiceway.adapters.helm.errors import State
+from sluiceway.adapters.helm.errors import UndoState
 from sluiceway.adapters.known_errors import KnownError
 from sluiceway.model.phrases import DRIFT_OFFERS_REPAIR
 from sluiceway.model.reasons import Detail
@@ -82,7 +82,7 @@ def test_each_entry_is_well_formed(tool: Tool) -> None:
         assert entry.what, entry.id
         assert entry.next.endswith("."), entry.id
         assert entry.detail in (None, *get_args(Detail)), entry.id
-    assert {entry.state for entry in tool.errors.tables.get("wrappers", ())} <= {None, *get_args(State)}
+    assert {entry.state for entry in tool.errors.tables.get("wrappers", ())} <= {None, *get_args(UndoState)}
 
 
 @each_tool

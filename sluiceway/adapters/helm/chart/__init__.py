@@ -1,1 +1,1 @@
-"""A chart and its values as files in the checkout: reading, checking and building them. Nothing here asks a cluster."""
+"""Reads, checks and builds the charts and values files in the repo. No cluster is needed."""

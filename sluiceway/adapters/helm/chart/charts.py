@@ -1,4 +1,4 @@
-"""Reads a chart's YAML files as helm does, never from outside the repo, and follows its local dependencies."""
+"""Reads a chart's metadata, and follows its dependencies to other charts in the repo."""
 
 import os
 from collections.abc import Mapping
@@ -6,136 +6,150 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Any
 
-from sluiceway.adapters.helm.chart.yaml_files import (
-    Unread,
-    mapping_of,
-)
-from sluiceway.adapters.helm.target import is_local
+from sluiceway.adapters.helm.chart.yaml_files import UnreadableFile, read_mapping
+from sluiceway.adapters.helm.target import is_local_chart
 from sluiceway.adapters.kubernetes.objects import as_list, as_mapping, as_string
 from sluiceway.model.stacks import Stack
 from sluiceway.model.trees import Float
 from sluiceway.repo_files import relative_to_root
 
-FILE = "Chart.yaml"
-OLDER_FILE = "requirements.yaml"
-"""Where a chart of ``apiVersion: v1`` lists its dependencies. Helm v3.18.0 and v4.3.0 read it in a newer chart too, and
-its list then counts instead of that in ``Chart.yaml``."""
+CHART_FILE = "Chart.yaml"
+LOCK_FILE = "Chart.lock"
 
-LOCK = "Chart.lock"
-OLDER_LOCK = "requirements.lock"
+# A chart with `apiVersion: v1` lists its dependencies in these files. Helm v3.18.0 and v4.3.0 read
+# them in a newer chart too, and then prefer them.
+REQUIREMENTS_FILE = "requirements.yaml"
+REQUIREMENTS_LOCK_FILE = "requirements.lock"
 
-LOCAL = "file://"
+LOCAL_PREFIX = "file://"
 
 
 @dataclass(frozen=True, slots=True)
 class Dependency:
-    """An entry of a chart's list of dependencies, or of its lock. Without a ``repository`` it lies in the chart."""
+    """An entry in a chart's list of dependencies, or in its lock file."""
 
     name: str
     version: str
     repository: str
+    """Empty if the dependency is only in the chart's ``charts`` directory."""
 
     @property
     def is_remote(self) -> bool:
-        """Whether it comes from a chart repository or a registry."""
-        return bool(self.repository) and not self.repository.startswith(LOCAL)
+        return bool(self.repository) and not self.repository.startswith(LOCAL_PREFIX)
 
-    def place(self, chart: Path) -> Path | None:
-        """Return where a ``file://`` leads from ``chart``; helm takes the rest for a path as it stands.
-
-        It makes the path plain before it follows any link.
-        """
-        local = self.repository.startswith(LOCAL)
-        return chart / os.path.normpath(self.repository.removeprefix(LOCAL)) if local else None
+    def local_path(self, chart_directory: Path) -> Path | None:
+        """Resolve a ``file://`` repository. Helm normalises the path before it follows any link."""
+        if not self.repository.startswith(LOCAL_PREFIX):
+            return None
+        return chart_directory / os.path.normpath(self.repository.removeprefix(LOCAL_PREFIX))
 
 
 @dataclass(frozen=True, slots=True)
 class Chart:
-    """A chart inside the repo.
-
-    ``path`` is that of its directory, relative to the root, with every link followed. ``needs`` are the paths of the
-    local charts it depends on, as far as they were followed, and ``level`` is one more than the highest of theirs.
-    """
+    """A chart inside the repo."""
 
     path: str
+    """Its directory, relative to the root and with all links resolved."""
     name: str
     lists_dependencies: bool
     needs: tuple[str, ...] = ()
+    """The paths of the local charts that it depends on."""
     level: int = 1
+    """One more than the highest level among ``needs``."""
 
 
-def read(directory: Path, root: Path) -> dict[str, Any] | Unread:
-    """Return what the ``Chart.yaml`` in ``directory`` says, or why it can't be read."""
-    return mapping_of(directory / FILE, root)
-
-
-def tree_of(stack: Stack, root: Path) -> dict[str, Chart]:
-    """Return the :func:`tree` of a stack's chart, which is the last of it; empty for a chart from elsewhere."""
+def find_stack_charts(stack: Stack, root: Path) -> dict[str, Chart]:
+    """Return ``find_charts`` for the stack's chart, or nothing if that is remote."""
     chart = str(stack.options.get("chart", ""))
-    return tree(root / stack.path / chart, root) if is_local(chart) else {}
+    return find_charts(root / stack.path / chart, root) if is_local_chart(chart) else {}
 
 
-def tree(directory: Path, root: Path) -> dict[str, Chart]:
-    """Return the chart in ``directory`` and the local charts of its whole tree, by path, each behind those it needs.
+def find_charts(directory: Path, root: Path) -> dict[str, Chart]:
+    """Return a chart and all local charts that it needs, by path, with dependencies first.
 
-    A dependency is not followed that is no chart inside the repo, that can't be read, or that closes a circle: it is
-    left to helm. A chart that can't be read itself has an empty tree.
+    A chart is left out, and left to helm, if it is unreadable or outside the repo, or if it would
+    close a cycle.
     """
-    done: dict[str, Chart] = {}
-    opened: dict[str, tuple[Chart, list[Path]]] = {}
-    # a stack of our own: a chain of charts may be longer than Python's
-    ahead = [(directory, False)]
-    while ahead:
-        place, is_followed = ahead.pop()
-        path = relative_to_root(place, root)
-        if path is None or path in done:
+    finished: dict[str, Chart] = {}
+    started: dict[str, Chart] = {}
+
+    # This is a depth-first search that visits each chart before and after its dependencies. It
+    # doesn't recurse, because a chain of charts can be longer than Python's recursion limit.
+    pending = [(relative_to_root(directory, root), False)]
+    while pending:
+        path, is_second_visit = pending.pop()
+        if path is None or path in finished:
             continue
-        if is_followed:
-            chart, places = opened[path]
-            needs = {
-                found.path: found.level
-                for it in places
-                if (found := done.get(relative_to_root(it, root) or ""))
-            }
-            done[path] = replace(
-                chart, needs=tuple(needs), level=1 + max(needs.values(), default=0)
-            )
-        elif path not in opened and not isinstance(says := read(place, root), Unread):
-            dependencies = _dependencies(mapping_of(place / OLDER_FILE, root), says)
-            places = [there for it in dependencies if (there := it.place(root / path))]
-            opened[path] = Chart(path, as_string(_value(says, "name")), bool(dependencies)), places
-            ahead += [(place, True), *((it, False) for it in reversed(places))]
-    return done
+
+        if is_second_visit:
+            needs = tuple(need for need in started[path].needs if need in finished)
+            level = 1 + max((finished[need].level for need in needs), default=0)
+            finished[path] = replace(started[path], needs=needs, level=level)
+        elif path not in started and (chart := _read_chart(path, root)):
+            started[path] = chart
+            pending.append((path, True))
+            pending += [(need, False) for need in reversed(chart.needs)]
+    return finished
 
 
-def listed(directory: Path, root: Path) -> list[Dependency]:
-    """Return the dependencies that the chart in ``directory`` lists."""
-    return _dependencies(mapping_of(directory / OLDER_FILE, root), read(directory, root))
+def _read_chart(path: str, root: Path) -> Chart | None:
+    directory = root / path
+    metadata = read_metadata(directory, root)
+    if isinstance(metadata, UnreadableFile):
+        return None
 
-
-def locked(directory: Path, root: Path) -> list[Dependency]:
-    """Return the entries of its lock file, if it has one."""
-    return _dependencies(
-        mapping_of(directory / OLDER_LOCK, root), mapping_of(directory / LOCK, root)
+    dependencies = _parse_dependencies(read_mapping(directory / REQUIREMENTS_FILE, root), metadata)
+    local_paths = filter(None, (dependency.local_path(directory) for dependency in dependencies))
+    needs = filter(None, (relative_to_root(local_path, root) for local_path in local_paths))
+    return Chart(
+        path=path,
+        name=as_string(_get_ignoring_case(metadata, "name")),
+        lists_dependencies=bool(dependencies),
+        needs=tuple(dict.fromkeys(needs)),
     )
 
 
-def stated(says: Mapping[str, Any], key: str) -> str:
-    """Return the text at ``key``; helm takes a number for one."""
-    value = _value(says, key)
+def read_metadata(directory: Path, root: Path) -> dict[str, Any] | UnreadableFile:
+    return read_mapping(directory / CHART_FILE, root)
+
+
+def read_dependencies(directory: Path, root: Path) -> list[Dependency]:
+    requirements = read_mapping(directory / REQUIREMENTS_FILE, root)
+    return _parse_dependencies(requirements, read_metadata(directory, root))
+
+
+def read_locked_dependencies(directory: Path, root: Path) -> list[Dependency]:
+    requirements_lock = read_mapping(directory / REQUIREMENTS_LOCK_FILE, root)
+    return _parse_dependencies(requirements_lock, read_mapping(directory / LOCK_FILE, root))
+
+
+def get_string(mapping: Mapping[str, Any], key: str) -> str:
+    """Return a field as a string. Helm also accepts a number there."""
+    value = _get_ignoring_case(mapping, key)
     return str(value) if isinstance(value, str | int | Float) else ""
 
 
-def _dependencies(*files: dict[str, Any] | Unread) -> list[Dependency]:
-    """Return the list of the first of ``files`` that has one."""
-    lists = (_value(says, "dependencies") for says in files if not isinstance(says, Unread))
-    entries = map(as_mapping, as_list(next((found for found in lists if found is not None), None)))
-    return [
-        Dependency(stated(it, "name"), stated(it, "version"), stated(it, "repository"))
-        for it in entries
-    ]
+def _parse_dependencies(*files: dict[str, Any] | UnreadableFile) -> list[Dependency]:
+    """Return the dependencies in the first of ``files`` that has a list of them."""
+    for file in files:
+        if isinstance(file, UnreadableFile):
+            continue
+        entries = _get_ignoring_case(file, "dependencies")
+        if entries is not None:
+            return [_parse_dependency(as_mapping(entry)) for entry in as_list(entries)]
+    return []
 
 
-def _value(says: Mapping[str, Any], key: str) -> Any:
-    """Return the value of ``key``, whose case Go does not mind."""
-    return says.get(key, next((value for name, value in says.items() if name.lower() == key), None))
+def _parse_dependency(entry: Mapping[str, Any]) -> Dependency:
+    return Dependency(
+        name=get_string(entry, "name"),
+        version=get_string(entry, "version"),
+        repository=get_string(entry, "repository"),
+    )
+
+
+def _get_ignoring_case(mapping: Mapping[str, Any], key: str) -> Any:
+    """Look up a key as Go's JSON decoder does."""
+    if key in mapping:
+        return mapping[key]
+    return next((value for name, value in mapping.items() if name.lower() == key), None)

@@ -1,87 +1,88 @@
-"""Checks the chart and the values files that a stack names, for ``sluiceway check``."""
+"""Checks the chart and the values files of a stack, for ``sluiceway check``."""
 
 import os
 from collections.abc import Iterator
 from pathlib import Path
 
 from sluiceway.adapters.base import FileProblem
-from sluiceway.adapters.helm.chart import charts
-from sluiceway.adapters.helm.chart.yaml_files import Unread, mapping_in, no_yaml, text_of
-from sluiceway.adapters.helm.target import is_local
+from sluiceway.adapters.helm.chart.charts import CHART_FILE, read_metadata
+from sluiceway.adapters.helm.chart.yaml_files import UnreadableFile, parse_mapping, read_text
+from sluiceway.adapters.helm.target import is_local_chart
 from sluiceway.model.stacks import Stack
 from sluiceway.repo_files import is_inside, relative_to_root
 from sluiceway.yaml_errors import find_fake_space
 
-# ruff: noqa: PTH110, PTH112, PTH113 - Path's own raise where a directory may not be read
+# The methods of Path raise an error if a directory can't be read, and those of os.path don't.
+# ruff: noqa: PTH110, PTH112, PTH113
 
 
-def check(stack: Stack, root: Path) -> list[FileProblem]:
-    """Return what is wrong with the files of a stack whose directory exists. Starts no tool, reaches no cluster.
-
-    What of the options is wrong itself is left out of them, so any may be missing.
-    """
-    chart, values_files = stack.options.get("chart", ""), stack.options.get("valuesFiles", ())
+def check_files(stack: Stack, root: Path) -> list[FileProblem]:
+    """Return the problems in a stack's files. An option that is invalid is missing here."""
     directory = root / stack.path
-    problems = list(
-        _local_chart(directory, chart, root) if is_local(chart) else _reference(directory, chart)
-    )
-    for index, file in enumerate(values_files):
-        if unread := _unread_values(directory / file, root):
-            problems.append(
-                _problem(f"options.valuesFiles[{index}]", directory / file, root, unread)
-            )
+    chart = stack.options.get("chart", "")
+    if is_local_chart(chart):
+        problems = list(_check_local_chart(directory / chart, root))
+    else:
+        problems = list(_check_remote_chart(directory, chart))
+
+    for index, name in enumerate(stack.options.get("valuesFiles", ())):
+        file = directory / name
+        if error := _check_values_file(file, root):
+            problems.append(_to_problem(f"options.valuesFiles[{index}]", file, root, error))
     return problems
 
 
-def _unread_values(file: Path, root: Path) -> Unread | None:
-    """Tell also of a line that is indented by no-break spaces: helm takes it, and the value is not set."""
-    text = text_of(file, root)
-    if isinstance(text, Unread):
-        return text
-    says = mapping_in(text)
-    return says if isinstance(says, Unread) else no_yaml(find_fake_space(text))
-
-
-def _local_chart(directory: Path, chart: str, root: Path) -> Iterator[FileProblem]:
-    place = directory / chart
-    if wrong := _no_directory(place, root):
-        yield FileProblem("options.chart", wrong)
+def _check_local_chart(directory: Path, root: Path) -> Iterator[FileProblem]:
+    if problem := _check_chart_directory(directory, root):
+        yield FileProblem("options.chart", problem)
         return
-    says = charts.read(place, root)
-    if isinstance(says, Unread):
-        yield _problem("options.chart", place / charts.FILE, root, says)
+    metadata = read_metadata(directory, root)
+    if isinstance(metadata, UnreadableFile):
+        yield _to_problem("options.chart", directory / CHART_FILE, root, metadata)
 
 
-def _no_directory(place: Path, root: Path) -> str | None:
-    if not is_inside(place, root):
+def _check_chart_directory(directory: Path, root: Path) -> str | None:
+    if not is_inside(directory, root):
         return "leads out of the repo: name one in it"
-    if not os.path.lexists(place):
+    if not os.path.lexists(directory):
         return "there is no such directory: mend the path, or make it"
-    if not os.path.isdir(place):
-        return (
-            "is a file, expected the directory of a chart"
-            if os.path.isfile(place)
-            else "is a link to nothing: mend it, or remove it"
-        )
-    if not os.path.lexists(place / charts.FILE):
-        return f"is no chart, for it holds no {charts.FILE}: name the directory of one"
+    if os.path.isfile(directory):
+        return "is a file, expected the directory of a chart"
+    if not os.path.isdir(directory):
+        return "is a link to nothing: mend it, or remove it"
+    if not os.path.lexists(directory / CHART_FILE):
+        return f"is no chart, for it holds no {CHART_FILE}: name the directory of one"
     return None
 
 
-def _reference(directory: Path, chart: str) -> Iterator[FileProblem]:
-    """Find what stands where a reference leads: helm takes it before any repository, and ignores the version."""
+def _check_remote_chart(directory: Path, chart: str) -> Iterator[FileProblem]:
+    """Report a local path that shadows the reference. Helm would use it, whatever the version."""
     if chart and os.path.exists(directory / chart):
         yield FileProblem(
             "options.chart",
-            f"{chart} stands in the stack's directory too, and helm would take that: write `./{chart}` and no version "
-            "for it, or rename it",
+            f"{chart} stands in the stack's directory too, and helm would take that: write "
+            f"`./{chart}` and no version for it, or rename it",
         )
 
 
-def _problem(key: str, path: Path, root: Path, unread: Unread) -> FileProblem:
-    """Tell of a file: at its line where one can be named, else at the option that names it."""
+def _check_values_file(file: Path, root: Path) -> UnreadableFile | None:
+    text = read_text(file, root)
+    if isinstance(text, UnreadableFile):
+        return text
+    values = parse_mapping(text)
+    if isinstance(values, UnreadableFile):
+        return values
+
+    # Helm accepts a line that is indented with no-break spaces, but doesn't set its value.
+    cause = find_fake_space(text)
+    return UnreadableFile.from_cause(cause) if cause else None
+
+
+def _to_problem(key: str, path: Path, root: Path, error: UnreadableFile) -> FileProblem:
+    """Point at the line in the file if there is one, and otherwise at the option."""
     file = relative_to_root(path, root)
-    if file is None or not unread.line:
-        named = path.name if path.name == charts.FILE else ""
-        return FileProblem(key, f"{named} {unread.problem}".lstrip())
-    return FileProblem(key, unread.problem, file=file, line=unread.line)
+    if file is not None and error.line:
+        return FileProblem(key, error.problem, file=file, line=error.line)
+    if path.name == CHART_FILE:
+        return FileProblem(key, f"{CHART_FILE} {error.problem}")
+    return FileProblem(key, error.problem)

@@ -1,6 +1,7 @@
-"""What a local chart lacks of the dependencies that it lists, and which of its subcharts are stale.
+"""Finds the dependencies that a local chart lacks, and the subcharts that are out of date.
 
-Helm renders whatever lies in ``charts``, and asks only that each listed name is among it.
+Helm renders whatever is in the ``charts`` directory. It checks only that each listed name is among
+those subcharts, and not that their versions match the list or the lock file.
 """
 
 import os
@@ -10,223 +11,231 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Any
 
+from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.helm.chart import charts, semver
 from sluiceway.adapters.helm.chart.charts import Dependency
-from sluiceway.adapters.helm.chart.yaml_files import LARGEST_MIB
+from sluiceway.adapters.helm.chart.yaml_files import MAX_FILE_BYTES
 from sluiceway.adapters.kubernetes import goyaml
 from sluiceway.model.reasons import Reason
 
-SUBCHARTS = "charts"
-_PACKAGE = ".tgz"
+SUBCHARTS_DIRECTORY = "charts"
+_PACKAGE_SUFFIX = ".tgz"
 
 
 @dataclass(frozen=True, slots=True)
 class Subchart:
-    """One of them. Helm goes by the ``name`` and ``version`` in its ``Chart.yaml``, whatever ``file`` is called."""
+    """An entry of ``charts``. Helm goes by its ``Chart.yaml``, whatever the file is called."""
 
     file: str
     name: str
     version: str
 
     @property
-    def packed(self) -> bool:
-        """Whether it is a package, as a build writes them. ``helm pull --untar`` writes directories."""
-        return self.file.endswith(_PACKAGE)
+    def is_package(self) -> bool:
+        """A build writes packages. ``helm pull --untar`` and users write directories."""
+        return self.file.endswith(_PACKAGE_SUFFIX)
 
 
 @dataclass(frozen=True, slots=True)
-class Needs:
-    """``missing`` has to be fetched or packaged; ``stale`` are the files in ``charts`` that must not be rendered."""
+class BuildPlan:
+    """What has to change before a chart can be rendered."""
 
     missing: tuple[Dependency, ...]
+    """What has to be fetched or packaged."""
     stale: frozenset[str]
+    """The entries of ``charts`` that must not be rendered."""
 
 
-def needs(path: str, root: Path) -> Needs | Reason:
-    """Hold the subcharts of the chart at ``path`` against its list and its lock. One that neither names stays."""
-    directory = root / path
-    listed, lock = charts.listed(directory, root), charts.locked(directory, root)
-    held = held_by(directory) if listed or lock else []
-    for subchart in held:
-        if _is_left_over(subchart, listed, lock):
-            return _left_over(path, subchart.file)
-    # somebody put these there, whatever the lock says
-    unpacked = [it for it in held if not it.packed]
-    missing, used = [], set()
+def plan_build(chart_path: str, root: Path) -> BuildPlan:
+    """Compare a chart's subcharts with its list and its lock file. One that neither names stays."""
+    directory = root / chart_path
+    listed = charts.read_dependencies(directory, root)
+    locked = charts.read_locked_dependencies(directory, root)
+    subcharts = read_subcharts(directory) if listed or locked else []
+    for subchart in subcharts:
+        if _is_orphaned(subchart, listed, locked):
+            raise StepFailed(_orphaned_package_reason(chart_path, subchart.file))
+
+    # A user put the unpacked subcharts there, so they count even if the lock file disagrees.
+    unpacked = [subchart for subchart in subcharts if not subchart.is_package]
+    missing = []
+    used = set()
     for dependency in listed:
-        pin = _pin(dependency, listed, lock)
-        found = _serving(pin or dependency, held, directory) or _serving(
-            dependency, unpacked, directory
-        )
-        if found is not None:
-            used.add(found)
+        pinned = _pin_to_lock(dependency, listed, locked)
+        match = _find_best_subchart(pinned or dependency, subcharts, directory)
+        match = match or _find_best_subchart(dependency, unpacked, directory)
+        if match:
+            used.add(match)
         elif not dependency.repository:
-            return _not_held(path, dependency.name)
-        elif lock and dependency.is_remote and pin is None:
-            return _not_locked(path, dependency.name)
+            raise StepFailed(_no_repository_reason(chart_path, dependency.name))
+        elif locked and dependency.is_remote and pinned is None:
+            raise StepFailed(_outdated_lock_reason(chart_path, dependency.name))
         else:
-            missing.append(pin or dependency)
-    names = {dependency.name for dependency in listed}
-    return Needs(
-        tuple(missing), frozenset(it.file for it in held if it.name in names and it not in used)
-    )
+            missing.append(pinned or dependency)
+
+    listed_names = {dependency.name for dependency in listed}
+    unused = [subchart for subchart in subcharts if subchart not in used]
+    stale = frozenset(subchart.file for subchart in unused if subchart.name in listed_names)
+    return BuildPlan(tuple(missing), stale)
 
 
-def subchart_files(chart: Path) -> list[Path]:
-    """Return all that lies in the ``charts`` directory of ``chart``, which need not have one."""
-    return sorted((chart / SUBCHARTS).iterdir()) if os.path.isdir(chart / SUBCHARTS) else []  # noqa: PTH112 - Path's raises
+def list_subchart_files(chart: Path) -> list[Path]:
+    directory = chart / SUBCHARTS_DIRECTORY
+    return sorted(directory.iterdir()) if os.path.isdir(directory) else []  # noqa: PTH112 - Path.is_dir can raise
 
 
-def held_by(chart: Path) -> list[Subchart]:
-    """Return the subcharts of ``chart``. One that can't be read is left to helm, which says so."""
-    found = {
-        entry.name: _says(entry)
-        for entry in subchart_files(chart)
-        if not entry.name.startswith(("_", "."))
-    }
-    return [
-        Subchart(file, charts.stated(says, "name"), charts.stated(says, "version"))
-        for file, says in found.items()
-        if isinstance(says, dict)
-    ]
+def read_subcharts(chart: Path) -> list[Subchart]:
+    """Return the subcharts of a chart. One that can't be read is left for helm to report."""
+    subcharts = []
+    for entry in list_subchart_files(chart):
+        if entry.name.startswith(("_", ".")):
+            continue
+        metadata = _read_subchart_metadata(entry)
+        if isinstance(metadata, dict):
+            name = charts.get_string(metadata, "name")
+            subcharts.append(Subchart(entry.name, name, charts.get_string(metadata, "version")))
+    return subcharts
 
 
-def _says(entry: Path) -> Any:
-    if not entry.name.endswith(_PACKAGE):
-        # helm follows a link wherever it leads
-        return charts.read(entry, Path(entry.absolute().anchor))
-    return _packed(entry) if entry.is_file() else None
+def _read_subchart_metadata(entry: Path) -> Any:
+    if entry.name.endswith(_PACKAGE_SUFFIX):
+        return _read_package_metadata(entry) if entry.is_file() else None
+    # Helm follows a link wherever it leads, so this is not limited to the repo.
+    return charts.read_metadata(entry, root=Path(entry.absolute().anchor))
 
 
-def _packed(package: Path) -> Any:
-    """Read the ``Chart.yaml`` of a package, in which helm puts it first. Nothing is unpacked to disk."""
-    import tarfile  # noqa: PLC0415 - most charts hold no package
+def _read_package_metadata(package: Path) -> Any:
+    """Read a package's ``Chart.yaml``, which helm puts first. Nothing is unpacked to disk."""
+    import tarfile  # noqa: PLC0415 - most charts contain no package
 
+    archive_errors = (OSError, EOFError, zlib.error, tarfile.TarError)
     try:
         with tarfile.open(package, "r:gz") as archive:
-            member = next(
-                (it for it in archive if it.isfile() and it.name.partition("/")[2] == charts.FILE),
-                None,
-            )
-            file = archive.extractfile(member) if member else None
-            return (
-                goyaml.load(file.read(LARGEST_MIB * 1024 * 1024).decode("utf-8-sig"))
-                if file
-                else None
-            )
-    except (
-        OSError,
-        EOFError,
-        UnicodeDecodeError,
-        zlib.error,
-        tarfile.TarError,
-        goyaml.UnreadableYAML,
-    ):
+            for member in archive:
+                _, _, path_in_chart = member.name.partition("/")
+                if member.isfile() and path_in_chart == charts.CHART_FILE:
+                    file = archive.extractfile(member)
+                    content = file.read(MAX_FILE_BYTES) if file else b""
+                    return goyaml.load(content.decode("utf-8-sig"))
+    except (*archive_errors, UnicodeDecodeError, goyaml.UnreadableYAML):
+        return None
+    return None
+
+
+def _pin_to_lock(
+    dependency: Dependency, listed: Sequence[Dependency], locked: Sequence[Dependency]
+) -> Dependency | None:
+    """Return a remote dependency at its locked version, or None if the lock has no such entry."""
+    if not dependency.is_remote:
         return None
 
-
-def _pin(
-    dependency: Dependency, listed: Sequence[Dependency], lock: Sequence[Dependency]
-) -> Dependency | None:
-    """Return a remote dependency at its locked version. A lock has the order of the list: aliases may differ."""
-    place = listed.index(dependency)
-    entry = next(
-        (entry for entry in (*lock[place : place + 1], *lock) if _locks(entry, dependency)), None
-    )
-    return replace(dependency, version=entry.version) if entry and dependency.is_remote else None
+    # A chart can be listed twice with different versions, so the entry at the same index is first.
+    index = listed.index(dependency)
+    for entry in (*locked[index : index + 1], *locked):
+        if _has_same_source(entry, dependency) and _allows_version(dependency, entry.version):
+            return replace(dependency, version=entry.version)
+    return None
 
 
-def _locks(entry: Dependency, dependency: Dependency) -> bool:
-    return _same_source(entry, dependency) and _allows(dependency, entry.version)
+def _has_same_source(lock_entry: Dependency, dependency: Dependency) -> bool:
+    if lock_entry.name != dependency.name:
+        return False
+    # For a repository that is listed by name, the lock has its URL, which can't be compared.
+    if not dependency.is_remote or dependency.repository.startswith(("@", "alias:")):
+        return True
+    return lock_entry.repository.rstrip("/") == dependency.repository.rstrip("/")
 
 
-def _same_source(entry: Dependency, dependency: Dependency) -> bool:
-    """Tell whether an entry of the lock is of the same chart. It holds the address of a repository that has a name."""
-    any_address = not dependency.is_remote or dependency.repository.startswith(("@", "alias:"))
-    same_address = entry.repository.rstrip("/") == dependency.repository.rstrip("/")
-    return entry.name == dependency.name and (any_address or same_address)
-
-
-def _allows(dependency: Dependency, version: str) -> bool:
+def _allows_version(dependency: Dependency, version: str) -> bool:
     return dependency.version in ("", version) or semver.allows(dependency.version, version)
 
 
-def _is_left_over(
-    subchart: Subchart, listed: Sequence[Dependency], lock: Sequence[Dependency]
+def _is_orphaned(
+    subchart: Subchart, listed: Sequence[Dependency], locked: Sequence[Dependency]
 ) -> bool:
-    """Tell whether a build wrote a package for a dependency that is listed no more: only the lock knows."""
-    built = [
-        it
-        for it in lock
-        if it.repository and (it.name, it.version) == (subchart.name, subchart.version)
+    """Check whether the lock shows that a package was built for a dependency that is gone."""
+    lock_entries = [
+        entry
+        for entry in locked
+        if entry.repository and (entry.name, entry.version) == (subchart.name, subchart.version)
     ]
-    return (
-        subchart.packed
-        and bool(built)
-        and not any(_same_source(entry, it) for entry in built for it in listed)
+    if not subchart.is_package or not lock_entries:
+        return False
+    return not any(
+        _has_same_source(entry, dependency) for entry in lock_entries for dependency in listed
     )
 
 
-def _serving(dependency: Dependency, held: Sequence[Subchart], directory: Path) -> Subchart | None:
-    """Return the highest subchart that is what a dependency asks for.
+def _find_best_subchart(
+    dependency: Dependency, subcharts: Sequence[Subchart], directory: Path
+) -> Subchart | None:
+    """Return the subchart with the highest version that satisfies a dependency."""
+    # A local chart can change without a new version, so a package of it never counts. A directory
+    # counts if the source doesn't exist, as in a chart that was pulled from a repository.
+    if source := dependency.local_path(directory):
+        if os.path.lexists(source):
+            return None
+        subcharts = [subchart for subchart in subcharts if not subchart.is_package]
 
-    A local chart changes without a new version, so no package of it serves. A directory does where the chart itself is
-    not there: so it is in a chart that was pulled.
-    """
-    source = dependency.place(directory)
-    if source is not None:
-        held = [] if os.path.lexists(source) else [it for it in held if not it.packed]
-    fitting = (it for it in held if it.name == dependency.name and _allows(dependency, it.version))
+    matching = [
+        subchart
+        for subchart in subcharts
+        if subchart.name == dependency.name and _allows_version(dependency, subchart.version)
+    ]
     return max(
-        fitting, key=lambda it: (semver.order(it.version) or (), not it.packed), default=None
+        matching,
+        key=lambda subchart: (
+            semver.parse_version(subchart.version) or (),
+            not subchart.is_package,
+        ),
+        default=None,
     )
 
 
-def _left_over(chart: str, file: str) -> Reason:
-    """Return the reason for a package of which nobody can tell whether it is still meant."""
-    return _reason(
+def _orphaned_package_reason(chart: str, file: str) -> Reason:
+    return _chart_reason(
         chart,
-        f"holds charts/{_shown(file)}, which its lock file has from a dependency that is listed so no more",
-        "Helm would go on rendering it. Delete the package; or, if it is to stay, take its entry out of the lock file.",
+        f"holds charts/{_printable(file)}, which its lock file has from a dependency that is "
+        "listed so no more",
+        "Helm would go on rendering it. Delete the package; or, if it is to stay, take its entry "
+        "out of the lock file.",
     )
 
 
-def _not_held(chart: str, name: str) -> Reason:
-    """Return the reason for a dependency that can come from nowhere."""
-    return _reason(
+def _no_repository_reason(chart: str, name: str) -> Reason:
+    return _chart_reason(
         chart,
-        f"lists {_shown(name)} without a repository, and its charts directory holds none of the listed version",
+        f"lists {_printable(name)} without a repository, and its charts directory holds none of "
+        "the listed version",
         "Put it there, correct the version, or name its repository.",
     )
 
 
-def _not_locked(chart: str, name: str) -> Reason:
-    """Return the reason for a lock that is older than the list."""
-    return _reason(
+def _outdated_lock_reason(chart: str, name: str) -> Reason:
+    return _chart_reason(
         chart,
-        f"has a lock file that does not hold {_shown(name)} as it is listed now",
-        "Run `helm dependency update` in it, and commit the lock file. That deletes the packages in its charts "
-        "directory that are not listed: save those first.",
+        f"has a lock file that does not hold {_printable(name)} as it is listed now",
+        "Run `helm dependency update` in it, and commit the lock file. That deletes the packages "
+        "in its charts directory that are not listed: save those first.",
     )
 
 
-def not_copied(chart: str, error: OSError) -> Reason:
-    """Return the reason for a chart whose directories can't be read, or whose copy can't be written."""
-    return _reason(
+def copy_failed_reason(chart: str, error: OSError) -> Reason:
+    return _chart_reason(
         chart,
         f"can't be copied ({error.strerror})",
         "See who may read it, and that TMPDIR has room.",
     )
 
 
-def _reason(chart: str, what: str, next_step: str) -> Reason:
+def _chart_reason(chart: str, problem: str, next_step: str) -> Reason:
     return Reason(
         "preparation-failed",
-        f"the chart in {_shown(chart)} {what}",
+        f"the chart in {_printable(chart)} {problem}",
         next_step,
-        names={"chart": _shown(chart)},
+        names={"chart": _printable(chart)},
     )
 
 
-def _shown(name: str) -> str:
+def _printable(name: str) -> str:
     return name if name and name.isprintable() else "?"

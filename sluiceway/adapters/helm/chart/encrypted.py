@@ -1,4 +1,8 @@
-"""Finds SOPS ciphertext in a release: in its values, in the files of its local charts, and in what it renders."""
+"""Finds SOPS ciphertext in a release: in its values, its charts' files and its render.
+
+Helm doesn't decrypt anything, so it would deploy the ciphertext in place of the secret. A parameter
+named ``chart_paths`` has the paths of the stack's local charts.
+"""
 
 import re
 from collections.abc import Iterable, Iterator, Sequence
@@ -6,7 +10,10 @@ from contextlib import suppress
 from pathlib import Path
 
 from sluiceway.adapters.encrypted_files import display_path, find_encrypted_files, read_if_encrypted
-from sluiceway.adapters.helm.chart import charts, values, yaml_files
+from sluiceway.adapters.errors import StepFailed
+from sluiceway.adapters.helm.chart.charts import CHART_FILE, find_stack_charts
+from sluiceway.adapters.helm.chart.values import VALUES_FILE
+from sluiceway.adapters.helm.chart.yaml_files import read_text
 from sluiceway.adapters.helm.manifests import ChartManifest
 from sluiceway.adapters.kubernetes import ciphertext
 from sluiceway.model import sops
@@ -14,84 +21,102 @@ from sluiceway.model.reasons import Reason
 from sluiceway.model.stacks import Stack
 from sluiceway.repo_files import relative_to_root
 
-_READS_FILE = re.compile(
-    r'\.Files\.(Get|GetBytes|Lines|Glob)\s++"([^"\n]++)"|"([^"\n]++)"\s*+\|\s*+\$?\w*+\.Files\.Get\b'
+_FILE_ACCESS = re.compile(
+    r'\.Files\.(?P<function>Get|GetBytes|Lines|Glob)\s++"(?P<argument>[^"\n]++)"'
+    r'|"(?P<piped>[^"\n]++)"\s*+\|\s*+\$?\w*+\.Files\.Get\b'
 )
+"""A template reading a file by a fixed name: ``.Files.Get "a"`` or ``"a" | .Files.Get``."""
 
 
-def in_stack(stack: Stack, root: Path) -> list[Reason]:
-    """Return a refusal for each encrypted file that the stack reads, as far as that can be told without helm."""
-    local_charts = charts.tree_of(stack, root)
-    return [*in_values(stack, root, local_charts), *in_chart_files(root, local_charts)]
+def find_encrypted_inputs(stack: Stack, root: Path) -> list[Reason]:
+    """Return a reason for each encrypted file that the stack reads, without running helm."""
+    chart_paths = find_stack_charts(stack, root)
+    return [*_find_in_values(stack, root, chart_paths), *_find_in_chart_files(root, chart_paths)]
 
 
-def in_values(stack: Stack, root: Path, local_charts: Iterable[str]) -> Iterator[Reason]:
-    """Yield a refusal for each encrypted values file, the charts' own included.
+def check_values(stack: Stack, root: Path, chart_paths: Iterable[str]) -> None:
+    """Refuse encrypted values files.
 
-    The render is not enough: a template may turn ciphertext into a number, a hash or a condition that is always true.
+    Checking the render is not enough. A template can turn ciphertext into a number, a hash or a
+    condition that is always true.
     """
-    named = (root / stack.path / name for name in stack.options.get("valuesFiles", ()))
-    return find_encrypted_files(
-        [*named, *(chart / values.FILE for chart in _with_subcharts(root, local_charts))], root
-    )
+    if reason := next(_find_in_values(stack, root, chart_paths), None):
+        raise StepFailed(reason)
 
 
-def in_chart_files(root: Path, local_charts: Iterable[str]) -> Iterator[Reason]:
-    """Yield a refusal for each encrypted template, and each encrypted file that a template reads by a fixed name."""
-    for chart in _with_subcharts(root, local_charts):
+def check_chart_files(root: Path, chart_paths: Iterable[str]) -> None:
+    if reason := next(_find_in_chart_files(root, chart_paths), None):
+        raise StepFailed(reason)
+
+
+def check_render(
+    manifests: Sequence[ChartManifest], render: str, root: Path, chart_paths: Iterable[str]
+) -> None:
+    """Refuse an object that a deploy would apply with ciphertext in it."""
+    search_strings = ciphertext.may_contain_ciphertext(render)
+    for manifest in manifests:
+        if manifest.is_test_hook:
+            continue
+        if ciphertext.is_refused(manifest.tree, search_strings=search_strings):
+            # The name of the encrypted file is more helpful, if it can be found.
+            check_chart_files(root, chart_paths)
+            source = manifest.source or "the render"
+            raise StepFailed(ciphertext.refusal_reason(manifest.tree, source))
+
+
+def _find_in_values(stack: Stack, root: Path, chart_paths: Iterable[str]) -> Iterator[Reason]:
+    files = [root / stack.path / name for name in stack.options.get("valuesFiles", ())]
+    files += [chart / VALUES_FILE for chart in _with_subcharts(root, chart_paths)]
+    return find_encrypted_files(files, root)
+
+
+def _find_in_chart_files(root: Path, chart_paths: Iterable[str]) -> Iterator[Reason]:
+    """Yield a reason for each encrypted template, and each encrypted file that one reads."""
+    for chart in _with_subcharts(root, chart_paths):
         templates = sorted(chart.glob("templates/**/*"))
-        for file in dict.fromkeys(
-            [*templates, *(read for path in templates for read in _read_by(path, chart, root))]
-        ):
+        files = list(templates)
+        for template in templates:
+            files += _find_files_read_by(template, chart, root)
+
+        for file in dict.fromkeys(files):
             content = read_if_encrypted(file, root)
-            if (
-                sops.is_encrypted_file(content)
-                and ciphertext.is_refused_file(content)
-                and not _is_sops_kind(content)
-            ):
+            is_refused = sops.is_encrypted_file(content) and ciphertext.is_refused_file(content)
+            if is_refused and not _has_sops_kind(content):
                 yield sops.encrypted_file_reason(display_path(file, root))
 
 
-def in_render(
-    items: Sequence[ChartManifest], printed: str, root: Path, local_charts: Iterable[str]
-) -> Reason | None:
-    """Return the refusal of the first object that a deploy would apply with ciphertext, or None."""
-    search_strings = ciphertext.may_contain_ciphertext(printed)
-    for item in items:
-        if not item.only_a_test and ciphertext.is_refused(item.tree, search_strings=search_strings):
-            return next(
-                in_chart_files(root, local_charts),
-                ciphertext.refusal_reason(item.tree, item.source or "the render"),
-            )
-    return None
-
-
-def _with_subcharts(root: Path, local_charts: Iterable[str]) -> Iterator[Path]:
-    pending, seen = [root / path for path in local_charts], set[str | None]([None])
+def _with_subcharts(root: Path, chart_paths: Iterable[str]) -> Iterator[Path]:
+    """Yield the directories of the charts, and of their unpacked subcharts inside the repo."""
+    pending = [root / path for path in chart_paths]
+    seen = set()
     while pending:
         chart = pending.pop()
-        if (path := relative_to_root(chart, root)) not in seen:
-            seen.add(path)
-            yield chart
-            pending += (file.parent for file in chart.glob(f"charts/*/{charts.FILE}"))
-
-
-def _read_by(template: Path, chart: Path, root: Path) -> Iterator[Path]:
-    content = yaml_files.text_of(template, root)
-    if (
-        not isinstance(content, str)
-        or ciphertext.ALLOW_ANNOTATION in content
-        or _is_sops_kind(content)
-    ):
-        return
-    for function, name, piped in _READS_FILE.findall(content):
-        if function != "Glob":
-            yield chart / (name or piped)
+        real_path = relative_to_root(chart, root)
+        if real_path is None or real_path in seen:
             continue
-        with suppress(ValueError, NotImplementedError, OSError):  # a pattern that only Go takes
+        seen.add(real_path)
+        yield chart
+        pending += [file.parent for file in chart.glob(f"charts/*/{CHART_FILE}")]
+
+
+def _find_files_read_by(template: Path, chart: Path, root: Path) -> Iterator[Path]:
+    content = read_text(template, root)
+    if not isinstance(content, str):
+        return
+    # Such a template passes ciphertext on to something in the cluster that decrypts it.
+    if ciphertext.ALLOW_ANNOTATION in content or _has_sops_kind(content):
+        return
+
+    for access in _FILE_ACCESS.finditer(content):
+        name = access["argument"] or access["piped"]
+        if access["function"] != "Glob":
+            yield chart / name
+            continue
+        # Go accepts some patterns that Python doesn't.
+        with suppress(ValueError, NotImplementedError, OSError):
             yield from sorted(chart.glob(re.sub(r"\*\*(?!/)", "**/*", name)))
 
 
-def _is_sops_kind(template: str) -> bool:
-    """Tell whether a template, which need not be YAML, is of a kind like ``SopsSecret``."""
+def _has_sops_kind(template: str) -> bool:
+    """Check a template, which may not be valid YAML, for a kind like ``SopsSecret``."""
     return re.search(r"^kind: *\w*Sops", template, re.MULTILINE) is not None

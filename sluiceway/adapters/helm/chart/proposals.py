@@ -1,16 +1,18 @@
-"""Finds the charts of a repo that look like releases, and their values files, for ``sluiceway init``."""
+"""Finds the charts that look like releases, and their values files, for ``sluiceway init``."""
 
 import os
 import posixpath
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import replace
 from pathlib import Path
+from typing import Any
 
 from sluiceway.adapters.base import Proposal
 from sluiceway.adapters.encrypted_files import display_path, explain_left_out, read_if_encrypted
-from sluiceway.adapters.helm.chart import charts, encrypted
-from sluiceway.adapters.helm.chart.yaml_files import Unread, mapping_of
+from sluiceway.adapters.helm.chart.charts import CHART_FILE, find_charts, read_metadata
+from sluiceway.adapters.helm.chart.encrypted import find_encrypted_inputs
+from sluiceway.adapters.helm.chart.yaml_files import UnreadableFile, read_mapping
 from sluiceway.adapters.layout import (
     UNINSTALLER_REASON,
     find_sample_directory,
@@ -23,224 +25,240 @@ from sluiceway.adapters.layout import (
 from sluiceway.adapters.source_tree import walk_source_directories
 from sluiceway.model.sops import is_metadata
 from sluiceway.model.stacks import Stack
-from sluiceway.repo_files import is_inside, relative_to_root
+from sluiceway.repo_files import relative_to_root
 
-_PLACES = (
+_ANY_YAML_GLOB = "*.y*ml"
+_VALUES_GLOBS = (
     "*values*.y*ml",
     "values/*.y*ml",
     "values/*/*.y*ml",
     "env*/*.y*ml",
     "env*/*/*values*.y*ml",
 )
-_SECRETS = ("*secret*.y*ml", "secrets/*.y*ml", "env*/*/*secret*.y*ml")
+_SECRETS_GLOBS = ("*secret*.y*ml", "secrets/*.y*ml", "env*/*/*secret*.y*ml")
+_PLAIN_PATH = re.compile(r"\w[\w./-]*", re.ASCII)
+_MAX_RELEASE_NAME_LENGTH = 53
 
-_ValuesFiles = dict[str, str]
-"""Files, by their paths from the root, with the words of each path that tell it from the others."""
-
-
-def _values_inside(root: Path, chart: str) -> _ValuesFiles:
-    """Return the values files in the directory of a chart, but for its defaults."""
-    bare = {
-        file: name for file, name in _at(root, chart, ("*.y*ml",)).items() if _is_environment(name)
-    }
-    return {file: name for file, name in (bare | _at(root, chart, _PLACES)).items() if name}
-
-
-def _values_above(root: Path, charts: list[str]) -> _ValuesFiles:
-    """Return the values files that belong to the directories above some charts."""
-    places = {place for chart in charts for place in path_and_parents(chart)}.difference(charts)
-    return {
-        file: name for place in sorted(places) for file, name in _at(root, place, _PLACES).items()
-    }
-
-
-def _plainly_named(files: _ValuesFiles) -> _ValuesFiles:
-    """Return those that are named for an environment or for all, and nothing else: not ``redis-prod.yaml``."""
-    return {file: name for file, name in files.items() if _is_environment(name) or is_base(name)}
-
-
-def _by_environment(files: _ValuesFiles, chart: str) -> dict[str, list[str]]:
-    """Return the files of each environment, behind those that are common to all."""
-    common = [file for file, name in files.items() if is_base(name)]
-    found: dict[str, list[str]] = {}
-    for file, name in sorted(files.items()):
-        if file not in common and guess_environment(os.path.relpath(file, chart)):
-            found.setdefault(name, [*common, file])
-    return found or {"": common}
-
-
-def _is_environment(name: str) -> bool:
-    return bool(name) and all(map(guess_environment, split_words(name)))
-
-
-def _at(root: Path, directory: str, patterns: tuple[str, ...]) -> _ValuesFiles:
-    found: _ValuesFiles = {}
-    for path in sorted(path for pattern in patterns for path in (root / directory).glob(pattern)):
-        file = path.relative_to(root / directory)
-        if re.fullmatch(r"\w[\w./-]*", file.as_posix(), re.ASCII) and _may_be_values(path, root):
-            words = split_words(file.with_suffix("").as_posix().split("/", 1)[-1])
-            found[path.relative_to(root).as_posix()] = "-".join(
-                dict.fromkeys(it for it in words if it != "values")
-            )
-    return found
-
-
-def _may_be_values(path: Path, root: Path) -> bool:
-    says = mapping_of(path, root)
-    return isinstance(says, Unread) or not (
-        is_metadata(says.get("sops")) or {"apiVersion", "kind"} <= says.keys()
-    )
-
-
-def _encrypted_values(root: Path, chart: str) -> list[str]:
-    """Return the encrypted files in and above a chart that look like values, as helm-secrets names them too."""
-    patterns: dict[str, tuple[str, ...]] = dict.fromkeys(
-        path_and_parents(chart), (*_PLACES, *_SECRETS)
-    )
-    patterns[chart] += ("*.y*ml",)
-    paths = (
-        path
-        for place, globs in patterns.items()
-        for glob in globs
-        for path in (root / place).glob(glob)
-    )
-    trees = {path: mapping_of(path, root) for path in paths if read_if_encrypted(path, root)}
-    return sorted(
-        display_path(path, root)
-        for path, tree in trees.items()
-        if not isinstance(tree, Unread)
-        and is_metadata(tree.get("sops"))
-        and not {"apiVersion", "kind"} <= tree.keys()
-    )
-
-
-_EXPLAINED = (
-    "release, namespace: guessed. If the chart is installed already, write what `helm list -A` shows.",
-    "valuesFiles: they must hold all values of an installed release (`helm get values`); a deploy keeps no others.",
+_OPTION_COMMENTS = (
+    (
+        "release, namespace: guessed. If the chart is installed already, write what `helm list -A` "
+        "shows."
+    ),
+    (
+        "valuesFiles: they must hold all values of an installed release (`helm get values`); a "
+        "deploy keeps no others."
+    ),
     "createNamespace: the first deploy makes the namespace.",
 )
-_UNUSED = (
+_UNUSED_VALUES = (
     "values that no stack above reads: add each to `valuesFiles`, or give it a release of its own"
 )
-_ENCRYPTED = (
+_ENCRYPTED_VALUES = (
     "values encrypted with SOPS: decrypt them before Sluiceway runs, and add them to `valuesFiles`"
 )
-_LACKS_VALUES = (
+_MAY_LACK_VALUES = (
     "values that are encrypted with SOPS are left out below, and this release may need them"
 )
 
+_ValuesFiles = dict[str, str]
+"""Maps the repo path of a values file to its label: ``prod`` for ``web/values-prod.yaml``."""
 
-def propose(root: Path) -> list[Proposal]:
-    """Return the releases of each chart that stands for itself, and the charts that are left out."""
-    found = [
-        path for path, names in walk_source_directories(root, vendored=True) if charts.FILE in names
-    ]
-    trees = {path: charts.tree(root / path, root) for path in found if not _is_held(path, found)}
-    samples = {path for path in trees if find_sample_directory(root, path)}
-    # A chart that only its own example or test depends on is still the one that people install.
-    needed = {
-        need
-        for path, tree in trees.items()
-        for need in tree
-        if need != path and (path not in samples or need in samples)
-    }
-    proposals: list[Proposal] = []
-    first: dict[tuple[str, str], str] = {}
-    for path in sorted(trees, key=lambda path: (path in samples, path.count("/"), path)):
-        chart = trees[path].get(relative_to_root(root / path, root) or path)
+
+def propose_releases(root: Path) -> list[Proposal]:
+    """Propose releases for each standalone chart, and list the charts that are left out."""
+    charts_by_path = {path: find_charts(root / path, root) for path in _find_chart_paths(root)}
+    samples = {path for path in charts_by_path if find_sample_directory(root, path)}
+    dependencies = _find_dependency_paths(charts_by_path, samples)
+
+    left_out = []
+    # Of several charts with the same name and environment, only the first is proposed.
+    first_paths: dict[tuple[str, str], str] = {}
+    for path in sorted(charts_by_path, key=lambda path: (path in samples, path.count("/"), path)):
+        chart = charts_by_path[path].get(relative_to_root(root / path, root) or path)
         if chart is None:
-            proposals.append(Proposal(path, {}, left_out=f"its {charts.FILE} can't be read"))
-        elif path in needed or _is_library(root / path, root) or "base" in path.split("/")[:-1]:
-            proposals.append(
-                Proposal(
-                    path, {}, left_out="library charts, and charts that are part of something else"
-                )
-            )
-        elif flaw := _flaw(root, path):
-            proposals.append(Proposal(path, {}, left_out=flaw))
-        elif (other := first.setdefault((chart.name, guess_environment(path)), path)) != path:
-            proposals.append(Proposal(path, {}, left_out=f"the same chart name as {other}"))
-    releases = {path: _slug(name) or "release" for (name, _environment), path in first.items()}
-    return [*proposals, *_with_values(root, releases, samples)]
+            reason = f"its {CHART_FILE} can't be read"
+        elif not (reason := _find_reason_to_skip(root, path, dependencies)):
+            first_path = first_paths.setdefault((chart.name, guess_environment(path)), path)
+            if first_path == path:
+                continue
+            reason = f"the same chart name as {first_path}"
+        left_out.append(Proposal(path, {}, left_out=reason))
+
+    releases = {path: _to_slug(name) or "release" for (name, _), path in first_paths.items()}
+    return [*left_out, *_propose_with_values(root, releases, samples)]
 
 
-def _flaw(root: Path, path: str) -> str:
+def _find_chart_paths(root: Path) -> list[str]:
+    """Return the directories of all charts that are not in another chart's ``charts``."""
+    directories = walk_source_directories(root, vendored=True)
+    paths = [path for path, file_names in directories if CHART_FILE in file_names]
+    subchart_prefixes = tuple("charts/" if path == "." else f"{path}/charts/" for path in paths)
+    return [path for path in paths if not path.startswith(subchart_prefixes)]
+
+
+def _find_dependency_paths(
+    charts_by_path: Mapping[str, Iterable[str]], samples: Collection[str]
+) -> set[str]:
+    dependencies = set()
+    for path, needed_paths in charts_by_path.items():
+        for needed in needed_paths:
+            # If only its own example or test depends on a chart, people still install that chart.
+            is_needed_by_sample = path in samples and needed not in samples
+            if needed != path and not is_needed_by_sample:
+                dependencies.add(needed)
+    return dependencies
+
+
+def _find_reason_to_skip(root: Path, path: str, dependencies: Collection[str]) -> str:
+    is_below_base = "base" in path.split("/")[:-1]
+    if path in dependencies or is_below_base or _is_library(root / path, root):
+        return "library charts, and charts that are part of something else"
     if is_uninstaller(path):
         return UNINSTALLER_REASON
-    return explain_left_out(encrypted.in_stack(Stack(path, path, "helm", {"chart": "./"}), root))
-
-
-def _is_held(path: str, found: Iterable[str]) -> bool:
-    """Tell whether a chart lies in the ``charts`` of another."""
-    return any(
-        path.startswith("charts/" if other == "." else f"{other}/charts/") for other in found
-    )
+    stack = Stack(path, path, "helm", {"chart": "./"})
+    return explain_left_out(find_encrypted_inputs(stack, root))
 
 
 def _is_library(directory: Path, root: Path) -> bool:
-    says = charts.read(directory, root)
-    return not isinstance(says, Unread) and says.get("type") == "library"
+    metadata = read_metadata(directory, root)
+    return not isinstance(metadata, UnreadableFile) and metadata.get("type") == "library"
 
 
-def _with_values(root: Path, releases: dict[str, str], samples: set[str]) -> Iterator[Proposal]:
-    """Yield a release for each environment that has a values file, else one; then the values that none of them reads.
+def _propose_with_values(
+    root: Path, releases: Mapping[str, str], samples: set[str]
+) -> Iterator[Proposal]:
+    """Yield a release for each chart and environment, and then the values files that none uses."""
+    outer_files = _find_values_above(root, releases)
+    real_charts = releases.keys() - samples
+    all_files = set(outer_files)
+    used_files: set[str] = set()
+    encrypted_files: set[str] = set()
 
-    Whose the values outside of a chart are is clear only where there is one chart.
-    """
-    outside = _values_above(root, list(releases))
-    deployed = releases.keys() - samples
-    seen, used = set(outside), set[str]()
-    encrypted_files = {path: _encrypted_values(root, path) for path in releases}
     for path, release in releases.items():
-        files = _values_inside(root, path) | (_plainly_named(outside) if deployed == {path} else {})
-        seen.update(files)
-        environments = _by_environment(files, path)
-        for name, values in environments.items():
-            used.update(values)
-            if len(environments) > 1:
-                proposal = replace(_release(path, release, name, values), name=name)
+        files = _find_values_inside(root, path)
+        # It is clear to which chart the outer files belong only if there is just one.
+        if real_charts == {path}:
+            files |= _select_generic_files(outer_files)
+        all_files.update(files)
+
+        encrypted = _find_encrypted_values(root, path)
+        encrypted_files.update(encrypted)
+
+        files_by_environment = _group_by_environment(files, path)
+        for environment, values_files in files_by_environment.items():
+            used_files.update(values_files)
+            if len(files_by_environment) > 1:
+                proposal = _propose_release(path, release, environment, values_files)
+                proposal = replace(proposal, name=environment)
             else:
-                proposal = _release(
-                    path, release, guess_environment(posixpath.dirname(path)), values
-                )
-            yield replace(proposal, unsure=_LACKS_VALUES if encrypted_files[path] else "")
-    yield from (
-        Proposal(file, {}, left_out=_ENCRYPTED)
-        for file in sorted(set().union(*encrypted_files.values()))
-    )
-    yield from (Proposal(file, {}, left_out=_UNUSED) for file in sorted(seen - used))
+                parent_environment = guess_environment(posixpath.dirname(path))
+                proposal = _propose_release(path, release, parent_environment, values_files)
+            yield replace(proposal, unsure=_MAY_LACK_VALUES if encrypted else "")
+
+    for file in sorted(encrypted_files):
+        yield Proposal(file, {}, left_out=_ENCRYPTED_VALUES)
+    for file in sorted(all_files - used_files):
+        yield Proposal(file, {}, left_out=_UNUSED_VALUES)
 
 
-def _release(path: str, release: str, environment: str, values: list[str]) -> Proposal:
-    options = {
+def _propose_release(path: str, release: str, environment: str, files: list[str]) -> Proposal:
+    options: dict[str, Any] = {
         "release": release,
-        "namespace": _slug(f"{release[:30]}-{environment}") if environment else release,
+        "namespace": _to_slug(f"{release[:30]}-{environment}") if environment else release,
         "chart": "./",
-        **({"valuesFiles": [posixpath.relpath(file, path) for file in values]} if values else {}),
-        "createNamespace": True,
     }
-    return Proposal(path, options, explained=_EXPLAINED, applications=frozenset({release}))
+    if files:
+        options["valuesFiles"] = [posixpath.relpath(file, path) for file in files]
+    options["createNamespace"] = True
+    return Proposal(path, options, explained=_OPTION_COMMENTS, applications=frozenset({release}))
 
 
-def _slug(name: str) -> str:
-    return re.sub(r"[^a-z0-9-]+", "-", name.lower()).strip("-")[:53].strip("-")
+def _to_slug(name: str) -> str:
+    slug = re.sub(r"[^a-z0-9-]+", "-", name.lower()).strip("-")
+    return slug[:_MAX_RELEASE_NAME_LENGTH].strip("-")
 
 
-def reads(stack: Stack, root: Path) -> tuple[str, ...]:
-    """Return globs of the release's chart, of the local charts that it depends on, and of its values files.
+# Values files
 
-    A chart above the root, which discovery doesn't follow, is helm's to build: it counts as well, with those it needs.
-    """
-    directory, local = root / stack.path, charts.tree_of(stack, root)
-    needed = (it.place(root / path) for path in local for it in charts.listed(root / path, root))
-    above = [need for need in needed if need and not is_inside(need, root)]
-    values = [
-        relative_to_root(Path(os.path.normpath(directory / file)), root)
-        for file in stack.options.get("valuesFiles", ())
-    ]
-    anywhere = Path(root.absolute().anchor)
-    above += [anywhere / path for need in tuple(above) for path in charts.tree(need, anywhere)]
-    places = {*local, *(os.path.relpath(need.resolve(), root.resolve()) for need in above)}
-    return tuple(
-        sorted({*(f"{path}/**" for path in places), *(path for path in values if path is not None)})
-    )
+
+def _find_values_inside(root: Path, chart: str) -> _ValuesFiles:
+    """Return the values files in a chart's directory, except for its own ``values.yaml``."""
+    yaml_files = _glob_values(root, chart, [_ANY_YAML_GLOB])
+    files = {file: label for file, label in yaml_files.items() if _is_environment(label)}
+    files |= _glob_values(root, chart, _VALUES_GLOBS)
+    return {file: label for file, label in files.items() if label}
+
+
+def _find_values_above(root: Path, charts: Collection[str]) -> _ValuesFiles:
+    parents = {parent for chart in charts for parent in path_and_parents(chart)}
+    files: _ValuesFiles = {}
+    for directory in sorted(parents.difference(charts)):
+        files |= _glob_values(root, directory, _VALUES_GLOBS)
+    return files
+
+
+def _select_generic_files(files: _ValuesFiles) -> _ValuesFiles:
+    """Keep ``prod.yaml`` and ``common.yaml``, but not ``redis-prod.yaml``."""
+    return {
+        file: label for file, label in files.items() if _is_environment(label) or is_base(label)
+    }
+
+
+def _group_by_environment(files: _ValuesFiles, chart: str) -> dict[str, list[str]]:
+    """Return the files of each environment, preceded by those that all environments share."""
+    common = [file for file, label in files.items() if is_base(label)]
+    groups: dict[str, list[str]] = {}
+    for file, label in sorted(files.items()):
+        if file not in common and guess_environment(os.path.relpath(file, chart)):
+            groups.setdefault(label, [*common, file])
+    return groups or {"": common}
+
+
+def _is_environment(label: str) -> bool:
+    return bool(label) and all(map(guess_environment, split_words(label)))
+
+
+def _glob_values(root: Path, directory: str, globs: Iterable[str]) -> _ValuesFiles:
+    files = {}
+    for path in sorted(path for glob in globs for path in (root / directory).glob(glob)):
+        relative_path = path.relative_to(root / directory)
+        if _PLAIN_PATH.fullmatch(relative_path.as_posix()) and _may_be_values(path, root):
+            files[path.relative_to(root).as_posix()] = _label_values_file(relative_path)
+    return files
+
+
+def _label_values_file(path: Path) -> str:
+    """Join the words of a path, without a leading directory such as ``envs`` or ``values``."""
+    distinctive_part = path.with_suffix("").as_posix().split("/", 1)[-1]
+    words = [word for word in split_words(distinctive_part) if word != "values"]
+    return "-".join(dict.fromkeys(words))
+
+
+def _may_be_values(path: Path, root: Path) -> bool:
+    content = read_mapping(path, root)
+    if isinstance(content, UnreadableFile):
+        return True
+    return not is_metadata(content.get("sops")) and not _is_manifest(content)
+
+
+def _find_encrypted_values(root: Path, chart: str) -> set[str]:
+    """Return the encrypted values in and above a chart, also under the names of helm-secrets."""
+    paths = list((root / chart).glob(_ANY_YAML_GLOB))
+    for directory in path_and_parents(chart):
+        for glob in (*_VALUES_GLOBS, *_SECRETS_GLOBS):
+            paths += (root / directory).glob(glob)
+
+    files = set()
+    for path in paths:
+        if not read_if_encrypted(path, root):
+            continue
+        content = read_mapping(path, root)
+        if isinstance(content, UnreadableFile) or _is_manifest(content):
+            continue
+        if is_metadata(content.get("sops")):
+            files.add(display_path(path, root))
+    return files
+
+
+def _is_manifest(content: Mapping[str, Any]) -> bool:
+    return "apiVersion" in content and "kind" in content

@@ -1,73 +1,106 @@
-"""Versions of charts, and the ranges in which a chart lists those of its dependencies: ``2.x.x``, ``>=1.2 <2``."""
+"""Compares chart versions, and matches them against ranges such as ``2.x.x`` or ``>=1.2 <2``.
+
+This follows Masterminds/semver, the library that helm uses.
+"""
 
 import re
 from itertools import takewhile
+from typing import NamedTuple
 
-Order = tuple[tuple[int, ...], bool, tuple[tuple[bool, int, str], ...]]
-"""The three numbers, whether it is a release, and the parts of a pre-release."""
+_MAX_LENGTH = 512
 
-_LONGEST = 512
-_VERSION = r"v?((?:[0-9]++|[xX*])(?:\.(?:[0-9]++|[xX*])){0,2})(?:-([0-9A-Za-z.-]++))?(?:\+[0-9A-Za-z.-]++)?"
-_TERM = rf"(!=|[<>]=?|=[<>]?|~>?|\^|)\s*+{_VERSION}(?:[\s,]++|\Z)"
+_NUMBER_OR_WILDCARD = r"(?:[0-9]++|[xX*])"
+_VERSION = (
+    rf"v?(?P<numbers>{_NUMBER_OR_WILDCARD}(?:\.{_NUMBER_OR_WILDCARD}){{0,2}})"
+    r"(?:-(?P<prerelease>[0-9A-Za-z.-]++))?"
+    r"(?:\+[0-9A-Za-z.-]++)?"
+)
+_CONSTRAINT = rf"(?P<operator>!=|[<>]=?|=[<>]?|~>?|\^|)\s*+{_VERSION}(?:[\s,]++|\Z)"
+_HYPHEN_RANGE = r"([^\s,]+)\s+-\s+"
 
 
-def order(version: str) -> Order | None:
-    """Return what sorts versions as helm does; None for what is none."""
-    found = re.fullmatch(_VERSION, version) if len(version) <= _LONGEST else None
-    if found is None or not found[1].replace(".", "").isdigit():
+class Version(NamedTuple):
+    """A version. The order of the fields makes these tuples sort as helm sorts versions."""
+
+    numbers: tuple[int, ...]
+    is_release: bool
+    prerelease: tuple[tuple[bool, int, str], ...]
+    """A sort key for each part, in which numbers come before words."""
+
+
+def parse_version(text: str) -> Version | None:
+    match = re.fullmatch(_VERSION, text) if len(text) <= _MAX_LENGTH else None
+    if match is None or not match["numbers"].replace(".", "").isdigit():
         return None
-    return _order(_stated(found[1]), found[2] or "")
+    return _make_version(_parse_numbers(match["numbers"]), match["prerelease"] or "")
 
 
-def allows(wanted: str, version: str) -> bool:
-    """Tell whether ``version`` is in the range ``wanted``. Nothing is in one that can't be read."""
-    found = order(version)
-    if found is None or len(wanted) > _LONGEST:
+def allows(version_range: str, version_text: str) -> bool:
+    """Check whether a version is in a range. A range that can't be parsed allows nothing."""
+    version = parse_version(version_text)
+    if version is None or len(version_range) > _MAX_LENGTH:
         return False
-    choices = [
-        re.sub(r"([^\s,]+)\s+-\s+", r">=\1 <=", choice.strip()) for choice in wanted.split("||")
+
+    alternatives = [
+        re.sub(_HYPHEN_RANGE, r">=\1 <=", alternative.strip())
+        for alternative in version_range.split("||")
     ]
-    readable = all(re.fullmatch(f"(?:{_TERM})+", choice) for choice in choices)
-    return readable and any(_meets_all(re.findall(_TERM, choice), found) for choice in choices)
+    if not all(re.fullmatch(f"(?:{_CONSTRAINT})+", alternative) for alternative in alternatives):
+        return False
+    return any(_meets_all(version, alternative) for alternative in alternatives)
 
 
-def _meets_all(terms: list[tuple[str, str, str]], version: Order) -> bool:
-    """Hold a version against terms; a pre-release counts only where one of them names a pre-release."""
-    counts = version[1] or any(early for _, _, early in terms)
-    return counts and all(
-        _meets(sign, _stated(numbers), early, version) for sign, numbers, early in terms
-    )
+def _meets_all(version: Version, constraints_text: str) -> bool:
+    constraints = list(re.finditer(_CONSTRAINT, constraints_text))
+    # A pre-release matches only if one of the constraints names a pre-release.
+    if not version.is_release and not any(constraint["prerelease"] for constraint in constraints):
+        return False
+    return all(_meets(version, constraint) for constraint in constraints)
 
 
-def _meets(sign: str, stated: tuple[int, ...], early: str, version: Order) -> bool:
-    lowest, numbers = _order(stated, early), version[0]
+def _meets(version: Version, constraint: re.Match[str]) -> bool:
+    fixed = _parse_numbers(constraint["numbers"])
+    lowest = _make_version(fixed, constraint["prerelease"] or "")
 
-    def shares(count: int) -> bool:
-        return version >= lowest and numbers[: min(count, len(stated))] == stated[:count]
+    def shares_prefix(length: int) -> bool:
+        prefix = fixed[:length]
+        return version >= lowest and version.numbers[: len(prefix)] == prefix
 
-    exact = len(stated) == len(numbers)
-    equal = version == lowest if exact else shares(len(stated))
-    above = version > lowest and not equal
-    return {
-        "": equal,
-        "=": equal,
-        "!=": not equal,
-        ">": above,
-        "<": version < lowest,
-        ">=": version >= lowest,
-        "<=": not above,
-        "~": shares(0 if stated == (0, 0, 0) else 2),
-        "^": shares(next((place for place, number in enumerate(stated, 1) if number), len(stated))),
-    }[{"=>": ">=", "=<": "<=", "~>": "~"}.get(sign, sign)]
+    has_wildcard = len(fixed) < len(version.numbers)
+    is_equal = shares_prefix(len(fixed)) if has_wildcard else version == lowest
+    is_above = version > lowest and not is_equal
+
+    match constraint["operator"]:
+        case "!=":
+            return not is_equal
+        case ">":
+            return is_above
+        case "<":
+            return version < lowest
+        case ">=" | "=>":
+            return version >= lowest
+        case "<=" | "=<":
+            return not is_above
+        case "~" | "~>":
+            # The major and minor version are fixed, but ~0.0.0 allows everything.
+            return shares_prefix(0 if fixed == (0, 0, 0) else 2)
+        case "^":
+            # Everything up to the first number that is not zero is fixed.
+            leading_zeros = len(list(takewhile(lambda number: number == 0, fixed)))
+            return shares_prefix(leading_zeros + 1)
+        case _:
+            return is_equal
 
 
-def _stated(numbers: str) -> tuple[int, ...]:
+def _parse_numbers(text: str) -> tuple[int, ...]:
     """Return the numbers before the first wildcard."""
-    return tuple(map(int, takewhile(str.isdigit, numbers.split("."))))
+    return tuple(map(int, takewhile(str.isdigit, text.split("."))))
 
 
-def _order(stated: tuple[int, ...], early: str) -> Order:
-    parts = (
-        (False, int(part), "") if part.isdigit() else (True, 0, part) for part in early.split(".")
+def _make_version(numbers: tuple[int, ...], prerelease: str) -> Version:
+    parts = tuple(
+        (False, int(part), "") if part.isdigit() else (True, 0, part)
+        for part in prerelease.split(".")
     )
-    return (*stated, 0, 0, 0)[:3], not early, tuple(parts)
+    padded_numbers = (*numbers, 0, 0, 0)[:3]
+    return Version(padded_numbers, is_release=not prerelease, prerelease=parts)

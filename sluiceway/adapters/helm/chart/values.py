@@ -1,4 +1,4 @@
-"""Collects the values of a stack's own files, which are masked in the job log (decision 0092)."""
+"""Reads a stack's values files. Any value may be a secret, so all are masked in the job log."""
 
 import re
 from collections.abc import Iterator, Mapping
@@ -8,7 +8,7 @@ from typing import Any
 
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.helm.chart.charts import Chart
-from sluiceway.adapters.helm.chart.yaml_files import Unread, mapping_in, text_of
+from sluiceway.adapters.helm.chart.yaml_files import UnreadableFile, parse_mapping, read_text
 from sluiceway.adapters.helm.target import HelmTarget
 from sluiceway.adapters.kubernetes import goyaml
 from sluiceway.adapters.kubernetes.secrets import go_number_spellings
@@ -16,74 +16,92 @@ from sluiceway.job_log.masking import MaybeSecret
 from sluiceway.model.reasons import Reason
 from sluiceway.model.trees import Float
 
-FILE = "values.yaml"
-SHORTEST = 4
-FEWEST_DIGITS = 6
-"""A number with fewer digits, such as a port, stands in too many places."""
+VALUES_FILE = "values.yaml"
 
-_SEPARATOR = re.compile(r"^---(?=\s|\Z)", re.MULTILINE)
+# Shorter values, such as a port number, appear in too many places to be masked.
+_MIN_STRING_LENGTH = 4
+_MIN_DIGITS = 6
+
+_DOCUMENT_SEPARATOR = re.compile(r"^---(?=\s|\Z)", re.MULTILINE)
 
 
-def values_of(place: Workplace, tree: Mapping[str, Chart]) -> list[str]:
-    """Return each text and each long number that the stack's files hold, once, in the spellings that helm prints.
+def find_values_to_mask(workplace: Workplace, charts: Mapping[str, Chart]) -> list[str]:
+    """Return the strings and long numbers in the values files, and in each local chart's own.
 
-    These are its values files, and the ``values.yaml`` of each local chart in its ``tree``. A file that
-    can't be read holds nothing. The stack's own names (release, namespace, chart) are left out.
+    The names of the release, its namespace and its chart are left out. So are unreadable files.
     """
-    target = HelmTarget.of(place.stack)
-    files = [
-        *(place.directory / it for it in target.values_files),
-        *(place.root / path / FILE for path in tree),
-    ]
-    own = {target.release, target.namespace, target.chart, target.chart.rpartition("/")[2]}
-    own |= {chart.name for chart in list(tree.values())[-1:]}
-    found = dict.fromkeys(
-        value for file in files for value in _scalars(documents_of(file, place.root))
-    )
-    return [MaybeSecret(value) for value in found if value not in own]
+    target = HelmTarget.from_stack(workplace.stack)
+    files = [workplace.directory / name for name in target.values_files]
+    files += [workplace.root / path / VALUES_FILE for path in charts]
+
+    public_names = {target.release, target.namespace, target.chart, target.chart.rpartition("/")[2]}
+    if own_chart := next(reversed(list(charts.values())), None):
+        public_names.add(own_chart.name)
+
+    values: list[str] = []
+    for file in files:
+        values += _list_maskable_values(read_documents(file, workplace.root))
+    return [MaybeSecret(value) for value in dict.fromkeys(values) if value not in public_names]
 
 
-def with_cause(reason: Reason, place: Workplace) -> Reason:
-    """Add line and cause where helm can't read values that no check reads: the chart's own, or a later document."""
-    target, file = HelmTarget.of(place.stack), reason.names.get("file", "")
-    places = [file] if file in target.values_files else []
-    places += [f"{target.chart}/{FILE}"] if file == FILE and target.is_local else []
-    unread = next(
-        (unread for path in places for unread in _unread(place.directory / path, place.root)), None
-    )
-    return replace(reason, next_step=f"Line {unread.line} {unread.problem}.") if unread else reason
-
-
-def _unread(file: Path, root: Path) -> Iterator[Unread]:
-    text, above = text_of(file, root), 0
-    for document in () if isinstance(text, Unread) else _SEPARATOR.split(text):
-        if isinstance(says := mapping_in(document), Unread):
-            yield replace(says, line=above + says.line)
-        above += document.count("\n")
-
-
-def documents(text: str) -> Iterator[Any]:
-    """Yield the documents of a file, or why each can't be read: Helm 4 merges them, Helm 3 reads the first."""
-    for document in _SEPARATOR.split(text):
-        try:
-            yield goyaml.load(document)
-        except goyaml.UnreadableYAML as error:
-            yield Unread("is no YAML", error.line)
-
-
-def documents_of(file: Path, root: Path) -> list[Any]:
-    """Return the :func:`documents` of a file in the repo; none of one that can't be read."""
-    text = text_of(file, root)
-    return [] if isinstance(text, Unread) else list(documents(text))
-
-
-def _scalars(node: Any) -> Iterator[str]:
-    """Yield the texts, and each long number as it is and as Go prints it once it is a float: ``1.234567e+06``."""
+def _list_maskable_values(node: Any) -> Iterator[str]:
     if isinstance(node, dict | list):
-        for child in node.values() if isinstance(node, dict) else node:
-            yield from _scalars(child)
+        children = node.values() if isinstance(node, dict) else node
+        for child in children:
+            yield from _list_maskable_values(child)
     elif isinstance(node, int | Float):
-        if sum(map(str.isdigit, str(node))) >= FEWEST_DIGITS:
-            yield from (str(node), *go_number_spellings(node))
-    elif isinstance(node, str) and len(node) >= SHORTEST:
+        if sum(map(str.isdigit, str(node))) >= _MIN_DIGITS:
+            yield str(node)
+            # Helm reads numbers as floats, which Go prints like 1.234567e+06.
+            yield from go_number_spellings(node)
+    elif isinstance(node, str) and len(node) >= _MIN_STRING_LENGTH:
         yield node
+
+
+def read_documents(file: Path, root: Path) -> list[Any]:
+    text = read_text(file, root)
+    return [] if isinstance(text, UnreadableFile) else parse_documents(text)
+
+
+def parse_documents(text: str) -> list[Any]:
+    """Parse each document of a values file. Helm 4 merges them, and Helm 3 reads the first."""
+    documents = []
+    for document in _DOCUMENT_SEPARATOR.split(text):
+        try:
+            documents.append(goyaml.load(document))
+        except goyaml.UnreadableYAML as error:
+            documents.append(UnreadableFile("is not YAML", error.line))
+    return documents
+
+
+def add_yaml_problem(reason: Reason, workplace: Workplace) -> Reason:
+    """If helm could not parse a values file, replace the next step with the line and the cause.
+
+    ``sluiceway check`` misses these errors in a later document, and in a chart's own values.
+    """
+    target = HelmTarget.from_stack(workplace.stack)
+    file = reason.names.get("file", "")
+    candidates = []
+    if file in target.values_files:
+        candidates.append(file)
+    if file == VALUES_FILE and target.is_local:
+        candidates.append(f"{target.chart}/{VALUES_FILE}")
+
+    for candidate in candidates:
+        if error := _find_yaml_problem(workplace.directory / candidate, workplace.root):
+            return replace(reason, next_step=f"Line {error.line} {error.problem}.")
+    return reason
+
+
+def _find_yaml_problem(file: Path, root: Path) -> UnreadableFile | None:
+    text = read_text(file, root)
+    if isinstance(text, UnreadableFile):
+        return None
+
+    preceding_lines = 0
+    for document in _DOCUMENT_SEPARATOR.split(text):
+        result = parse_mapping(document)
+        if isinstance(result, UnreadableFile):
+            return replace(result, line=preceding_lines + result.line)
+        preceding_lines += document.count("\n")
+    return None

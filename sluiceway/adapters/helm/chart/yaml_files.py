@@ -1,4 +1,8 @@
-"""Reads YAML files as helm does."""
+"""Reads the YAML files of a chart as helm does, but never from outside the repo.
+
+A file that can't be used is a normal result here, because most callers skip it and leave the error
+to helm. Only ``sluiceway check`` reports it.
+"""
 
 import re
 import stat
@@ -10,87 +14,71 @@ from sluiceway import yaml_errors
 from sluiceway.adapters.kubernetes import goyaml
 from sluiceway.repo_files import FileTooLarge, is_inside, read_file
 
-LARGEST_MIB = 16
-"""A larger file is not read."""
+MAX_FILE_MIB = 16
+MAX_FILE_BYTES = MAX_FILE_MIB * 1024 * 1024
 
-_NOTHING = re.compile(r"\s*#|---\s*\Z|%")
-"""A line that holds no value."""
+_LINE_WITHOUT_VALUE = re.compile(r"\s*#|---\s*\Z|%")
 
 
 @dataclass(frozen=True, slots=True)
-class Unread:
-    """Why a file can't be used. ``line`` is 1-based, 0 where none can be named. Never holds what the file does."""
+class UnreadableFile:
+    """Why a file can't be used. It never quotes the file. ``line`` is 0 if there is none."""
 
     problem: str
     line: int = 0
 
+    @classmethod
+    def from_cause(cls, cause: yaml_errors.Cause) -> "UnreadableFile":
+        return cls(f"can't be read as YAML: {cause.message}", cause.line)
 
-def text_of(path: Path, root: Path) -> str | Unread:
-    """Return the text of a file inside ``root``, or why it can't be had."""
+
+def read_text(path: Path, root: Path) -> str | UnreadableFile:
     if not is_inside(path, root):
-        return Unread("leads out of the repo: name one in it")
+        return UnreadableFile("leads out of the repo: name one in it")
     try:
-        found = path.stat()
-        if stat.S_ISDIR(found.st_mode):
-            return Unread("is a directory, expected a file")
-        if not stat.S_ISREG(found.st_mode):
-            return Unread("is no regular file: put one there")
-        data = read_file(path, LARGEST_MIB * 1024 * 1024)
+        mode = path.stat().st_mode
+        if stat.S_ISDIR(mode):
+            return UnreadableFile("is a directory, expected a file")
+        if not stat.S_ISREG(mode):
+            return UnreadableFile("is no regular file: put one there")
+        return read_file(path, MAX_FILE_BYTES).decode("utf-8-sig")
     except FileTooLarge:
-        return Unread(f"is larger than {LARGEST_MIB} MiB: take out what is not needed")
+        return UnreadableFile(f"is larger than {MAX_FILE_MIB} MiB: take out what is not needed")
     except FileNotFoundError:
-        return Unread(
-            "is a link to nothing: mend it, or remove it"
-            if path.is_symlink()
-            else "there is no such file: mend the path, or write it"
-        )
+        if path.is_symlink():
+            return UnreadableFile("is a link to nothing: mend it, or remove it")
+        return UnreadableFile("there is no such file: mend the path, or write it")
     except OSError as error:
-        return Unread(f"can't be read ({error.strerror}): see who may read it")
-    return _decoded(data)
+        return UnreadableFile(f"can't be read ({error.strerror}): see who may read it")
+    except UnicodeDecodeError as error:
+        line = error.object.count(b"\n", 0, error.start) + 1
+        return UnreadableFile("is not UTF-8 text: save it as UTF-8", line)
 
 
-def mapping_of(path: Path, root: Path) -> dict[str, Any] | Unread:
-    """Return what the first document of a YAML file says; an empty one says nothing.
-
-    Helm refuses anything but a mapping too.
-    """
-    text = text_of(path, root)
-    return text if isinstance(text, Unread) else mapping_in(text)
+def read_mapping(path: Path, root: Path) -> dict[str, Any] | UnreadableFile:
+    text = read_text(path, root)
+    return text if isinstance(text, UnreadableFile) else parse_mapping(text)
 
 
-def mapping_in(text: str) -> dict[str, Any] | Unread:
-    """Return what the first document of a text says, likewise."""
+def parse_mapping(text: str) -> dict[str, Any] | UnreadableFile:
+    """Parse the first document. Like helm, accept only a mapping or an empty document."""
     try:
         tree = goyaml.load(text)
     except goyaml.UnreadableYAML as error:
+        if cause := error.cause or yaml_errors.find_non_yaml(text, max(error.line, 1)):
+            return UnreadableFile.from_cause(cause)
         expected = "" if error.expected == "YAML" else f": expected {error.expected}"
-        cause = error.cause or yaml_errors.find_non_yaml(text, max(error.line, 1))
-        return no_yaml(cause) or Unread(f"can't be read as YAML{expected}", error.line)
+        return UnreadableFile(f"can't be read as YAML{expected}", error.line)
+
     if tree is None or isinstance(tree, dict):
         return tree or {}
-    return no_yaml(yaml_errors.find_fake_space(text)) or Unread(
-        "holds no mapping: write keys with their values", _first_line(text)
-    )
+    if cause := yaml_errors.find_fake_space(text):
+        return UnreadableFile.from_cause(cause)
+    return UnreadableFile("holds no mapping: write keys with their values", _find_first_value(text))
 
 
-def no_yaml(cause: yaml_errors.Cause | None) -> Unread | None:
-    """Return why a file with such a cause can't be used; None without one."""
-    return Unread(f"can't be read as YAML: {cause.message}", cause.line) if cause else None
-
-
-def _decoded(data: bytes) -> str | Unread:
-    try:
-        return data.decode("utf-8-sig")
-    except UnicodeDecodeError as error:
-        return Unread(
-            "is not UTF-8 text: save it as UTF-8", error.object.count(b"\n", 0, error.start) + 1
-        )
-
-
-def _first_line(text: str) -> int:
-    said = (
-        number
-        for number, line in enumerate(text.split("\n"), 1)
-        if line.strip() and not _NOTHING.match(line)
-    )
-    return next(said, 1)
+def _find_first_value(text: str) -> int:
+    for number, line in enumerate(text.split("\n"), 1):
+        if line.strip() and not _LINE_WITHOUT_VALUE.match(line):
+            return number
+    return 1

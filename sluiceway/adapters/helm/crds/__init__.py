@@ -1,1 +1,1 @@
-"""CustomResourceDefinitions: a chart's ``crds`` directory, and custom objects checked against their definitions."""
+"""CustomResourceDefinitions (CRDs): a chart's ``crds`` directories, and objects of custom kinds."""

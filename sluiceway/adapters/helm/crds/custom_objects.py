@@ -1,244 +1,312 @@
-"""Checks the custom objects of a deploy against their definitions: the cluster's, and those that the chart brings."""
+"""Checks the custom objects of a deploy against the cluster's CRDs and the chart's own.
+
+Helm never upgrades the CRDs in a chart's ``crds`` directory. So a new version of a chart can use
+fields or kinds that the cluster doesn't know until the user applies those CRDs.
+"""
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 
+from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.commands import RenderMode
 from sluiceway.adapters.helm.comparison import ManifestDiff
-from sluiceway.adapters.helm.crds.directory import Crds, apply_command, ask_crds, read_crds
+from sluiceway.adapters.helm.crds.directory import (
+    ChartCrds,
+    format_apply_command,
+    read_crds,
+    start_showing_crds,
+)
 from sluiceway.adapters.helm.errors import ERRORS
 from sluiceway.adapters.helm.live.lookup import ClusterState
-from sluiceway.adapters.helm.manifests import ChartManifest, Event, says_keep
+from sluiceway.adapters.helm.manifests import ChartManifest, Event, GroupKind
 from sluiceway.adapters.helm.release import ApplyMethod
 from sluiceway.adapters.kubernetes import ciphertext, crd
+from sluiceway.adapters.kubernetes.helm_ownership import has_keep_policy
 from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef, api_group, is_built_in
 from sluiceway.model.changes import Change
 from sluiceway.model.paths import Path, write_path
 from sluiceway.model.reasons import Reason
 from sluiceway.model.text import join_names
 
-_MOST = 12
-"""How many files the command in a note names."""
+_MAX_FILES_IN_COMMAND = 12
+_MAX_DIFFERENCES_SHOWN = 3
 
 
-def crds_for_upgrade(
-    client: HelmClient, compared: Iterable[ManifestDiff], mode: RenderMode
-) -> Crds | Reason:
-    """Read the ``crds`` where an upgrade changes a custom object, or anything of a chart that plainly has some."""
-    changed = [it.either for it in compared if it.op != "same"]
-    plainly = client.target.is_local and (client.chart_directory / "crds").is_dir()
-    needed = any(plainly or not is_built_in(item.object.group) for item in changed)
-    return read_crds(client, ask_crds(client), mode) if needed else Crds()
+def read_crds_for_upgrade(
+    client: HelmClient, diffs: Iterable[ManifestDiff], mode: RenderMode
+) -> ChartCrds:
+    """Read the ``crds`` if a custom object changes, or anything in a chart known to have some."""
+    changed = [diff.manifest.object for diff in diffs if diff.op != "same"]
+    has_crds_directory = client.target.is_local and (client.chart_directory / "crds").is_dir()
+    if any(has_crds_directory or not is_built_in(obj.group) for obj in changed):
+        return read_crds(client, start_showing_crds(client), mode)
+    return ChartCrds()
 
 
-def definitions_wanted(compared: Iterable[ManifestDiff], brought: Crds) -> Iterator[ObjectRef]:
-    """Yield the definitions that have to be read from the cluster."""
-    yield from (item.ref for item in brought.items)
-    kinds = {
-        it.either.group_kind for it in compared if it.op in ("create", "update")
-    } - brought.kinds.keys()
-    for group, kind in sorted(kinds):
-        names = () if is_built_in(group) else crd.likely_names(group, kind)
-        yield from (ObjectRef(crd.API_VERSION, crd.KIND, None, name) for name in names)
+def list_needed_crds(diffs: Iterable[ManifestDiff], chart_crds: ChartCrds) -> Iterator[ObjectRef]:
+    """Yield the CRDs that have to be read from the cluster."""
+    for manifest in chart_crds.manifests:
+        yield manifest.ref
+
+    written_kinds = {diff.manifest.group_kind for diff in diffs if diff.op in ("create", "update")}
+    for group, kind in sorted(written_kinds - chart_crds.by_kind.keys()):
+        if not is_built_in(group):
+            for name in crd.likely_names(group, kind):
+                yield ObjectRef(crd.API_VERSION, crd.KIND, None, name)
 
 
-def with_crds_hint(client: HelmClient, reason: Reason, mode: RenderMode) -> Reason:
-    """Return why a render failed; with the way out where it lacks a kind that the chart's ``crds`` have."""
-    brought = read_crds(client, ask_crds(client), mode) if reason.detail == "kind-unknown" else None
-    return _with_command(client, reason, brought, mode) if isinstance(brought, Crds) else reason
+def add_crds_advice(client: HelmClient, reason: Reason, mode: RenderMode) -> Reason:
+    """If a render failed on a kind that the chart's ``crds`` define, advise applying them."""
+    if reason.detail != "kind-unknown":
+        return reason
+    try:
+        chart_crds = read_crds(client, start_showing_crds(client), mode)
+    except StepFailed:
+        return reason
+    return _add_apply_advice(client, reason, chart_crds, mode)
 
 
-def _with_command(client: HelmClient, reason: Reason, brought: Crds, mode: RenderMode) -> Reason:
-    version, kind = reason.names.get("version", ""), reason.names.get("kind", "")
-    definition = brought.kinds.get((api_group(version), kind))
+def _add_apply_advice(
+    client: HelmClient, reason: Reason, chart_crds: ChartCrds, mode: RenderMode
+) -> Reason:
+    version = reason.names.get("version", "")
+    definition = chart_crds.by_kind.get((api_group(version), reason.names.get("kind", "")))
     if definition is None or version not in crd.served_schemas(definition):
         return reason
-    needed = [it for it in brought.items if it.address == definition.address]
-    command = apply_command(client, [*needed, *brought.missing(ClusterState())], mode)
-    return replace(
-        reason,
-        next_step=f"The chart's crds have it, and helm upgrades none. Apply them first: {command}.",
-    )
+
+    needed = chart_crds.select({definition.address}) + chart_crds.find_missing(ClusterState())
+    command = format_apply_command(client, needed, mode)
+    next_step = f"The chart's crds have it, and helm upgrades none. Apply them first: {command}."
+    return replace(reason, next_step=next_step)
 
 
 @dataclass(frozen=True, slots=True)
-class _Misfit:
-    """Where an object does not fit the definition that the cluster has when the release goes out.
+class _SchemaMismatch:
+    """The fields of an object that the cluster's CRD doesn't accept at the time of the deploy."""
 
-    ``newer`` are the paths that the chart's own definition takes, ``unknown`` the fields that neither has.
-    """
-
-    item: ChartManifest
-    newer: Sequence[Path]
+    manifest: ChartManifest
+    need_newer_crd: Sequence[Path]
+    """The chart's own version of the CRD accepts these."""
     unknown: Sequence[Path]
+    """Neither version of the CRD has these."""
 
-    def at(self, paths: Sequence[Path]) -> str:
-        return f"{join_names([write_path(path) for path in paths])} of {self.item.address}"
+    def describe(self, paths: Sequence[Path]) -> str:
+        return f"{join_names([write_path(path) for path in paths])} of {self.manifest.address}"
 
 
 @dataclass(frozen=True, slots=True)
 class CustomKinds:
-    """The custom kinds of one deploy."""
+    """The custom kinds in one deploy."""
 
     client: HelmClient
     mode: RenderMode
     event: Event
-    compared: Sequence[ManifestDiff]
-    brought: Crds
+    diffs: Sequence[ManifestDiff]
+    chart_crds: ChartCrds
     live: ClusterState
-    method: ApplyMethod
+    apply_method: ApplyMethod
 
     @property
-    def made(self) -> list[ChartManifest]:
-        """What the deploy makes of the ``crds``. What the templates have too is left to them: helm would refuse it."""
-        templated = {it.address for it in self.compared}
-        missing = self.brought.missing(self.live) if self.event == "install" else ()
-        return [item for item in missing if item.address not in templated]
+    def crds_to_create(self) -> list[ChartManifest]:
+        """The missing CRDs that an install creates first."""
+        if self.event != "install":
+            return []
+        # Helm would refuse a template whose CRD has just been created outside of the release.
+        templated = {diff.address for diff in self.diffs}
+        missing = self.chart_crds.find_missing(self.live)
+        return [manifest for manifest in missing if manifest.address not in templated]
 
-    def refusal(self) -> Reason | None:
-        """Return why the cluster would not take an object as the chart renders it, or None."""
-        return (
-            next(self._unserved(), None)
-            or self._newer()
-            or next(self._unknown(), None)
-            or self._taken_along()
-        )
+    def check(self) -> None:
+        """Fail if the cluster would not accept an object as the chart renders it."""
+        self._check_kinds_are_served()
+        mismatches = self._find_schema_mismatches()
+        self._check_crds_are_current(mismatches)
+        self._check_unknown_fields(mismatches)
+        self._check_deleted_crds()
 
-    def marked(self, changes: Iterable[Change]) -> tuple[Change, ...]:
-        """Return the changes, those as unchecked whose kinds the cluster does not serve yet."""
-        new = {item.address for item in self._applied() if item.ref in self.live.unserved}
-        return tuple(replace(it, unchecked=it.address in new) for it in changes)
+    def mark_unchecked(self, changes: Iterable[Change]) -> tuple[Change, ...]:
+        """Mark the changes of objects whose kind the cluster doesn't serve yet."""
+        unserved = {
+            manifest.address for manifest in self._applied if manifest.ref in self.live.unserved
+        }
+        return tuple(replace(change, unchecked=change.address in unserved) for change in changes)
 
     def notes(self) -> Iterator[str]:
-        """Say what the row can't."""
-        if self.mode.new_kinds and any(self._applied()):
+        if self.mode.new_kinds and self._applied:
             yield (
-                "the kinds of the chart's crds are made first, and the release only if the chart then renders what was "
-                "previewed"
+                "the kinds of the chart's crds are made first, and the release only if the chart "
+                "then renders what was previewed"
             )
-        yield from self._left_alone()
-        for it in self._misfits():
-            if it.unknown:
-                yield f"the cluster drops {it.at(it.unknown)}: the definition of its kind has no such field"
-            if it.newer:
+        yield from self._outdated_crd_notes()
+
+        for mismatch in self._find_schema_mismatches():
+            if mismatch.unknown:
                 yield (
-                    f"{it.at(it.newer)} needs the definition that this same upgrade brings, and helm does not wait for "
-                    "that: the cluster may refuse or drop it. To be sure, deploy the definition first"
+                    f"the cluster drops {mismatch.describe(mismatch.unknown)}: the definition of "
+                    "its kind has no such field"
                 )
-        for gone in self._deleted().values():
-            yield f"{gone.address} is deleted with every object of its kind, in every namespace"
+            if mismatch.need_newer_crd:
+                yield (
+                    f"{mismatch.describe(mismatch.need_newer_crd)} needs the definition that this "
+                    "same upgrade brings, and helm does not wait for that: the cluster may refuse "
+                    "or drop it. To be sure, deploy the definition first"
+                )
 
-    def _applied(self) -> Iterator[ChartManifest]:
-        return (it.after for it in self.compared if it.after and it.after.made_by(self.event))
+        for definition in self._find_deleted_crds().values():
+            yield (
+                f"{definition.address} is deleted with every object of its kind, in every namespace"
+            )
 
-    def _deleted(self) -> dict[tuple[str, str], LiveObject]:
-        dropped = (it.either for it in self.compared if it.after is None and not it.either.hook)
-        return crd.index_by_kind(
-            it.object for it in dropped if not says_keep((self.live.get(it.ref) or it).tree)
-        )
+    @property
+    def _applied(self) -> list[ChartManifest]:
+        rendered = filter(None, (diff.after for diff in self.diffs))
+        return [manifest for manifest in rendered if manifest.is_applied_on(self.event)]
 
-    def _taken_along(self) -> Reason | None:
-        """Return the reason where an object that the row lets stay would go with the definition of its kind."""
-        deleted = self._deleted()
-        staying = (it.either for it in self.compared if it.op != "delete" and not it.either.hook)
-        item = next((item for item in staying if item.group_kind in deleted), None)
-        if item is None:
-            return None
-        name = deleted[item.group_kind].name
-        return Reason(
-            "preparation-failed",
-            f"the chart's templates drop the definition {name}, which would take {item.address} along",
-            f"Have helm leave it: `kubectl annotate crd {name} helm.sh/resource-policy=keep`.",
-            names={"object": item.address},
-        )
+    def _check_kinds_are_served(self) -> None:
+        """Check what no render has: helm ignores the kinds of hooks, and of a render to files."""
+        created_first = _index_crds(self.crds_to_create)
+        # Only a hook can run late enough to use a CRD from the templates.
+        available_to_hooks = created_first | _index_crds(self._applied)
 
-    def _unserved(self) -> Iterator[Reason]:
-        """Yield what no render has told: helm does not look at the kinds of hooks, nor at any in a render to files."""
-        first = crd.index_by_kind(item.object for item in self.made)
-        later = first | crd.index_by_kind(item.object for item in self._applied())
-        for item in self._applied():
-            named, definition = item.ref, (later if item.hook else first).get(item.group_kind)
-            if named not in self.live.unserved or (
-                definition and named.api_version in crd.served_schemas(definition)
-            ):
+        for manifest in self._applied:
+            ref = manifest.ref
+            if ref not in self.live.unserved:
                 continue
-            if item.hook and item.group_kind not in self.brought.kinds:
-                continue  # an operator of the chart may make the kind before the hook runs
-            yield _with_command(self.client, _no_such_kind(named), self.brought, self.mode)
+            available = available_to_hooks if manifest.is_hook else created_first
+            definition = available.get(manifest.group_kind)
+            if definition and ref.api_version in crd.served_schemas(definition):
+                continue
+            # An operator in the chart may create the kind before the hook runs.
+            if manifest.is_hook and manifest.group_kind not in self.chart_crds.by_kind:
+                continue
 
-    def _misfits(self) -> Iterator[_Misfit]:
-        there = crd.index_by_kind(
-            [*self.live.objects.values(), *(item.object for item in self.made)]
-        )
-        charts = self.brought.kinds | crd.index_by_kind(item.object for item in self._applied())
-        changed = {it.address for it in self.compared if it.op != "same"}
-        for item in self._applied():
-            if item.address in changed and item.group_kind in there:
-                found = crd.schema_violations(item.object, there[item.group_kind])
-                own = charts.get(item.group_kind)
-                has_version = own and item.object.api_version in crd.served_schemas(own)
-                still = crd.schema_violations(item.object, own) if own and has_version else found
-                newer, unknown = (
-                    [at for at in found if at not in still],
-                    [at for at in found if still.get(at)],
-                )
-                yield _Misfit(item, newer, unknown)
+            names = {"kind": ref.kind, "version": ref.api_version}
+            reason = replace(ERRORS["kind-unknown"].to_reason(names), kind="preparation-failed")
+            raise StepFailed(_add_apply_advice(self.client, reason, self.chart_crds, self.mode))
 
-    def _newer(self) -> Reason | None:
-        brought = self.brought.kinds
-        found = [it for it in self._misfits() if it.newer and it.item.group_kind in brought]
-        if not found:
-            return None
-        needed = {brought[it.item.group_kind].address for it in found}
-        command = apply_command(
-            self.client, (item for item in self.brought.items if item.address in needed), self.mode
-        )
-        return Reason(
-            "preparation-failed",
-            f"the chart's crds are newer than the cluster's, which would drop or refuse {found[0].at(found[0].newer)}",
-            f"Helm upgrades none of them. Apply them first: {command}.",
-            names={"object": found[0].item.address},
-        )
+    def _find_schema_mismatches(self) -> list[_SchemaMismatch]:
+        in_cluster = crd.index_by_kind(self.live.objects.values())
+        in_cluster |= _index_crds(self.crds_to_create)
+        in_chart = self.chart_crds.by_kind | _index_crds(self._applied)
+        changed = {diff.address for diff in self.diffs if diff.op != "same"}
 
-    def _unknown(self) -> Iterator[Reason]:
-        """Yield the fields that fail a server-side apply. Any other one loses them, which a note says."""
-        for it in self._misfits():
-            if encrypted := ciphertext.undeclared_sops_reason(
-                it.item.tree, it.unknown, it.item.source or "the render"
-            ):
-                yield encrypted
-            if it.unknown and self.method.ask(self.client) is True:
-                yield Reason(
-                    "preparation-failed",
-                    f"the cluster would refuse {it.at(it.unknown)}: the definition of its kind has no such field",
-                    "Take the field out, correct its name, or upgrade the CustomResourceDefinition first.",
-                    names={"object": it.item.address},
-                )
+        mismatches = []
+        for manifest in self._applied:
+            if manifest.address not in changed or manifest.group_kind not in in_cluster:
+                continue
+            obj = manifest.object
+            violations = crd.schema_violations(obj, in_cluster[manifest.group_kind])
 
-    def _left_alone(self) -> Iterator[str]:
-        """Say where the cluster is not as the chart's ``crds`` are, and stays so."""
-        other = [
-            (item, "not there")
-            for item in self.brought.missing(self.live)
-            if self.event == "upgrade"
+            remaining = violations
+            newer_crd = in_chart.get(manifest.group_kind)
+            if newer_crd and obj.api_version in crd.served_schemas(newer_crd):
+                remaining = crd.schema_violations(obj, newer_crd)
+
+            need_newer_crd = [path for path in violations if path not in remaining]
+            unknown = [path for path in violations if remaining.get(path)]
+            mismatches.append(_SchemaMismatch(manifest, need_newer_crd, unknown))
+        return mismatches
+
+    def _check_crds_are_current(self, mismatches: Sequence[_SchemaMismatch]) -> None:
+        definitions = self.chart_crds.by_kind
+        outdated = [
+            mismatch
+            for mismatch in mismatches
+            if mismatch.need_newer_crd and mismatch.manifest.group_kind in definitions
         ]
-        for item in self.brought.items:
-            there = self.live.get(item.ref)
-            if there and (differences := crd.schema_differences(item.object, there)):
-                other.append((item, join_names(differences, 3)))
-        if other:
-            command = apply_command(self.client, (item for item, _ in other[:_MOST]), self.mode)
+        if not outdated:
+            return
+
+        addresses = {definitions[mismatch.manifest.group_kind].address for mismatch in outdated}
+        command = format_apply_command(self.client, self.chart_crds.select(addresses), self.mode)
+        first = outdated[0]
+        reason = Reason(
+            "preparation-failed",
+            "the chart's crds are newer than the cluster's, which would drop or refuse "
+            f"{first.describe(first.need_newer_crd)}",
+            f"Helm upgrades none of them. Apply them first: {command}.",
+            names={"object": first.manifest.address},
+        )
+        raise StepFailed(reason)
+
+    def _check_unknown_fields(self, mismatches: Sequence[_SchemaMismatch]) -> None:
+        """Refuse unknown fields in a server-side apply. A patch drops them, which a note says."""
+        for mismatch in mismatches:
+            manifest = mismatch.manifest
+            source = manifest.source or "the render"
+            if reason := ciphertext.undeclared_sops_reason(manifest.tree, mismatch.unknown, source):
+                raise StepFailed(reason)
+            if mismatch.unknown and self.apply_method.is_known_server_side(self.client):
+                reason = Reason(
+                    "preparation-failed",
+                    f"the cluster would refuse {mismatch.describe(mismatch.unknown)}: the "
+                    "definition of its kind has no such field",
+                    "Take the field out, correct its name, or upgrade the "
+                    "CustomResourceDefinition first.",
+                    names={"object": manifest.address},
+                )
+                raise StepFailed(reason)
+
+    def _find_deleted_crds(self) -> dict[GroupKind, LiveObject]:
+        deleted = []
+        for diff in self.diffs:
+            stored = diff.manifest
+            if diff.after is not None or stored.is_hook:
+                continue
+            if not has_keep_policy(self.live.get(stored.ref) or stored.object):
+                deleted.append(stored)
+        return _index_crds(deleted)
+
+    def _check_deleted_crds(self) -> None:
+        """Refuse to delete the CRD of an object that is meant to stay."""
+        deleted = self._find_deleted_crds()
+        for diff in self.diffs:
+            manifest = diff.manifest
+            if diff.op == "delete" or manifest.is_hook or manifest.group_kind not in deleted:
+                continue
+            name = deleted[manifest.group_kind].name
+            reason = Reason(
+                "preparation-failed",
+                f"the chart's templates drop the definition {name}, which would take "
+                f"{manifest.address} along",
+                f"Have helm leave it: `kubectl annotate crd {name} helm.sh/resource-policy=keep`.",
+                names={"object": manifest.address},
+            )
+            raise StepFailed(reason)
+
+    def _outdated_crd_notes(self) -> Iterator[str]:
+        """Describe how the cluster's CRDs differ from the chart's, and will still differ."""
+        outdated = []
+        descriptions = []
+        if self.event == "upgrade":
+            for manifest in self.chart_crds.find_missing(self.live):
+                outdated.append(manifest)
+                descriptions.append(f"{manifest.object.name} (not there)")
+        for manifest in self.chart_crds.manifests:
+            live_crd = self.live.get(manifest.ref)
+            if live_crd and (differences := crd.schema_differences(manifest.object, live_crd)):
+                outdated.append(manifest)
+                fields = join_names(differences, _MAX_DIFFERENCES_SHOWN)
+                descriptions.append(f"{manifest.object.name} ({fields})")
+
+        if outdated:
+            advice = format_apply_command(self.client, outdated[:_MAX_FILES_IN_COMMAND], self.mode)
+            if len(outdated) > _MAX_FILES_IN_COMMAND:
+                advice += "; a preview then names the rest"
             yield (
                 "the cluster differs from the chart's crds, and the deploy leaves it so: "
-                f"{join_names([f'{item.object.name} ({how})' for item, how in other], 3)}. If the chart's are the newer "  # noqa: E501
-                f"ones: {command}" + ("; a preview then names the rest" if other[_MOST:] else "")
+                f"{join_names(descriptions, _MAX_DIFFERENCES_SHOWN)}. If the chart's are the newer "
+                f"ones: {advice}"
             )
-        denied = [item.object.name for item in self.brought.items if item.ref in self.live.denied]
-        if denied:
-            yield f"the chart's crds are not compared with the cluster: this account may not get {join_names(denied)}"
+
+        refs = [manifest.ref for manifest in self.chart_crds.manifests]
+        if denied := [ref.name for ref in refs if ref in self.live.denied]:
+            yield (
+                "the chart's crds are not compared with the cluster: this account may not get "
+                f"{join_names(denied)}"
+            )
 
 
-def _no_such_kind(named: ObjectRef) -> Reason:
-    reason = ERRORS["kind-unknown"].to_reason({"kind": named.kind, "version": named.api_version})
-    return replace(reason, kind="preparation-failed")
+def _index_crds(manifests: Iterable[ChartManifest]) -> dict[GroupKind, LiveObject]:
+    return crd.index_by_kind(manifest.object for manifest in manifests)

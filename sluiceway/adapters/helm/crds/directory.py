@@ -1,155 +1,189 @@
-"""Reads a chart's ``crds`` directories. They are no part of a release: a first install creates what is missing."""
+"""Reads the ``crds`` directories of a chart and its subcharts.
+
+Their files are not part of a release. A first install creates the CRDs that are missing, and helm
+never updates or deletes them.
+"""
 
 import os
 import re
 import shlex
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 
-from sluiceway.adapters.exits import succeeded
-from sluiceway.adapters.helm import manifests
 from sluiceway.adapters.helm.client import HelmClient
-from sluiceway.adapters.helm.commands import Capabilities, RenderMode
-from sluiceway.adapters.helm.crds import unserved
+from sluiceway.adapters.helm.commands import Capabilities, NewKinds, RenderMode
+from sluiceway.adapters.helm.crds.unserved import read_capabilities, render_crd_files
 from sluiceway.adapters.helm.live.lookup import ClusterState
-from sluiceway.adapters.helm.manifests import ChartManifest
+from sluiceway.adapters.helm.manifests import (
+    ChartManifest,
+    GroupKind,
+    decode_output,
+    parse_manifests,
+)
 from sluiceway.adapters.kubernetes import crd, goyaml
 from sluiceway.adapters.kubernetes.objects import LiveObject
-from sluiceway.model.reasons import Reason
-from sluiceway.processes import Outcome, Running
+from sluiceway.processes import Running
 
-_TOP_LEVEL = re.compile(r"^(?=[^\s#])", re.MULTILINE)
-
-_APPLY = "kubectl apply --server-side --force-conflicts"
+_TOP_LEVEL_KEY = re.compile(r"^(?=[^\s#])", re.MULTILINE)
+_KUBECTL_APPLY = "kubectl apply --server-side --force-conflicts"
 
 
 @dataclass(frozen=True, slots=True)
-class Crds:
-    """What the directories hold, and what the cluster serves; the ``source`` of an item is its file."""
+class ChartCrds:
+    """The objects in the ``crds`` directories, and what the cluster already serves."""
 
-    items: Sequence[ChartManifest] = field(default=(), repr=False)
+    manifests: Sequence[ChartManifest] = field(default=(), repr=False)
     cluster: Capabilities = field(default_factory=Capabilities)
 
     @property
-    def kinds(self) -> dict[tuple[str, str], LiveObject]:
-        """The definitions, by group and kind."""
-        return crd.index_by_kind(item.object for item in self.items)
+    def by_kind(self) -> dict[GroupKind, LiveObject]:
+        return crd.index_by_kind(manifest.object for manifest in self.manifests)
 
-    def first_install(self, mode: RenderMode) -> RenderMode:
-        """Return how a first install renders: with the kinds that it has made by then."""
-        then = _serving(self.cluster, self.kinds.values())
-        return mode if then == self.cluster else replace(mode, new_kinds=(self.cluster, then))
+    def select(self, addresses: Collection[str]) -> list[ChartManifest]:
+        return [manifest for manifest in self.manifests if manifest.address in addresses]
 
-    def missing(self, live: ClusterState) -> Iterator[ChartManifest]:
-        """Yield what the cluster lacks. Of a definition that may not be read, it tells whether the kind is served."""
-        served = self.cluster.kinds
-        for item in self.items:
-            named = item.ref
-            if not (
-                live.get(named) if live.knows(named) else crd.defined_kind(item.object) in served
-            ):
-                yield item
+    def with_new_kinds(self, mode: RenderMode) -> RenderMode:
+        """Return the mode for a first install, which renders after it has created the CRDs."""
+        after = _add_kinds(self.cluster, self.by_kind.values())
+        if after == self.cluster:
+            return mode
+        return replace(mode, new_kinds=NewKinds(self.cluster, after))
 
+    def find_missing(self, live: ClusterState) -> list[ChartManifest]:
+        """Return what the cluster lacks. A CRD that wasn't read exists if its kind is served."""
+        served_kinds = self.cluster.kinds
 
-def ask_crds(client: HelmClient) -> Running | None:
-    """Ask whether the chart or a subchart has any; None for a chart that can have none."""
-    return client.start(client.commands.crds()) if may_have_crds(client) else None
+        def is_missing(manifest: ChartManifest) -> bool:
+            if live.knows(manifest.ref):
+                return live.lacks(manifest.ref)
+            return crd.defined_kind(manifest.object) not in served_kinds
+
+        return list(filter(is_missing, self.manifests))
 
 
 def may_have_crds(client: HelmClient) -> bool:
-    """Tell from the repo's files whether the chart can have any."""
+    """Check the repo's files for any sign of CRDs. A remote chart may always have some."""
     if not client.target.is_local:
         return True
-    there = any((client.chart_directory / name).is_dir() for name in ("crds", "charts"))
-    return there or any(found.lists_dependencies for found in client.charts.values())
+    if any((client.chart_directory / name).is_dir() for name in ("crds", "charts")):
+        return True
+    return any(chart.lists_dependencies for chart in client.charts.values())
 
 
-def read_crds(client: HelmClient, asked: Running | None, mode: RenderMode) -> Crds | Reason:
-    """Read them, if there are any. ``helm show crds`` won't do for that: it has those of disabled subcharts too."""
-    shown = asked.wait() if asked else None
-    if shown is not None and not succeeded(shown):
-        return client.failed(shown, "helm show crds")
-    # of a registry, helm also prints what it pulled
-    if shown is None or b"apiVersion" not in shown.stdout:
-        return Crds()
-    cluster = unserved.capabilities(client, mode)
-    if not isinstance(cluster, Capabilities):
-        return cluster or Crds()
-    files = unserved.crd_files(client, mode, lambda: _serving(cluster, _specs(shown.stdout)))
-    if isinstance(files, Outcome):
-        return client.failed(files, "helm template")
-    found: dict[str, ChartManifest] = {}
-    for file, text in files.items():
-        client.conceal_secrets(text.encode())
-        items = manifests.parse(text, client.target.namespace, "the chart's crds")
-        if isinstance(items, Reason):
-            return items
-        for item in items:
-            found.setdefault(item.address, ChartManifest(file, hook=False, tree=item.tree))
-    return Crds(tuple(found.values()), cluster)
+def start_showing_crds(client: HelmClient) -> Running | None:
+    return client.start(client.commands.show_crds()) if may_have_crds(client) else None
 
 
-def _serving(cluster: Capabilities, brought: Iterable[LiveObject]) -> Capabilities:
-    """Return the cluster as it is when those of the definitions are made whose kinds it lacks."""
-    kinds, served = cluster.kinds, list(cluster.served)
-    for definition in brought:
+def read_crds(client: HelmClient, show_crds: Running | None, mode: RenderMode) -> ChartCrds:
+    """Read the CRDs if ``helm show crds`` finds any.
+
+    That command's output is not enough. It includes disabled subcharts, and Helm 3 prints no
+    separator between two files. So the files come from a render.
+    """
+    if show_crds is None:
+        return ChartCrds()
+    outcome = show_crds.wait()
+    client.require_success(outcome, "helm show crds")
+    # Even without CRDs there can be output, because helm reports what it pulls from a registry.
+    if b"apiVersion" not in outcome.stdout:
+        return ChartCrds()
+
+    cluster = read_capabilities(client, mode)
+    if cluster is None:
+        return ChartCrds()
+    files = render_crd_files(
+        client, mode, lambda: _add_kinds(cluster, _parse_specs(outcome.stdout))
+    )
+
+    manifests: dict[str, ChartManifest] = {}
+    for file, content in files.items():
+        client.mask_secrets(content.encode())
+        for parsed in parse_manifests(content, client.target.namespace, "the chart's crds"):
+            manifest = ChartManifest(source=file, is_hook=False, tree=parsed.tree)
+            manifests.setdefault(manifest.address, manifest)
+    return ChartCrds(tuple(manifests.values()), cluster)
+
+
+def _add_kinds(cluster: Capabilities, definitions: Iterable[LiveObject]) -> Capabilities:
+    """Return the capabilities of the cluster after the missing CRDs have been created."""
+    existing_kinds = cluster.kinds
+    served = list(cluster.served)
+    for definition in definitions:
         group, kind = crd.defined_kind(definition)
-        for version in () if (group, kind) in kinds else crd.served_schemas(definition):
-            served += (version, f"{version}/{kind}")
+        if (group, kind) not in existing_kinds:
+            for api_version in crd.served_schemas(definition):
+                served += (api_version, f"{api_version}/{kind}")
     return replace(cluster, served=tuple(served))
 
 
-def _specs(shown: bytes) -> Iterator[LiveObject]:
-    """Yield each ``spec`` that ``helm show crds`` printed. Helm 3 prints nothing between two files."""
-    for block in _TOP_LEVEL.split(manifests.decoded(shown)):
-        with suppress(goyaml.UnreadableYAML):
-            if block.startswith(("spec:\n", "spec: ")):
+def _parse_specs(show_crds_output: bytes) -> Iterator[LiveObject]:
+    """Yield each top-level ``spec`` as an object of its own. This needs no document separators."""
+    for block in _TOP_LEVEL_KEY.split(decode_output(show_crds_output)):
+        if block.startswith(("spec:\n", "spec: ")):
+            with suppress(goyaml.UnreadableYAML):
                 yield LiveObject(goyaml.load(block))
 
 
-def apply_command(client: HelmClient, items: Iterable[ChartManifest], mode: RenderMode) -> str:
-    """Return the command with which a person applies these files of the ``crds``, in backticks.
+# The command with which a user applies CRDs
 
-    It is not ``helm show crds``: that has those of disabled subcharts too, and Helm 3 prints nothing between two files.
-    """
-    names = sorted({item.source for item in items})
-    files = [_in_the_repo(client, name) for name in names]
-    if all(files):
-        return f"`{_APPLY}{''.join(f' -f {shlex.quote(file)}' for file in files)}`"
-    written = "".join(f' -f "$d"/{shlex.quote(name)}' for name in names)
-    steps = (
+
+def format_apply_command(
+    client: HelmClient, manifests: Iterable[ChartManifest], mode: RenderMode
+) -> str:
+    """Return a shell command, in backticks, that applies the files of these CRDs."""
+    sources = sorted({manifest.source for manifest in manifests})
+    repo_paths = [_find_in_repo(client, source) for source in sources]
+    if all(repo_paths):
+        flags = "".join(f" -f {shlex.quote(path)}" for path in repo_paths)
+        return f"`{_KUBECTL_APPLY}{flags}`"
+
+    # The files are remote or packaged, so the command renders them into a temporary directory.
+    flags = "".join(f' -f "$d"/{shlex.quote(source)}' for source in sources)
+    steps = [
         "d=$(mktemp -d)",
         "trap 'rm -r \"$d\"' EXIT",
-        *_rendering(client, mode),
-        f"{_APPLY}{written}",
-    )
+        *_format_render_steps(client, mode),
+        f"{_KUBECTL_APPLY}{flags}",
+    ]
     return f"`({' && '.join(steps)})`"
 
 
-def _rendering(client: HelmClient, mode: RenderMode) -> Iterator[str]:
-    """Yield the steps that write them to ``$d``. A chart that lacks dependencies gets them in a copy."""
-    place, chart = client.place, shlex.quote(client.target.chart)
-    if place.built:
-        yield f'tar -chf - {shlex.join(f"./{path}" for path in client.charts)} | tar -xf - -C "$d"'
-        for path, found in client.charts.items():  # the stack's own is the last
-            chart = f'"$d"/{shlex.quote(path)}'
-            if found.lists_dependencies:
-                yield f"helm dependency build {chart}"
-    if place.stack.path != ".":
-        yield f"cd {shlex.quote(place.stack.path)}"
-    argv = client.commands.trial_render(replace(mode, schemas=True), "--include-crds").argv
-    yield f'{shlex.join(argv[:3])} {chart} {shlex.join(argv[4:])} --output-dir="$d"'
+def _format_render_steps(client: HelmClient, mode: RenderMode) -> Iterator[str]:
+    """Yield the shell commands that write the render to ``$d``."""
+    workplace = client.workplace
+    chart_argument = shlex.quote(client.target.chart)
+
+    # Missing dependencies are built in a copy, so that the user's checkout stays as it is.
+    if workplace.built:
+        directories = shlex.join(f"./{path}" for path in client.charts)
+        yield f'tar -chf - {directories} | tar -xf - -C "$d"'
+        # The stack's own chart comes last, so `chart_argument` ends up as its copy.
+        for path, chart in client.charts.items():
+            chart_argument = f'"$d"/{shlex.quote(path)}'
+            if chart.lists_dependencies:
+                yield f"helm dependency build {chart_argument}"
+
+    if workplace.stack.path != ".":
+        yield f"cd {shlex.quote(workplace.stack.path)}"
+    render = client.commands.trial_render(replace(mode, schemas=True), "--include-crds")
+    helm, template, release, _chart, *flags = render.argv
+    start = shlex.join([helm, template, release])
+    yield f'{start} {chart_argument} {shlex.join(flags)} --output-dir="$d"'
 
 
-def _in_the_repo(client: HelmClient, name: str) -> str:
-    """Return where a file that helm calls so lies in the repo; empty where it does not, or in a package."""
+def _find_in_repo(client: HelmClient, source: str) -> str:
+    """Return the repo path, if any, of a source like ``web/charts/db/crds/a.yaml``."""
     if not client.target.is_local:
         return ""
-    root, chart = client.place.root, client.chart_directory
-    below = name.partition("/")[2]
-    subchart, _, rest = below.rpartition("charts/")[2].partition("/")
-    others = (root / it.path / rest for it in client.charts.values() if it.name == subchart)
-    return next(
-        (os.path.relpath(file, root) for file in (chart / below, *others) if file.exists()), ""
-    )
+    root = client.workplace.root
+    _, _, path_in_chart = source.partition("/")
+    candidates = [client.chart_directory / path_in_chart]
+
+    # A local dependency is not in the `charts` directory, but elsewhere in the repo.
+    _, _, subchart_path = path_in_chart.rpartition("charts/")
+    subchart_name, _, path_in_subchart = subchart_path.partition("/")
+    subcharts = [chart for chart in client.charts.values() if chart.name == subchart_name]
+    candidates += [root / chart.path / path_in_subchart for chart in subcharts]
+
+    return next((os.path.relpath(file, root) for file in candidates if file.exists()), "")

@@ -1,17 +1,24 @@
-"""Merges three renders of a chart."""
+"""Merges three renders of a chart, to predict what it renders once its CRDs exist.
+
+The *online* render has asked the cluster, but doesn't know the new kinds. Two offline renders,
+without and with those kinds, show what the kinds change. That change is applied to the online one.
+"""
 
 import json
 from collections import Counter
 from typing import Any, NamedTuple
 
-from sluiceway.adapters.helm import manifests
-from sluiceway.adapters.helm.manifests import Document, Key
-from sluiceway.model.trees import is_same_tree
+from sluiceway.adapters.helm.manifests import (
+    Document,
+    ManifestKey,
+    UnreadableManifest,
+    parse_manifests,
+    split_documents,
+)
+from sluiceway.model.trees import MISSING, is_same_tree
 
-_ABSENT = object()
 
-
-class _Part(NamedTuple):
+class _DocumentGroup(NamedTuple):
     """The documents of one render that name the same objects, and those objects."""
 
     documents: list[Document]
@@ -19,55 +26,72 @@ class _Part(NamedTuple):
 
     @property
     def origin(self) -> tuple[str, ...]:
-        """The template and the kinds: what stays of objects whose names the chart draws."""
+        """The template and the kinds, which identify objects whose names are random."""
         return (self.documents[0].source, *(str(tree.get("kind")) for tree in self.trees))
 
 
-def merge_renders(asking: str, before: str, after: str) -> str:
-    """Return ``asking`` with the changes from ``before`` to ``after``, which are renders without a cluster.
+_NO_DOCUMENTS = _DocumentGroup([], [])
 
-    Where ``asking`` is not as ``before``, it counts: the chart has that from the cluster, or by chance.
+
+def merge_renders(online: str, before: str, after: str) -> str:
+    """Return ``online`` with the changes from ``before`` to ``after``.
+
+    If ``online`` differs from ``before``, it wins. That value came from the cluster, or is random.
     """
     try:
-        sides = [_parts(printed) for printed in (asking, before, after)]
-    except manifests.UnreadableManifest:
-        return asking
-    texts: list[str] = []
-    named = sides[0] | sides[2]
-    drawn = Counter(part.origin for keys, part in sides[1].items() if keys not in named)
-    for keys in named:
-        ours, old, new = (side.get(keys, _Part([], [])) for side in sides)
-        # no new object, only another name
-        if not ours.documents and not old.documents and drawn[new.origin]:
-            drawn[new.origin] -= 1
-            continue
-        trees = _merged(ours.trees, old.trees, new.trees)
-        whole = next((part for part in (ours, new) if is_same_tree(part.trees, trees)), None)
-        if whole is not None:
-            texts += (document.text for document in whole.documents)
+        online_groups, before_groups, after_groups = map(_group_documents, (online, before, after))
+    except UnreadableManifest:
+        return online
+
+    all_keys = online_groups | after_groups
+    renamed = Counter(group.origin for key, group in before_groups.items() if key not in all_keys)
+
+    documents = []
+    for key in all_keys:
+        current = online_groups.get(key, _NO_DOCUMENTS)
+        old = before_groups.get(key, _NO_DOCUMENTS)
+        new = after_groups.get(key, _NO_DOCUMENTS)
+
+        # An object that only has another random name is not new.
+        if not current.documents and not old.documents and renamed[new.origin]:
+            renamed[new.origin] -= 1
         else:
-            texts += (
-                f"# Source: {ours.documents[0].source}\n{json.dumps(it, ensure_ascii=False)}\n"
-                for it in trees
-            )
-    return "".join(f"---\n{text}" for text in texts)
+            documents += _merge_groups(current, old, new)
+    return "".join(f"---\n{document}" for document in documents)
 
 
-def _parts(printed: str) -> dict[tuple[Key, ...], _Part]:
-    parts: dict[tuple[Key, ...], _Part] = {}
-    for document in manifests.split(printed):
-        items = manifests.read(document.text, "")
-        part = parts.setdefault(tuple(item.key for item in items), _Part([], []))
-        part.documents.append(document)
-        part.trees.extend(item.tree for item in items)
-    return parts
+def _group_documents(render: str) -> dict[tuple[ManifestKey, ...], _DocumentGroup]:
+    groups: dict[tuple[ManifestKey, ...], _DocumentGroup] = {}
+    for document in split_documents(render):
+        manifests = parse_manifests(document.text, "")
+        key = tuple(manifest.key for manifest in manifests)
+        group = groups.setdefault(key, _DocumentGroup([], []))
+        group.documents.append(document)
+        group.trees.extend(manifest.tree for manifest in manifests)
+    return groups
 
 
-def _merged(ours: Any, old: Any, new: Any) -> Any:
-    sides = (ours, old, new)
+def _merge_groups(current: _DocumentGroup, old: _DocumentGroup, new: _DocumentGroup) -> list[str]:
+    """Return the merged documents. The original text is kept if one side has the right objects."""
+    trees = _merge_nodes(current.trees, old.trees, new.trees)
+    for group in (current, new):
+        if is_same_tree(group.trees, trees):
+            return [document.text for document in group.documents]
+
+    source = current.documents[0].source
+    return [f"# Source: {source}\n{json.dumps(tree, ensure_ascii=False)}\n" for tree in trees]
+
+
+def _merge_nodes(current: Any, old: Any, new: Any) -> Any:
+    sides = (current, old, new)
     if all(isinstance(side, dict) for side in sides):
-        fields = {key: _merged(*(side.get(key, _ABSENT) for side in sides)) for key in ours | new}
-        return {key: node for key, node in fields.items() if node is not _ABSENT}
-    if all(isinstance(side, list) and len(side) == len(ours) for side in sides):
-        return list(map(_merged, *sides))
-    return new if ours is old or is_same_tree(ours, old) else ours
+        merged = {}
+        for key in current | new:
+            child = _merge_nodes(*(side.get(key, MISSING) for side in sides))
+            if child is not MISSING:
+                merged[key] = child
+        return merged
+
+    if all(isinstance(side, list) and len(side) == len(current) for side in sides):
+        return list(map(_merge_nodes, current, old, new))
+    return new if current is old or is_same_tree(current, old) else current

@@ -1,106 +1,129 @@
-"""Renders a chart for a cluster that does not serve the kinds of its ``crds`` yet (decision 0127).
+"""Renders a chart for a cluster that doesn't serve the kinds of its ``crds`` yet.
 
-Helm prints no render with an object of such a kind, but it writes one to files. And it lets a chart either ask the
-cluster or be told of further kinds, never both: so there are renders of each sort, which are merged.
+Helm refuses to print a render that has an object of such a kind, but it does write one to files.
+It also lets a chart either use ``lookup`` or be told about more kinds, but never both. So there is
+one render that asks the cluster and two offline ones, and ``merge.py`` combines them.
 """
 
 import re
 import shutil
 from collections.abc import Callable
+from typing import NamedTuple
 
+from sluiceway.adapters.errors import UnreadableOutput
 from sluiceway.adapters.exits import succeeded
-from sluiceway.adapters.helm import manifests
 from sluiceway.adapters.helm.client import HelmClient
-from sluiceway.adapters.helm.commands import Capabilities, RenderMode
+from sluiceway.adapters.helm.commands import Capabilities, NewKinds, RenderMode
 from sluiceway.adapters.helm.crds.merge import merge_renders
-from sluiceway.model.reasons import Reason, unreadable
+from sluiceway.adapters.helm.manifests import decode_output
 from sluiceway.processes import Outcome
 
-_MARK = "# File of the render: "
-_FILE = re.compile(rf"^---\n{_MARK}(.*)\n", re.MULTILINE)
-_IN_CRDS = re.compile(r"[^/]+(?:/charts/[^/]+)*/crds/")
-_SERVED = re.compile(r"^  served: (.+)$", re.MULTILINE)
-_ASKS = """\
-apiVersion: v1
-kind: ConfigMap
-metadata: {name: served, annotations: {helm.sh/hook: test}}
-data:
-  served: {{ .Capabilities.KubeVersion.Version }} {{ .Capabilities.APIVersions | sortAlpha | join " " }}
-"""
+_FILE_COMMENT = "# File of the render: "
+_FILE_HEADER = re.compile(rf"^---\n{_FILE_COMMENT}(.*)\n", re.MULTILINE)
+_IN_CRDS_DIRECTORY = re.compile(r"[^/]+(?:/charts/[^/]+)*/crds/")
+
+_CAPABILITIES_TEMPLATE = (
+    "apiVersion: v1\n"
+    "kind: ConfigMap\n"
+    "metadata: {name: served, annotations: {helm.sh/hook: test}}\n"
+    "data:\n"
+    "  served: {{ .Capabilities.KubeVersion.Version }} "
+    '{{ .Capabilities.APIVersions | sortAlpha | join " " }}\n'
+)
+_CAPABILITIES_LINE = re.compile(r"^  served: (.+)$", re.MULTILINE)
 
 
-def capabilities(client: HelmClient, mode: RenderMode) -> Capabilities | Reason | None:
-    """Return what the cluster tells a chart of itself; None in a recording that is older than this reading."""
-    doing = "helm template of the chart that reads the cluster's kinds"
-    chart = client.write_chart("served", {"templates/served.yaml": _ASKS})
-    outcome = client.run(client.commands.served(chart, validate=mode.validate))
-    if not succeeded(outcome):
-        return client.failed(outcome, doing)
-    found = _SERVED.search(manifests.decoded(outcome.stdout))
-    if found is None:
-        return unreadable(doing, "a version and kinds") if outcome.stdout else None
-    version, *served = found[1].split(" ")
+class _FileRender(NamedTuple):
+    """The files that a render wrote, by name. There are none unless ``outcome`` is a success."""
+
+    outcome: Outcome
+    files: dict[str, str]
+
+
+def read_capabilities(client: HelmClient, mode: RenderMode) -> Capabilities | None:
+    """Return the cluster's ``.Capabilities``, or None when replaying a recording without them."""
+    action = "helm template of the chart that reads the cluster's kinds"
+    chart = client.write_helper_chart("served", {"templates/served.yaml": _CAPABILITIES_TEMPLATE})
+    outcome = client.run(client.commands.render_capabilities(chart, validate=mode.validate))
+    client.require_success(outcome, action)
+    if not outcome.stdout:
+        return None
+
+    line = _CAPABILITIES_LINE.search(decode_output(outcome.stdout))
+    if line is None:
+        raise UnreadableOutput(action, "a version and kinds")
+    version, *served = line[1].split(" ")
     return Capabilities(version, tuple(served))
 
 
-def crd_files(
-    client: HelmClient, mode: RenderMode, then: Callable[[], Capabilities]
-) -> dict[str, str] | Outcome:
-    """Return the files in the ``crds`` of the chart and of the subcharts that are switched on, the chart's first."""
-    files = _files(client, mode, "--include-crds")
-    if isinstance(files, Outcome):  # the chart may insist on its kinds, or `lookup` one
-        files = _files(client, mode, "--include-crds", told=then())
-    if isinstance(files, Outcome):
-        return _fail_aloud(client, mode, files)
-    names = sorted(filter(_IN_CRDS.match, files), key=lambda name: (name.count("/charts/"), name))
+def render_crd_files(
+    client: HelmClient, mode: RenderMode, predict_capabilities: Callable[[], Capabilities]
+) -> dict[str, str]:
+    """Return the ``crds`` files of the chart, followed by those of its enabled subcharts."""
+    outcome, files = _render_to_files(client, mode, "--include-crds")
+    if not succeeded(outcome):
+        # The chart may require its own kinds, or use `lookup` on one.
+        outcome, files = _render_to_files(
+            client, mode, "--include-crds", capabilities=predict_capabilities()
+        )
+    if not succeeded(outcome):
+        client.require_success(_repeat_for_job_log(client, mode, outcome), "helm template")
+
+    names = [name for name in files if _IN_CRDS_DIRECTORY.match(name)]
+    names.sort(key=lambda name: (name.count("/charts/"), name))
     return {name: files[name] for name in names}
 
 
-def render(client: HelmClient, mode: RenderMode, now: Capabilities, then: Capabilities) -> Outcome:
-    """Foresee what the chart renders once the cluster is as ``then`` says. A deploy sees whether that came true."""
-    running = [client.start(client.commands.trial_render(mode, told=told)) for told in (now, then)]
-    asking = _files(client, mode)
-    before, after = (it.wait() for it in running)
-    if isinstance(asking, Outcome):
-        return after if succeeded(after) else _fail_aloud(client, mode, asking)
-    printed = "".join(asking[name] for name in sorted(asking))
+def render_with_new_kinds(client: HelmClient, mode: RenderMode, new_kinds: NewKinds) -> Outcome:
+    """Predict the render for when the CRDs exist. The deploy checks that this came true."""
+    running_before = client.start(client.commands.trial_render(mode, capabilities=new_kinds.before))
+    running_after = client.start(client.commands.trial_render(mode, capabilities=new_kinds.after))
+    online = _render_to_files(client, mode)
+    before = running_before.wait()
+    after = running_after.wait()
+
+    if not succeeded(online.outcome):
+        return after if succeeded(after) else _repeat_for_job_log(client, mode, online.outcome)
+
+    render = "".join(online.files[name] for name in sorted(online.files))
     if succeeded(before) and succeeded(after) and before.stdout != after.stdout:
-        printed = merge_renders(
-            printed, manifests.decoded(before.stdout), manifests.decoded(after.stdout)
-        )
-    return Outcome("exited", 0, printed.encode(), after.stderr)
+        render = merge_renders(render, decode_output(before.stdout), decode_output(after.stdout))
+    return Outcome("exited", 0, render.encode(), after.stderr)
 
 
-def _fail_aloud(client: HelmClient, mode: RenderMode, failed: Outcome) -> Outcome:
-    """Let the render fail once more: this time helm's words reach the job log."""
-    outcome = client.run(client.commands.render(mode)) if failed.ended == "exited" else failed
+def _repeat_for_job_log(client: HelmClient, mode: RenderMode, failed: Outcome) -> Outcome:
+    """Repeat a failed trial render, so that its error is logged. The result is always a failure."""
+    if failed.ended != "exited":
+        return failed
+    outcome = client.run(client.commands.render(mode))
     return failed if succeeded(outcome) else outcome
 
 
-def _files(
-    client: HelmClient, mode: RenderMode, *flags: str, told: Capabilities | None = None
-) -> dict[str, str] | Outcome:
-    """Render into files; return their texts by name, or how it failed. Helm prints them, for a recording to hold."""
-    output = client.place.private / "output"
+def _render_to_files(
+    client: HelmClient, mode: RenderMode, *flags: str, capabilities: Capabilities | None = None
+) -> _FileRender:
+    directory = client.workplace.private / "output"
+    output_flag = f"--output-dir={directory}"
     outcome = client.run(
-        client.commands.trial_render(mode, *flags, f"--output-dir={output}", told=told)
+        client.commands.trial_render(mode, *flags, output_flag, capabilities=capabilities)
     )
-    written = sorted(file for file in output.rglob("*") if file.is_file())
-    texts = [
-        f"---\n{_MARK}{file.relative_to(output)}\n{manifests.decoded(file.read_bytes())}"
-        for file in written
-    ]
-    shutil.rmtree(output, ignore_errors=True)
+    documents = []
+    for file in sorted(path for path in directory.rglob("*") if path.is_file()):
+        content = decode_output(file.read_bytes())
+        documents.append(f"---\n{_FILE_COMMENT}{file.relative_to(directory)}\n{content}")
+    shutil.rmtree(directory, ignore_errors=True)
     if not succeeded(outcome):
-        return outcome
-    chart = client.write_chart(
-        "files", {f"crds/{number}.yaml": text for number, text in enumerate(texts)}
-    )
-    outcome = client.run(client.commands.crds_of(chart))
+        return _FileRender(outcome, {})
+
+    # A recording contains only what commands print, so helm is made to print the files.
+    files = {f"crds/{number}.yaml": document for number, document in enumerate(documents)}
+    chart = client.write_helper_chart("files", files)
+    outcome = client.run(client.commands.show_helper_crds(chart))
     shutil.rmtree(chart)
     if not succeeded(outcome):
-        return outcome
-    parts = _FILE.split(manifests.decoded(outcome.stdout))
-    return {
-        name: text.removesuffix("\n") for name, text in zip(parts[1::2], parts[2::2], strict=True)
-    }
+        return _FileRender(outcome, {})
+
+    # The split alternates between a file's name and its content.
+    _, *parts = _FILE_HEADER.split(decode_output(outcome.stdout))
+    pairs = zip(parts[0::2], parts[1::2], strict=True)
+    return _FileRender(outcome, {name: content.removesuffix("\n") for name, content in pairs})

@@ -1,1 +1,1 @@
-"""The deploy: the checks before ``helm upgrade``, the upgrade itself, and what came of it."""
+"""The deploy: checks, ``helm upgrade``, its result and the wait. Start at ``upgrade.py``."""

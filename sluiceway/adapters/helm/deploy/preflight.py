@@ -1,16 +1,24 @@
-"""The checks right before a deploy: the chart renders the same, and nobody changed the release or its objects."""
+"""Checks right before a deploy that the render, the release and the live objects are unchanged.
+
+An approval can take a long time. If anything that it covered has changed, the deploy ends as
+*moved*, and the user has to preview again.
+"""
 
 from collections.abc import Iterable
 from dataclasses import replace
 
 from sluiceway.adapters.base import Workplace
-from sluiceway.adapters.helm import manifests, old_recordings
+from sluiceway.adapters.errors import StepFailed
+from sluiceway.adapters.helm import old_recordings
 from sluiceway.adapters.helm.client import HelmClient
-from sluiceway.adapters.helm.live.forecast import Forecast, forecast
-from sluiceway.adapters.helm.manifests import ChartManifest
+from sluiceway.adapters.helm.live.forecast import Forecast, forecast_deploy
+from sluiceway.adapters.helm.live.lookup import ClusterState
+from sluiceway.adapters.helm.manifests import ChartManifest, drop_namespaces
 from sluiceway.adapters.helm.preview.plan import HelmPlan
 from sluiceway.adapters.helm.preview.readings import ReleaseReadings
-from sluiceway.adapters.helm.render import inputs, template
+from sluiceway.adapters.helm.release import History
+from sluiceway.adapters.helm.render.inputs import digest_inputs
+from sluiceway.adapters.helm.render.template import render_chart
 from sluiceway.model.changes import Change
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.reasons import Reason
@@ -19,108 +27,123 @@ from sluiceway.model.text import join_names
 from sluiceway.model.trees import is_same_tree
 
 
-def other_render(client: HelmClient, planned: ReleaseReadings) -> Failure | None:
-    """Render the chart once more; return why nothing can be deployed, or None when it is what the preview saw."""
-    items, drawn = client.read_render(template.run(client, planned.mode)), planned.drawn
-    if isinstance(items, Reason):
-        return Failure(items)
-    objects = _differing(
-        planned.items, drawn.marked(manifests.placed(items, planned.mode.cluster_kinds))
+def check_render(client: HelmClient, planned: ReleaseReadings) -> None:
+    """Render the chart again, and fail unless the result is what the preview saw."""
+    random_values = planned.random_values
+    rendered = client.read_render(render_chart(client, planned.mode))
+    rendered = random_values.mark_render(drop_namespaces(rendered, planned.mode.cluster_kinds))
+
+    addresses = _find_differing_objects(planned.rendered, rendered)
+    # A placeholder can hide a change, so with random values the inputs must be the same too.
+    needs_same_inputs = random_values.paths and not addresses
+    if needs_same_inputs and random_values.inputs_digest != digest_inputs(client):
+        addresses = sorted_unique(address for address, _ in random_values.paths)
+    if not addresses:
+        return
+
+    reason = Reason(
+        "preparation-failed",
+        f"the chart renders something else than it did for the preview: {join_names(addresses)}",
+        "Preview again: the stack, or what its chart looks up, was changed since. If this happens "
+        "each time, the chart leaves something to chance that two renders may not show, as the "
+        "order of `keys` without `sortAlpha`.",
+        detail="random-render",
+        names={"objects": ", ".join(addresses)},
     )
-    if not objects and drawn.paths and drawn.inputs != inputs.digest(client):
-        objects = sorted_unique(address for address, _ in drawn.paths)
-    return Failure(_other_objects(objects), moved=True) if objects else None
+    raise StepFailed(Failure(reason, moved=True))
 
 
-def chance(place: Workplace, plan: HelmPlan) -> Failure | None:
-    """Render the chart once more; return what is not as ``plan`` has it. A render that fails tells nothing."""
+def check_render_is_stable(workplace: Workplace, plan: HelmPlan) -> None:
+    """Fail if the chart renders differently than a moment ago. A failed render proves nothing."""
     if old_recordings.has_plain_render(plan.readings.mode):
-        return None
-    failure = other_render(HelmClient.at(place), plan.readings)
-    return failure if failure is not None and failure.moved else None
+        return
+    try:
+        check_render(HelmClient.for_stack(workplace), plan.readings)
+    except StepFailed as error:
+        if error.failure.moved:
+            raise
 
 
-def _differing(
+def _find_differing_objects(
     planned: Iterable[ChartManifest], rendered: Iterable[ChartManifest]
 ) -> tuple[str, ...]:
-    """Return the addresses of what is other, new, gone or there twice. No deploy makes the hooks of tests."""
-    left = {item.key: item.tree for item in planned if not item.only_a_test}
-    other = [
-        item.key
-        for item in rendered
-        if not item.only_a_test and not is_same_tree(left.pop(item.key, None), item.tree)
-    ]
-    return sorted_unique(address for address, _ in (*other, *left))
+    """Return the addresses of the objects that are changed, new, gone or duplicated."""
+    unmatched = {manifest.key: manifest.tree for manifest in planned if not manifest.is_test_hook}
+    addresses = []
+    for manifest in rendered:
+        if manifest.is_test_hook:
+            continue
+        if not is_same_tree(unmatched.pop(manifest.key, None), manifest.tree):
+            addresses.append(manifest.address)
+    addresses += [address for address, _ in unmatched]
+    return sorted_unique(addresses)
 
 
-def _other_objects(objects: tuple[str, ...]) -> Reason:
-    return Reason(
-        "preparation-failed",
-        f"the chart renders something else than it did for the preview: {join_names(objects)}",
-        "Preview again: the stack, or what its chart looks up, was changed since. If this happens each time, the chart "
-        "leaves something to chance that two renders may not show, as the order of `keys` without `sortAlpha`.",
-        detail="random-render",
-        names={"objects": ", ".join(objects)},
+def check_cluster(client: HelmClient, plan: HelmPlan, current: ReleaseReadings) -> HelmPlan:
+    """Fail if the deploy would now do more than was approved. Return the up-to-date plan."""
+    planned = plan.readings
+    _check_history(planned.history, current.history)
+    hook_effects = planned.hooks.predict(client, current.live, plan.changes)
+    forecast = forecast_deploy(client, planned.diffs, current.live, planned.apply_method)
+
+    if recreated := _find_recreated_objects(planned, current.live):
+        raise _moved("what the deploy would delete was made anew since the preview", recreated)
+
+    # A plan without changes is a repair, whose hooks were approved with the drift check.
+    newly_destroyed = _find_destroyed(hook_effects.changes) - _find_destroyed(plan.changes)
+    if plan.changes and newly_destroyed:
+        raise _moved("a hook would delete what was not there at the preview", newly_destroyed)
+
+    if other_effects := _list_effects(forecast) ^ _list_effects(plan.forecast):
+        raise _moved(
+            "the deploy would no longer do what the preview saw, since somebody wrote to",
+            [address for address, _, _ in other_effects],
+        )
+
+    return replace(
+        plan, changes=hook_effects.changes, skipped_hooks=hook_effects.skipped, forecast=forecast
     )
 
 
-def check_cluster(client: HelmClient, plan: HelmPlan, now: ReleaseReadings) -> HelmPlan | Failure:
-    """Return the plan as helm will carry it out, or why it must not start: a person may take long to agree."""
-    then = plan.readings
-    if now.history.told and (now.history.last, now.history.state) != (
-        then.history.last,
-        then.history.state,
-    ):
+def _check_history(planned: History, current: History) -> None:
+    is_same = current.last_revision == planned.last_revision and current.state == planned.state
+    if current.is_known and not is_same:
         reason = Reason(
             "preparation-failed",
             "somebody worked on the release since the preview",
             "Preview again.",
         )
-        return Failure(reason, moved=True)
-    hooked = then.hooks.foresee(client, now.live, plan.changes)
-    if isinstance(hooked, Reason):
-        return Failure(hooked)
-    fresh = forecast(client, then.compared, now.live, then.method)
-    if isinstance(fresh, Reason):
-        return Failure(fresh)
-    dropped = [it.either.ref for it in then.compared if it.after is None and not it.either.hook]
-    unseen = {
-        "what the deploy would delete was made anew since the preview": [
-            named.address
-            for named in dropped
-            if now.live.uid(named) not in (then.live.uid(named), "")
-        ],
-        # The hooks of a repair are the drift check's.
-        "a hook would delete what was not there at the preview": (
-            _destroyed(hooked.changes) - _destroyed(plan.changes) if plan.changes else ()
-        ),
-        "the deploy would no longer do what the preview saw, since somebody wrote to": [
-            address for address, *_ in _effects(fresh) ^ _effects(plan.forecast)
-        ],
-    }
-    for what, addresses in unseen.items():
-        if addresses:
-            return _moved(what, sorted_unique(addresses))
-    return replace(plan, changes=hooked.changes, idle=hooked.idle, forecast=fresh)
+        raise StepFailed(Failure(reason, moved=True))
 
 
-def _destroyed(changes: Iterable[Change]) -> set[str]:
+def _find_recreated_objects(planned: ReleaseReadings, live: ClusterState) -> list[str]:
+    """Return the addresses of the dropped objects that have another uid than in the preview."""
+    addresses = []
+    for diff in planned.diffs:
+        if diff.after is not None or diff.manifest.is_hook:
+            continue
+        ref = diff.manifest.ref
+        if live.uid(ref) and live.uid(ref) != planned.live.uid(ref):
+            addresses.append(ref.address)
+    return addresses
+
+
+def _find_destroyed(changes: Iterable[Change]) -> set[str]:
     return {change.address for change in changes if change.op in ("replace", "delete")}
 
 
-def _effects(found: Forecast) -> set[tuple[str, str, tuple[str, ...]]]:
-    return {
-        (it.address, it.op, it.changed_keys)
-        for it in (*found.changes, *found.taken, *found.conflicts)
-    }
+def _list_effects(forecast: Forecast) -> set[tuple[str, str, tuple[str, ...]]]:
+    """Reduce a forecast to what must stay the same: each change's address, operation and keys."""
+    changes = (*forecast.changes, *forecast.taken_over_fields, *forecast.conflicts)
+    return {(change.address, change.op, change.changed_keys) for change in changes}
 
 
-def _moved(what: str, addresses: tuple[str, ...]) -> Failure:
-    names = {"objects": ", ".join(addresses)}
+def _moved(what: str, addresses: Iterable[str]) -> StepFailed:
+    objects = sorted_unique(addresses)
     reason = Reason(
         "preparation-failed",
-        f"{what}: {join_names(addresses)}",
+        f"{what}: {join_names(objects)}",
         "See what it is now, and preview again.",
-        names=names,
+        names={"objects": ", ".join(objects)},
     )
-    return Failure(reason, moved=True)
+    return StepFailed(Failure(reason, moved=True))

@@ -1,269 +1,341 @@
-"""Tells what ``helm upgrade`` did from the release and the cluster: helm's exit code and words leave much out."""
+"""Works out what ``helm upgrade`` did, by comparing the cluster before and after it.
+
+Helm's exit code and messages are not enough. It can succeed without deleting an object, and when
+it fails it doesn't say what is left.
+"""
 
 import re
 import shlex
-from collections.abc import Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any
 
+from sluiceway.adapters.errors import StepFailed, failure_notes
 from sluiceway.adapters.exits import succeeded
-from sluiceway.adapters.helm import recovery, release
 from sluiceway.adapters.helm.client import HelmClient
-from sluiceway.adapters.helm.errors import State, state_of
-from sluiceway.adapters.helm.live import lookup
-from sluiceway.adapters.helm.live.claims import claims_of
-from sluiceway.adapters.helm.live.forecast import not_arrived
+from sluiceway.adapters.helm.errors import UndoState, parse_undo_state
+from sluiceway.adapters.helm.live.claims import list_claims
+from sluiceway.adapters.helm.live.forecast import find_unapplied_fields
 from sluiceway.adapters.helm.live.lookup import (
+    FALLBACK_KEY,
     ClusterState,
     has_namespace,
     key_ref,
     namespace_ref,
+    read_live_objects,
     revision_ref,
 )
-from sluiceway.adapters.helm.manifests import ANY
 from sluiceway.adapters.helm.preview.plan import HelmPlan
 from sluiceway.adapters.helm.preview.readings import ReleaseReadings
-from sluiceway.adapters.helm.release import History, read_history
+from sluiceway.adapters.helm.recovery import explain_stuck_release
+from sluiceway.adapters.helm.release import History, read_history, try_read_revision
 from sluiceway.adapters.helm.target import HelmTarget
-from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef, as_mapping
+from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef
 from sluiceway.adapters.kubernetes.wording import describe_fields, missing_after_deploy
 from sluiceway.model.order import sort_by_code_unit, sorted_unique
-from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Deployed, Failure
 from sluiceway.model.text import join_names
 from sluiceway.processes import Outcome
 
-NOTHING = "nothing was deployed"
+NOTHING_DEPLOYED = "nothing was deployed"
 
-_COUNTERS = ("deployment.kubernetes.io/revision", "deprecated.daemonset.template.generation")
-"""Annotations that count each rollout, also the one back."""
+_ROLLOUT_COUNTERS = (
+    "deployment.kubernetes.io/revision",
+    "deprecated.daemonset.template.generation",
+)
+"""Annotations that change with every rollout, even one that restores the previous state."""
 
-_ENDINGS: dict[State | None, str] = {
+_UNDO_DESCRIPTIONS: dict[UndoState | None, str] = {
+    None: "how far the deploy came can't be told",
     "rolled-back": "helm rolled the release back, as far as it said; hooks and kept objects stay",
-    "uninstalled": "helm uninstalled the release, as far as it said; hooks, kept objects, crds and the namespace stay",
+    "uninstalled": (
+        "helm uninstalled the release, as far as it said; hooks, kept objects, crds and the "
+        "namespace stay"
+    ),
     "rollback-failed": "the deploy was half done, and so is the rollback",
     "uninstall-failed": "what this first deploy made may still be there, in part or whole",
 }
 
-_UNKNOWN = re.compile(r'\bunknown field \\?"([A-Za-z0-9_.\[\]/-]{1,200})\\?"')
+_UNKNOWN_FIELD_WARNING = re.compile(r'\bunknown field \\?"([A-Za-z0-9_.\[\]/-]{1,200})\\?"')
 
 
-def read_state(client: HelmClient, plan: HelmPlan) -> ReleaseReadings | Reason:
-    """Return the plan's readings with the history, and all objects that its deploy may touch, as they are now."""
-    history, then = read_history(client), plan.readings
-    if isinstance(history, Reason):
-        return history
-    live = lookup.read(
-        client, [*_touched(client.target, then), *then.hooks.wanted(client), key_ref(client.target)]
+def read_result(
+    client: HelmClient, plan: HelmPlan, before: ReleaseReadings, upgrade: Outcome
+) -> Deployed:
+    """Return what the upgrade did. If it failed, raise a failure that says what it left."""
+    if not succeeded(upgrade):
+        raise StepFailed(_describe_failed_upgrade(client, plan, before, upgrade))
+
+    notes = tuple(dropped_field_notes(upgrade.stderr))
+    with failure_notes(*notes):
+        deployed = _verify_upgrade(client, plan, before)
+    return replace(deployed, notes=(*deployed.notes, *notes))
+
+
+def read_current_state(client: HelmClient, plan: HelmPlan) -> ReleaseReadings:
+    """Return the plan's readings with a fresh history and fresh live objects."""
+    planned = plan.readings
+    history = read_history(client)
+    refs = [
+        *_list_touched_objects(client.target, planned),
+        *planned.hooks.list_needed_objects(client.target),
+        key_ref(client.target),
+    ]
+    return replace(planned, history=history, live=read_live_objects(client, refs))
+
+
+def _list_touched_objects(target: HelmTarget, planned: ReleaseReadings) -> list[ObjectRef]:
+    """List every object that the deploy may create, change or delete."""
+    last_revision = planned.history.last_revision
+    bookkeeping = (
+        key_ref(target),
+        FALLBACK_KEY,
+        revision_ref(target, last_revision),
+        revision_ref(target, last_revision + 1),
     )
-    return live if isinstance(live, Reason) else replace(then, history=history, live=live)
+    refs = [ref for ref in (*planned.live.objects, *planned.live.denied) if ref not in bookkeeping]
+
+    manifests = (*planned.rendered, *planned.stored)
+    refs += [manifest.ref for manifest in manifests if not manifest.is_test_hook]
+    refs += list_claims(planned.rendered)
+
+    namespace_exists = bool(planned.history.states) or has_namespace(target, planned.live)
+    if target.create_namespace and not namespace_exists:
+        refs.append(namespace_ref(target))
+    return refs
 
 
-def _touched(target: HelmTarget, then: ReleaseReadings) -> Iterator[ObjectRef]:
-    revisions = (
-        revision_ref(target, then.history.last + 1),
-        revision_ref(target, then.history.last),
-    )
-    aside = (key_ref(target), lookup.FALLBACK_KEY, *revisions)
-    yield from (ref for ref in (*then.live.objects, *then.live.denied) if ref not in aside)
-    yield from (item.ref for item in (*then.items, *then.stored) if not item.only_a_test)
-    yield from claims_of(then.items)
-    if target.create_namespace and not then.history.states and not has_namespace(target, then.live):
-        yield namespace_ref(target)
-
-
-def result_of(
-    client: HelmClient, plan: HelmPlan, before: ReleaseReadings, outcome: Outcome
-) -> Deployed | Failure:
-    """Return what the upgrade did, given how helm ended."""
-    if succeeded(outcome):
-        found = _went_through(client, plan, before)
-        return replace(found, notes=(*found.notes, *dropped_fields(outcome.stderr)))
-    reason = client.failed(outcome, "helm upgrade")
-    # helm never started, or refused to
-    if outcome.exit_code is None or reason.detail == "release-pending":
-        return Failure(reason, notes=(NOTHING,))
-    after = read_state(client, plan)
-    if isinstance(after, Reason) or not after.history.told:
-        return Failure(reason, notes=(by_helms_word(outcome),))
-    left = Leftovers.between(before.live, after.live, _touched(client.target, plan.readings))
-    return Failure(reason, notes=(*left.notes(), _state(client, after.history)), done=left.done())
-
-
-def _state(client: HelmClient, history: History) -> str:
-    if history.blocks:
-        return recovery.blocked(client, history, release.read_revision(client)).text.removesuffix(
-            "."
-        )
-    revision = f" (revision {history.last})" if history.states else ""
+def _describe_release(client: HelmClient, history: History) -> str:
+    if history.blocks_upgrade:
+        reason = explain_stuck_release(client, history, try_read_revision(client))
+        return reason.text.removesuffix(".")
+    revision = f" (revision {history.last_revision})" if history.states else ""
     return f"the release {client.target.release} is {history.state} now{revision}"
 
 
-def _went_through(
-    client: HelmClient, plan: HelmPlan, before: ReleaseReadings
-) -> Deployed | Failure:
+# After helm has succeeded
+
+
+def _verify_upgrade(client: HelmClient, plan: HelmPlan, before: ReleaseReadings) -> Deployed:
     deletes = [change.address for change in plan.changes if change.op == "delete"]
-    applied = tuple(f"applied {address}" for address in plan.applied if address not in deletes)
-    after = read_state(client, plan)
-    if isinstance(after, Reason):
-        unsure = f", nor that {', '.join(deletes)} is gone" if deletes else ""
-        return Deployed(
-            applied,
-            (f"helm ended well, but the release could not be checked{unsure}: {after.what}",),
+    applied = [address for address in plan.applied if address not in deletes]
+    try:
+        after = read_current_state(client, plan)
+    except StepFailed as error:
+        unconfirmed = f", nor that {', '.join(deletes)} is gone" if deletes else ""
+        note = (
+            f"helm ended well, but the release could not be checked{unconfirmed}: "
+            f"{error.reason.what}"
         )
-    staying = dict(_staying(set(deletes), before.live, after.live))
-    lost = not_arrived(client, plan.readings.compared, after.live, plan.readings.method)
-    untouched = {f"applied {it.address}" for it in lost} - {
-        f"applied {it.address}" for it in plan.changes
-    }
-    applied = tuple(done for done in applied if done not in untouched)
-    absent = {ref.address for ref in before.live.objects if before.live.lacks(ref)}
-    gone = [address for address in deletes if address in absent]
-    deleted = (address for address in deletes if address not in staying and address not in absent)
-    deployed = Deployed(
-        (*applied, *(f"deleted {address}" for address in deleted)),
-        (
-            *([f"gone already before this deploy: {join_names(gone)}"] if gone else ()),
-            *(f"{address} should go, and {why}" for address, why in staying.items()),
-            *(
-                [f"in the release, and not so in the cluster: {describe_fields(lost)}"]
-                if lost
-                else ()
-            ),
-        ),
+        return Deployed(_format_done(applied, []), (note,))
+
+    deleted, notes = _verify_deletes(deletes, before.live, after.live)
+
+    readings = plan.readings
+    unapplied = find_unapplied_fields(client, readings.diffs, after.live, readings.apply_method)
+    if unapplied:
+        notes.append(f"in the release, and not so in the cluster: {describe_fields(unapplied)}")
+        on_row = {change.address for change in plan.changes}
+        untouched = {change.address for change in unapplied} - on_row
+        applied = [address for address in applied if address not in untouched]
+
+    if missing := _find_missing_objects(plan, before.live, after.live, set(deletes)):
+        stack = shlex.quote(client.workplace.stack.id)
+        next_step = f"Then `sluiceway drift {stack}` gives the repair that creates it again."
+        applied = [address for address in applied if address not in missing]
+        notes.append(_describe_release(client, after.history))
+        reason = missing_after_deploy(missing, next_step)
+        raise StepFailed(Failure(reason, tuple(notes), _format_done(applied, deleted)))
+
+    done = _format_done(applied, deleted)
+    # A later revision that is pending belongs to someone else's deploy.
+    is_own_revision = after.history.last_revision == before.history.last_revision + 1
+    if after.history.blocks_upgrade and is_own_revision:
+        reason = explain_stuck_release(client, after.history, try_read_revision(client))
+        reason = replace(reason, what=f"helm ended well, but {reason.what}")
+        raise StepFailed(Failure(reason, tuple(notes), done))
+    return Deployed(done, tuple(notes))
+
+
+def _format_done(applied: Iterable[str], deleted: Iterable[str]) -> tuple[str, ...]:
+    return (
+        *(f"applied {address}" for address in applied),
+        *(f"deleted {address}" for address in deleted),
     )
-    if missing := _missing(plan, before.live, after.live, set(deletes)):
-        step = f"Then `sluiceway drift {shlex.quote(client.place.stack.id)}` gives the repair that creates it again."
-        not_done = {f"applied {address}" for address in missing}
-        done = tuple(line for line in deployed.done if line not in not_done)
-        return Failure(
-            missing_after_deploy(missing, step),
-            (*deployed.notes, _state(client, after.history)),
-            done,
-        )
-    # a later one is somebody else's
-    if after.history.blocks and after.history.last == before.history.last + 1:
-        reason = recovery.blocked(client, after.history, release.read_revision(client))
-        return Failure(
-            replace(reason, what=f"helm ended well, but {reason.what}"),
-            deployed.notes,
-            deployed.done,
-        )
-    return deployed
 
 
-def _missing(
-    plan: HelmPlan, before: ClusterState, after: ClusterState, deletes: set[str]
-) -> list[str]:
-    """Return the addresses of the applied objects that are gone, or whose deletion began during the deploy.
+def _verify_deletes(
+    deletes: Sequence[str], before: ClusterState, after: ClusterState
+) -> tuple[list[str], list[str]]:
+    """Return the addresses that helm really deleted, and notes about the others."""
+    absent = {ref.address for ref in before.objects if before.lacks(ref)}
+    remaining = _find_undeleted_objects(set(deletes), before, after)
 
-    Hooks and Jobs with a time to live may go. Of a kind that isn't served yet, or a random name, nothing is known.
-    """
-    missing = []
-    for manifest in (*plan.crds, *plan.readings.items):
-        ref = manifest.ref
-        may_go = manifest.hook or manifest.object.deletes_itself or manifest.address in deletes
-        if may_go or ANY in ref.name or ref in after.unserved:
+    notes = []
+    if already_gone := [address for address in deletes if address in absent]:
+        notes.append(f"gone already before this deploy: {join_names(already_gone)}")
+    for address, state in remaining.items():
+        notes.append(f"{address} should go, and {state}")
+
+    deleted = [address for address in deletes if address not in absent and address not in remaining]
+    return deleted, notes
+
+
+def _find_undeleted_objects(
+    deletes: Collection[str], before: ClusterState, after: ClusterState
+) -> dict[str, str]:
+    """Describe each object that is not gone. Helm 3 silently skips a delete that it can't do."""
+    states = {}
+    for ref in (*after.objects, *after.denied):
+        if ref.address not in deletes:
             continue
         old, new = before.get(ref), after.get(ref)
-        if after.lacks(ref) or (new and new.deletion_time and not (old and old.deletion_time)):
+        if ref in after.denied:
+            states[ref.address] = "may not be read: helm then leaves it, and no longer knows it"
+        elif new and new.deletion_time:
+            states[ref.address] = "is still being deleted"
+        elif old and new and new.uid == old.uid:
+            states[ref.address] = "is still there: helm did not delete it, and no longer knows it"
+    return states
+
+
+def _find_missing_objects(
+    plan: HelmPlan, before: ClusterState, after: ClusterState, deletes: Collection[str]
+) -> list[str]:
+    """Return the applied objects that are gone, or whose deletion began during the deploy."""
+    missing = []
+    for manifest in (*plan.crds, *plan.readings.rendered):
+        ref = manifest.ref
+        may_be_gone = manifest.is_hook or manifest.object.deletes_itself or ref.address in deletes
+        was_looked_up = not manifest.has_random_name and ref not in after.unserved
+        if may_be_gone or not was_looked_up:
+            continue
+        began_deletion = _is_terminating(after.get(ref)) and not _is_terminating(before.get(ref))
+        if after.lacks(ref) or began_deletion:
             missing.append(manifest.address)
     return missing
 
 
-def _staying(
-    deletes: set[str], before: ClusterState, after: ClusterState
-) -> Iterator[tuple[str, str]]:
-    """Yield what was to be deleted and is not gone, and why: Helm 3 goes on in silence where it can't delete."""
-    for named in (it for it in (*after.objects, *after.denied) if it.address in deletes):
-        old, new = before.get(named), after.get(named)
-        if named in after.denied:
-            yield named.address, "may not be read: helm then leaves it, and no longer knows it"
-        elif new and new.deletion_time:
-            yield named.address, "is still being deleted"
-        elif old and new and new.uid == old.uid:
-            yield named.address, "is still there: helm did not delete it, and no longer knows it"
+def _is_terminating(live_object: LiveObject | None) -> bool:
+    return live_object is not None and live_object.deletion_time is not None
+
+
+def dropped_field_notes(stderr: str) -> Iterator[str]:
+    """Name the unknown fields that a client-side upgrade warned of. Helm names no object."""
+    fields = sorted_unique(_UNKNOWN_FIELD_WARNING.findall(stderr))
+    if fields:
+        yield (
+            "the cluster dropped fields that it does not know, although the release has them: "
+            f"{join_names(fields)}"
+        )
+
+
+# After helm has failed
+
+
+def _describe_failed_upgrade(
+    client: HelmClient, plan: HelmPlan, before: ReleaseReadings, upgrade: Outcome
+) -> Failure:
+    reason = client.explain_failure(upgrade, "helm upgrade")
+    never_started = upgrade.exit_code is None
+    if never_started or reason.detail == "release-pending":
+        return Failure(reason, notes=(NOTHING_DEPLOYED,))
+
+    # The cluster can't be read if the time is up, or if the job is ending.
+    try:
+        after = read_current_state(client, plan)
+    except StepFailed:
+        after = None
+    if after is None or not after.history.is_known:
+        return Failure(reason, notes=(_describe_from_stderr(upgrade),))
+
+    touched = _list_touched_objects(client.target, plan.readings)
+    leftovers = Leftovers.between(before.live, after.live, touched)
+    notes = (*leftovers.notes(), _describe_release(client, after.history))
+    return Failure(reason, notes=notes, done=leftovers.done())
+
+
+def _describe_from_stderr(upgrade: Outcome) -> str:
+    """Describe what is left from helm's error alone."""
+    undo_state = parse_undo_state(upgrade.stderr)
+    description = _UNDO_DESCRIPTIONS.get(undo_state, _UNDO_DESCRIPTIONS[None])
+    if undo_state and upgrade.ended != "exited":
+        description += (
+            ". It was interrupted, and then goes on with the deploy for a while beside that: an "
+            "object may be as this deploy wanted it, or gone"
+        )
+    return (
+        f"{description}. `sluiceway drift` asks the cluster, and names the way out if the release "
+        "is left pending"
+    )
 
 
 @dataclass(frozen=True, slots=True)
 class Leftovers:
-    """What a failed deploy left changed, by address. One that was made anew is ``deleted`` and ``made``."""
+    """The addresses of what a failed deploy changed. A recreated object is deleted and created."""
 
-    made: set[str] = field(default_factory=set)
+    created: set[str] = field(default_factory=set)
     changed: set[str] = field(default_factory=set)
     deleted: set[str] = field(default_factory=set)
-    going: set[str] = field(default_factory=set)
-    unread: set[str] = field(default_factory=set)
+    terminating: set[str] = field(default_factory=set)
+    unreadable: set[str] = field(default_factory=set)
 
     @classmethod
     def between(
-        cls, before: ClusterState, after: ClusterState, names: Iterable[ObjectRef]
+        cls, before: ClusterState, after: ClusterState, refs: Iterable[ObjectRef]
     ) -> "Leftovers":
-        """Compare two readings of these objects."""
-        found = cls()
-        for named in names:
-            old, new = before.get(named), after.get(named)
-            if named in before.denied or named in after.denied:
-                found.unread.add(named.address)
-                continue
-            if old and (not new or new.uid != old.uid):
-                found.deleted.add(old.address)
-                old = None
-            if new and (not old or _content(old) != _content(new)):
-                (found.going if new.deletion_time else found.changed if old else found.made).add(
-                    new.address
-                )
-        return found
+        leftovers = cls()
+        for ref in refs:
+            if ref in before.denied or ref in after.denied:
+                leftovers.unreadable.add(ref.address)
+            else:
+                leftovers._compare(before.get(ref), after.get(ref))
+        return leftovers
+
+    def _compare(self, old: LiveObject | None, new: LiveObject | None) -> None:
+        if old and (new is None or new.uid != old.uid):
+            self.deleted.add(old.address)
+            old = None
+        if new is None or (old and _comparable_content(old) == _comparable_content(new)):
+            return
+
+        if new.deletion_time:
+            self.terminating.add(new.address)
+        elif old:
+            self.changed.add(new.address)
+        else:
+            self.created.add(new.address)
 
     def done(self) -> tuple[str, ...]:
-        """Return what was done all the same."""
-        applied, deleted = (
-            sort_by_code_unit(self.made | self.changed),
-            sort_by_code_unit(self.deleted),
-        )
-        return (*(f"applied {it}" for it in applied), *(f"deleted {it}" for it in deleted))
+        applied = sort_by_code_unit(self.created | self.changed)
+        return _format_done(applied, sort_by_code_unit(self.deleted))
 
     def notes(self) -> list[str]:
-        """Name every object: a person cleans up by these lists."""
-        lists = {
-            "made by this deploy, and still there": self.made - self.deleted,
+        """List every object without shortening, because the user cleans up by these lists."""
+        groups = {
+            "made by this deploy, and still there": self.created - self.deleted,
             "changed, and not put back": self.changed,
-            "deleted and made anew": self.made & self.deleted,
-            "deleted, and not put back": self.deleted - self.made,
-            "being deleted": self.going,
-            "may not be read, so what became of it can't be told": self.unread,
+            "deleted and made anew": self.created & self.deleted,
+            "deleted, and not put back": self.deleted - self.created,
+            "being deleted": self.terminating,
+            "may not be read, so what became of it can't be told": self.unreadable,
         }
-        fields_and_holders = [
-            f"{what}: {', '.join(sort_by_code_unit(found))}"
-            for what, found in lists.items()
-            if found
+        notes = [
+            f"{label}: {', '.join(sort_by_code_unit(addresses))}"
+            for label, addresses in groups.items()
+            if addresses
         ]
-        return fields_and_holders or ["no object of the chart differs from before this deploy"]
+        return notes or ["no object of the chart differs from before this deploy"]
 
 
-def _content(live: LiveObject) -> dict[str, Any]:
+def _comparable_content(live_object: LiveObject) -> dict[str, Any]:
+    """Return an object without the metadata that changes even if a rollback restores the rest."""
     annotations = {
-        key: it
-        for key, it in as_mapping(live.metadata.get("annotations")).items()
-        if key not in _COUNTERS
+        key: value for key, value in live_object.annotations.items() if key not in _ROLLOUT_COUNTERS
     }
-    return {**live.tree, "metadata": (live.metadata.get("labels"), annotations, live.deletion_time)}
-
-
-def by_helms_word(outcome: Outcome) -> str:
-    """Say what is left where the cluster can't be read any more: the time is up, or the job is ending."""
-    state = state_of(outcome.stderr)
-    what = _ENDINGS.get(state, "how far the deploy came can't be told")
-    if state and outcome.ended != "exited":
-        what += (
-            ". It was interrupted, and then goes on with the deploy for a while beside that: an object may be as this "
-            "deploy wanted it, or gone"
-        )
-    return f"{what}. `sluiceway drift` asks the cluster, and names the way out if the release is left pending"
-
-
-def dropped_fields(stderr: str) -> Iterator[str]:
-    """Name the fields that the cluster dropped. Client-side, helm only warns of them, and names no object."""
-    fields = sorted_unique(_UNKNOWN.findall(stderr))
-    if fields:
-        yield f"the cluster dropped fields that it does not know, although the release has them: {join_names(fields)}"
+    metadata = {
+        "labels": live_object.metadata.get("labels"),
+        "annotations": annotations,
+        "deletionTimestamp": live_object.deletion_time,
+    }
+    return {**live_object.tree, "metadata": metadata}

@@ -1,83 +1,119 @@
-"""Works out helm's ``--timeout`` from the option ``timeout`` and the time limit of the whole deploy.
+"""Chooses helm's ``--timeout`` from the option ``timeout`` and the time limit of the whole deploy.
 
-Helm gives that time to each hook, to its wait for the objects, and again to each step of a rollback. If the deploy's
-limit ends first, helm is interrupted, and may leave the release pending.
+Helm allows that time for each hook, for its wait for the objects, and again for each step of a
+rollback. If the deploy's limit ends first, helm is interrupted and may leave the release pending.
 """
 
 from collections.abc import Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Literal
 
 from sluiceway.adapters.base import FileProblem
 from sluiceway.adapters.helm.target import HelmTarget
 from sluiceway.model.stacks import Stack
+from sluiceway.processes import Command
 
 Undo = Literal["rollback", "uninstall"] | None
-"""What helm does about a deploy that fails."""
+"""What helm does if the deploy fails."""
 
 _HELM_DEFAULT_SECONDS = 300
+
+# How much of the limit is reserved for an uninstall, or just for reporting a failure.
 _UNINSTALL_SECONDS = 120
 _REPORT_SECONDS = 30
-_FAVOUR_SECONDS = 45
+
+_MAX_UPGRADE_BONUS_SECONDS = 45
+"""How much more than half of a short limit an upgrade gets.
+
+A rollback that takes just as long then still ends within the two minutes of grace that an
+interrupted helm gets.
+"""
 
 
 @dataclass(frozen=True, slots=True)
 class StepTimeout:
-    """The ``seconds`` that helm gets for each step, None for its default. ``note`` says why, if a limit decided it."""
+    """The time that helm gets for each step."""
 
     seconds: int | None = None
+    """None means helm's default."""
     note: str = ""
+    """Explains the time to the user, if the deploy's limit decided it."""
+
+    def add_to(self, command: Command) -> Command:
+        if self.seconds is None:
+            return command
+        return replace(command, argv=(*command.argv, f"--timeout={self.seconds}s"))
 
 
-def step_timeout(
+def choose_step_timeout(
     option_minutes: int | None, limit_minutes: float | None, undo: Undo
 ) -> StepTimeout:
-    """Return the option's time, or else all that the limit allows; never more than that."""
-    wanted = option_minutes * 60 if option_minutes else None
+    """Return the option's time if the limit allows it, and otherwise all that the limit allows."""
+    requested = option_minutes * 60 if option_minutes else None
     if not limit_minutes:
-        return StepTimeout(wanted)
+        return StepTimeout(requested)
+
     allowed = _allowed_seconds(limit_minutes, undo)
-    if wanted and wanted <= allowed:
-        return StepTimeout(wanted)
-    # a release that is ready within helm's default and the limit is not undone for the sake of room
-    if not wanted:
-        allowed = max(allowed, min(_HELM_DEFAULT_SECONDS, _allowed_seconds(limit_minutes, None)))
-    instead = f" instead of the {_duration(wanted)} of options.timeout" if wanted else ""
+    if requested and requested <= allowed:
+        return StepTimeout(requested)
+
+    if requested:
+        instead = f" instead of the {_format_duration(requested)} of options.timeout"
+    else:
+        instead = ""
+        # Reserving time for a rollback must not fail a release that would be ready within both
+        # helm's default and the limit.
+        without_undo = min(_HELM_DEFAULT_SECONDS, _allowed_seconds(limit_minutes, None))
+        allowed = max(allowed, without_undo)
+
+    work = f"the deploy and its {undo}" if undo else "the deploy"
+    limit = _format_duration(round(limit_minutes * 60))
     note = (
-        f"helm had {_duration(allowed)} for each step{instead}, so that the deploy{f' and its {undo}' if undo else ''} "
-        f"could end within the time limit of {_duration(round(limit_minutes * 60))}"
+        f"helm had {_format_duration(allowed)} for each step{instead}, so that {work} could end "
+        f"within the time limit of {limit}"
     )
     return StepTimeout(allowed, note)
 
 
-def contradictions(stack: Stack) -> Iterator[FileProblem]:
-    """Yield a warning if the stack's ``deployTimeout`` cuts its ``timeout`` short."""
-    target = HelmTarget.of(stack)
+def find_timeout_problems(stack: Stack) -> Iterator[FileProblem]:
+    """Warn if the stack's ``deployTimeout`` cuts its ``timeout`` short."""
+    target = HelmTarget.from_stack(stack)
     if not target.timeout or not stack.deploy_timeout:
         return
     allowed = _allowed_seconds(stack.deploy_timeout, "rollback" if target.rollback else None)
-    if allowed < target.timeout * 60:
-        enough = 2 * target.timeout if target.rollback else target.timeout + 1
-        yield FileProblem(
-            "options.timeout",
-            f"does not fit into deployTimeout{' with a rollback after it' if target.rollback else ''}, so helm gets "
-            f"only {_duration(allowed)}: raise deployTimeout to {enough} or more, or leave it out",
-        )
+    if allowed >= target.timeout * 60:
+        return
+
+    needed_minutes = 2 * target.timeout if target.rollback else target.timeout + 1
+    with_rollback = " with a rollback after it" if target.rollback else ""
+    yield FileProblem(
+        "options.timeout",
+        f"does not fit into deployTimeout{with_rollback}, so helm gets only "
+        f"{_format_duration(allowed)}: raise deployTimeout to {needed_minutes} or more, or leave "
+        "it out",
+    )
 
 
 def _allowed_seconds(limit_minutes: float, undo: Undo) -> int:
-    """Return what is left of a limit beside the room for a failure."""
+    """Return what is left of the limit after reserving time for a failure."""
     limit = limit_minutes * 60
-    if undo != "rollback":
-        return max(
-            1, round(limit - min(limit / 3, _UNINSTALL_SECONDS if undo else _REPORT_SECONDS))
-        )
-    # A rollback may take as long as the upgrade, but seldom does. So a short limit favours the upgrade, by no more than
-    # lets such a rollback end within the two minutes that an interrupted helm gets.
-    favoured = min(limit * 2 / 3, limit / 2 + _FAVOUR_SECONDS, _HELM_DEFAULT_SECONDS)
-    return max(1, round(max(limit / 2, favoured)))
+    if undo == "rollback":
+        # A rollback can take as long as the upgrade, but seldom does. So the upgrade gets half of
+        # a long limit, and more than half of a short one.
+        half = limit / 2
+        favoured = min(limit * 2 / 3, half + _MAX_UPGRADE_BONUS_SECONDS, _HELM_DEFAULT_SECONDS)
+        allowed = max(half, favoured)
+    else:
+        reserved = _UNINSTALL_SECONDS if undo == "uninstall" else _REPORT_SECONDS
+        allowed = limit - min(limit / 3, reserved)
+    return max(1, round(allowed))
 
 
-def _duration(seconds: int) -> str:
-    minutes, rest = divmod(seconds, 60)
-    return " ".join(f"{count} {unit}" for count, unit in ((minutes, "min"), (rest, "s")) if count)
+def _format_duration(total_seconds: int) -> str:
+    minutes, seconds = divmod(total_seconds, 60)
+    parts = []
+    if minutes:
+        parts.append(f"{minutes} min")
+    if seconds:
+        parts.append(f"{seconds} s")
+    return " ".join(parts)

@@ -1,170 +1,195 @@
-"""Runs ``helm upgrade`` with the flags that this helm and this release need, once all is as it was previewed."""
+"""Deploys a release: checks that all is as it was previewed, runs ``helm upgrade``, and waits."""
 
 import json
 from collections.abc import Sequence
 from dataclasses import replace
 
 from sluiceway.adapters.base import Workplace
-from sluiceway.adapters.errors import StepFailed, returns_failure
-from sluiceway.adapters.helm import rollback, versions
+from sluiceway.adapters.errors import StepFailed, amend_failure, failure_notes
+from sluiceway.adapters.helm import versions
 from sluiceway.adapters.helm.client import HelmClient
-from sluiceway.adapters.helm.commands import CRDS_MADE
-from sluiceway.adapters.helm.deploy.preflight import check_cluster, other_render
-from sluiceway.adapters.helm.deploy.result import NOTHING, read_state, result_of
-from sluiceway.adapters.helm.deploy.time_limit import StepTimeout, Undo, step_timeout
-from sluiceway.adapters.helm.deploy.waiting import (
-    read_before,
-    wait_deadline,
-    wait_for,
-    with_blocked_rollout,
-)
-from sluiceway.adapters.helm.ignore_differences import PostRendering, by_address, set_up
+from sluiceway.adapters.helm.commands import CRDS_CREATED
+from sluiceway.adapters.helm.deploy import waiting
+from sluiceway.adapters.helm.deploy.preflight import check_cluster, check_render
+from sluiceway.adapters.helm.deploy.result import NOTHING_DEPLOYED, read_current_state, read_result
+from sluiceway.adapters.helm.deploy.time_limit import StepTimeout, Undo, choose_step_timeout
+from sluiceway.adapters.helm.ignore_differences import PostRenderer, set_up_post_renderer
 from sluiceway.adapters.helm.live.forecast import Forecast
 from sluiceway.adapters.helm.live.lookup import has_namespace
-from sluiceway.adapters.helm.manifests import ChartManifest
+from sluiceway.adapters.helm.manifests import index_plain_objects
 from sluiceway.adapters.helm.post_renderer import IgnoredFields
-from sluiceway.adapters.helm.preview.plan import HelmPlan, rollback_objection
+from sluiceway.adapters.helm.preview.plan import HelmPlan, find_rollback_blocker
 from sluiceway.adapters.helm.preview.readings import ReleaseReadings
-from sluiceway.model.reasons import Reason
+from sluiceway.adapters.helm.rollback import rollback_notes
+from sluiceway.adapters.kubernetes.objects import LiveObject
+from sluiceway.adapters.kubernetes.waiting.deadline import Deadline
 from sluiceway.model.results import Deployed, Failure
 from sluiceway.processes import Command
 
 
-def deploy(place: Workplace, plan: HelmPlan, *, repair_drift: bool) -> Deployed | Failure:
-    """Deploy the release exactly as ``plan`` saw it rendered. ``repair_drift`` may take fields from other managers.
+def deploy(workplace: Workplace, plan: HelmPlan, *, repair_drift: bool) -> Deployed:
+    """Deploy exactly ``plan``. With ``repair_drift``, take fields back from other managers."""
+    client = HelmClient.for_stack(workplace)
+    deadline = waiting.start_deadline(client)
 
-    All but the upgrade itself comes first: a render, a version or a metadata that can't be read deploys nothing.
-    """
-    client = HelmClient.at(place)
-    deadline = wait_deadline(client)
-    now = other_render(client, plan.readings) or read_state(client, plan)
-    if not isinstance(now, ReleaseReadings):
-        return _stopped(now)
-    checked = check_cluster(client, plan, now)
-    if isinstance(checked, Failure):
-        return _stopped(checked)
-    objection = rollback_objection(client, now, checked.forecast)
-    undo = _undo(client, now, objection)
-    flags = _flags(client, now, checked.forecast, undo=bool(undo), repair=repair_drift)
-    if isinstance(flags, Reason):
-        return _stopped(flags)
-    post = _post_rendering(client, now)
-    if isinstance(post, Reason):
-        return _stopped(post)
-    try:
-        before = read_before(client, now)
-    except StepFailed as error:
-        return _stopped(error.reason)
-    timeout = step_timeout(client.target.timeout, place.minutes, undo)
-    upgrade = _with_timeout(post.on(client.commands.upgrade(*flags)), timeout)
-    ended = _create_crds(client, checked) or _run_upgrade(client, checked, now, upgrade, timeout)
-    if isinstance(ended, Deployed):
-        waited = returns_failure(wait_for)(client, checked, deadline, before)
-        stays = (
-            ["helm has deployed the release, and it is not rolled back"]
-            if isinstance(waited, Failure)
-            else []
-        )
-        ended = replace(waited, done=ended.done, notes=(*ended.notes, *waited.notes, *stays))
-    return replace(ended, notes=(*rollback.notes(client.target, objection), *ended.notes))
+    # Everything that can fail without changing the cluster comes first.
+    with failure_notes(NOTHING_DEPLOYED):
+        check_render(client, plan.readings)
+        current = read_current_state(client, plan)
+        plan = check_cluster(client, plan, current)
+        rollback_blocker = find_rollback_blocker(client, current, plan.forecast)
+        undo = _choose_undo(client, current, rollback_blocker)
+        flags = _choose_flags(client, current, plan.forecast, undo, repair_drift=repair_drift)
+        post_renderer = _set_up_post_renderer(client, current)
+        statuses_before = waiting.read_statuses_before_upgrade(client, current)
+
+    timeout = choose_step_timeout(client.target.timeout, workplace.minutes, undo)
+    command = timeout.add_to(post_renderer.add_to(client.commands.upgrade(*flags)))
+
+    warnings = tuple(rollback_notes(client.target, rollback_blocker))
+    with amend_failure(lambda failure: replace(failure, notes=(*warnings, *failure.notes))):
+        if plan.crds:
+            _create_crds(client, plan)
+            _check_render_with_new_kinds(client, plan)
+        deployed = _run_upgrade(client, plan, current, command, timeout)
+        deployed = _wait_after_upgrade(client, plan, deployed, deadline, statuses_before)
+    return replace(deployed, notes=(*warnings, *deployed.notes))
 
 
-def _undo(client: HelmClient, now: ReleaseReadings, objection: str | None) -> Undo:
-    if objection or not client.target.rollback:
+def _choose_undo(
+    client: HelmClient, current: ReleaseReadings, rollback_blocker: str | None
+) -> Undo:
+    if rollback_blocker or not client.target.rollback:
         return None
-    return "rollback" if now.start else "uninstall"
+    return "rollback" if current.base else "uninstall"
 
 
-def _with_timeout(upgrade: Command, timeout: StepTimeout) -> Command:
-    if timeout.seconds is None:
-        return upgrade
-    flag = f"--timeout={timeout.seconds}s"
-    return replace(upgrade, argv=(*upgrade.argv, flag))
+def _choose_flags(
+    client: HelmClient,
+    current: ReleaseReadings,
+    forecast: Forecast,
+    undo: Undo,
+    *,
+    repair_drift: bool,
+) -> list[str]:
+    version = client.run(client.commands.version())
+    versions.check_helm_version(version)
+    is_helm_3 = versions.is_helm_3(version)
+    target = client.target
+
+    flags = []
+    if undo:
+        # Both flags imply --wait. Helm 4 warns about the old name.
+        flags.append("--atomic" if is_helm_3 else "--rollback-on-failure")
+    elif target.wait:
+        flags.append("--wait")
+
+    takes_fields = repair_drift or _can_take_over_fields(current, forecast)
+    if takes_fields and not is_helm_3 and current.apply_method.is_server_side(client):
+        flags.append("--force-conflicts")
+
+    # With this flag, Helm 4 also writes to a namespace that already exists.
+    namespace_exists = bool(current.history.states) or has_namespace(target, current.live)
+    if target.create_namespace and not namespace_exists:
+        flags.append("--create-namespace")
+    return flags
+
+
+def _can_take_over_fields(current: ReleaseReadings, forecast: Forecast) -> bool:
+    """Check whether forcing takes only the fields that the row names.
+
+    Helm forces either all of a release or none of it. An object that can't be read may have a
+    conflict that no row has shown.
+    """
+    if not forecast.taken_over_fields or forecast.conflicts:
+        return False
+    return not any(manifest.ref in current.live.denied for manifest in current.rendered)
+
+
+def _set_up_post_renderer(client: HelmClient, current: ReleaseReadings) -> PostRenderer:
+    rules = client.target.ignored
+    server_side = bool(rules) and current.apply_method.is_server_side(client)
+    fields = IgnoredFields(rules, index_plain_objects(current.stored), current.live, server_side)
+    return set_up_post_renderer(client, fields, current.rendered, is_helm_3=current.is_helm_3)
+
+
+def _create_crds(client: HelmClient, plan: HelmPlan) -> None:
+    """Create the CRDs on the row. One that has appeared since the preview is left alone.
+
+    Helm creates a chart's ``crds`` and waits for them before it renders. The helper chart's only
+    template then fails, so that no release is stored.
+    """
+    crds = {f"crds/{number}.json": crd for number, crd in enumerate(plan.crds)}
+    files = {name: json.dumps(crd.tree) for name, crd in crds.items()}
+    files["templates/end.yaml"] = '{{ fail "made" }}'
+    chart = client.write_helper_chart("kinds", files)
+
+    outcome = client.run(client.commands.create_crds(chart, is_helm_3=plan.readings.is_helm_3))
+    if CRDS_CREATED in outcome.stderr.splitlines():
+        return
+
+    # The reason should name the user's files and not those of the helper chart.
+    stderr = outcome.stderr
+    for name, crd in crds.items():
+        stderr = stderr.replace(f" {name}: ", f" {crd.source}: ")
+    outcome = replace(outcome, stderr=stderr)
+    reason = client.explain_failure(outcome, "helm install of the chart's crds")
+    raise StepFailed(Failure(reason, notes=(_describe_created_crds(plan, "may have been"),)))
+
+
+def _check_render_with_new_kinds(client: HelmClient, plan: HelmPlan) -> None:
+    """Check that the preview's prediction came true, now that the cluster serves the new kinds."""
+    readings = replace(plan.readings, mode=replace(plan.readings.mode, new_kinds=None))
+
+    def explain(failure: Failure) -> Failure:
+        reason = failure.reason
+        if failure.moved:
+            next_step = "Preview again: the cluster serves the chart's kinds now."
+            reason = replace(reason, next_step=next_step, detail=None)
+        return replace(failure, reason=reason, notes=(_describe_created_crds(plan, "were"),))
+
+    with amend_failure(explain):
+        check_render(client, readings)
+
+
+def _describe_created_crds(plan: HelmPlan, verb: str) -> str:
+    addresses = ", ".join(crd.address for crd in plan.crds)
+    return f"the release was not installed; these {verb} made, and stay: {addresses}"
 
 
 def _run_upgrade(
-    client: HelmClient, plan: HelmPlan, now: ReleaseReadings, upgrade: Command, timeout: StepTimeout
-) -> Deployed | Failure:
-    """Run helm. If its time ran out, or that of its rollback, say why it had no more and what more would not fix."""
-    result = result_of(client, plan, now, client.run(upgrade))
-    if isinstance(result, Deployed) or result.reason.detail not in ("not-ready", "rollback-failed"):
-        return result
-    notes = (*result.notes, timeout.note) if timeout.note else result.notes
-    return with_blocked_rollout(client, plan, replace(result, notes=notes))
+    client: HelmClient,
+    plan: HelmPlan,
+    before: ReleaseReadings,
+    command: Command,
+    timeout: StepTimeout,
+) -> Deployed:
+    def explain_timeout(failure: Failure) -> Failure:
+        """Say why helm had no more time, and what more time would not have fixed."""
+        if failure.reason.detail not in ("not-ready", "rollback-failed"):
+            return failure
+        notes = list(failure.notes)
+        if timeout.note:
+            notes.append(timeout.note)
+        notes += waiting.blocked_rollout_notes(client, plan)
+        return replace(failure, notes=tuple(notes))
+
+    with amend_failure(explain_timeout):
+        return read_result(client, plan, before, client.run(command))
 
 
-def _stopped(why: Failure | Reason) -> Failure:
-    return replace(why if isinstance(why, Failure) else Failure(why), notes=(NOTHING,))
+def _wait_after_upgrade(
+    client: HelmClient,
+    plan: HelmPlan,
+    deployed: Deployed,
+    deadline: Deadline,
+    statuses_before: Sequence[LiveObject],
+) -> Deployed:
+    def add_what_was_deployed(failure: Failure) -> Failure:
+        no_rollback = "helm has deployed the release, and it is not rolled back"
+        notes = (*deployed.notes, *failure.notes, no_rollback)
+        return replace(failure, done=deployed.done, notes=notes)
 
-
-def _flags(
-    client: HelmClient, now: ReleaseReadings, expected: Forecast, *, undo: bool, repair: bool
-) -> list[str] | Reason:
-    """Find out which flags the helm that runs, and the release, want."""
-    version = client.run(client.commands.version())
-    try:
-        versions.check_helm_version(version)
-    except StepFailed as error:
-        return error.reason
-    target, helm_3 = client.target, versions.is_helm_3(version)
-    # Helm forces all of a release or nothing: what may not be read may hold a conflict that no row has named.
-    unread = any(item.ref in now.live.denied for item in now.items)
-    takes = repair or (bool(expected.taken) and not expected.conflicts and not unread)
-    force = not helm_3 and takes and now.method.ask(client)
-    if isinstance(force, Reason):
-        return force
-    namespace_exists = bool(now.history.states) or has_namespace(target, now.live)
-    wanted = {
-        "--atomic" if helm_3 else "--rollback-on-failure": undo,  # Helm 4 warns of the old name
-        "--wait": target.wait and not undo,
-        "--force-conflicts": force,
-        # Helm 4 writes to one that is there
-        "--create-namespace": target.create_namespace and not namespace_exists,
-    }
-    return [flag for flag, given in wanted.items() if given]
-
-
-def _post_rendering(client: HelmClient, now: ReleaseReadings) -> PostRendering | Reason:
-    """Have the upgrade keep the ignored fields."""
-    server_side = bool(client.target.ignored) and now.method.ask(client)
-    if isinstance(server_side, Reason):
-        return server_side
-    fields = IgnoredFields(client.target.ignored, by_address(now.stored), now.live, server_side)
-    return set_up(client, fields, now.items, helm_3=now.helm_3)
-
-
-def _create_crds(client: HelmClient, plan: HelmPlan) -> Failure | None:
-    """Create the CRDs of the row; return why the release can't follow, or None. One that is there by now stays.
-
-    Helm makes a chart's ``crds``, and waits for them, before it renders. Our chart then fails: no release is stored.
-    """
-    if not plan.crds:
-        return None
-    files = {f"crds/{number}.json": json.dumps(item.tree) for number, item in enumerate(plan.crds)}
-    chart = client.write_chart("kinds", {**files, "templates/end.yaml": '{{ fail "made" }}'})
-    outcome = client.run(client.commands.make_crds(chart, helm_3=plan.readings.helm_3))
-    if CRDS_MADE not in outcome.stderr.splitlines():
-        stderr = outcome.stderr
-        for file, item in zip(files, plan.crds, strict=True):
-            stderr = stderr.replace(f" {file}: ", f" {item.source}: ")
-        reason = client.failed(replace(outcome, stderr=stderr), "helm install of the chart's crds")
-        return Failure(reason, notes=(_left("may have been", plan.crds),))
-    stopped = other_render(
-        client, replace(plan.readings, mode=replace(plan.readings.mode, new_kinds=None))
-    )
-    if stopped is None:
-        return None
-    again = replace(
-        stopped.reason,
-        next_step="Preview again: the cluster serves the chart's kinds now.",
-        detail=None,
-    )
-    return replace(
-        stopped,
-        reason=again if stopped.moved else stopped.reason,
-        notes=(_left("were", plan.crds),),
-    )
-
-
-def _left(were: str, items: Sequence[ChartManifest]) -> str:
-    return f"the release was not installed; these {were} made, and stay: {', '.join(it.address for it in items)}"
+    with amend_failure(add_what_was_deployed):
+        waited = waiting.wait_for_release(client, plan, deadline, statuses_before)
+    return replace(deployed, notes=(*deployed.notes, *waited.notes))

@@ -1,7 +1,7 @@
-"""Sluiceway's own wait for a release, after helm's. It never causes a rollback.
+"""Waits for a release after helm's own wait has ended. This wait never causes a rollback.
 
-By default it covers what helm misjudges: custom resources, and Jobs that have failed. ``waitForJobs`` adds the end of
-each Job, and ``--wait`` every object.
+By default it covers what helm misjudges: custom resources, and Jobs that have failed. The option
+``waitForJobs`` also waits for each Job to end, and the flag ``--wait`` for every object.
 """
 
 from collections.abc import Collection, Iterable, Sequence
@@ -9,9 +9,9 @@ from dataclasses import dataclass, replace
 
 from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.helm.client import HelmClient
-from sluiceway.adapters.helm.live.status import StatusRead
-from sluiceway.adapters.helm.manifests import ANY, ChartManifest
-from sluiceway.adapters.helm.preview.jobs import RERUN, is_plain_job
+from sluiceway.adapters.helm.live.status import StatusRead, is_unrecorded
+from sluiceway.adapters.helm.manifests import ChartManifest
+from sluiceway.adapters.helm.preview.jobs import RERUN_ADVICE
 from sluiceway.adapters.helm.preview.plan import HelmPlan
 from sluiceway.adapters.helm.preview.readings import ReleaseReadings
 from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef, is_built_in
@@ -24,119 +24,147 @@ from sluiceway.adapters.kubernetes.waiting.watch import (
     suppress_permanent_failure,
 )
 from sluiceway.model.reasons import Reason
-from sluiceway.model.results import Deployed, Failure
+from sluiceway.model.results import Deployed
 
-_STILL_RUNS = "it still runs and may yet fail; waitForJobs: true waits for its end"
-
-
-def wait_deadline(client: HelmClient) -> Deadline:
-    """Return the time for this wait: the rest of the deploy's limit, or else as long as helm gets for a step."""
-    return Deadline(client.place.minutes, default=client.target.timeout)
+_JOB_STILL_RUNS = "it still runs and may yet fail; waitForJobs: true waits for its end"
 
 
-def read_before(client: HelmClient, now: ReleaseReadings) -> list[LiveObject]:
-    """Read the objects that are waited for, before the upgrade: ``now.live`` has neither status nor generation."""
-    wanted = (
-        item for item in _waited_for(client, now) if client.place.wait or not is_plain_job(item)
-    )
-    there = [
-        item.object for item in wanted if now.live.get(item.ref) or item.ref in now.live.denied
-    ]
+def start_deadline(client: HelmClient) -> Deadline:
+    """Allow the rest of the deploy's time limit, or else as long as helm gets for one step."""
+    return Deadline(client.workplace.minutes, default=client.target.timeout)
+
+
+def read_statuses_before_upgrade(client: HelmClient, current: ReleaseReadings) -> list[LiveObject]:
+    """Read the awaited objects with status and generation, which ``current.live`` lacks.
+
+    The wait needs them to recognise a status that is left over from before the upgrade.
+    """
+    existing = []
+    for manifest in _list_awaited_manifests(client, current):
+        if manifest.is_job and not client.workplace.wait:
+            continue
+        if current.live.get(manifest.ref) or manifest.ref in current.live.denied:
+            existing.append(manifest.object)
+    if not existing:
+        return []
+
     try:
-        return _Reader(client, wait_deadline(client)).read(there) if there else []
+        return _StatusReader(client, start_deadline(client)).read(existing)
     except StepFailed as error:
-        if _may_go_unread(client, error.reason):
+        if _is_tolerable(client, error.reason):
             return []
         raise
 
 
-def wait_for(
+def wait_for_release(
     client: HelmClient,
     plan: HelmPlan,
     deadline: Deadline,
-    before: Sequence[LiveObject] | None = None,
+    statuses_before: Sequence[LiveObject] | None = None,
 ) -> Deployed:
-    """Wait until the objects of the release run; its hooks are over by then. ``before`` is None without an upgrade.
-
-    An upgrade makes whatever is missing and may repair any object, whether the row names it or not.
-    """
-    upgraded, seen = before is not None, {live.address: live for live in before or ()}
-    written = {change.address for change in (*plan.changes, *plan.forecast.held)}
-    awaited = []
-    for item in _waited_for(client, plan.readings):
-        must_end = is_plain_job(item) and client.target.wait_for_jobs
-        is_required = bool(client.place.wait) or (must_end and upgraded)
-        awaited.append(
-            AwaitedObject(
-                seen.get(item.address, item.object),
-                is_new=item.address not in seen,
-                was_changed=upgraded
-                and (is_required or item.address in written or item.address not in seen),
-                manifest=item.tree if item.object.deletes_itself else {},
-                may_be_replaced=True,
-                may_be_long_gone=not upgraded,
-                is_optional=not is_required,
-                note_if_running=_STILL_RUNS
-                if is_plain_job(item) and not (must_end or is_required)
-                else "",
-            )
-        )
+    """Wait until the release's objects run. ``statuses_before`` is None if nothing was deployed."""
+    awaited = _list_awaited_objects(client, plan, statuses_before)
     if not awaited:
         return Deployed()
-    reader = _Reader(client, deadline)
-    watch = Watch(awaited, reader, client.place.holds_secret, has_changes=upgraded)
+
+    reader = _StatusReader(client, deadline)
+    was_upgraded = statuses_before is not None
+    watch = Watch(awaited, reader, client.workplace.holds_secret, has_changes=was_upgraded)
     try:
-        result = wait_until_running(client.place, watch, deadline, RERUN)
+        result = wait_until_running(client.workplace, watch, deadline, RERUN_ADVICE)
     except StepFailed as error:
         if reader.is_unrecorded:
             return Deployed()
-        if not _may_go_unread(client, error.reason):
+        if not _is_tolerable(client, error.reason):
             raise
-        unread = error.reason.names.get("resource", "them")
-        note = f"Jobs and custom resources were not checked: this account may not get {unread}"
+        resource = error.reason.names.get("resource", "them")
+        note = f"Jobs and custom resources were not checked: this account may not get {resource}"
         return Deployed(notes=(note,))
     return Deployed() if reader.is_unrecorded else result
 
 
-def with_blocked_rollout(client: HelmClient, plan: HelmPlan, failure: Failure) -> Failure:
-    """Add a note to a failed upgrade if a StatefulSet waits for an old pod: neither time nor a fix helps then."""
-    workloads = [
-        item
-        for item in plan.readings.items
-        if item.group_kind == ("apps", "StatefulSet") and not item.hook
+def blocked_rollout_notes(client: HelmClient, plan: HelmPlan) -> list[str]:
+    """Report the StatefulSets that wait for an old pod. Neither time nor a deploy helps them."""
+    stateful_sets = [
+        AwaitedObject(manifest.object, is_new=True)
+        for manifest in plan.readings.rendered
+        if manifest.group_kind == ("apps", "StatefulSet") and not manifest.is_hook
     ]
-    if not workloads:
-        return failure
-    awaited = [AwaitedObject(item.object, is_new=True) for item in workloads]
-    reader = _Reader(client, wait_deadline(client))
+    if not stateful_sets:
+        return []
+
+    reader = _StatusReader(client, start_deadline(client))
     try:
-        findings = Watch(awaited, reader, client.place.holds_secret, has_changes=True).poll()
+        watch = Watch(stateful_sets, reader, client.workplace.holds_secret, has_changes=True)
+        findings = watch.poll()
     except StepFailed:
-        return failure
-    blocked = [finding for finding in findings if finding.blocking_pods]
-    notes = (
-        f"{finding.live.address}: {finding.cause}. {unblocking_advice([finding]).removesuffix('.')}"
-        for finding in blocked
-    )
-    return replace(failure, notes=(*failure.notes, *notes))
+        return []
+
+    notes = []
+    for finding in findings:
+        if finding.blocking_pods:
+            advice = unblocking_advice([finding]).removesuffix(".")
+            notes.append(f"{finding.live.address}: {finding.cause}. {advice}")
+    return notes
 
 
-def _waited_for(client: HelmClient, readings: ReleaseReadings) -> list[ChartManifest]:
-    plain = [item for item in readings.items if not item.hook and has_readiness(item.object)]
-    if client.place.wait:
-        return plain
-    named = (item for item in plain if client.target.wait and ANY not in item.object.name)
-    return [item for item in named if is_plain_job(item) or not is_built_in(item.object.group)]
+def _list_awaited_manifests(client: HelmClient, readings: ReleaseReadings) -> list[ChartManifest]:
+    # Hooks have ended by the time that helm returns.
+    candidates = [
+        manifest
+        for manifest in readings.rendered
+        if not manifest.is_hook and has_readiness(manifest.object)
+    ]
+    if client.workplace.wait:
+        return candidates
+    if not client.target.wait:
+        return []
+    return [
+        manifest
+        for manifest in candidates
+        if not manifest.has_random_name
+        and (manifest.is_job or not is_built_in(manifest.object.group))
+    ]
 
 
-def _may_go_unread(client: HelmClient, reason: Reason) -> bool:
-    """Tell whether a deploy goes on without the status: only a wait that was asked for needs the permission."""
-    return reason.detail == "denied" and not (client.place.wait or client.target.wait_for_jobs)
+def _list_awaited_objects(
+    client: HelmClient, plan: HelmPlan, statuses_before: Sequence[LiveObject] | None
+) -> list[AwaitedObject]:
+    was_upgraded = statuses_before is not None
+    before = {obj.address: obj for obj in statuses_before or ()}
+    # An upgrade also creates what is missing and reverts drift, even if the row doesn't name it.
+    written = {change.address for change in (*plan.changes, *plan.forecast.live_differences)}
+
+    awaited = []
+    for manifest in _list_awaited_manifests(client, plan.readings):
+        is_new = manifest.address not in before
+        must_end = manifest.is_job and client.target.wait_for_jobs
+        is_required = bool(client.workplace.wait) or (must_end and was_upgraded)
+        may_keep_running = manifest.is_job and not must_end and not is_required
+        awaited.append(
+            AwaitedObject(
+                before.get(manifest.address, manifest.object),
+                is_new=is_new,
+                was_changed=was_upgraded and (is_required or is_new or manifest.address in written),
+                manifest=manifest.tree if manifest.object.deletes_itself else {},
+                may_be_replaced=True,
+                may_be_long_gone=not was_upgraded,
+                is_optional=not is_required,
+                note_if_running=_JOB_STILL_RUNS if may_keep_running else "",
+            )
+        )
+    return awaited
+
+
+def _is_tolerable(client: HelmClient, reason: Reason) -> bool:
+    """Check for a missing permission, which only fails a wait that the user asked for."""
+    was_requested = client.workplace.wait or client.target.wait_for_jobs
+    return reason.detail == "denied" and not was_requested
 
 
 @dataclass
-class _Reader:
-    """Reads through a chart of ours (a ``ClusterReader``): by kind, or by name if it may not list."""
+class _StatusReader:
+    """A ``ClusterReader`` that uses a helper chart. It lists kinds, or gets objects if it must."""
 
     client: HelmClient
     deadline: Deadline
@@ -144,29 +172,32 @@ class _Reader:
     replayed: bool = False
     may_list: bool = True
     is_unrecorded: bool = False
+    """Whether this is a replay of a recording that was made before Sluiceway waited."""
 
     def read(self, wanted: Sequence[LiveObject]) -> list[LiveObject]:
-        refs = [ObjectRef.of(live) for live in wanted]
+        refs = [ObjectRef.of(obj) for obj in wanted]
         if self.may_list:
             with suppress_permanent_failure():
-                return self._read((replace(ref, name="") for ref in refs), is_needed=True)
+                return self._look_up([replace(ref, name="") for ref in refs], is_needed=True)
             self.may_list = False
-        return self._read(refs, is_needed=True)
+        return self._look_up(refs, is_needed=True)
 
     def list_kind(
         self, api_version: str, kind: str, namespaces: Collection[str | None]
     ) -> list[LiveObject]:
-        return self._read(
-            (ObjectRef(api_version, kind, space, "") for space in namespaces), is_needed=False
-        )
+        refs = [ObjectRef(api_version, kind, namespace, "") for namespace in namespaces]
+        return self._look_up(refs, is_needed=False)
 
-    def _read(self, refs: Iterable[ObjectRef], *, is_needed: bool) -> list[LiveObject]:
-        reading = StatusRead.start(
-            self.client, "status", refs, look=self.poll_number, seconds=self.deadline.seconds_left
+    def _look_up(self, refs: Iterable[ObjectRef], *, is_needed: bool) -> list[LiveObject]:
+        read = StatusRead.start(
+            self.client,
+            "status",
+            refs,
+            poll_number=self.poll_number,
+            seconds=self.deadline.seconds_left,
         )
-        answer = reading.finish()
-        self.replayed = answer.replayed
-        self.is_unrecorded |= is_needed and answer.is_unrecorded
-        if isinstance(answer.objects, Reason):
-            raise StepFailed(answer.objects)
-        return answer.objects
+        outcome = read.running.wait()
+        self.replayed = outcome.replayed
+        if is_needed and is_unrecorded(outcome):
+            self.is_unrecorded = True
+        return read.parse(outcome)

@@ -1,1 +1,1 @@
-"""Reading what helm's diff plugin prints."""
+"""Parses both output formats of helm's diff plugin, and finds the drift in them."""

@@ -1,13 +1,13 @@
-"""Turns the plugin's names of objects (``<namespace>, <name>, <Kind> (<group>)``) and of fields into ours.
+"""Translates the diff plugin's names for objects and fields into ours.
 
-The plugin joins the keys of a field's ``path`` with dots, writes one of digits alone as ``[n]``, be it a key or an
-index, and leaves out an empty one; ``field`` is the last key as it is. So a key with a dot, a key of digits and an
-empty key can't be told from the text. They can be told from the object, on the side that has them.
+The plugin names an object as ``NAMESPACE, NAME, Kind (group)``. It names a field by a ``path`` and
+a last key. In the path, keys are joined with dots, a key or index of digits is written as ``[n]``,
+and an empty key is left out. That is ambiguous, so the path is looked up in the object itself.
 """
 
 import re
 from collections.abc import Collection, Iterator
-from typing import Any
+from typing import Any, NamedTuple
 
 from sluiceway.adapters.helm.manifests import without_metadata
 from sluiceway.adapters.kubernetes.objects import (
@@ -19,131 +19,128 @@ from sluiceway.adapters.kubernetes.objects import (
 from sluiceway.model.paths import Path, Segment
 from sluiceway.model.trees import MISSING, get_at_path, is_same_tree
 
-_TEXT_NAME = re.compile(r"([^,]*), (.+), ([^\s,()]+) \(([^()]+)\)")
+_OBJECT_NAME = re.compile(
+    r"(?P<namespace>[^,]*), (?P<name>.+), (?P<kind>[^\s,()]+) \((?P<group>[^()]+)\)"
+)
 _CORE_VERSION = re.compile(r"v[0-9]+(?:(?:alpha|beta)[0-9]+)?")
 
 _DIGITS = re.compile(r"[0-9]+")
 _INDEX = re.compile(r"\[([0-9]+)\]")
-_KEY_END = re.compile(r"[.\[]|\Z")
-_LONGEST_INDEX = 9
-_MOST_TRIES = 20_000
-"""How many keys are tried for one path. Keys with dots or without a name can be put together in countless ways."""
+_POSSIBLE_KEY_END = re.compile(r"[.\[]|\Z")
+_MAX_INDEX_DIGITS = 9
+
+_MAX_ATTEMPTS = 20_000
+"""How many keys are tried for one path. Dotted and empty keys allow countless combinations."""
 
 
-def named(api_version: str, kind: str, namespace: str, name: str) -> LiveObject | None:
-    """Return an object of which no more is known than its name; None for a name that no object can have.
-
-    The plugin writes a namespace for objects of the cluster too: it is dropped where the kind is built in.
-    """
-    parts = (api_version, kind, namespace, name)
-    if not all(parts) or not all(part.isprintable() for part in parts):
+def make_named_object(api_version: str, kind: str, namespace: str, name: str) -> LiveObject | None:
+    """Return an object that has only a name, or None if no object can have that name."""
+    if not all(part and part.isprintable() for part in (api_version, kind, namespace, name)):
         return None
     metadata = {"name": name}
+    # The plugin prints a namespace even for a cluster-scoped object.
     if not is_cluster_scoped(api_group(api_version), kind):
         metadata["namespace"] = namespace
     return LiveObject({"apiVersion": api_version, "kind": kind, "metadata": metadata})
 
 
-def placed(found: LiveObject, known: Collection[str]) -> LiveObject:
-    """Return the object without a namespace where ``known`` has its address like that.
-
-    The plugin writes a namespace for every object; a custom kind may have none.
-    """
-    bare = LiveObject(without_metadata(found.tree, "namespace"))
-    return bare if bare.address in known else found
+def match_known_scope(obj: LiveObject, known_addresses: Collection[str]) -> LiveObject:
+    """Drop the namespace of a custom object that is known to be cluster-scoped."""
+    without_namespace = LiveObject(without_metadata(obj.tree, "namespace"))
+    return without_namespace if without_namespace.address in known_addresses else obj
 
 
-def from_text(text: str, namespace: str) -> LiveObject | None:
-    """Return the object that a text names, which is in ``namespace`` where the text has none; None for another text.
-
-    The text has the group without a version; for the core group it has the version in its place. A name may hold
-    ``:`` and capitals.
-    """
-    found = _TEXT_NAME.fullmatch(text)
-    if found is None:
+def parse_object_name(text: str, default_namespace: str) -> LiveObject | None:
+    match = _OBJECT_NAME.fullmatch(text)
+    if match is None:
         return None
-    place, name, kind, group = found.groups()
+    # The text has a group but no version, except for the core group, where it has only a version.
+    group = match["group"]
     api_version = group if _CORE_VERSION.fullmatch(group) else f"{group}/"
-    return named(api_version, kind, place or namespace, name)
+    namespace = match["namespace"] or default_namespace
+    return make_named_object(api_version, match["kind"], namespace, match["name"])
 
 
-def resolve(path_text: str, field: str, before: Any, after: Any) -> Path:
-    """Return the path that the plugin printed, of an object that is ``before`` on one side and ``after`` on the other.
+class _Candidate(NamedTuple):
+    """A path in an object, with the node at that path on both sides."""
 
-    Of several it is the first whose nodes differ and are not both maps or lists: of such two the plugin prints what is
-    below. Where the object is not known (an empty map), or has no such path, the text is split at its dots.
-    """
-    found = list(_matches(path_text, field, before, after))
-    return min(found, key=_rank)[0] if found else _split(path_text, field)
+    path: Path
+    before: Any
+    after: Any
+
+    def children(self, key: str) -> Iterator["_Candidate"]:
+        """Yield what either side has at ``key``, read as a map's key and as a list's index."""
+        segments: list[Segment] = [key]
+        if _is_index(key) and str(int(key)) == key:
+            segments.append(int(key))
+        for segment in segments:
+            before = get_at_path(self.before, (segment,))
+            after = get_at_path(self.after, (segment,))
+            if before is not MISSING or after is not MISSING:
+                yield _Candidate((*self.path, segment), before, after)
+
+    def rank(self) -> tuple[bool, bool]:
+        """Prefer nodes that differ. Of two maps or lists, the plugin would print their children."""
+        are_same_type = type(self.before) is type(self.after)
+        are_collections = are_same_type and isinstance(self.before, dict | list)
+        return is_same_tree(self.before, self.after), are_collections
 
 
-def _matches(text: str, field: str, before: Any, after: Any) -> Iterator[tuple[Path, Any, Any]]:
-    """Yield each path that the plugin writes as ``text`` and ``field``, with its node on both sides."""
-    tries = iter(range(_MOST_TRIES))
+def resolve_path(path_text: str, last_key: str, before: Any, after: Any) -> Path:
+    """Return the path that the plugin means. If neither side has it, split the text at its dots."""
+    attempts = iter(range(_MAX_ATTEMPTS))
 
-    def below(start: int, at: Path, before: Any, after: Any) -> Iterator[tuple[Path, Any, Any]]:
-        if start == len(text):
-            yield from (
-                ((*at, step), old, new) for step, old, new in _children(field, before, after)
-            )
-        for _, (key, end) in zip(tries, _next_keys(text, start), strict=False):
-            for step, old, new in _children(key, before, after):
-                yield from below(end, (*at, step), old, new)
+    def search(candidate: _Candidate, position: int) -> Iterator[_Candidate]:
+        if position == len(path_text):
+            yield from candidate.children(last_key)
+        for _, (key, end) in zip(attempts, _list_next_keys(path_text, position), strict=False):
+            for child in candidate.children(key):
+                yield from search(child, end)
 
-    return below(0, (), before, after)
+    best = min(search(_Candidate((), before, after), 0), key=_Candidate.rank, default=None)
+    return best.path if best else _split_at_dots(path_text, last_key)
 
 
-def _next_keys(text: str, start: int) -> Iterator[tuple[str, int]]:
-    """Yield each key that a printed path may go on with, and its end. A dot precedes all but the first written one."""
-    yield "", start
-    if index := _INDEX.match(text, start):
+def _list_next_keys(path_text: str, position: int) -> Iterator[tuple[str, int]]:
+    """Yield each key with which the path can continue at ``position``, and where that key ends."""
+    yield "", position
+    if index := _INDEX.match(path_text, position):
         yield index[1], index.end()
-    if not start or text.startswith(".", start):
-        first = start + 1 if start else 0
-        keys = (
-            (text[first : mark.start()], mark.start()) for mark in _KEY_END.finditer(text, first)
-        )
-        yield from ((key, end) for key, end in keys if key and not _DIGITS.fullmatch(key))
+
+    # Every other key, except for the first, follows a dot.
+    if position > 0 and not path_text.startswith(".", position):
+        return
+    start = position + 1 if position > 0 else 0
+    for end in _POSSIBLE_KEY_END.finditer(path_text, start):
+        key = path_text[start : end.start()]
+        if key and not _DIGITS.fullmatch(key):
+            yield key, end.start()
 
 
-def _children(key: str, before: Any, after: Any) -> Iterator[tuple[Segment, Any, Any]]:
-    """Yield what either side has under that key of a map, or at that index of a list."""
-    steps: tuple[Segment, ...] = (
-        (key, int(key)) if _is_short(key) and str(int(key)) == key else (key,)
-    )
-    for step in steps:
-        old, new = get_at_path(before, (step,)), get_at_path(after, (step,))
-        if old is not MISSING or new is not MISSING:
-            yield step, old, new
+def _split_at_dots(path_text: str, last_key: str) -> Path:
+    path: list[Segment] = []
+    for part in path_text.split("."):
+        path += _split_indexes(part)
+
+    is_in_string_map = bool(path) and path[-1] in STRING_MAPS
+    if _is_index(last_key) and not is_in_string_map:
+        return (*path, int(last_key))
+    return (*path, last_key)
 
 
-def _rank(found: tuple[Path, Any, Any]) -> tuple[bool, bool]:
-    _, before, after = found
-    return is_same_tree(before, after), type(before) is type(after) and isinstance(
-        before, dict | list
-    )
-
-
-def _split(path_text: str, field: str) -> Path:
-    """Read a path from its text alone."""
-    path: list[Segment] = [
-        segment for part in path_text.split(".") if part for segment in _indexed(part)
-    ]
-    of_a_list = _is_short(field) and not (path and path[-1] in STRING_MAPS)
-    return (*path, int(field) if of_a_list else field)
-
-
-def _indexed(part: str) -> Iterator[Segment]:
-    """Yield ``a``, 0 and 1 of ``a[0][1]``."""
-    end = len(part)
-    while end and (opened := part.rfind("[", 0, end)) >= 0 and part[end - 1] == "]":
-        if not _is_short(part[opened + 1 : end - 1]):
+def _split_indexes(part: str) -> Iterator[Segment]:
+    """Split ``a[0][1]`` into ``a``, 0 and 1."""
+    key_end = len(part)
+    while part.endswith("]", 0, key_end):
+        bracket = part.rfind("[", 0, key_end)
+        if bracket < 0 or not _is_index(part[bracket + 1 : key_end - 1]):
             break
-        end = opened
-    if end:
-        yield part[:end]
-    yield from (int(digits) for digits in _INDEX.findall(part, end))
+        key_end = bracket
+
+    if key_end:
+        yield part[:key_end]
+    yield from map(int, _INDEX.findall(part, key_end))
 
 
-def _is_short(digits: str) -> bool:
-    return len(digits) <= _LONGEST_INDEX and _DIGITS.fullmatch(digits) is not None
+def _is_index(text: str) -> bool:
+    return len(text) <= _MAX_INDEX_DIGITS and _DIGITS.fullmatch(text) is not None

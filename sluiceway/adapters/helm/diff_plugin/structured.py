@@ -1,29 +1,26 @@
-"""Reads the plugin's ``--output=structured``: which objects and fields change, without their values."""
+"""Parses the plugin's ``--output=structured``: the changed objects and fields, without values."""
 
 import re
-from collections.abc import Callable, Iterable, Iterator
-from dataclasses import dataclass, replace
+from collections.abc import Callable, Iterable
+from dataclasses import dataclass
 from json import JSONDecoder
 from typing import Any, Literal, NoReturn, TypeVar, cast, get_args
 
-from sluiceway.adapters.helm.diff_plugin.names import from_text, named
-from sluiceway.adapters.kubernetes.objects import LiveObject
-from sluiceway.model.reasons import Reason, unreadable
+from sluiceway.adapters.errors import StepFailed, UnreadableOutput
+from sluiceway.adapters.helm.diff_plugin.names import make_named_object, parse_object_name
+from sluiceway.adapters.kubernetes.objects import SECRET_DATA_FIELDS, LiveObject
+from sluiceway.model.reasons import Reason
 
 ChangeType = Literal["ADD", "MODIFY", "REMOVE"]
 
-_STEP = re.compile(r"[A-Z][A-Z_]{0,39}")
+_PLAIN_CHANGE_TYPE = re.compile(r"[A-Z][A-Z_]{0,39}")
 _SURROGATE = re.compile("[\ud800-\udfff]")
-_NEXT_STEP = (
-    "Nothing was concluded from it. Report it, with the versions of helm and of its diff plugin."
-)
-_SECRET_DATA = ("data", "stringData")
-_SECRET_FIELDS = frozenset({"apiVersion", "immutable", "kind", "metadata", "type", *_SECRET_DATA})
+_SECRET_FIELDS = {"apiVersion", "immutable", "kind", "metadata", "type", *SECRET_DATA_FIELDS}
 
 
 @dataclass(frozen=True, slots=True)
 class Field:
-    """A field that changes: ``path`` and ``field`` as printed (see ``names.resolve``), without its values."""
+    """A changed field as the plugin prints it. ``names.resolve_path`` turns it into a path."""
 
     path: str
     field: str
@@ -31,193 +28,173 @@ class Field:
 
 @dataclass(frozen=True, slots=True)
 class Entry:
-    """What the plugin says of one object. ``object`` is its name and no more.
-
-    ``fields`` is empty where the plugin printed that the object changes, and not what of it.
-    """
+    """What the plugin reports about one object."""
 
     object: LiveObject
+    """This has only the object's name."""
     change: ChangeType
     fields: tuple[Field, ...] = ()
+    """Empty if the plugin reports that the object changes, but not how."""
 
     @property
     def address(self) -> str:
-        """The object's address, alike under every tool."""
         return self.object.address
 
 
-_Printed = TypeVar("_Printed", bound=Entry)
+AnyEntry = TypeVar("AnyEntry", bound=Entry)
 
 
-class RefusedOutput(Exception):
-    """Output that nothing can be concluded from. It carries the reason, and nothing of the output."""
+def parse_structured_diff(stdout: bytes, default_namespace: str) -> list[Entry]:
+    """Return one entry for each object, in the plugin's order."""
+    entries = []
+    for number, node in enumerate(_parse_json(stdout), 1):
+        entries += _parse_entry(node, f"object {number} of the diff", default_namespace)
+    return merge_by_address(entries, lambda _first, second: Entry(second.object, "MODIFY"))
 
-    def __init__(self, reason: Reason) -> None:
-        super().__init__(reason.text)
-        self.reason = reason
 
+def merge_by_address(
+    entries: Iterable[AnyEntry], merge: Callable[[AnyEntry, AnyEntry], AnyEntry]
+) -> list[AnyEntry]:
+    """Merge the removal and the addition of what is one object to the cluster.
 
-def read_structured(stdout: bytes, namespace: str) -> list[Entry] | Reason:
-    """Return what the plugin says of each object, in its order; ``namespace`` is the release's.
-
-    An object that is removed and added under one address is one that changes; one that takes another name is removed
-    and added. A Reason names the place and what was expected there, never what was found.
+    The plugin sees two objects if a cluster-scoped one gets another namespace, or if one gains or
+    loses the annotation ``helm-diff/base-name``.
     """
-    try:
-        printed = _parsed(stdout)
-        entries = [
-            entry
-            for number, node in enumerate(printed, 1)
-            for entry in _entries(node, number, namespace)
-        ]
-        return one_each(entries, lambda _first, second: Entry(second.object, "MODIFY"))
-    except RefusedOutput as refused:
-        return refused.reason
+    merged: dict[str, AnyEntry] = {}
+    for entry in entries:
+        first = merged.get(entry.address)
+        if first is None:
+            merged[entry.address] = entry
+        elif {first.change, entry.change} == {"ADD", "REMOVE"}:
+            merged[entry.address] = merge(first, entry)
+        else:
+            raise UnreadableOutput("the diff", "each object once")
+    return list(merged.values())
 
 
-def refused(place: str, expected: str) -> RefusedOutput:
-    """Say that output can't be read: where, and what was expected there."""
-    return RefusedOutput(unreadable(place, expected))
-
-
-def unknown_step(found: str, address: str) -> RefusedOutput:
-    """Say that the plugin printed a step that is neither an addition, a change nor a removal. ``found`` is its word."""
-    word = found if _STEP.fullmatch(found) else "one without a name"
-    return RefusedOutput(
-        Reason(
-            "unknown-step",
-            f"Helm's diff plugin shows a step for {address} that Sluiceway does not know: {word}",
-            _NEXT_STEP,
-            names={"object": address, "found": word},
-        )
+def unknown_change_type_reason(change_type: str, address: str) -> Reason:
+    if not _PLAIN_CHANGE_TYPE.fullmatch(change_type):
+        change_type = "one without a name"
+    return Reason(
+        "unknown-step",
+        f"Helm's diff plugin shows a step for {address} that Sluiceway does not know: "
+        f"{change_type}",
+        "Nothing was concluded from it. Report it, with the versions of helm and of its diff "
+        "plugin.",
+        names={"object": address, "found": change_type},
     )
 
 
-def _no_value(_digits: str) -> None:
-    """Read no number: none is needed, and one can be longer than Python reads."""
+def _skip_number(_digits: str) -> None:
+    """Ignore a number. None is needed, and one can have more digits than Python converts."""
 
 
-def _no_constant(_word: str) -> NoReturn:
+def _reject_constant(_name: str) -> NoReturn:
     raise ValueError
 
 
-_DECODER = JSONDecoder(parse_int=_no_value, parse_float=_no_value, parse_constant=_no_constant)
-
-
-def _parsed(stdout: bytes) -> list[Any]:
+def _parse_json(stdout: bytes) -> list[Any]:
+    decoder = JSONDecoder(
+        parse_int=_skip_number, parse_float=_skip_number, parse_constant=_reject_constant
+    )
     try:
-        printed = _DECODER.decode(stdout.decode("utf-8"))
+        nodes = decoder.decode(stdout.decode("utf-8"))
     except (ValueError, RecursionError):
-        printed = None
-    if not isinstance(printed, list):
-        raise refused("the diff", "a list in JSON")
-    return printed
+        nodes = None
+    if not isinstance(nodes, list):
+        raise UnreadableOutput("the diff", "a list in JSON")
+    return nodes
 
 
-def _entries(node: Any, number: int, namespace: str) -> Iterator[Entry]:
-    place = f"object {number} of the diff"
+def _parse_entry(node: Any, location: str, default_namespace: str) -> list[Entry]:
+    """Parse one item of the output. An object that is renamed gives a removal and an addition."""
     if not isinstance(node, dict):
-        raise refused(place, "an object")
-    found = _object(node, place, namespace)
-    entry = Entry(found, _change_type(node, place, found))
+        raise UnreadableOutput(location, "an object")
+    obj = _parse_object(node, location, default_namespace)
+    change_type = _parse_change_type(node, location, obj.address)
+
+    # If the plugin can't compare an object, it prints only its name, in the text format.
     if "kind" not in node:
-        yield entry
-        return
-    fields = list(_fields(node, place))
-    if entry.change != "MODIFY":
-        yield entry
-    elif not fields:
-        raise refused(place, "the fields that change")
-    elif (renamed := _renamed(node, found)) is not None:
-        yield Entry(found, "REMOVE")
-        yield Entry(renamed, "ADD")
-    else:
-        yield (
-            _of_a_secret(entry, fields) if found.is_secret else replace(entry, fields=tuple(fields))
-        )
+        return [Entry(obj, change_type)]
+
+    fields = _parse_fields(node, location)
+    if change_type != "MODIFY":
+        return [Entry(obj, change_type)]
+    if not fields:
+        raise UnreadableOutput(location, "the fields that change")
+    if renamed := _find_new_name(node["changes"], obj):
+        return [Entry(obj, "REMOVE"), Entry(renamed, "ADD")]
+    if obj.is_secret:
+        fields = _hide_secret_keys(fields)
+    return [Entry(obj, change_type, tuple(fields))]
 
 
-def _object(node: dict[str, Any], place: str, namespace: str) -> LiveObject:
-    name = _text(node, "name", place)
+def _parse_object(node: dict[str, Any], location: str, default_namespace: str) -> LiveObject:
+    name = _get_string(node, "name", location)
     if "kind" in node:
-        api_version, kind = _text(node, "apiVersion", place), _text(node, "kind", place)
-        found = named(api_version, kind, _text(node, "namespace", place) or namespace, name)
+        api_version = _get_string(node, "apiVersion", location)
+        kind = _get_string(node, "kind", location)
+        namespace = _get_string(node, "namespace", location) or default_namespace
+        obj = make_named_object(api_version, kind, namespace, name)
     else:
-        found = from_text(name, namespace)
-    if found is None:
-        raise refused(place, "the name of an object")
-    return found
+        obj = parse_object_name(name, default_namespace)
+    if obj is None:
+        raise UnreadableOutput(location, "the name of an object")
+    return obj
 
 
-def _change_type(node: dict[str, Any], place: str, found: LiveObject) -> ChangeType:
-    word = _text(node, "changeType", place)
-    if word not in get_args(ChangeType):
-        raise unknown_step(word, found.address)
+def _parse_change_type(node: dict[str, Any], location: str, address: str) -> ChangeType:
+    change_type = _get_string(node, "changeType", location)
+    if change_type not in get_args(ChangeType):
+        raise StepFailed(unknown_change_type_reason(change_type, address))
     if node.get("changesSuppressed", False) is not False:
-        raise refused(place, "changes that are not suppressed")
-    return cast("ChangeType", word)
+        raise UnreadableOutput(location, "changes that are not suppressed")
+    return cast("ChangeType", change_type)
 
 
-def _fields(node: dict[str, Any], place: str) -> Iterator[Field]:
+def _parse_fields(node: dict[str, Any], entry_location: str) -> list[Field]:
     changes = node.get("changes", [])
     if not isinstance(changes, list):
-        raise refused(place, "a list of changes")
+        raise UnreadableOutput(entry_location, "a list of changes")
+
+    fields = []
     for number, change in enumerate(changes, 1):
-        there = f"{place}, change {number}"
+        location = f"{entry_location}, change {number}"
         if not isinstance(change, dict):
-            raise refused(there, "a change of a field")
-        if _text(change, "change", there) not in ("add", "remove", "replace"):
-            raise refused(there, "add, remove or replace")
-        yield Field(_text(change, "path", there), _text(change, "field", there))
+            raise UnreadableOutput(location, "a change of a field")
+        if _get_string(change, "change", location) not in ("add", "remove", "replace"):
+            raise UnreadableOutput(location, "add, remove or replace")
+        path = _get_string(change, "path", location)
+        fields.append(Field(path, _get_string(change, "field", location)))
+    return fields
 
 
-def _text(node: dict[str, Any], key: str, place: str) -> str:
-    """Return a text, empty where there is none: the plugin leaves out what is empty."""
-    text = node.get(key, "")
-    if not isinstance(text, str) or _SURROGATE.search(text):
-        raise refused(place, f"{key} to be text")
-    return text
+def _get_string(node: dict[str, Any], key: str, location: str) -> str:
+    # The plugin leaves out empty strings.
+    value = node.get(key, "")
+    if not isinstance(value, str) or _SURROGATE.search(value):
+        raise UnreadableOutput(location, f"{key} to be text")
+    return value
 
 
-def _renamed(node: dict[str, Any], found: LiveObject) -> LiveObject | None:
-    """Return the object under its new name: by the annotation ``helm-diff/base-name`` two names are one object."""
-    for change in node["changes"]:
-        if (change.get("path"), change.get("field"), change["change"]) == (
-            "metadata",
-            "name",
-            "replace",
-        ):
-            new = change.get("newValue")
-            return (
-                named(found.api_version, found.kind, found.namespace or "-", new)
-                if isinstance(new, str)
-                else None
-            )
+def _find_new_name(changes: list[dict[str, Any]], obj: LiveObject) -> LiveObject | None:
+    """Detect a rename. The plugin pairs two names that have the same ``helm-diff/base-name``."""
+    for change in changes:
+        is_name = change.get("path") == "metadata" and change.get("field") == "name"
+        if is_name and change["change"] == "replace":
+            name = change.get("newValue")
+            if not isinstance(name, str):
+                return None
+            return make_named_object(obj.api_version, obj.kind, obj.namespace or "-", name)
     return None
 
 
-def _of_a_secret(entry: Entry, fields: Iterable[Field]) -> Entry:
-    """Cut the fields of a v1 Secret at its data: no key below it is kept, and no text of one that can't be read."""
-    cut: dict[Field, None] = {}
+def _hide_secret_keys(fields: Iterable[Field]) -> list[Field]:
+    """End a Secret's fields at ``data``. Return none if the plugin printed an error as a field."""
+    safe_fields = []
     for field in fields:
-        first = re.split(r"[.\[]", field.path, maxsplit=1)[0] or field.field
-        if first not in _SECRET_FIELDS:
-            return entry
-        cut[Field("", "data") if first in _SECRET_DATA else field] = None
-    return replace(entry, fields=tuple(cut))
-
-
-def one_each(
-    printed: Iterable[_Printed], both: Callable[[_Printed, _Printed], _Printed]
-) -> list[_Printed]:
-    """Return one entry for each address; ``both`` joins a removal and an addition of what is one object to the cluster.
-
-    A cluster-scoped object under two namespaces is one, and so is one that takes or loses a ``helm-diff/base-name``.
-    """
-    met: dict[str, _Printed] = {}
-    for entry in list(printed):
-        first = met.get(entry.address)
-        if first is not None and {first.change, entry.change} != {"ADD", "REMOVE"}:
-            raise refused("the diff", "each object once")
-        met[entry.address] = entry if first is None else both(first, entry)
-    return list(met.values())
+        top_level_key = re.split(r"[.\[]", field.path, maxsplit=1)[0] or field.field
+        if top_level_key not in _SECRET_FIELDS:
+            return []
+        safe_fields.append(Field("", "data") if top_level_key in SECRET_DATA_FIELDS else field)
+    return list(dict.fromkeys(safe_fields))

@@ -1,1 +1,1 @@
-"""Hooks: what a deploy runs, and who owns the objects that they replace."""
+"""Hooks: what they do in a deploy (``effects.py``), and who owns the objects that they replace."""

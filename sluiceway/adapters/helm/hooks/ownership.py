@@ -1,129 +1,153 @@
-"""Works out who owns an object that has a hook's name."""
+"""Works out whether an existing object with a hook's name belongs to the release.
 
-from collections.abc import Iterable, Iterator, Sequence
+Helm deletes whatever has a hook's name, and it doesn't put the release's annotations on what a
+hook creates. So an object counts as the release's only if there is evidence for that.
+"""
 
-from sluiceway.adapters.helm import release
+from collections.abc import Iterable, Iterator
+from typing import Literal
+
+from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.live.lookup import ClusterState, revision_ref
-from sluiceway.adapters.helm.manifests import (
-    HOOK,
-    ChartManifest,
-)
-from sluiceway.adapters.helm.release import Release
+from sluiceway.adapters.helm.manifests import HOOK_ANNOTATION, ChartManifest
+from sluiceway.adapters.helm.release import DEPLOYED, Release, try_read_revision
 from sluiceway.adapters.helm.target import HelmTarget
 from sluiceway.adapters.kubernetes.helm_ownership import (
+    HELM_MANAGER,
     kubectl_commands,
     owning_release,
     release_annotation_arguments,
 )
-from sluiceway.adapters.kubernetes.objects import (
-    LiveObject,
-    Tree,
-    as_list,
-    as_mapping,
-    as_string,
-)
+from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, as_list, as_mapping, as_string
 from sluiceway.model.reasons import Reason
 from sluiceway.model.text import join_names
 from sluiceway.model.trees import MISSING, get_at_path
 
-_LABELS = ("app.kubernetes.io/instance", "release")
-"""Where charts write the name of the release."""
+_RELEASE_LABELS = ("app.kubernetes.io/instance", "release")
+"""The labels in which charts usually put the name of the release."""
 
-_HOOK_FIELD = ("fieldsV1", "f:metadata", "f:annotations", f"f:{HOOK}")
+_HOOK_ANNOTATION_FIELD = ("fieldsV1", "f:metadata", "f:annotations", f"f:{HOOK_ANNOTATION}")
 
-_KEPT_REVISIONS = 10
+_MAX_REVISIONS = 10
+"""Helm keeps this many revisions by default."""
+
+_Owner = Literal["this-release", "other", "some-hook"]
+"""``some-hook``: the hook of an unknown release created it before our last deploy ended."""
 
 
-def foreign_objects(
+def check_hook_objects(
     client: HelmClient, hooks: Iterable[ChartManifest], live: ClusterState, last: Release | None
-) -> list[LiveObject]:
-    """Return the objects of the hooks' names of which nothing shows that they are this release's."""
-    ended = (
-        live.get(revision_ref(client.target, last.revision))
-        if last and last.state == release.DEPLOYED
-        else None
-    )
-    until = (
-        max((as_string(entry.get("time")) for entry in _of_helm(ended)), default="")
-        if ended
-        else ""
-    )
-    there = [
-        (found, _is_ours(client.target, hook, found, until))
-        for hook in hooks
-        if (found := live.get(hook.ref))
-    ]
-    unsure = {found.address for found, ours in there if ours is None}
-    revisions = _revisions(client, last)
-    while unsure and (revision := next(revisions, None)):
-        unsure -= _hooks_run_by(revision)
-    return [found for found, ours in there if ours is False or found.address in unsure]
+) -> None:
+    """Fail if a hook would delete or overwrite an object that is not the release's."""
+    foreign = find_foreign_objects(client, hooks, live, last)
+    if not foreign:
+        return
 
+    next_step = "Helm would delete or overwrite it: give the hook another name."
+    if unowned := [obj for obj in foreign if not any(owning_release(obj))]:
+        annotations = release_annotation_arguments(client.target.release, client.target.namespace)
+        command = kubectl_commands("annotate", unowned, annotations)
+        next_step += (
+            f" If an earlier install of this release left it, or it may be lost, {command} gives "
+            "it to the release: the next preview shows what the hook does to it."
+        )
 
-def _hooks_run_by(revision: Release) -> set[str]:
-    """Return the addresses of the hooks that may have run up to a revision: the first one is an install."""
-    first = revision.revision == 1
-    return {
-        item.address
-        for item in revision.items
-        if item.hook and (item.made_by("install") or not first)
-    }
-
-
-def _not_ours(target: HelmTarget, objects: Sequence[LiveObject]) -> Reason:
-    """Return why a deploy does not start whose hooks have the names of these objects."""
-    addresses = [found.address for found in objects]
-    free = [found for found in objects if not any(owning_release(found))]
-    marks = release_annotation_arguments(target.release, target.namespace)
-    hand_over = (
-        f" If an earlier install of this release left it, or it may be lost, "
-        f"{kubectl_commands('annotate', free, marks)} "
-        "gives it to the release: the next preview shows what the hook does to it."
-    )
-    return Reason(
+    addresses = [obj.address for obj in foreign]
+    reason = Reason(
         "preparation-failed",
-        f"a hook has the name of an object that is there already, and is not this release's: {join_names(addresses)}",
-        "Helm would delete or overwrite it: give the hook another name."
-        + (hand_over if free else ""),
+        "a hook has the name of an object that is there already, and is not this release's: "
+        f"{join_names(addresses)}",
+        next_step,
         names={"objects": ", ".join(addresses)},
     )
+    raise StepFailed(reason)
 
 
-def _is_ours(target: HelmTarget, hook: ChartManifest, found: LiveObject, until: str) -> bool | None:
-    """Tell it from the object; None for the hook of some release, made before this one's last deploy ended."""
-    if any(owning_release(found)):
-        return owning_release(found) == (target.release, target.namespace)
-    by_a_hook = any(get_at_path(entry, _HOOK_FIELD) is not MISSING for entry in _of_helm(found))
-    if not by_a_hook or "" < until < as_string(found.metadata.get("creationTimestamp")):
-        return False
-    stated, held = (as_mapping(side.metadata.get("labels")) for side in (hook.object, found))
-    names = {
-        as_string(held[label])
-        for label in _LABELS
-        if label in held and stated.get(label) == target.release
+def find_foreign_objects(
+    client: HelmClient, hooks: Iterable[ChartManifest], live: ClusterState, last: Release | None
+) -> list[LiveObject]:
+    """Return the objects with a hook's name for which nothing shows that they are the release's."""
+    deploy_end = _find_deploy_end_time(client.target, live, last)
+    owners = [
+        (obj, _identify_owner(client.target, hook, obj, deploy_end))
+        for hook in hooks
+        if (obj := live.get(hook.ref))
+    ]
+
+    # Each earlier revision costs a command, so stop as soon as all objects are accounted for.
+    unexplained = {obj.address for obj, owner in owners if owner == "some-hook"}
+    revisions = _read_revisions_backwards(client, last)
+    while unexplained and (revision := next(revisions, None)):
+        unexplained -= list_hooks_run_by(revision)
+
+    return [obj for obj, owner in owners if owner == "other" or obj.address in unexplained]
+
+
+def list_hooks_run_by(revision: Release) -> set[str]:
+    """Return the addresses of a revision's hooks that may have run by the time that it ended."""
+    hooks = [manifest for manifest in revision.manifests if manifest.is_hook]
+    if revision.revision == 1:
+        hooks = [hook for hook in hooks if hook.is_applied_on("install")]
+    return {hook.address for hook in hooks}
+
+
+def was_written_by_helm(obj: LiveObject) -> bool:
+    return bool(_helm_entries(obj))
+
+
+def was_applied_by_helm(obj: LiveObject) -> bool:
+    return any(entry.get("operation") == "Apply" for entry in _helm_entries(obj))
+
+
+def _find_deploy_end_time(target: HelmTarget, live: ClusterState, last: Release | None) -> str:
+    """Return when helm last wrote the deployed revision, or an empty string if that is unknown."""
+    if last is None or last.state != DEPLOYED:
+        return ""
+    secret = live.get(revision_ref(target, last.revision))
+    if secret is None:
+        return ""
+    return max((as_string(entry.get("time")) for entry in _helm_entries(secret)), default="")
+
+
+def _identify_owner(
+    target: HelmTarget, hook: ChartManifest, obj: LiveObject, deploy_end: str
+) -> _Owner:
+    annotated_owner = owning_release(obj)
+    if any(annotated_owner):
+        return "this-release" if annotated_owner == (target.release, target.namespace) else "other"
+
+    is_from_hook = any(
+        get_at_path(entry, _HOOK_ANNOTATION_FIELD) is not MISSING for entry in _helm_entries(obj)
+    )
+    created = as_string(obj.metadata.get("creationTimestamp"))
+    if not is_from_hook or (deploy_end and created > deploy_end):
+        return "other"
+
+    # A label counts only if this chart puts the release's name in it.
+    labelled_releases = {
+        as_string(obj.labels[label])
+        for label in _RELEASE_LABELS
+        if label in obj.labels and hook.object.labels.get(label) == target.release
     }
-    if names - {target.release}:
-        return False
-    return True if names and found.namespace == target.namespace else None
+    if labelled_releases - {target.release}:
+        return "other"
+    if labelled_releases and obj.namespace == target.namespace:
+        return "this-release"
+    return "some-hook"
 
 
-def _revisions(client: HelmClient, last: Release | None) -> Iterator[Release]:
-    """Yield the last revision, then read earlier ones: a deploy that was rolled back has left its hooks."""
+def _read_revisions_backwards(client: HelmClient, last: Release | None) -> Iterator[Release]:
+    """Yield the stored revisions, newest first. Even one that was rolled back has left hooks."""
     if last is None:
         return
     yield last
-    for number in range(last.revision - 1, max(0, last.revision - _KEPT_REVISIONS), -1):
-        if isinstance(read := release.read_revision(client, number), Release):
-            yield read
+    for number in range(last.revision - 1, max(0, last.revision - _MAX_REVISIONS), -1):
+        if revision := try_read_revision(client, number):
+            yield revision
 
 
-def _was_applied(found: LiveObject) -> bool:
-    """Tell whether helm, by whatever name, made the object server-side, as it then does with all of its release."""
-    return any(entry.get("operation") == "Apply" for entry in _of_helm(found))
-
-
-def _of_helm(found: LiveObject) -> Iterator[Tree]:
-    """Yield helm's entries of the managed fields. It names them after its program, which may be ``helm3``."""
-    entries = map(as_mapping, as_list(found.metadata.get("managedFields")))
-    return (entry for entry in entries if "helm" in as_string(entry.get("manager")).lower())
+def _helm_entries(obj: LiveObject) -> list[Tree]:
+    """Return helm's managed fields entries. They have its executable's name, such as ``helm3``."""
+    entries = map(as_mapping, as_list(obj.metadata.get("managedFields")))
+    return [entry for entry in entries if HELM_MANAGER in as_string(entry.get("manager")).lower()]

@@ -1,1 +1,1 @@
-"""The live objects of a release, and what a deploy does to them (decision 0124)."""
+"""Reads the live objects (``lookup.py``), and predicts a deploy's effect (``forecast.py``)."""

@@ -1,478 +1,461 @@
-"""What helm does to the fields of one live object, following its ``kube/client.go``.
+"""Models what helm does to the fields of one live object, following its ``kube/client.go``.
 
-Server-side it applies the manifest, and fails on a field that another manager holds. Client-side it patches: one of
-Kubernetes' own kinds with what differs from the live object, a custom one only with what the chart changed.
+Helm has two methods. A server-side *apply* sets the manifest's fields, and fails on a field that
+another field manager owns with a different value. A client-side *patch* never conflicts. For a
+built-in kind it corrects whatever differs from the live object, but for a custom kind it contains
+only what the chart changed.
 """
 
+import dataclasses
 from collections.abc import Callable, Iterable, Iterator
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import Any
 
 from sluiceway.adapters.helm.comparison import covers
-from sluiceway.adapters.helm.manifests import ChartManifest, decoded_secret
+from sluiceway.adapters.helm.manifests import ChartManifest, decode_secret
 from sluiceway.adapters.kubernetes import field_sets
 from sluiceway.adapters.kubernetes.defaults import is_server_default
 from sluiceway.adapters.kubernetes.field_managers import is_deploy_command
 from sluiceway.adapters.kubernetes.helm_ownership import HELM_MANAGER, OWNERSHIP_PATHS
 from sluiceway.adapters.kubernetes.ignore_differences.paths import IgnoredPaths
-from sluiceway.adapters.kubernetes.list_items import (
-    find_namesakes,
-    has_duplicate_patch_keys,
-    hashable,
-)
+from sluiceway.adapters.kubernetes.list_items import has_duplicate_patch_keys, hashable
 from sluiceway.adapters.kubernetes.managed_fields import (
     ManagedFieldsEntry,
     Ownership,
     managed_entries,
 )
 from sluiceway.adapters.kubernetes.manifest_fields import ManifestField, manifest_fields
-from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, as_list, as_mapping, is_built_in
+from sluiceway.adapters.kubernetes.objects import LiveObject, as_mapping, is_built_in
 from sluiceway.model.paths import Path
 from sluiceway.model.trees import MISSING, get_at_path, is_same_tree, leaf_paths
 
-REPLICAS: Path = ("spec", "replicas")
+REPLICAS_PATH: Path = ("spec", "replicas")
 
-_DATA: Path = ("data",)
-_SCALED = frozenset({"Deployment", "ReplicaSet", "ReplicationController", "StatefulSet"})
+_DATA_PATH: Path = ("data",)
+_KINDS_WITH_REPLICAS = {"Deployment", "ReplicaSet", "ReplicationController", "StatefulSet"}
 
-_HELMS_OWN = frozenset({*OWNERSHIP_PATHS, *(path[:-1] for path in OWNERSHIP_PATHS)})
-"""Helm writes its marks there, whatever the chart says."""
+_HELM_PATHS = frozenset({*OWNERSHIP_PATHS, *(path[:-1] for path in OWNERSHIP_PATHS)})
+"""Helm writes its label and annotations here, whatever the chart says."""
 
 
 @dataclass(frozen=True)
 class ObjectApply:
-    """One object of the render that is in the cluster. ``before`` is None where the release takes it over.
-
-    ``server_side`` tells how helm applies the release. It costs a command, so it is asked last.
-    """
+    """A rendered object that already exists in the cluster."""
 
     before: ChartManifest | None
+    """The stored manifest, or None if the release takes the object over."""
     after: ChartManifest
     live: LiveObject
-    server_side: Callable[[], bool] = field(repr=False)
-    ignored: IgnoredPaths = field(repr=False)
-
-    @cached_property
-    def unequal(self) -> list[ManifestField]:
-        """The fields that the cluster does not hold word for word as the chart states them."""
-        return [it for it in self._fields if not it.is_equal]
-
-    @cached_property
-    def differing(self) -> list[ManifestField]:
-        """Those of them that mean something else. A null says something only of what somebody put there."""
-        found = [
-            it
-            for it in self.unequal
-            if not it.is_equivalent and (it.manifest_value is not None or it.owners)
-        ]
-        return [it for it in found if not self._says_nothing(it)]
+    is_server_side: Callable[[], bool] = dataclasses.field(repr=False)
+    """This may cost a command, so it is always the last condition to be checked."""
+    ignored: IgnoredPaths = dataclasses.field(repr=False)
 
     @property
-    def spared(self) -> list[ManifestField]:
-        """The nulls in place of a map or list that an apply passes over, where the diff plugin's patch does not."""
-        return [it for it in self.unequal if it.manifest_value is None and self._says_nothing(it)]
-
-    def _says_nothing(self, one: ManifestField) -> bool:
-        if (
-            one.manifest_value is MISSING
-            and isinstance(one.path[-1], str)
-            and not one.in_atomic_list
-        ):
-            return not self.server_side()  # a patch merges every map
-        return one.manifest_value is None and one.has_owned_parts and self.server_side()
-
-    @cached_property
-    def outside(self) -> list[ManifestField]:
-        """The fields that somebody else changed or took away: what helm holds is only how the server has put it."""
-        if self.built_in and all(it.owners and not others(it.owners) for it in self.differing):
-            return []
-        stored = {it.live_path for it in self._stored if it.is_equivalent}
-        lacking = {
-            _shape(it) for it in self._stored if it.live_value is MISSING and not it.is_equivalent
-        }
-        found = (
-            it
-            for it in self.differing
-            if (_shape(it) in lacking if it.live_value is MISSING else it.live_path not in stored)
-        )
-        found = (it for it in found if not self._is_left_over(it) and not self._is_a_default(it))
-        return [
-            it for it in found if others(it.owners) or not it.owners or self.is_left_by_helm(it)
-        ]
-
-    def _is_a_default(self, one: ManifestField) -> bool:
-        """Tell whether the cluster filled in a value: nobody holds it, and the release stated none in its place."""
-        return (
-            one.live_value is not MISSING
-            and not one.owners
-            and one.live_path not in self._overwritten
-        )
-
-    @property
-    def put_back(self) -> list[ManifestField]:
-        """The fields that somebody else changed and any deploy puts back."""
-        conflicts = {it.path for it in self.contested}
-        found = [
-            it for it in self.outside if it.path not in conflicts and it.manifest_value is not None
-        ]
-        return [
-            it for it in found if (self.built_in and not self.is_of_twins(it)) or self.server_side()
-        ]
-
-    @property
-    def conflicts(self) -> list[ManifestField]:
-        """The contested fields that only a repair takes."""
-        taken = {it.path for it in self.taken}
-        return [it for it in self.contested if it.path not in taken]
-
-    @cached_property
-    def taken(self) -> list[ManifestField]:
-        """The contested fields that any deploy takes: all of a take-over, and later what a former deployer left."""
-        return [it for it in self.contested if self.before is None or self._is_left_over(it)]
-
-    def _is_left_over(self, one: ManifestField) -> bool:
-        """Tell whether only former deployers hold a field, and none of them changed what the release put there."""
-        holders = others(one.owners)
-        return (
-            bool(holders)
-            and all(map(is_deploy_command, holders))
-            and one.live_path not in self._overwritten
-        )
-
-    @cached_property
-    def _overwritten(self) -> set[Path]:
-        return {it.live_path for it in self._stored if not it.is_equivalent}
-
-    @property
-    def authors(self) -> list[ManagedFieldsEntry]:
-        """Who else deployed the object, or holds a field that the chart states."""
-        holding = {entry.manager for it in self._fields for entry in it.owners}
-        return [
-            entry for entry in self._others if entry.manager in holding or is_deploy_command(entry)
-        ]
-
-    @cached_property
-    def contested(self) -> list[ManifestField]:
-        """The fields on which a deploy fails unless it is forced."""
-        held = [
-            it
-            for it in self.unequal
-            if not it.has_owned_parts and not self._as_string_data(self.after, it)
-        ]
-        found = [
-            it
-            for it in held
-            if others(it.owners) or (self.before is None and _by_a_patch(it.owners))
-        ]
-        return found if found and self.server_side() else []
+    def is_built_in(self) -> bool:
+        return is_built_in(self.live.group)
 
     @property
     def is_patched_blindly(self) -> bool:
-        """Whether helm changes only what the chart changed, whatever the object holds."""
-        return not self.built_in and not self.server_side()
+        """Whether helm changes only what the chart changed, regardless of the live values."""
+        return not self.is_built_in and not self.is_server_side()
 
-    def is_left_by_helm(self, one: ManifestField) -> bool:
-        """Tell whether a value may be that of a failed revision, which no later patch of a custom resource mends."""
-        a_default = one.manifest_value is None or (
-            one.manifest_value is MISSING and isinstance(one.path[-1], str)
-        )
-        return not a_default and self.is_patched_blindly
-
-    @property
-    def built_in(self) -> bool:
-        """Whether the kind is one of Kubernetes' own."""
-        return is_built_in(self.live.group)
+    # How the live object differs from the chart
 
     @cached_property
-    def staying(self) -> list[ManifestField]:
-        """The fields that the chart drops and the object keeps."""
-        if not self._others and not self.live.is_secret:
+    def differing_fields(self) -> list[ManifestField]:
+        """The fields whose live value means something else than the chart's."""
+        fields = []
+        for field in self._unequal_fields:
+            # A null only removes a value that someone owns.
+            is_unowned_null = field.manifest_value is None and not field.owners
+            if not field.is_equivalent and not is_unowned_null and not self._has_no_effect(field):
+                fields.append(field)
+        return fields
+
+    @property
+    def harmless_nulls(self) -> list[ManifestField]:
+        """The nulls in place of a map or list that an apply skips, but the diff plugin doesn't."""
+        nulls = [field for field in self._unequal_fields if field.manifest_value is None]
+        return list(filter(self._has_no_effect, nulls))
+
+    def _has_no_effect(self, field: ManifestField) -> bool:
+        if _is_undeclared_key(field) and not field.in_atomic_list:
+            # A patch merges every map, even one that an apply would replace as a whole.
+            return not self.is_server_side()
+        return field.manifest_value is None and field.has_owned_parts and self.is_server_side()
+
+    # Drift
+
+    @cached_property
+    def drifted_fields(self) -> list[ManifestField]:
+        """The fields that someone else has changed or removed."""
+        # If only helm owns a field, the difference is just the API server's normalisation.
+        if self.is_built_in and all(map(_is_owned_only_by_helm, self.differing_fields)):
             return []
-        dropped = [
-            it
-            for it in self._stored
-            if it.live_path not in self.stated and MISSING not in (it.live_value, it.manifest_value)
+
+        intact_paths = {field.live_path for field in self._stored_fields if field.is_equivalent}
+        removed = {
+            _identify_missing_field(field)
+            for field in self._stored_fields
+            if field.live_value is MISSING and not field.is_equivalent
+        }
+
+        fields = []
+        for field in self.differing_fields:
+            if field.live_value is MISSING:
+                differs_from_stored = _identify_missing_field(field) in removed
+            else:
+                differs_from_stored = field.live_path not in intact_paths
+            if (
+                not differs_from_stored
+                or self._is_from_former_deploy(field)
+                or self._is_default(field)
+            ):
+                continue
+            if not _is_owned_only_by_helm(field) or self.may_be_from_failed_revision(field):
+                fields.append(field)
+        return fields
+
+    @property
+    def reverted_fields(self) -> list[ManifestField]:
+        """The drifted fields that any deploy restores, even without a repair."""
+        contested_paths = {field.path for field in self.contested_fields}
+        fields = []
+        for field in self.drifted_fields:
+            if field.path in contested_paths or field.manifest_value is None:
+                continue
+            patch_restores_it = self.is_built_in and not self.is_in_ambiguous_list(field)
+            if patch_restores_it or self.is_server_side():
+                fields.append(field)
+        return fields
+
+    @property
+    def fields_missed_by_plugin(self) -> list[ManifestField]:
+        """The drifted fields that the diff plugin's three-way merge doesn't see."""
+        if not self.is_built_in or self.live.kind == "CustomResourceDefinition":
+            return self.drifted_fields
+        return list(filter(self.is_in_ambiguous_list, self.drifted_fields))
+
+    @property
+    def was_updated_by_hand(self) -> bool:
+        """Whether someone has already made the chart's change in the cluster."""
+        if not self.other_entries:
+            return False
+        was_edited = any(
+            not field.is_equivalent
+            and field.manifest_value not in (None, MISSING)
+            and without_helm(field.owners)
+            for field in self._stored_fields
+        )
+        if not was_edited or self.differing_fields:
+            return False
+        return all(field.live_path in self.declared_paths for field in self._stored_fields)
+
+    def may_be_from_failed_revision(self, field: ManifestField) -> bool:
+        """Check for a value that a failed revision may have set, and no blind patch corrects."""
+        may_be_default = field.manifest_value is None or _is_undeclared_key(field)
+        return not may_be_default and self.is_patched_blindly
+
+    def _is_default(self, field: ManifestField) -> bool:
+        """Check whether the cluster filled in a value that neither the release nor anyone set."""
+        is_unowned = field.live_value is not MISSING and not field.owners
+        return is_unowned and field.live_path not in self._overwritten_paths
+
+    # Conflicts with other field managers
+
+    @cached_property
+    def contested_fields(self) -> list[ManifestField]:
+        """The fields on which an apply fails unless it is forced."""
+        fields = []
+        for field in self._unequal_fields:
+            if field.has_owned_parts or self._is_string_data(self.after, field):
+                continue
+            # In a takeover, a client-side helm counts as another manager too.
+            was_patched = any(owner.operation != "Apply" for owner in field.owners)
+            if without_helm(field.owners) or (self.before is None and was_patched):
+                fields.append(field)
+        return fields if fields and self.is_server_side() else []
+
+    @cached_property
+    def taken_over_fields(self) -> list[ManifestField]:
+        """The contested fields that any deploy takes: in a takeover, or from a former deploy."""
+        if self.before is None:
+            return self.contested_fields
+        return list(filter(self._is_from_former_deploy, self.contested_fields))
+
+    @property
+    def conflicting_fields(self) -> list[ManifestField]:
+        """The contested fields that only a repair takes."""
+        taken_paths = {field.path for field in self.taken_over_fields}
+        return [field for field in self.contested_fields if field.path not in taken_paths]
+
+    @property
+    def shared_fields(self) -> list[ManifestField]:
+        """The fields with the chart's value that others still own. Changing one takes a repair."""
+        fields = [
+            field
+            for field in self._rendered_fields
+            if field.is_equal and not all(map(is_deploy_command, without_helm(field.owners)))
         ]
+        return fields if fields and self.is_server_side() else []
+
+    @property
+    def previous_managers(self) -> list[ManagedFieldsEntry]:
+        """The others who have deployed the object, or who own a field that the chart sets."""
+        owners = {owner.manager for field in self._rendered_fields for owner in field.owners}
         return [
-            it
-            for it in dropped
-            if self._as_string_data(self.before, it) or (others(it.owners) and self.server_side())
+            entry
+            for entry in self.other_entries
+            if entry.manager in owners or is_deploy_command(entry)
         ]
 
+    def _is_from_former_deploy(self, field: ManifestField) -> bool:
+        """Check whether only earlier deploy tools own a field, and none overwrote the release."""
+        owners = without_helm(field.owners)
+        if not owners or field.live_path in self._overwritten_paths:
+            return False
+        return all(map(is_deploy_command, owners))
+
+    # Effects that the comparison of the two manifests doesn't show
+
     @cached_property
-    def written(self) -> list[ManifestField]:
-        """The fields that the deploy sets although the chart is as it was there, or was not there at all."""
-        found = self.differing
+    def extra_writes(self) -> list[ManifestField]:
+        """The fields that a takeover sets, or that a null in the chart takes from others."""
+        fields = self.differing_fields
         if self.before is not None:
-            found = [
-                it
-                for it in found
-                if it.manifest_value is None and others(it.owners) and not it.has_owned_parts
+            fields = [
+                field
+                for field in fields
+                if field.manifest_value is None
+                and without_helm(field.owners)
+                and not field.has_owned_parts
             ]
-        return [] if found and self.is_patched_blindly else found
+        return [] if fields and self.is_patched_blindly else fields
 
     @cached_property
-    def removed(self) -> list[Path]:
-        """The paths of the live object that the deploy takes away although the stored release lacks them."""
-        return [*(self._once_ours() if self.before is None else ()), *self.wiped]
+    def extra_removals(self) -> list[Path]:
+        """The live paths that the deploy removes although the stored release doesn't have them."""
+        if self.before is None:
+            return [*self._find_abandoned_paths(), *self.wiped_paths]
+        return self.wiped_paths
 
     @cached_property
-    def wiped(self) -> list[Path]:
-        """What others put into a map or list that the chart drops or nulls: a patch takes all of that away."""
-        if not self._others:
+    def wiped_paths(self) -> list[Path]:
+        """What others added to a map or list that the chart drops or nulls. A patch removes it."""
+        if not self.other_entries:
             return []
-        before = {
-            it.live_path[:length]
-            for it in self._stored
-            if it.manifest_value is not None
-            for length in range(len(it.live_path) + 1)
-        }
+        stored_paths = _with_ancestors(
+            field.live_path for field in self._stored_fields if field.manifest_value is not None
+        )
+        dropped_paths = self._find_paths_dropped_by_patch(stored_paths)
+        if not dropped_paths:
+            return []
+
+        paths = []
+        for entry in self.other_entries:
+            for path in Ownership.resolve(entry, self.live).leaf_paths:
+                is_in_chart = path in stored_paths or path in self.declared_paths
+                if (
+                    not is_in_chart
+                    and not self.ignored.covers(path)
+                    and covers(dropped_paths, path)
+                ):
+                    paths.append(path)
+        return [] if paths and self.is_server_side() else paths
+
+    def _find_paths_dropped_by_patch(self, stored_paths: set[Path]) -> set[Path]:
         nulls = {
-            it.live_path for it in self._fields if it.manifest_value is None and it.has_owned_parts
+            field.live_path
+            for field in self._rendered_fields
+            if field.manifest_value is None and field.has_owned_parts
         }
-        going = (before - self.stated - _HELMS_OWN) | (nulls if self.built_in else nulls & before)
-        if self.live.is_secret:  # the patch knows nothing of stringData
-            had = self.before is not None and "data" in self.before.tree
-            going = (
-                going | {_DATA}
-                if self.after.tree.get("data", None if had else {}) is None
-                else going - {_DATA}
+        if not self.is_built_in:
+            nulls &= stored_paths
+        dropped = (stored_paths - self.declared_paths - _HELM_PATHS) | nulls
+        if not self.live.is_secret:
+            return dropped
+
+        # A patch doesn't know that stringData ends up in data, so only `data` itself counts.
+        if "data" in self.after.tree:
+            drops_data = self.after.tree["data"] is None
+        else:
+            drops_data = self.before is not None and "data" in self.before.tree
+        return dropped | {_DATA_PATH} if drops_data else dropped - {_DATA_PATH}
+
+    def _find_abandoned_paths(self) -> Iterator[Path]:
+        """Yield what only helm owns of a kept object and the chart omits. An apply removes it."""
+        tree = self.live.tree
+        other_ownerships = [Ownership.resolve(entry, self.live) for entry in self.other_entries]
+
+        def stays(path: Path) -> bool:
+            return (
+                path in OWNERSHIP_PATHS
+                or self.ignored.covers(path)
+                or any(ownership.owns(path) for ownership in other_ownerships)
+                or (self.is_built_in and is_server_default(tree, path))
             )
-        held = (
-            path
-            for entry in self._others
-            if going
-            for path in Ownership.resolve(entry, self.live).leaf_paths
-        )
-        theirs = (
-            path
-            for path in held
-            if path not in before and path not in self.stated and not self.ignored.covers(path)
-        )
-        found = [path for path in theirs if covers(going, path)]
-        return [] if found and self.server_side() else found
+
+        for entry in managed_entries(self.live):
+            if entry.manager != HELM_MANAGER:
+                continue
+            comparison = field_sets.compare_ownership(
+                self.after.tree, entry.fields, tree, built_in=self.is_built_in
+            )
+            for undeclared in comparison.undeclared:
+                for path in leaf_paths(get_at_path(tree, undeclared), undeclared):
+                    if not stays(path) and self.is_server_side():
+                        yield path
+
+    @cached_property
+    def lingering_fields(self) -> list[ManifestField]:
+        """The fields that the chart drops but the object keeps."""
+        if not self.other_entries and not self.live.is_secret:
+            return []
+        fields = []
+        for field in self._stored_fields:
+            if field.live_path in self.declared_paths or MISSING in (
+                field.live_value,
+                field.manifest_value,
+            ):
+                continue
+            is_string_data = self._is_string_data(self.before, field)
+            if is_string_data or (without_helm(field.owners) and self.is_server_side()):
+                fields.append(field)
+        return fields
 
     @property
-    def undone(self) -> "ObjectApply | None":
-        """The rollback of this, where that changes the object back."""
+    def resets_replicas(self) -> bool:
+        """Whether the deploy removes ``spec.replicas``, so that the server sets it to 1."""
+        has_replicas = self.is_built_in and self.live.kind in _KINDS_WITH_REPLICAS
+        if not has_replicas or get_at_path(self.live.tree, REPLICAS_PATH) == 1:
+            return False
+
+        replicas = get_at_path(self.after.tree, REPLICAS_PATH)
+        if replicas is not MISSING:
+            return replicas is None and not self.ignored.covers(REPLICAS_PATH)
+        stored_paths = {field.path for field in self._stored_fields}
+        lingering_paths = {field.path for field in self.lingering_fields}
+        return (
+            REPLICAS_PATH in stored_paths - lingering_paths or REPLICAS_PATH in self.extra_removals
+        )
+
+    @property
+    def is_damaged_by_rollback(self) -> bool:
+        """Whether a rollback of this change would remove fields that others added."""
         if self.before is None or self.before.tree == self.after.tree:
-            return None
-        return replace(self, before=self.after, after=self.before)
-
-    @property
-    def is_done_by_hand(self) -> bool:
-        """Whether the object is as the chart has it since somebody changed it so."""
-        if not self._others:
             return False
-        by_hand = any(
-            not it.is_equivalent and it.manifest_value not in (None, MISSING) and others(it.owners)
-            for it in self._stored
-        )
-        return (
-            by_hand
-            and not self.differing
-            and all(it.live_path in self.stated for it in self._stored)
-        )
+        return bool(replace(self, before=self.after, after=self.before).wiped_paths)
+
+    # A patch can't tell two list items with the same key apart, such as TCP and UDP on one port.
 
     @property
-    def shared(self) -> list[ManifestField]:
-        """The fields with the chart's value that others go on holding, of whom only a repair takes them."""
-        found = [
-            it
-            for it in self._fields
-            if it.is_equal and not all(map(is_deploy_command, others(it.owners)))
-        ]
-        return found if found and self.server_side() else []
-
-    @property
-    def falls_to_one(self) -> bool:
-        """Whether the deploy takes the replicas of a workload away, so that the server fills in its default."""
-        if (
-            not self.built_in
-            or self.live.kind not in _SCALED
-            or get_at_path(self.live.tree, REPLICAS) == 1
-        ):
-            return False
-        stated = get_at_path(self.after.tree, REPLICAS)
-        if stated is not MISSING:
-            return stated is None and not self.ignored.covers(REPLICAS)
-        dropped = {it.path for it in self._stored} - {it.path for it in self.staying}
-        return REPLICAS in dropped or REPLICAS in self.removed
-
-    @cached_property
-    def twins(self) -> set[Path]:
-        """The lists that hold two items which a client-side patch takes for one."""
-        sides = (
-            (self.before, self.after) if self.built_in and self.live.kind != "NetworkPolicy" else ()
-        )
-        return {path for side in sides if side for path in _twins(side.tree, ())}
-
-    @property
-    def mixed_up(self) -> list[Path]:
-        """Those of them that such a patch changes."""
-        was = self.before.tree if self.before else {}
-        found = [
+    def garbled_lists(self) -> list[Path]:
+        """The ambiguous lists that a patch changes, and in which it may lose an item."""
+        stored_tree = self.before.tree if self.before else {}
+        paths = [
             path
-            for path in self.twins
-            if not is_same_tree(get_at_path(was, path), get_at_path(self.after.tree, path))
+            for path in self._ambiguous_lists
+            if not is_same_tree(get_at_path(stored_tree, path), get_at_path(self.after.tree, path))
         ]
-        return [] if found and self.server_side() else found
+        return [] if paths and self.is_server_side() else paths
 
-    def is_unseen(self, one: ManifestField) -> bool:
-        """Tell whether the diff plugin's three-way merge is blind to a field."""
-        return (
-            not self.built_in
-            or self.live.kind == "CustomResourceDefinition"
-            or self.is_of_twins(one)
-        )
-
-    def is_of_twins(self, one: ManifestField) -> bool:
-        """Tell whether a field lies in such a list."""
-        return covers(self.twins, one.path)
+    def is_in_ambiguous_list(self, field: ManifestField) -> bool:
+        return covers(self._ambiguous_lists, field.path)
 
     @cached_property
-    def _others(self) -> list[ManagedFieldsEntry]:
-        """Who else has written to the object. Mostly nobody has, which spares all comparisons but one."""
-        return others(managed_entries(self.live))
+    def _ambiguous_lists(self) -> set[Path]:
+        if not self.is_built_in or self.live.kind == "NetworkPolicy":
+            return set()
+        paths = set(_find_ambiguous_lists(self.after.tree))
+        if self.before:
+            paths.update(_find_ambiguous_lists(self.before.tree))
+        return paths
+
+    # The fields of both manifests, paired with their live values
 
     @cached_property
-    def _fields(self) -> list[ManifestField]:
-        return self._beside(self.after)
+    def other_entries(self) -> list[ManagedFieldsEntry]:
+        """The other managers. Usually there is none, which saves most of the comparisons."""
+        return without_helm(managed_entries(self.live))
 
     @cached_property
-    def stated(self) -> set[Path]:
-        """Every node of the live object that the chart states, or passes through."""
-        return {
-            ("metadata",),
-            *(
-                it.live_path[:length]
-                for it in self._fields
-                for length in range(len(it.live_path) + 1)
-            ),
-            (),
-        }
+    def declared_paths(self) -> set[Path]:
+        """Every path of the live object that the chart sets or passes through."""
+        paths = _with_ancestors(field.live_path for field in self._rendered_fields)
+        return paths | {(), ("metadata",)}
 
     @cached_property
-    def _stored(self) -> list[ManifestField]:
+    def _rendered_fields(self) -> list[ManifestField]:
+        return self._pair_with_live_values(self.after)
+
+    @cached_property
+    def _unequal_fields(self) -> list[ManifestField]:
+        return [field for field in self._rendered_fields if not field.is_equal]
+
+    @cached_property
+    def _stored_fields(self) -> list[ManifestField]:
         if self.before is None:
             return []
-        return self._fields if self.before.tree == self.after.tree else self._beside(self.before)
+        if self.before.tree == self.after.tree:
+            return self._rendered_fields
+        return self._pair_with_live_values(self.before)
 
-    def _beside(self, item: ChartManifest) -> list[ManifestField]:
-        stated, live = item.tree, self.live
+    @cached_property
+    def _overwritten_paths(self) -> set[Path]:
+        """The paths at which the live object no longer has the stored release's value."""
+        return {field.live_path for field in self._stored_fields if not field.is_equivalent}
+
+    def _pair_with_live_values(self, manifest: ChartManifest) -> list[ManifestField]:
+        tree, live = manifest.tree, self.live
         if live.is_secret:
-            stated = {
-                **({"data": stated["data"]} if "data" in stated else {}),
-                **decoded_secret(stated),
-            }
-            live = LiveObject(decoded_secret(dict(live.tree)))
+            # Decoding drops a `data` that is empty or null, but here that makes a difference.
+            original_data = {"data": tree["data"]} if "data" in tree else {}
+            tree = original_data | decode_secret(tree)
+            live = LiveObject(decode_secret(dict(live.tree)))
         return [
-            stated_field
-            for stated_field in manifest_fields(stated, live)
-            if stated_field.path not in _HELMS_OWN
-            and not self.ignored.covers(stated_field.path, stated)
+            field
+            for field in manifest_fields(tree, live)
+            if field.path not in _HELM_PATHS and not self.ignored.covers(field.path, tree)
         ]
 
-    def _as_string_data(self, item: ChartManifest | None, one: ManifestField) -> bool:
-        """Tell whether a Secret's key is written so: the server copies it into ``data``, and never takes it out."""
-        written = as_mapping(item.tree.get("stringData")) if item and self.live.is_secret else {}
-        return one.path[0] == "data" and one.path[-1] in written
-
-    def _once_ours(self) -> Iterator[Path]:
-        """Yield what helm alone holds of a kept object and the chart no longer states: an apply takes that away."""
-        entries = managed_entries(self.live)
-        theirs = [Ownership.resolve(entry, self.live) for entry in others(entries)]
-        for entry in (entry for entry in entries if entry.manager == HELM_MANAGER):
-            unstated = field_sets.compare_ownership(
-                self.after.tree, entry.fields, self.live.tree, built_in=self.built_in
-            ).undeclared
-            for path in (
-                leaf
-                for top in unstated
-                for leaf in leaf_paths(get_at_path(self.live.tree, top), top)
-            ):
-                stays = (
-                    path in OWNERSHIP_PATHS
-                    or self.ignored.covers(path)
-                    or any(held.owns(path) for held in theirs)
-                )
-                if (
-                    not stays
-                    and not (self.built_in and is_server_default(self.live.tree, path))
-                    and self.server_side()
-                ):
-                    yield path
+    def _is_string_data(self, manifest: ChartManifest | None, field: ManifestField) -> bool:
+        """Check for a key of ``stringData``. The server copies it to ``data``, where it stays."""
+        if manifest is None or not self.live.is_secret:
+            return False
+        return field.path[0] == "data" and field.path[-1] in as_mapping(
+            manifest.tree.get("stringData")
+        )
 
 
-def others(holders: Iterable[ManagedFieldsEntry]) -> list[ManagedFieldsEntry]:
-    """Return the holders that are not helm."""
-    return [entry for entry in holders if entry.manager != HELM_MANAGER]
+def without_helm(entries: Iterable[ManagedFieldsEntry]) -> list[ManagedFieldsEntry]:
+    return [entry for entry in entries if entry.manager != HELM_MANAGER]
 
 
-def _by_a_patch(holders: Iterable[ManagedFieldsEntry]) -> bool:
-    """Tell whether a client-side helm holds a field: to an apply that is another manager."""
-    return any(entry.operation != "Apply" for entry in holders)
+def _is_owned_only_by_helm(field: ManifestField) -> bool:
+    return bool(field.owners) and not without_helm(field.owners)
 
 
-def _shape(one: ManifestField) -> tuple[Path, Any]:
-    """Return what tells a field that the cluster lacks from another: all items that a list lacks stand at its end."""
-    return one.live_path, hashable(one.manifest_value) if isinstance(
-        one.live_path[-1], int
-    ) else None
+def _is_undeclared_key(field: ManifestField) -> bool:
+    return field.manifest_value is MISSING and isinstance(field.path[-1], str)
 
 
-def _twins(node: Any, at: Path) -> Iterator[Path]:
+def _identify_missing_field(field: ManifestField) -> tuple[Path, Any]:
+    """Return a key for a missing field. Missing list items share a path, so their value counts."""
+    is_list_item = isinstance(field.live_path[-1], int)
+    return field.live_path, hashable(field.manifest_value) if is_list_item else None
+
+
+def _with_ancestors(paths: Iterable[Path]) -> set[Path]:
+    return {path[:length] for path in paths for length in range(len(path) + 1)}
+
+
+def _find_ambiguous_lists(node: Any, path: Path = ()) -> Iterator[Path]:
     if isinstance(node, dict):
         for key, child in node.items():
-            yield from _twins(child, (*at, key))
+            yield from _find_ambiguous_lists(child, (*path, key))
     elif isinstance(node, list):
-        if has_duplicate_patch_keys(node, at):
-            yield at
-        for number, child in enumerate(node):
-            yield from _twins(child, (*at, number))
-
-
-def stand_ins(one: ObjectApply) -> list[ManifestField]:
-    """Return what somebody put in place of a field of the chart: a ``value`` for a ``valueFrom``, another port number.
-
-    Neither a patch nor an apply takes it out, so a deploy would leave the object with both.
-    """
-    tree = one.live.tree
-    lost = (it for it in one.outside if it.live_value is MISSING and not it.in_atomic_list)
-    places = dict.fromkeys(
-        path for it in lost for path in _next_to(it, tree) if path not in one.stated
-    )
-    held = (
-        [(entry, Ownership.resolve(entry, one.live)) for entry in others(managed_entries(one.live))]
-        if places
-        else []
-    )
-    found = []
-    for path in places:
-        node = get_at_path(tree, path)
-        holders = tuple(entry for entry, its in held if any(map(its.owns, leaf_paths(node, path))))
-        if holders and not one.ignored.covers(path):
-            found.append(
-                ManifestField(
-                    path,
-                    path,
-                    MISSING,
-                    node,
-                    holders,
-                    is_equivalent=False,
-                    has_owned_parts=False,
-                    in_atomic_list=False,
-                )
-            )
-    return found
-
-
-def _next_to(lost: ManifestField, tree: Tree) -> Iterator[Path]:
-    """Yield the items that have the name of a lost item, or the fields beside one that an item has lost."""
-    above = lost.live_path
-    while (node := get_at_path(tree, above)) is MISSING:
-        above = above[:-1]
-    yield from ((*above, index) for index in find_namesakes(lost.manifest_value, as_list(node)))
-    if any(isinstance(step, int) for step in above):
-        yield from ((*above, key) for key in as_mapping(node))
+        if has_duplicate_patch_keys(node, path):
+            yield path
+        for index, child in enumerate(node):
+            yield from _find_ambiguous_lists(child, (*path, index))

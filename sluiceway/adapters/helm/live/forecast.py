@@ -1,227 +1,306 @@
-"""Forecasts what a deploy does to the live objects, and refuses one that would touch another release's."""
+"""Predicts what a deploy does to the live objects.
+
+Helm has no dry run that applies anything, so the forecast comes from the model in ``apply.py``.
+That model knows nothing about admission webhooks.
+"""
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 
+from sluiceway.adapters.errors import UnreadableOutput
 from sluiceway.adapters.helm.client import HelmClient
-from sluiceway.adapters.helm.comparison import ManifestDiff, changed
+from sluiceway.adapters.helm.comparison import ManifestDiff, to_change
 from sluiceway.adapters.helm.errors import ERRORS
-from sluiceway.adapters.helm.live.apply import REPLICAS, ObjectApply, stand_ins
-from sluiceway.adapters.helm.live.claims import deleted_claims
-from sluiceway.adapters.helm.live.field_changes import as_change, taken_over
+from sluiceway.adapters.helm.live import ownership
+from sluiceway.adapters.helm.live.apply import REPLICAS_PATH, ObjectApply
+from sluiceway.adapters.helm.live.blocking_fields import find_blocking_fields
+from sluiceway.adapters.helm.live.claims import find_deleted_claims
+from sluiceway.adapters.helm.live.field_changes import as_takeover, fields_to_change
 from sluiceway.adapters.helm.live.lookup import ClusterState
-from sluiceway.adapters.helm.live.ownership import (
-    _deleted_namespaces,
-    _namespace_in_use,
-    _settled,
-    ownership_refusal,
-)
-from sluiceway.adapters.helm.manifests import MARK, POLICY
+from sluiceway.adapters.helm.manifests import RANDOM_VALUE
 from sluiceway.adapters.helm.release import ApplyMethod
-from sluiceway.adapters.kubernetes import object_changes
+from sluiceway.adapters.kubernetes.edits import ShowsValue, show_nothing
+from sluiceway.adapters.kubernetes.helm_ownership import RESOURCE_POLICY
 from sluiceway.adapters.kubernetes.managed_fields import UnreadableFields
 from sluiceway.adapters.kubernetes.manifest_fields import ManifestField
+from sluiceway.adapters.kubernetes.object_changes import create_change, format_paths
 from sluiceway.adapters.kubernetes.wording import conflict_names, describe_fields
 from sluiceway.model.changes import Change
-from sluiceway.model.reasons import Reason, unreadable
+from sluiceway.model.reasons import Reason
 from sluiceway.model.text import join_names
 from sluiceway.model.trees import MISSING
 
 
 @dataclass(frozen=True, slots=True)
 class Forecast:
-    """``changes`` stand on the row in place of, or beside, those of the code. The others are told as drift is."""
+    """What the live objects add to the comparison of the render with the stored release."""
 
     changes: tuple[Change, ...] = ()
-    on_objects: tuple[str, ...] = ()
-    on_fields: tuple[str, ...] = ()
-    """The notes."""
-    gone: tuple[Change, ...] = ()
-    """The objects of the release that the cluster lacks, as creates."""
-    taken: tuple[Change, ...] = ()
-    """What the deploy takes from other managers: in the objects that it takes over, and from former deployers."""
+    """Changes for the row. They extend or replace those of the code."""
+    object_notes: tuple[str, ...] = ()
+    field_notes: tuple[str, ...] = ()
+    missing_objects: tuple[Change, ...] = ()
+    """A create for each object of the release that the cluster lacks."""
+    taken_over_fields: tuple[Change, ...] = ()
+    """What the deploy takes from other managers, in a takeover or from a former deploy tool."""
     conflicts: tuple[Change, ...] = ()
-    """What else they hold of the release's own objects: only a repair takes it."""
-    outside: tuple[Change, ...] = ()
-    """What else was changed outside the code, and a deploy puts back."""
-    unseen: tuple[Change, ...] = ()
-    """What is not as the release has it where the diff plugin is blind: custom resources, items with one key."""
-    in_the_way: tuple[Change, ...] = ()
-    """What somebody put in place of a field of the chart, and no deploy takes out."""
-    spared: tuple[Change, ...] = ()
-    """What the plugin takes for drift, and the chart says nothing of."""
-    lost_by_rollback: tuple[str, ...] = ()
-    """The objects of which a rollback would take away what others put there."""
+    """The other fields of the chart that another manager owns. Only a repair takes them."""
+    reverted_drift: tuple[Change, ...] = ()
+    """The drift that any deploy reverts."""
+    drift_missed_by_plugin: tuple[Change, ...] = ()
+    """The drift in custom resources, and in lists that have two items with the same key."""
+    blocking_fields: tuple[Change, ...] = ()
+    """What someone put in place of a field of the chart, and no deploy removes."""
+    false_drift: tuple[Change, ...] = ()
+    """What the diff plugin reports as drift although a deploy would not change it."""
+    damaged_by_rollback: tuple[str, ...] = ()
+    """The addresses of the objects from which a rollback would remove the fields of others."""
 
     def notes(self) -> Iterator[str]:
-        """Yield the notes of a row with changes of the code."""
-        yield from (*self.on_objects, *self.on_fields)
-        if self.gone:
-            yield f"not in the cluster, and made by this deploy: {join_names([it.address for it in self.gone])}"
-        if self.outside:
-            yield f"this deploy also writes over what was changed outside the code: {describe_fields(self.outside)}"
+        """Yield the notes for a row that has code changes."""
+        yield from self.object_notes
+        yield from self.field_notes
+        if self.missing_objects:
+            addresses = [change.address for change in self.missing_objects]
+            yield f"not in the cluster, and made by this deploy: {join_names(addresses)}"
+        if self.reverted_drift:
+            yield (
+                "this deploy also writes over what was changed outside the code: "
+                f"{describe_fields(self.reverted_drift)}"
+            )
 
     @property
-    def held(self) -> tuple[Change, ...]:
-        """What the cluster holds otherwise than the release put it there, and who holds that."""
-        return *self.outside, *self.unseen, *self.conflicts, *self.changes
+    def live_differences(self) -> tuple[Change, ...]:
+        """All fields whose live value is not the stored one, with their owners."""
+        return (*self.reverted_drift, *self.drift_missed_by_plugin, *self.conflicts, *self.changes)
 
     @property
-    def hindrance(self) -> Reason | None:
-        """Why a deploy that repairs nothing would fail, and its rollback too."""
+    def blocker(self) -> Reason | None:
+        """Why a deploy without a repair would fail, as would its rollback."""
         if not self.conflicts:
             return None
         return Reason(
             "tool-error",
-            f"helm would fail: another field manager holds what the chart sets: {describe_fields(self.conflicts)}",
+            "helm would fail: another field manager holds what the chart sets: "
+            f"{describe_fields(self.conflicts)}",
             ERRORS["conflict"].format_next_step(),
             detail="conflict",
             names=conflict_names(self.conflicts),
         )
 
 
-def forecast(
-    client: HelmClient, compared: Sequence[ManifestDiff], live: ClusterState, method: ApplyMethod
-) -> Forecast | Reason:
-    """Hold what the code changes against the cluster. Returns a reason where helm must not start."""
-    plain = [it for it in compared if not it.either.hook]
-    if refusal := ownership_refusal(plain, live, client.target):
-        return refusal
-    settled = [_settled(it, live) for it in plain]
-    if refusal := _namespace_in_use(settled, client.target):
-        return refusal
-    shows, objects = client.place.shows, list(_objects(client, plain, live, method))
-    own = [it for it in objects if it.before]
-    turned = [
-        changed(new, (), shows) for old, new in zip(plain, settled, strict=True) if new.op != old.op
-    ]
+def forecast_deploy(
+    client: HelmClient, diffs: Sequence[ManifestDiff], live: ClusterState, method: ApplyMethod
+) -> Forecast:
+    """Predict the deploy of all objects except hooks. Raise ``StepFailed`` if it must not run."""
+    plain_diffs = [diff for diff in diffs if not diff.manifest.is_hook]
+    ownership.check_ownership(plain_diffs, live, client.target)
+    ownership.check_deleted_namespaces(plain_diffs, live, client.target)
+
+    applies = _pair_with_live_objects(client, plain_diffs, live, method)
     try:
-        found = Forecast(
-            (*turned, *filter(None, (_change(it, shows) for it in objects))),
-            tuple(_of_objects(settled, live)),
-            tuple(note for it in objects for note in _of_fields(it)),
-            gone=tuple(
-                object_changes.create_change(it.after.object)
-                for it in plain
-                if it.before and it.after and live.lacks(it.after.ref)
-            ),
-            taken=_each(objects, lambda it: it.taken),
-            conflicts=_each(own, lambda it: it.conflicts, shows),
-            outside=_each(own, lambda it: it.put_back, shows),
-            unseen=_each(own, lambda it: [one for one in it.outside if it.is_unseen(one)], shows),
-            in_the_way=_each(own, stand_ins),
-            spared=_each(own, lambda it: it.spared),
-            lost_by_rollback=tuple(
-                it.after.address for it in own if (back := it.undone) and back.wiped
-            ),
-        )
+        forecast = _build_forecast(plain_diffs, applies, live, client.workplace.shows)
     except UnreadableFields:
-        return unreadable("a live object", "managed fields")
-    return method.answer if isinstance(method.answer, Reason) else found
+        raise UnreadableOutput("a live object", "managed fields") from None
+    method.raise_if_failed()
+    return forecast
 
 
-def not_arrived(
-    client: HelmClient, compared: Sequence[ManifestDiff], live: ClusterState, method: ApplyMethod
+def find_unapplied_fields(
+    client: HelmClient, diffs: Sequence[ManifestDiff], live: ClusterState, method: ApplyMethod
 ) -> tuple[Change, ...]:
-    """Return what the cluster lacks of the objects that a deploy has just applied."""
-    objects = _objects(client, [it for it in compared if not it.either.hook], live, method)
+    """Return the fields that did not reach the cluster in a deploy that has just succeeded."""
+    plain_diffs = [diff for diff in diffs if not diff.manifest.is_hook]
+    applies = _pair_with_live_objects(client, plain_diffs, live, method)
     try:
-        return _each(objects, lambda it: [one for one in it.differing if _is_lost(it, one)])
+        return _collect_changes(applies, _select_unapplied_fields)
     except UnreadableFields:
         return ()
 
 
-def _is_lost(one: ObjectApply, field: ManifestField) -> bool:
-    return field.manifest_value != MARK and (
-        field.live_value is MISSING or one.is_of_twins(field) or one.is_left_by_helm(field)
+def _select_unapplied_fields(apply: ObjectApply) -> list[ManifestField]:
+    fields = [field for field in apply.differing_fields if field.manifest_value != RANDOM_VALUE]
+    return [
+        field
+        for field in fields
+        if field.live_value is MISSING
+        or apply.is_in_ambiguous_list(field)
+        or apply.may_be_from_failed_revision(field)
+    ]
+
+
+def _pair_with_live_objects(
+    client: HelmClient, diffs: Sequence[ManifestDiff], live: ClusterState, method: ApplyMethod
+) -> list[ObjectApply]:
+    return [
+        ObjectApply(
+            before=diff.before,
+            after=diff.after,
+            live=live_object,
+            is_server_side=lambda: method.is_known_server_side(client),
+            ignored=client.target.ignored.paths_for(live_object),
+        )
+        for diff in diffs
+        if diff.after and (live_object := live.get(diff.after.ref))
+    ]
+
+
+def _build_forecast(
+    diffs: Sequence[ManifestDiff],
+    applies: Sequence[ObjectApply],
+    live: ClusterState,
+    shows: ShowsValue,
+) -> Forecast:
+    # The live object's keep policy can turn a delete into a forget, or the other way round.
+    final_diffs = [ownership.apply_live_keep_policy(diff, live) for diff in diffs]
+    changes = [
+        to_change(final, shows)
+        for diff, final in zip(diffs, final_diffs, strict=True)
+        if final.op != diff.op
+    ]
+    changes += filter(None, (_find_extra_change(apply, shows) for apply in applies))
+
+    missing = [
+        create_change(diff.after.object)
+        for diff in diffs
+        if diff.before and diff.after and live.lacks(diff.after.ref)
+    ]
+    existing = [apply for apply in applies if apply.before]
+    return Forecast(
+        changes=tuple(changes),
+        object_notes=tuple(_object_notes(final_diffs, live)),
+        field_notes=tuple(note for apply in applies for note in _field_notes(apply)),
+        missing_objects=tuple(missing),
+        taken_over_fields=_collect_changes(applies, lambda apply: apply.taken_over_fields),
+        conflicts=_collect_changes(existing, lambda apply: apply.conflicting_fields, shows),
+        reverted_drift=_collect_changes(existing, lambda apply: apply.reverted_fields, shows),
+        drift_missed_by_plugin=_collect_changes(
+            existing, lambda apply: apply.fields_missed_by_plugin, shows
+        ),
+        blocking_fields=_collect_changes(existing, find_blocking_fields),
+        false_drift=_collect_changes(existing, lambda apply: apply.harmless_nulls),
+        damaged_by_rollback=tuple(
+            apply.after.address for apply in existing if apply.is_damaged_by_rollback
+        ),
     )
 
 
-def _objects(
-    client: HelmClient, compared: Sequence[ManifestDiff], live: ClusterState, method: ApplyMethod
-) -> Iterator[ObjectApply]:
-    def server_side() -> bool:
-        return method.ask(client) is True
+def _find_extra_change(apply: ObjectApply, shows: ShowsValue) -> Change | None:
+    """Return what the deploy changes in an object beyond what the code changed."""
+    extra_values = dict.fromkeys(apply.extra_removals)
+    if apply.resets_replicas:
+        extra_values[REPLICAS_PATH] = 1
 
-    for one in compared:
-        if one.after and (there := live.get(one.after.ref)):
-            yield ObjectApply(
-                one.before, one.after, there, server_side, client.target.ignored.paths_for(there)
+    is_takeover = apply.before is None
+    if not is_takeover and not apply.extra_writes and not extra_values:
+        return None
+    change = fields_to_change(apply, apply.extra_writes, extra_values, shows)
+    return as_takeover(apply, change) if is_takeover else change
+
+
+def _collect_changes(
+    applies: Iterable[ObjectApply],
+    select_fields: Callable[[ObjectApply], Sequence[ManifestField]],
+    shows: ShowsValue = show_nothing,
+) -> tuple[Change, ...]:
+    """Return a change for each object in which ``select_fields`` finds any."""
+    changes = []
+    for apply in applies:
+        fields = select_fields(apply)
+        if fields:
+            changes.append(fields_to_change(apply, fields, shows=shows))
+    return tuple(changes)
+
+
+def _object_notes(diffs: Sequence[ManifestDiff], live: ClusterState) -> Iterator[str]:
+    for diff in diffs:
+        if diff.op != "forget":
+            continue
+        if live.lacks(diff.manifest.ref):
+            yield f"{diff.address} is no longer in the chart and is gone from the cluster already"
+        else:
+            yield (
+                f"{diff.address} is no longer in the chart and stays in the cluster: its "
+                f"annotation {RESOURCE_POLICY} says so"
             )
 
-
-def _change(one: ObjectApply, shows: Callable[[str], bool]) -> Change | None:
-    """Return what the deploy changes of an object beyond what the code changed."""
-    more = dict.fromkeys(one.removed) | ({REPLICAS: 1} if one.falls_to_one else {})
-    if one.before is None:
-        return taken_over(one, as_change(one, one.written, more, shows))
-    return as_change(one, one.written, more, shows) if one.written or more else None
-
-
-def _each(
-    objects: Iterable[ObjectApply],
-    fields: Callable[[ObjectApply], Sequence[ManifestField]],
-    shows: Callable[[str], bool] = lambda _path: False,
-) -> tuple[Change, ...]:
-    return tuple(as_change(one, found, shows=shows) for one in objects if (found := fields(one)))
-
-
-def _of_objects(settled: Sequence[ManifestDiff], live: ClusterState) -> Iterator[str]:
-    for kept in (diff for diff in settled if diff.op == "forget"):
-        fate = (
-            "is gone from the cluster already"
-            if live.lacks(kept.either.ref)
-            else f"stays in the cluster: its annotation {POLICY} says so"
-        )
-        yield f"{kept.address} is no longer in the chart and {fate}"
-    for namespace in _deleted_namespaces(settled):
+    for namespace in ownership.find_deleted_namespaces(diffs):
         yield f"{namespace.address} is deleted with everything that is in that namespace"
-    stored = [it.before for it in settled if it.before and it.op != "forget"]
-    going = deleted_claims(stored, [it.after for it in settled if it.after])
-    if lost := [named.address for named in going if not live.lacks(named)]:
-        yield f"DATA IS LOST: the persistentVolumeClaimRetentionPolicy of a StatefulSet deletes {', '.join(lost)}"
-    if unread := [it.address for it in settled if it.either.ref in live.denied]:
-        yield f"compared with what helm stored alone, since this account may not get it: {join_names(unread)}"
 
-
-def _of_fields(one: ObjectApply) -> Iterator[str]:
-    address = one.after.address
-    if one.falls_to_one:
+    before = [diff.before for diff in diffs if diff.before and diff.op != "forget"]
+    after = [diff.after for diff in diffs if diff.after]
+    if claims := [ref.address for ref in find_deleted_claims(before, after) if not live.lacks(ref)]:
         yield (
-            f"spec.replicas of {address} becomes 1: the chart states no number, and the cluster fills in its default. "
-            "To leave it to an autoscaler, name it in options.ignoreDifferences"
+            "DATA IS LOST: the persistentVolumeClaimRetentionPolicy of a StatefulSet deletes "
+            f"{', '.join(claims)}"
         )
-    if one.staying:
-        stays = as_change(one, one.staying)
-        why = (
+
+    if unreadable := [diff.address for diff in diffs if diff.manifest.ref in live.denied]:
+        yield (
+            "compared with what helm stored alone, since this account may not get it: "
+            f"{join_names(unreadable)}"
+        )
+
+
+def _field_notes(apply: ObjectApply) -> Iterator[str]:
+    address = apply.after.address
+    is_takeover = apply.before is None
+
+    if apply.resets_replicas:
+        yield (
+            f"spec.replicas of {address} becomes 1: the chart states no number, and the cluster "
+            "fills in its default. To leave it to an autoscaler, name it in "
+            "options.ignoreDifferences"
+        )
+
+    if apply.lingering_fields:
+        change = fields_to_change(apply, apply.lingering_fields)
+        cause = (
             "another manager holds it"
-            if stays.holders
+            if change.holders
             else "a key of stringData is never taken out"
         )
-        yield f"no longer in the chart, and stays in the cluster, since {why}: {describe_fields([stays])}"
-    if one.is_done_by_hand:
-        yield f"{address} is in the cluster as the chart has it now: somebody has made this change there already"
-    if one.wiped:
         yield (
-            f"{join_names(object_changes.format_paths(one.live, one.wiped))} of {address} "
-            "was put there by others, and GOES: "
-            "the chart drops the map or list around it, or has a null there. An empty one in the chart keeps it"
+            f"no longer in the chart, and stays in the cluster, since {cause}: "
+            f"{describe_fields([change])}"
         )
-    if one.before is None and one.shared:
-        shared = describe_fields([as_change(one, one.shared)])
-        yield f"others go on holding {shared}: its first change takes --repair-drift"
-    if one.mixed_up:
+
+    if apply.was_updated_by_hand:
         yield (
-            f"two items of {join_names(object_changes.format_paths(one.live, one.mixed_up))} of {address} have, or had, "  # noqa: E501
-            "one name or port: helm patches this release client-side, takes them for one, and may lose either"
+            f"{address} is in the cluster as the chart has it now: somebody has made this change "
+            "there already"
         )
-    if one.before is None and one.differing and one.is_patched_blindly:
-        unset = describe_fields([as_change(one, one.differing)])
-        yield f"helm takes a custom resource over as it is, and does not set {unset}"
-    elif (
-        one.before is None
-        and one.live.is_secret
-        and "data"
-        in object_changes.format_paths(one.live, [*(it.path for it in one.written), *one.removed])
-    ):
-        yield f"{address} is there already and holds other values than the chart: the deploy writes over them"
+
+    if apply.wiped_paths:
+        paths = join_names(format_paths(apply.live, apply.wiped_paths))
+        yield (
+            f"{paths} of {address} was put there by others, and GOES: the chart drops the map or "
+            "list around it, or has a null there. An empty one in the chart keeps it"
+        )
+
+    if is_takeover and apply.shared_fields:
+        fields = describe_fields([fields_to_change(apply, apply.shared_fields)])
+        yield f"others go on holding {fields}: its first change takes --repair-drift"
+
+    if apply.garbled_lists:
+        paths = join_names(format_paths(apply.live, apply.garbled_lists))
+        yield (
+            f"two items of {paths} of {address} have, or had, one name or port: helm patches this "
+            "release client-side, takes them for one, and may lose either"
+        )
+
+    if is_takeover:
+        yield from _takeover_notes(apply)
+
+
+def _takeover_notes(apply: ObjectApply) -> Iterator[str]:
+    if apply.differing_fields and apply.is_patched_blindly:
+        fields = describe_fields([fields_to_change(apply, apply.differing_fields)])
+        yield f"helm takes a custom resource over as it is, and does not set {fields}"
+    elif apply.live.is_secret:
+        paths = [field.path for field in apply.extra_writes] + apply.extra_removals
+        if "data" in format_paths(apply.live, paths):
+            yield (
+                f"{apply.after.address} is there already and holds other values than the chart: "
+                "the deploy writes over them"
+            )

@@ -1,27 +1,26 @@
-"""Reads live objects through a small chart that calls ``lookup``, so a job that deploys with helm needs no kubectl."""
+"""Reads live objects with a helper chart that calls ``lookup``, so that a job needs no kubectl."""
 
 import json
 import re
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
+from sluiceway.adapters.errors import StepFailed, UnreadableOutput
 from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.target import HelmTarget
 from sluiceway.adapters.kubernetes.digests import FALLBACK_NAMESPACE, KEY_CONFIG_MAP
 from sluiceway.adapters.kubernetes.goscalars import JSON
-from sluiceway.adapters.kubernetes.objects import (
-    LiveObject,
-    ObjectRef,
-    format_namespaced_name,
-)
+from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef, format_namespaced_name
 from sluiceway.adapters.kubernetes.secrets import secret_spellings
-from sluiceway.model.reasons import Reason, unreadable
-from sluiceway.processes import Outcome
+from sluiceway.model.reasons import Reason
+from sluiceway.processes import Command, Outcome
 
-# A hook, which helm holds against no schema and no owner. `lookup` fails for a kind that is not served. Helm reads what
-# it rendered as YAML, which has no place for some characters that JSON leaves as they are.
-_HEAD = r"""{{- define "one" }}
+# The chart renders a ConfigMap with one line of JSON for each object. Recordings contain its text.
+# - The ConfigMap is a hook, because helm checks neither the schema nor the owner of a hook.
+# - `lookup` fails for a kind that is not served, so the template checks that first.
+# - Helm parses its render as YAML, which forbids some characters that JSON doesn't escape.
+_TEMPLATE_HEADER = r"""{{- define "one" }}
 {{- $name := index .wanted .number }}
 {{- $found := dict "name" $name }}
 {{- if or (eq (first $name) "v1") (.served.Has (slice $name 0 2 | join "/")) }}
@@ -50,71 +49,71 @@ metadata: {name: live, annotations: {helm.sh/hook: test}}
 data:
   found: |
 """
-_ONE = '    {{ include "one" (set $all "number" %d) }}\n'
-"""A line for each object: helm's error names the line."""
+_TEMPLATE_LINE = '    {{ include "one" (set $all "number" %d) }}\n'
+"""Each object has its own line, so the line number in helm's error identifies the object."""
 
-_FOUND = re.compile(r"^    (\{.*)$", re.MULTILINE)
-_LINE = re.compile(r"live/templates/live\.yaml:([0-9]{1,9}):")
-_FORBIDDEN = re.compile(r'error calling lookup: \S{1,320} "[^\n]{1,253}" is forbidden: ')
-_DOING = "helm template of the chart that reads live objects"
+_ANSWER_LINE = re.compile(r"^    (\{.*)$", re.MULTILINE)
+_ERROR_LINE_NUMBER = re.compile(r"live/templates/live\.yaml:([0-9]{1,9}):")
+_FORBIDDEN_ERROR = re.compile(r'error calling lookup: \S{1,320} "[^\n]{1,253}" is forbidden: ')
+_ACTION = "helm template of the chart that reads live objects"
 
 FALLBACK_KEY = ObjectRef("v1", "ConfigMap", FALLBACK_NAMESPACE, KEY_CONFIG_MAP)
-"""The key of approvals for an install, if the release's namespace is not there yet."""
+"""Provides the key of the seals for an install whose namespace doesn't exist yet."""
 
 
 @dataclass(frozen=True, slots=True)
 class ClusterState:
-    """What the cluster holds under some names, None where nothing. Only a failed Job or Pod has its ``status``.
-
-    ``unserved`` are those whose kind it does not serve in that version, ``denied`` those that the account may not read.
-    """
+    """The result of looking up some objects. Only a failed Job or Pod has its ``status``."""
 
     objects: Mapping[ObjectRef, LiveObject | None] = field(default_factory=dict)
+    """The value is None if the object doesn't exist."""
     unserved: frozenset[ObjectRef] = frozenset()
+    """The objects whose kind the cluster doesn't serve in that version."""
     denied: Mapping[ObjectRef, Reason] = field(default_factory=dict)
+    """The objects that the account has no permission to read."""
 
-    def get(self, named: ObjectRef) -> LiveObject | None:
-        """Return the object; None where there is none, or that is not known."""
-        return self.objects.get(named)
+    def get(self, ref: ObjectRef) -> LiveObject | None:
+        """Return the object, or None if it doesn't exist or is unknown."""
+        return self.objects.get(ref)
 
-    def uid(self, named: ObjectRef) -> str:
-        """Return the uid of the object; empty for none."""
-        found = self.get(named)
-        return found.uid if found else ""
+    def uid(self, ref: ObjectRef) -> str:
+        live_object = self.get(ref)
+        return live_object.uid if live_object else ""
 
-    def lacks(self, named: ObjectRef) -> bool:
-        """Tell whether the cluster answered that there is none."""
-        return self.knows(named) and self.get(named) is None
+    def knows(self, ref: ObjectRef) -> bool:
+        """Check whether the cluster was asked for the object, and answered."""
+        return ref in self.objects
 
-    def knows(self, named: ObjectRef) -> bool:
-        """Tell whether the cluster was asked for it, and answered."""
-        return named in self.objects
+    def lacks(self, ref: ObjectRef) -> bool:
+        """Check whether the object is known not to exist."""
+        return self.knows(ref) and self.get(ref) is None
+
+    def require_readable(self, refs: Iterable[ObjectRef]) -> None:
+        for ref in refs:
+            if ref in self.denied:
+                raise StepFailed(self.denied[ref])
 
 
-def read(client: HelmClient, wanted: Iterable[ObjectRef]) -> ClusterState | Reason:
-    """Read objects with one run of helm, and one more for each kind that the account may not read."""
-    left = [named for named in dict.fromkeys(wanted) if _can_be(named)]
+def read_live_objects(client: HelmClient, refs: Iterable[ObjectRef]) -> ClusterState:
+    """Read objects with one run of helm, plus one for each kind that the account can't read."""
+    remaining = [ref for ref in dict.fromkeys(refs) if _has_valid_name(ref)]
     denied: dict[ObjectRef, Reason] = {}
-    while left:
-        template = _HEAD + "".join(_ONE % number for number in range(len(left)))
-        chart = client.write_chart(
-            "live",
-            {
-                "templates/live.yaml": template,
-                "wanted.json": json.dumps([lookup_arguments(ref) for ref in left]),
-            },
-        )
-        command = client.commands.lookup(chart)
+    while remaining:
+        command = _prepare_lookup(client, remaining)
         outcome = client.run(replace(command, tried=True))
-        refused = _refused(outcome, left)
-        if outcome.ended == "exited" and not succeeded(outcome) and not refused:
-            outcome = client.run(command)  # this time helm's words reach the job log
         if succeeded(outcome):
-            return _found(client, outcome.stdout, denied)
-        if not refused:
-            return client.failed(outcome, _DOING)
-        denied |= {named: _denied(named) for named in refused}
-        left = [named for named in left if named not in denied]
+            return _parse_answers(client, outcome.stdout, denied)
+
+        forbidden = _find_forbidden(outcome, remaining)
+        if not forbidden:
+            if outcome.ended == "exited":
+                # Run it again, so that helm's error reaches the job log.
+                outcome = client.run(command)
+            client.require_success(outcome, _ACTION)
+            return _parse_answers(client, outcome.stdout, denied)
+
+        denied |= {ref: _denied_reason(ref) for ref in forbidden}
+        remaining = [ref for ref in remaining if ref not in denied]
     return ClusterState(denied=denied)
 
 
@@ -123,83 +122,94 @@ def lookup_arguments(ref: ObjectRef) -> tuple[str, str, str, str]:
     return ref.api_version, ref.kind, ref.namespace or "", ref.name
 
 
-def _from_lookup_arguments(api_version: str, kind: str, namespace: str, name: str) -> ObjectRef:
-    return ObjectRef(api_version, kind, namespace or None, name)
+def _has_valid_name(ref: ObjectRef) -> bool:
+    """Rule out impossible names. ``lookup`` would fail, or list everything for an empty one."""
+    if ref.name in ("", ".", ".."):
+        return False
+    names = (ref.namespace or "") + ref.name
+    return "/" not in names and "%" not in names
 
 
-def _denied(named: ObjectRef) -> Reason:
+def _prepare_lookup(client: HelmClient, refs: Sequence[ObjectRef]) -> Command:
+    lines = "".join(_TEMPLATE_LINE % index for index in range(len(refs)))
+    files = {
+        "templates/live.yaml": _TEMPLATE_HEADER + lines,
+        "wanted.json": json.dumps([lookup_arguments(ref) for ref in refs]),
+    }
+    return client.commands.lookup(client.write_helper_chart("live", files))
+
+
+def _find_forbidden(outcome: Outcome, refs: Sequence[ObjectRef]) -> list[ObjectRef]:
+    """Return the object that helm could not read, and later ones of its kind and namespace."""
+    line_number = _ERROR_LINE_NUMBER.search(outcome.stderr)
+    if line_number is None or not _FORBIDDEN_ERROR.search(outcome.stderr):
+        return []
+    index = int(line_number[1]) - _TEMPLATE_HEADER.count("\n") - 1
+    if not 0 <= index < len(refs):
+        return []
+
+    def permission(ref: ObjectRef) -> tuple[ObjectRef, bool]:
+        # The permission for the ConfigMap with the seals' key can be granted by name.
+        return replace(ref, name=""), ref.name == KEY_CONFIG_MAP
+
+    return [ref for ref in refs[index:] if permission(ref) == permission(refs[index])]
+
+
+def _denied_reason(ref: ObjectRef) -> Reason:
     return Reason(
         "tool-error",
-        f"this account may not get {named.kind} {format_namespaced_name(named.namespace, named.name)}",
+        f"this account may not get {ref.kind} {format_namespaced_name(ref.namespace, ref.name)}",
         "Give it that right: what a deploy would do to the object can't be told without.",
         detail="denied",
-        names={"kind": named.kind, "object": named.name},
+        names={"kind": ref.kind, "object": ref.name},
     )
 
 
-def _can_be(named: ObjectRef) -> bool:
-    """Tell whether an object can have that name: ``lookup`` lists all for an empty one, and fails for the others."""
-    return named.name not in ("", ".", "..") and not any(
-        sign in (named.namespace or "") + named.name for sign in "/%"
-    )
-
-
-def _refused(outcome: Outcome, wanted: Sequence[ObjectRef]) -> list[ObjectRef]:
-    """Return the object that may not be read, and the others of its kind and namespace. The key has its own right."""
-    line = _LINE.search(outcome.stderr) if _FORBIDDEN.search(outcome.stderr) else None
-    number = int(line[1]) - _HEAD.count("\n") - 1 if line else -1
-    if not 0 <= number < len(wanted):
-        return []
-    first = wanted[number]
-    return [
-        it
-        for it in wanted[number:]
-        if replace(it, name=first.name) == first
-        and (it.name == KEY_CONFIG_MAP) == (first.name == KEY_CONFIG_MAP)
-    ]
-
-
-def _found(
-    client: HelmClient, printed: bytes, denied: Mapping[ObjectRef, Reason]
-) -> ClusterState | Reason:
-    """Read what the chart rendered. A recording that is older than this reading has nothing: then nothing is known."""
+def _parse_answers(
+    client: HelmClient, stdout: bytes, denied: Mapping[ObjectRef, Reason]
+) -> ClusterState:
+    """Parse the helper chart's render. It is empty when replaying a recording that lacks it."""
+    objects: dict[ObjectRef, LiveObject | None] = {}
+    unserved = set()
     try:
-        answers = map(JSON.decode, _FOUND.findall(printed.decode("utf-8", "replace")))
-        trees = {
-            _from_lookup_arguments(*answer["name"]): answer.get("object") for answer in answers
-        }
-        objects = {named: LiveObject({**tree}) if tree else None for named, tree in trees.items()}
+        for line in _ANSWER_LINE.findall(stdout.decode("utf-8", "replace")):
+            answer = JSON.decode(line)
+            api_version, kind, namespace, name = answer["name"]
+            ref = ObjectRef(api_version, kind, namespace or None, name)
+            tree = answer.get("object")
+            objects[ref] = LiveObject({**tree}) if tree else None
+            if tree is None:
+                unserved.add(ref)
     except (ValueError, TypeError, KeyError, RecursionError):
-        trees, objects = {}, {}
-    if printed and not trees:
-        return unreadable(_DOING, "a line for each object")
-    secrets = (live for live in objects.values() if live and live.is_secret)
-    client.place.conceal(value for live in secrets for value in secret_spellings(live.tree))
-    return ClusterState(
-        objects, frozenset(named for named, tree in trees.items() if tree is None), denied
-    )
+        objects = {}
+    if stdout and not objects:
+        raise UnreadableOutput(_ACTION, "a line for each object")
+
+    secrets = [obj for obj in objects.values() if obj and obj.is_secret]
+    client.workplace.conceal(value for obj in secrets for value in secret_spellings(obj.tree))
+    return ClusterState(objects, frozenset(unserved), denied)
+
+
+# Objects that belong to every release
 
 
 def namespace_ref(target: HelmTarget) -> ObjectRef:
-    """Return the name of the namespace."""
     return ObjectRef("v1", "Namespace", None, target.namespace)
 
 
 def key_ref(target: HelmTarget) -> ObjectRef:
-    """Return the ConfigMap that the cluster puts into every namespace. Its uid is the default key of approvals."""
+    """Name the ConfigMap that every namespace has. Its uid is the default key of the seals."""
     return ObjectRef("v1", "ConfigMap", target.namespace, KEY_CONFIG_MAP)
 
 
-def has_namespace(target: HelmTarget, live: ClusterState) -> bool:
-    """Tell whether the namespace was found, or anything in it: many accounts may not get namespaces."""
-    found = (it for it in live.objects.values() if it)
-    return bool(live.get(namespace_ref(target))) or any(
-        it.namespace == target.namespace for it in found
-    )
-
-
 def revision_ref(target: HelmTarget, revision: int) -> ObjectRef:
-    """Return the Secret in which helm stores a revision."""
-    return ObjectRef(
-        "v1", "Secret", target.namespace, f"sh.helm.release.v1.{target.release}.v{revision}"
-    )
+    """Name the Secret in which helm stores a revision."""
+    name = f"sh.helm.release.v1.{target.release}.v{revision}"
+    return ObjectRef("v1", "Secret", target.namespace, name)
+
+
+def has_namespace(target: HelmTarget, live: ClusterState) -> bool:
+    """Check for the namespace or for any object in it. Many accounts can't read namespaces."""
+    if live.get(namespace_ref(target)):
+        return True
+    return any(obj and obj.namespace == target.namespace for obj in live.objects.values())

@@ -1,19 +1,24 @@
-"""Refuses a deploy that would touch objects that are not the release's."""
+"""Refuses a deploy that would overwrite or delete objects that don't belong to the release.
+
+Helm checks an object's owner only when it first creates the object. After that it updates and
+deletes by name, even if another release or tool has taken the object over in the meantime.
+"""
 
 import re
 from collections.abc import Iterable, Sequence
-from contextlib import suppress
 from dataclasses import replace
 
+from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.helm.comparison import ManifestDiff
 from sluiceway.adapters.helm.errors import ERRORS
 from sluiceway.adapters.helm.live.lookup import ClusterState
-from sluiceway.adapters.helm.manifests import ChartManifest, says_keep
+from sluiceway.adapters.helm.manifests import ChartManifest
 from sluiceway.adapters.helm.target import HelmTarget
 from sluiceway.adapters.kubernetes.errors.table import NAME
 from sluiceway.adapters.kubernetes.helm_ownership import (
     MANAGED_BY_PATH,
     adoption_advice,
+    has_keep_policy,
     is_helm_entry,
     keep_commands,
     kubectl_commands,
@@ -30,179 +35,183 @@ from sluiceway.model.text import format_count
 from sluiceway.model.trees import get_at_path
 
 
-def ownership_refusal(
-    compared: Sequence[ManifestDiff],
+def check_ownership(
+    diffs: Sequence[ManifestDiff],
     live: ClusterState,
     target: HelmTarget,
-    hooks: Sequence[LiveObject] = (),
-) -> Reason | None:
-    """Return why helm must not start: an object is another release's, or the chart adds some that are nobody's.
+    unowned_hooks: Sequence[LiveObject] = (),
+) -> None:
+    """Fail if an object belongs to someone else, or if a new one exists and belongs to nobody.
 
-    The objects of ``hooks`` are handed over along with those.
+    The advice on adopting objects also covers ``unowned_hooks``.
     """
-    unmarked = []
-    for one in compared:
-        there = live.get(one.either.ref)
-        if there is None or one.either.hook:
+    is_installed = any(diff.before for diff in diffs)
+    unowned = []
+    for diff in diffs:
+        live_object = live.get(diff.manifest.ref)
+        if live_object is None or diff.manifest.is_hook:
             continue
-        owner = _other_release(there, target)
-        if owner and one.after is not None:
-            reason = _of_another(there, owner, installed=any(diff.before for diff in compared))
-            move = release_move_advice(there, target.release, target.namespace)
-            return reason if one.before else replace(reason, next_step=f"{reason.next_step} {move}")
-        if owner and not _is_kept(one, there):
-            return _would_go(there, owner)
-        if (
-            one.after is None
-            and not _is_kept(one, there)
-            and (manager := _taken_over_by(one.either, there))
-        ):
-            return _applied_by_another(there, manager)
-        marked = (
-            owning_release(there) == (target.release, target.namespace)
-            and get_at_path(there.tree, MANAGED_BY_PATH) == "Helm"
+
+        if diff.after is None:
+            if not _is_kept(diff, live_object):
+                _check_may_delete(diff.manifest, live_object, target)
+        elif _belongs_to_other_release(live_object, target):
+            reason = _other_release_reason(diff, live_object, target, is_installed=is_installed)
+            raise StepFailed(reason)
+        elif diff.op == "create" and not _belongs_to_release(live_object, target):
+            unowned.append(live_object)
+
+    if unowned:
+        raise StepFailed(_unowned_reason([*unowned, *unowned_hooks], target))
+
+
+def check_deleted_namespaces(
+    diffs: Sequence[ManifestDiff], live: ClusterState, target: HelmTarget
+) -> None:
+    """Refuse to delete the namespace of the release, or of an object that is meant to stay."""
+    final_diffs = [apply_live_keep_policy(diff, live) for diff in diffs]
+    first_users: dict[str | None, str] = {target.namespace: f"the release {target.release} itself"}
+    for diff in final_diffs:
+        if diff.op != "delete":
+            first_users.setdefault(diff.manifest.ref.namespace, diff.address)
+
+    for namespace in find_deleted_namespaces(final_diffs):
+        if namespace.name in first_users:
+            reason = Reason(
+                "preparation-failed",
+                f"the chart drops {namespace.address}, which would take everything in it along, "
+                f"even {first_users[namespace.name]}",
+                f"Let it stay: {keep_commands([namespace])}.",
+                names={"kind": namespace.kind, "object": namespace.name},
+            )
+            raise StepFailed(reason)
+
+
+def apply_live_keep_policy(diff: ManifestDiff, live: ClusterState) -> ManifestDiff:
+    """Decide whether a dropped object is kept or deleted. Helm reads that from the live object."""
+    live_object = live.get(diff.manifest.ref)
+    if diff.after is not None or live_object is None:
+        return diff
+    return replace(diff, op="forget" if _is_kept(diff, live_object) else "delete")
+
+
+def find_deleted_objects(diffs: Iterable[ManifestDiff], live: ClusterState) -> list[LiveObject]:
+    """Return the live objects that helm deletes. The stored one replaces any that is unreadable."""
+    deleted = []
+    for diff in diffs:
+        manifest = diff.manifest
+        if manifest.is_hook or live.lacks(manifest.ref):
+            continue
+        if apply_live_keep_policy(diff, live).op == "delete":
+            deleted.append(live.get(manifest.ref) or manifest.object)
+    return deleted
+
+
+def find_deleted_namespaces(diffs: Iterable[ManifestDiff]) -> list[LiveObject]:
+    deleted = [diff.manifest.object for diff in diffs if diff.op == "delete"]
+    return [obj for obj in deleted if obj.is_namespace]
+
+
+def keep_or_delete_advice(objects: Sequence[LiveObject]) -> str:
+    """Return the next step for dropped objects that now belong to someone else."""
+    return (
+        f"Let it stay: {keep_commands(objects)}. If it really should go: "
+        f"{kubectl_commands('delete', objects)}."
+    )
+
+
+def _check_may_delete(stored: ChartManifest, live_object: LiveObject, target: HelmTarget) -> None:
+    if _belongs_to_other_release(live_object, target):
+        release, namespace = owning_release(live_object)
+        reason = Reason(
+            "preparation-failed",
+            f"the chart drops {live_object.address}, which belongs to the release "
+            f"{namespace}/{release} now: helm would delete it all the same",
+            f"Let it stay: {keep_commands([live_object])}.",
+            names={**_object_names(live_object), "owner": release},
         )
-        if one.op == "create" and not marked:
-            unmarked.append(there)
-    return _unmarked([*unmarked, *hooks], target) if unmarked else None
+        raise StepFailed(reason)
+
+    if manager := _find_new_manager(stored, live_object):
+        reason = Reason(
+            "preparation-failed",
+            f"the chart drops {live_object.address}, which the field manager {manager} has taken "
+            "over: helm would delete it all the same",
+            keep_or_delete_advice([live_object]),
+            names={**_object_names(live_object), "manager": manager},
+        )
+        raise StepFailed(reason)
 
 
-def deleted_live_objects(compared: Iterable[ManifestDiff], live: ClusterState) -> list[LiveObject]:
-    """Return what helm deletes because the chart drops it; as it is stored, if the account may not read it."""
-    dropped = (
-        diff.either
-        for diff in compared
-        if not diff.either.hook and _settled(diff, live).op == "delete"
-    )
-    return [
-        live.get(stored.ref) or stored.object for stored in dropped if not live.lacks(stored.ref)
-    ]
+def _find_new_manager(stored: ChartManifest, live_object: LiveObject) -> str | None:
+    """Return the manager that now applies an object of which helm owns only the metadata.
 
-
-def keep_or_delete(objects: Sequence[LiveObject]) -> str:
-    """Return the next step for objects that the chart drops and that someone else has now."""
-    return f"Let it stay: {keep_commands(objects)}. If it really should go: {kubectl_commands('delete', objects)}."
-
-
-def _deleted_namespaces(settled: Iterable[ManifestDiff]) -> list[LiveObject]:
-    return [
-        diff.either.object
-        for diff in settled
-        if diff.op == "delete" and diff.either.object.is_namespace
-    ]
-
-
-def _namespace_in_use(settled: Sequence[ManifestDiff], target: HelmTarget) -> Reason | None:
-    """Return the reason if the chart drops the namespace of the release, or of an object that the row lets stay."""
-    deleted = {namespace.name: namespace for namespace in _deleted_namespaces(settled)}
-    users = {
-        diff.either.ref.namespace: diff.address for diff in reversed(settled) if diff.op != "delete"
-    }
-    users[target.namespace] = f"the release {target.release} itself"
-    namespace = next((deleted[name] for name in deleted if name in users), None)
-    if namespace is None:
-        return None
-    return Reason(
-        "preparation-failed",
-        f"the chart drops {namespace.address}, which would take everything in it along, even {users[namespace.name]}",
-        f"Let it stay: {keep_commands([namespace])}.",
-        names={"kind": namespace.kind, "object": namespace.name},
-    )
-
-
-def _taken_over_by(stored: ChartManifest, live: LiveObject) -> str | None:
-    """Return the field manager that applies an object which helm created, if helm owns only its metadata now.
-
-    A kubectl stack leaves an object so when it takes it over. One that went the other way was marked by hand.
+    This is how an object looks after a kubectl stack has taken it over. If it moved the other way,
+    a user set the release's annotations, and not helm.
     """
-    marked_by = release_annotation_owners(live)
-    if not marked_by or not all(map(is_helm_entry, marked_by)):
+    annotators = release_annotation_owners(live_object)
+    if not annotators or not all(map(is_helm_entry, annotators)):
         return None
-    with suppress(UnreadableFields):
-        fields = manifest_fields(stored.tree, live)
-        owners = [
-            owner for field in fields if field.path[0] != "metadata" for owner in field.owners
-        ]
-        appliers = [owner.manager for owner in owners if owner.is_applied_by(owner.manager)]
-        if appliers and not any(map(is_helm_entry, owners)):
-            return appliers[0]
-    return None
+    try:
+        fields = manifest_fields(stored.tree, live_object)
+    except UnreadableFields:
+        return None
+
+    owners = [owner for field in fields if field.path[0] != "metadata" for owner in field.owners]
+    if any(map(is_helm_entry, owners)):
+        return None
+    return next((owner.manager for owner in owners if owner.is_applied_by(owner.manager)), None)
 
 
-def _settled(one: ManifestDiff, live: ClusterState) -> ManifestDiff:
-    """Return a comparison as the cluster decides it: what the chart drops is kept or deleted as the live one says."""
-    there = live.get(one.either.ref)
-    return (
-        replace(one, op="forget" if _is_kept(one, there) else "delete")
-        if there and one.after is None
-        else one
-    )
+def _is_kept(diff: ManifestDiff, live_object: LiveObject) -> bool:
+    return has_keep_policy(live_object) and not diff.is_replaced_by_hook
 
 
-def _is_kept(one: ManifestDiff, there: LiveObject) -> bool:
-    return says_keep(there.tree) and not one.for_a_hook
+def _belongs_to_release(live_object: LiveObject, target: HelmTarget) -> bool:
+    has_annotations = owning_release(live_object) == (target.release, target.namespace)
+    return has_annotations and get_at_path(live_object.tree, MANAGED_BY_PATH) == "Helm"
 
 
-def _other_release(there: LiveObject, target: HelmTarget) -> str:
-    release, namespace = owning_release(there)
-    ours = (release, namespace) == (target.release, target.namespace)
-    return (
-        f"{namespace}/{release}"
-        if not ours and all(re.fullmatch(NAME, it) for it in (release, namespace))
-        else ""
-    )
+def _belongs_to_other_release(live_object: LiveObject, target: HelmTarget) -> bool:
+    owner = owning_release(live_object)
+    has_valid_owner = all(re.fullmatch(NAME, part) for part in owner)
+    return has_valid_owner and owner != (target.release, target.namespace)
 
 
-def _of_another(there: LiveObject, owner: str, *, installed: bool) -> Reason:
+def _other_release_reason(
+    diff: ManifestDiff, live_object: LiveObject, target: HelmTarget, *, is_installed: bool
+) -> Reason:
+    release, namespace = owning_release(live_object)
+    if is_installed:
+        next_step = ERRORS["not-owned"].format_next_step()
+    else:
+        next_step = release_option_advice(release, namespace)
+    if diff.before is None:
+        next_step += f" {release_move_advice(live_object, target.release, target.namespace)}"
+
     return Reason(
         "tool-error",
-        f"{there.kind} {there.name} is there already, and is not this release's: it belongs to the release {owner}",
-        ERRORS["not-owned"].format_next_step()
-        if installed
-        else release_option_advice(*owning_release(there)),
-        names=_names(there, owner),
+        f"{live_object.kind} {live_object.name} is there already, and is not this release's: it "
+        f"belongs to the release {namespace}/{release}",
+        next_step,
+        names={**_object_names(live_object), "owner": release},
     )
 
 
-def _unmarked(objects: Sequence[LiveObject], target: HelmTarget) -> Reason:
-    first, *rest = objects
-    more = (
-        f". The same goes for {format_count(len(rest), 'other object')} of the chart"
-        if rest
-        else ""
-    )
+def _unowned_reason(objects: Sequence[LiveObject], target: HelmTarget) -> Reason:
+    first, *others = objects
+    also = ""
+    if others:
+        also = f". The same goes for {format_count(len(others), 'other object')} of the chart"
     return Reason(
         "tool-error",
-        f"{first.kind} {first.name} is there already, and is not this release's: it is not marked as helm's{more}",
+        f"{first.kind} {first.name} is there already, and is not this release's: it is not marked "
+        f"as helm's{also}",
         adoption_advice(objects, target.release, target.namespace),
-        names=_names(first, ""),
+        names=_object_names(first),
     )
 
 
-def _would_go(there: LiveObject, owner: str) -> Reason:
-    return Reason(
-        "preparation-failed",
-        f"the chart drops {there.address}, which belongs to the release {owner} now: helm would delete it all the same",
-        f"Let it stay: {keep_commands([there])}.",
-        names=_names(there, owner),
-    )
-
-
-def _applied_by_another(live: LiveObject, manager: str) -> Reason:
-    return Reason(
-        "preparation-failed",
-        f"the chart drops {live.address}, which the field manager {manager} has taken over: helm would delete it all "
-        "the same",
-        keep_or_delete([live]),
-        names={**_names(live, ""), "manager": manager},
-    )
-
-
-def _names(there: LiveObject, owner: str) -> dict[str, str]:
-    names = {
-        "kind": there.kind,
-        "object": there.name,
-        "namespace": there.namespace,
-        "owner": owner.partition("/")[2],
-    }
+def _object_names(obj: LiveObject) -> dict[str, str]:
+    names = {"kind": obj.kind, "object": obj.name, "namespace": obj.namespace}
     return {key: name for key, name in names.items() if name}

@@ -1,20 +1,21 @@
-"""Reads live objects with their status, which ``lookup.py`` leaves out, through another small chart."""
+"""Reads live objects with their status, which ``lookup.py`` omits, with another helper chart."""
 
 import json
 import re
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
 
+from sluiceway.adapters.errors import StepFailed, UnreadableOutput
 from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.live.lookup import lookup_arguments
 from sluiceway.adapters.kubernetes.goscalars import JSON
 from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef, as_list, as_mapping
-from sluiceway.model.reasons import Reason, unreadable
-from sluiceway.processes import Running
+from sluiceway.model.reasons import Reason
+from sluiceway.processes import Outcome, Running
 
-# A hook, and JSON that YAML can hold, as the chart in lookup.py. `lookup` fails for a kind that is not served;
-# without a name it lists the kind. What differs from take to take is left out, for recordings.
+# This works like the chart in lookup.py. Without a name, `lookup` lists all objects of a kind.
+# Metadata that would differ between two takes of a recording is left out.
 _TEMPLATE = r"""apiVersion: v1
 kind: ConfigMap
 metadata: {name: status, annotations: {helm.sh/hook: test}}
@@ -35,84 +36,76 @@ data:
     list {{ $text }}
 {{- end }}
 """
-_ANSWER = re.compile(rb"^    list (.*)$", re.MULTILINE)
-_FORBIDDEN = re.compile(
+_ANSWER_LINE = re.compile(rb"^    list (.*)$", re.MULTILINE)
+_FORBIDDEN_ERROR = re.compile(
     r'error calling lookup: (?P<resource>[a-z0-9.-]{1,320})(?P<name> "[^\n]{1,253}")? is forbidden'
 )
-_DOING = "helm's dry run of the chart that reads the status"
+_ACTION = "helm's dry run of the chart that reads the status"
 
 
 @dataclass(frozen=True, slots=True)
 class StatusRead:
-    """One run of helm that reads objects. A reference without a name stands for all of its kind and namespace."""
+    """A run of helm that reads objects. A ref without a name lists its kind in its namespace."""
 
     client: HelmClient
-    wanted: list[ObjectRef]
+    refs: list[ObjectRef]
     running: Running
 
     @classmethod
     def start(
         cls,
         client: HelmClient,
-        name: str,
+        chart_name: str,
         refs: Iterable[ObjectRef],
         *,
-        look: int = 0,
+        poll_number: int = 0,
         seconds: float | None = None,
     ) -> "StatusRead":
-        """Begin to read. Recordings tell readings apart by ``name``. ``look`` and ``seconds`` are the command's."""
-        wanted = sorted(set(refs), key=lookup_arguments)
-        chart = client.write_chart(
-            name,
-            {
-                "templates/status.yaml": _TEMPLATE,
-                "wanted.json": json.dumps([lookup_arguments(ref) for ref in wanted]),
-            },
-        )
-        command = replace(client.commands.lookup(chart), look=look, tried=True, seconds=seconds)
-        return cls(client, wanted, client.start(command))
+        """Start helm. Recordings distinguish reads by ``chart_name`` and ``poll_number``."""
+        sorted_refs = sorted(set(refs), key=lookup_arguments)
+        files = {
+            "templates/status.yaml": _TEMPLATE,
+            "wanted.json": json.dumps([lookup_arguments(ref) for ref in sorted_refs]),
+        }
+        command = client.commands.lookup(client.write_helper_chart(chart_name, files))
+        command = replace(command, look=poll_number, tried=True, seconds=seconds)
+        return cls(client, sorted_refs, client.start(command))
 
-    def finish(self) -> "StatusAnswer":
-        """Wait for helm, and return what it read."""
-        outcome = self.running.wait()
-        if refused := _FORBIDDEN.search(outcome.stderr):
-            what = (
-                f"this account may not {'get' if refused['name'] else 'list'} {refused['resource']}"
+    def parse(self, outcome: Outcome) -> list[LiveObject]:
+        """Return the objects that exist, given the outcome of ``running``."""
+        if forbidden := _FORBIDDEN_ERROR.search(outcome.stderr):
+            verb = "get" if forbidden["name"] else "list"
+            reason = Reason(
+                "tool-error",
+                f"this account may not {verb} {forbidden['resource']}",
+                "Give it that permission.",
+                detail="denied",
+                names={"resource": forbidden["resource"]},
             )
-            names = {"resource": refused["resource"]}
-            denied = Reason(
-                "tool-error", what, "Give it that permission.", detail="denied", names=names
-            )
-            return StatusAnswer(denied, outcome.replayed)
-        if not succeeded(outcome):
-            return StatusAnswer(self.client.failed(outcome, _DOING), outcome.replayed)
-        if outcome.replayed and not outcome.stdout:
-            return StatusAnswer([], replayed=True, is_unrecorded=True)
+            raise StepFailed(reason)
+        self.client.require_success(outcome, _ACTION)
+        if is_unrecorded(outcome):
+            return []
+
+        objects: list[LiveObject] = []
         try:
-            answers = (JSON.decode(line.decode()) for line in _ANSWER.findall(outcome.stdout))
-            pairs = zip(self.wanted, answers, strict=True)
-            return StatusAnswer(
-                [live for ref, answer in pairs for live in _objects(ref, answer)], outcome.replayed
-            )
+            for ref, line in zip(self.refs, _ANSWER_LINE.findall(outcome.stdout), strict=True):
+                objects += _to_objects(ref, JSON.decode(line.decode()))
         except (ValueError, RecursionError):
-            return StatusAnswer(unreadable(_DOING, "a line for each kind"), outcome.replayed)
+            raise UnreadableOutput(_ACTION, "a line for each kind") from None
+        return objects
 
 
-@dataclass(frozen=True, slots=True)
-class StatusAnswer:
-    """The ``objects`` that are there, or why they can't be read. ``is_unrecorded``: an older recording lacks them."""
-
-    objects: list[LiveObject] | Reason
-    replayed: bool
-    is_unrecorded: bool = False
+def is_unrecorded(outcome: Outcome) -> bool:
+    """Check for the empty answer of a replay whose recording lacks this command."""
+    return outcome.replayed and succeeded(outcome) and not outcome.stdout
 
 
-def _objects(ref: ObjectRef, answer: object) -> Iterator[LiveObject]:
-    """Yield the objects as the render names them: that has a namespace also if a custom kind has none."""
-    for tree in map(
-        as_mapping, filter(None, [answer] if ref.name else as_list(as_mapping(answer).get("items")))
-    ):
+def _to_objects(ref: ObjectRef, answer: object) -> Iterator[LiveObject]:
+    """Name the objects as the render does, which may give a cluster-scoped one a namespace."""
+    items = [answer] if ref.name else as_list(as_mapping(answer).get("items"))
+    for item in filter(None, items):
+        tree = as_mapping(item)
         metadata = {**as_mapping(tree.get("metadata")), "namespace": ref.namespace or ""}
-        yield LiveObject(
-            {**tree, "apiVersion": ref.api_version, "kind": ref.kind, "metadata": metadata}
-        )
+        identity = {"apiVersion": ref.api_version, "kind": ref.kind, "metadata": metadata}
+        yield LiveObject({**tree, **identity})

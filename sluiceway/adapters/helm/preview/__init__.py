@@ -1,1 +1,1 @@
-"""The preview: what a deploy would change."""
+"""The preview: what a deploy would change. Start reading at ``row.py``."""

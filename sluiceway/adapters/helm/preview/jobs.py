@@ -1,58 +1,66 @@
-"""Tells on a row that a Job of the release has failed. Helm does not wait for Jobs, so its release does not tell."""
+"""Reports the failed Jobs of a release. Helm doesn't wait for Jobs, so its status omits them."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
 
+from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.live.status import StatusRead
 from sluiceway.adapters.helm.manifests import ChartManifest
-from sluiceway.model.reasons import Reason
 
-RERUN = (
-    "It does not run again by itself: fix the cause, delete it, and deploy. If the chart stays the same, that takes "
-    "`sluiceway drift` and --repair-drift."
+RERUN_ADVICE = (
+    "It does not run again by itself: fix the cause, delete it, and deploy. If the chart stays the "
+    "same, that takes `sluiceway drift` and --repair-drift."
 )
 
 
 @dataclass(frozen=True, slots=True)
 class JobReport:
-    """The ``notes`` on the Jobs of a release. ``running`` is False if one keeps a deploy from ending well."""
+    """What a row says about the Jobs of a release."""
 
     notes: tuple[str, ...] = ()
     running: bool | None = None
+    """False if a Job would make the wait of a deploy fail."""
 
 
-def is_plain_job(item: ChartManifest) -> bool:
-    """Tell whether an object of a release is a Job and no hook."""
-    return item.group_kind == ("batch", "Job") and not item.hook
+def is_plain_job(manifest: ChartManifest) -> bool:
+    return manifest.is_job and not manifest.is_hook
 
 
 def start_reading_jobs(client: HelmClient, stored: Sequence[ChartManifest]) -> StatusRead | None:
-    """Begin to read the Jobs of a stored release. Most have none, and cost no command."""
-    refs = [item.ref for item in stored if is_plain_job(item)]
+    """Start reading the Jobs of a stored release. Most releases have none, and need no command."""
+    refs = [manifest.ref for manifest in stored if is_plain_job(manifest)]
     return StatusRead.start(client, "jobs", refs) if refs else None
 
 
 def report_on_jobs(
-    client: HelmClient, reading: StatusRead | None, rendered: Sequence[ChartManifest]
+    client: HelmClient, jobs_read: StatusRead | None, rendered: Sequence[ChartManifest]
 ) -> JobReport:
-    """Finish that reading, and report on the Jobs that the chart still has."""
-    if reading is None:
+    """Finish reading the Jobs, and report on those that the chart still has."""
+    if jobs_read is None:
         return JobReport()
-    # Loaded only here: start-up is part of every preview.
+
+    # Most previews don't get here, and these imports would slow down their start.
     from sluiceway.adapters.kubernetes.waiting.readiness import assess_readiness  # noqa: PLC0415
     from sluiceway.adapters.kubernetes.waiting.wait import describe_unready  # noqa: PLC0415
 
-    jobs, target = reading.finish().objects, client.target
-    if isinstance(jobs, Reason):
-        return JobReport((f"whether a Job of the release has failed can't be told: {jobs.what}",))
-    staying = {item.address for item in rendered if is_plain_job(item)}
-    jobs = [job for job in jobs if job.address in staying and not job.deletion_time]
-    failed = [job for job in jobs if assess_readiness(job).state == "failed"]
-    causes = describe_unready(client.place, jobs if target.wait_for_jobs else failed)
+    try:
+        jobs = jobs_read.parse(jobs_read.running.wait())
+    except StepFailed as error:
+        return JobReport(
+            (f"whether a Job of the release has failed can't be told: {error.reason.what}",)
+        )
+
+    in_chart = {manifest.address for manifest in rendered if is_plain_job(manifest)}
+    jobs = [job for job in jobs if job.address in in_chart and not job.deletion_time]
+    failed_jobs = [job for job in jobs if assess_readiness(job).state == "failed"]
+    causes = describe_unready(
+        client.workplace, jobs if client.target.wait_for_jobs else failed_jobs
+    )
     if not causes:
         return JobReport()
-    note = (
-        f"not running: {causes}. {RERUN.removesuffix('.')}" if failed else f"not running: {causes}"
-    )
-    return JobReport((note,), False if target.wait else None)
+
+    note = f"not running: {causes}"
+    if failed_jobs:
+        note += f". {RERUN_ADVICE.removesuffix('.')}"
+    return JobReport((note,), running=False if client.target.wait else None)

@@ -1,12 +1,19 @@
-"""What a row's deletes mean for the other stacks of ``sluiceway.yaml``, and what a chart has that theirs must keep."""
+"""Keeps stacks from deleting each other's objects.
+
+When an object moves from a chart to another stack, the chart's release would still delete it. So
+a row with deletes is checked against the other stacks, and they can list this chart's objects.
+"""
+
+from contextlib import suppress
 
 from sluiceway.adapters.base import Workplace
+from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.helm import versions
 from sluiceway.adapters.helm.client import HelmClient
-from sluiceway.adapters.helm.commands import Capabilities, RenderMode
-from sluiceway.adapters.helm.crds import unserved
-from sluiceway.adapters.helm.live.ownership import deleted_live_objects, keep_or_delete
+from sluiceway.adapters.helm.commands import RenderMode
+from sluiceway.adapters.helm.crds.unserved import read_capabilities
+from sluiceway.adapters.helm.live.ownership import find_deleted_objects, keep_or_delete_advice
 from sluiceway.adapters.helm.preview.readings import ReleaseReadings
 from sluiceway.adapters.kubernetes.neighbours import (
     HELM,
@@ -16,58 +23,67 @@ from sluiceway.adapters.kubernetes.neighbours import (
     stack_release,
     stacks_in_cluster,
 )
+from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.reasons import Reason
-from sluiceway.model.results import Failure
 from sluiceway.model.text import join_names
 
 
-def check_deletes(client: HelmClient, readings: ReleaseReadings) -> list[str] | Reason:
-    """Refuse to delete an object that another stack has now. Otherwise return the notes on other stacks."""
-    place, deleted = client.place, deleted_live_objects(readings.compared, readings.live)
+def check_deletes(client: HelmClient, readings: ReleaseReadings) -> list[str]:
+    """Refuse to delete an object that another stack now has. Return notes about other stacks."""
+    deleted = find_deleted_objects(readings.diffs, readings.live)
     if not deleted:
         return []
-    release = stack_release(place.stack)
-    stacks = (
+
+    workplace = client.workplace
+    other_stacks = [
         stack
-        for stack in stacks_in_cluster(place, KUBECTL, HELM)
-        if stack_release(stack) != release
-    )
-    neighbours = render_neighbours(place, stacks)
-    for other in neighbours:
-        if moved := [live for live in deleted if other.declares(live)]:
-            addresses = [live.address for live in moved]
-            return Reason(
-                "preparation-failed",
-                f"the chart drops {join_names(addresses)}, which the stack {other.stack.id} has now: helm would delete "
-                "it all the same",
-                keep_or_delete(moved),
-                names={"objects": ", ".join(addresses), "stack": other.stack.id},
-            )
+        for stack in stacks_in_cluster(workplace, KUBECTL, HELM)
+        if stack_release(stack) != stack_release(workplace.stack)
+    ]
+    neighbours = render_neighbours(workplace, other_stacks)
+    for neighbour in neighbours:
+        if moved := [obj for obj in deleted if neighbour.declares(obj)]:
+            raise StepFailed(_moved_objects_reason(moved, neighbour.stack.id))
+
     notes = list(namespace_loss_notes(deleted, neighbours))
-    if unknown := [other.stack.id for other in neighbours if any(map(other.may_declare, deleted))]:
+    unrendered = [
+        neighbour.stack.id for neighbour in neighbours if any(map(neighbour.may_declare, deleted))
+    ]
+    if unrendered:
         notes.append(
-            f"what this row deletes may have moved to a stack that can't be rendered: {join_names(unknown)}. Check that "  # noqa: E501
-            "before you deploy"
+            "what this row deletes may have moved to a stack that can't be rendered: "
+            f"{join_names(unrendered)}. Check that before you deploy"
         )
     return notes
 
 
-def list_objects(place: Workplace) -> tuple[str, ...] | Failure:
-    """Return the addresses of the chart's objects and ``crds``. Errors stay out of the job log.
+def _moved_objects_reason(objects: list[LiveObject], stack_id: str) -> Reason:
+    addresses = [obj.address for obj in objects]
+    return Reason(
+        "preparation-failed",
+        f"the chart drops {join_names(addresses)}, which the stack {stack_id} has now: helm would "
+        "delete it all the same",
+        keep_or_delete_advice(objects),
+        names={"objects": ", ".join(addresses), "stack": stack_id},
+    )
 
-    It renders an upgrade, because for an install helm refuses the very objects that are moving to the chart.
-    """
-    client = HelmClient.at(place)
-    helm_3 = versions.is_helm_3(client.run(client.commands.which_helm_lists()))
-    mode = RenderMode(upgrade=True, validate=helm_3, schemas=False)
+
+def list_objects(workplace: Workplace) -> tuple[str, ...]:
+    """Return the addresses of the chart's objects and CRDs. Errors stay out of the job log."""
+    client = HelmClient.for_stack(workplace)
+    is_helm_3 = versions.is_helm_3(client.run(client.commands.short_version_for_listing()))
+
+    # For an install, helm would refuse the very objects that are moving to this chart.
+    mode = RenderMode(upgrade=True, validate=is_helm_3, schemas=False)
     outcome = client.run(client.commands.trial_render(mode, "--include-crds"))
-    if not succeeded(outcome):  # the cluster may not serve the chart's kinds yet
-        capabilities = unserved.capabilities(client, mode)
-        if isinstance(capabilities, Capabilities):
-            outcome = client.run(
-                client.commands.trial_render(mode, "--include-crds", told=capabilities)
-            )
+
+    # The cluster may not serve the chart's kinds yet. An offline render doesn't need them.
+    if not succeeded(outcome):
+        with suppress(StepFailed):
+            if capabilities := read_capabilities(client, mode):
+                outcome = client.run(
+                    client.commands.trial_render(mode, "--include-crds", capabilities=capabilities)
+                )
+
     rendered = client.read_render(outcome)
-    if isinstance(rendered, Reason):
-        return Failure(rendered)
-    return tuple(manifest.address for manifest in rendered if not manifest.only_a_test)
+    return tuple(manifest.address for manifest in rendered if not manifest.is_test_hook)

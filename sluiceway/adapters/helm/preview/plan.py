@@ -1,65 +1,62 @@
-"""What an approval covers: the plan that a preview keeps for the deploy, and the digests of its values."""
+"""The plan that a preview saves for the deploy."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 from typing import Self
 
-from sluiceway.adapters.helm import rollback
 from sluiceway.adapters.helm.client import HelmClient
-from sluiceway.adapters.helm.ignore_differences import reset_by_rollback
+from sluiceway.adapters.helm.ignore_differences import find_ignored_fields_risk
 from sluiceway.adapters.helm.live.forecast import Forecast
 from sluiceway.adapters.helm.manifests import ChartManifest
 from sluiceway.adapters.helm.preview.readings import ReleaseReadings
+from sluiceway.adapters.helm.rollback import find_undo_risk
 from sluiceway.model.changes import Change
 from sluiceway.model.text import join_names
 
 
 @dataclass(frozen=True, slots=True)
 class HelmPlan:
-    """What the preview read, and what its row said. Nothing of it is on disk."""
+    """What the preview read, and what its row showed."""
 
     readings: ReleaseReadings = field(repr=False)
     changes: tuple[Change, ...] = ()
     forecast: Forecast = field(default_factory=Forecast)
     crds: Sequence[ChartManifest] = field(default=(), repr=False)
-    """What a first install creates of the chart's ``crds``, before the release. It stays whatever becomes of that."""
-
-    idle: tuple[str, ...] = ()
-    """The addresses of the hooks that helm finds from an earlier deploy, and does not run again."""
+    """The CRDs that a first install creates before the release. They stay even if that fails."""
+    skipped_hooks: tuple[str, ...] = ()
+    """The addresses of the hooks that don't run, because an earlier deploy left their object."""
 
     def __enter__(self) -> Self:
         return self
 
     def __exit__(self, *_error: object) -> None:
-        """Remove nothing: the plan has nothing on disk."""
+        """Do nothing, because the plan has no files."""
 
     @property
     def applied(self) -> tuple[str, ...]:
-        """The addresses of all that a deploy applies: the whole release, hooks included."""
-        made = (
-            item.address
-            for item in (*self.crds, *self.readings.items)
-            if item.made_by(self.readings.event)
+        """The addresses of everything that a deploy applies: the whole release and its hooks."""
+        addresses = dict.fromkeys(
+            manifest.address
+            for manifest in (*self.crds, *self.readings.rendered)
+            if manifest.is_applied_on(self.readings.event)
         )
-        return tuple(address for address in dict.fromkeys(made) if address not in self.idle)
+        return tuple(address for address in addresses if address not in self.skipped_hooks)
 
 
-def rollback_objection(
-    client: HelmClient, readings: ReleaseReadings, expected: Forecast
+def find_rollback_blocker(
+    client: HelmClient, readings: ReleaseReadings, forecast: Forecast
 ) -> str | None:
-    """Return why helm must not undo this deploy if it fails; None where that loses nothing."""
-    stored, items, live, lost = (
-        readings.stored,
-        readings.items,
-        readings.live,
-        expected.lost_by_rollback,
-    )
-    return (
-        rollback.objection(readings.history, stored, items, live)
-        or reset_by_rollback(client.target.ignored, stored, items, live, helm_3=readings.helm_3)
-        or (
-            f"helm's rollback would take away what others put into {join_names(lost)}"
-            if lost
-            else None
+    """Return why helm must not undo this deploy if it fails, or None if that would be safe."""
+    stored, rendered, live = readings.stored, readings.rendered, readings.live
+    if risk := find_undo_risk(readings.history, stored, rendered, live):
+        return risk
+    if risk := find_ignored_fields_risk(
+        client.target.ignored, stored, rendered, live, is_helm_3=readings.is_helm_3
+    ):
+        return risk
+    if forecast.damaged_by_rollback:
+        return (
+            "helm's rollback would take away what others put into "
+            f"{join_names(forecast.damaged_by_rollback)}"
         )
-    )
+    return None

@@ -1,265 +1,329 @@
-"""Reads all that a preview needs: the stored release, the render and the live objects."""
+"""Reads everything that a preview needs: the stored release, the render and the live objects."""
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cache
 
+from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.exits import succeeded
-from sluiceway.adapters.helm import manifests, old_recordings, recovery
+from sluiceway.adapters.helm import old_recordings, recovery
 from sluiceway.adapters.helm.client import HelmClient
-from sluiceway.adapters.helm.commands import PLAIN, RenderMode
+from sluiceway.adapters.helm.commands import PLAIN_MODE, RenderMode
 from sluiceway.adapters.helm.comparison import ManifestDiff, compare
 from sluiceway.adapters.helm.crds import custom_objects
-from sluiceway.adapters.helm.crds.directory import Crds
+from sluiceway.adapters.helm.crds.custom_objects import CustomKinds
+from sluiceway.adapters.helm.crds.directory import ChartCrds
 from sluiceway.adapters.helm.hooks.effects import Hooks
-from sluiceway.adapters.helm.live import lookup
-from sluiceway.adapters.helm.live.claims import deleted_claims
-from sluiceway.adapters.helm.live.lookup import ClusterState, key_ref, revision_ref
-from sluiceway.adapters.helm.manifests import ANY, ChartManifest, Event
-from sluiceway.adapters.helm.preview.jobs import JobReport, report_on_jobs, start_reading_jobs
-from sluiceway.adapters.helm.preview.refusals import (
-    failed_install,
-    lost_by_this_helm,
-    other_version,
-    rendered_twice,
-    unnamed_object,
+from sluiceway.adapters.helm.live.claims import find_deleted_claims
+from sluiceway.adapters.helm.live.lookup import (
+    FALLBACK_KEY,
+    ClusterState,
+    key_ref,
+    read_live_objects,
+    revision_ref,
 )
+from sluiceway.adapters.helm.manifests import (
+    ChartManifest,
+    Event,
+    cluster_scoped_kinds,
+    decode_output,
+    drop_namespaces,
+)
+from sluiceway.adapters.helm.preview import refusals
+from sluiceway.adapters.helm.preview.jobs import JobReport, report_on_jobs, start_reading_jobs
 from sluiceway.adapters.helm.release import (
     DEPLOYED,
     UNINSTALLED,
     ApplyMethod,
     History,
     Release,
-    history_of,
+    read_release_outcome,
+    read_relevant_history,
     read_revision,
-    revision_from,
 )
-from sluiceway.adapters.helm.render import template
-from sluiceway.adapters.helm.render.random_values import DrawnValues
-from sluiceway.adapters.helm.render.revisions import may_hide_revision
+from sluiceway.adapters.helm.render.random_values import RandomValues
+from sluiceway.adapters.helm.render.revisions import may_depend_on_revision
 from sluiceway.adapters.helm.render.second_render import SecondRender
+from sluiceway.adapters.helm.render.template import Render, render_as_deploy
 from sluiceway.adapters.kubernetes.objects import ObjectRef
-from sluiceway.model.reasons import Reason
+from sluiceway.model.changes import Change
 from sluiceway.processes import Outcome, Running
 
 
 @dataclass(frozen=True, slots=True)
 class ReleaseReadings:
-    """What was read of one release. The drift check and the deploy go on from here."""
+    """What a preview has read about a release. The drift check and the deploy build on it."""
 
-    items: Sequence[ChartManifest] = field(default=(), repr=False)
-    """What the chart renders, with the marks of ``drawn``."""
-
-    release: Release | None = None
-    """The last revision; None for a release that is not installed."""
-
-    start: Release | None = None
-    """The revision that an upgrade starts from; None for an install."""
-
+    rendered: Sequence[ChartManifest] = field(default=(), repr=False)
+    """The objects of the chart, with placeholders for random values."""
+    last: Release | None = None
+    """The last revision, or None if the release is not installed."""
+    base: Release | None = None
+    """The revision that an upgrade starts from, or None for an install."""
     history: History = field(default_factory=History)
-    compared: Sequence[ManifestDiff] = field(default=(), repr=False)
-    """The comparison of ``start`` and ``items``."""
-
-    render: Outcome = field(default=Outcome("exited", 0), repr=False)
-    mode: RenderMode = PLAIN
-    """How the chart was rendered, and has to be again."""
-
-    crds: Crds = field(default_factory=Crds)
-    """The chart's ``crds``; read only where a deploy has to do with them."""
-
+    diffs: Sequence[ManifestDiff] = field(default=(), repr=False)
+    """The comparison of ``base`` with ``rendered``."""
+    render_outcome: Outcome = field(default=Outcome("exited", 0), repr=False)
+    mode: RenderMode = PLAIN_MODE
+    """How the chart was rendered. The deploy renders it again in the same way."""
+    crds: ChartCrds = field(default_factory=ChartCrds)
+    """The chart's ``crds`` directories, which are read only if they matter for a deploy."""
     live: ClusterState = field(default_factory=ClusterState, repr=False)
-    """What the cluster holds of the release and of the render; read only where a deploy has something to do."""
-
-    method: ApplyMethod = field(default_factory=ApplyMethod)
-    drawn: DrawnValues = field(default_factory=DrawnValues)
+    """The live objects, which are read only if there is something to deploy."""
+    apply_method: ApplyMethod = field(default_factory=ApplyMethod)
+    random_values: RandomValues = field(default_factory=RandomValues)
     jobs: JobReport = field(default_factory=JobReport)
 
     @property
     def stored(self) -> Sequence[ChartManifest]:
         """The objects of the revision that an upgrade starts from."""
-        return self.start.items if self.start else ()
+        return self.base.manifests if self.base else ()
 
     @property
-    def helm_3(self) -> bool:
-        """Whether Helm 3 runs: only its render is validated."""
+    def last_manifests(self) -> Sequence[ChartManifest]:
+        return self.last.manifests if self.last else ()
+
+    @property
+    def is_helm_3(self) -> bool:
+        # Only Helm 3 renders with --validate.
         return self.mode.validate
 
     @property
-    def hooks(self) -> Hooks:
-        """The hooks of a deploy."""
-        return Hooks(self.items, self.release, self.start, self.helm_3)
-
-    @property
-    def same_start(self) -> bool:
-        """Whether an upgrade starts from the last revision: not if that failed, was cut off, or was uninstalled."""
-        return self.release is None or self.release.state == DEPLOYED
-
-    @property
     def event(self) -> Event:
-        """What a deploy would be."""
-        return "install" if self.start is None else "upgrade"
+        return "install" if self.base is None else "upgrade"
 
     @property
-    def is_pending(self) -> bool:
-        """Whether a deploy may have something to do."""
+    def starts_from_last_revision(self) -> bool:
+        """False if the last revision failed, was interrupted or was uninstalled."""
+        return self.last is None or self.last.state == DEPLOYED
+
+    @property
+    def may_have_changes(self) -> bool:
         return (
-            not self.same_start
-            or any(it.op != "same" for it in self.compared)
-            or bool(self.crds.items)
+            not self.starts_from_last_revision
+            or any(diff.op != "same" for diff in self.diffs)
+            or bool(self.crds.manifests)
         )
 
+    @property
+    def hooks(self) -> Hooks:
+        return Hooks(self.rendered, self.last, self.base, self.is_helm_3)
 
-def read_all(client: HelmClient) -> ReleaseReadings | Reason:
-    """Read the release, render the chart and compare them."""
-    if refusal := client.encrypted_values():
-        return refusal
-    commands = client.commands
-    version, stored = _which_helm(client), client.start(commands.release())
-    chart = None if client.target.is_local else client.start(commands.chart())
-    readings = _revisions(client, stored.wait())
-    jobs = (
-        start_reading_jobs(client, readings.stored)
-        if isinstance(readings, ReleaseReadings)
-        else None
-    )
-    if isinstance(readings, ReleaseReadings):
-        readings = _with_render(client, readings, version(), chart)
-    if isinstance(readings, ReleaseReadings):
-        readings = _with_drawn_and_live(client, readings)
-    report = report_on_jobs(
-        client, jobs, readings.items if isinstance(readings, ReleaseReadings) else ()
-    )
-    if isinstance(readings, Reason):
-        return readings
-    refusal = unnamed_object(readings.compared) or lost_by_this_helm(version(), readings.compared)
-    return refusal or replace(readings, jobs=report)
+    @property
+    def only_stored_hooks(self) -> list[str]:
+        """The addresses of the new and changed hooks that this deploy stores but doesn't run."""
+        return [
+            diff.address
+            for diff in self.diffs
+            if diff.op in ("create", "update") and not diff.manifest.is_applied_on(self.event)
+        ]
+
+    def custom_kinds(self, client: HelmClient) -> CustomKinds:
+        return CustomKinds(
+            client=client,
+            mode=self.mode,
+            event=self.event,
+            diffs=self.diffs,
+            chart_crds=self.crds,
+            live=self.live,
+            apply_method=self.apply_method,
+        )
+
+    def find_deleted_objects(self, changes: Iterable[Change]) -> dict[str, ObjectRef]:
+        """Return the plain objects of the release that ``changes`` delete, by address."""
+        deleted = {change.address for change in changes if change.op == "delete"}
+        return {
+            diff.address: diff.manifest.ref
+            for diff in self.diffs
+            if diff.after is None and diff.address in deleted and not diff.manifest.is_hook
+        }
 
 
-def with_live(client: HelmClient, readings: ReleaseReadings) -> ReleaseReadings | Reason:
-    """Return the readings with the live objects, which the preview of a stack in sync does without."""
+def read_stack(client: HelmClient) -> ReleaseReadings:
+    """Read the release, render the chart and compare the two."""
+    client.refuse_encrypted_values()
+
+    # These commands run concurrently.
+    wait_for_version = _start_reading_version(client)
+    get_release = client.start(client.commands.get_release())
+    show_chart = None if client.target.is_local else client.start(client.commands.show_chart())
+
+    readings = _read_revisions(client, get_release.wait())
+    jobs_read = start_reading_jobs(client, readings.stored)
+    try:
+        readings = _with_render(client, readings, wait_for_version(), show_chart)
+        readings = _with_second_render_and_live_objects(client, readings)
+    except StepFailed:
+        if jobs_read:
+            jobs_read.running.wait()
+        raise
+    jobs = report_on_jobs(client, jobs_read, readings.rendered)
+
+    refusals.check_objects_have_names(readings.diffs)
+    refusals.check_api_version_changes(wait_for_version(), readings.diffs)
+    return replace(readings, jobs=jobs)
+
+
+def with_live_objects(client: HelmClient, readings: ReleaseReadings) -> ReleaseReadings:
+    """Add the live objects. Return ``readings`` itself if it already has them."""
     if readings.live.objects:
         return readings
-    # last: older recordings lack it
-    fallback = [lookup.FALLBACK_KEY] if readings.start is None else []
-    live = lookup.read(
-        client, [*_wanted(client, readings), *readings.hooks.wanted(client), *fallback]
-    )
-    if isinstance(live, Reason):
-        return live
-    return recovery.unread_revision(client.target, readings.history, live) or replace(
-        readings, live=live
-    )
+    live = read_live_objects(client, _list_needed_objects(client, readings))
+    recovery.check_next_revision_is_free(client.target, readings.history, live)
+    return replace(readings, live=live)
 
 
-def _which_helm(client: HelmClient) -> Callable[[], Outcome]:
-    """Begin to ask for helm's version, unless another stack of the job knows it; return what waits for the answer."""
-    shared, command = client.place.shared, client.commands.which_helm()
+def _start_reading_version(client: HelmClient) -> Callable[[], Outcome]:
+    """Return a function that waits for helm's version. The stacks of a job share the answer."""
+    shared = client.workplace.shared
+    command = client.commands.short_version()
     running = None if command.argv in shared else client.start(command)
 
     @cache
     def wait() -> Outcome:
-        outcome = running.wait() if running else Outcome("exited", 0, shared[command.argv].encode())
+        if running is None:
+            return Outcome("exited", 0, shared[command.argv].encode())
+        outcome = running.wait()
         if succeeded(outcome):
-            shared[command.argv] = manifests.decoded(outcome.stdout)
+            shared[command.argv] = decode_output(outcome.stdout)
         return outcome
 
     return wait
 
 
-def _revisions(client: HelmClient, stored: Outcome) -> ReleaseReadings | Reason:
-    """Read the last revision, and the one that an upgrade starts from: the deployed one, which need not be the last."""
-    last = revision_from(client, stored)
-    if isinstance(last, Reason):
-        return last
-    history = history_of(client, last)
-    if isinstance(history, Reason):
-        return history
-    if history.blocks:
-        return recovery.blocked(client, history, last)
+def _read_revisions(client: HelmClient, get_release: Outcome) -> ReleaseReadings:
+    """Read the last revision, and the one that an upgrade starts from."""
+    last = read_release_outcome(client, get_release)
+    history = read_relevant_history(client, last)
+    if history.blocks_upgrade:
+        raise StepFailed(recovery.explain_stuck_release(client, history, last))
     if history.state == UNINSTALLED:
-        return ReleaseReadings(release=last, history=history)
-    deployed = history.newest(DEPLOYED)
-    start = last if deployed in (None, history.last) else read_revision(client, deployed)
-    return (
-        start
-        if isinstance(start, Reason)
-        else ReleaseReadings(release=last, start=start, history=history)
-    )
+        return ReleaseReadings(last=last, history=history)
+
+    # After a failed upgrade, helm starts from the older revision that is still deployed.
+    deployed = history.find_newest(DEPLOYED)
+    base = last if deployed in (None, history.last_revision) else read_revision(client, deployed)
+    return ReleaseReadings(last=last, base=base, history=history)
 
 
 def _with_render(
-    client: HelmClient, readings: ReleaseReadings, version: Outcome, chart: Running | None
-) -> ReleaseReadings | Reason:
+    client: HelmClient, readings: ReleaseReadings, version: Outcome, show_chart: Running | None
+) -> ReleaseReadings:
     """Render the chart, and compare it with the revision that an upgrade starts from."""
-    upgrade, stored = readings.start is not None, readings.stored
-    rendered = template.as_deployed(client, version, upgrade=upgrade)
-    if isinstance(rendered, Reason):
-        return rendered
-    render, mode, brought = rendered
-    items = client.read_render(render)
-    if isinstance(items, Reason):
-        return failed_install(client, custom_objects.with_crds_hint(client, items, mode), mode)
-    if reason := other_version(client, chart) or rendered_twice(items):
-        return reason
-    client.spare_names((*items, *stored))
-    as_deployed = old_recordings.read_deploy_render(client, mode, upgrade=upgrade)
-    if isinstance(as_deployed, Reason):
-        return as_deployed
-    compared = compare(stored, items if as_deployed is None else as_deployed, client.target.ignored)
-    crds = custom_objects.crds_for_upgrade(client, compared, mode) if upgrade else brought
-    if isinstance(crds, Reason):
-        return crds
-    # only now is it known that their objects have no namespace
-    if kinds := manifests.clusterwide(crds.items):
-        items, mode = manifests.placed(items, kinds), replace(mode, cluster_kinds=kinds)
-        compared = compare(manifests.placed(stored, kinds), items, client.target.ignored)
-    method = ApplyMethod.of(helm_3=mode.validate, upgrade=upgrade)
-    return rendered_twice(items) or replace(
-        readings, items=items, compared=compared, render=render, mode=mode, crds=crds, method=method
-    )
-
-
-def _with_drawn_and_live(client: HelmClient, readings: ReleaseReadings) -> ReleaseReadings | Reason:
-    """Where a deploy has something to do: read the cluster, and side by side with that find what the chart draws."""
-    ignored, pending = client.target.ignored, readings.is_pending
-    start, release = readings.start, client.target.release
-    suspect = (
-        pending
-        and start is not None
-        and may_hide_revision(readings.compared, start.revision, release)
-    )
-    # A drawn value in an ignored field is no change, but a repair renders it.
-    second = SecondRender.start(
-        client, readings.items, readings.mode, pending=pending or bool(ignored), suspect=suspect
-    )
-    found = with_live(client, readings) if pending and not second.numbered else readings
-    drawn = second.finish()
-    if isinstance(drawn, Reason):
-        return drawn
-    if isinstance(found, Reason):
-        return found
-    found = replace(found, drawn=drawn)
-    if drawn.by_revision:
-        found = replace(found, mode=replace(found.mode, knows_revision=True))
-    if drawn.paths or drawn.by_revision:
-        stored = drawn.stored(manifests.placed(found.stored, found.mode.cluster_kinds))
-        found = replace(found, items=drawn.items, compared=compare(stored, drawn.items, ignored))
-    new_names = {item.ref for item in found.items if ANY not in item.ref.name} - {
-        item.ref for item in readings.items
-    }
-    if found.is_pending and (second.numbered or new_names):  # only now are the names known
-        return with_live(client, replace(found, live=ClusterState()))
-    return found
-
-
-def _wanted(client: HelmClient, readings: ReleaseReadings) -> Iterator[ObjectRef]:
-    """Yield what has to be known of the cluster to tell what a deploy does."""
+    upgrade = readings.base is not None
     stored = readings.stored
-    sides = (side for it in readings.compared for side in (it.before, it.after) if side)
-    yield from (item.ref for item in (*readings.items, *stored, *sides) if not item.only_a_test)
-    yield from custom_objects.definitions_wanted(readings.compared, readings.crds)
-    yield from (*deleted_claims(stored, readings.items), *deleted_claims(readings.items, stored))
-    yield key_ref(client.target)
-    if readings.release is not None:
-        yield from (item.ref for item in readings.release.items if not item.hook)
-        yield revision_ref(client.target, readings.history.last + 1)
+    ignored = client.target.ignored
+
+    render = render_as_deploy(client, version, upgrade=upgrade)
+    mode = render.mode
+    rendered = _read_first_render(client, render)
+    if show_chart:
+        refusals.check_chart_version(client, show_chart.wait())
+    refusals.check_no_duplicates(rendered)
+    client.exempt_names((*rendered, *stored))
+
+    old_render = old_recordings.read_deploy_render(client, mode, upgrade=upgrade)
+    diffs = compare(stored, rendered if old_render is None else old_render, ignored)
+    crds = custom_objects.read_crds_for_upgrade(client, diffs, mode) if upgrade else render.crds
+
+    # Only the CRDs reveal which custom objects have no namespace.
+    if cluster_kinds := cluster_scoped_kinds(crds.manifests):
+        mode = replace(mode, cluster_kinds=cluster_kinds)
+        rendered = drop_namespaces(rendered, cluster_kinds)
+        refusals.check_no_duplicates(rendered)
+        diffs = compare(drop_namespaces(stored, cluster_kinds), rendered, ignored)
+
+    return replace(
+        readings,
+        rendered=rendered,
+        diffs=diffs,
+        render_outcome=render.outcome,
+        mode=mode,
+        crds=crds,
+        apply_method=ApplyMethod.for_deploy(is_helm_3=mode.validate, upgrade=upgrade),
+    )
+
+
+def _read_first_render(client: HelmClient, render: Render) -> list[ChartManifest]:
+    try:
+        return client.read_render(render.outcome)
+    except StepFailed as error:
+        reason = custom_objects.add_crds_advice(client, error.reason, render.mode)
+        raise StepFailed(refusals.add_ownership_advice(client, reason, render.mode)) from None
+
+
+def _with_second_render_and_live_objects(
+    client: HelmClient, readings: ReleaseReadings
+) -> ReleaseReadings:
+    """If there may be something to deploy, find random values and read the cluster concurrently."""
+    may_have_changes = readings.may_have_changes
+    suspects_revision = (
+        may_have_changes
+        and readings.base is not None
+        and may_depend_on_revision(readings.diffs, readings.base.revision, client.target.release)
+    )
+    second_render = SecondRender.start(
+        client,
+        readings.rendered,
+        readings.mode,
+        # A random value in an ignored field is not a change, but a repair would render it.
+        may_deploy=may_have_changes or bool(client.target.ignored),
+        suspects_revision=suspects_revision,
+    )
+
+    # If names depend on the revision, it is not yet known which objects to read.
+    if may_have_changes and not second_render.uses_revision:
+        try:
+            readings = with_live_objects(client, readings)
+        except StepFailed:
+            # The render still has to end, and its own failure is reported first.
+            second_render.finish()
+            raise
+
+    first_refs = {manifest.ref for manifest in readings.rendered}
+    readings = _with_random_values(client, readings, second_render.finish())
+    has_new_names = any(
+        manifest.ref not in first_refs and not manifest.has_random_name
+        for manifest in readings.rendered
+    )
+    if readings.may_have_changes and (second_render.uses_revision or has_new_names):
+        return with_live_objects(client, replace(readings, live=ClusterState()))
+    return readings
+
+
+def _with_random_values(
+    client: HelmClient, readings: ReleaseReadings, random_values: RandomValues
+) -> ReleaseReadings:
+    """Repeat the comparison with the result of the second render, if that differs."""
+    readings = replace(readings, random_values=random_values)
+    if random_values.revision_dependent:
+        readings = replace(readings, mode=replace(readings.mode, knows_revision=True))
+    elif not random_values.paths:
+        return readings
+
+    stored = drop_namespaces(readings.stored, readings.mode.cluster_kinds)
+    stored = random_values.mark_stored(stored)
+    diffs = compare(stored, random_values.manifests, client.target.ignored)
+    return replace(readings, rendered=random_values.manifests, diffs=diffs)
+
+
+def _list_needed_objects(client: HelmClient, readings: ReleaseReadings) -> list[ObjectRef]:
+    """List the live objects that decide what a deploy does. Recordings depend on this order."""
+    stored = readings.stored
+    manifests = [*readings.rendered, *stored]
+    for diff in readings.diffs:
+        manifests += filter(None, (diff.before, diff.after))
+
+    refs = [manifest.ref for manifest in manifests if not manifest.is_test_hook]
+    refs += custom_objects.list_needed_crds(readings.diffs, readings.crds)
+    # These are the claims that the deploy would delete, and those that its rollback would.
+    refs += find_deleted_claims(stored, readings.rendered)
+    refs += find_deleted_claims(readings.rendered, stored)
+    refs.append(key_ref(client.target))
+    if readings.last is not None:
+        refs += [manifest.ref for manifest in readings.last.manifests if not manifest.is_hook]
+        refs.append(revision_ref(client.target, readings.history.last_revision + 1))
+    refs += readings.hooks.list_needed_objects(client.target)
+    if readings.base is None:
+        refs.append(FALLBACK_KEY)
+    return refs

@@ -1,18 +1,18 @@
-"""Reasons for which a preview fails, where helm would fail only in the deploy, or would say less."""
+"""Fails a preview for problems that helm would find only in the deploy, or explain poorly."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
+from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.helm import versions
 from sluiceway.adapters.helm.client import HelmClient
-from sluiceway.adapters.helm.commands import Capabilities, RenderMode
-from sluiceway.adapters.helm.comparison import ManifestDiff, compare, duplicates
-from sluiceway.adapters.helm.crds import unserved
-from sluiceway.adapters.helm.hooks.ownership import foreign_objects
-from sluiceway.adapters.helm.live import lookup
-from sluiceway.adapters.helm.live.lookup import ClusterState
-from sluiceway.adapters.helm.live.ownership import ownership_refusal
+from sluiceway.adapters.helm.commands import RenderMode
+from sluiceway.adapters.helm.comparison import ManifestDiff, compare, find_duplicates
+from sluiceway.adapters.helm.crds.unserved import read_capabilities
+from sluiceway.adapters.helm.hooks.ownership import find_foreign_objects
+from sluiceway.adapters.helm.live.lookup import ClusterState, read_live_objects
+from sluiceway.adapters.helm.live.ownership import check_ownership
 from sluiceway.adapters.helm.manifests import ChartManifest
 from sluiceway.adapters.helm.target import HelmTarget
 from sluiceway.adapters.kubernetes import goyaml
@@ -22,160 +22,200 @@ from sluiceway.adapters.kubernetes.helm_ownership import (
     release_option_advice,
 )
 from sluiceway.adapters.kubernetes.objects import LiveObject, as_mapping, as_string, is_built_in
+from sluiceway.adapters.versions import format_version
 from sluiceway.model.reasons import Reason
 from sluiceway.model.text import join_names
-from sluiceway.processes import Outcome, Running
+from sluiceway.processes import Outcome
 
-_LONGEST_VERSION = 128
+_MAX_VERSION_LENGTH = 128
 
 
-def rendered_twice(items: Iterable[ChartManifest]) -> Reason | None:
-    """Return the reason for a chart that renders one object twice: helm's diff shows the first, a deploy makes both."""
-    first, second = next(duplicates(items), (None, None))
-    if first is None or second is None:
-        return None
-    places = " and ".join(dict.fromkeys(item.source for item in (first, second) if item.source))
-    return Reason(
+def check_no_duplicates(rendered: Iterable[ChartManifest]) -> None:
+    """Refuse an object that is rendered twice. A diff shows one, but a deploy applies both."""
+    duplicate = next(find_duplicates(rendered), None)
+    if duplicate is None:
+        return
+
+    first, second = duplicate
+    templates = " and ".join(dict.fromkeys(filter(None, (first.source, second.source))))
+    location = f" ({templates})" if templates else ""
+    names = {"object": second.address}
+    if second.source:
+        names["file"] = second.source
+    reason = Reason(
         "preparation-failed",
-        f"the chart renders {second.address} twice" + (f" ({places})" if places else ""),
+        f"the chart renders {second.address} twice{location}",
         "Give one of them another name, or take it out: helm's diff shows only the first of them.",
-        names={"object": second.address, **({"file": second.source} if second.source else {})},
+        names=names,
     )
+    raise StepFailed(reason)
 
 
-def unnamed_object(compared: Iterable[ManifestDiff]) -> Reason | None:
-    """Return the reason for a new or changed object that leaves its name to the cluster."""
-    changed = (it.after for it in compared if it.after and it.op != "same")
-    item = next(
-        (it for it in changed if it.object.name == it.object.metadata.get("generateName")), None
-    )
-    if item is None:
-        return None
-    return Reason(
-        "preparation-failed",
-        f"the chart renders a {item.object.kind} with generateName"
-        + (f" ({item.source})" if item.source else ""),
-        "Give it a name: without one, what a deploy changes can't be told.",
-        names={"file": item.source} if item.source else {},
-    )
+def check_objects_have_names(diffs: Iterable[ManifestDiff]) -> None:
+    """Refuse a new or changed object that lets the cluster generate its name."""
+    for diff in diffs:
+        manifest = diff.after
+        if manifest is None or diff.op == "same":
+            continue
+        if manifest.object.name == manifest.object.metadata.get("generateName"):
+            location = f" ({manifest.source})" if manifest.source else ""
+            reason = Reason(
+                "preparation-failed",
+                f"the chart renders a {manifest.object.kind} with generateName{location}",
+                "Give it a name: without one, what a deploy changes can't be told.",
+                names={"file": manifest.source} if manifest.source else {},
+            )
+            raise StepFailed(reason)
 
 
-def lost_by_this_helm(version: Outcome, compared: Iterable[ManifestDiff]) -> Reason | None:
-    """Return the reason if an object changes its apiVersion, and the helm of that ``version`` would then delete it."""
-    faulty = versions.deleting_on_new_api_version(version)
-    if faulty is None:
-        return None
-    pairs = (
-        (diff.before, diff.after)
-        for diff in compared
-        if diff.before and diff.after and not diff.after.hook
-    )
-    addresses = [
-        after.address for before, after in pairs if before.ref.api_version != after.ref.api_version
-    ]
+def check_api_version_changes(helm_version: Outcome, diffs: Iterable[ManifestDiff]) -> None:
+    """Refuse to change an object's apiVersion with a version of helm that would delete it."""
+    buggy_version = versions.version_with_api_version_bug(helm_version)
+    if buggy_version is None:
+        return
+
+    addresses = []
+    for diff in diffs:
+        if diff.before is None or diff.after is None or diff.after.is_hook:
+            continue
+        if diff.before.ref.api_version != diff.after.ref.api_version:
+            addresses.append(diff.address)
     if not addresses:
-        return None
-    return Reason(
+        return
+
+    needed = f"v{format_version(versions.API_VERSION_FIX)}"
+    reason = Reason(
         "tool-too-old",
-        f"helm {faulty} deletes an object whose apiVersion changes, and the chart changes that of {join_names(addresses)}",  # noqa: E501
-        f"Install helm {versions.KEEPS_ON_NEW_API_VERSION} or newer.",
+        f"helm {buggy_version} deletes an object whose apiVersion changes, and the chart changes "
+        f"that of {join_names(addresses)}",
+        f"Install helm {needed} or newer.",
         names={
             "tool": "helm",
-            "found": faulty,
-            "needed": versions.KEEPS_ON_NEW_API_VERSION,
+            "found": buggy_version,
+            "needed": needed,
             "objects": ", ".join(addresses),
         },
     )
+    raise StepFailed(reason)
 
 
-def failed_install(client: HelmClient, reason: Reason, mode: RenderMode) -> Reason:
-    """Return why a render failed. Helm names one object that lacks the release's marks; a person needs them all."""
+def check_chart_version(client: HelmClient, show_chart: Outcome) -> None:
+    """Refuse a remote chart if helm picks another version than ``options.version``.
+
+    Helm ignores the version if the reference has a digest, and settles for a version without the
+    requested build metadata. If ``helm show chart`` fails, the render reports the problem.
+    """
+    if not succeeded(show_chart):
+        return
+    try:
+        metadata = goyaml.load(show_chart.stdout.decode("utf-8", "replace"))
+    except goyaml.UnreadableYAML:
+        return
+
+    target = client.target
+    requested = target.version or ""
+    actual = as_string(as_mapping(metadata).get("version"))
+    if not actual or actual.removeprefix("v") == requested.removeprefix("v"):
+        return
+
+    if len(actual) > _MAX_VERSION_LENGTH or not actual.isprintable():
+        actual = "another one"
+    reason = Reason(
+        "preparation-failed",
+        f"the version {requested} of {target.chart} is not there: helm takes {actual} in its place",
+        "State the version that is there in options.version.",
+        names={"chart": target.chart, "version": requested, "found": actual},
+    )
+    raise StepFailed(reason)
+
+
+def check_stored_versions_are_served(
+    target: HelmTarget,
+    stored: Iterable[ChartManifest],
+    rendered: Sequence[ChartManifest],
+    live: ClusterState,
+) -> None:
+    """Refuse a release that stores a plain object in an apiVersion which is no longer served."""
+    for manifest in stored:
+        if not manifest.is_hook and manifest.ref in live.unserved:
+            kind, version = manifest.object.kind, manifest.object.api_version
+            command = _format_mapkubeapis_command(target, manifest, rendered)
+            reason = Reason(
+                "preparation-failed",
+                f"the release that helm stored has a {kind} in {version}, which the cluster no "
+                "longer serves",
+                "No change of the chart helps. Helm's plugin mapkubeapis rewrites what is stored: "
+                f"{command}.",
+                detail="kind-unknown",
+                names={"kind": kind, "version": version, "release": target.release},
+            )
+            raise StepFailed(reason)
+
+
+def _format_mapkubeapis_command(
+    target: HelmTarget, outdated: ChartManifest, rendered: Sequence[ChartManifest]
+) -> str:
+    command = f"helm mapkubeapis {target.release} {target.namespace_flag()}"
+    if is_built_in(outdated.object.group):
+        return f"`{command}`"
+
+    # The plugin knows only built-in kinds, so a custom kind needs a map file.
+    kind = outdated.object.kind
+    successors = [manifest for manifest in rendered if manifest.group_kind == outdated.group_kind]
+    new_version = successors[0].object.api_version if successors else ""
+    map_file = _format_map_file(kind, outdated.object.api_version, new_version)
+    text = f"`{command} --mapfile=map.yaml`, where map.yaml holds `{map_file}`"
+    if not new_version:
+        text += f". That takes each {kind} out of the release, and deletes none"
+    return text
+
+
+def _format_map_file(kind: str, old_version: str, new_version: str) -> str:
+    # The plugin replaces text, so the two lines are listed in both orders.
+    mappings = []
+    for lines in (rf"apiVersion: %s\nkind: {kind}\n", rf"kind: {kind}\napiVersion: %s\n"):
+        old = lines % old_version
+        new = lines % new_version if new_version else ""
+        mappings.append(f'{{deprecatedAPI: "{old}", newAPI: "{new}", removedInVersion: v1.0}}')
+    return f"mappings: [{', '.join(mappings)}]"
+
+
+def add_ownership_advice(client: HelmClient, reason: Reason, mode: RenderMode) -> Reason:
+    """Improve the reason for a render that failed because one of its objects already exists."""
     if reason.id != "not-owned":
         return reason
     if "owner" in reason.names:
-        namespace = reason.names.get("owner_namespace", client.target.namespace)
-        step = release_option_advice(reason.names["owner"], namespace)
-        if {"kind", "object"} <= reason.names.keys():
-            metadata = {"name": reason.names["object"], "namespace": reason.names.get("namespace")}
-            owned = LiveObject({"kind": reason.names["kind"], "metadata": metadata})
-            step += f" {release_move_advice(owned, client.target.release, client.target.namespace)}"
-        return replace(reason, next_step=step)
-    told = unserved.capabilities(client, mode)
-    if not isinstance(told, Capabilities):
-        return reason
-    rendered = client.read_render(client.run(client.commands.trial_render(mode, told=told)))
-    if isinstance(rendered, Reason):
-        return reason
-    items = [item for item in rendered if item.made_by("install")]
-    client.spare_names(items)
-    live = lookup.read(client, (item.ref for item in items))
-    if isinstance(live, Reason):
-        return reason
-    hooks = foreign_objects(client, (item for item in items if item.hook), live, None)
-    free = [found for found in hooks if not any(owning_release(found))]
-    whole = ownership_refusal(compare((), items), live, client.target, free)
-    return replace(whole, exit_code=reason.exit_code) if whole else reason
+        return replace(reason, next_step=_advise_on_other_release(client.target, reason))
 
-
-def other_version(client: HelmClient, asked: Running | None) -> Reason | None:
-    """Return the reason where helm takes another version than ``options.version``, or None (decision 0095).
-
-    Helm takes the nearest one of a repository whose index has it only without its build metadata, and whatever a
-    digest names. Where helm can't tell, nothing is concluded: the render tells of a chart that is not there.
-    """
-    outcome = asked.wait() if asked is not None else None
-    if outcome is None or not succeeded(outcome):
-        return None
+    # Helm names only the first object that lacks its annotations, but the user needs them all.
     try:
-        chart = goyaml.load(outcome.stdout.decode("utf-8", "replace"))
-    except goyaml.UnreadableYAML:
-        return None
-    found, stated = as_string(as_mapping(chart).get("version")), client.target.version or ""
-    if not found or found.removeprefix("v") == stated.removeprefix("v"):
-        return None
-    named = found if len(found) <= _LONGEST_VERSION and found.isprintable() else "another one"
-    return Reason(
-        "preparation-failed",
-        f"the version {stated} of {client.target.chart} is not there: helm takes {named} in its place",
-        "State the version that is there in options.version.",
-        names={"chart": client.target.chart, "version": stated, "found": named},
-    )
+        capabilities = read_capabilities(client, mode)
+        if capabilities is None:
+            return reason
+        outcome = client.run(client.commands.trial_render(mode, capabilities=capabilities))
+        rendered = client.read_render(outcome)
+        installed = [manifest for manifest in rendered if manifest.is_applied_on("install")]
+        client.exempt_names(installed)
+        live = read_live_objects(client, [manifest.ref for manifest in installed])
+    except StepFailed:
+        return reason
+
+    hooks = [manifest for manifest in installed if manifest.is_hook]
+    foreign_objects = find_foreign_objects(client, hooks, live, last=None)
+    unowned_hooks = [obj for obj in foreign_objects if not any(owning_release(obj))]
+    try:
+        check_ownership(compare((), installed), live, client.target, unowned_hooks)
+    except StepFailed as error:
+        return replace(error.reason, exit_code=reason.exit_code)
+    return reason
 
 
-def unserved_version(
-    target: HelmTarget,
-    stored: Iterable[ChartManifest],
-    rendered: Iterable[ChartManifest],
-    live: ClusterState,
-) -> Reason | None:
-    """Return the reason where the stored revision has an apiVersion that is no longer served. Hooks don't count."""
-    old = next((item for item in stored if not item.hook and item.ref in live.unserved), None)
-    if old is None:
-        return None
-    kind, version = old.object.kind, old.object.api_version
-    command = f"helm mapkubeapis {target.release} {target.namespace_flag()}"
-    if is_built_in(old.object.group):
-        how = f"`{command}`"
-    else:
-        new = next(
-            (item.object.api_version for item in rendered if item.group_kind == old.group_kind), ""
-        )
-        how = f"`{command} --mapfile=map.yaml`, where map.yaml holds `{_map(kind, version, new)}`"
-        how += "" if new else f". That takes each {kind} out of the release, and deletes none"
-    return Reason(
-        "preparation-failed",
-        f"the release that helm stored has a {kind} in {version}, which the cluster no longer serves",
-        f"No change of the chart helps. Helm's plugin mapkubeapis rewrites what is stored: {how}.",
-        detail="kind-unknown",
-        names={"kind": kind, "version": version, "release": target.release},
-    )
+def _advise_on_other_release(target: HelmTarget, reason: Reason) -> str:
+    names = reason.names
+    advice = release_option_advice(names["owner"], names.get("owner_namespace", target.namespace))
+    if "kind" not in names or "object" not in names:
+        return advice
 
-
-def _map(kind: str, old: str, new: str) -> str:
-    """Return a map for a kind that the plugin does not know. It replaces text, so the lines come in both orders."""
-    forms = (rf"apiVersion: %s\nkind: {kind}\n", rf"kind: {kind}\napiVersion: %s\n")
-    entries = (
-        f'{{deprecatedAPI: "{it % old}", newAPI: "{new and it % new}", removedInVersion: v1.0}}'
-        for it in forms
-    )
-    return f"mappings: [{', '.join(entries)}]"
+    metadata = {"name": names["object"], "namespace": names.get("namespace")}
+    obj = LiveObject({"kind": names["kind"], "metadata": metadata})
+    return f"{advice} {release_move_advice(obj, target.release, target.namespace)}"

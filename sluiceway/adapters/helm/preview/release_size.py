@@ -1,4 +1,9 @@
-"""Refuses a chart that is too large for helm to store."""
+"""Refuses a local chart that is too large for helm to store.
+
+Helm stores each revision in a Secret of at most 1 MiB, with all files of the chart's directory in
+it. It notices the limit only during the deploy. This check errs on the side of the chart: it
+counts only files that are certainly stored, and fails only if they certainly don't fit.
+"""
 
 import base64
 import os
@@ -7,77 +12,94 @@ from collections.abc import Iterator, Sequence
 from fnmatch import fnmatchcase
 from pathlib import Path
 
+from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.errors import ERRORS
 from sluiceway.model.reasons import Reason
 
-_ROOM = 1024 * 1024 * 3 // 4
-"""What fits when it is packed: helm stores that as base64."""
-_SURELY = _ROOM * 11 // 10
-"""Helm's packer is another one than ours."""
-_NOT_AS_FILES = ("/charts", "/Chart.*", "/values.yaml", "/requirements.*", "templates/.?*")
+_MAX_COMPRESSED_BYTES = 1024 * 1024 * 3 // 4
+"""Helm stores the compressed release as base64."""
+
+_CERTAINLY_TOO_LARGE = _MAX_COMPRESSED_BYTES * 11 // 10
+"""This has a margin, because helm's compressor is not the same as ours."""
+
+_NOT_STORED_AS_FILES = ("/charts", "/Chart.*", "/values.yaml", "/requirements.*", "templates/.?*")
 
 
-def too_large(client: HelmClient) -> Reason | None:
-    """Return the reason where a chart's files surely exceed the 1 MiB of the Secret in which helm stores them."""
+def check_release_size(client: HelmClient) -> None:
     if not client.target.is_local:
-        return None
+        return
+
     chart = client.chart_directory
     try:
-        files = dict(_stored_files(chart, "", _ignore_rules(chart)))
-        if sum(files.values()) < _ROOM or not _too_much([chart / name for name in files]):
-            return None
+        sizes = dict(_list_stored_files(chart, "", _read_ignore_patterns(chart)))
+        if sum(sizes.values()) < _MAX_COMPRESSED_BYTES:
+            return
+        if not _is_too_large([chart / name for name in sizes]):
+            return
     except (OSError, UnicodeError):
-        return None
-    outcome = client.run(client.commands.unless_sql())
-    if not succeeded(outcome) or not outcome.stdout:
-        return None
-    known, largest = ERRORS["release-too-large"], max(files, key=files.__getitem__)
-    what = known.format_what()
+        return
+
+    # There is no limit if helm stores releases in a database.
+    probe = client.run(client.commands.probe_sql_driver())
+    if not succeeded(probe) or not probe.stdout:
+        return
+
+    error = ERRORS["release-too-large"]
+    what = error.format_what()
+    largest = max(sizes, key=lambda name: sizes[name])
     if largest.isprintable():
         what += f"; the largest is {largest}"
-    return Reason("preparation-failed", what, known.format_next_step(), id=known.id)
+    raise StepFailed(Reason("preparation-failed", what, error.format_next_step(), id=error.id))
 
 
-def _ignore_rules(chart: Path) -> list[str]:
-    """Return patterns that match at least what helm leaves out: everything, where a rule is not a plain one."""
+def _read_ignore_patterns(chart: Path) -> list[str]:
+    """Return patterns that match at least the files that helm leaves out."""
     file = chart / ".helmignore"
-    lines = map(
-        str.strip, file.read_text(encoding="utf-8-sig").split("\n") if file.is_file() else ()
-    )
-    rules = [line.removesuffix("/") for line in lines if line and not line.startswith("#")]
-    return (
-        ["*"]
-        if any(sign in rule for rule in rules for sign in "!^\\")
-        else [*rules, *_NOT_AS_FILES]
-    )
+    content = file.read_text(encoding="utf-8-sig") if file.is_file() else ""
+
+    patterns = list(_NOT_STORED_AS_FILES)
+    for line in map(str.strip, content.split("\n")):
+        if not line or line.startswith("#"):
+            continue
+        # Negations and escapes are not modelled, so such a rule may match anything.
+        if any(character in line for character in "!^\\"):
+            return ["*"]
+        patterns.append(line.removesuffix("/"))
+    return patterns
 
 
-def _stored_files(chart: Path, below: str, rules: Sequence[str]) -> Iterator[tuple[str, int]]:
-    """Yield name and size of the files, in helm's order. No link is followed."""
-    for entry in sorted(os.scandir(chart / below), key=lambda entry: entry.name):
-        name = below + entry.name
-        if any(
-            fnmatchcase(name if "/" in rule else entry.name, rule.removeprefix("/"))
-            for rule in rules
-        ):
+def _list_stored_files(
+    chart: Path, subdirectory: str, ignore_patterns: Sequence[str]
+) -> Iterator[tuple[str, int]]:
+    """Yield the path and size of each file, in helm's order. Links are not followed."""
+    for entry in sorted(os.scandir(chart / subdirectory), key=lambda entry: entry.name):
+        path = subdirectory + entry.name
+        if any(_matches(pattern, path, entry.name) for pattern in ignore_patterns):
             continue
         if entry.is_dir(follow_symlinks=False):
-            yield from _stored_files(chart, f"{name}/", rules)
+            yield from _list_stored_files(chart, f"{path}/", ignore_patterns)
         elif entry.is_file(follow_symlinks=False):
-            yield name, entry.stat().st_size
+            yield path, entry.stat().st_size
 
 
-def _too_much(files: Sequence[Path]) -> bool:
-    """Pack them as helm does; first in the quick way, which is enough to see that most fit."""
-    return all(
-        _packed(files, level) > _SURELY for level in (zlib.Z_BEST_SPEED, zlib.Z_BEST_COMPRESSION)
+def _matches(pattern: str, path: str, name: str) -> bool:
+    return fnmatchcase(path if "/" in pattern else name, pattern.removeprefix("/"))
+
+
+def _is_too_large(files: Sequence[Path]) -> bool:
+    # The fastest compression is enough to show that most charts fit.
+    return (
+        _compressed_size(files, zlib.Z_BEST_SPEED) > _CERTAINLY_TOO_LARGE
+        and _compressed_size(files, zlib.Z_BEST_COMPRESSION) > _CERTAINLY_TOO_LARGE
     )
 
 
-def _packed(files: Sequence[Path], level: int) -> int:
-    packer = zlib.compressobj(level)
-    return sum(len(packer.compress(base64.b64encode(file.read_bytes()))) for file in files) + len(
-        packer.flush()
-    )
+def _compressed_size(files: Sequence[Path], level: int) -> int:
+    """Compress the files as helm does, which encodes each as base64 first."""
+    compressor = zlib.compressobj(level)
+    size = 0
+    for file in files:
+        size += len(compressor.compress(base64.b64encode(file.read_bytes())))
+    return size + len(compressor.flush())

@@ -1,4 +1,4 @@
-"""Builds the row of a stack from its readings: the changes, their notes, and the plan for a deploy."""
+"""Previews a stack, and builds its row: the changes, the notes and the plan for a deploy."""
 
 import hashlib
 from collections.abc import Iterable, Iterator, Sequence
@@ -6,172 +6,190 @@ from dataclasses import dataclass, field, replace
 from functools import partial
 
 from sluiceway.adapters.base import Preview, Workplace
-from sluiceway.adapters.helm.changes import joined, with_holders, with_live_values
+from sluiceway.adapters.errors import StepFailed
+from sluiceway.adapters.helm.changes import merge_changes, with_live_values, with_owners
 from sluiceway.adapters.helm.client import HelmClient
-from sluiceway.adapters.helm.comparison import changes_of
+from sluiceway.adapters.helm.comparison import to_changes
 from sluiceway.adapters.helm.crds.custom_objects import CustomKinds
-from sluiceway.adapters.helm.destination import surprises
-from sluiceway.adapters.helm.live.forecast import Forecast, forecast
-from sluiceway.adapters.helm.manifests import ANY, ChartManifest
-from sluiceway.adapters.helm.preview.notes import deploy_notes, only_stored_hooks, row_notes
+from sluiceway.adapters.helm.destination import destination_notes
+from sluiceway.adapters.helm.live.forecast import Forecast, forecast_deploy
+from sluiceway.adapters.helm.manifests import ChartManifest
+from sluiceway.adapters.helm.preview.notes import deploy_notes, row_notes
 from sluiceway.adapters.helm.preview.other_stacks import check_deletes
 from sluiceway.adapters.helm.preview.plan import HelmPlan
-from sluiceway.adapters.helm.preview.readings import ReleaseReadings, read_all, with_live
-from sluiceway.adapters.helm.preview.refusals import unserved_version
-from sluiceway.adapters.helm.preview.release_size import too_large
-from sluiceway.adapters.helm.preview.seals import deleted_objects, other_seals, seals
-from sluiceway.adapters.helm.release import RELEASE, Release
+from sluiceway.adapters.helm.preview.readings import ReleaseReadings, read_stack, with_live_objects
+from sluiceway.adapters.helm.preview.refusals import check_stored_versions_are_served
+from sluiceway.adapters.helm.preview.release_size import check_release_size
+from sluiceway.adapters.helm.preview.seals import compute_equivalent_seals, compute_seals
+from sluiceway.adapters.helm.release import DEPLOYED, RELEASE_TYPE, UNINSTALLED
+from sluiceway.adapters.helm.target import HelmTarget
 from sluiceway.adapters.kubernetes import object_changes
 from sluiceway.adapters.kubernetes.digests import cluster_digest
-from sluiceway.adapters.kubernetes.kubeconfig import (
-    HELM_SERVER_VARIABLE,
-    helm_context,
-)
+from sluiceway.adapters.kubernetes.kubeconfig import HELM_SERVER_VARIABLE, helm_context
 from sluiceway.model.changes import Change, Diff, Edit
 from sluiceway.model.reasons import Reason
-from sluiceway.model.results import Failure
 from sluiceway.model.rows import Footprint
 from sluiceway.model.sealing import Seals
 
 
 @dataclass(frozen=True, slots=True)
 class HelmPreview(Preview):
-    """A preview with what it read and worked out, which the drift check does not repeat."""
+    """A preview with its intermediate results, so that a drift check doesn't repeat the work."""
 
     readings: ReleaseReadings = field(kw_only=True, repr=False)
-    forecast: Forecast | Reason = field(kw_only=True, repr=False)
+    forecast: Forecast = field(kw_only=True, repr=False)
+    forecast_failure: Reason | None = field(default=None, kw_only=True, repr=False)
+    """Why there is no forecast. This doesn't fail a row without changes, only its drift check."""
 
 
-def preview(place: Workplace, *, keep: bool = False) -> Preview | Failure:
-    """Return what a deploy of the stack would change; with ``keep``, with the plan that the deploy must meet."""
-    found = _preview(HelmClient.at(place), keep=keep)
-    return Failure(found) if isinstance(found, Reason) else found
+def preview_stack(workplace: Workplace, *, keep: bool = False) -> HelmPreview:
+    """Return what a deploy would change. With ``keep``, include the plan for that deploy."""
+    client = HelmClient.for_stack(workplace)
+    readings = read_stack(client)
+    if keep:
+        # Even a stack that is in sync needs its live objects now, because a repair may follow.
+        readings = with_live_objects(client, readings)
 
+    custom_kinds = readings.custom_kinds(client)
+    changes = _find_code_changes(client, readings, custom_kinds)
+    general_notes = list(row_notes(client, readings))
 
-def _preview(client: HelmClient, *, keep: bool) -> Preview | Reason:
-    readings = read_all(client)
-    if isinstance(readings, Reason):
-        return readings
-    whole = with_live(client, readings) if keep else readings  # a repair may follow
-    return whole if isinstance(whole, Reason) else _row(client, whole, keep=keep)
+    forecast_failure = None
+    try:
+        forecast = forecast_deploy(client, readings.diffs, readings.live, readings.apply_method)
+    except StepFailed as error:
+        if changes:
+            raise
+        forecast, forecast_failure = Forecast(), error.reason
 
-
-def _row(client: HelmClient, readings: ReleaseReadings, *, keep: bool) -> Preview | Reason:
-    live, method = readings.live, readings.method
-    kinds = CustomKinds(
-        client, readings.mode, readings.event, readings.compared, readings.crds, live, method
-    )
-    made = (object_changes.create_change(item.object) for item in kinds.made)
-    differing = changes_of(readings.compared, client.place.shows, live.get)
-    changes = (*differing, *made, *_of_the_release(client, readings.release))
-    notes = list(row_notes(client, readings))
-    found = forecast(client, readings.compared, live, method)
-    if isinstance(found, Reason) and changes:
-        return found
-    # without changes, the drift check gives the reason
-    expected = Forecast() if isinstance(found, Reason) else found
+    change_notes: list[str] = []
     if changes:
-        hooked = (
-            unserved_version(client.target, readings.stored, readings.items, live)
-            or kinds.refusal()
-            or too_large(client)
-            or readings.hooks.foresee(client, live, _in_the_cluster(changes, readings, expected))
-        )
-        if isinstance(hooked, Reason):
-            return hooked
-        on_other_stacks = check_deletes(client, readings)
-        if isinstance(on_other_stacks, Reason):
-            return on_other_stacks
-        with_lines = with_live_values(_with_stored_hooks(hooked.changes, readings), expected.held)
-        changes = kinds.marked(with_holders(with_lines, expected.held))
-        drawn = readings.drawn.notes(readings.event, readings.stored, live, client.target.ignored)
-        on_objects = (*expected.notes(), *on_other_stacks)
-        notes = [
-            *hooked.notes,
-            *drawn,
-            *on_objects,
-            *deploy_notes(client, readings, expected),
-            *notes,
-        ]
-    # a deploy's wait says it
+        _check_deploy_can_succeed(client, readings, custom_kinds)
+        changes, change_notes = _add_cluster_effects(client, readings, forecast, changes)
+        changes = custom_kinds.mark_unchecked(changes)
+
+    # A deploy that waits reports failed Jobs itself.
     job_notes = () if keep and client.target.wait else readings.jobs.notes
+    notes = (
+        *destination_notes(workplace.stack, workplace.environment),
+        *job_notes,
+        *change_notes,
+        *general_notes,
+        *custom_kinds.notes(),
+    )
     return HelmPreview(
-        Diff(client.place.stack.id, changes),
-        notes=(
-            *surprises(client.place.stack, client.place.environment),
-            *job_notes,
-            *notes,
-            *kinds.notes(),
-        ),
-        fingerprint=hashlib.sha256(readings.render.stdout).hexdigest(),
-        plan=HelmPlan(readings, changes, expected, kinds.made) if keep else None,
-        shape=tuple(_shape(item) for item in readings.items),
-        seals=seals(client, readings, changes) if changes else Seals({}),
-        other_seals=partial(other_seals, readings) if keep else None,
-        hindrance=expected.hindrance if changes else None,
-        footprint=_footprint(client.place, readings.items),
+        Diff(workplace.stack.id, changes),
+        notes=notes,
+        fingerprint=hashlib.sha256(readings.render_outcome.stdout).hexdigest(),
+        plan=HelmPlan(readings, changes, forecast, custom_kinds.crds_to_create) if keep else None,
+        shape=tuple(map(_describe_manifest, readings.rendered)),
+        seals=compute_seals(client, readings, changes) if changes else Seals({}),
+        other_seals=partial(compute_equivalent_seals, readings) if keep else None,
+        hindrance=forecast.blocker if changes else None,
+        footprint=_compute_footprint(workplace, readings.rendered),
         running=readings.jobs.running,
         readings=readings,
-        forecast=found,
+        forecast=forecast,
+        forecast_failure=forecast_failure,
     )
 
 
-def _in_the_cluster(
-    changes: Sequence[Change], readings: ReleaseReadings, expected: Forecast
-) -> list[Change]:
-    """Return the changes as the live objects make them. A failed revision may have made only some of its objects."""
-    if readings.same_start:  # what a deployed one lacks is drift
-        return joined(changes, expected.changes)
-    never_made = {
-        address
-        for address, named in deleted_objects(readings.compared, changes).items()
-        if readings.live.lacks(named)
-    }
-    return [
-        it
-        for it in joined(changes, expected.changes, expected.gone)
-        if it.address not in never_made
+def _find_code_changes(
+    client: HelmClient, readings: ReleaseReadings, custom_kinds: CustomKinds
+) -> tuple[Change, ...]:
+    """Return the differences between the render and the stored release."""
+    changes = list(to_changes(readings.diffs, client.workplace.shows, readings.live.get))
+    changes += [object_changes.create_change(crd.object) for crd in custom_kinds.crds_to_create]
+
+    # A failed release needs a deploy even if its manifests are up to date.
+    if readings.last and readings.last.state not in (DEPLOYED, UNINSTALLED):
+        changes.append(_release_status_change(client.target))
+    return tuple(changes)
+
+
+def _release_status_change(target: HelmTarget) -> Change:
+    name = f"{target.namespace}/{target.release}"
+    edit = Edit("change", "status", ("status",))
+    return Change(f"{RELEASE_TYPE}/{name}", RELEASE_TYPE, name, "update", edit.keys, edits=(edit,))
+
+
+def _check_deploy_can_succeed(
+    client: HelmClient, readings: ReleaseReadings, custom_kinds: CustomKinds
+) -> None:
+    check_stored_versions_are_served(
+        client.target, readings.stored, readings.rendered, readings.live
+    )
+    custom_kinds.check()
+    check_release_size(client)
+
+
+def _add_cluster_effects(
+    client: HelmClient,
+    readings: ReleaseReadings,
+    forecast: Forecast,
+    code_changes: Sequence[Change],
+) -> tuple[tuple[Change, ...], list[str]]:
+    """Return all that a deploy changes, given the live objects and the hooks, with notes on it."""
+    changes: Iterable[Change] = _merge_with_forecast(code_changes, readings, forecast)
+    hook_effects = readings.hooks.predict(client, readings.live, changes)
+    other_stack_notes = check_deletes(client, readings)
+
+    changes = _mark_stored_hooks(hook_effects.changes, readings)
+    changes = with_live_values(changes, forecast.live_differences)
+    changes = with_owners(changes, forecast.live_differences)
+
+    random_value_notes = readings.random_values.notes(
+        readings.event, readings.stored, readings.live, client.target.ignored
+    )
+    notes = [
+        *hook_effects.notes,
+        *random_value_notes,
+        *forecast.notes(),
+        *other_stack_notes,
+        *deploy_notes(client, readings, forecast),
     ]
+    return tuple(changes), notes
 
 
-def _of_the_release(client: HelmClient, release: Release | None) -> Iterator[Change]:
-    """Yield the change of a release that is not as a good deploy leaves it: such a stack is never in sync."""
-    if release is not None and release.state not in ("deployed", "uninstalled"):
-        name = f"{client.target.namespace}/{client.target.release}"
-        yield Change(
-            f"{RELEASE}/{name}",
-            RELEASE,
-            name,
-            "update",
-            ("status",),
-            edits=(Edit("change", "status", ("status",)),),
-        )
+def _merge_with_forecast(
+    changes: Sequence[Change], readings: ReleaseReadings, forecast: Forecast
+) -> list[Change]:
+    # If the last revision is deployed, a missing object is drift and not a change.
+    if readings.starts_from_last_revision:
+        return merge_changes(changes, forecast.changes)
+
+    # A failed revision may have created only some of its objects.
+    deleted = readings.find_deleted_objects(changes)
+    never_created = {address for address, ref in deleted.items() if readings.live.lacks(ref)}
+    merged = merge_changes(changes, forecast.changes, forecast.missing_objects)
+    return [change for change in merged if change.address not in never_created]
 
 
-def _with_stored_hooks(changes: Iterable[Change], readings: ReleaseReadings) -> Iterator[Change]:
-    """Yield the changes with those hooks marked, unless the deploy makes another object of the same name."""
-    idle = set(only_stored_hooks(readings)) - {
-        item.address for item in readings.items if item.made_by(readings.event)
+def _mark_stored_hooks(changes: Iterable[Change], readings: ReleaseReadings) -> Iterator[Change]:
+    """Mark the hooks that don't run, unless the deploy applies another object of the same name."""
+    applied = {
+        manifest.address for manifest in readings.rendered if manifest.is_applied_on(readings.event)
     }
-    return (
-        replace(it, only_stored=True) if it.address in idle and it.op != "delete" else it
-        for it in changes
+    only_stored = set(readings.only_stored_hooks) - applied
+    for change in changes:
+        if change.address in only_stored and change.op != "delete":
+            yield replace(change, only_stored=True)
+        else:
+            yield change
+
+
+def _compute_footprint(workplace: Workplace, rendered: Sequence[ChartManifest]) -> Footprint:
+    context = helm_context(workplace.stack, workplace.environment)
+    server = workplace.environment.get(HELM_SERVER_VARIABLE)
+    addresses = tuple(
+        manifest.address
+        for manifest in rendered
+        if not manifest.is_test_hook and not manifest.has_random_name
     )
+    return Footprint(cluster_digest(workplace, context, server), addresses)
 
 
-def _footprint(place: Workplace, items: Sequence[ChartManifest]) -> Footprint:
-    cluster = cluster_digest(
-        place,
-        helm_context(place.stack, place.environment),
-        place.environment.get(HELM_SERVER_VARIABLE),
-    )
-    return Footprint(
-        cluster,
-        tuple(it.address for it in items if not it.only_a_test and ANY not in it.object.name),
-    )
-
-
-def _shape(item: ChartManifest) -> str:
-    live = item.object
-    hook = " (hook)" if item.hook else ""
-    return f"{live.api_version} {live.kind} {live.namespace or '-'} {live.name}{hook}"
+def _describe_manifest(manifest: ChartManifest) -> str:
+    obj = manifest.object
+    suffix = " (hook)" if manifest.is_hook else ""
+    return f"{obj.api_version} {obj.kind} {obj.namespace or '-'} {obj.name}{suffix}"

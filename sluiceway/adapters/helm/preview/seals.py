@@ -1,15 +1,16 @@
-"""Computes the seals of a row."""
+"""Computes the seals of a row, which make an approval cover the values that a deploy applies.
 
-from collections.abc import Iterable, Iterator, Sequence
+``kubernetes/digests.py`` explains the keys. This module decides what is sealed for each change.
+"""
+
+from collections.abc import Iterator, Sequence
 
 from sluiceway.adapters.base import Workplace
-from sluiceway.adapters.helm import manifests
 from sluiceway.adapters.helm.client import HelmClient
-from sluiceway.adapters.helm.comparison import ManifestDiff
 from sluiceway.adapters.helm.live.lookup import FALLBACK_KEY, key_ref
-from sluiceway.adapters.helm.manifests import ChartManifest
+from sluiceway.adapters.helm.manifests import ChartManifest, cluster_scoped_kinds, drop_namespaces
 from sluiceway.adapters.helm.preview.readings import ReleaseReadings
-from sluiceway.adapters.helm.release import RELEASE
+from sluiceway.adapters.helm.release import RELEASE_TYPE
 from sluiceway.adapters.helm.target import HelmTarget
 from sluiceway.adapters.kubernetes.digests import (
     SealInput,
@@ -26,85 +27,91 @@ _UNREADABLE_UID = (
 )
 
 
-def seals(client: HelmClient, readings: ReleaseReadings, changes: Sequence[Change]) -> Seals:
-    """Return the keyed digests of what a deploy applies for each change of a row."""
-    own_key = client.place.seal_key
+def compute_seals(
+    client: HelmClient, readings: ReleaseReadings, changes: Sequence[Change]
+) -> Seals:
+    user_key = client.workplace.seal_key
     key_uid = readings.live.uid(key_ref(client.target)) or readings.live.uid(FALLBACK_KEY)
-    client.place.conceal([own_key, key_uid])
-    stated = _stated(client.target, readings, changes)
-    return (
-        seal_without_values(key_uid, _UNREADABLE_UID)
-        if stated is None
-        else seal_objects(key_uid, stated, own_key)
-    )
+    client.workplace.conceal([user_key, key_uid])
+
+    inputs = _collect_seal_inputs(client.target, readings, changes)
+    if inputs is None:
+        return seal_without_values(key_uid, _UNREADABLE_UID)
+    return seal_objects(key_uid, inputs, user_key)
 
 
-def other_seals(
-    readings: ReleaseReadings, place: Workplace, changes: Sequence[Change]
+def compute_equivalent_seals(
+    readings: ReleaseReadings, workplace: Workplace, changes: Sequence[Change]
 ) -> Iterator[Seals]:
-    """Return the seals under which an earlier preview of the same row may have been approved."""
-    target = HelmTarget.of(place.stack)
-    # Only a preview of an install uses the fallback, and the deploy's own preview has then read it too.
-    key_uids = [readings.live.uid(ref) for ref in (key_ref(target), FALLBACK_KEY)]
-    return equivalent_seals(place.seal_key, key_uids, _stated(target, readings, changes))
+    """Return the seals with which an earlier preview of the same row may have been approved."""
+    target = HelmTarget.from_stack(workplace.stack)
+    # Only the preview of an install uses the fallback key, and then this one has read it too.
+    key_uids = [readings.live.uid(key_ref(target)), readings.live.uid(FALLBACK_KEY)]
+    inputs = _collect_seal_inputs(target, readings, changes)
+    return equivalent_seals(workplace.seal_key, key_uids, inputs)
 
 
-def _stated(
+def _collect_seal_inputs(
     target: HelmTarget, readings: ReleaseReadings, changes: Sequence[Change]
 ) -> list[SealInput] | None:
-    """Return what the digests are made of; None if a uid that belongs in them may not be read.
-
-    The uid of a live Secret is its salt, but only in the release's namespace: whoever runs helm may read those.
-    """
-    live, inputs = readings.live, readings.drawn.inputs
-    stated, deleted = _objects_at(readings, changes), deleted_objects(readings.compared, changes)
-    plain = (item.object for items in stated.values() for item in items if not item.hook)
-    secrets = {
-        it.address: ObjectRef.of(it)
-        for it in plain
-        if it.is_secret and it.namespace == target.namespace
-    }
-    if not live.denied.keys().isdisjoint([*deleted.values(), *secrets.values()]):
+    """Return what is sealed for each change, or None if a uid that is needed can't be read."""
+    live = readings.live
+    applied = _find_applied_manifests(readings, changes)
+    deleted = readings.find_deleted_objects(changes)
+    secrets = _find_salted_secrets(target, applied)
+    if any(ref in live.denied for ref in (*deleted.values(), *secrets.values())):
         return None
-    uids, salts = (
-        {address: live.uid(ref) for address, ref in side.items()} for side in (deleted, secrets)
-    )
-    return [
-        SealInput(
-            address,
-            [
-                [item.tree for item in sorted(items, key=lambda item: item.key)],
-                uids.get(address),
-                inputs,
-            ],
-            # the inputs may hold secrets
-            is_secret=bool(inputs) or any(item.object.is_secret for item in items),
-            salt=salts.get(address, ""),
+
+    # This is set only if the chart has random values. It digests files that may contain secrets.
+    inputs_digest = readings.random_values.inputs_digest
+
+    seal_inputs = []
+    for address, manifests in sorted(applied.items()):
+        trees = [manifest.tree for manifest in sorted(manifests, key=lambda manifest: manifest.key)]
+        deleted_uid = live.uid(deleted[address]) if address in deleted else None
+        has_secret = any(manifest.object.is_secret for manifest in manifests)
+        seal_inputs.append(
+            SealInput(
+                address,
+                tree=[trees, deleted_uid, inputs_digest],
+                is_secret=has_secret or bool(inputs_digest),
+                salt=live.uid(secrets[address]) if address in secrets else "",
+            )
         )
-        for address, items in sorted(stated.items())
-    ]
+    return seal_inputs
 
 
-def deleted_objects(
-    compared: Iterable[ManifestDiff], changes: Iterable[Change]
-) -> dict[str, ObjectRef]:
-    """Return the objects of the release that a row deletes, by address. A hook has no uid that lasts."""
-    deleted = {change.address for change in changes if change.op == "delete"}
-    dropped = (it.either for it in compared if it.after is None and it.address in deleted)
-    return {item.address: item.ref for item in dropped if not item.hook}
-
-
-def _objects_at(
+def _find_applied_manifests(
     readings: ReleaseReadings, changes: Sequence[Change]
 ) -> dict[str, list[ChartManifest]]:
-    """Return what a deploy applies at each address: a hook may have the name of a plain object.
+    """Return what a deploy applies for each change. A hook can share a plain object's address."""
+    rendered = drop_namespaces(readings.rendered, cluster_scoped_kinds(readings.stored))
+    rendered = [manifest for manifest in rendered if not manifest.is_test_hook]
 
-    Where the release itself is on the row, that is all of its objects.
+    applied: dict[str, list[ChartManifest]] = {change.address: [] for change in changes}
+    for manifest in (*readings.crds.manifests, *rendered):
+        if manifest.address in applied:
+            applied[manifest.address].append(manifest)
+
+    # A change of the release itself covers all of its objects.
+    for address in applied:
+        if address.startswith(f"{RELEASE_TYPE}/"):
+            applied[address] = rendered
+    return applied
+
+
+def _find_salted_secrets(
+    target: HelmTarget, applied: dict[str, list[ChartManifest]]
+) -> dict[str, ObjectRef]:
+    """Return the Secrets whose live uid salts their seal.
+
+    Only Secrets in the release's namespace qualify, because anyone who runs helm can read those.
+    Hooks don't, because their uid changes with each deploy.
     """
-    placed = manifests.placed(readings.items, manifests.clusterwide(readings.stored))
-    items = [item for item in placed if not item.only_a_test]
-    found: dict[str, list[ChartManifest]] = {change.address: [] for change in changes}
-    for item in (*readings.crds.items, *items):
-        if item.address in found:
-            found[item.address].append(item)
-    return found | {address: items for address in found if address.startswith(f"{RELEASE}/")}
+    secrets = {}
+    for manifests in applied.values():
+        for manifest in manifests:
+            obj = manifest.object
+            if obj.is_secret and obj.namespace == target.namespace and not manifest.is_hook:
+                secrets[manifest.address] = manifest.ref
+    return secrets

@@ -1,1 +1,1 @@
-"""Rendering a chart as a deploy will, and finding the values that it draws at random."""
+"""Renders a chart as a deploy will (``template.py``), and finds what differs between renders."""

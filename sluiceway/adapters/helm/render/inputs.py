@@ -1,140 +1,182 @@
-"""The files that a render is made of: those of the chart and of its subcharts, and the values files."""
+"""Searches and digests the inputs of a render: the chart, its subcharts and the values files."""
 
 import hashlib
 import re
 import zlib
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator, Sequence
 from io import BytesIO
 from pathlib import Path, PurePosixPath
+from typing import NamedTuple
 
-from sluiceway.adapters.helm.chart import charts, values
-from sluiceway.adapters.helm.chart.yaml_files import LARGEST_MIB, Unread
+from sluiceway.adapters.helm.chart.charts import CHART_FILE, REQUIREMENTS_FILE, read_dependencies
+from sluiceway.adapters.helm.chart.values import VALUES_FILE, parse_documents
+from sluiceway.adapters.helm.chart.yaml_files import MAX_FILE_BYTES, UnreadableFile
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.kubernetes.digests import canonical_json
 from sluiceway.repo_files import is_inside, read_regular_file, relative_to_root
 
-_LARGEST = LARGEST_MIB * 1024 * 1024
-_PACKAGE, _GZIP = ".tgz", 31
-_RENDERED = (charts.FILE, charts.OLDER_FILE, values.FILE, "templates", "charts")
-_NEVER_READ = frozenset({".git", "README.md", "NOTES.txt"})
-_ACTION = re.compile(
-    rb'\{\{(?:-?\s?/\*.*?(?:\*/|\Z)|((?:"(?:[^"\\\n]|\\.)*+"?|[^}]|\}(?!\}))*+))', re.DOTALL
+_PACKAGE_SUFFIX = ".tgz"
+_GZIP_FORMAT = 16 + zlib.MAX_WBITS
+
+_RENDERED_ENTRIES = (CHART_FILE, REQUIREMENTS_FILE, VALUES_FILE, "templates", "charts")
+_IRRELEVANT_ENTRIES = frozenset({".git", "README.md", "NOTES.txt"})
+
+_TEMPLATE_ACTION = re.compile(
+    rb"""
+    \{\{
+    (?: -?\s?/\* .*? (?:\*/|\Z)                       # a comment, which is not captured
+      | ( (?: "(?:[^"\\\n]|\\.)*+"? | [^}] | \}(?!\}) )*+ )  # all up to a }} outside of a string
+    )
+    """,
+    re.DOTALL | re.VERBOSE,
 )
 _WORD = re.compile(rb"[.$]?\w+")
-_REVISION = re.compile(rb'[."]Revision\b')
-
-File = tuple[PurePosixPath, bytes | None]
-"""A file by its path in the repo, or below a package there; None for one that can't be read."""
+_REVISION_FIELD = re.compile(rb'[."]Revision\b')
 
 
-def words(client: HelmClient) -> frozenset[str] | None:
-    """Return the words between ``{{`` and ``}}`` of all inputs: the functions that a render can call are among them.
+class _InputFile(NamedTuple):
+    """A file in the repo, or inside a packaged chart. ``content`` is None if it is unreadable."""
 
-    None where some of the chart can't be read here.
+    path: PurePosixPath
+    content: bytes | None
+
+
+def find_template_words(client: HelmClient) -> frozenset[str] | None:
+    """Return all words between ``{{`` and ``}}``, which include every function that is called.
+
+    Return None if a part of the chart is remote or unreadable.
     """
-    if _is_remote(client):
+    if _has_remote_chart(client):
         return None
-    files = [*_of_the_chart(client), *_of_the_stack(client)]
-    if not _are_readable(files):
+    files = _read_all_inputs(client)
+    if not _are_all_readable(files):
         return None
-    actions = b" ".join(action for _, data in files if data for action in _ACTION.findall(data))
-    return frozenset(word.decode() for word in set(_WORD.findall(actions)))
+
+    words: set[bytes] = set()
+    for file in files:
+        words.update(_WORD.findall(_join_template_actions(file.content or b"")))
+    return frozenset(word.decode() for word in words)
 
 
-def names_revision(client: HelmClient) -> bool | None:
-    """Tell whether the inputs name the revision. None if those that can be read don't, and others can't be read."""
-    files = [*_of_the_chart(client), *_of_the_stack(client)]
-    texts = (
-        data
-        for path, data in files
-        if data and b"Revision" in data and path.name not in _NEVER_READ
+def mentions_revision(client: HelmClient) -> bool | None:
+    """Check whether a template uses the revision. Return None if that can't be ruled out."""
+    files = _read_all_inputs(client)
+    for path, content in files:
+        if not content or b"Revision" not in content or path.name in _IRRELEVANT_ENTRIES:
+            continue
+        if _REVISION_FIELD.search(_join_template_actions(content)):
+            return True
+
+    if _are_all_readable(files) and not _has_remote_chart(client):
+        return False
+    return None
+
+
+def digest_inputs(client: HelmClient) -> str:
+    """Digest all inputs; of a remote chart, only its name and version. Never show the result."""
+    chart_digests = sorted(
+        [str(path), _digest_file(content, is_values=path.name == VALUES_FILE)]
+        for path, content in _read_chart_files(client)
     )
-    if any(_REVISION.search(action) for data in texts for action in _ACTION.findall(data)):
+    values_digests = [
+        _digest_file(file.content, is_values=True) for file in _read_values_files(client)
+    ]
+    parts = [client.target.chart, client.target.version, chart_digests, values_digests]
+    return hashlib.sha256(canonical_json(parts)).hexdigest()
+
+
+def _digest_file(content: bytes | None, *, is_values: bool) -> str:
+    """Digest a file. In a values file that can be parsed, comments and formatting don't count."""
+    data = (content or b"").replace(b"\r\n", b"\n")
+    if is_values:
+        documents = parse_documents(data.decode("utf-8-sig", "replace"))
+        if not any(isinstance(document, UnreadableFile) for document in documents):
+            data = canonical_json([document for document in documents if document is not None])
+    return hashlib.sha256(data).hexdigest()
+
+
+def _join_template_actions(content: bytes) -> bytes:
+    return b" ".join(_TEMPLATE_ACTION.findall(content))
+
+
+def _has_remote_chart(client: HelmClient) -> bool:
+    """Check whether the chart or one of its dependencies comes from a repository."""
+    if not client.charts:
         return True
-    return False if _are_readable(files) and not _is_remote(client) else None
-
-
-def _is_remote(client: HelmClient) -> bool:
-    """Tell whether the chart, or one that it depends on, comes from a repository."""
-    tree, root = client.charts, client.place.root
-    return not tree or any(
-        listed.is_remote for chart in tree for listed in charts.listed(root / chart, root)
+    root = client.workplace.root
+    return any(
+        dependency.is_remote
+        for path in client.charts
+        for dependency in read_dependencies(root / path, root)
     )
 
 
-def _are_readable(files: Iterable[File]) -> bool:
-    return not any(data is None or path.suffix == _PACKAGE for path, data in files)
+def _are_all_readable(files: Sequence[_InputFile]) -> bool:
+    # A package is still in the list if it is damaged, or nested in another package.
+    return not any(file.content is None or file.path.suffix == _PACKAGE_SUFFIX for file in files)
 
 
-def digest(client: HelmClient) -> str:
-    """Return a digest of all inputs; of a chart from elsewhere, its name and version. It never leaves the process."""
-    chart = sorted(
-        [str(path), _digested(data, parsed=path.name == values.FILE)]
-        for path, data in _of_the_chart(client)
-    )
-    given = [_digested(data, parsed=True) for _, data in _of_the_stack(client)]
-    return hashlib.sha256(
-        canonical_json([client.target.chart, client.target.version, chart, given])
-    ).hexdigest()
+def _read_all_inputs(client: HelmClient) -> list[_InputFile]:
+    return [*_read_chart_files(client), *_read_values_files(client)]
 
 
-def _digested(data: bytes | None, *, parsed: bool) -> str:
-    held = (data or b"").replace(b"\r\n", b"\n")
-    said = (
-        [it for it in values.documents(held.decode("utf-8-sig", "replace")) if it is not None]
-        if parsed
-        else []
-    )
-    readable = parsed and not any(isinstance(it, Unread) for it in said)
-    return hashlib.sha256(canonical_json(said) if readable else held).hexdigest()
-
-
-def _of_the_stack(client: HelmClient) -> Iterator[File]:
+def _read_values_files(client: HelmClient) -> Iterator[_InputFile]:
+    workplace = client.workplace
     for name in client.target.values_files:
-        yield PurePosixPath(name), _read(client.place.directory / name, client.place.root)
+        content = _read_file(workplace.directory / name, workplace.root)
+        yield _InputFile(PurePosixPath(name), content)
 
 
-def _of_the_chart(client: HelmClient) -> Iterator[File]:
-    """Yield what helm renders, and the other files of a chart whose templates read some."""
-    root = client.place.root
+def _read_chart_files(client: HelmClient) -> Iterator[_InputFile]:
+    """Yield the files that helm renders, or all files of a chart whose templates use ``.Files``."""
+    root = client.workplace.root
     for chart in client.charts:
-        files = [file for name in _RENDERED for file in _below(PurePosixPath(chart, name), root)]
-        reads_others = any(data and b".Files" in data for _, data in files)
-        yield from _below(PurePosixPath(chart), root) if reads_others else files
+        files: list[_InputFile] = []
+        for name in _RENDERED_ENTRIES:
+            files += _read_recursively(PurePosixPath(chart, name), root)
+
+        if any(file.content and b".Files" in file.content for file in files):
+            yield from _read_recursively(PurePosixPath(chart), root)
+        else:
+            yield from files
 
 
-def _below(path: PurePosixPath, root: Path, above: tuple[str | None, ...] = ()) -> Iterator[File]:
-    """Yield a file, or those of a directory. Links are followed, as by helm, but neither out of the repo nor round."""
-    if (root / path).is_dir() and (real := relative_to_root(root / path, root)) not in (
-        None,
-        *above,
-    ):
-        for entry in (root / path).glob("*"):
-            if entry.name not in _NEVER_READ:
-                yield from _below(path / entry.name, root, (*above, real))
-    elif (root / path).exists():
-        yield from _unpacked(path, _read(root / path, root))
+def _read_recursively(
+    path: PurePosixPath, root: Path, parents: tuple[str, ...] = ()
+) -> Iterator[_InputFile]:
+    """Read a file or directory. Follow links as helm does, but not in a loop or out of the repo."""
+    full_path = root / path
+    real_directory = relative_to_root(full_path, root) if full_path.is_dir() else None
+
+    if real_directory is not None and real_directory not in parents:
+        for entry in full_path.glob("*"):
+            if entry.name not in _IRRELEVANT_ENTRIES:
+                yield from _read_recursively(path / entry.name, root, (*parents, real_directory))
+    elif full_path.exists():
+        content = _read_file(full_path, root)
+        if content is not None and path.suffix == _PACKAGE_SUFFIX:
+            yield from _unpack(path, content)
+        else:
+            yield _InputFile(path, content)
 
 
-def _read(path: Path, root: Path) -> bytes | None:
-    return read_regular_file(path, _LARGEST) if is_inside(path, root) else None
+def _read_file(path: Path, root: Path) -> bytes | None:
+    return read_regular_file(path, MAX_FILE_BYTES) if is_inside(path, root) else None
 
 
-def _unpacked(path: PurePosixPath, data: bytes | None) -> list[File]:
-    """Return the files of a package, whose bytes differ each time that it is packed; any other file as it is."""
-    if data is None or path.suffix != _PACKAGE:
-        return [(path, data)]
-    import tarfile  # noqa: PLC0415 - few charts hold a package
+def _unpack(path: PurePosixPath, package: bytes) -> list[_InputFile]:
+    """Return the files in a package. Its own bytes differ each time that it is built."""
+    import tarfile  # noqa: PLC0415 - few charts contain a package
 
+    files = []
     try:
-        with tarfile.open(
-            fileobj=BytesIO(zlib.decompressobj(_GZIP).decompress(data, _LARGEST)), mode="r:"
-        ) as package:
-            files = (
-                (it.name, package.extractfile(it))
-                for it in package
-                if it.isfile() and not it.issparse()
-            )
-            return [(path / name, file.read()) for name, file in files if file]
+        tar = zlib.decompressobj(_GZIP_FORMAT).decompress(package, MAX_FILE_BYTES)
+        with tarfile.open(fileobj=BytesIO(tar), mode="r:") as archive:
+            for member in archive:
+                if not member.isfile() or member.issparse():
+                    continue
+                if file := archive.extractfile(member):
+                    files.append(_InputFile(path / member.name, file.read()))
     except (tarfile.TarError, zlib.error):
-        return [(path, data)]
+        return [_InputFile(path, package)]
+    return files

@@ -1,17 +1,27 @@
-"""Values that a chart draws anew in each render: a password, a certificate, the time, a checksum of one of these.
+"""Finds the values that differ in each render: passwords, certificates, times and their checksums.
 
-Nobody can approve such a value, since helm renders once more when it deploys. A mark takes its place (decision 0126).
+Nobody can approve such a value, because helm renders the chart again when it deploys. So it is
+replaced with a placeholder, which is called *marking* it here, and the approval covers the chart's
+files and values instead.
 """
 
 import re
 from collections import Counter, defaultdict, deque
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from itertools import filterfalse, takewhile, zip_longest
+from itertools import zip_longest
 from typing import Any
 
+from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.helm.live.lookup import ClusterState
-from sluiceway.adapters.helm.manifests import ANY, MARK, ChartManifest, Event, Key
+from sluiceway.adapters.helm.manifests import (
+    RANDOM_SUFFIX,
+    RANDOM_VALUE,
+    ChartManifest,
+    Event,
+    ManifestKey,
+    index_plain_objects,
+)
 from sluiceway.adapters.kubernetes.ignore_differences.rules import NO_IGNORE_RULES, IgnoreRules
 from sluiceway.adapters.kubernetes.objects import SECRET_DATA_FIELDS
 from sluiceway.model.order import sorted_unique
@@ -20,203 +30,256 @@ from sluiceway.model.reasons import Reason
 from sluiceway.model.text import join_names
 from sluiceway.model.trees import MISSING, changed_paths, get_at_path
 
-NAME: Path = ("metadata", "name")
-_OF_A_TIME = re.compile(r"\A[0-9]|[0-9]{4}")
-_NUMBERS = re.compile(r"([0-9]+)")
+_NAME_PATH: Path = ("metadata", "name")
+_LOOKS_LIKE_TIME = re.compile(r"\A[0-9]|[0-9]{4}")
+_NUMBER = re.compile(r"([0-9]+)")
 
 
 @dataclass(frozen=True, slots=True)
-class DrawnValues:
-    """A render with marks, and of each object that has some their paths.
+class RandomValues:
+    """A render with placeholders for its random values."""
 
-    ``inputs`` is the digest of chart and values: a mark may hide a person's text too, as in ``user:drawn@host``.
-    ``by_revision`` are the addresses of the objects that ``helm template`` gets wrong, since it knows no revision.
-    """
+    manifests: Sequence[ChartManifest] = field(default=(), repr=False)
+    paths: Mapping[ManifestKey, tuple[Path, ...]] = field(default_factory=dict, repr=False)
+    """The paths of the placeholders in each object that has any."""
+    inputs_digest: str = field(default="", repr=False)
+    """Covers the chart and its values. A placeholder can hide more, as in ``user:RANDOM@host``."""
+    revision_dependent: tuple[str, ...] = ()
+    """The objects that ``helm template`` gets wrong because it doesn't know the revision."""
 
-    items: Sequence[ChartManifest] = field(default=(), repr=False)
-    paths: Mapping[Key, tuple[Path, ...]] = field(default_factory=dict, repr=False)
-    inputs: str = field(default="", repr=False)
-    by_revision: tuple[str, ...] = ()
+    def mark_render(self, render: Sequence[ChartManifest]) -> list[ChartManifest]:
+        """Put the same placeholders into another render of the chart."""
+        result = []
+        for marked, manifest in self._find_counterparts(render):
+            if marked is None:
+                result.append(manifest)
+            else:
+                result.append(_copy_placeholders(marked, manifest, self.paths[marked.key]))
+        return result
 
-    def marked(self, render: Sequence[ChartManifest]) -> list[ChartManifest]:
-        """Return another render of the chart with the same marks."""
-        return [_like(own, item, paths) for own, item, paths in self._beside(render)]
+    def mark_stored(self, stored: Sequence[ChartManifest]) -> list[ChartManifest]:
+        """Put placeholders into a stored release, wherever a new value is no reason to deploy.
 
-    def stored(self, release: Sequence[ChartManifest]) -> list[ChartManifest]:
-        """Return a release with marks where a new draw is no reason to deploy.
-
-        That is in the name, labels and annotations of a hook, and in all of one that only an install runs.
+        That applies to the metadata of a hook, and to all of a hook that only an install runs.
         """
-        return [
-            _like(
-                own,
-                item,
-                [
-                    path
-                    for path in paths
-                    if own.hook and (own.only_at_install or "metadata" in path)
-                ],
-            )
-            for own, item, paths in self._beside(release)
-        ]
+        result = []
+        for marked, manifest in self._find_counterparts(stored):
+            if marked is None or not marked.is_hook:
+                result.append(manifest)
+                continue
+            paths = self.paths[marked.key]
+            if not marked.is_install_only_hook:
+                paths = tuple(path for path in paths if "metadata" in path)
+            result.append(_copy_placeholders(marked, manifest, paths))
+        return result
 
     def notes(
         self,
         event: Event,
-        release: Sequence[ChartManifest],
+        stored: Sequence[ChartManifest],
         live: ClusterState,
         ignored: IgnoreRules = NO_IGNORE_RULES,
     ) -> Iterator[str]:
-        """Say what a deploy draws, and what of it takes the place of a value that is in use."""
-        stored = {item.key: item for item in release if not item.hook}
-        new, anew = list[str](), list[str]()
-        for item in (item for item in self.items if item.key in self.paths and item.made_by(event)):
-            paths, named = self.paths[item.key], item.ref
-            # a database still wants the password of a lost Secret
-            there = live.get(named) or stored.get(item.key)
-            if there and not item.hook:
-                paths = tuple(filterfalse(ignored.paths_for(item.object).covers, paths))
-            held = [path for path in paths if there and _holds(item, there.tree, path)]
-            new += _told(item, {*paths} - {*held} - (set() if ANY in named.name else {NAME}))
-            anew += _told(item, held)
-        if new:
-            yield f"drawn by the chart as it is deployed, so no approval covers the value: {', '.join(new)}"
-        if anew:
+        """Name the values that a deploy generates, and warn of those that replace one in use."""
+        stored_objects = index_plain_objects(stored)
+        generated: list[str] = []
+        regenerated: list[str] = []
+        for manifest in self.manifests:
+            if manifest.key not in self.paths or not manifest.is_applied_on(event):
+                continue
+
+            # A stored Secret counts even if it is gone: a database still expects its password.
+            stored_object = None if manifest.is_hook else stored_objects.get(manifest.address)
+            existing = live.get(manifest.ref) or stored_object
+
+            paths = set(self.paths[manifest.key])
+            if not manifest.has_random_name:
+                paths.discard(_NAME_PATH)
+            if existing and not manifest.is_hook:
+                ignored_paths = ignored.paths_for(manifest.object)
+                paths = {path for path in paths if not ignored_paths.covers(path)}
+
+            in_use = set()
+            if existing:
+                in_use = {path for path in paths if _has_value(manifest, existing.tree, path)}
+            if paths - in_use:
+                generated.append(_describe_paths(manifest, paths - in_use))
+            if in_use:
+                regenerated.append(_describe_paths(manifest, in_use))
+
+        if generated:
             yield (
-                f"DRAWN ANEW by this deploy, in place of the value that is there: {', '.join(anew)}. If that is a "
-                "password or a certificate, the one in use is lost: to keep it, state it in the values, or name an "
-                "existing Secret there. A stack is pending as long as its chart draws anew"
+                "drawn by the chart as it is deployed, so no approval covers the value: "
+                f"{', '.join(generated)}"
+            )
+        if regenerated:
+            yield (
+                "DRAWN ANEW by this deploy, in place of the value that is there: "
+                f"{', '.join(regenerated)}. If that is a password or a certificate, the one in use "
+                "is lost: to keep it, state it in the values, or name an existing Secret there. A "
+                "stack is pending as long as its chart draws anew"
             )
 
-    def _beside(
-        self, others: Sequence[ChartManifest]
-    ) -> Iterator[tuple[ChartManifest, ChartManifest, tuple[Path, ...]]]:
-        """Yield each of ``others`` behind the object of ours that it stands for, with the marked paths of that."""
-        for own, item in _paired(self.items, others):
-            paths = self.paths.get(own.key, ()) if own else ()
-            alike = own and (
-                own.key == item.key
-                or (NAME in paths and _may_be(own.object.name, item.object.name))
+    def _find_counterparts(
+        self, manifests: Sequence[ChartManifest]
+    ) -> Iterator[tuple[ChartManifest | None, ChartManifest]]:
+        """Yield ``(marked, manifest)``, where ``marked`` is the same object with placeholders."""
+        for marked, manifest in _pair_up(self.manifests, manifests):
+            if marked is None or marked.key not in self.paths:
+                yield None, manifest
+                continue
+            is_same_object = marked.key == manifest.key or (
+                _NAME_PATH in self.paths[marked.key]
+                and _name_matches(marked.object.name, manifest.object.name)
             )
-            yield (own, item, paths) if own and alike else (item, item, ())
+            yield (marked if is_same_object else None), manifest
 
 
-def between(
+def find_random_values(
     first: Sequence[ChartManifest], second: Sequence[ChartManifest], revision: int = 1
-) -> DrawnValues | Reason:
-    """Return what differs between two renders of one chart, of which the second is for that ``revision``."""
-    items: list[ChartManifest] = []
-    paths: dict[Key, tuple[Path, ...]] = {}
-    seen = Counter[Key]()
-    odd = [item for other, item in _paired(first, second) if other is None and not item.only_a_test]
-    for other, item in _paired(second, first):
-        found = tuple(changed_paths(item.tree, other.tree)) if other else ()
-        if other is None or not all(
-            _is_value(side.tree, path) for path in found for side in (item, other)
-        ):
-            odd += [] if item.only_a_test else [item]
-            items.append(item)
+) -> RandomValues:
+    """Mark what differs between two renders of a chart. ``second`` was made for ``revision``.
+
+    Only scalar values may differ. Raise ``StepFailed`` if the objects or their fields do.
+    """
+    unstable = [manifest for match, manifest in _pair_up(first, second) if match is None]
+    manifests = []
+    random_paths: dict[ManifestKey, tuple[Path, ...]] = {}
+    name_counts = Counter[ManifestKey]()
+
+    for match, manifest in _pair_up(second, first):
+        paths = tuple(changed_paths(manifest.tree, match.tree)) if match else ()
+        if match is None or not _are_scalars_in_both(manifest, match, paths):
+            unstable.append(manifest)
+            manifests.append(manifest)
             continue
-        marks = dict.fromkeys(found, MARK)
-        if NAME in marks:
-            name = _name(item.object.name, other.object.name, revision)
-            seen[key := _with(item, {NAME: name}).key] += 1
-            marks[NAME] = name if seen[key] == 1 else f"{name}{seen[key]}"
-        items.append(_with(item, marks))
-        if found:
-            paths[items[-1].key] = found
-    return _no_shape(odd) if odd else DrawnValues(items, paths)
 
+        placeholders = dict.fromkeys(paths, RANDOM_VALUE)
+        if _NAME_PATH in placeholders:
+            name = _find_stable_name(manifest.object.name, match.object.name, revision)
+            # Several objects can end up with the same name, so later ones get a number.
+            key = _set_values(manifest, {_NAME_PATH: name}).key
+            name_counts[key] += 1
+            placeholders[_NAME_PATH] = f"{name}{name_counts[key]}" if name_counts[key] > 1 else name
 
-def _paired(
-    ours: Sequence[ChartManifest], others: Sequence[ChartManifest]
-) -> Iterator[tuple[ChartManifest | None, ChartManifest]]:
-    """Yield each of ``others`` behind the one of ``ours`` of its name, or else the next one of its kind and events."""
-    named = {item.key: item for item in ours if not item.only_a_test}
-    taken = {item.key for item in others}
-    rest = defaultdict[object, deque[ChartManifest]](deque)
-    for item in named.values():
-        if item.key not in taken:
-            rest[item.group_kind, item.events].append(item)
-    for item in others:
-        alike = rest[item.group_kind, item.events]
-        yield (
-            None
-            if item.only_a_test
-            else named.get(item.key) or (alike.popleft() if alike else None),
-            item,
-        )
+        marked = _set_values(manifest, placeholders)
+        manifests.append(marked)
+        if paths:
+            random_paths[marked.key] = paths
+
+    unstable = [manifest for manifest in unstable if not manifest.is_test_hook]
+    if unstable:
+        raise StepFailed(_unstable_render_reason(unstable))
+    return RandomValues(manifests, random_paths)
 
 
 def is_renumbered(first: str, second: str, revision: int) -> bool:
-    """Tell whether two strings differ only in that the second has ``revision`` where the first has a 1."""
-    parts = zip_longest(_NUMBERS.split(first), _NUMBERS.split(second))
+    """Check whether two strings differ only in that the second has ``revision`` instead of 1."""
+    parts = zip_longest(_NUMBER.split(first), _NUMBER.split(second))
     return all(old == new or (old, new) == ("1", str(revision)) for old, new in parts)
 
 
-def _name(first: str, second: str, revision: int) -> str:
-    """Return the name that the revision gives, or else the words that every draw of the name begins with."""
-    if is_renumbered(first, second, revision):
-        return second
-    words = zip(first.split("-")[:-1], second.split("-"), strict=False)
-    fixed = takewhile(lambda pair: pair[0] == pair[1] and not _OF_A_TIME.search(pair[0]), words)
-    return "-".join([*(word for word, _ in fixed), ANY])
-
-
-def _may_be(marked: str, name: str) -> bool:
-    """Tell whether another draw or revision can have given that name."""
-    if ANY in marked:
-        return name.startswith(marked.partition(ANY)[0])
-    return _NUMBERS.sub("", marked) == _NUMBERS.sub("", name)
-
-
-def _is_value(tree: Any, path: Path) -> bool:
+def is_scalar_at(tree: Any, path: Path) -> bool:
     node = get_at_path(tree, path)
     return node is not MISSING and not isinstance(node, dict | list)
 
 
-def _like(own: ChartManifest, item: ChartManifest, paths: Iterable[Path]) -> ChartManifest:
-    return _with(
-        item, {path: get_at_path(own.tree, path) for path in paths if _is_value(item.tree, path)}
-    )
+def _are_scalars_in_both(
+    first: ChartManifest, second: ChartManifest, paths: Iterable[Path]
+) -> bool:
+    return all(is_scalar_at(first.tree, path) and is_scalar_at(second.tree, path) for path in paths)
 
 
-def _with(item: ChartManifest, marks: Mapping[Path, str]) -> ChartManifest:
-    return replace(item, tree=_marked(item.tree, marks, ())) if marks else item
+def _pair_up(
+    candidates: Sequence[ChartManifest], manifests: Sequence[ChartManifest]
+) -> Iterator[tuple[ChartManifest | None, ChartManifest]]:
+    """Yield ``(candidate, manifest)`` for each manifest. Test hooks get no candidate.
+
+    Objects are paired by key. The rest may have random names, and are paired in order among those
+    with the same kind and hook events.
+    """
+    by_key = {candidate.key: candidate for candidate in candidates if not candidate.is_test_hook}
+    manifest_keys = {manifest.key for manifest in manifests}
+    unmatched: dict[object, deque[ChartManifest]] = defaultdict(deque)
+    for key, candidate in by_key.items():
+        if key not in manifest_keys:
+            unmatched[candidate.group_kind, candidate.events].append(candidate)
+
+    for manifest in manifests:
+        similar = unmatched[manifest.group_kind, manifest.events]
+        if manifest.is_test_hook:
+            yield None, manifest
+        elif manifest.key in by_key:
+            yield by_key[manifest.key], manifest
+        else:
+            yield (similar.popleft() if similar else None), manifest
 
 
-def _marked(node: Any, marks: Mapping[Path, str], at: Path) -> Any:
-    if isinstance(node, dict):
-        return {key: _marked(child, marks, (*at, key)) for key, child in node.items()}
-    if isinstance(node, list):
-        return [_marked(child, marks, (*at, index)) for index, child in enumerate(node)]
-    return marks.get(at, node)
+def _find_stable_name(first: str, second: str, revision: int) -> str:
+    """Return the name for the revision, or else the leading words that every render has."""
+    if is_renumbered(first, second, revision):
+        return second
+
+    stable_words = []
+    for word, other_word in zip(first.split("-")[:-1], second.split("-"), strict=False):
+        if word != other_word or _LOOKS_LIKE_TIME.search(word):
+            break
+        stable_words.append(word)
+    return "-".join([*stable_words, RANDOM_SUFFIX])
 
 
-def _holds(item: ChartManifest, there: Mapping[str, Any], path: Path) -> bool:
-    places = (
-        SECRET_DATA_FIELDS if item.object.is_secret and path[0] in SECRET_DATA_FIELDS else path[:1]
-    )
-    return path != NAME and any(_is_value(there, (place, *path[1:])) for place in places)
+def _name_matches(stable_name: str, name: str) -> bool:
+    """Check whether another render or revision of the same object can have ``name``."""
+    prefix, has_random_suffix, _ = stable_name.partition(RANDOM_SUFFIX)
+    if has_random_suffix:
+        return name.startswith(prefix)
+    return _NUMBER.sub("", stable_name) == _NUMBER.sub("", name)
 
 
-def _told(item: ChartManifest, paths: Iterable[Path]) -> list[str]:
-    """Write an object with its paths, nothing where there are none. A Secret's are ``data``, as on the row."""
-    cut = (
-        ("data",) if item.object.is_secret and path[0] in SECRET_DATA_FIELDS else path
-        for path in paths
-    )
-    written = sorted_unique(map(write_path, cut))
-    return [f"{item.address} ({', '.join(written)})"] if written else []
+def _copy_placeholders(
+    marked: ChartManifest, manifest: ChartManifest, paths: Iterable[Path]
+) -> ChartManifest:
+    placeholders = {
+        path: get_at_path(marked.tree, path) for path in paths if is_scalar_at(manifest.tree, path)
+    }
+    return _set_values(manifest, placeholders)
 
 
-def _no_shape(odd: Iterable[ChartManifest]) -> Reason:
-    places = sorted_unique(item.source or item.object.kind for item in odd)
+def _set_values(manifest: ChartManifest, values: Mapping[Path, str]) -> ChartManifest:
+    def rebuild(node: Any, path: Path) -> Any:
+        if isinstance(node, dict):
+            return {key: rebuild(child, (*path, key)) for key, child in node.items()}
+        if isinstance(node, list):
+            return [rebuild(child, (*path, index)) for index, child in enumerate(node)]
+        return values.get(path, node)
+
+    return replace(manifest, tree=rebuild(manifest.tree, ())) if values else manifest
+
+
+def _is_secret_data(manifest: ChartManifest, path: Path) -> bool:
+    return manifest.object.is_secret and path[0] in SECRET_DATA_FIELDS
+
+
+def _has_value(manifest: ChartManifest, existing: Mapping[str, Any], path: Path) -> bool:
+    """Check whether the existing object has a value that the random one would replace."""
+    if _is_secret_data(manifest, path):
+        return any(is_scalar_at(existing, (name, *path[1:])) for name in SECRET_DATA_FIELDS)
+    return path != _NAME_PATH and is_scalar_at(existing, path)
+
+
+def _describe_paths(manifest: ChartManifest, paths: Iterable[Path]) -> str:
+    """Name an object with some of its paths, but without the keys of a Secret."""
+    names = ["data" if _is_secret_data(manifest, path) else write_path(path) for path in paths]
+    return f"{manifest.address} ({', '.join(sorted_unique(names))})"
+
+
+def _unstable_render_reason(manifests: Iterable[ChartManifest]) -> Reason:
+    sources = sorted_unique(manifest.source or manifest.object.kind for manifest in manifests)
     return Reason(
         "preparation-failed",
-        f"the chart renders other objects or fields each time: {join_names(places)}",
-        "It may draw values and names, but not which objects and fields there are: no row could tell them. If the "
-        "stack was changed while it was previewed, preview again.",
+        f"the chart renders other objects or fields each time: {join_names(sources)}",
+        "It may draw values and names, but not which objects and fields there are: no row could "
+        "tell them. If the stack was changed while it was previewed, preview again.",
         detail="random-render",
-        names={"file": places[0]},
+        names={"file": sources[0]},
     )

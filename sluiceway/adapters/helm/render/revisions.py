@@ -1,81 +1,80 @@
-"""Compares ``helm template``, in which ``.Release.Revision`` is always 1, with a dry run of the upgrade."""
+"""Compares ``helm template``, where ``.Release.Revision`` is always 1, with a dry-run upgrade.
+
+Charts use the revision mostly in the name of a Job or a hook, so that each deploy runs it again.
+"""
 
 import re
 from collections import Counter
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
+from typing import Any
 
 from sluiceway.adapters.helm.comparison import ManifestDiff
-from sluiceway.adapters.helm.manifests import ChartManifest, decoded_secret
-from sluiceway.adapters.helm.render.random_values import is_renumbered
+from sluiceway.adapters.helm.manifests import ChartManifest, decode_secret, index_plain_objects
+from sluiceway.adapters.helm.render.random_values import is_renumbered, is_scalar_at
 from sluiceway.model.order import sorted_unique
-from sluiceway.model.trees import MISSING, changed_paths, get_at_path, is_same_tree
+from sluiceway.model.trees import changed_paths, get_at_path, is_same_tree
 
-_FIRST_REVISION = re.compile(r"[-.](?:r|v|rev)?1(?:-|\Z)")
+_FIRST_REVISION_IN_NAME = re.compile(r"[-.](?:r|v|rev)?1(?:-|\Z)")
 
 
 @dataclass(frozen=True, slots=True)
-class Render:
-    """The objects of a render, and the revision that it was made for."""
+class RevisionRender:
+    """The objects of a render, and the revision for which they were rendered."""
 
-    items: Sequence[ChartManifest] = field(repr=False)
+    manifests: Sequence[ChartManifest] = field(repr=False)
     revision: int
 
 
-def has_numbered_run(first: Iterable[ChartManifest], release: str) -> bool:
-    """Tell whether a hook or Job of an upgrade has a name that looks as if it held revision 1."""
-    runs = (
-        manifest
+def has_numbered_job_or_hook(first: Iterable[ChartManifest], release: str) -> bool:
+    """Check whether an upgrade runs a Job or hook whose name seems to contain revision 1."""
+    return any(
+        _is_numbered(manifest, release)
         for manifest in first
-        if manifest.made_by("upgrade") and (manifest.hook or _is_job(manifest))
+        if manifest.is_applied_on("upgrade") and (manifest.is_hook or manifest.is_job)
     )
-    return any(_is_numbered(manifest, release) for manifest in runs)
 
 
-def may_hide_revision(compared: Iterable[ManifestDiff], stored_revision: int, release: str) -> bool:
-    """Tell whether a pending row of a chart that can't be searched is worth a dry run, which costs two renders.
+def may_depend_on_revision(
+    diffs: Iterable[ManifestDiff], stored_revision: int, release: str
+) -> bool:
+    """Check whether a chart that can't be searched is worth a dry run, which costs two renders.
 
-    Against a later revision, an object that is named after it shows as a delete. Against revision 1 nothing shows, so
-    the signs are a numbered name, and a Job, which needs a new name to run again.
+    Compared with a later revision, an object that is named after the revision shows as a delete.
+    Compared with revision 1 nothing shows, so the signs are a numbered name, or a Job, which needs
+    a new name to run again.
     """
-    plain = [diff for diff in compared if not diff.either.hook]
-    if any(diff.after is None for diff in plain):
+    plain_diffs = [diff for diff in diffs if not diff.manifest.is_hook]
+    if any(diff.after is None for diff in plain_diffs):
         return True
     return stored_revision == 1 and any(
-        _is_job(diff.either) or _is_numbered(diff.either, release) for diff in plain
+        diff.manifest.is_job or _is_numbered(diff.manifest, release) for diff in plain_diffs
     )
-
-
-def _is_job(manifest: ChartManifest) -> bool:
-    return manifest.group_kind == ("batch", "Job")
 
 
 def _is_numbered(manifest: ChartManifest, release: str) -> bool:
-    return _FIRST_REVISION.search(manifest.object.name.replace(release, "", 1)) is not None
+    name_without_release = manifest.object.name.replace(release, "", 1)
+    return _FIRST_REVISION_IN_NAME.search(name_without_release) is not None
 
 
-def changes_objects(first: Iterable[ChartManifest], upgrade: Render, *, may_draw: bool) -> bool:
-    """Tell whether the revision seems to change the objects of a chart, or which hooks it has.
-
-    If the chart ``may_draw`` random values, a value that differs counts only if it holds the revision's number.
-    """
-    first = list(first)
-    before, after = _plain(first), _plain(upgrade.items)
-    if before.keys() != after.keys() or _hook_kinds(first) != _hook_kinds(upgrade.items):
+def revision_changes_objects(
+    first: Sequence[ChartManifest], upgrade: RevisionRender, *, may_be_random: bool
+) -> bool:
+    """Check whether the revision seems to change a chart's objects, or which hooks it has."""
+    before = index_plain_objects(first)
+    after = index_plain_objects(upgrade.manifests)
+    if before.keys() != after.keys() or _count_hooks(first) != _count_hooks(upgrade.manifests):
         return True
+
     for address, manifest in before.items():
-        old, new = (
-            decoded_secret(side.tree) if side.object.is_secret else side.tree
-            for side in (manifest, after[address])
-        )
+        old = _decode_if_secret(manifest)
+        new = _decode_if_secret(after[address])
         for path in changed_paths(old, new):
-            values = get_at_path(old, path), get_at_path(new, path)
-            is_shape = any(value is MISSING or isinstance(value, dict | list) for value in values)
-            if (
-                not may_draw
-                or is_shape
-                or is_renumbered(str(values[0]), str(values[1]), upgrade.revision)
-            ):
+            if not may_be_random or not (is_scalar_at(old, path) and is_scalar_at(new, path)):
+                return True
+            # The value may just be random, so it counts only if it contains the revision.
+            old_value, new_value = str(get_at_path(old, path)), str(get_at_path(new, path))
+            if is_renumbered(old_value, new_value, upgrade.revision):
                 return True
     return False
 
@@ -83,34 +82,34 @@ def changes_objects(first: Iterable[ChartManifest], upgrade: Render, *, may_draw
 def with_first_hooks(
     upgrade: Sequence[ChartManifest], first: Sequence[ChartManifest]
 ) -> list[ChartManifest]:
-    """Return the objects of ``upgrade`` with the hooks of ``first``, if both have the same kinds of hooks.
+    """Replace the hooks of ``upgrade`` with those of ``first``, if their kinds and events match.
 
-    A hook's numbered name then gets a mark, as a random one does, and makes no stack pending.
+    A hook's numbered name is then treated like a random one, and doesn't keep the stack pending.
     """
-    if _hook_kinds(first) != _hook_kinds(upgrade):
+    if _count_hooks(first) != _count_hooks(upgrade):
         return list(upgrade)
-    return [*_plain(upgrade).values(), *(manifest for manifest in first if manifest.hook)]
+    first_hooks = [manifest for manifest in first if manifest.is_hook]
+    return [*index_plain_objects(upgrade).values(), *first_hooks]
 
 
-def differing_objects(
+def find_differing_objects(
     first: Iterable[ChartManifest], upgrade: Iterable[ChartManifest]
 ) -> tuple[str, ...]:
-    """Return the addresses of what only one of the two renders has, or what they have with different content."""
-    before, after = (
-        {item.key: item.tree for item in side if not item.only_a_test} for side in (first, upgrade)
-    )
-    return sorted_unique(
-        key[0]
-        for key in before.keys() | after.keys()
-        if not is_same_tree(before.get(key), after.get(key))
-    )
+    """Return the addresses of the objects that differ, or that only one of the renders has."""
+    before = {manifest.key: manifest.tree for manifest in first if not manifest.is_test_hook}
+    after = {manifest.key: manifest.tree for manifest in upgrade if not manifest.is_test_hook}
+    keys = [key for key in before | after if not is_same_tree(before.get(key), after.get(key))]
+    return sorted_unique(address for address, _ in keys)
 
 
-def _plain(render: Iterable[ChartManifest]) -> dict[str, ChartManifest]:
-    return {manifest.address: manifest for manifest in render if not manifest.hook}
+def _decode_if_secret(manifest: ChartManifest) -> dict[str, Any]:
+    return decode_secret(manifest.tree) if manifest.object.is_secret else manifest.tree
 
 
-def _hook_kinds(render: Iterable[ChartManifest]) -> Counter[object]:
+def _count_hooks(manifests: Iterable[ChartManifest]) -> Counter[object]:
+    """Count the hooks by kind and events."""
     return Counter(
-        (hook.group_kind, hook.events) for hook in render if hook.hook and not hook.only_a_test
+        (hook.group_kind, hook.events)
+        for hook in manifests
+        if hook.is_hook and not hook.is_test_hook
     )

@@ -1,80 +1,90 @@
-"""Runs ``helm template`` as a deploy renders, and a second time where the chart may draw random values.
+"""Renders a chart in the same way as a deploy.
 
-Helm 3's ``helm template`` checks a chart's ``kubeVersion`` against a built-in version, not the cluster's. A plain
-render that fails on that is repeated with the cluster's, so that only a real failure reaches the job log.
+A chart can read ``.Release.IsUpgrade`` and ``.Capabilities``, so a plain ``helm template`` may
+produce other values than a deploy would apply.
 """
 
 import json
-from dataclasses import replace
+from dataclasses import dataclass, field, replace
 
-from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.helm import old_recordings, versions
 from sluiceway.adapters.helm.client import HelmClient
-from sluiceway.adapters.helm.commands import OTHER_KUBERNETES, PLAIN, RenderMode
-from sluiceway.adapters.helm.crds import unserved
-from sluiceway.adapters.helm.crds.directory import Crds, ask_crds, read_crds
-from sluiceway.model.reasons import Reason
+from sluiceway.adapters.helm.commands import KUBE_VERSION_ERROR, PLAIN_MODE, RenderMode
+from sluiceway.adapters.helm.crds.directory import ChartCrds, read_crds, start_showing_crds
+from sluiceway.adapters.helm.crds.unserved import render_with_new_kinds
 from sluiceway.processes import Outcome, Running
 
-_NO_RELEASE = (ValueError, TypeError, KeyError, IndexError, RecursionError)
+DRY_RUN_PARSE_ERRORS = (ValueError, TypeError, KeyError, IndexError, RecursionError)
+"""What ``parse_dry_run`` raises if the output is not a release."""
 
 
-def as_deployed(
-    client: HelmClient, version: Outcome, *, upgrade: bool
-) -> tuple[Outcome, RenderMode, Crds] | Reason:
-    """Render the chart as a deploy by the helm of that ``version`` does, and return how that is.
+@dataclass(frozen=True, slots=True)
+class Render:
+    """A run of ``helm template``, which may have failed."""
 
-    A chart may ask ``.Release.IsUpgrade`` and ``.Capabilities``: the values of another render are not what goes out.
-    For a first install its ``crds`` are read too: helm renders when it has made them.
-    """
-    if old_recordings.is_unrecorded(version):
-        return *plainly(client, client.start(client.commands.first_render())), Crds()
-    if warning := versions.warning(version):
-        client.place.warn(warning)
-    try:
-        versions.check_helm_version(version)
-    except StepFailed as error:
-        return error.reason
-    mode = RenderMode(upgrade, versions.is_helm_3(version), schemas=False)
-    asked = None if upgrade else ask_crds(client)
-    running = client.start(client.commands.checked_render(mode))
-    brought = read_crds(client, asked, mode)
-    if isinstance(brought, Reason):
-        return brought
-    mode = brought.first_install(mode)
-    return run(client, mode) if mode.new_kinds else running.wait(), mode, brought
+    outcome: Outcome = field(repr=False)
+    mode: RenderMode
+    crds: ChartCrds = field(default_factory=ChartCrds)
+    """The chart's ``crds`` directories, if this is a first install."""
 
 
-def run(client: HelmClient, mode: RenderMode) -> Outcome:
-    """Render the chart in that way."""
+def render_as_deploy(client: HelmClient, helm_version: Outcome, *, upgrade: bool) -> Render:
+    """Choose the mode that matches a deploy with this version of helm, and render the chart."""
+    if old_recordings.is_unrecorded(helm_version):
+        return finish_plain_render(client, client.start(client.commands.plain_render()))
+
+    if warning := versions.known_bug_warning(helm_version):
+        client.workplace.warn(warning)
+    versions.check_helm_version(helm_version)
+    mode = RenderMode(upgrade=upgrade, validate=versions.is_helm_3(helm_version), schemas=False)
+
+    # An install creates the chart's CRDs before it renders. They seldom add kinds, so the
+    # ordinary render runs while they are read.
+    show_crds = None if upgrade else start_showing_crds(client)
+    ordinary_render = client.start(client.commands.schema_checked_render(mode))
+    crds = read_crds(client, show_crds, mode)
+
+    mode = crds.with_new_kinds(mode)
+    outcome = render_chart(client, mode) if mode.new_kinds else ordinary_render.wait()
+    return Render(outcome, mode, crds)
+
+
+def render_chart(client: HelmClient, mode: RenderMode) -> Outcome:
+    """Render the chart. In every mode, the output looks like that of ``helm template``."""
     if mode.new_kinds:
-        return unserved.render(client, mode, *mode.new_kinds)
+        return render_with_new_kinds(client, mode, mode.new_kinds)
     if not mode.knows_revision:
         return client.run(client.commands.render(mode))
+
     outcome = client.run(client.commands.dry_upgrade())
+    if not succeeded(outcome):
+        return outcome
     try:
-        return (
-            replace(outcome, stdout=_of_release(outcome.stdout)[0])
-            if succeeded(outcome)
-            else outcome
-        )
-    except _NO_RELEASE:
-        # no objects, so it differs from the render that was previewed
-        return replace(outcome, stdout=b"")
+        manifests, _ = parse_dry_run(outcome.stdout)
+    except DRY_RUN_PARSE_ERRORS:
+        # An empty render differs from the approved one, so nothing is deployed.
+        manifests = b""
+    return replace(outcome, stdout=manifests)
 
 
-def plainly(client: HelmClient, running: Running) -> tuple[Outcome, RenderMode]:
-    """Wait for the plain render; return it, and whether it had to be told the cluster's version."""
+def finish_plain_render(client: HelmClient, running: Running) -> Render:
+    """Wait for a render without extra flags, and repeat it if it failed on ``kubeVersion``.
+
+    Helm 3 checks a chart's ``kubeVersion`` against a built-in version unless it gets
+    ``--validate``. Only a failure of the repeated render is real, and reaches the job log.
+    """
     outcome = running.wait()
-    if succeeded(outcome) or OTHER_KUBERNETES not in outcome.stderr:
-        return outcome, PLAIN
-    mode = RenderMode(validate=versions.is_helm_3(client.run(client.commands.version())))
-    return run(client, mode), mode
+    if succeeded(outcome) or KUBE_VERSION_ERROR not in outcome.stderr:
+        return Render(outcome, PLAIN_MODE)
+
+    is_helm_3 = versions.is_helm_3(client.run(client.commands.version()))
+    mode = RenderMode(validate=is_helm_3)
+    return Render(render_chart(client, mode), mode)
 
 
-def _of_release(printed: bytes) -> tuple[bytes, int]:
-    """Return the objects and hooks of a release in JSON as a render, and its revision."""
-    release = {"manifest": "", "hooks": [], **json.loads(printed.splitlines()[-1])}
-    texts = [release["manifest"], *(hook["manifest"] for hook in release["hooks"])]
-    return "\n---\n".join(texts).encode(), int(release["version"])
+def parse_dry_run(stdout: bytes) -> tuple[bytes, int]:
+    """Return the manifests, hooks included, and the revision of a dry-run upgrade."""
+    release = {"manifest": "", "hooks": [], **json.loads(stdout.splitlines()[-1])}
+    documents = [release["manifest"], *(hook["manifest"] for hook in release["hooks"])]
+    return "\n---\n".join(documents).encode(), int(release["version"])

@@ -4,7 +4,7 @@ from pathlib import Path
 import pytest
 
 from sluiceway.adapters.helm.chart import charts
-from sluiceway.adapters.helm.chart.build import build
+from sluiceway.adapters.helm.chart.build import build_charts
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.model.results import Failure
 from sluiceway.model.stacks import Stack
@@ -43,7 +43,7 @@ class Helm:
         assert command.argv == ("helm", "dependency", "build", ".")
         path = Path(command.originals[str(command.cwd)]).relative_to(self.root).as_posix()
         self.built.append(path)
-        self.sources += [it.repository for it in charts.listed(command.cwd, command.cwd)]
+        self.sources += [it.repository for it in charts.read_dependencies(command.cwd, command.cwd)]
         return self.ends.get(path, BUILT)
 
 
@@ -65,7 +65,7 @@ def stack(path: str, chart: str = "./", name: str | None = None) -> Stack:
 
 def run(helm: Helm, *stacks: Stack) -> dict[str, Failure]:
     (helm.root / "private").mkdir(exist_ok=True)
-    made = build(stacks, helm.root, helm, helm.root / "private")
+    made = build_charts(stacks, helm.root, helm, helm.root / "private")
     return {stack: failure for stack, failure in made.items() if isinstance(failure, Failure)}
 
 
@@ -203,7 +203,7 @@ def test_a_chart_is_built_in_a_copy_from_the_copies_of_those_below(helm: Helm) -
     hold(helm.root / "top", "x-0.1.0.tgz", "db-1.0.0.tgz")
     before = read_files(helm.root / "top")
 
-    made = build([stack("top"), stack("middle"), stack("leaf")], helm.root, helm, helm.root)
+    made = build_charts([stack("top"), stack("middle"), stack("leaf")], helm.root, helm, helm.root)
 
     top = made.pop("top")
     assert list(made) == ["middle"]
@@ -216,17 +216,17 @@ def test_a_chart_is_built_in_a_copy_from_the_copies_of_those_below(helm: Helm) -
 def test_a_copy_that_cannot_be_made_fails_only_who_needs_it(helm: Helm) -> None:
     chart(helm.root, "web", "base")
     chart(helm.root, "base")
-    (failure,) = build([stack("web"), stack("base")], helm.root, helm, helm.root / "gone").values()
+    (failure,) = build_charts([stack("web"), stack("base")], helm.root, helm, helm.root / "gone").values()
     assert isinstance(failure, Failure)
     assert failure.reason.what == "the chart in web can't be copied (No such file or directory)"
 
 
 def test_neither_log_nor_recording_names_the_copy(tmp_path: Path) -> None:
-    place = replace(world(tmp_path, {}).place, built=Path("/private/chart-1"))
-    render = HelmClient.at(place).commands.render()
+    workplace = replace(world(tmp_path, {}).workplace, built=Path("/private/chart-1"))
+    render = HelmClient.for_stack(workplace).commands.render()
     assert render.argv[3] == "/private/chart-1"
     assert (
-        Invocation.from_command(render, PathPlaceholders(tmp_path, place.private, {}, render.originals)).argv[3]
+        Invocation.from_command(render, PathPlaceholders(tmp_path, workplace.private, {}, render.originals)).argv[3]
         == "./web"
     )
     assert StderrFilter(render)("Error: open /private/chart-1/values.yaml") == "Error: open ./web/values.yaml"

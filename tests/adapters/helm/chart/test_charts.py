@@ -3,8 +3,8 @@ from pathlib import Path
 
 import pytest
 
-from sluiceway.adapters.helm.chart.charts import Chart, read, tree
-from sluiceway.adapters.helm.chart.yaml_files import LARGEST_MIB, Unread
+from sluiceway.adapters.helm.chart.charts import Chart, find_charts, read_metadata
+from sluiceway.adapters.helm.chart.yaml_files import MAX_FILE_MIB, UnreadableFile
 
 
 @pytest.fixture
@@ -30,12 +30,14 @@ def listed(*repositories: str) -> str:
 
 def paths(root: Path, path: str) -> dict[str, int]:
     """Return the level of each chart of a tree, in its order."""
-    return {chart.path: chart.level for chart in tree(root / path, root).values()}
+    return {chart.path: chart.level for chart in find_charts(root / path, root).values()}
 
 
 def test_a_chart_alone(root: Path) -> None:
     chart(root, "charts/web")
-    assert tree(root / "charts/web", root) == {"charts/web": Chart("charts/web", "web", lists_dependencies=False)}
+    assert find_charts(root / "charts/web", root) == {
+        "charts/web": Chart("charts/web", "web", lists_dependencies=False)
+    }
 
 
 def test_the_root_can_be_a_chart(root: Path) -> None:
@@ -49,7 +51,7 @@ def test_a_level_is_one_more_than_the_highest_below(root: Path) -> None:
     chart(root, "b", "file://../c")
     chart(root, "c", "file://../d")
     chart(root, "d")
-    found = tree(root / "a", root)
+    found = find_charts(root / "a", root)
     assert {path: found[path].level for path in found} == {"d": 1, "c": 2, "b": 3, "a": 4}
     assert list(found) == ["d", "c", "b", "a"]
     assert found["a"] == Chart("a", "a", lists_dependencies=True, needs=("b", "d"), level=4)
@@ -58,7 +60,7 @@ def test_a_level_is_one_more_than_the_highest_below(root: Path) -> None:
 
 def test_other_dependencies_are_listed_and_not_followed(root: Path) -> None:
     chart(root, "web", "https://example.com/charts", "oci://example.com/charts", "@repo", "alias:repo", "")
-    (found,) = tree(root / "web", root).values()
+    (found,) = find_charts(root / "web", root).values()
     assert found == Chart("web", "web", lists_dependencies=True)
 
 
@@ -137,7 +139,7 @@ def test_nothing_outside_the_repo_is_followed(root: Path, way: str) -> None:
 
 @pytest.mark.parametrize(
     "content",
-    [b"name: [x\n", b"- name: x\n", b"\xff\xfe", b"a: \xe9\n", b"x" * (LARGEST_MIB * 1024 * 1024 + 1)],
+    [b"name: [x\n", b"- name: x\n", b"\xff\xfe", b"a: \xe9\n", b"x" * (MAX_FILE_MIB * 1024 * 1024 + 1)],
 )
 def test_a_dependency_that_cannot_be_read_is_left_to_helm(root: Path, content: bytes) -> None:
     chart(root, "web", "file://../base", "file://../queue")
@@ -145,7 +147,7 @@ def test_a_dependency_that_cannot_be_read_is_left_to_helm(root: Path, content: b
     chart(root, "base")
     (root / "base/Chart.yaml").write_bytes(content)
     assert list(paths(root, "web")) == ["queue", "web"]
-    assert isinstance(read(root / "base", root), Unread)
+    assert isinstance(read_metadata(root / "base", root), UnreadableFile)
 
 
 def test_what_is_no_regular_file_is_not_waited_for(root: Path) -> None:
@@ -171,7 +173,7 @@ def test_a_chart_that_many_need_is_read_once(root: Path, monkeypatch: pytest.Mon
     chart(root, "c30")
     path_open = Path.open
     monkeypatch.setattr(Path, "open", lambda path, mode: asked.append(path.name) or path_open(path, mode))
-    assert len(tree(root / "c0", root)) == 31
+    assert len(find_charts(root / "c0", root)) == 31
     assert asked == ["Chart.yaml"] * 31
 
 
@@ -180,7 +182,7 @@ def test_a_long_chain_is_followed_to_its_end(root: Path, length: int) -> None:
     for at in range(length):
         chart(root, f"c{at}", f"file://../c{at + 1}")
     chart(root, f"c{length}")
-    assert tree(root / "c0", root)["c0"].level == length + 1
+    assert find_charts(root / "c0", root)["c0"].level == length + 1
 
 
 def test_a_chart_in_the_charts_directory_is_used_as_it_is(root: Path) -> None:
@@ -210,7 +212,7 @@ def test_requirements_count_instead_of_the_chart_s_own_list_as_for_helm(
     chart(root, "queue")
     (root / "web/requirements.yaml").write_text(older)
     assert list(paths(root, "web")) == followed
-    assert tree(root / "web", root)["web"].lists_dependencies is (len(followed) > 1)
+    assert find_charts(root / "web", root)["web"].lists_dependencies is (len(followed) > 1)
 
 
 @pytest.mark.parametrize(
@@ -228,20 +230,20 @@ def test_requirements_count_instead_of_the_chart_s_own_list_as_for_helm(
 def test_what_a_list_of_dependencies_is(root: Path, content: str, lists: bool) -> None:
     (root / "web").mkdir()
     (root / "web/Chart.yaml").write_text(content)
-    assert tree(root / "web", root)["web"].lists_dependencies is lists
+    assert find_charts(root / "web", root)["web"].lists_dependencies is lists
 
 
 def test_keys_are_found_in_any_case_as_by_go(root: Path) -> None:
     (root / "web").mkdir()
     (root / "web/Chart.yaml").write_text("NAME: shop\nDependencies: [{Repository: 'file://../base'}]\n")
     chart(root, "base")
-    found = tree(root / "web", root)
+    found = find_charts(root / "web", root)
     assert list(found) == ["base", "web"]
     assert found["web"].name == "shop"
 
 
 def test_where_there_is_no_chart_there_is_no_tree(root: Path) -> None:
     (root / "web").mkdir()
-    assert tree(root / "web", root) == {}
-    assert tree(root / "gone", root) == {}
-    assert tree(root.parent, root) == {}
+    assert find_charts(root / "web", root) == {}
+    assert find_charts(root / "gone", root) == {}
+    assert find_charts(root.parent, root) == {}

@@ -22,7 +22,8 @@ def root(tmp_path: Path) -> Path:
 def told(root: Path, **options: Any) -> list[str]:
     stack = Stack("web", "web", "helm", options)
     return [
-        f"{problem.file or ''}:{problem.line} {problem.key}: {problem.problem}" for problem in check.check(stack, root)
+        f"{problem.file or ''}:{problem.line} {problem.key}: {problem.problem}"
+        for problem in check.check_files(stack, root)
     ]
 
 

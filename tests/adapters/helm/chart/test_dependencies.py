@@ -7,8 +7,9 @@ from pathlib import Path
 import pytest
 
 from sluiceway.adapters.helm.chart import dependencies
-from sluiceway.adapters.helm.chart.dependencies import Subchart, held_by
+from sluiceway.adapters.helm.chart.dependencies import Subchart, read_subcharts
 from sluiceway.model.reasons import Reason
+from tests.adapters.helm.answering import returns_reason
 
 FAR = "https://example.com"
 
@@ -37,7 +38,7 @@ def needs(root: Path, listed: str, lock: str, held: str) -> tuple[str, str] | Re
         parts = [entry.partition(" ") for entry in entries.split(", ") if entry]
         says = [{"name": "db", "version": version, "repository": source} for version, _, source in parts]
         (root / "web" / file).write_text(json.dumps({"dependencies": says}))
-    found = dependencies.needs("web", root)
+    found = returns_reason(dependencies.plan_build)("web", root)
     if isinstance(found, Reason):
         return found
     return " ".join(it.version for it in found.missing), " ".join(sorted(found.stale))
@@ -85,10 +86,10 @@ def test_of_two_that_fit_only_the_higher_one_is_rendered(tmp_path: Path) -> None
 @pytest.mark.parametrize(
     ("listed", "lock", "reason"),
     [
-        ("2.0.0", "", dependencies._not_held("web", "db")),
-        (f"2.0.0 {FAR}", f"1.0.0 {FAR}", dependencies._not_locked("web", "db")),
-        ("", "1.0.0 file://../db", dependencies._left_over("web", "db-1.0.0.tgz")),
-        (f"1.0.0 {FAR}/fork", f"1.0.0 {FAR}", dependencies._left_over("web", "db-1.0.0.tgz")),
+        ("2.0.0", "", dependencies._no_repository_reason("web", "db")),
+        (f"2.0.0 {FAR}", f"1.0.0 {FAR}", dependencies._outdated_lock_reason("web", "db")),
+        ("", "1.0.0 file://../db", dependencies._orphaned_package_reason("web", "db-1.0.0.tgz")),
+        (f"1.0.0 {FAR}/fork", f"1.0.0 {FAR}", dependencies._orphaned_package_reason("web", "db-1.0.0.tgz")),
     ],
 )
 def test_nothing_is_guessed(tmp_path: Path, listed: str, lock: str, reason: Reason) -> None:
@@ -98,8 +99,8 @@ def test_nothing_is_guessed(tmp_path: Path, listed: str, lock: str, reason: Reas
 def test_a_package_counts_by_what_is_in_it_and_a_damaged_one_is_left_to_helm(tmp_path: Path) -> None:
     hold(tmp_path, "db-1.0.0.tgz", "_off-1.0.0.tgz")
     package = (tmp_path / "charts/db-1.0.0.tgz").rename(tmp_path / "charts/a.tgz")
-    assert held_by(tmp_path) == [Subchart("a.tgz", "db", "1.0.0")]
+    assert read_subcharts(tmp_path) == [Subchart("a.tgz", "db", "1.0.0")]
     whole, chance = package.read_bytes(), random.Random(1)  # noqa: S311 - seeded
     for length in range(len(whole)):
         package.write_bytes(whole[:length] + chance.randbytes(chance.randrange(9)))
-        assert [it.file for it in held_by(tmp_path)] in ([], ["a.tgz"])
+        assert [it.file for it in read_subcharts(tmp_path)] in ([], ["a.tgz"])

@@ -2,7 +2,8 @@ from pathlib import Path
 
 import pytest
 
-from sluiceway.adapters.helm.chart.proposals import propose, reads
+from sluiceway.adapters.helm.chart.input_globs import list_input_globs
+from sluiceway.adapters.helm.chart.proposals import propose_releases
 from sluiceway.model.stacks import Stack
 from tests.adapters.kubectl.manifests.test_inputs import write
 
@@ -21,7 +22,7 @@ def test_a_release_for_each_chart_that_stands_for_itself(tmp_path: Path) -> None
     with (tmp_path / "charts/shared/Chart.yaml").open("a") as file:
         file.write("type: library\n")
     (tmp_path / "charts/web/values-prod.yaml").write_text("a: 1\n")
-    (found,) = [one for one in propose(tmp_path) if not one.left_out]
+    (found,) = [one for one in propose_releases(tmp_path) if not one.left_out]
     assert found.path == "charts/web"
     assert found.options == {
         "release": "web",
@@ -40,7 +41,7 @@ def test_each_environment_is_a_release_in_a_namespace_of_its_own(tmp_path: Path,
     for name in (form.format("staging"), form.format("prod"), "values-ha.yaml", "values.yaml"):
         (tmp_path / "web" / name).parent.mkdir(parents=True, exist_ok=True)
         (tmp_path / "web" / name).write_text("a: 1\n")
-    *releases, unused = propose(tmp_path)
+    *releases, unused = propose_releases(tmp_path)
     assert unused.path == "web/values-ha.yaml"
     assert [(one.name, one.options["namespace"], one.options["valuesFiles"]) for one in releases] == [
         (name, f"web-{name}", [form.format(name)]) for name in ("prod", "staging")
@@ -51,7 +52,7 @@ def test_a_chart_is_proposed_once_and_also_where_its_example_depends_on_it(tmp_p
     chart(tmp_path, "web")
     chart(tmp_path, "packaging/web")
     chart(tmp_path, "examples/shop", "../../web")
-    left_out = {one.path: one.left_out for one in propose(tmp_path)}
+    left_out = {one.path: one.left_out for one in propose_releases(tmp_path)}
     assert (left_out["web"], left_out["packaging/web"]) == ("", "the same chart name as web")
 
 
@@ -61,25 +62,25 @@ def test_what_a_release_reads_elsewhere_is_claimed(tmp_path: Path) -> None:
     (tmp_path / "envs").mkdir()
     (tmp_path / "values.yaml").write_text("a: 1\n")
     options = {"chart": "../charts/web", "valuesFiles": ["../values.yaml"]}
-    assert reads(Stack("envs", "envs", "helm", options), tmp_path) == (
+    assert list_input_globs(Stack("envs", "envs", "helm", options), tmp_path) == (
         "charts/base/**",
         "charts/web/**",
         "values.yaml",
     )
-    assert reads(Stack("envs", "envs", "helm", {"chart": "repo/name"}), tmp_path) == ()
+    assert list_input_globs(Stack("envs", "envs", "helm", {"chart": "repo/name"}), tmp_path) == ()
 
 
 def test_a_chart_above_the_root_that_one_depends_on_is_claimed(tmp_path: Path) -> None:
     root = tmp_path / "project"
     chart(root, "web", "../../common/base")
-    assert reads(Stack("web", "web", "helm", {"chart": "./"}), root) == ("../common/base/**", "web/**")
+    assert list_input_globs(Stack("web", "web", "helm", {"chart": "./"}), root) == ("../common/base/**", "web/**")
 
 
 def test_a_chart_below_vendor_counts_but_not_that_of_a_go_module(tmp_path: Path) -> None:
     chart(tmp_path, "vendor/redis")
     chart(tmp_path, "api/vendor/example.com/lib/chart")
     (tmp_path / "api/vendor/modules.txt").touch()
-    assert [found.path for found in propose(tmp_path)] == ["vendor/redis"]
+    assert [found.path for found in propose_releases(tmp_path)] == ["vendor/redis"]
 
 
 @pytest.mark.parametrize("form", ["envs/{}/values.yaml", "values/{}.yaml", "values-{}.yaml"])
@@ -88,8 +89,8 @@ def test_values_outside_are_those_of_the_only_chart(tmp_path: Path, form: str) -
     common, dev, prod, other = files = [form.format(name) for name in ("common", "dev", "prod", "redis-prod")]
     for file in files:
         write(tmp_path, file, "a: 1\n")
-    *releases, unused = propose(tmp_path)
+    *releases, unused = propose_releases(tmp_path)
     assert [one.options["valuesFiles"] for one in releases] == [[f"../{common}", f"../{own}"] for own in (dev, prod)]
     assert unused.path == other
     chart(tmp_path, "api")
-    assert [one.path for one in propose(tmp_path) if one.left_out] == files
+    assert [one.path for one in propose_releases(tmp_path) if one.left_out] == files

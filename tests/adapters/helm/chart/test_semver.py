@@ -1,6 +1,6 @@
 import random
 
-from sluiceway.adapters.helm.chart.semver import allows, order
+from sluiceway.adapters.helm.chart.semver import allows, parse_version
 from tests.strategies import for_each
 
 
@@ -28,5 +28,5 @@ def test_any_text_is_read_and_a_version_allows_itself() -> None:
     chance = random.Random(1)  # noqa: S311 - seeded
     for _ in range(1000):
         text = "".join(chance.choices("0011..-+xv ,|<=~^²", k=chance.randrange(9)))
-        assert allows(text, text) == (order(text) is not None)
+        assert allows(text, text) == (parse_version(text) is not None)
         assert allows(text, "1.0.0") == allows(f"{text}||{text}", "v1")

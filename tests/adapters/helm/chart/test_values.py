@@ -6,8 +6,8 @@ import pytest
 
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.helm.chart import check
-from sluiceway.adapters.helm.chart.charts import tree_of
-from sluiceway.adapters.helm.chart.values import values_of
+from sluiceway.adapters.helm.chart.charts import find_stack_charts
+from sluiceway.adapters.helm.chart.values import find_values_to_mask
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.model.stacks import Stack
 from tests.adapters.helm.answering import exited, world
@@ -27,9 +27,9 @@ from tests.fakes import FakeRunner
     ],
 )
 def test_the_check_names_line_and_cause(tmp_path: Path, text: str, line: int, cause: str) -> None:
-    place = world(tmp_path, {}, valuesFiles=["v.yaml"]).place
-    (place.directory / "v.yaml").write_text(text, "utf-8")
-    (problem,) = check.check(place.stack, tmp_path)
+    workplace = world(tmp_path, {}, valuesFiles=["v.yaml"]).workplace
+    (workplace.directory / "v.yaml").write_text(text, "utf-8")
+    (problem,) = check.check_files(workplace.stack, tmp_path)
     assert (problem.line, cause in problem.problem) == (line, True)
 
 
@@ -37,9 +37,11 @@ def test_the_check_names_line_and_cause(tmp_path: Path, text: str, line: int, ca
     ("file", "said"), [("v.yaml", "failed to parse v.yaml"), ("web/values.yaml", "cannot load values.yaml")]
 )
 def test_so_does_the_reason_where_only_helm_reads_it(tmp_path: Path, file: str, said: str) -> None:
-    place = world(tmp_path, {}, valuesFiles=["v.yaml"]).place
-    (place.directory / file).write_text("a: 1\n---\nb:\n\tc: 1\n")
-    reason = HelmClient.at(place).failed(exited(f"Error: {said}: error converting YAML to JSON: \n"), "helm template")
+    workplace = world(tmp_path, {}, valuesFiles=["v.yaml"]).workplace
+    (workplace.directory / file).write_text("a: 1\n---\nb:\n\tc: 1\n")
+    reason = HelmClient.for_stack(workplace).explain_failure(
+        exited(f"Error: {said}: error converting YAML to JSON: \n"), "helm template"
+    )
     assert reason.next_step.startswith("Line 4 can't be read as YAML: a tab")
 
 
@@ -47,7 +49,7 @@ def values(root: Path, **options: Any) -> list[str]:
     chosen = {"release": "web-eu", "namespace": "shop", "chart": "../charts/web", **options}
     (root / "apps").mkdir(exist_ok=True)
     stack = Stack("apps", "apps", "helm", chosen)
-    return values_of(Workplace(stack, root, FakeRunner(), root), tree_of(stack, root))
+    return find_values_to_mask(Workplace(stack, root, FakeRunner(), root), find_stack_charts(stack, root))
 
 
 def write(root: Path, path: str, content: str) -> None:

@@ -11,13 +11,13 @@ from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.commands import Capabilities, RenderMode
 from sluiceway.adapters.helm.comparison import compare
 from sluiceway.adapters.helm.crds.custom_objects import CustomKinds
-from sluiceway.adapters.helm.crds.directory import Crds
+from sluiceway.adapters.helm.crds.directory import ChartCrds
 from sluiceway.adapters.helm.live.lookup import ClusterState
 from sluiceway.adapters.helm.release import ApplyMethod
 from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef
-from tests.adapters.helm.answering import world
-from tests.adapters.helm.kinds import custom, definition
+from tests.adapters.helm.answering import returns_reason, world
 from tests.adapters.helm.made import Tree, hook, kept, manifest
+from tests.adapters.helm.kinds import custom, definition
 
 OLD, NEW = definition("size"), definition("size", "colour")
 UNSERVED = ClusterState(unserved=frozenset({ObjectRef("example.com/v1", "Widget", "shop", "gear")}))
@@ -25,42 +25,42 @@ UNSERVED = ClusterState(unserved=frozenset({ObjectRef("example.com/v1", "Widget"
 
 def deploy(root: Path, stored: Sequence[Tree], rendered: Sequence[Tree], crds: Sequence[Tree] = ()) -> CustomKinds:
     """Return a deploy by Helm 4 to a cluster that has ``OLD``."""
-    before, after, brought = (manifests.read(manifest(*side), "shop") for side in (stored, rendered, crds))
+    before, after, brought = (manifests.parse_manifests(manifest(*side), "shop") for side in (stored, rendered, crds))
     live = ClusterState({ObjectRef.of(LiveObject(OLD)): LiveObject(OLD)})
-    client = HelmClient.at(world(root, {}).place)
+    client = HelmClient.for_stack(world(root, {}).workplace)
     return CustomKinds(
         client,
         RenderMode(),
         "upgrade" if stored else "install",
         compare(before, after),
-        Crds(brought),
+        ChartCrds(brought),
         live,
         ApplyMethod(not stored),
     )
 
 
 def told(kinds: CustomKinds) -> str:
-    reason = kinds.refusal()
+    reason = returns_reason(kinds.check)()
     return f"refused: {reason.text}" if reason else "\n".join(kinds.notes())
 
 
 def test_only_a_first_install_makes_definitions_and_only_missing_ones(tmp_path: Path) -> None:
     kinds = deploy(tmp_path, [], [definition(kind="Own")], [NEW, definition(kind="Gadget"), definition(kind="Own")])
-    assert [item.object.name for item in kinds.made] == ["gadgets.example.com"]
+    assert [item.object.name for item in kinds.crds_to_create] == ["gadgets.example.com"]
     assert "leaves it so: widgets.example.com (spec.colour)" in told(kinds)
-    assert replace(kinds, event="upgrade").made == []
+    assert replace(kinds, event="upgrade").crds_to_create == []
 
 
 def test_a_served_kind_is_not_made_by_who_may_not_read_its_definition(tmp_path: Path) -> None:
     kinds = replace(deploy(tmp_path, [], [], [NEW]), live=ClusterState())
-    served = replace(kinds.brought, cluster=Capabilities("v1.37.0", ("example.com/v2/Widget",)))
-    assert (len(kinds.made), replace(kinds, brought=served).made) == (1, [])
+    served = replace(kinds.chart_crds, cluster=Capabilities("v1.37.0", ("example.com/v2/Widget",)))
+    assert (len(kinds.crds_to_create), replace(kinds, chart_crds=served).crds_to_create) == (1, [])
 
 
 def test_a_field_of_no_schema_fails_only_a_server_side_apply(tmp_path: Path) -> None:
     kinds = deploy(tmp_path, [], [custom("color")])
     assert told(kinds).startswith("refused: the cluster would refuse spec.color of Widget")
-    assert told(replace(kinds, method=ApplyMethod(False))).startswith("the cluster drops spec.color of Widget")
+    assert told(replace(kinds, apply_method=ApplyMethod(False))).startswith("the cluster drops spec.color of Widget")
 
 
 def test_a_definition_of_the_templates_may_come_too_late(tmp_path: Path) -> None:

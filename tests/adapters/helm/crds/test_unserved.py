@@ -1,7 +1,7 @@
 """What new kinds change of a chart, carried over to the render that asked the cluster."""
 
 from sluiceway.adapters.helm.crds.merge import merge_renders
-from sluiceway.adapters.helm.manifests import read
+from sluiceway.adapters.helm.manifests import parse_manifests
 from tests.adapters.helm.made import Tree, config, manifest
 from tests.strategies import for_each
 
@@ -26,4 +26,4 @@ CASES = {
 @for_each(zip(CASES.values()))
 def test_three_renders_make_one(sides: tuple[list[Tree], ...]) -> None:
     asking, before, after, wanted = (manifest(*side) for side in sides)
-    assert read(merge_renders(asking, before, after), "shop") == read(wanted, "shop")
+    assert parse_manifests(merge_renders(asking, before, after), "shop") == parse_manifests(wanted, "shop")

@@ -6,8 +6,9 @@ from typing import Any
 
 import pytest
 
+from sluiceway.adapters.errors import returns_failure
 from sluiceway.adapters.helm import manifests, rollback
-from sluiceway.adapters.helm.deploy.result import Leftovers, dropped_fields
+from sluiceway.adapters.helm.deploy.result import Leftovers, dropped_field_notes
 from sluiceway.adapters.helm.deploy.upgrade import deploy
 from sluiceway.adapters.helm.live.lookup import ClusterState
 from sluiceway.adapters.helm.preview.plan import HelmPlan
@@ -28,8 +29,8 @@ I1225 03:54:19.933096    1365 warnings.go:110] "Warning: unknown field \"spec.zz
 
 
 def test_each_field_is_named_once() -> None:
-    assert [note.rpartition(": ")[2] for note in dropped_fields(HELM_3 * 2)] == ["datta, spec.zz"]
-    assert list(dropped_fields("")) == []
+    assert [note.rpartition(": ")[2] for note in dropped_field_notes(HELM_3 * 2)] == ["datta, spec.zz"]
+    assert list(dropped_field_notes("")) == []
 
 
 A, B = config("a"), config("b")
@@ -38,7 +39,7 @@ DELETE = (Change("ConfigMap/shop/b", "ConfigMap", "shop/b", "delete"),)
 
 
 def items(*trees: Tree) -> list[manifests.ChartManifest]:
-    return manifests.read(manifest(*trees), "shop")
+    return manifests.parse_manifests(manifest(*trees), "shop")
 
 
 def marked(tree: Tree, **metadata: Any) -> Tree:
@@ -75,8 +76,8 @@ class Upgrade:
         }
         here, known = world(root, answers, **options), History(dict(enumerate(self.states.split(), 1)))
         start = Release("deployed", 1, items(*self.release)) if self.release else None
-        plan = HelmPlan(ReleaseReadings(items(*self.chart), start=start, history=known), self.changes)
-        result = deploy(here.place, plan, repair_drift=False)
+        plan = HelmPlan(ReleaseReadings(items(*self.chart), base=start, history=known), self.changes)
+        result = returns_failure(deploy)(here.workplace, plan, repair_drift=False)
         self.flags = next((" ".join(it.argv[7:-2]) for it in here.runner.asked if it.writes), None)
         return result
 
@@ -108,15 +109,15 @@ def test_helm_may_undo_a_deploy_only_where_that_loses_nothing(tmp_path: Path, up
 def test_an_object_that_may_not_be_read_is_at_risk_and_not_called_gone() -> None:
     named = ObjectRef("v1", "ConfigMap", "shop", "a")
     live = ClusterState(denied={named: unreadable("", "")})
-    assert str(rollback.objection(History(), (), items(A), live)).endswith("ConfigMap/shop/a (may not be read)")
+    assert str(rollback.find_undo_risk(History(), (), items(A), live)).endswith("ConfigMap/shop/a (may not be read)")
     found = Leftovers.between(ClusterState({named: items(A)[0].object}), live, [named])
-    assert found == Leftovers(unread={"ConfigMap/shop/a"})
+    assert found == Leftovers(unreadable={"ConfigMap/shop/a"})
 
 
 def test_a_hook_that_the_deploy_replaces_anyway_does_not_stop_a_rollback() -> None:
     both = items(hook(A, "pre-upgrade,pre-rollback"))
     live = ClusterState({both[0].ref: both[0].object})
-    assert rollback.objection(History({1: "deployed"}), both, both, live) is None
+    assert rollback.find_undo_risk(History({1: "deployed"}), both, both, live) is None
 
 
 @pytest.mark.parametrize(

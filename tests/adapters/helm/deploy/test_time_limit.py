@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from sluiceway.adapters.helm.deploy.time_limit import Undo, contradictions, step_timeout
+from sluiceway.adapters.helm.deploy.time_limit import Undo, choose_step_timeout, find_timeout_problems
 from sluiceway.adapters.helm.deploy.upgrade import deploy
 from sluiceway.model.stacks import Stack
 from tests.adapters.helm.answering import OPTIONS
@@ -33,7 +33,7 @@ from tests.adapters.helm.deploy.test_upgrade import at, plan
     ],
 )
 def test_the_time_of_a_step(option: int | None, limit: float | None, undo: Undo, seconds: int | None) -> None:
-    timeout = step_timeout(option, limit, undo)
+    timeout = choose_step_timeout(option, limit, undo)
     assert timeout.seconds == seconds
     assert bool(timeout.note) == (seconds != (option and option * 60))
 
@@ -44,14 +44,14 @@ def test_the_time_of_a_step(option: int | None, limit: float | None, undo: Undo,
 )
 def test_the_limit_that_a_warning_advises_is_enough(limit: int, options: dict[str, bool], advised: int) -> None:
     stack = Stack("web", path="web", tool="helm", options={**OPTIONS, "timeout": 10, **options}, deploy_timeout=limit)
-    (warning,) = contradictions(stack)
+    (warning,) = find_timeout_problems(stack)
     assert f"raise deployTimeout to {advised} or more" in warning.problem
-    assert not [*contradictions(replace(stack, deploy_timeout=advised))]
-    assert not [*contradictions(replace(stack, deploy_timeout=None))]
+    assert not [*find_timeout_problems(replace(stack, deploy_timeout=advised))]
+    assert not [*find_timeout_problems(replace(stack, deploy_timeout=None))]
 
 
 def test_helm_gets_the_timeout_flag(tmp_path: Path) -> None:
     here = at(tmp_path)
-    deploy(replace(here.place, minutes=20), plan(), repair_drift=False)
+    deploy(replace(here.workplace, minutes=20), plan(), repair_drift=False)
     (upgrade,) = (command for command in here.runner.asked if command.writes)
     assert upgrade.argv[-1] == "--timeout=1080s"

@@ -4,9 +4,10 @@ from pathlib import Path
 
 import pytest
 
+from sluiceway.adapters.errors import returns_failure
 from sluiceway.adapters.helm import manifests
-from sluiceway.adapters.helm.commands import PLAIN, RenderMode
-from sluiceway.adapters.helm.deploy.preflight import chance
+from sluiceway.adapters.helm.commands import PLAIN_MODE, RenderMode
+from sluiceway.adapters.helm.deploy.preflight import check_render_is_stable
 from sluiceway.adapters.helm.deploy.upgrade import deploy
 from sluiceway.adapters.helm.preview.plan import HelmPlan
 from sluiceway.adapters.helm.preview.readings import ReleaseReadings
@@ -51,8 +52,8 @@ def upgrade(*flags: str) -> str:
     )
 
 
-def plan(render: str = RENDER, mode: RenderMode = PLAIN) -> HelmPlan:
-    return HelmPlan(ReleaseReadings(manifests.read(render, "shop"), mode=mode), CHANGES)
+def plan(render: str = RENDER, mode: RenderMode = PLAIN_MODE) -> HelmPlan:
+    return HelmPlan(ReleaseReadings(manifests.parse_manifests(render, "shop"), mode=mode), CHANGES)
 
 
 def metadata(name: str) -> Outcome:
@@ -79,7 +80,7 @@ def at(tmp_path: Path, helm: str = "v4.3.0", ended: Outcome | None = None, **ans
 
 
 def run(here: World, *, repair: bool = False, render: str = RENDER) -> Deployed | Failure:
-    return deploy(here.place, plan(render), repair_drift=repair)
+    return returns_failure(deploy)(here.workplace, plan(render), repair_drift=repair)
 
 
 def failed(here: World, *, repair: bool = False, render: str = RENDER) -> Failure:
@@ -132,7 +133,9 @@ def test_a_repair_with_helm_3_reads_no_metadata(tmp_path: Path) -> None:
 
 def test_a_chart_that_was_rendered_for_the_clusters_version_is_again(tmp_path: Path) -> None:
     here = at(tmp_path, "v3.18.0")
-    assert isinstance(deploy(here.place, plan(mode=RenderMode(validate=True)), repair_drift=False), Deployed)
+    assert isinstance(
+        returns_failure(deploy)(here.workplace, plan(mode=RenderMode(validate=True)), repair_drift=False), Deployed
+    )
     assert here.runner.lines[0] == TEMPLATE.replace(" --dry-run", " --validate --dry-run")
 
 
@@ -171,7 +174,7 @@ def test_what_the_fresh_render_holds_is_concealed_before_anything_is_deployed(tm
 
 def test_what_the_charts_values_hold_is_concealed_before_the_first_command(tmp_path: Path) -> None:
     here = at(tmp_path)
-    (here.place.directory / "web" / "values.yaml").write_text("password: v4lue-of-the-chart\n")
+    (here.workplace.directory / "web" / "values.yaml").write_text("password: v4lue-of-the-chart\n")
     here.runner.answers = {"helm template": exited()}
     failed(here)
     assert here.concealed["v4lue-of-the-chart"] == 0
@@ -211,7 +214,8 @@ def test_another_render_moved_the_stack_and_deploys_nothing(
 def test_neither_a_comment_nor_the_hook_of_a_test_makes_another_render(tmp_path: Path) -> None:
     test = "apiVersion: v1\nkind: Pod\nmetadata: {name: test-x7k2p, annotations: {helm.sh/hook: test}}\n"
     assert isinstance(
-        deploy(at(tmp_path).place, plan(f"{RENDER}# a comment\n---\n{test}"), repair_drift=False), Deployed
+        returns_failure(deploy)(at(tmp_path).workplace, plan(f"{RENDER}# a comment\n---\n{test}"), repair_drift=False),
+        Deployed,
     )
 
 
@@ -267,7 +271,9 @@ def test_a_metadata_that_cannot_be_read_deploys_nothing(tmp_path: Path, found: O
     [(printed(RENDER.replace(CANARY, "drawn")), "random-render"), (printed(RENDER), None), (exited(), None)],
 )
 def test_only_two_unlike_renders_are_chance(tmp_path: Path, render: Outcome, detail: str | None) -> None:
-    found = chance(at(tmp_path, template=render).place, plan(mode=RenderMode(schemas=False)))
+    found = returns_failure(check_render_is_stable)(
+        at(tmp_path, template=render).workplace, plan(mode=RenderMode(schemas=False))
+    )
     assert (found.reason.detail if found else None, found is None) == (detail, detail is None)
 
 

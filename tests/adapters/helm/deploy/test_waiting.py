@@ -30,14 +30,16 @@ def waited(monkeypatch):
     @returns_failure
     def run(rendered, *looks, before=None, flag=True, **options):
         """``before`` is what the cluster holds before an upgrade, where there is one. ``flag`` is ``--wait``."""
-        client = SimpleNamespace(place=replace(workplace(), wait=flag), target=HelmTarget("web", "t", "./", **options))
+        client = SimpleNamespace(
+            workplace=replace(workplace(), wait=flag), target=HelmTarget("web", "t", "./", **options)
+        )
         item = ChartManifest("a.yaml", False, rendered.tree)
         readings = ReleaseReadings([item], live=ClusterState({item.ref: rendered if before else None}))
-        monkeypatch.setattr(waiting, "_Reader", lambda *_: Reader([before], poll_number=1))
-        seen = None if before is None else waiting.read_before(client, readings)
+        monkeypatch.setattr(waiting, "_StatusReader", lambda *_: Reader([before], poll_number=1))
+        seen = None if before is None else waiting.read_statuses_before_upgrade(client, readings)
         answers = [look if look is DENIED else [look] if look else [] for look in looks]
-        monkeypatch.setattr(waiting, "_Reader", lambda *_: Reader(answers))
-        return waiting.wait_for(client, HelmPlan(readings), Deadline(1), seen)
+        monkeypatch.setattr(waiting, "_StatusReader", lambda *_: Reader(answers))
+        return waiting.wait_for_release(client, HelmPlan(readings), Deadline(1), seen)
 
     return run
 

@@ -8,16 +8,22 @@ from collections.abc import Iterator
 from functools import cached_property
 
 from sluiceway.adapters.helm import manifests, release
-from sluiceway.adapters.helm.comparison import ManifestDiff, changes_of, comparable, compare, covers, duplicates
+from sluiceway.adapters.helm.comparison import (
+    ManifestDiff,
+    comparable_tree,
+    compare,
+    covers,
+    find_duplicates,
+    to_changes,
+)
 from sluiceway.adapters.helm.diff_plugin import structured, text
-from sluiceway.adapters.helm.diff_plugin.names import placed, resolve
-from sluiceway.adapters.helm.diff_plugin.three_way import Diffs, drift_in
+from sluiceway.adapters.helm.diff_plugin.names import match_known_scope, resolve_path
+from sluiceway.adapters.helm.diff_plugin.three_way import PluginDiffs, find_drift
 from sluiceway.adapters.helm.release import UNINSTALLED, Release
 from sluiceway.model.changes import Change
 from sluiceway.model.paths import Path, is_within, write_path
 from sluiceway.model.results import DriftFound
 from sluiceway.model.trees import get_at_path, is_same_tree
-from sluiceway.processes import Outcome
 from tests.adapters.helm.loss_table import LOSSES, VERSIONS
 from tests.strategies import for_each
 
@@ -50,42 +56,42 @@ class Case:
 
     @property
     def release(self) -> Release:
-        printed = Outcome("exited", 0, (self.directory / "release.yaml").read_bytes())
-        found = release.read_release(printed, self.namespace)
+        printed = (self.directory / "release.yaml").read_bytes()
+        found = release.parse_release(printed, self.namespace)
         assert isinstance(found, Release)
         return found
 
     @property
     def items(self) -> list[manifests.ChartManifest]:
-        return manifests.read((self.directory / "render.yaml").read_text(), self.namespace)
+        return manifests.parse_manifests((self.directory / "render.yaml").read_text(), self.namespace)
 
     def entries(self, name: str = "structured.json") -> list[structured.Entry]:
-        found = structured.read_structured((self.directory / name).read_bytes(), self.namespace)
+        found = structured.parse_structured_diff((self.directory / name).read_bytes(), self.namespace)
         assert isinstance(found, list)
         return found
 
     def sides(self) -> list[text.ObjectSides]:
-        found = text.read_diff_output((self.directory / "three-way.txt").read_bytes(), self.namespace)
+        found = text.parse_text_diff((self.directory / "three-way.txt").read_bytes(), self.namespace)
         assert isinstance(found, list)
         return found
 
     @cached_property
     def compared(self) -> list[ManifestDiff]:
-        return compare([] if self.release.state == UNINSTALLED else self.release.items, self.items)
+        return compare([] if self.release.state == UNINSTALLED else self.release.manifests, self.items)
 
     @cached_property
     def changes(self) -> tuple[Change, ...]:
-        return changes_of(self.compared, lambda _path: False, lambda _named: None)
+        return to_changes(self.compared, lambda _path: False, lambda _named: None)
 
     @cached_property
     def printed(self) -> dict[str, structured.Entry]:
         known = {item.address for item in self.compared}
-        return {placed(entry.object, known).address: entry for entry in self.entries()}
+        return {match_known_scope(entry.object, known).address: entry for entry in self.entries()}
 
     def printed_paths(self, item: ManifestDiff) -> list[Path]:
         """Return the paths that the plugin printed of an object, as far as the two sides differ there."""
-        sides = comparable(item.before), comparable(item.after)
-        paths = (resolve(field.path, field.field, *sides) for field in self.printed[item.address].fields)
+        sides = comparable_tree(item.before), comparable_tree(item.after)
+        paths = (resolve_path(field.path, field.field, *sides) for field in self.printed[item.address].fields)
         return [path for path in paths if not is_same_tree(*(get_at_path(side, path) for side in sides))]
 
     def unseen(self) -> Iterator[str]:
@@ -95,13 +101,13 @@ class Case:
 
     def drift(self) -> DriftFound:
         plain, live, sides = self.entries(), self.entries("three-way.json"), self.sides()
-        found = drift_in(Diffs(plain, live, sides, self.release.items), self.changes)
+        found = find_drift(PluginDiffs(plain, live, sides, self.release.manifests), self.changes)
         assert isinstance(found, DriftFound)
         return found
 
     def shown(self) -> Iterator[str]:
         yield from self.lines(self.changes, tuple(self.unseen()))
-        yield from (f"twice {second.address}" for _, second in duplicates(self.items))
+        yield from (f"twice {second.address}" for _, second in find_duplicates(self.items))
         if self.release.state != "deployed":
             yield f"release {self.release.state}"
         if (self.directory / "three-way.json").exists():
@@ -123,7 +129,7 @@ def test_the_row_shows_what_changes(case: str, helm: str) -> None:
     assert found.printed.keys() <= {item.address for item in found.compared}
     row = {change.address: change for change in found.changes}
     for item in (it for it in found.compared if it.op == "update" and it.address in found.printed):
-        paths = () if item.either.object.is_secret else found.printed_paths(item)
+        paths = () if item.manifest.object.is_secret else found.printed_paths(item)
         assert all(is_within(write_path(path), row[item.address].changed_keys) for path in paths)
 
 

@@ -6,8 +6,8 @@ from typing import Any
 import pytest
 
 from sluiceway.adapters.helm.comparison import covers
-from sluiceway.adapters.helm.diff_plugin.names import resolve
-from sluiceway.adapters.helm.diff_plugin.structured import Entry, read_structured
+from sluiceway.adapters.helm.diff_plugin.names import resolve_path
+from sluiceway.adapters.helm.diff_plugin.structured import Entry, parse_structured_diff
 from sluiceway.model.paths import Path, Segment, write_path
 from sluiceway.model.reasons import Reason
 from sluiceway.model.trees import changed_paths, get_at_path, is_same_tree, leaf_paths
@@ -30,7 +30,7 @@ def printed(path: Sequence[Segment]) -> tuple[str, str]:
 
 
 def entries(loss: Loss) -> list[Entry]:
-    found = read_structured(loss.printed("structured.json"), loss.namespace)
+    found = parse_structured_diff(loss.printed("structured.json"), loss.namespace)
     assert not isinstance(found, Reason)
     return found
 
@@ -44,7 +44,7 @@ def resolved(loss: Loss) -> list[Path]:
     """Resolve what was printed of the first object that changes."""
     entry = next(found for found in entries(loss) if found.fields)
     before, after = (tree_of(entry, loss.printed(name)) for name in ("release.yaml", "render.yaml"))
-    return [resolve(field.path, field.field, before, after) for field in entry.fields]
+    return [resolve_path(field.path, field.field, before, after) for field in entry.fields]
 
 
 # what the real plugin printed
@@ -101,7 +101,7 @@ def test_every_path_that_was_printed_is_one_that_differs(loss: Loss) -> None:
         if entry.fields and not entry.object.is_secret:
             before, after = (tree_of(entry, loss.printed(name)) for name in ("release.yaml", "render.yaml"))
             for field in entry.fields:
-                path = resolve(field.path, field.field, before, after)
+                path = resolve_path(field.path, field.field, before, after)
                 assert not is_same_tree(get_at_path(before, path), get_at_path(after, path)), write_path(path)
 
 
@@ -135,29 +135,29 @@ def test_every_path_that_was_printed_is_one_that_differs(loss: Loss) -> None:
     ]
 )
 def test_a_path_is_found_in_the_object(path: str, field: str, tree: Any, expected: Path | None) -> None:
-    found = resolve(path, field, tree, {})
+    found = resolve_path(path, field, tree, {})
     assert found == (expected or (*path.split(".", 2), field))
-    assert resolve(path, field, {}, tree) == found
-    assert resolve(path, field, tree, tree) == found
+    assert resolve_path(path, field, {}, tree) == found
+    assert resolve_path(path, field, tree, tree) == found
 
 
 def test_of_two_readings_the_one_that_differs_counts() -> None:
     before = {"a.b": {"c": 1}, "a": {"b": {"c": 1}}}
-    assert resolve("a.b", "c", before, {"a.b": {"c": 2}, "a": {"b": {"c": 1}}}) == ("a.b", "c")
-    assert resolve("a.b", "c", before, {"a.b": {"c": 1}, "a": {"b": {"c": 2}}}) == ("a", "b", "c")
-    assert resolve("a.b", "c", before, {"a": {"b": {"c": 1}}}) == ("a.b", "c")
+    assert resolve_path("a.b", "c", before, {"a.b": {"c": 2}, "a": {"b": {"c": 1}}}) == ("a.b", "c")
+    assert resolve_path("a.b", "c", before, {"a.b": {"c": 1}, "a": {"b": {"c": 2}}}) == ("a", "b", "c")
+    assert resolve_path("a.b", "c", before, {"a": {"b": {"c": 1}}}) == ("a.b", "c")
 
 
 def test_of_two_maps_what_is_below_them_counts() -> None:
-    assert resolve("", "", {"": {"": 1}}, {"": {"": 2}}) == ("", "")
-    assert resolve("", "", {"": {"": 1}}, {"": 2}) == ("",)
-    assert resolve("", "", {"": {"": 1}}, {}) == ("",)
+    assert resolve_path("", "", {"": {"": 1}}, {"": {"": 2}}) == ("", "")
+    assert resolve_path("", "", {"": {"": 1}}, {"": 2}) == ("",)
+    assert resolve_path("", "", {"": {"": 1}}, {}) == ("",)
 
 
 def test_a_key_and_an_index_are_told_apart_where_a_map_becomes_a_list() -> None:
-    assert resolve("a", "0", {"a": {"b": 1}}, {"a": [1]}) == ("a", 0)
-    assert resolve("a", "0", {"a": [1]}, {"a": {"b": 1}}) == ("a", 0)
-    assert resolve("a", "0", {"a": {"0": 1}}, {"a": [1, 2]}) == ("a", "0")
+    assert resolve_path("a", "0", {"a": {"b": 1}}, {"a": [1]}) == ("a", 0)
+    assert resolve_path("a", "0", {"a": [1]}, {"a": {"b": 1}}) == ("a", 0)
+    assert resolve_path("a", "0", {"a": {"0": 1}}, {"a": [1, 2]}) == ("a", "0")
 
 
 KEYS = ["", "a", "b", "a.b", ".a", "a.", ".", "a..b", "0", "1", "01", "[0]", "a[0]", "[", "a]", "é"]
@@ -168,7 +168,7 @@ TREES = trees(between(0, 3), KEYS)
 def test_what_differs_is_found_again_or_another_that_is_written_alike(before: Any, after: Any) -> None:
     for path in changed_paths(before, after):
         if path:
-            found = resolve(*printed(path), before, after)
+            found = resolve_path(*printed(path), before, after)
             assert printed(found) == printed(path)
             assert not is_same_tree(get_at_path(before, found), get_at_path(after, found))
 
@@ -180,12 +180,12 @@ def test_a_path_that_is_written_like_no_other_is_found_again(tree: Any) -> None:
     for path in paths:
         inner = {other[:length] for other in paths for length in range(1, len(other))}
         if written.count(printed(path)) == 1 and printed(path) not in {printed(it) for it in inner}:
-            assert resolve(*printed(path), tree, {}) == path
+            assert resolve_path(*printed(path), tree, {}) == path
 
 
 @for_all(text_of(".[]0123ab", 12), text_of(".[]01a", 3), TREES, TREES)
 def test_any_text_gives_a_path(path: str, field: str, before: Any, after: Any) -> None:
-    found = resolve(path, field, before, after)
+    found = resolve_path(path, field, before, after)
     assert found
     assert str(found[-1]) == field or field.isdigit()
 
@@ -214,8 +214,8 @@ def test_any_text_gives_a_path(path: str, field: str, before: Any, after: Any) -
     ]
 )
 def test_the_text_alone_is_split(path: str, field: str, expected: Path) -> None:
-    assert resolve(path, field, {}, {}) == expected
-    assert resolve(path, field, {"other": 1}, None) == expected
+    assert resolve_path(path, field, {}, {}) == expected
+    assert resolve_path(path, field, {"other": 1}, None) == expected
 
 
 # large input
@@ -238,7 +238,7 @@ def test_work_is_bounded() -> None:
     ]
     begun = time.process_time()
     for path, field in hostile:
-        assert resolve(path, field, deep, deep)
+        assert resolve_path(path, field, deep, deep)
     assert time.process_time() - begun < 10
 
 
@@ -246,7 +246,7 @@ def test_work_is_bounded() -> None:
 def test_many_paths_of_one_object_are_quick() -> None:
     before, after = ({"data": {f"k.{n}": value for n in range(20_000)}} for value in (1, 2))
     begun = time.process_time()
-    found = [resolve("data", f"k.{n}", before, after) for n in range(20_000)]
+    found = [resolve_path("data", f"k.{n}", before, after) for n in range(20_000)]
     assert found[-1] == ("data", "k.19999")
     assert time.process_time() - begun < 5
 

@@ -2,8 +2,9 @@ import json
 import re
 from typing import Any
 
-from sluiceway.adapters.helm.diff_plugin.structured import Entry, Field, read_structured
+from sluiceway.adapters.helm.diff_plugin.structured import Entry, Field, parse_structured_diff
 from sluiceway.model.reasons import Reason
+from tests.adapters.helm.answering import returns_reason
 from tests.adapters.helm.loss_table import LOSSES, VERSIONS, Loss, losses, readme
 from tests.adapters.helm.made import any_bytes, any_unicode, crossed, maps, trees
 from tests.strategies import between, builds, for_all, for_each, one_of, some, text_of
@@ -25,7 +26,7 @@ def output(*entries: Any) -> bytes:
 
 
 def read(printed: bytes | dict[str, Any], namespace: str = "t") -> list[Entry]:
-    found = read_structured(output(printed) if isinstance(printed, dict) else printed, namespace)
+    found = returns_reason(parse_structured_diff)(output(printed) if isinstance(printed, dict) else printed, namespace)
     assert not isinstance(found, Reason), found.text
     return found
 
@@ -36,7 +37,7 @@ def one(printed: bytes | dict[str, Any], namespace: str = "t") -> Entry:
 
 
 def refusal(printed: bytes | dict[str, Any]) -> Reason:
-    found = read_structured(output(printed) if isinstance(printed, dict) else printed, "t")
+    found = returns_reason(parse_structured_diff)(output(printed) if isinstance(printed, dict) else printed, "t")
     assert isinstance(found, Reason)
     return found
 
@@ -310,10 +311,10 @@ _JSON = trees(one_of(None, True, between(-9, 9), 1.5, float("nan"), any_unicode)
 
 @for_all(some(one_of(_JSON, builds(lambda found: entry(**found), maps(_JSON, sorted(entry())))), 2), examples=50)
 def test_anything_is_read_or_refused(printed: list[Any]) -> None:
-    found = read_structured(output(*printed), "t")
+    found = returns_reason(parse_structured_diff)(output(*printed), "t")
     assert isinstance(found, Reason) or len({it.address for it in found}) == len(found)
 
 
 @for_all(one_of(any_bytes, builds(str.encode, text_of('[]{}:,"\\u0d18 ntf-1.eE', 12))))
 def test_any_bytes_are_read_or_refused(printed: bytes) -> None:
-    assert isinstance(read_structured(printed, "t"), Reason | list)
+    assert isinstance(returns_reason(parse_structured_diff)(printed, "t"), Reason | list)

@@ -3,13 +3,14 @@ import re
 from random import Random
 from typing import Any
 
-from sluiceway.adapters.helm.diff_plugin.structured import read_structured
-from sluiceway.adapters.helm.diff_plugin.text import ObjectSides, read_diff_output
+from sluiceway.adapters.helm.diff_plugin.structured import parse_structured_diff
+from sluiceway.adapters.helm.diff_plugin.text import ObjectSides, parse_text_diff
 from sluiceway.adapters.kubernetes import goyaml
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.paths import write_path
 from sluiceway.model.reasons import Reason
 from sluiceway.model.trees import changed_paths, is_same_tree
+from tests.adapters.helm.answering import returns_reason
 from tests.adapters.helm.loss_table import VERSIONS, Loss, losses
 from tests.adapters.helm.made import any_bytes, crossed, maps, trees
 from tests.adapters.kubectl.strategies import HOSTILE_TEXTS, dump
@@ -46,7 +47,7 @@ def of_trees(before: Tree | None, after: Tree | None) -> str:
 
 
 def read(content: str | bytes) -> list[ObjectSides]:
-    found = read_diff_output(content.encode() if isinstance(content, str) else content, "t")
+    found = returns_reason(parse_text_diff)(content.encode() if isinstance(content, str) else content, "t")
     assert not isinstance(found, Reason), found.text
     return found
 
@@ -57,14 +58,14 @@ def one(content: str | bytes) -> ObjectSides:
 
 
 def refusal(content: str | bytes) -> Reason:
-    found = read_diff_output(content.encode() if isinstance(content, str) else content, "t")
+    found = returns_reason(parse_text_diff)(content.encode() if isinstance(content, str) else content, "t")
     assert isinstance(found, Reason)
     return found
 
 
 def captured(name: str, version: str = VERSIONS[1]) -> list[ObjectSides]:
     loss = Loss(name, version)
-    found = read_diff_output(loss.diff(), loss.namespace)
+    found = returns_reason(parse_text_diff)(loss.diff(), loss.namespace)
     assert not isinstance(found, Reason), found.text
     return found
 
@@ -79,7 +80,7 @@ def paths(sides: ObjectSides) -> list[str]:
 @for_each(losses())
 def test_what_was_printed_is_read_under_the_names_of_the_structured_output(loss: Loss) -> None:
     found = {sides.address: sides for sides in captured(loss.name, loss.version)}
-    entries = read_structured(loss.structured(), loss.namespace)
+    entries = parse_structured_diff(loss.structured(), loss.namespace)
     assert not isinstance(entries, Reason)
     assert all(found[entry.address].change == entry.change for entry in entries)
     assert bool(found) == bool(loss.diff())
@@ -386,9 +387,9 @@ def test_no_value_shows(content: str) -> None:
 @for_all(text_of("+- \n:a{[|>'\"#&*!t,()CM1v\r\x85", 80))
 def test_any_text_is_read_or_refused(text: str) -> None:
     for content in (text, f"t, a, ConfigMap (v1) has changed:\n{text}", of_trees(None, config_map()) + text):
-        assert isinstance(read_diff_output(content.encode(), "t"), Reason | list)
+        assert isinstance(returns_reason(parse_text_diff)(content.encode(), "t"), Reason | list)
 
 
 @for_all(any_bytes)
 def test_any_bytes_are_read_or_refused(content: bytes) -> None:
-    assert isinstance(read_diff_output(content, "t"), Reason | list)
+    assert isinstance(returns_reason(parse_text_diff)(content, "t"), Reason | list)

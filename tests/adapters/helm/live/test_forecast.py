@@ -7,6 +7,7 @@ from typing import Any
 
 import pytest
 
+from sluiceway.adapters.errors import returns_failure
 from sluiceway.adapters.helm import drift, manifests
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.commands import RenderMode
@@ -14,10 +15,10 @@ from sluiceway.adapters.helm.comparison import compare
 from sluiceway.adapters.helm.deploy.preflight import check_cluster
 from sluiceway.adapters.helm.errors import ERRORS
 from sluiceway.adapters.helm.live import lookup
-from sluiceway.adapters.helm.live.forecast import Forecast, forecast
+from sluiceway.adapters.helm.live.forecast import Forecast, forecast_deploy
 from sluiceway.adapters.helm.live.lookup import ClusterState
 from sluiceway.adapters.helm.preview import refusals
-from sluiceway.adapters.helm.preview.plan import HelmPlan, rollback_objection
+from sluiceway.adapters.helm.preview.plan import HelmPlan, find_rollback_blocker
 from sluiceway.adapters.helm.preview.readings import ReleaseReadings
 from sluiceway.adapters.helm.release import ApplyMethod
 from sluiceway.adapters.kubernetes.manifest_fields import manifest_fields
@@ -26,7 +27,7 @@ from sluiceway.adapters.kubernetes.wording import describe_fields
 from sluiceway.model.changes import Change
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import DriftFound, Failure
-from tests.adapters.helm.answering import LOOKUP, answered_by, printed, world
+from tests.adapters.helm.answering import LOOKUP, answered_by, printed, returns_reason, world
 from tests.adapters.helm.made import OURS, Tree, any_unicode, config, kept, made, manifest, trees
 from tests.strategies import between, for_all, one_of
 
@@ -36,7 +37,7 @@ BOTH = pytest.mark.parametrize("server_side", [False, True])
 
 @pytest.fixture(scope="module")
 def client(tmp_path_factory: pytest.TempPathFactory) -> HelmClient:
-    return HelmClient.at(world(tmp_path_factory.mktemp("forecast"), {}).place)
+    return HelmClient.for_stack(world(tmp_path_factory.mktemp("forecast"), {}).workplace)
 
 
 def held(*paths: str) -> Tree:
@@ -50,7 +51,7 @@ def held(*paths: str) -> Tree:
 
 def there(tree: Tree, helm: str = "", hand: str = "", marks: Any = OURS, uid: str = "1") -> ClusterState:
     """Return a cluster with that object, of which helm and a person hold some paths."""
-    (item,) = manifests.read(manifest(tree), "shop")
+    (item,) = manifests.parse_manifests(manifest(tree), "shop")
     entries = [(HELM, "Apply", helm), (HAND, "Update", hand)]
     item.tree["metadata"] |= {
         "uid": uid,
@@ -64,13 +65,13 @@ def there(tree: Tree, helm: str = "", hand: str = "", marks: Any = OURS, uid: st
 
 
 def compared(before: Tree | None, after: Tree | None) -> Any:
-    return compare(*(manifests.read(manifest(side), "shop") if side else [] for side in (before, after)))
+    return compare(*(manifests.parse_manifests(manifest(side), "shop") if side else [] for side in (before, after)))
 
 
 def seen(
     client: HelmClient, before: Tree | None, after: Tree | None, live: ClusterState, server_side: bool = True
 ) -> Any:
-    return forecast(client, compared(before, after), live, ApplyMethod(server_side))
+    return returns_reason(forecast_deploy)(client, compared(before, after), live, ApplyMethod(server_side))
 
 
 def lines(changes: Any) -> list[str]:
@@ -86,7 +87,7 @@ def test_what_is_there_is_taken_over_with_the_fields_that_change(client: HelmCli
     live = there(config(a="hand", b="same", old="x", mine="x"), helm="data.b data.old", hand="data.a data.mine")
     found = seen(client, None, config(a="code", b="same"), live, server_side)
     assert lines(found.changes) == ["import data.a data.old" if server_side else "import data.a"]
-    assert (lines(found.taken), found.hindrance) == (["update data.a"] * server_side, None)
+    assert (lines(found.taken_over_fields), found.blocker) == (["update data.a"] * server_side, None)
 
 
 def test_what_is_not_the_releases_is_neither_taken_nor_deleted(client: HelmClient) -> None:
@@ -102,7 +103,8 @@ def test_only_a_stack_without_a_release_is_told_to_name_the_other_one(client: He
     assert seen(client, config(), config(a="b"), other).next_step == ERRORS["not-owned"].next
     of_helm = Reason("tool-error", "", names={"owner": "old"}, id="not-owned")
     assert (
-        "set `release: old` and `namespace: shop`" in refusals.failed_install(client, of_helm, RenderMode()).next_step
+        "set `release: old` and `namespace: shop`"
+        in refusals.add_ownership_advice(client, of_helm, RenderMode()).next_step
     )
 
 
@@ -110,9 +112,9 @@ def test_only_a_stack_without_a_release_is_told_to_name_the_other_one(client: He
 def test_a_default_that_the_chart_begins_to_change_was_changed_by_nobody(client: HelmClient, server_side: bool) -> None:
     live = there(workload(revisionHistoryLimit=10), helm="spec.paused")
     after = workload(revisionHistoryLimit=3, minReadySeconds=5)
-    assert seen(client, workload(minReadySeconds=0), after, live, server_side).outside == ()
+    assert seen(client, workload(minReadySeconds=0), after, live, server_side).reverted_drift == ()
     taken_out = seen(client, after, after, live, server_side)
-    assert lines(taken_out.outside) == ["update spec.minReadySeconds spec.revisionHistoryLimit"]
+    assert lines(taken_out.reverted_drift) == ["update spec.minReadySeconds spec.revisionHistoryLimit"]
 
 
 @BOTH
@@ -121,7 +123,7 @@ def test_drift_for_which_the_cluster_refuses_the_chart_has_its_holder(client: He
     live = there(by_hand, hand='spec.ports.k:{"port":81}.port spec.ports.k:{"port":81}.name')
     ours = seen(client, chart, chart, live, server_side)
     found, of_another = (
-        drift._despite_refusal(
+        returns_failure(drift._find_drift_without_plugin)(
             Failure(Reason("tool-error", "", "", names={"kind": "Service", "object": name, "field": "spec"})), ours
         )
         for name in "ab"
@@ -152,7 +154,7 @@ def test_keep_is_read_from_the_live_object(client: HelmClient) -> None:
 def test_replicas_fall_to_one(client: HelmClient, before: Tree, after: Tree, by: str, falls: bool) -> None:
     live = there(workload(replicas=10), **{by[:4]: "spec.replicas"})
     found = seen(client, workload(**before), workload(**after), live, "server-side" in by)
-    assert (lines(found.changes), "becomes 1" in str(found.on_fields)) == (["update spec.replicas"] * falls, falls)
+    assert (lines(found.changes), "becomes 1" in str(found.field_notes)) == (["update spec.replicas"] * falls, falls)
 
 
 @BOTH
@@ -161,9 +163,9 @@ def test_a_field_that_somebody_holds_is_a_conflict_or_written_over(
     client: HelmClient, code: str, server_side: bool
 ) -> None:
     found = seen(client, config(a="old"), config(a=code), there(config(a="hand"), hand="data.a"), server_side)
-    assert ("has made this change there already" in str(found.on_fields)) == (code == "hand")
+    assert ("has made this change there already" in str(found.field_notes)) == (code == "hand")
     said = "" if code == "hand" else f"data.a of ConfigMap/shop/a ({HAND})"
-    assert (describe_fields(found.conflicts), describe_fields(found.outside)) == (
+    assert (describe_fields(found.conflicts), describe_fields(found.reverted_drift)) == (
         (said, "") if server_side else ("", said)
     )
 
@@ -173,7 +175,7 @@ def test_a_dropped_field_that_somebody_holds_stays_under_an_apply(client: HelmCl
     found = seen(
         client, config(a="1", b="1"), config(b="1"), there(config(a="2", b="1"), "data.b", "data.a"), server_side
     )
-    assert ("stays in the cluster" in str(found.on_fields)) == server_side
+    assert ("stays in the cluster" in str(found.field_notes)) == server_side
 
 
 @BOTH
@@ -184,22 +186,24 @@ def test_a_patch_that_drops_a_map_takes_the_keys_of_others_along(
 ) -> None:
     filled, bare = made(kind, data={"a": "YQ=="}), made(kind, **without)
     live = there(made(kind, data={"a": "YQ==", "theirs": "YQ=="}), "data.a", "data.theirs")
-    assert ("GOES" in str(seen(client, filled, bare, live, server_side).on_fields)) != server_side
-    assert bool(seen(client, bare, filled, live, server_side).lost_by_rollback) != server_side
+    assert ("GOES" in str(seen(client, filled, bare, live, server_side).field_notes)) != server_side
+    assert bool(seen(client, bare, filled, live, server_side).damaged_by_rollback) != server_side
     assert seen(client, filled, made(kind, data={}), live, server_side).changes == ()
-    assert bool(seen(client, bare, bare, live, server_side).spared) == (server_side and bool(without))
+    assert bool(seen(client, bare, bare, live, server_side).false_drift) == (server_side and bool(without))
 
 
 @BOTH
 def test_an_empty_map_that_is_written_as_a_whole_meets_who_filled_it(client: HelmClient, server_side: bool) -> None:
     code, live = workload(selector={}), there(workload(selector={"a": "b"}), hand="spec.selector")
     found = seen(client, code, code, live, server_side)
-    assert (lines(found.conflicts), found.outside) == (["update spec.selector.a"] * server_side, ())
+    assert (lines(found.conflicts), found.reverted_drift) == (["update spec.selector.a"] * server_side, ())
 
 
 def test_what_a_failed_revision_left_in_a_custom_resource_is_drift(client: HelmClient) -> None:
     code, live = (made("Widget", api_version="a.io/v1", spec={"size": it}) for it in (1, 2))
-    assert lines(seen(client, code, code, there(live, helm="spec.size"), False).unseen) == ["update spec.size"]
+    assert lines(seen(client, code, code, there(live, helm="spec.size"), False).drift_missed_by_plugin) == [
+        "update spec.size"
+    ]
 
 
 @pytest.mark.parametrize("policy", ["Delete", "Retain"])
@@ -209,15 +213,15 @@ def test_a_claim_that_goes_with_its_set_is_named_and_never_left_to_a_rollback(cl
         "persistentVolumeClaimRetentionPolicy": {"whenDeleted": policy},
     }
     code, live = made("StatefulSet", "db", "apps/v1", spec=spec), there(made("PersistentVolumeClaim", "d-db-0"))
-    first = ReleaseReadings(manifests.read(manifest(code), "shop"), live=live)
-    said = (seen(client, code, None, live).on_objects, rollback_objection(client, first, Forecast()))
+    first = ReleaseReadings(manifests.parse_manifests(manifest(code), "shop"), live=live)
+    said = (seen(client, code, None, live).object_notes, find_rollback_blocker(client, first, Forecast()))
     assert ["d-db-0" in str(it) for it in said] == [policy == "Delete"] * 2
 
 
 def test_no_key_of_a_secret_is_named(client: HelmClient) -> None:
     code, live = (made("Secret", data={"hidden": value}) for value in ("YQ==", "Yg=="))
     found = seen(client, code, code, there(live, hand="data.hidden"))
-    assert (lines(found.conflicts), "hidden" in f"{found}{found.hindrance}") == (["update data"], False)
+    assert (lines(found.conflicts), "hidden" in f"{found}{found.blocker}") == (["update data"], False)
 
 
 def test_items_are_found_by_their_keys_and_a_lost_one_is_told(client: HelmClient) -> None:
@@ -225,13 +229,13 @@ def test_items_are_found_by_their_keys_and_a_lost_one_is_told(client: HelmClient
     code = made("Service", spec={"ports": [udp, tcp, web]})
     live = made("Service", spec={"ports": [{**web, "protocol": "TCP"}, udp]})
     found = seen(client, code, code, there(live, helm='spec.ports.k:{"port":53,"protocol":"UDP"}.port'), False)
-    assert (lines(found.unseen), found.outside) == (["update spec.ports[1]"], ())
+    assert (lines(found.drift_missed_by_plugin), found.reverted_drift) == (["update spec.ports[1]"], ())
 
 
 @pytest.mark.parametrize(("by", "drift"), [("helm", []), ("hand", ["update spec.rules[0].more"])])
 def test_what_the_server_adds_to_a_custom_resource_is_no_drift(client: HelmClient, by: str, drift: list[str]) -> None:
     code, live = (made("Widget", api_version="a.io/v1", spec={"rules": [{"a": 1, **it}]}) for it in ({}, {"more": 1}))
-    assert lines(seen(client, code, code, there(live, **{by: "spec.rules"})).unseen) == drift
+    assert lines(seen(client, code, code, there(live, **{by: "spec.rules"})).drift_missed_by_plugin) == drift
 
 
 @pytest.mark.parametrize(
@@ -248,10 +252,10 @@ def test_what_happens_while_a_person_thinks_moves_the_deploy(
     then = there(config(a="1"), helm="data.a")
     change = Change("ConfigMap/shop/a", "ConfigMap", "shop/a", "update" if after else "delete")
     plan = HelmPlan(
-        ReleaseReadings(compared=compared(config(a="1"), after), live=then, method=ApplyMethod(True)), (change,)
+        ReleaseReadings(diffs=compared(config(a="1"), after), live=then, apply_method=ApplyMethod(True)), (change,)
     )
-    assert check_cluster(client, plan, ReleaseReadings(live=then)) == plan
-    assert check_cluster(client, plan, ReleaseReadings(live=now)).moved
+    assert returns_failure(check_cluster)(client, plan, ReleaseReadings(live=then)) == plan
+    assert returns_failure(check_cluster)(client, plan, ReleaseReadings(live=now)).moved
 
 
 TREES = trees(one_of(None, True, False, between(-2, 2), "", "a", "1m"), ["a", "data", "limits"])
@@ -278,7 +282,9 @@ def test_the_lookup_gives_any_text_back_and_refuses_other_lines(text: str, other
     name = ["v1", "ConfigMap", "shop", "a"]
     line = json.dumps({"name": name, "object": config(a=text)} if other is None else other, ensure_ascii=False)
     with TemporaryDirectory() as private:
-        found = lookup.read(answered_by({LOOKUP: printed(f"    {line}\n")}, Path(private)), [named])
+        found = returns_reason(lookup.read_live_objects)(
+            answered_by({LOOKUP: printed(f"    {line}\n")}, Path(private)), [named]
+        )
     assert found.get(named).tree["data"] == {"a": text} if other is None else isinstance(found, Reason)
 
 
@@ -296,7 +302,7 @@ def test_what_a_former_deployer_left_takes_no_repair(client: HelmClient, by: str
     (one,) = filter(None, live.objects.values())
     one.metadata["managedFields"][-1]["manager"] = by
     found = seen(client, config(**stored), config(a="code"), live)
-    assert (bool(found.taken), found.hindrance is None, found.outside) == (taken, taken, ())
+    assert (bool(found.taken_over_fields), found.blocker is None, found.reverted_drift) == (taken, taken, ())
 
 
 def test_a_takeover_says_from_whom_although_nothing_changes(client: HelmClient) -> None:

@@ -4,7 +4,7 @@ from collections.abc import Callable
 from typing import Any
 
 from sluiceway.adapters.helm import manifests
-from sluiceway.adapters.helm.comparison import changes_of, compare
+from sluiceway.adapters.helm.comparison import compare, to_changes
 from sluiceway.model.changes import Change, ShownValue
 from tests.adapters.helm import made
 from tests.adapters.helm.made import Tree, config, crossed, hook, kept
@@ -16,8 +16,8 @@ CANARY = "c4n4ry-v4lue"
 def row(
     before: list[Tree], after: list[Tree], shows: Callable[[str], bool] = lambda _path: False
 ) -> tuple[Change, ...]:
-    sides = [manifests.read(made.manifest(*trees), "shop") for trees in (before, after)]
-    return changes_of(compare(*sides), shows, lambda _named: None)
+    sides = [manifests.parse_manifests(made.manifest(*trees), "shop") for trees in (before, after)]
+    return to_changes(compare(*sides), shows, lambda _named: None)
 
 
 def lines(changes: tuple[Change, ...]) -> list[str]:

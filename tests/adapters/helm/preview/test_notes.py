@@ -6,7 +6,7 @@ import pytest
 
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.preview import notes
-from sluiceway.adapters.helm.release import Release, read_release
+from sluiceway.adapters.helm.release import Release, parse_release
 from tests.adapters.helm.answering import printed, world
 from tests.adapters.helm.made import made, manifest
 
@@ -14,7 +14,7 @@ IMAGE = '{ ? "image": { ? "tag": ,  },  }'
 
 
 @pytest.mark.parametrize(
-    ("given", "file", "helm_3", "lost"),
+    ("given", "file", "is_helm_3", "lost"),
     [
         ("{  }", "", False, ""),
         ('{ ? "empty": {  },  }', "", False, ""),
@@ -27,10 +27,12 @@ IMAGE = '{ ? "image": { ? "tag": ,  },  }'
         ('{ ? "secrets": { ? "HIDDEN": ,  },  }', "", False, "secrets"),
     ],
 )
-def test_what_no_values_file_sets_is_named(tmp_path: Path, given: str, file: str, helm_3: bool, lost: str) -> None:
-    place = world(tmp_path, {}, valuesFiles=["ours.yaml"]).place
-    (place.directory / "ours.yaml").write_text(file)
-    start = read_release(printed(f"deployed 3 {given}\n{manifest(made('Secret', stringData={'HIDDEN': 'x'}))}"), "shop")
+def test_what_no_values_file_sets_is_named(tmp_path: Path, given: str, file: str, is_helm_3: bool, lost: str) -> None:
+    workplace = world(tmp_path, {}, valuesFiles=["ours.yaml"]).workplace
+    (workplace.directory / "ours.yaml").write_text(file)
+    start = parse_release(
+        printed(f"deployed 3 {given}\n{manifest(made('Secret', stringData={'HIDDEN': 'x'}))}").stdout, "shop"
+    )
     assert isinstance(start, Release)
-    said = "".join(notes.dropped_values(HelmClient.at(place), start, helm_3=helm_3))
+    said = "".join(notes.dropped_value_notes(HelmClient.for_stack(workplace), start, is_helm_3=is_helm_3))
     assert said.partition("lacks: ")[2].partition(". To keep")[0] == lost

@@ -274,7 +274,7 @@ def test_helm_3_holds_a_charts_kube_version_against_its_own_and_is_told_the_clus
         True,
         False,
     ]
-    assert [item.tree["data"] for item in found.plan.readings.items] == [OLD["data"]]
+    assert [item.tree["data"] for item in found.plan.readings.rendered] == [OLD["data"]]
 
 
 def not_in_the_log(command: Command, stderr: str) -> bool:

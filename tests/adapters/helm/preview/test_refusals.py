@@ -10,7 +10,7 @@ from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.preview import release_size
 from sluiceway.model.results import Failure
 from sluiceway.processes import Outcome
-from tests.adapters.helm.answering import exited, printed, world
+from tests.adapters.helm.answering import exited, printed, returns_reason, world
 from tests.adapters.helm.made import Tree, config, made, manifest, stored
 from tests.adapters.helm.scenes import PreviewScene
 
@@ -20,16 +20,16 @@ NOISE = hashlib.shake_128().digest(9_000)
 
 @pytest.fixture
 def _little_room(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(release_size, "_ROOM", release_size._ROOM // 100)
-    monkeypatch.setattr(release_size, "_SURELY", release_size._SURELY // 100)
+    monkeypatch.setattr(release_size, "_MAX_COMPRESSED_BYTES", release_size._MAX_COMPRESSED_BYTES // 100)
+    monkeypatch.setattr(release_size, "_CERTAINLY_TOO_LARGE", release_size._CERTAINLY_TOO_LARGE // 100)
 
 
 def size_refusal(root: Path, files: dict[str, bytes], listed: Outcome | None = None) -> str:
-    place = world(root, {"helm list": listed or printed("[]")}).place
+    workplace = world(root, {"helm list": listed or printed("[]")}).workplace
     for name, content in files.items():
-        (place.directory / "web" / name).parent.mkdir(exist_ok=True)
-        (place.directory / "web" / name).write_bytes(content)
-    reason = release_size.too_large(HelmClient.at(place))
+        (workplace.directory / "web" / name).parent.mkdir(exist_ok=True)
+        (workplace.directory / "web" / name).write_bytes(content)
+    reason = returns_reason(release_size.check_release_size)(HelmClient.for_stack(workplace))
     return reason.what if reason else ""
 
 

@@ -169,7 +169,7 @@ def test_the_plan_is_of_the_deploys_render_and_of_the_row(scene: PreviewScene) -
     found = scene.run(keep=True)
     assert isinstance(found, Preview)
     assert isinstance(found.plan, HelmPlan)
-    assert [item.tree["data"] for item in found.plan.readings.items] == [NEW["data"]]
+    assert [item.tree["data"] for item in found.plan.readings.rendered] == [NEW["data"]]
     assert found.plan.changes == found.diff.changes
     assert "two" not in repr(found.plan)
 

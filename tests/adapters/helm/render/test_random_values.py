@@ -8,18 +8,19 @@ from pathlib import Path
 
 import pytest
 
+from sluiceway.adapters.errors import returns_failure
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.commands import RenderMode
-from sluiceway.adapters.helm.deploy.preflight import other_render
+from sluiceway.adapters.helm.deploy.preflight import check_render
 from sluiceway.adapters.helm.live.lookup import ClusterState
-from sluiceway.adapters.helm.manifests import MARK
+from sluiceway.adapters.helm.manifests import RANDOM_VALUE
 from sluiceway.adapters.helm.preview.readings import ReleaseReadings
 from sluiceway.adapters.helm.render import inputs
-from sluiceway.adapters.helm.render.random_values import DrawnValues, between
+from sluiceway.adapters.helm.render.random_values import RandomValues, find_random_values
 from sluiceway.adapters.helm.render.second_render import SecondRender
 from sluiceway.adapters.kubernetes.objects import ObjectRef
 from sluiceway.model.reasons import Reason
-from tests.adapters.helm.answering import printed, world
+from tests.adapters.helm.answering import printed, returns_reason, world
 from tests.adapters.helm.made import Tree, config, hook, made, manifest, stored
 from tests.adapters.helm.scenes import OLD, RENDER, PreviewScene
 from tests.adapters.helm.test_hooks import read
@@ -37,23 +38,25 @@ def job(name: str) -> Tree:
     return hook(made("Job", name, "batch/v1"))
 
 
-def drawn(first: list[Tree], second: list[Tree], revision: int = 1) -> DrawnValues:
-    found = between(read(*first), read(*second), revision)
-    assert isinstance(found, DrawnValues), found
+def drawn(first: list[Tree], second: list[Tree], revision: int = 1) -> RandomValues:
+    found = returns_reason(find_random_values)(read(*first), read(*second), revision)
+    assert isinstance(found, RandomValues), found
     return found
 
 
 def stack(root: Path, files: dict[str, str], *renders: Tree) -> HelmClient:
-    place = world(root, {RENDER: [printed(manifest(tree)) for tree in renders]}, valuesFiles=["prod.yaml"]).place
+    workplace = world(
+        root, {RENDER: [printed(manifest(tree)) for tree in renders]}, valuesFiles=["prod.yaml"]
+    ).workplace
     for name, text in {"prod.yaml": "", **files}.items():
-        (place.directory / name).parent.mkdir(parents=True, exist_ok=True)
-        (place.directory / name).write_text(text)
-    return HelmClient.at(place)
+        (workplace.directory / name).parent.mkdir(parents=True, exist_ok=True)
+        (workplace.directory / name).write_text(text)
+    return HelmClient.for_stack(workplace)
 
 
-def finished(client: HelmClient, first: Tree, *, pending: bool = True) -> DrawnValues:
-    found = SecondRender.start(client, read(first), RenderMode(upgrade=True), pending=pending).finish()
-    assert isinstance(found, DrawnValues), found
+def finished(client: HelmClient, first: Tree, *, may_deploy: bool = True) -> RandomValues:
+    found = SecondRender.start(client, read(first), RenderMode(upgrade=True), may_deploy=may_deploy).finish()
+    assert isinstance(found, RandomValues), found
     return found
 
 
@@ -61,7 +64,11 @@ def finished(client: HelmClient, first: Tree, *, pending: bool = True) -> DrawnV
 def test_whatever_is_drawn_the_marked_render_is_the_same(draws: list[str]) -> None:
     first, second, third = ([OLD, login(it), job(f"run-{it}"), job(f"run-{it}x")] for it in draws)
     found = drawn(first, second)
-    assert found.items == found.marked(read(*third)) == read(OLD, login(MARK), job("run-*"), job("run-*2"))
+    assert (
+        found.manifests
+        == found.mark_render(read(*third))
+        == read(OLD, login(RANDOM_VALUE), job("run-*"), job("run-*2"))
+    )
 
 
 @for_each(
@@ -73,12 +80,12 @@ def test_whatever_is_drawn_the_marked_render_is_the_same(draws: list[str]) -> No
     ]
 )
 def test_a_name_keeps_what_every_draw_has(first: str, second: str, name: str) -> None:
-    assert drawn([job(first)], [job(second)], 7).items == read(job(name))
+    assert drawn([job(first)], [job(second)], 7).manifests == read(job(name))
 
 
 @for_each([[config(drawn_key="one")], [], [OLD, login("a")]])
 def test_drawn_fields_and_objects_get_no_row(second: list[Tree]) -> None:
-    found = between(read(OLD), read(*second))
+    found = returns_reason(find_random_values)(read(OLD), read(*second))
     assert isinstance(found, Reason)
     assert (found.detail, "drawn_key" in found.text) == ("random-render", False)
 
@@ -86,8 +93,8 @@ def test_drawn_fields_and_objects_get_no_row(second: list[Tree]) -> None:
 def test_a_new_name_of_a_hook_or_a_draw_that_no_upgrade_makes_is_no_change() -> None:
     first, second, third = ([job(f"run-{it}"), hook(config(k=it), "pre-install"), login(it)] for it in "abc")
     found = drawn(first, second)
-    assert found.stored(read(*third)) == [*found.items[:2], *read(login("c"))]
-    assert found.stored(read(job("backup-c"))) == read(job("backup-c"))
+    assert found.mark_stored(read(*third)) == [*found.manifests[:2], *read(login("c"))]
+    assert found.mark_stored(read(job("backup-c"))) == read(job("backup-c"))
 
 
 def test_the_notes_tell_a_first_draw_from_one_over_a_value_and_name_no_key() -> None:
@@ -123,7 +130,7 @@ def test_a_test_with_a_drawn_name_is_on_no_row(tmp_path: Path) -> None:
 )
 def test_only_a_chart_that_may_draw_is_rendered_twice(tmp_path: Path, files: dict[str, str], again: bool) -> None:
     client = stack(tmp_path, files, login("b"))
-    assert not finished(client, login("a"), pending=False).paths
+    assert not finished(client, login("a"), may_deploy=False).paths
     assert bool(finished(client, login("a")).paths) == again
 
 
@@ -131,15 +138,15 @@ def test_only_a_chart_that_may_draw_is_rendered_twice(tmp_path: Path, files: dic
     ("text", "waits"), [("20261225041500", 1), ("2026-12-25T04:15:00Z", 1), ("1798172100", 1), ("2026-12-25", 0)]
 )
 def test_a_chart_from_elsewhere_waits_only_if_it_writes_a_time(tmp_path: Path, text: str, waits: int) -> None:
-    place, waited = world(tmp_path, {RENDER: printed()}, chart="repo/web", version="1.0.0").place, list[None]()
-    finished(HelmClient.at(replace(place, next_second=lambda: waited.append(None))), config(at=text))
+    workplace, waited = world(tmp_path, {RENDER: printed()}, chart="repo/web", version="1.0.0").workplace, list[None]()
+    finished(HelmClient.for_stack(replace(workplace, next_second=lambda: waited.append(None))), config(at=text))
     assert len(waited) == waits
 
 
 def test_a_hook_that_is_named_after_the_revision_gets_the_next_one(tmp_path: Path) -> None:
     release = {"version": 5, "hooks": [{"manifest": json.dumps(job("migrate-5"))}]}
     here = world(tmp_path, {"helm upgrade": printed(json.dumps(release))}, chart="repo/web", version="1.0.0")
-    assert finished(HelmClient.at(here.place), job("migrate-1")).items == read(job("migrate-5"))
+    assert finished(HelmClient.for_stack(here.workplace), job("migrate-1")).manifests == read(job("migrate-5"))
     assert ["--dry-run=server" in line for line in here.runner.lines] == [True]
 
 
@@ -156,8 +163,8 @@ def test_a_hook_that_is_named_after_the_revision_gets_the_next_one(tmp_path: Pat
 def test_all_but_the_draw_has_to_stay(tmp_path: Path, third: Tree, file: str, text: str, moved: bool) -> None:
     client = stack(tmp_path, {TEMPLATE: DRAWS, "prod.yaml": "host: a"}, login("b"), third)
     found = finished(client, login("a"))
-    (client.place.directory / file).write_text(text)
-    failure = other_render(client, ReleaseReadings(found.items, drawn=found))
+    (client.workplace.directory / file).write_text(text)
+    failure = returns_failure(check_render)(client, ReleaseReadings(found.manifests, random_values=found))
     assert (failure and failure.moved) == (moved or None)
 
 
@@ -167,9 +174,9 @@ def test_a_package_counts_by_its_files(tmp_path: Path) -> None:
     def packed(text: str, at: int) -> str:
         member = tarfile.TarInfo("db/templates/a.yaml")
         member.size, member.mtime = len(text), at
-        with tarfile.open(client.place.directory / "web/charts/db.tgz", "w:gz") as package:
+        with tarfile.open(client.workplace.directory / "web/charts/db.tgz", "w:gz") as package:
             package.addfile(member, BytesIO(text.encode()))
-        return inputs.digest(client)
+        return inputs.digest_inputs(client)
 
     assert packed("a", 1) == packed("a", 2) != packed(DRAWS, 2)
-    assert inputs.words(client) == {"randAlphaNum", "8"}
+    assert inputs.find_template_words(client) == {"randAlphaNum", "8"}
