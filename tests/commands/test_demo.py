@@ -83,7 +83,7 @@ def test_the_whole_tour_needs_no_tool(program: Program, monkeypatch: pytest.Monk
         "-  log-level: info\n+  log-level: debug\n",
         "by kubectl scale",
         "by kubectl-patch (Update, 2026-11-30T12:30:04Z)",  # the recording holds a stand-in for the time
-        "another field manager holds",
+        "another field manager owns",
         "a deploy would replace shelf_item.db",
         "REPLACE shelf_item db\n",
         "~ zone  (forces the replace)\n",
