@@ -1,4 +1,8 @@
-"""pytest's view of ``scenarios/``: a test for each scenario and version, which replays it, or records it first."""
+"""The pytest hooks and test items for the files in ``scenarios/``.
+
+Each scenario gets one test for each version of its tool. The test replays the scenario's recording,
+or records it if ``--record-mode`` asks for that, and compares the result with the snapshots.
+"""
 
 import sys
 from collections.abc import Iterator
@@ -12,14 +16,14 @@ from syrupy.assertion import SnapshotAssertion
 from recorder import orphans, snapshots, store
 from recorder.clusters.base import ClusterError
 from recorder.clusters.client import AdminError
-from recorder.failures import commands_failure, snapshot_failure
+from recorder.failures import explain_command_mismatch, explain_snapshot_mismatch
 from recorder.record.finishing import TakeError
 from recorder.record.scheduler import Scheduler
 from recorder.replay import CommandsDifferError, ReplayCache, replay
 from recorder.scenarios.check import resolve_tools
-from recorder.snapshots import DataSnapshots, WordingSnapshots
+from recorder.snapshots import DataSnapshots, Snapshot, WordingSnapshots
 from recorder.tools import MissingToolError
-from recorder.versions import FILE as VERSIONS
+from recorder.versions import FILE as VERSIONS_FILE
 from recorder.versions import versions
 from recorder.yaml_lines import ScenarioError
 from sluiceway.adapters.registry import known_tools
@@ -29,74 +33,91 @@ DIRECTORY = "scenarios"
 REPLAYS: pytest.StashKey[ReplayCache] = pytest.StashKey()
 SCHEDULER: pytest.StashKey[Scheduler] = pytest.StashKey()
 
-READABLE: Final = (
+_LOOPBACK_HOSTS: Final = [r"127\.0\.0\.1", "::1", "localhost"]
+
+
+class SnapshotError(Exception):
+    """A replay differs from its snapshots."""
+
+
+_ERRORS_WITHOUT_TRACEBACK: Final = (
     ScenarioError,
     RecordingError,
     TakeError,
     AdminError,
     ClusterError,
     MissingToolError,
+    SnapshotError,
 )
-"""Errors that say what is wrong and what to do."""
+"""The messages of these errors already say what is wrong and what to do."""
 
 
 def pytest_sessionstart(session: pytest.Session) -> None:
-    """Begin with nothing replayed."""
     session.config.stash[REPLAYS] = ReplayCache()
 
 
 @pytest.fixture(scope="session")
 def replays(pytestconfig: pytest.Config) -> ReplayCache:
-    """Give the replays of this run, for tests that want to look at one without playing it again."""
+    """Return this run's replays, so that a test can inspect one without playing it again."""
     return pytestconfig.stash[REPLAYS]
 
 
 def pytest_collect_file(file_path: Path, parent: pytest.Collector) -> pytest.Collector | None:
-    """Collect ``scenarios/<tool>/<name>.yaml``; and ``scenarios/versions.yaml``, which stands for the whole."""
-    if file_path.parts[-2:] == (DIRECTORY, VERSIONS):
+    """Collect ``scenarios/<tool>/<name>.yaml`` and ``scenarios/versions.yaml``."""
+    if file_path.parts[-2:] == (DIRECTORY, VERSIONS_FILE):
         return VersionsFile.from_parent(parent, path=file_path)
-    tool = file_path.parent
-    if not orphans.is_yaml(file_path) or tool.parent.name != DIRECTORY:
+
+    tool = file_path.parent.name
+    scenarios_directory = file_path.parent.parent
+    if not orphans.is_yaml(file_path) or scenarios_directory.name != DIRECTORY:
         return None
-    ours = (tool.parent / VERSIONS).is_file() or tool.name in known_tools()
-    return ScenarioFile.from_parent(parent, path=file_path) if ours else None
+
+    # The project may have an unrelated directory of the same name.
+    if (scenarios_directory / VERSIONS_FILE).is_file() or tool in known_tools():
+        return ScenarioFile.from_parent(parent, path=file_path)
+    return None
 
 
 @pytest.hookimpl(trylast=True)
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
-    """Check the selected scenarios. A file with a mistake is one failing test, and runs before all others."""
-    # of several processes, only the one that plays a scenario checks it
+    """Check the selected scenarios. Keep one test of each invalid file, and run those first."""
+    # Under pytest-xdist, only the worker that plays a scenario checks it.
     if hasattr(config, "workerinput"):
         return
-    wrong: dict[Path, pytest.Item] = {}
+
+    invalid_tests: dict[Path, pytest.Item] = {}
     for item in items:
-        if isinstance(item, ScenarioTest) and item.file.mistake:
-            wrong.setdefault(item.path, item)
-    items[:] = [*wrong.values(), *(item for item in items if item.path not in wrong)]
+        if isinstance(item, ScenarioTest) and item.file.error:
+            invalid_tests.setdefault(item.path, item)
+
+    valid_tests = [item for item in items if item.path not in invalid_tests]
+    items[:] = [*invalid_tests.values(), *valid_tests]
 
 
 def pytest_report_collectionfinish(config: pytest.Config, items: list[pytest.Item]) -> list[str]:
-    """Tell the mistakes at once when recording: pytest's own report may be many minutes away."""
-    mistakes = (
-        str(item.file.mistake)
-        for item in items
-        if isinstance(item, ScenarioTest) and item.file.mistake
-    )
-    return list(dict.fromkeys(mistakes)) if _records(config) else []
+    """Report invalid scenarios before recording, since pytest's report may be minutes away."""
+    if not _is_recording(config):
+        return []
+    tests = [item for item in items if isinstance(item, ScenarioTest)]
+    errors = [str(test.file.error) for test in tests if test.file.error]
+    return list(dict.fromkeys(errors))
 
 
 def pytest_collection_finish(session: pytest.Session) -> None:
-    """Note what is to be recorded, so that the versions can be recorded side by side."""
+    """Pass all tests to the scheduler up front, so that it can record versions concurrently."""
+    config = session.config
     tests = [item for item in session.items if isinstance(item, ScenarioTest)]
-    if tests:
-        tests = [test for test in tests if _records(session.config) and not test.file.mistake]
-        session.config.stash[SCHEDULER] = Scheduler(
-            session.config, [test.played for test in tests], session.config.stash[REPLAYS]
-        )
+    if not tests:
+        return
+
+    recordable = []
+    if _is_recording(config):
+        recordable = [test.key for test in tests if not test.file.error]
+    config.stash[SCHEDULER] = Scheduler(config, recordable, config.stash[REPLAYS])
 
 
 def pytest_sessionfinish(session: pytest.Session, exitstatus: int) -> None:
-    """End what was started for recording, at once after an interruption."""
+    """Stop what was started for recording. After an interruption, don't wait for it to finish."""
     scheduler = session.config.stash.get(SCHEDULER, None)
     if scheduler is None:
         return
@@ -108,165 +129,188 @@ def pytest_sessionfinish(session: pytest.Session, exitstatus: int) -> None:
 def pytest_terminal_summary(
     terminalreporter: "pytest.TerminalReporter", config: pytest.Config
 ) -> None:
-    """Say how many recordings are new, changed and unchanged."""
+    """Report how many recordings are new, changed and unchanged."""
     scheduler = config.stash.get(SCHEDULER, None)
-    if scheduler and (summary := scheduler.summary()):
+    summary = scheduler.summary() if scheduler else None
+    if summary:
         terminalreporter.write_sep("-", "recordings")
         terminalreporter.write_line(summary)
 
 
-def _records(config: pytest.Config) -> bool:
+def _is_recording(config: pytest.Config) -> bool:
     return config.getoption("record_mode") not in (None, "none")
 
 
 class VersionsFile(pytest.File):
-    """Adds a failing test if there are scenarios, recordings or snapshots that no test plays."""
+    """The collector for ``versions.yaml``. It adds a failing test if there are orphaned files."""
 
     def collect(self) -> Iterator["OrphansTest"]:
-        """Look for orphans. A run that records, updates snapshots or selects looks only for misplaced scenarios."""
-        scenarios = self.path.parent
-        found = [*orphans.find_misplaced_scenarios(scenarios)]
-        if not (
-            _records(self.config)
-            or self.config.option.keyword
-            or self.config.option.update_snapshots
-        ):
-            found += [
-                *orphans.find_orphaned_recordings(scenarios),
-                *orphans.find_orphaned_snapshots(scenarios),
-            ]
-        if found:
+        scenarios_directory = self.path.parent
+        orphaned_files = list(orphans.find_misplaced_scenarios(scenarios_directory))
+
+        # A run that records, selects tests or updates snapshots looks only for misplaced scenarios.
+        options = self.config.option
+        if not (_is_recording(self.config) or options.keyword or options.update_snapshots):
+            orphaned_files += orphans.find_orphaned_recordings(scenarios_directory)
+            orphaned_files += orphans.find_orphaned_snapshots(scenarios_directory)
+
+        if orphaned_files:
+            home = scenarios_directory.parent
             test = OrphansTest.from_parent(self, name="orphans")
-            test.lines = [f"{path.relative_to(scenarios.parent)}: {why}" for path, why in found]
+            test.lines = [f"{path.relative_to(home)}: {reason}" for path, reason in orphaned_files]
             yield test
 
 
 class OrphansTest(pytest.Item):
-    """The failing test that lists the orphans."""
+    """A test that always fails, with a list of the orphaned files."""
 
     lines: list[str]
 
     def runtest(self) -> None:
-        """Fail with the list."""
-        pytest.fail(
-            "\n  ".join(["No test plays these files. Delete or rename them:", *self.lines]),
-            pytrace=False,
-        )
+        heading = "No test plays these files. Delete or rename them:"
+        pytest.fail("\n  ".join([heading, *self.lines]), pytrace=False)
 
     def reportinfo(self) -> tuple[Path, int, str]:
-        """Give the failure its heading."""
         return self.path, 0, self.name
 
 
 class ScenarioFile(pytest.Module):
-    """A scenario file: one test for each version of its tool. A module to pytest, so that fixtures work as usual."""
+    """The collector for a scenario file. It poses as a module so that fixtures work as usual."""
 
     def _getobj(self) -> Any:
         return sys.modules[__name__]
 
     def collect(self) -> Iterator["ScenarioTest"]:
-        """Give the tests, of a wrong file too: an error here would keep pytest from running any test."""
         try:
-            listed = self._versions
+            test_names = self._versions
         except ScenarioError:
-            listed = ("versions",)
-        for version in listed:
-            yield ScenarioTest.of(self, version)
+            # After an error in collection pytest runs no test at all, so a test reports this one.
+            test_names = ("versions",)
+        for name in test_names:
+            yield ScenarioTest.for_version(self, name)
 
     @cached_property
     def _versions(self) -> tuple[str, ...]:
-        return versions(self.path.parent.parent, self.path.parent.name)
+        tool_directory = self.path.parent
+        return versions(tool_directory.parent, tool_directory.name)
 
     @cached_property
-    def mistake(self) -> Exception | None:
-        """Why the scenario can't be played, as far as its files show."""
+    def error(self) -> Exception | None:
+        """The reason why the scenario can't be played, if its files reveal one."""
         try:
             for version in self._versions:
-                resolve_tools(self.config.stash[REPLAYS].checked(self.path), version)
-        # an adapter's bug too fails this file's test, and no other
-        except Exception as error:  # noqa: BLE001
+                scenario = self.config.stash[REPLAYS].get_scenario(self.path)
+                resolve_tools(scenario, version)
+        except Exception as error:  # noqa: BLE001 - an adapter's bug must fail only this file
             return error
         return None
 
 
 class ScenarioTest(pytest.Function):
-    """One scenario with one version of its tool; what it does is :func:`plays`."""
+    """The test of one scenario with one version of its tool. Its body is ``play_scenario``."""
 
     file: ScenarioFile
     version: str
 
-    @property
-    def played(self) -> tuple[Path, str]:
-        """The scenario's file, and the version."""
-        return self.path, self.version
-
     @classmethod
-    def of(cls, parent: ScenarioFile, version: str) -> Self:
-        """Make the test of a scenario with ``version``."""
-        test = cls.from_parent(parent, name=version, callobj=plays)
-        test.file, test.version = parent, version
-        # A replay reaches no network, whatever else is asked for; recording reaches its own cluster on loopback.
-        test.add_marker(
-            pytest.mark.block_network(allowed_hosts=[r"127\.0\.0\.1", "::1", "localhost"])
-        )
+    def for_version(cls, parent: ScenarioFile, version: str) -> Self:
+        test = cls.from_parent(parent, name=version, callobj=play_scenario)
+        test.file = parent
+        test.version = version
+
+        # Block the network whatever the options say. Recording needs only its cluster on loopback.
+        test.add_marker(pytest.mark.block_network(allowed_hosts=_LOOPBACK_HOSTS))
         return test
 
+    @property
+    def key(self) -> tuple[Path, str]:
+        """What identifies this test to the scheduler."""
+        return self.path, self.version
+
     def reportinfo(self) -> tuple[Path, int, str]:
-        """Say where the test is: in the scenario's file."""
         return self.path, 0, f"{self.path.stem} {self.version}"
 
-    def repr_failure(self, excinfo: pytest.ExceptionInfo[BaseException], style: Any = None) -> Any:
-        """Show what is wrong with a scenario or a recording as it reads, without the way there."""
-        del style
-        is_readable = excinfo.errisinstance((*READABLE, SnapshotError))
-        return str(excinfo.value) if is_readable else super().repr_failure(excinfo)
+    def repr_failure(
+        self,
+        excinfo: pytest.ExceptionInfo[BaseException],
+        style: Any = None,  # noqa: ARG002 - pytest's signature
+    ) -> Any:
+        if excinfo.errisinstance(_ERRORS_WITHOUT_TRACEBACK):
+            return str(excinfo.value)
+        return super().repr_failure(excinfo)
 
 
-class SnapshotError(Exception):
-    """A replay that differs from its snapshots."""
-
-
-def plays(request: pytest.FixtureRequest, snapshot: SnapshotAssertion, record_mode: str) -> None:
-    """Play a scenario with one version of its tool, and compare what Sluiceway shows with the snapshots."""
+def play_scenario(
+    request: pytest.FixtureRequest, snapshot: SnapshotAssertion, record_mode: str
+) -> None:
+    """Record or replay a scenario, and compare what Sluiceway shows with the snapshots."""
     test: ScenarioTest = request.node
-    if test.file.mistake:
-        raise test.file.mistake
-    scheduler, replays = request.config.stash[SCHEDULER], request.config.stash[REPLAYS]
-    scenario = replays.checked(test.path)
-    name = f"{scenario.tool}/{scenario.name} {test.version}"
-    file = store.snapshot_path(scenario, test.version)
-    is_updating = request.config.option.update_snapshots
-    old_format = not is_updating and snapshots.has_old_format(file)
-    if test.played in scheduler.due(record_mode):
-        try:
-            replayed = scheduler.record(test.played)
-        except Exception:
-            test.add_report_section("call", "stderr of the tools", scheduler.stderr(test.played))
-            raise
-        if old_format:
-            replayed = replay(scenario, replayed.recording, old_format=True)
-        if not _matches(snapshot, replayed.shown, old_format=old_format):
-            raise SnapshotError(
-                "Recorded, but its snapshot is missing or differs. Review it, or: pytest --snapshot-update"
-            )
-        return
+    if test.file.error:
+        raise test.file.error
+
+    config = request.config
+    scenario = config.stash[REPLAYS].get_scenario(test.path)
+    snapshot_file = store.snapshot_path(scenario, test.version)
+
+    # An update converts a snapshot of the old format to the current one.
+    old_format = not config.option.update_snapshots and snapshots.has_old_format(snapshot_file)
+
+    if test.key in config.stash[SCHEDULER].due(record_mode):
+        _record_and_compare(test, snapshot, old_format=old_format)
+    else:
+        _replay_and_compare(test, snapshot, old_format=old_format)
+
+
+def _record_and_compare(
+    test: ScenarioTest, assertion: SnapshotAssertion, *, old_format: bool
+) -> None:
+    scheduler = test.config.stash[SCHEDULER]
     try:
-        replayed = replays.of(*test.played, old_format=old_format)
+        replayed = scheduler.record(test.key)
+    except Exception:
+        test.add_report_section("call", "stderr of the tools", scheduler.stderr(test.key))
+        raise
+
+    if old_format:
+        scenario = test.config.stash[REPLAYS].get_scenario(test.path)
+        replayed = replay(scenario, replayed.recording, old_format=True)
+
+    if not _matches_stored_snapshots(assertion, replayed.snapshot, old_format=old_format):
+        raise SnapshotError(
+            "Recorded, but its snapshot is missing or differs. "
+            "Review it, or: pytest --snapshot-update"
+        )
+
+
+def _replay_and_compare(
+    test: ScenarioTest, assertion: SnapshotAssertion, *, old_format: bool
+) -> None:
+    cache = test.config.stash[REPLAYS]
+    scenario = cache.get_scenario(test.path)
+    label = f"{scenario.tool}/{scenario.name} {test.version}"
+    snapshot_file = store.snapshot_path(scenario, test.version)
+
+    try:
+        replayed = cache.get_replay(test.path, test.version, old_format=old_format)
     except CommandsDifferError as error:
-        expected = {} if is_updating else snapshots.read(file)
+        expected = {} if test.config.option.update_snapshots else snapshots.read(snapshot_file)
         advice = store.how_to_record(scenario, test.version)
-        raise SnapshotError(commands_failure(name, expected, error, advice)) from None
-    replays.release(*test.played)
-    if not _matches(snapshot, replayed.shown, old_format=old_format):
-        raise SnapshotError(snapshot_failure(name, snapshots.read(file), replayed.shown))
+        raise SnapshotError(explain_command_mismatch(label, expected, error, advice)) from None
+    cache.release(test.path, test.version)
+
+    if not _matches_stored_snapshots(assertion, replayed.snapshot, old_format=old_format):
+        expected = snapshots.read(snapshot_file)
+        raise SnapshotError(explain_snapshot_mismatch(label, expected, replayed.snapshot))
 
 
-def _matches(snapshot: SnapshotAssertion, shown: snapshots.Steps, *, old_format: bool) -> bool:
-    """Compare both snapshots. With ``--snapshot-update``, syrupy writes them instead."""
-    has_data = snapshot.use_extension(DataSnapshots) == snapshots.data_document(
-        shown, old_format=old_format
-    )
-    has_wording = old_format or snapshot.use_extension(
-        WordingSnapshots
-    ) == snapshots.wording_document(shown)
-    return has_data and has_wording
+def _matches_stored_snapshots(
+    assertion: SnapshotAssertion, actual: Snapshot, *, old_format: bool
+) -> bool:
+    """Compare the data and the wording. With ``--snapshot-update``, ``==`` writes them instead."""
+    data = snapshots.build_data(actual, old_format=old_format)
+    data_matches: bool = assertion.use_extension(DataSnapshots) == data
+    if old_format:
+        return data_matches
+
+    wording_matches = assertion.use_extension(WordingSnapshots) == snapshots.format_wording(actual)
+    return data_matches and wording_matches

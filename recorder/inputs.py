@@ -1,48 +1,61 @@
-"""The private files that an adapter hands to its tool. A recording holds only their names."""
+"""Captures the private files that an adapter passes to its tool, such as rendered manifests.
+
+A recording contains only the names of these files. With ``showInputs``, a scenario's snapshots
+contain their masked content as well.
+"""
 
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from pathlib import Path
+from typing import NamedTuple
 
 from sluiceway.processes import Command, Outcome, Runner, Running
 
 
+class InputFile(NamedTuple):
+    """A file as one command received it. ``heading`` names the command and the file."""
+
+    heading: str
+    masked_text: str
+
+
 @dataclass(frozen=True, slots=True)
 class InputsRunner:
-    """A ``Runner`` that adds to ``inputs`` each file below ``private`` that a command names.
-
-    ``mask`` gets each file's text.
-    """
+    """A ``Runner`` that appends to ``inputs`` each file under ``private`` that a command names."""
 
     inner: Runner
     private: Path
-    inputs: list[tuple[str, list[str]]]
-    """A heading and the lines, for each command and file."""
+    inputs: list[InputFile]
     mask: Callable[[str], str]
 
     def start(self, command: Command) -> Running:
-        """Note the files of ``command``, and start it."""
-        for file in self._files_of(command):
-            heading = f"{' '.join(command.argv[:2])} < {file.relative_to(self.private).as_posix()}"
-            lines = self.mask(file.read_bytes().decode("utf-8", "replace")).split("\n")
-            self.inputs.append((heading, lines))
+        program_and_verb = " ".join(command.argv[:2])
+        for file in self._find_private_files(command):
+            name = file.relative_to(self.private).as_posix()
+            text = file.read_bytes().decode("utf-8", "replace")
+            self.inputs.append(InputFile(f"{program_and_verb} < {name}", self.mask(text)))
         return self.inner.start(command)
 
     def run(self, command: Command) -> Outcome:
-        """Start ``command`` and wait for it."""
         return self.start(command).wait()
 
-    def _files_of(self, command: Command) -> Iterator[Path]:
-        for path in (Path(argument.rpartition("=")[2]) for argument in command.argv):
+    def _find_private_files(self, command: Command) -> Iterator[Path]:
+        for argument in command.argv:
+            # An argument is either a path or ``--flag=path``. The path may be a directory.
+            path = Path(argument.rpartition("=")[2])
             if path.is_relative_to(self.private):
-                yield from (file for file in (path, *sorted(path.glob("*"))) if file.is_file())
+                candidates = [path, *sorted(path.glob("*"))]
+                yield from (file for file in candidates if file.is_file())
 
 
-def input_lines(inputs: list[tuple[str, list[str]]]) -> Iterator[str]:
-    """Yield each heading, numbered after its text, and each text the first time."""
-    numbers: dict[tuple[str, ...], int] = {}
-    for heading, lines in inputs:
-        is_new = tuple(lines) not in numbers
-        yield f"{heading} (text {numbers.setdefault(tuple(lines), len(numbers) + 1)})"
-        if is_new:
-            yield from (f"  {line}" for line in (lines if lines[-1] else lines[:-1]))
+def format_inputs(inputs: list[InputFile]) -> Iterator[str]:
+    """Yield each file's heading and content. Repeated content is referred to by its number."""
+    number_by_text: dict[str, int] = {}
+    for heading, text in inputs:
+        is_new = text not in number_by_text
+        number = number_by_text.setdefault(text, len(number_by_text) + 1)
+        yield f"{heading} (text {number})"
+
+        if is_new and text:
+            for line in text.removesuffix("\n").split("\n"):
+                yield f"  {line}"

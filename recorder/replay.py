@@ -1,4 +1,8 @@
-"""Plays a scenario from its recording: no tool, no cluster, no network."""
+"""Plays a scenario from its recording, without a tool, a cluster or a network.
+
+The real adapters run as they do in a job, but the recording answers each of their commands. Every
+recorded step carries its own copy of the repo's files, so a step can be replayed by itself.
+"""
 
 import json
 import re
@@ -9,13 +13,13 @@ from dataclasses import dataclass, field
 from functools import partial
 from pathlib import Path
 
-from recorder import pins
+from recorder import pins, store
 from recorder.inputs import InputsRunner
 from recorder.scenarios.check import Checkouts, check_scenario
-from recorder.scenarios.model import ActionStep, Scenario
+from recorder.scenarios.model import Scenario
 from recorder.scenarios.player import Player, StackResult
-from recorder.stack_snapshot import PrintedOutput, StackSnapshot, shown
-from recorder.store import check_recorded_version, how_to_record, load
+from recorder.scenarios.steps import ActionStep
+from recorder.stack_snapshot import PrintedOutput, StackSnapshot, build_stack_snapshot
 from sluiceway.config.discovery import Discovered
 from sluiceway.job_log.escapes import make_encodable, strip_escapes
 from sluiceway.model.rows import Row
@@ -26,25 +30,28 @@ from sluiceway.recordings import Recording, RecordingError, Replay
 from sluiceway.recordings.paths import ROOT, TMP
 from sluiceway.runs.host import Channel
 
-_NEWER_KEYS = ("context", "workspace")
-"""The keys of a row that snapshots of format 1 don't have."""
+_KEYS_MISSING_IN_FORMAT_1 = ("context", "workspace")
+_LINE_BREAK = re.compile(r"\r\n|\n|\r")
 
 
 @dataclass
 class ReplayResult:
-    """What a scenario's recording gives: ``seen`` and ``shown`` by step, the rows, and all masked lines of the log."""
+    """The outcome of a replay. ``results`` and ``snapshot`` are keyed by the step's name."""
 
     recording: Recording
-    seen: dict[str, list[StackResult]] = field(default_factory=dict)
+    results: dict[str, list[StackResult]] = field(default_factory=dict)
     rows: list[Row] = field(default_factory=list)
-    relayed: list[str] = field(default_factory=list)
-    shown: dict[str, list[StackSnapshot]] = field(default_factory=dict)
+    log_lines: list[str] = field(default_factory=list)
+    """Every line that a job would have printed, after masking."""
+    snapshot: dict[str, list[StackSnapshot]] = field(default_factory=dict)
 
 
 class CommandsDifferError(RecordingError):
-    """A step did not run exactly its recorded commands. The text gives no advice: a bug may be the cause.
+    """A step did not run exactly its recorded commands.
 
-    ``replayed`` holds the steps up to ``step``. ``is_complete``: the step ran to its end, and left commands over.
+    The message does not advise recording again, because a bug may be the cause. ``replayed`` has
+    the steps up to and including ``step``. ``is_complete`` is true if the step ran to its end and
+    left commands unused, and false if it ran a command that the recording lacks.
     """
 
     def __init__(self, text: str, replayed: ReplayResult, step: str, *, is_complete: bool) -> None:
@@ -55,35 +62,36 @@ class CommandsDifferError(RecordingError):
 
 
 class ReplayCache:
-    """The scenarios of one pytest run: each file is checked once, and replayed once for each version."""
+    """Lets one pytest run check each scenario once, and replay it once for each version."""
 
     def __init__(self) -> None:
-        self._checked: dict[Path, tuple[Scenario, Checkouts]] = {}
-        self._replayed: dict[tuple[Path, str, bool], ReplayResult] = {}
+        self._scenarios: dict[Path, Scenario] = {}
+        self._checkouts: dict[Path, Checkouts] = {}
+        self._replays: dict[tuple[Path, str, bool], ReplayResult] = {}
 
-    def checked(self, file: Path) -> Scenario:
-        """Return the scenario in ``file``; raise ``ScenarioError`` for a mistake in it."""
-        if file not in self._checked:
+    def get_scenario(self, file: Path) -> Scenario:
+        """Load and check the scenario in ``file``. Raise ``ScenarioError`` if it is invalid."""
+        if file not in self._scenarios:
             scenario = Scenario.load(file)
-            self._checked[file] = scenario, check_scenario(scenario)
-        return self._checked[file][0]
+            self._checkouts[file] = check_scenario(scenario)
+            self._scenarios[file] = scenario
+        return self._scenarios[file]
 
-    def of(self, file: Path, version: str, *, old_format: bool = False) -> ReplayResult:
-        """Return the replay of its recording with ``version``. Raises as :func:`replay` does."""
-        key = file, version, old_format
-        if key not in self._replayed:
-            scenario = self.checked(file)
-            recording = load(scenario, version)
-            check_recorded_version(scenario, version, recording)
-            self._replayed[key] = replay(
-                scenario, recording, self._checked[file][1], old_format=old_format
-            )
-        return self._replayed[key]
+    def get_replay(self, file: Path, version: str, *, old_format: bool = False) -> ReplayResult:
+        """Replay the scenario's recording of ``version``. Raise the same errors as ``replay``."""
+        key = (file, version, old_format)
+        if key not in self._replays:
+            scenario = self.get_scenario(file)
+            recording = store.load(scenario, version)
+            store.check_recorded_version(scenario, version, recording)
+            checkouts = self._checkouts[file]
+            self._replays[key] = replay(scenario, recording, checkouts, old_format=old_format)
+        return self._replays[key]
 
     def release(self, file: Path, version: str) -> None:
         """Free the memory of a replay that no test is expected to ask for again."""
         for old_format in (False, True):
-            self._replayed.pop((file, version, old_format), None)
+            self._replays.pop((file, version, old_format), None)
 
 
 def replay(
@@ -93,164 +101,204 @@ def replay(
     *,
     old_format: bool = False,
 ) -> ReplayResult:
-    """Play ``scenario`` from ``recording``. ``checkouts`` are from ``check``, if it has run already.
+    """Play ``scenario`` from ``recording``.
 
-    With ``old_format`` the result is what a snapshot of format 1 holds. Raises ``RecordingError`` when the recording
-    is of another scenario, when a command has no answer, and when one is left over.
+    Pass ``checkouts`` if ``check_scenario`` has already run. With ``old_format``, the result's
+    snapshot has format 1. Raise ``RecordingError`` if the recording is outdated, lacks a command,
+    or has a command left over.
     """
     checkouts = checkouts or check_scenario(scenario)
-    refuse_outdated(scenario, recording, checkouts)
+    _check_recording_is_current(scenario, recording, checkouts)
+
     result = ReplayResult(recording)
     with private_directory() as scratch:
-        for ask in scenario.recorded:
-            # The recording has the same files, so they need not be read again for each version.
-            discovered = checkouts[ask.name].discovered
-            _play_step(scenario, ask, scratch, result, discovered, old_format=old_format)
+        replayer = _Replayer(scenario, result, scratch, old_format=old_format)
+        for step in scenario.recorded_steps:
+            # The recording has the checkout's files, so its stacks need not be discovered again.
+            replayer.play(step, checkouts[step.name].discovered)
     return result
 
 
 def replay_step(
     scenario: Scenario, recording: Recording, name: str, *, old_format: bool = False
 ) -> list[StackSnapshot]:
-    """Play one step, with the files that ``recording`` holds for it, and return what it showed."""
-    ask = next(ask for ask in scenario.recorded if ask.name == name)
+    """Play only the step ``name``, using the files that ``recording`` has for it."""
+    step = next(step for step in scenario.recorded_steps if step.name == name)
     result = ReplayResult(recording)
     with private_directory() as scratch:
-        _play_step(scenario, ask, scratch, result, None, old_format=old_format)
-    return result.shown[name]
+        _Replayer(scenario, result, scratch, old_format=old_format).play(step, discovered=None)
+    return result.snapshot[name]
 
 
-class _StepReplay:
-    """One play of one step. It masks and keeps what a job would print."""
+def _check_recording_is_current(
+    scenario: Scenario, recording: Recording, checkouts: Checkouts
+) -> None:
+    """Raise ``RecordingError`` if the scenario or its files changed after they were recorded."""
+    advice = store.how_to_record(scenario, recording.versions.get(scenario.tool, ""))
 
-    def __init__(self, recording: Recording, ask: ActionStep, scratch: Path) -> None:
-        self.replay = Replay(recording, recording.step(ask.name))
+    scenario_steps = [(step.name, step.action) for step in scenario.recorded_steps]
+    recording_steps = [(step.name, step.action) for step in recording.steps]
+    if scenario_steps != recording_steps or scenario.repository != recording.repository:
+        raise RecordingError(f"{recording.path} is of another {scenario.file.name}{advice}")
+
+    for name, checkout in checkouts.items():
+        if recording.step(name).files != checkout.files:
+            raise RecordingError(
+                f"{recording.path}: the files of step {name} are not what {scenario.file.name} "
+                f"now makes of examples/{scenario.example}{advice}"
+            )
+
+    if scenario.digest and pins.find_scenario_digest(recording) not in ("", scenario.digest):
+        raise RecordingError(
+            f"{recording.path} was recorded before the steps or the setting of "
+            f"{scenario.file.name} changed{advice}"
+        )
+
+
+@dataclass
+class _Replayer:
+    """Plays a scenario's steps, and adds the outcome of each to ``result``."""
+
+    scenario: Scenario
+    result: ReplayResult
+    scratch: Path
+    old_format: bool
+
+    def play(self, step: ActionStep, discovered: Discovered | None) -> None:
+        recording = self.result.recording
+        run = _StepRun(recording, step, self.scratch, capture_inputs=self.scenario.show_inputs)
+        run.player.show_values = self.scenario.show_values
+        run.player.old_format = self.old_format
+        try:
+            run.play(discovered)
+        except Exception as error:
+            error.add_note(f"in step {step.name} of {recording.path}")
+            raise
+
+        self.result.rows += run.player.rows
+        self.result.log_lines += run.log_lines
+        self.result.results[step.name] = run.player.results
+        self.result.snapshot[step.name] = self._build_snapshots(run, discovered)
+
+        # This comes last because the error carries what the step has produced so far.
+        self._check_commands(run)
+
+    def _build_snapshots(
+        self, run: "_StepRun", discovered: Discovered | None
+    ) -> list[StackSnapshot]:
+        if self.old_format:
+            return [_build_format_1_snapshot(result) for result in run.player.results]
+
+        rows = {row.stack: row for row in run.player.rows}
+        rows_with_all_values = self._replay_with_all_values(run, discovered)
+        snapshots = []
+        for result in run.player.results:
+            stack_id = result["stack"]
+            snapshot = build_stack_snapshot(
+                result,
+                row=rows.get(stack_id),
+                printed=run.printed[stack_id],
+                row_with_all_values=rows_with_all_values.get(stack_id),
+            )
+            snapshots.append(snapshot)
+        return snapshots
+
+    def _replay_with_all_values(
+        self, first_run: "_StepRun", discovered: Discovered | None
+    ) -> dict[str, Row]:
+        """Return the step's rows as if ``showValues`` matched every path, if that can show more.
+
+        The same recording serves, because showing values runs no additional command.
+        """
+        can_show_more = (
+            first_run.player.has_hidden_values
+            and any(row.changes for row in first_run.player.rows)
+            and first_run.step.action != "deploy"
+            and not first_run.replay.missing
+        )
+        if not can_show_more:
+            return {}
+
+        run = _StepRun(self.result.recording, first_run.step, self.scratch, capture_inputs=False)
+        run.player.shows_all_values = True
+        run.play(discovered)
+        return {row.stack: row for row in run.player.rows}
+
+    def _check_commands(self, run: "_StepRun") -> None:
+        """Raise ``CommandsDifferError`` unless the step ran exactly the recorded commands."""
+        step_name = run.step.name
+        if run.replay.missing:
+            message = "\n".join(run.replay.missing)
+            raise CommandsDifferError(message, self.result, step_name, is_complete=False)
+
+        unused_commands = run.replay.leftovers()
+        if unused_commands:
+            stack_ids = ", ".join(result["stack"] for result in run.player.results)
+            location = f"step {step_name} of {self.result.recording.path}, stack {stack_ids}"
+            message = "\n  ".join([f"Recorded and not asked for ({location}):", *unused_commands])
+            raise CommandsDifferError(message, self.result, step_name, is_complete=True)
+
+
+def _build_format_1_snapshot(result: StackResult) -> StackSnapshot:
+    data = {key: value for key, value in result.items() if key not in _KEYS_MISSING_IN_FORMAT_1}
+
+    # The round trip leaves only JSON's own types, as in a snapshot that was read from its file.
+    return StackSnapshot(data=json.loads(json.dumps(data)), text=[])
+
+
+class _StepRun:
+    """One run of one step. It collects what a job would print."""
+
+    def __init__(
+        self, recording: Recording, step: ActionStep, scratch: Path, *, capture_inputs: bool
+    ) -> None:
+        self.step = step
+        self.replay = Replay(recording, recording.step(step.name))
         self.printed: dict[str, PrintedOutput] = defaultdict(PrintedOutput)
-        self.lines: list[str] = []
-        self.shows_inputs = False
-        self._ask = ask
+        self.log_lines: list[str] = []
+        self._capture_inputs = capture_inputs
         self.player = Player(
-            self.replay.root,
-            self.replay.repository,
-            self._open_runner,
-            scratch,
-            on_output=self._keep,
+            root=self.replay.root,
+            repository=self.replay.repository,
+            runner_factory=self._open_runner,
+            scratch=scratch,
+            on_output=self._collect_output,
         )
 
     def play(self, discovered: Discovered | None) -> None:
-        """Play the step. An exception that a missing answer caused is dropped: ``replay.missing`` tells more."""
         with closing(self.replay):
             try:
-                self.player.play(self._ask, discovered)
+                self.player.play(self.step, discovered)
             except Exception:
+                # If the recording lacked a command, ``replay.missing`` explains the failure better.
                 if not self.replay.missing:
                     raise
 
     @contextmanager
     def _open_runner(self, stack: Stack, _minutes: float | None, private: Path) -> Iterator[Runner]:
-        relay = partial(self.player.relay, stack, "stderr")
-        shown = partial(self.player.relay, stack, "diff")
-        with self.replay.runner(stack, private=private, relay=relay, shown=shown) as runner:
-            inputs, mask = self.printed[stack.id].inputs, self.player.masker.mask
-            yield InputsRunner(runner, private, inputs, mask) if self.shows_inputs else runner
+        relay_stderr = partial(self.player.relay, stack, "stderr")
+        relay_diff = partial(self.player.relay, stack, "diff")
+        with self.replay.runner(
+            stack, private=private, relay=relay_stderr, shown=relay_diff
+        ) as runner:
+            inputs = self.printed[stack.id].inputs
+            if self._capture_inputs:
+                yield InputsRunner(runner, private, inputs, mask=self.player.masker.mask)
+            else:
+                yield runner
 
-    def _keep(self, stack: Stack, channel: Channel, text: str) -> None:
-        text = text.replace(str(self.replay.root), ROOT)
-        if (scratch := str(self.player.scratch)) in text:
-            text = re.sub(rf"{re.escape(scratch)}(?:/private-\w+)?", TMP, text)
-        new_lines = [
-            strip_escapes(line).rstrip()
-            for line in re.split(r"\r\n|\n|\r", make_encodable(text, "utf-8"))
-        ]
+    def _collect_output(self, stack: Stack, channel: Channel, text: str) -> None:
+        text = make_encodable(self._replace_temporary_paths(text), "utf-8")
+        lines = [strip_escapes(line).rstrip() for line in _LINE_BREAK.split(text)]
+
         printed = self.printed[stack.id]
         sections = {"stderr": printed.log, "message": printed.messages, "diff": printed.diff}
-        sections[channel] += new_lines
-        self.lines += new_lines
+        sections[channel].extend(lines)
+        self.log_lines.extend(lines)
 
-
-def _play_step(  # noqa: PLR0913
-    scenario: Scenario,
-    ask: ActionStep,
-    scratch: Path,
-    result: ReplayResult,
-    discovered: Discovered | None,
-    *,
-    old_format: bool,
-) -> None:
-    step = _StepReplay(result.recording, ask, scratch)
-    step.shows_inputs = scenario.show_inputs
-    player = step.player
-    player.show_values, player.old_format = scenario.show_values, old_format
-    try:
-        step.play(discovered)
-    except Exception as error:
-        error.add_note(f"in step {ask.name} of {result.recording.path}")
-        raise
-    result.rows += player.rows
-    result.relayed += step.lines
-    result.seen[ask.name] = player.seen
-    if old_format:
-        older = (
-            {key: value for key, value in seen.items() if key not in _NEWER_KEYS}
-            for seen in player.seen
-        )
-        result.shown[ask.name] = [StackSnapshot(json.loads(json.dumps(seen)), []) for seen in older]
-    else:
-        rows = {row.stack: row for row in player.rows}
-        is_worth_repeating = (
-            player.has_hidden_values
-            and any(row.changes for row in player.rows)
-            and ask.does != "deploy"
-            and not step.replay.missing
-        )
-        full_rows = (
-            _rows_with_all_values(result.recording, ask, scratch, discovered)
-            if is_worth_repeating
-            else {}
-        )
-        result.shown[ask.name] = [
-            shown(
-                seen,
-                rows.get(seen["stack"]),
-                step.printed[seen["stack"]],
-                full_rows.get(seen["stack"]),
-            )
-            for seen in player.seen
-        ]
-    if step.replay.missing:
-        raise CommandsDifferError(
-            "\n".join(step.replay.missing), result, ask.name, is_complete=False
-        )
-    if left := step.replay.leftovers():
-        stacks = ", ".join(seen["stack"] for seen in player.seen)
-        heading = f"Recorded and not asked for (step {ask.name} of {result.recording.path}, stack {stacks}):"
-        raise CommandsDifferError("\n  ".join([heading, *left]), result, ask.name, is_complete=True)
-
-
-def _rows_with_all_values(
-    recording: Recording, ask: ActionStep, scratch: Path, discovered: Discovered | None
-) -> dict[str, Row]:
-    """Play the step again as if ``showValues`` matched every path. Showing values runs no other command."""
-    step = _StepReplay(recording, ask, scratch)
-    step.player.shows_all_values = True
-    step.play(discovered)
-    return {row.stack: row for row in step.player.rows}
-
-
-def refuse_outdated(scenario: Scenario, recording: Recording, expected: Checkouts) -> None:
-    """Raise ``RecordingError`` if the scenario or its files changed since ``recording`` was made."""
-    advice = how_to_record(scenario, recording.versions.get(scenario.tool, ""))
-    asked = [(ask.name, ask.does) for ask in scenario.recorded]
-    recorded = [(step.name, step.action) for step in recording.steps]
-    if asked != recorded or scenario.repository != recording.repository:
-        raise RecordingError(f"{recording.path} is of another {scenario.file.name}{advice}")
-    for name, checkout in expected.items():
-        if recording.step(name).files != checkout.files:
-            raise RecordingError(
-                f"{recording.path}: the files of step {name} are not what {scenario.file.name} now makes of "
-                f"examples/{scenario.example}{advice}"
-            )
-    if scenario.digest and pins.find_scenario_digest(recording) not in ("", scenario.digest):
-        raise RecordingError(
-            f"{recording.path} was recorded before the steps or the setting of {scenario.file.name} changed{advice}"
-        )
+    def _replace_temporary_paths(self, text: str) -> str:
+        text = text.replace(str(self.replay.root), ROOT)
+        scratch = str(self.player.scratch)
+        if scratch in text:
+            text = re.sub(rf"{re.escape(scratch)}(?:/private-\w+)?", TMP, text)
+        return text

@@ -1,6 +1,10 @@
-"""The snapshots of a scenario: ``snapshots/<scenario>/<version>.json`` holds data, and ``<version>.txt`` wording.
+"""Reads and writes the snapshot files of a scenario, and tells syrupy where they are.
 
-A data snapshot of format 1 is a bare list with the wording inside, and has no ``.txt``. It is still compared.
+Each scenario has two files for each version of its tool. ``snapshots/<scenario>/<version>.json``
+contains the data, and ``<version>.txt`` next to it contains the wording.
+
+A snapshot of format 1 is a bare JSON list that includes the wording, and has no ``.txt`` file.
+Replays still compare against such snapshots.
 """
 
 import json
@@ -20,122 +24,129 @@ from recorder.store import SNAPSHOTS_DIRECTORY, WORDING_SUFFIX
 
 FORMAT: Final = 2
 
-Steps = Mapping[str, Sequence[StackSnapshot]]
-"""What each step showed, by its name."""
+Snapshot = Mapping[str, Sequence[StackSnapshot]]
+"""The snapshots of each step's stacks, keyed by the step's name."""
 
-_HEADING: Final = re.compile(r"=== step ([^:]*): stack (.*)")
+_HEADING: Final = re.compile(r"=== step (?P<step>[^:]*): stack (?P<stack>.*)")
 
 
-class _BesideScenario(SingleFileSnapshotExtension):
-    """One file for each scenario and version. Only the snapshot of a scenario or version that is gone is unused.
-
-    To syrupy a snapshot is unused when its test did not get as far as comparing it, for one because the recording has
-    no answer; ``--snapshot-update`` would delete it.
-    """
+class _ScenarioSnapshots(SingleFileSnapshotExtension):
+    """A syrupy extension that keeps one file for each scenario and version."""
 
     @classmethod
     def dirname(cls, *, test_location: PyTestLocation) -> str:
-        """Return where a scenario's snapshots are: not where syrupy's other extensions look for theirs."""
-        scenario = Path(test_location.filepath)
-        return str(scenario.parent / SNAPSHOTS_DIRECTORY / scenario.stem)
+        """Use a directory of our own, in which syrupy's other extensions don't look."""
+        scenario_file = Path(test_location.filepath)
+        return str(scenario_file.parent / SNAPSHOTS_DIRECTORY / scenario_file.stem)
 
-    def discover_snapshots(self, **terms: Any) -> SnapshotCollections:
-        """Return the snapshots that ``--snapshot-update`` may delete. Without it, the test of orphans names them."""
-        test = terms["test_location"].item
+    def discover_snapshots(self, **options: Any) -> SnapshotCollections:
+        """Return only the snapshots whose scenario or version no longer exists.
+
+        ``--snapshot-update`` deletes every discovered snapshot that no test compared. That must not
+        happen to a test that failed earlier, for example because its recording lacks a command.
+        """
+        test = options["test_location"].item
         unused = SnapshotCollections()
         if not test.config.option.update_snapshots:
+            # In a normal run, the orphans test reports these files.
             return unused
-        played = ToolScenarios(test.path.parent)
-        for collection in super().discover_snapshots(**terms):
+
+        scenarios = ToolScenarios(test.path.parent)
+        for collection in super().discover_snapshots(**options):
             file = Path(collection.location)
-            if played.why_not(file.parent.name, file.stem):
+            if scenarios.explain_unplayed(name=file.parent.name, version=file.stem):
                 unused.add(collection)
         return unused
 
 
-class DataSnapshots(_BesideScenario, JSONSnapshotExtension):
-    """The ``.json`` files."""
+class DataSnapshots(_ScenarioSnapshots, JSONSnapshotExtension):
+    """The extension for the ``.json`` files."""
 
     def serialize(self, data: Any, **_options: Any) -> str:
-        """Write plain JSON data as syrupy does, without its slow walk for other types."""
-        return _json_text(data)
+        """Produce the same text as syrupy, without its slow search for types that JSON lacks."""
+        return _to_json(data)
 
 
-class WordingSnapshots(_BesideScenario):
-    """The ``.txt`` files."""
+class WordingSnapshots(_ScenarioSnapshots):
+    """The extension for the ``.txt`` files."""
 
     _write_mode = WriteMode.TEXT
     file_extension = WORDING_SUFFIX.removeprefix(".")
 
 
-def data_document(steps: Steps, *, old_format: bool = False) -> Any:
-    """Return the content of a data snapshot."""
-    listed = [
-        {"step": name, "stacks": [stack.data for stack in stacks]} for name, stacks in steps.items()
-    ]
-    return listed if old_format else {"format": FORMAT, "steps": listed}
+def build_data(snapshot: Snapshot, *, old_format: bool = False) -> Any:
+    """Return the document for the ``.json`` file."""
+    steps = []
+    for name, stacks in snapshot.items():
+        steps.append({"step": name, "stacks": [stack.data for stack in stacks]})
+    return steps if old_format else {"format": FORMAT, "steps": steps}
 
 
-def wording_document(steps: Steps) -> str:
-    """Return the content of a wording snapshot. Text is indented, so no line of it can pass for a heading."""
-    blocks = (
-        "\n".join(
-            [
-                f"=== step {name}: stack {stack.stack}",
-                *(f"  {line}".rstrip() for line in stack.text),
-            ]
-        )
-        + "\n"
-        for name, stacks in steps.items()
-        for stack in stacks
-    )
+def format_wording(snapshot: Snapshot) -> str:
+    """Return the text for the ``.txt`` file."""
+    blocks = []
+    for name, stacks in snapshot.items():
+        for stack in stacks:
+            heading = f"=== step {name}: stack {stack.stack_id}"
+
+            # The indentation keeps a line of the text from being mistaken for a heading.
+            lines = [f"  {line}".rstrip() for line in stack.text]
+            blocks.append("\n".join([heading, *lines]) + "\n")
     return "\n".join(blocks)
 
 
 def has_old_format(file: Path) -> bool:
-    """Tell whether ``file`` is a data snapshot of format 1."""
     return file.is_file() and file.read_bytes().startswith(b"[")
 
 
 def read(file: Path) -> dict[str, list[StackSnapshot]]:
-    """Return what the data snapshot ``file`` and its wording hold; nothing if it is missing or damaged."""
+    """Read the ``.json`` file and its wording. Return no steps if it is missing or damaged."""
+    snapshot = {}
     try:
         document = json.loads(file.read_bytes())
         wording = _read_wording(file.with_suffix(WORDING_SUFFIX))
-        return {
-            step["step"]: [
-                StackSnapshot(data, wording.get((step["step"], data["stack"]), []))
+        steps = document if isinstance(document, list) else document["steps"]
+        for step in steps:
+            name = step["step"]
+            snapshot[name] = [
+                StackSnapshot(data, text=wording.get((name, data["stack"]), []))
                 for data in step["stacks"]
             ]
-            for step in (document if isinstance(document, list) else document["steps"])
-        }
     except (OSError, ValueError, LookupError, TypeError):
         return {}
+    return snapshot
 
 
 def _read_wording(file: Path) -> dict[tuple[str, str], list[str]]:
+    """Return the lines of each block, keyed by the step's name and the stack's id."""
+    if not file.is_file():
+        return {}
+
     blocks: dict[tuple[str, str], list[str]] = {}
-    lines: list[str] = []
-    for line in file.read_text("utf-8").split("\n") if file.is_file() else ():
+    current_block: list[str] = []
+    for line in file.read_text("utf-8").split("\n"):
         if heading := _HEADING.fullmatch(line):
-            lines = blocks[heading[1], heading[2]] = []
+            current_block = []
+            blocks[heading["step"], heading["stack"]] = current_block
         else:
-            lines.append(line.removeprefix("  "))
-    return {key: lines[:-1] for key, lines in blocks.items()}  # each block ends with an empty line
+            current_block.append(line.removeprefix("  "))
+
+    # Drop the empty line that ends each block.
+    return {key: lines[:-1] for key, lines in blocks.items()}
 
 
-def write(file: Path, steps: Steps) -> None:
-    """Write the data snapshot ``file`` and its wording, as ``--snapshot-update`` would."""
+def write(file: Path, snapshot: Snapshot) -> None:
+    """Write the ``.json`` file and its wording, as ``--snapshot-update`` would."""
     file.parent.mkdir(parents=True, exist_ok=True)
-    file.write_text(_json_text(data_document(steps)), "utf-8")
-    file.with_suffix(WORDING_SUFFIX).write_text(wording_document(steps), "utf-8")
+    file.write_text(_to_json(build_data(snapshot)), "utf-8")
+    file.with_suffix(WORDING_SUFFIX).write_text(format_wording(snapshot), "utf-8")
 
 
 def remove(file: Path) -> None:
-    """Remove the data snapshot ``file`` and its wording."""
+    """Remove the ``.json`` file and its wording."""
     file.unlink(missing_ok=True)
     file.with_suffix(WORDING_SUFFIX).unlink(missing_ok=True)
 
 
-def _json_text(document: Any) -> str:
+def _to_json(document: Any) -> str:
     return json.dumps(document, indent=2, ensure_ascii=False, sort_keys=True) + "\n"

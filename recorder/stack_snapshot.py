@@ -1,25 +1,37 @@
-"""All that a user gets from one step for one stack, split into data and wording."""
+"""Builds the snapshot of one stack in one step: everything that a user would see of it.
+
+The snapshot keeps data and wording apart, so that rewording a message leaves the data unchanged.
+
+Scenarios put the word ``CANARY`` into values, and tests search the snapshots for it to detect
+leaks. This module replaces the word in the places that are allowed to show a value: shown values,
+the job log, the tool's diff and its input files. Anywhere else it stays, for those tests to find.
+"""
 
 import json
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable
 from dataclasses import dataclass, field, replace
 from typing import Any, Final
 
-from recorder.inputs import input_lines
+from recorder.inputs import InputFile, format_inputs
 from recorder.scenarios.player import StackResult
 from sluiceway.job_log import gaps
 from sluiceway.model.changes import ShownValue
 from sluiceway.model.rows import Row
 from sluiceway.reports.text import row_lines
 
-MARKER: Final = "<marker>"
-"""Replaces ``CANARY`` in the places that may show a value: shown values, the job log and the tool's diff."""
-
 _CANARY: Final = "CANARY"
+MARKER: Final = "<marker>"
+"""The replacement for ``CANARY``."""
+
 _NAMES_WITH_WORDING: Final = ("cause", "expected", "place")
-_CUTS: Final = {gaps.LINE_CUT_NOTE: " <line cut>", gaps.OUTPUT_CUT_NOTE: " <output cut>"}
-_TOKEN: Final = re.compile(r"[^\s,;()`]+")
+"""The keys of a reason's ``names`` whose values are prose."""
+
+_CUT_NOTE_TOKENS: Final = {
+    gaps.LINE_CUT_NOTE: " <line cut>",
+    gaps.OUTPUT_CUT_NOTE: " <output cut>",
+}
+_WORD: Final = re.compile(r"[^\s,;()`]+")
 
 
 @dataclass
@@ -29,144 +41,175 @@ class PrintedOutput:
     log: list[str] = field(default_factory=list)
     """The tool's stderr."""
     diff: list[str] = field(default_factory=list)
-    """The tool's stdout that is meant for a person."""
+    """The part of the tool's stdout that is meant for the user."""
     messages: list[str] = field(default_factory=list)
-    """Log lines that Sluiceway or the adapter composed."""
-    inputs: list[tuple[str, list[str]]] = field(default_factory=list)
+    """The log lines that Sluiceway or the adapter wrote."""
+    inputs: list[InputFile] = field(default_factory=list)
     """The private files that commands named, if the scenario has ``showInputs``."""
 
 
 @dataclass(frozen=True, slots=True)
 class StackSnapshot:
-    """One stack in one step. Rewording a message changes ``text`` and never ``data``."""
+    """One stack in one step. Rewording a message changes ``text`` but never ``data``."""
 
     data: dict[str, Any]
     text: list[str]
 
     @property
-    def stack(self) -> str:
-        """The stack's id."""
+    def stack_id(self) -> str:
         return str(self.data["stack"])
 
 
-def shown(
-    seen: StackResult,
+def build_stack_snapshot(
+    result: StackResult,
     row: Row | None,
     printed: PrintedOutput,
     row_with_all_values: Row | None = None,
 ) -> StackSnapshot:
-    """Split a stack's result. ``row_with_all_values`` is its row if ``showValues`` matched every path."""
-    known_names = set(_known_names(row)) if row else set()
-    data = _with_values_unmarked(seen)
-    text = [line.text for line in row_lines(_row_unmarked(row))] if row else []
-    for key in ("reason", "driftReason"):
-        if reason := seen.get(key):
-            data[key] = _reason_data(reason, known_names)
-            text += [] if row else reason["text"].splitlines()
+    """Split a stack's result into data and wording.
+
+    ``row`` is None for actions that produce no row, such as a version check.
+    ``row_with_all_values`` is the row as it would be if ``showValues`` matched every path.
+    """
+    data = _build_result_data(result, row)
+
+    optional_data: dict[str, Any] = {}
     if row:
-        data["notes"] = [{"mentions": _mentions(note, known_names)} for note in row.notes]
-    extras = {
-        "upkeep": row and row.upkeep,
-        "refreshed": row and row.refreshed,
-        "footprint": row and list(row.footprint.addresses),
-        "allValues": row_with_all_values and _all_values(row_with_all_values),
-        "log": [_without_cut_wording(_unmarked(line)) for line in printed.log],
-        "diff": [_without_cut_wording(_unmarked(line)) for line in printed.diff],
-        "inputs": [_unmarked(line) for line in input_lines(printed.inputs)],
-    }
-    text += [f"log: {_unmarked(line)}".rstrip() for line in printed.messages]
-    return StackSnapshot(data | {key: value for key, value in extras.items() if value}, text)
+        optional_data["upkeep"] = row.upkeep
+        optional_data["refreshed"] = row.refreshed
+        optional_data["footprint"] = list(row.footprint.addresses)
+    if row_with_all_values:
+        optional_data["allValues"] = _list_values_by_address(row_with_all_values)
+    optional_data["log"] = [_normalize_tool_line(line) for line in printed.log]
+    optional_data["diff"] = [_normalize_tool_line(line) for line in printed.diff]
+    optional_data["inputs"] = [_replace_canary(line) for line in format_inputs(printed.inputs)]
+    data |= {key: value for key, value in optional_data.items() if value}
+
+    return StackSnapshot(data, _build_text(result, row, printed))
 
 
-def _reason_data(reason: dict[str, Any], known_names: set[str]) -> dict[str, Any]:
+def _build_text(result: StackResult, row: Row | None, printed: PrintedOutput) -> list[str]:
+    lines: list[str] = []
+    if row:
+        lines += [line.text for line in row_lines(_normalize_row(row))]
+    else:
+        for reason in _get_reasons(result).values():
+            lines += reason["text"].splitlines()
+
+    lines += [f"log: {_replace_canary(message)}".rstrip() for message in printed.messages]
+    return lines
+
+
+def _build_result_data(result: StackResult, row: Row | None) -> dict[str, Any]:
+    """Return a copy of ``result`` in which reasons and notes are reduced to their facts."""
+    row_names = _collect_names(row) if row else set()
+    data = dict(json.loads(json.dumps(result), object_hook=_replace_canary_in_json_object))
+
+    for key, reason in _get_reasons(result).items():
+        data[key] = _build_reason_data(reason, row_names)
+    if row:
+        data["notes"] = [{"mentions": _find_mentions(note, row_names)} for note in row.notes]
+    return data
+
+
+def _get_reasons(result: StackResult) -> dict[str, dict[str, Any]]:
+    return {key: result[key] for key in ("reason", "driftReason") if result.get(key)}
+
+
+def _build_reason_data(reason: dict[str, Any], row_names: set[str]) -> dict[str, Any]:
     data = {key: value for key, value in reason.items() if key != "text"}
     data["names"] = {
         key: "<text>" if key in _NAMES_WITH_WORDING else name
         for key, name in reason["names"].items()
     }
-    mentions = _mentions(reason["text"], known_names)
-    return data | {"mentions": mentions} if mentions else data
+    if mentions := _find_mentions(reason["text"], row_names):
+        data["mentions"] = mentions
+    return data
 
 
-def _known_names(row: Row) -> Iterator[str]:
-    """Yield the addresses, names and paths of the row."""
-    yield from row.footprint.addresses
-    yield from (address.partition("/")[2] for address in row.footprint.addresses)
+def _collect_names(row: Row) -> set[str]:
+    """Return the addresses, object names, field paths and field managers in ``row``."""
+    names: set[str] = set()
+    for address in row.footprint.addresses:
+        _kind, _, name = address.partition("/")
+        names.update((address, name))
+
     for change in (*row.changes, *(row.drift or ())):
-        yield from (
-            change.address,
-            change.name,
-            *change.changed_keys,
-            *(edit.path for edit in change.edits),
-        )
-        yield from (holder.manager for holder in change.holders)
+        names.update((change.address, change.name))
+        names.update(change.changed_keys)
+        names.update(edit.path for edit in change.edits)
+        names.update(owner.manager for owner in change.holders)
+    return names
 
 
-def _mentions(text: str, known_names: set[str]) -> list[str]:
-    """Return the row's names in ``text``, sorted. A name that is a plain word could be part of the wording."""
-    tokens = {token.rstrip(".:") for token in _TOKEN.findall(text)}
-    return sorted(token for token in tokens & known_names if token and not token.isalpha())
+def _find_mentions(text: str, row_names: set[str]) -> list[str]:
+    """Return the row's names that occur in ``text``, sorted."""
+    words = {word.rstrip(".:") for word in _WORD.findall(text)}
+
+    # A name that consists only of letters could be part of the wording.
+    return sorted(name for name in words & row_names if name and not name.isalpha())
 
 
-def _all_values(row: Row) -> dict[str, dict[str, list[str]]]:
-    by_address = {}
+def _list_values_by_address(row: Row) -> dict[str, dict[str, list[str]]]:
+    values_by_address = {}
     for change in row.changes:
-        values = _value_lines(change.values)
-        edits = _value_lines(value for edit in change.edits for value in edit.values)
-        if values or edits:
-            by_address[change.address] = (
-                {"values": values} if edits == values else {"values": values, "edits": edits}
-            )
-    return by_address
+        change_values = _format_values(change.values)
+        edit_values = _format_values(value for edit in change.edits for value in edit.values)
+        if not change_values and not edit_values:
+            continue
+
+        values_by_address[change.address] = {"values": change_values}
+        if edit_values != change_values:
+            values_by_address[change.address]["edits"] = edit_values
+    return values_by_address
 
 
-def _value_lines(values: Iterable[ShownValue]) -> list[str]:
-    return [
-        f"{value.path}: {_unmarked(repr(value.old))} -> {_unmarked(repr(value.new))}"
-        for value in values
-    ]
+def _format_values(values: Iterable[ShownValue]) -> list[str]:
+    lines = []
+    for value in values:
+        old = _replace_canary(repr(value.old))
+        new = _replace_canary(repr(value.new))
+        lines.append(f"{value.path}: {old} -> {new}")
+    return lines
 
 
-def _with_values_unmarked(seen: StackResult) -> dict[str, Any]:
-    """Return a copy of ``seen``. A marker stays wherever no value may be, so that a search for markers finds it."""
-
-    def unmark(node: dict[str, Any]) -> dict[str, Any]:
-        return node | {
-            side: _unmarked(node[side])
-            for side in ("old", "new")
-            if side in node and "path" in node
-        }
-
-    return dict(json.loads(json.dumps(seen), object_hook=unmark))
+def _normalize_tool_line(line: str) -> str:
+    """Replace the canary, and our notes about cut output, whose wording must stay out of data."""
+    line = _replace_canary(line)
+    for note, token in _CUT_NOTE_TOKENS.items():
+        line = line.replace(note, token)
+    return line
 
 
-def _row_unmarked(row: Row) -> Row:
-    def unmark(values: Iterable[ShownValue]) -> tuple[ShownValue, ...]:
-        return tuple(
-            replace(
-                value,
-                old=value.old and _unmarked(value.old),
-                new=value.new and _unmarked(value.new),
-            )
-            for value in values
+def _normalize_row(row: Row) -> Row:
+    """Return ``row`` without its duration, and with the canary replaced in its shown values."""
+    changes = []
+    for change in row.changes:
+        edits = tuple(
+            replace(edit, values=_replace_canary_in_values(edit.values)) for edit in change.edits
         )
-
-    changes = (
-        replace(
-            change,
-            values=unmark(change.values),
-            edits=tuple(replace(edit, values=unmark(edit.values)) for edit in change.edits),
-        )
-        for change in row.changes
-    )
+        values = _replace_canary_in_values(change.values)
+        changes.append(replace(change, values=values, edits=edits))
     return replace(row, seconds=0.0, changes=tuple(changes))
 
 
-def _unmarked(text: str) -> str:
+def _replace_canary_in_values(values: Iterable[ShownValue]) -> tuple[ShownValue, ...]:
+    replaced = []
+    for value in values:
+        old = None if value.old is None else _replace_canary(value.old)
+        new = None if value.new is None else _replace_canary(value.new)
+        replaced.append(replace(value, old=old, new=new))
+    return tuple(replaced)
+
+
+def _replace_canary_in_json_object(json_object: dict[str, Any]) -> dict[str, Any]:
+    """Replace the canary if the object is a shown value: a ``path`` with ``old`` or ``new``."""
+    if "path" in json_object:
+        for side in ("old", "new"):
+            if side in json_object:
+                json_object[side] = _replace_canary(json_object[side])
+    return json_object
+
+
+def _replace_canary(text: str) -> str:
     return text.replace(_CANARY, MARKER)
-
-
-def _without_cut_wording(line: str) -> str:
-    for wording, token in _CUTS.items():
-        line = line.replace(wording, token)
-    return line

@@ -1,4 +1,8 @@
-"""The files of recordings and snapshots: where they are, and how one is saved whole or not at all."""
+"""Locates a scenario's recordings and snapshots, and loads and saves the recordings.
+
+A recording of the current format is one YAML file. A recording of format 1 is a directory with a
+manifest, the files of each step, and one file for each output.
+"""
 
 import os
 import shlex
@@ -18,21 +22,19 @@ from sluiceway.recordings.reading import load_recording, parse_recording, read_f
 
 SNAPSHOTS_DIRECTORY = "snapshots"
 WORDING_SUFFIX = ".txt"
-"""The suffix of a wording snapshot, which lies beside the data snapshot."""
 
 
 def recording_path(scenario: Scenario, version: str) -> Path:
-    """Return the file of ``scenario``'s recording with the tool's ``version``."""
     return scenario.home / "recordings" / scenario.tool / version / f"{scenario.name}{SUFFIX}"
 
 
 def snapshot_path(scenario: Scenario, version: str) -> Path:
-    """Return the file of that recording's data snapshot."""
+    """Return the path of the data snapshot. The wording snapshot differs only in its suffix."""
     return scenario.file.parent / SNAPSHOTS_DIRECTORY / scenario.name / f"{version}.json"
 
 
 def load(scenario: Scenario, version: str) -> Recording:
-    """Return ``scenario``'s recording with ``version``; raise ``RecordingError`` that says how to record it."""
+    """Load the scenario's recording, or raise a ``RecordingError`` that says how to record it."""
     try:
         return load_recording(recording_path(scenario, version))
     except RecordingError as error:
@@ -40,7 +42,7 @@ def load(scenario: Scenario, version: str) -> Recording:
 
 
 def check_recorded_version(scenario: Scenario, version: str, recording: Recording) -> None:
-    """Raise ``RecordingError`` if ``recording`` stands in the place of a ``version`` that did not make it."""
+    """Raise ``RecordingError`` if ``recording`` was made with another version of the tool."""
     if recording.versions.get(scenario.tool) != version:
         raise RecordingError(
             f"{recording.path} was not made with {scenario.tool} {version}: it was copied or edited"
@@ -49,48 +51,67 @@ def check_recorded_version(scenario: Scenario, version: str, recording: Recordin
 
 
 def how_to_record(scenario: Scenario, version: str) -> str:
-    """Return the last line of an error that a new recording fixes."""
+    """Return a line with the record command, to append to an error that a new recording fixes."""
+    advice = record_advice(scenario.tool, scenario.name, version)
     home = os.path.relpath(scenario.home)
-    elsewhere = "" if home == "." else f" --home {shlex.quote(home)}"
-    return f"\n  {record_advice(scenario.tool, scenario.name, version)}{elsewhere}"
+    if home != ".":
+        advice += f" --home {shlex.quote(home)}"
+    return f"\n  {advice}"
 
 
-def find_extra_files(directory: Path) -> list[Path]:
-    """Return the files in a recording of format 1 that are no part of it."""
-    named = {
-        f"files/{step.name}/{file}"
-        for step in load_recording(directory).steps
-        for file in step.files
-    }
-    for step in yaml.safe_load((directory / MANIFEST).read_bytes())["steps"]:
-        named |= {
-            command.get(stream) for command in step["commands"] for stream in ("stdout", "stderr")
-        }
-    return [directory / name for name in sorted(read_files(directory).keys() - named - {MANIFEST})]
+def save(recording: Recording) -> None:
+    """Write the recording unless its file is up to date, and remove its directory of format 1."""
+    if not is_up_to_date(recording):
+        _write_atomically(recording)
+
+    format_1_directory = recording.path.with_suffix("")
+    if (format_1_directory / MANIFEST).is_file():
+        shutil.rmtree(format_1_directory)
 
 
-def matches_saved(recording: Recording) -> bool:
-    """Tell whether ``recording``'s file says the same already, whichever cluster and server made either."""
+def _write_atomically(recording: Recording) -> None:
+    file = recording.path
+    content = dump(recording).encode()
+    if parse_recording(content, file) != recording:
+        raise RecordingError(f"{file} would not read back as it was recorded")
+
+    file.parent.mkdir(parents=True, exist_ok=True)
+    temporary_file = file.with_name(f".{file.name}.new")
     try:
-        there = load_recording(recording.path)
-    except RecordingError:
-        return False
-    alike = there.path == recording.path and _heading(there) == _heading(recording)
-    return alike and there.steps in (
-        recording.steps,
-        _steps_on(there.versions.get("server", ""), recording),
-    )
+        temporary_file.write_bytes(content)
+        temporary_file.replace(file)
+    finally:
+        temporary_file.unlink(missing_ok=True)
 
 
 def is_up_to_date(recording: Recording) -> bool:
-    """Tell whether ``recording``'s file :func:`holds` the same, and is known to be of the same scenario."""
-    return matches_saved(recording) and recording.scenario_digest in (
-        "",
-        pins.find_scenario_digest(load_recording(recording.path)),
-    )
+    """Return whether the saved file has the same content and was made from the same scenario."""
+    if not matches_saved(recording):
+        return False
+    if not recording.scenario_digest:
+        return True
+    saved = load_recording(recording.path)
+    return recording.scenario_digest == pins.find_scenario_digest(saved)
 
 
-def _heading(recording: Recording) -> Recording:
+def matches_saved(recording: Recording) -> bool:
+    """Return whether the saved file has the same content, ignoring cluster and server version."""
+    try:
+        saved = load_recording(recording.path)
+    except RecordingError:
+        return False
+
+    # The paths differ if the saved recording is a directory of format 1.
+    if saved.path != recording.path:
+        return False
+    if _comparable_metadata(saved) != _comparable_metadata(recording):
+        return False
+    if saved.steps == recording.steps:
+        return True
+    return saved.steps == _replace_server_version(recording, saved.versions.get("server", ""))
+
+
+def _comparable_metadata(recording: Recording) -> Recording:
     return replace(
         recording,
         cluster="",
@@ -100,41 +121,31 @@ def _heading(recording: Recording) -> Recording:
     )
 
 
-def _steps_on(server: str, recording: Recording) -> tuple[RecordedStep, ...]:
-    """Return the steps with the version ``server`` in place of their own server's, which helm prints and is told."""
-    own = recording.versions.get("server", server)
+def _replace_server_version(recording: Recording, new_version: str) -> tuple[RecordedStep, ...]:
+    """Return the steps with another server version. It appears in helm's arguments and output."""
+    old_version = recording.versions.get("server", new_version)
 
-    def moved(command: RecordedCommand) -> RecordedCommand:
-        asked = replace(
-            command.invocation,
-            argv=tuple(word.replace(own, server) for word in command.invocation.argv),
-        )
-        return replace(
-            command, invocation=asked, stdout=command.stdout.replace(own.encode(), server.encode())
-        )
+    def convert(command: RecordedCommand) -> RecordedCommand:
+        argv = tuple(word.replace(old_version, new_version) for word in command.invocation.argv)
+        stdout = command.stdout.replace(old_version.encode(), new_version.encode())
+        return replace(command, invocation=replace(command.invocation, argv=argv), stdout=stdout)
 
     return tuple(
-        replace(step, commands=tuple(map(moved, step.commands))) for step in recording.steps
+        replace(step, commands=tuple(map(convert, step.commands))) for step in recording.steps
     )
 
 
-def save(recording: Recording) -> None:
-    """Write ``recording``'s file, unless it :func:`is_up_to_date`. It replaces a directory of format 1."""
-    if not is_up_to_date(recording):
-        _write(recording)
-    directory = recording.path.with_suffix("")
-    if (directory / MANIFEST).is_file():
-        shutil.rmtree(directory)
+def find_extra_files(directory: Path) -> list[Path]:
+    """Return the files in a recording of format 1 that are not part of the recording."""
+    used_names = {MANIFEST}
+    for step in load_recording(directory).steps:
+        used_names.update(f"files/{step.name}/{name}" for name in step.files)
 
+    # Only the manifest knows the names of the output files.
+    manifest = yaml.safe_load((directory / MANIFEST).read_bytes())
+    for manifest_step in manifest["steps"]:
+        for command in manifest_step["commands"]:
+            used_names.update((command.get("stdout"), command.get("stderr")))
 
-def _write(recording: Recording) -> None:
-    file, data = recording.path, dump(recording).encode()
-    if parse_recording(data, file) != recording:
-        raise RecordingError(f"{file} would not read back as it was recorded")
-    file.parent.mkdir(parents=True, exist_ok=True)
-    aside = file.with_name(f".{file.name}.new")
-    try:
-        aside.write_bytes(data)
-        aside.replace(file)
-    finally:
-        aside.unlink(missing_ok=True)
+    extra_names = read_files(directory).keys() - used_names
+    return [directory / name for name in sorted(extra_names)]

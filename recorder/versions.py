@@ -88,7 +88,7 @@ def server_minor(directory: Path, tool: str, version: str) -> str | None:
         return version.removeprefix("v").rpartition(".")[0]
 
     node = _read_section(directory, "servers").get(tool)
-    if node and node.plain() == "none":
+    if node and node.to_data() == "none":
         return None
 
     minor_by_prefix = _parse_servers(node)

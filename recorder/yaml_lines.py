@@ -1,4 +1,4 @@
-"""YAML that knows its lines: what a scenario file is read with, so that every error names its place."""
+"""Reads the recorder's YAML files node by node, so that every error can name its file and line."""
 
 import re
 from collections.abc import Collection, Iterable
@@ -17,105 +17,91 @@ from sluiceway.yaml_errors import explain_yaml_error
 
 
 class ScenarioError(Exception):
-    """A scenario that can't be read or played. The text says where and what, and holds no value of a manifest."""
+    """A scenario can't be read or played. The message never contains a value from a manifest."""
 
 
 def format_problems(problems: Iterable[Problem]) -> str:
-    """Return a line for each problem: ``file:line: key: problem``."""
-    return "\n".join(
-        ": ".join(filter(None, (f"{it.file}:{it.line or 1}", it.key, it.problem)))
-        for it in problems
-    )
+    """Return one line for each problem, in the form ``file:line: key: problem``."""
+    lines = []
+    for problem in problems:
+        parts = (f"{problem.file}:{problem.line or 1}", problem.key, problem.problem)
+        lines.append(": ".join(part for part in parts if part))
+    return "\n".join(lines)
 
 
 @dataclass(frozen=True, slots=True)
 class LocatedNode:
-    """One node of a YAML file, read on demand; each reader raises :class:`ScenarioError` with ``file:line``."""
+    """A YAML node and its file.
+
+    Each accessor expects a certain kind of node. For any other kind, it raises a ``ScenarioError``
+    that starts with ``file:line``.
+    """
 
     node: yaml.Node
     file: Path
 
     @classmethod
     def load(cls, file: Path) -> "LocatedNode":
-        """Read ``file``, which must hold one document."""
+        """Return the root node of ``file``, which must contain exactly one document."""
         try:
-            data = file.read_bytes()
+            content = file.read_bytes()
         except OSError as error:
             raise ScenarioError(f"{file}: can't be read ({error.strerror})") from None
-        return cls._parse(data, file)
+        return cls(_parse_document(content, file), file)
 
-    @classmethod
-    @lru_cache(maxsize=8)  # versions.yaml is read several times for each scenario
-    def _parse(cls, data: bytes, file: Path) -> "LocatedNode":
-        text = decode(data)
-        # The reader of sluiceway.yaml explains bad YAML. It refuses every tag; here YAML's own (!!str) are fine.
-        findings = parse(text, "is empty")[1] if isinstance(text, str) else [text]
-        wrong = to_problems(
-            [it for it in findings if "`tag:yaml.org," not in it.problem], str(file)
-        )
-        if wrong or not isinstance(text, str):
-            raise ScenarioError(format_problems(wrong))
-        try:
-            return cls(cast("yaml.Node", yaml.compose(text, Loader=yaml.CSafeLoader)), file)
-        except yaml.YAMLError as error:
-            cause = explain_yaml_error(text, error)
-            raise ScenarioError(f"{file}:{cause.line}: is not YAML: {cause.message}") from None
-
-    def where(self, *path: Segment) -> str:
-        """Return ``file:line`` of the key or item at ``path`` below this node, or of the nearest one above it."""
-        start = node = self.node
+    def location(self, *path: Segment) -> str:
+        """Return ``file:line`` of the key or item at ``path``, or of its nearest ancestor."""
+        node = self.node
+        line = node.start_mark.line
         for segment in path:
-            if isinstance(node, yaml.SequenceNode) and segment in range(len(node.value)):
-                start = node = node.value[segment]
-            elif isinstance(node, yaml.MappingNode) and (
-                pairs := [it for it in node.value if it[0].value == segment]
-            ):
-                start, node = pairs[0]
-            else:
+            child = _find_child(node, segment)
+            if child is None:
                 break
-        return f"{self.file}:{start.start_mark.line + 1}"
+            node, line = child
+        return f"{self.file}:{line + 1}"
 
     def fail(self, problem: str) -> NoReturn:
-        """Raise ``problem`` at this node."""
-        raise ScenarioError(f"{self.where()}: {problem}")
+        raise ScenarioError(f"{self.location()}: {problem}")
 
     def mapping(
-        self, known: Collection[str], *, required: Collection[str] = ()
+        self, allowed: Collection[str], *, required: Collection[str] = ()
     ) -> dict[str, "LocatedNode"]:
-        """Return the node's keys and values; a key that is not ``known`` is an error."""
+        """Return a mapping's values by key, after checking for unknown and missing keys."""
         if not isinstance(self.node, yaml.MappingNode):
             self.fail("a mapping is expected")
-        result: dict[str, LocatedNode] = {}
-        for key_node, value in self.node.value:
+
+        values: dict[str, LocatedNode] = {}
+        for key_node, value_node in self.node.value:
             key = LocatedNode(key_node, self.file)
             name = key.text()
-            if name not in known:
-                key.fail(f"unknown key {name!r}; known here: {', '.join(known)}")
-            result[name] = LocatedNode(value, self.file)
+            if name not in allowed:
+                key.fail(f"unknown key {name!r}; known here: {', '.join(allowed)}")
+            values[name] = LocatedNode(value_node, self.file)
+
         for name in required:
-            if name not in result:
+            if name not in values:
                 self.fail(f"the key {name!r} is missing")
-        return result
+        return values
 
     def keys(self) -> list[str]:
-        """Return the keys of a mapping, in the order they are written."""
+        """Return a mapping's keys in the order of the file."""
         if not isinstance(self.node, yaml.MappingNode):
             self.fail("a mapping is expected")
         return [LocatedNode(key, self.file).text() for key, _ in self.node.value]
 
     def items(self) -> list["LocatedNode"]:
-        """Return the items of a list."""
+        """Return a list's items."""
         if not isinstance(self.node, yaml.SequenceNode):
             self.fail("a list is expected")
         return [LocatedNode(item, self.file) for item in self.node.value]
 
     def text(self) -> str:
-        """Return a scalar as it is written."""
+        """Return a scalar as it is written, even if it looks like a number or a boolean."""
         if not isinstance(self.node, yaml.ScalarNode) or self.node.tag == "tag:yaml.org,2002:null":
             self.fail("a text is expected")
         return str(self.node.value)
 
-    def texts(self) -> tuple[str, ...]:
+    def strings(self) -> tuple[str, ...]:
         """Return a list of scalars as they are written."""
         return tuple(item.text() for item in self.items())
 
@@ -126,23 +112,29 @@ class LocatedNode:
             self.fail(f"one of {', '.join(choices)} is expected")
         return text
 
-    def matching(self, pattern: str, expected: str) -> str:
-        """Return a scalar that must match ``pattern``; ``expected`` is the error if it does not."""
-        return self.text() if re.fullmatch(pattern, self.text()) else self.fail(expected)
+    def boolean(self) -> bool:
+        return self.one_of(("true", "false")) == "true"
 
-    def as_texts(self) -> Any:
-        """Return the node as plain data, with every scalar as it is written."""
+    def matching(self, pattern: str, problem: str) -> str:
+        """Return a scalar that must match ``pattern``, or else fail with ``problem``."""
+        text = self.text()
+        if not re.fullmatch(pattern, text):
+            self.fail(problem)
+        return text
+
+    def to_untyped_data(self) -> Any:
+        """Return the node as dicts and lists, with every scalar as the string that was written."""
         if isinstance(self.node, yaml.MappingNode):
             return {
-                str(key.value): LocatedNode(value, self.file).as_texts()
+                str(key.value): LocatedNode(value, self.file).to_untyped_data()
                 for key, value in self.node.value
             }
         if isinstance(self.node, yaml.SequenceNode):
-            return [item.as_texts() for item in self.items()]
+            return [item.to_untyped_data() for item in self.items()]
         return self.node.value
 
-    def plain(self) -> Any:
-        """Return the node as plain data."""
+    def to_data(self) -> Any:
+        """Return the node as ``yaml.safe_load`` would."""
         loader = yaml.SafeLoader("")
         try:
             return loader.construct_document(self.node)
@@ -152,3 +144,36 @@ class LocatedNode:
             )
         finally:
             loader.dispose()
+
+
+# The cache is for versions.yaml, which is read several times for each scenario.
+@lru_cache(maxsize=8)
+def _parse_document(content: bytes, file: Path) -> yaml.Node:
+    text = decode(content)
+    if not isinstance(text, str):
+        raise ScenarioError(format_problems(to_problems([text], str(file))))
+
+    # The parser of sluiceway.yaml has good messages for bad YAML. It rejects every tag, but the
+    # standard tags, such as !!str, are allowed here.
+    _, findings = parse(text, "is empty")
+    findings = [finding for finding in findings if "`tag:yaml.org," not in finding.problem]
+    if problems := to_problems(findings, str(file)):
+        raise ScenarioError(format_problems(problems))
+
+    try:
+        return cast("yaml.Node", yaml.compose(text, Loader=yaml.CSafeLoader))
+    except yaml.YAMLError as error:
+        cause = explain_yaml_error(text, error)
+        raise ScenarioError(f"{file}:{cause.line}: is not YAML: {cause.message}") from None
+
+
+def _find_child(parent: yaml.Node, segment: Segment) -> tuple[yaml.Node, int] | None:
+    """Return the child at ``segment`` and its zero-based line. A value has the line of its key."""
+    if isinstance(parent, yaml.SequenceNode) and segment in range(len(parent.value)):
+        item = parent.value[segment]
+        return item, item.start_mark.line
+    if isinstance(parent, yaml.MappingNode):
+        for key, value in parent.value:
+            if key.value == segment:
+                return value, key.start_mark.line
+    return None

@@ -29,7 +29,7 @@ def changed_line(before: Any, after: Any, path: KeyPath) -> str:
 
 def _replay_rows(scenario: Scenario, version: str) -> dict[str, dict[str, Any]]:
     """Return the rows of a replay, by step and by stack."""
-    rows_by_step = replay(scenario, store.load(scenario, version)).seen
+    rows_by_step = replay(scenario, store.load(scenario, version)).results
     return {step: {row["stack"]: row for row in rows} for step, rows in rows_by_step.items()}
 
 

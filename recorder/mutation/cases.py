@@ -25,7 +25,7 @@ def load(file: Path, version: str) -> tuple[bytes, list[str]]:
         snapshots.read(snapshot),
         snapshots.has_old_format(snapshot),
     )
-    return pickle.dumps(case), [step.name for step in scenario.recorded]
+    return pickle.dumps(case), [step.name for step in scenario.recorded_steps]
 
 
 def passes(case: bytes, step: str) -> bool:

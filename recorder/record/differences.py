@@ -76,7 +76,7 @@ def verify_replay(scenario: Scenario, take: FinishedTake) -> ReplayResult:
         error.add_note(f"{problem}.\n{_REPLAY_ADVICE}")
         raise
 
-    if step_name := _find_step_with_other_results(take, replayed.seen):
+    if step_name := _find_step_with_other_results(take, replayed.results):
         raise RecordingError(f"{problem} (step {step_name}).\n{_REPLAY_ADVICE}")
     return replay(scenario, take.recording)
 

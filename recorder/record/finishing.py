@@ -20,7 +20,8 @@ from recorder.record.runner import Tape, TapedCommand
 from recorder.rules.applying import apply_rules, map_invocation, read_streams
 from recorder.rules.loading import DEFAULT_RULES
 from recorder.rules.values import TakeValues, is_json, join_pieces
-from recorder.scenarios.model import ActionStep, Scenario
+from recorder.scenarios.model import Scenario
+from recorder.scenarios.steps import ActionStep
 from sluiceway.adapters.recording import RecordingRules
 from sluiceway.recordings import PathPlaceholders, RecordedCommand, RecordedStep, Recording
 from sluiceway.recordings.format import as_bytes, as_text
@@ -157,7 +158,7 @@ def _build_recorded_step(
         stdout = as_bytes(replace_built_in(as_text(command.stdout)))
         stderr = as_bytes(replace_built_in(as_text(command.stderr)))
         recorded_commands.append(replace(command, stdout=stdout, stderr=stderr))
-    return RecordedStep(step.ask.name, step.ask.does, tuple(recorded_commands), step.files)
+    return RecordedStep(step.ask.name, step.ask.action, tuple(recorded_commands), step.files)
 
 
 def _check_placeholders(

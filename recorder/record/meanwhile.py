@@ -3,7 +3,7 @@
 from collections import deque
 from collections.abc import Iterable, Iterator
 
-from recorder.scenarios.model import Outside
+from recorder.scenarios.steps import Outside
 from sluiceway.processes import Command
 
 

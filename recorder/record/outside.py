@@ -7,7 +7,8 @@ from pathlib import Path
 from recorder.clusters.admin import Admin
 from recorder.clusters.api import wait_until
 from recorder.clusters.process_group import ProcessGroup
-from recorder.scenarios.model import Outside, ScenarioError
+from recorder.scenarios.steps import Outside
+from recorder.yaml_lines import ScenarioError
 
 TIMEOUT_SECONDS = 60.0
 

@@ -20,11 +20,12 @@ from recorder.record.runner import RecordingRunner, Tape
 from recorder.rules.loading import declared_variables, load_rules
 from recorder.scenarios import workdir
 from recorder.scenarios.check import resolve_tools
-from recorder.scenarios.model import ActionStep, Outside, Publish, ScenarioError, Step
 from recorder.scenarios.player import Player, StackResult, describe_failure
+from recorder.scenarios.steps import ActionStep, Outside, Publish, Step
 from recorder.services.charts import publish, remove_times
 from recorder.services.starting import open_services
 from recorder.tools import FLOORS, PLUGIN, PULUMI_SDK, get_tool
+from recorder.yaml_lines import ScenarioError
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import Command, ProcessRunner, Runner
 from sluiceway.recordings import PathPlaceholders
@@ -96,7 +97,7 @@ class _TakePlayer:
             self.admin.allow_pods(allowed=self.job.node_count > 0)
 
         for number, step in enumerate(self.scenario.steps, 1):
-            with self.scenario.at("steps", number - 1):
+            with self.scenario.locate_errors("steps", number - 1):
                 try:
                     self._run_step(step, number)
                 except AdminError as error:
@@ -169,7 +170,7 @@ class _TakePlayer:
 
         if meanwhile.pending:
             raise ScenarioError(
-                f"meanwhile was not run: the {step.does} ended before the command that it waits for"
+                f"meanwhile was not run: the {step.action} ended before the command that it waits for"
             )
         if tape is not None:
             _check_no_timeout(tape)
@@ -296,4 +297,4 @@ def _check_no_failure(step: ActionStep, results: list[StackResult]) -> None:
         if failure := describe_failure(result):
             failures += f"\n  {result['stack']}: {failure}"
     if failures:
-        raise ScenarioError(f"the arranged {step.does} failed{failures}{_MAY_FAIL_ADVICE}")
+        raise ScenarioError(f"the arranged {step.action} failed{failures}{_MAY_FAIL_ADVICE}")

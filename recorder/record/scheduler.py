@@ -134,7 +134,7 @@ class Scheduler:
             # Commands depend on each other through the cluster, so new ones can't be appended. The
             # whole scenario is recorded again.
             try:
-                self._replays.of(*test)
+                self._replays.get_replay(*test)
             except Exception as error:  # noqa: BLE001 # The test itself raises it again.
                 return isinstance(error, RecordingError)
         return record_mode in ("all", "rewrite")
@@ -217,7 +217,7 @@ class Scheduler:
 
     def _scenario(self, test: ScenarioVersion) -> Scenario:
         file, _version = test
-        return self._replays.checked(file)
+        return self._replays.get_scenario(file)
 
     def _recording_path(self, test: ScenarioVersion) -> Path:
         _file, version = test

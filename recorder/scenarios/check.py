@@ -1,4 +1,8 @@
-"""Finds the mistakes of a scenario that show in its files: its steps are gone through without a tool or a cluster."""
+"""Finds a scenario's mistakes without running a tool, and works out which tools it needs.
+
+The check is a dry run on a temporary copy of the example. It applies the steps that change files,
+and reads the configuration at each step in which Sluiceway would.
+"""
 
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
@@ -6,16 +10,17 @@ from pathlib import Path
 
 from recorder.providers import mirror, pulumi_home, shelf
 from recorder.scenarios import workdir
-from recorder.scenarios.model import ActionStep, Outside, Publish, Scenario, ScenarioError
-from recorder.scenarios.player import WrongStacks, chosen, discover_stacks
+from recorder.scenarios.model import Scenario
+from recorder.scenarios.player import InvalidConfigError, discover_stacks, select_stacks
+from recorder.scenarios.steps import ActionStep, FileStep, Outside, Publish
 from recorder.services.catalog import SERVICES
 from recorder.tools import PULUMI_SDK, get_tool
 from recorder.versions import all_versions, outside_tool
-from recorder.yaml_lines import format_problems
+from recorder.yaml_lines import ScenarioError, format_problems
 from sluiceway.adapters.registry import BUILT_IN
 from sluiceway.config.discovery import Discovered
 from sluiceway.config.file_checks import parse_key_path
-from sluiceway.model.stacks import Stack
+from sluiceway.model.stacks import Problem, Stack
 from sluiceway.processes.temp_dirs import private_directory
 from sluiceway.recordings.reading import read_files
 
@@ -29,122 +34,139 @@ class Checkout:
 
 
 Checkouts = dict[str, Checkout]
-"""The checkout of each recorded step, by the step's name."""
+"""The checkout of each recorded step, keyed by the step's name."""
 
 
 def check_scenario(scenario: Scenario, versions: Iterable[str] = ()) -> Checkouts:
-    """Go through ``scenario``, and return the checkouts whose files its recordings must hold.
+    """Check ``scenario``, and return the checkouts whose files its recordings must contain.
 
-    Raises :class:`ScenarioError`, with file and line, when it can't be played with ``versions``.
+    Raise a ``ScenarioError`` with file and line if it can't be played with each of ``versions``.
     """
-    checkouts: Checkouts = {}
-    discovered: Discovered | None = None  # valid until a step changes a file
     _check_services(scenario)
     with private_directory() as scratch:
-        root = scratch / "root"
-        workdir.create(scenario, root)
-        for index, step in enumerate(scenario.steps):
-            if isinstance(step, ActionStep):
-                discovered = discovered or _discover(scenario, index, root)
-                _check_stacks(scenario, index, step, discovered.stacks)
-                if step.recorded:
-                    checkouts[step.name] = Checkout(read_files(root), discovered)
-            elif isinstance(step, Publish):
-                if not (root / step.chart / "Chart.yaml").is_file():
-                    raise ScenarioError(
-                        f"{scenario.where('steps', index)}: {step.chart} holds no Chart.yaml"
-                    )
-            elif not isinstance(step, Outside):
-                with scenario.at("steps", index):
-                    workdir.apply_step(step, root)
-                discovered = None
+        checkouts = _dry_run(scenario, scratch / "root")
     for version in versions:
         resolve_tools(scenario, version)
     return checkouts
 
 
 def _check_services(scenario: Scenario) -> None:
-    """Refuse the use of a service that is not started: the recording would hold a failed look-up of its name."""
+    """Reject the use of a service that is not started, which would record a failed DNS lookup."""
     for key, entries in (("stacks", scenario.stacks), ("steps", scenario.steps)):
         for index, entry in enumerate(entries):
-            for name, service in SERVICES.items():
-                used = (
-                    entry.to == name
-                    if isinstance(entry, Publish)
-                    else f"://{service.address}" in str(entry)
-                )
-                if used and name not in scenario.services:
-                    raise ScenarioError(
-                        f"{scenario.where(key, index)}: {name} is not started: add it to services"
-                    )
+            for name in _find_used_services(entry):
+                if name not in scenario.services:
+                    location = scenario.location(key, index)
+                    raise ScenarioError(f"{location}: {name} is not started: add it to services")
 
 
-def _discover(scenario: Scenario, index: int, root: Path) -> Discovered:
+def _find_used_services(stack_or_step: object) -> list[str]:
+    if isinstance(stack_or_step, Publish):
+        return [stack_or_step.to]
+    text = str(stack_or_step)
+    return [name for name, service in SERVICES.items() if f"://{service.address}" in text]
+
+
+def _dry_run(scenario: Scenario, root: Path) -> Checkouts:
+    workdir.create(scenario, root)
+    checkouts: Checkouts = {}
+
+    # The stacks are discovered again only after a step has changed a file.
+    discovered: Discovered | None = None
+    for index, step in enumerate(scenario.steps):
+        if isinstance(step, ActionStep):
+            discovered = discovered or _discover(scenario, index, root)
+            with scenario.locate_errors("steps", index, "stack"):
+                for stack in select_stacks(step, discovered.stacks):
+                    _check_stack_tool(scenario, stack)
+            if step.recorded:
+                checkouts[step.name] = Checkout(read_files(root), discovered)
+
+        elif isinstance(step, Publish):
+            if not (root / step.chart / "Chart.yaml").is_file():
+                location = scenario.location("steps", index)
+                raise ScenarioError(f"{location}: {step.chart} holds no Chart.yaml")
+
+        elif isinstance(step, FileStep):
+            with scenario.locate_errors("steps", index):
+                workdir.apply_step(step, root)
+            discovered = None
+    return checkouts
+
+
+def _discover(scenario: Scenario, step_index: int, root: Path) -> Discovered:
     try:
         return discover_stacks(root)
-    except WrongStacks as wrong:
-        # After a step has changed sluiceway.yaml, its keys are no longer those of the scenario's own stacks.
-        changed = any(
-            getattr(step, "file", "") == workdir.CONFIG for step in scenario.steps[:index]
-        )
-        lines = [
-            f"{scenario.where(*parse_key_path(it.key))}: at step {index + 1}, {it.key}: {it.problem}"
-            if scenario.stacks and not changed and it.file == workdir.CONFIG
-            else f"{scenario.where('steps', index)}: {format_problems([it])}"
-            for it in wrong.problems
-        ]
+    except InvalidConfigError as error:
+        lines = [_locate_problem(scenario, step_index, problem) for problem in error.problems]
         raise ScenarioError("\n".join(lines)) from None
 
 
-def _check_stacks(
-    scenario: Scenario, index: int, ask: ActionStep, stacks: tuple[Stack, ...]
-) -> None:
-    with scenario.at("steps", index, "stack"):
-        for stack in chosen(ask, stacks):
-            # Only the scenario's tool is on PATH. Another package's adapter may well run it under another name.
-            if stack.tool != scenario.tool and stack.tool in {
-                *BUILT_IN,
-                *all_versions(scenario.home / "scenarios"),
-            }:
-                raise ScenarioError(
-                    f"the stack {stack.id} needs {stack.tool}, but scenarios/{scenario.tool}/ is for {scenario.tool}"
-                )
+def _locate_problem(scenario: Scenario, step_index: int, problem: Problem) -> str:
+    """Describe a problem of the configuration, at the line of the scenario that is to blame."""
+    # sluiceway.yaml mirrors the scenario's own ``stacks`` until a step changes it.
+    earlier_steps = scenario.steps[:step_index]
+    config_was_changed = any(
+        isinstance(step, FileStep) and step.file == workdir.CONFIG for step in earlier_steps
+    )
+    if scenario.stacks and not config_was_changed and problem.file == workdir.CONFIG:
+        location = scenario.location(*parse_key_path(problem.key))
+        return f"{location}: at step {step_index + 1}, {problem.key}: {problem.problem}"
+
+    return f"{scenario.location('steps', step_index)}: {format_problems([problem])}"
+
+
+def _check_stack_tool(scenario: Scenario, stack: Stack) -> None:
+    """Reject a stack that needs another known tool, because only the scenario's is on PATH."""
+    if stack.tool == scenario.tool:
+        return
+
+    # An unknown name is fine: another package's adapter may run the scenario's tool.
+    known_tools = {*BUILT_IN, *all_versions(scenario.home / "scenarios")}
+    if stack.tool in known_tools:
+        raise ScenarioError(
+            f"the stack {stack.id} needs {stack.tool}, "
+            f"but scenarios/{scenario.tool}/ is for {scenario.tool}"
+        )
 
 
 def resolve_tools(scenario: Scenario, version: str) -> dict[str, tuple[str, str]]:
-    """Return the tool and version behind each name that ``scenario`` runs when it is recorded with ``version``."""
-    found = dict.fromkeys(
-        (scenario.tool, get_tool(scenario.tool).program), (scenario.tool, version)
-    )
-    for index, name in _programs(scenario):
-        if name not in found:
-            tool = outside_tool(scenario.home / "scenarios", name, scenario.tool, version)
-            if tool is None:
-                raise ScenarioError(
-                    f"{scenario.where('steps', index)}: {name} is no tool that scenarios/versions.yaml lists "
-                    f"for use with {scenario.tool} {version}"
-                )
-            found[name] = tool
-    return found
+    """Map each program that runs while ``version`` is recorded to its tool and version."""
+    # A tool's program can have another name than the tool: opentofu is run as tofu.
+    main_programs = (scenario.tool, get_tool(scenario.tool).program)
+    tools_by_program = dict.fromkeys(main_programs, (scenario.tool, version))
+
+    for index, program in _list_outside_programs(scenario):
+        if program in tools_by_program:
+            continue
+        tool = outside_tool(scenario.home / "scenarios", program, scenario.tool, version)
+        if tool is None:
+            raise ScenarioError(
+                f"{scenario.location('steps', index)}: {program} is no tool that "
+                f"scenarios/versions.yaml lists for use with {scenario.tool} {version}"
+            )
+        tools_by_program[program] = tool
+    return tools_by_program
 
 
-def _programs(scenario: Scenario) -> Iterator[tuple[int, str]]:
-    """Yield each tool that a step runs beside the adapter, with the step's index."""
+def _list_outside_programs(scenario: Scenario) -> Iterator[tuple[int, str]]:
+    """Yield the step's index and the program for each command that no adapter runs."""
     for index, step in enumerate(scenario.steps):
-        for each in step.meanwhile if isinstance(step, ActionStep) else [step]:
-            if isinstance(each, Publish):
+        substeps = step.meanwhile if isinstance(step, ActionStep) else [step]
+        for substep in substeps:
+            if isinstance(substep, Publish):
                 yield index, "helm"
-            elif isinstance(each, Outside) and each.argv[0] != shelf.PROGRAM:
-                yield index, each.argv[0]
+            elif isinstance(substep, Outside) and substep.argv[0] != shelf.PROGRAM:
+                yield index, substep.argv[0]
 
 
 def list_providers(scenario: Scenario) -> list[str]:
-    """Return the providers that the scenario's example or steps name; for Pulumi, what runs its provider."""
+    """Return the providers that the example or the steps name. Pulumi needs its SDK instead."""
     if scenario.tool == pulumi_home.TOOL:
         return [PULUMI_SDK]
     if scenario.tool not in mirror.TOOLS:
         return []
-    files = read_files(scenario.home / "examples" / scenario.example).values()
-    return mirror.find_providers(
-        [repr(scenario.steps), *(data.decode(errors="replace") for data in files)]
-    )
+
+    example_files = read_files(scenario.home / "examples" / scenario.example)
+    sources = [content.decode(errors="replace") for content in example_files.values()]
+    return mirror.find_providers([repr(scenario.steps), *sources])

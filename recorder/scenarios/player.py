@@ -1,4 +1,8 @@
-"""Does a scenario's step as Sluiceway's own commands do it, with whatever ``Runner`` it is given."""
+"""Runs a scenario's action steps through the same code as Sluiceway's own commands.
+
+Recording and replaying both use the ``Player``. They differ only in the runners that they pass to
+it: one kind starts real tools, and the other answers from a recording.
+"""
 
 import tempfile
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
@@ -7,8 +11,8 @@ from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Any
 
-from recorder.scenarios.model import ActionStep, ScenarioError
-from recorder.yaml_lines import format_problems
+from recorder.scenarios.steps import ActionStep
+from recorder.yaml_lines import ScenarioError, format_problems
 from sluiceway.adapters.base import Adapter, Preview, ReadsElsewhere
 from sluiceway.adapters.registry import find_adapter
 from sluiceway.config.discovery import Discovered, discover
@@ -21,98 +25,94 @@ from sluiceway.model.stacks import Problem, Stack
 from sluiceway.processes import Runner
 from sluiceway.processes.environment import SEAL_KEY
 from sluiceway.reports.json import row_document
-from sluiceway.runs.deploy import Approved, Decision, deploy_stack
+from sluiceway.runs.deploy import Approved, deploy_stack
 from sluiceway.runs.diff import diff_stack
 from sluiceway.runs.host import Channel, Host
 from sluiceway.runs.job import Job
 from sluiceway.runs.preview import preview_stack
 
-OpenRunner = Callable[[Stack, float | None, Path], AbstractContextManager[Runner]]
+RunnerFactory = Callable[[Stack, float | None, Path], AbstractContextManager[Runner]]
+AdapterLookup = Callable[[str], Adapter | None]
+
 StackResult = dict[str, Any]
-"""What Sluiceway made of one stack in one step: its row as JSON without ``seconds``, and the saved plan's shape."""
+"""The result of one step for one stack, as JSON data.
+
+For a preview, drift check or deploy, it is the row without ``seconds``, plus the plan's shape.
+"""
+
+_MAX_PARALLEL_REQUESTS = 16
 
 
-_PARALLEL_REQUESTS = 16
-"""How many requests a ``parallel`` step may have under way."""
-
-
-class WrongStacks(ScenarioError):
-    """``sluiceway.yaml``, or the files of its stacks, have these ``problems``."""
+class InvalidConfigError(ScenarioError):
+    """Sluiceway would reject ``sluiceway.yaml`` or the files of its stacks."""
 
     def __init__(self, problems: tuple[Problem, ...]) -> None:
         super().__init__(format_problems(problems))
         self.problems = problems
 
 
-def _discard(_stack: Stack, _channel: Channel, _text: str) -> None:
-    """Print nothing."""
-
-
-class _Format1Masker(Masker):
-    """Masks as the release that wrote snapshots of format 1 did: the log, but not the rows."""
-
-    def exempt(self, names: Iterable[str]) -> None:
-        """Exempt no names."""
-
-    def contains_secret(self, text: str) -> bool:  # noqa: ARG002
-        return False
-
-    def mask_secrets(self, text: str) -> str:
-        return text
+def _discard_output(_stack: Stack, _channel: Channel, _text: str) -> None:
+    pass
 
 
 @dataclass(eq=False)
 class Player(Host):
-    """Does steps in ``root``, the repository ``repository``, with the runners that ``runner_factory`` gives.
-
-    ``scratch`` is a directory for private ones. ``find`` gives the adapter of a tool.
-    """
+    """The host that runs action steps on the repo in ``root``."""
 
     root: Path
     repository: str
-    runner_factory: OpenRunner
+    runner_factory: RunnerFactory
     scratch: Path
-    find: Callable[[str], Adapter | None] = find_adapter
-    rows: list[Row] = field(default_factory=list)
-    """The rows of every step that was played, for who wants to report them."""
-    on_output: Callable[[Stack, Channel, str], None] = _discard
+    """The directory in which private directories are created."""
+    adapter_lookup: AdapterLookup = find_adapter
+    on_output: Callable[[Stack, Channel, str], None] = _discard_output
     """Receives what a job would print, after masking."""
     show_values: tuple[str, ...] | None = None
-    """Globs that replace ``dashboard.showValues`` of the repo."""
+    """Globs that replace the repo's ``dashboard.showValues``."""
     shows_all_values: bool = False
     old_format: bool = False
-    """Play as snapshots of format 1 were made: no shown values, no masked names, and no environment for the adapter."""
+    """Play as for a snapshot of format 1: no shown values, no masking in rows, no environment."""
+
+    rows: list[Row] = field(default_factory=list)
+    """The rows of all steps that were played."""
+    results: list[StackResult] = field(default_factory=list)
+    """The results of the last step. They are set even if an adapter raised an exception."""
     has_hidden_values: bool = False
     """Whether an adapter had a value that ``showValues`` does not match."""
-    seen: list[StackResult] = field(default_factory=list)
-    """The result of the last step, also if an adapter raised an exception."""
 
-    _ask: ActionStep = field(init=False, repr=False)
+    # The state of the current step.
+    _step: ActionStep = field(init=False, repr=False)
     _first_stack: Stack = field(init=False, repr=False)
     _exceptions: list[Exception] = field(default_factory=list, init=False, repr=False)
-    _shared: dict[object, Any] = field(default_factory=dict, init=False, repr=False)
+    _shared_cache: dict[object, Any] = field(default_factory=dict, init=False, repr=False)
+    _shapes: dict[str, tuple[str, ...]] = field(default_factory=dict, init=False, repr=False)
 
-    def shared_cache(self, stack: Stack) -> dict[object, Any]:  # noqa: ARG002
-        return self._shared if self._ask.parallel else {}
+    def play(self, step: ActionStep, discovered: Discovered | None = None) -> list[StackResult]:
+        """Run ``step`` and return each stack's result, or raise an adapter's first exception.
 
-    def play(self, ask: ActionStep, discovered: Discovered | None = None) -> list[StackResult]:
-        """Do ``ask`` and return each stack's result. Raises the first exception of an adapter.
-
-        ``discovered`` is the configuration of ``root``, if the caller has read it already.
+        Pass ``discovered`` if the configuration in ``root`` has already been read.
         """
+        discovered = discovered or discover_stacks(self.root, self.adapter_lookup)
+        stacks = select_stacks(step, discovered.stacks)
+
+        self._step = step
+        self._first_stack = stacks[0]
+        self._exceptions = []
+        self._shared_cache = {}
+        self._shapes = {}
+        if self.old_format:
+            self.masker = _Format1Masker()
+
         with self.open_private_directory() as private:
-            return self._play(ask, discovered or discover_stacks(self.root, self.find), private)
+            job = self._create_job(discovered, private)
+            self.results = self._run_action(job, stacks)
 
-    def _play(self, ask: ActionStep, discovered: Discovered, private: Path) -> list[StackResult]:
-        stacks = chosen(ask, discovered.stacks)
-        self._ask, self._first_stack, self._exceptions = ask, stacks[0], []
-        self._shared = {}
-        shapes: dict[str, tuple[str, ...]] = {}
+        if self._exceptions:
+            raise self._exceptions[0]
+        return self.results
 
-        def observe(stack: Stack, preview: Preview | Failure) -> None:
-            if isinstance(preview, Preview):
-                shapes[stack.id] = preview.shape
-
+    def _create_job(self, discovered: Discovered, private: Path) -> Job:
+        step = self._step
         job = Job(
             host=self,
             root=self.root,
@@ -120,31 +120,105 @@ class Player(Host):
             private=private,
             repository=self.repository,
             former_repositories=discovered.config.former_repositories,
-            seal_key=self.environment(stacks[0]).get(SEAL_KEY, ""),
-            observe=observe,
-            requests=_PARALLEL_REQUESTS if ask.parallel else 1,
-            scanning=ask.parallel and ask.does in ("preview", "drift"),
-            wait=ask.wait,
+            seal_key=self.environment(self._first_stack).get(SEAL_KEY, ""),
+            observe=self._remember_shape,
+            requests=_MAX_PARALLEL_REQUESTS if step.parallel else 1,
+            scanning=step.parallel and step.action in ("preview", "drift"),
+            wait=step.wait,
         )
         if self.old_format:
-            self.masker = _Format1Masker()
-        else:
-            job = replace(job, shows=self._value_filter(discovered.config.dashboard.show_values))
+            return job
+        return replace(job, shows=self._make_value_filter(discovered.config.dashboard.show_values))
 
-        self.seen = self._seen(job, ask, stacks, shapes)
-        if self._exceptions:
-            raise self._exceptions[0]
-        return self.seen
+    def _remember_shape(self, stack: Stack, preview: Preview | Failure) -> None:
+        if isinstance(preview, Preview):
+            self._shapes[stack.id] = preview.shape
 
-    def _value_filter(self, configured_globs: Iterable[str]) -> Callable[[str], bool]:
+    def _make_value_filter(self, configured_globs: Iterable[str]) -> Callable[[str], bool]:
         matches = ShowValues(configured_globs if self.show_values is None else self.show_values)
 
-        def shows(path: str) -> bool:
-            is_shown = self.shows_all_values or matches(path)
-            self.has_hidden_values |= not is_shown
-            return is_shown
+        def is_shown(path: str) -> bool:
+            if self.shows_all_values or matches(path):
+                return True
+            self.has_hidden_values = True
+            return False
 
-        return shows
+        return is_shown
+
+    def _run_action(self, job: Job, stacks: tuple[Stack, ...]) -> list[StackResult]:
+        action = self._step.action
+        if action == "check_version":
+            # A job checks the version only once, however many stacks it has.
+            return [self._check_version(job, stacks[0])]
+        if action == "prepare":
+            return self._prepare(job, stacks)
+
+        job.ensure_prepared(stacks)
+        if action == "diff":
+            return [self._diff(job, stack) for stack in stacks]
+        if action == "deploy":
+            return [self._deploy(job, stack) for stack in stacks]
+        return [self._preview(job, stack) for stack in stacks]
+
+    def _check_version(self, job: Job, stack: Stack) -> StackResult:
+        with self._open_preview_runner(stack) as runner:
+            reason = job.adapter(stack).check_version(runner, job.root)
+        return _make_reason_result(stack, reason)
+
+    def _prepare(self, job: Job, stacks: tuple[Stack, ...]) -> list[StackResult]:
+        with self._open_preview_runner(stacks[0]) as runner:
+            failures = job.prepare_and_build(stacks, runner)
+        reasons = {stack_id: failure.reason for stack_id, failure in failures.items()}
+        return [_make_reason_result(stack, reasons.get(stack.id)) for stack in stacks]
+
+    @contextmanager
+    def _open_preview_runner(self, stack: Stack) -> Iterator[Runner]:
+        with (
+            self.open_private_directory() as private,
+            self.open_runner(stack, stack.preview_timeout, private) as runner,
+        ):
+            yield runner
+
+    def _diff(self, job: Job, stack: Stack) -> StackResult:
+        outcome = diff_stack(job, stack)
+        if isinstance(outcome, ToolDiff):
+            return {"stack": stack.id, "differs": outcome.differs}
+
+        for note in outcome.notes:
+            self.write_output(stack, "message", note)
+        return _make_reason_result(stack, outcome.reason)
+
+    def _deploy(self, job: Job, stack: Stack) -> StackResult:
+        step = self._step
+        row = deploy_stack(
+            job,
+            stack,
+            approve=lambda fresh_row: Approved(step.hash or fresh_row.hash or ""),
+            repair_drift=step.repair_drift,
+            approved=step.hash,
+        )
+        self.rows.append(row)
+        return _make_row_result(row, self._shapes.get(stack.id))
+
+    def _preview(self, job: Job, stack: Stack) -> StackResult:
+        row = preview_stack(job, stack, drift=self._step.action == "drift")
+        self.rows.append(row)
+
+        result = _make_row_result(row, self._shapes.get(stack.id))
+        if globs := self._find_external_inputs(stack):
+            result["reads"] = globs
+        return result
+
+    def _find_external_inputs(self, stack: Stack) -> list[str]:
+        """Return globs for the files outside the stack whose change triggers a new preview."""
+        if self.old_format or self.shows_all_values or self._step.action != "preview":
+            return []
+        adapter = self.find_adapter(stack.tool)
+        if not isinstance(adapter, ReadsElsewhere):
+            return []
+        return list(adapter.reads(stack, self.root))
+
+    # The remaining methods implement ``Host``.
 
     def open_runner(
         self, stack: Stack, minutes: float | None, private: Path
@@ -173,136 +247,82 @@ class Player(Host):
         return super().report_exception(stack, error)
 
     def find_adapter(self, tool: str) -> Adapter | None:
-        return self.find(tool)
+        return self.adapter_lookup(tool)
 
     def environment(self, stack: Stack) -> Mapping[str, str]:  # noqa: ARG002 - one for all stacks
-        return {} if self.old_format else dict(self._ask.environment)
+        return {} if self.old_format else dict(self._step.environment)
 
-    def _seen(
-        self,
-        job: Job,
-        ask: ActionStep,
-        stacks: tuple[Stack, ...],
-        shapes: dict[str, tuple[str, ...]],
-    ) -> list[StackResult]:
-        if ask.does == "check_version":
-            # A version is asked once a job.
-            return [{"stack": stacks[0].id, **_reason(_version(job, stacks[0]))}]
-        if ask.does == "prepare":
-            failures = _prepared(job, stacks)
-            return [{"stack": stack.id, **_reason(failures.get(stack.id))} for stack in stacks]
-        job.ensure_prepared(stacks)
-        if ask.does == "diff":
-            return [{"stack": stack.id, **self._tool_diff(job, stack)} for stack in stacks]
-        return [
-            _document(self._row(job, ask, stack), shapes.get(stack.id))
-            | self._reads(job, ask, stack)
-            for stack in stacks
-        ]
-
-    def _reads(self, job: Job, ask: ActionStep, stack: Stack) -> StackResult:
-        """Return the files elsewhere whose change makes the dashboard preview ``stack``."""
-        adapter = job.host.find_adapter(stack.tool)
-        if (
-            self.old_format
-            or self.shows_all_values
-            or ask.does != "preview"
-            or not isinstance(adapter, ReadsElsewhere)
-        ):
-            return {}
-        globs = adapter.reads(stack, job.root)
-        return {"reads": list(globs)} if globs else {}
-
-    def _tool_diff(self, job: Job, stack: Stack) -> StackResult:
-        result = diff_stack(job, stack)
-        if isinstance(result, ToolDiff):
-            return {"differs": result.differs}
-        for note in result.notes:
-            self.write_output(stack, "message", note)
-        return _reason(result.reason)
-
-    def _row(self, job: Job, ask: ActionStep, stack: Stack) -> Row:
-        if ask.does == "deploy":
-            row = deploy_stack(
-                job,
-                stack,
-                approve=_approval(ask),
-                repair_drift=ask.repair_drift,
-                approved=ask.hash or "",
-            )
-        else:
-            row = preview_stack(job, stack, drift=ask.does == "drift")
-        self.rows.append(row)
-        return row
+    def shared_cache(self, stack: Stack) -> dict[object, Any]:  # noqa: ARG002 - one for all stacks
+        return self._shared_cache if self._step.parallel else {}
 
 
-def discover_stacks(root: Path, find: Callable[[str], Adapter | None] = find_adapter) -> Discovered:
-    """Read the repo in ``root``. Raises :class:`WrongStacks` if Sluiceway would refuse it."""
-    discovered = discover(root, find)
-    if not isinstance(discovered, Discovered):
-        raise WrongStacks(discovered)
-    return discovered
+class _Format1Masker(Masker):
+    """Masks the log but not the rows, like the release that wrote snapshots of format 1."""
+
+    def exempt(self, names: Iterable[str]) -> None:
+        """Exempt no names."""
+
+    def contains_secret(self, text: str) -> bool:  # noqa: ARG002 - the base class's signature
+        return False
+
+    def mask_secrets(self, text: str) -> str:
+        return text
 
 
-def chosen(ask: ActionStep, stacks: tuple[Stack, ...]) -> tuple[Stack, ...]:
-    """Return the stacks that ``ask`` is for: at least one."""
-    if not stacks:
-        raise ScenarioError(
-            "there is no stack: list one under stacks, here or in the example's sluiceway.yaml"
-        )
-    found = tuple(stack for stack in stacks if ask.stack in ("", stack.id))
-    if not found:
-        raise ScenarioError(
-            f"there is no stack {ask.stack!r}; known: {', '.join(stack.id for stack in stacks)}"
-        )
-    return found
+def _make_row_result(row: Row, shape: tuple[str, ...] | None) -> StackResult:
+    result: StackResult = dict(row_document(row))
+    del result["seconds"]
+    if shape is not None:
+        result["shape"] = list(shape)
+    return result
 
 
-def describe_failure(seen: StackResult) -> str | None:
-    """Return why a step failed for a stack, None if it did not. A deploy that was refused or moved has failed."""
-    if reason := seen.get("reason") or seen.get("driftReason"):
-        return str(reason["text"])
-    if seen.get("outcome") not in (None, "deployed", "in-sync"):
-        return " ".join([f"it ended as {seen['outcome']}.", *seen["notes"][-1:]])
-    return None
-
-
-def _document(row: Row, shape: tuple[str, ...] | None) -> StackResult:
-    document: StackResult = {**row_document(row)}
-    del document["seconds"]
-    return document if shape is None else {**document, "shape": list(shape)}
-
-
-def _approval(ask: ActionStep) -> Callable[[Row], Decision]:
-    return lambda row: Approved(ask.hash or row.hash or "")
-
-
-def _version(job: Job, stack: Stack) -> Reason | None:
-    with (
-        job.host.open_private_directory() as private,
-        job.host.open_runner(stack, stack.preview_timeout, private) as runner,
-    ):
-        return job.adapter(stack).check_version(runner, job.root)
-
-
-def _prepared(job: Job, stacks: tuple[Stack, ...]) -> dict[str, Reason]:
-    first = stacks[0]
-    with (
-        job.host.open_private_directory() as private,
-        job.host.open_runner(first, first.preview_timeout, private) as runner,
-    ):
-        failures = job.prepare_and_build(stacks, runner)
-    return {stack_id: failure.reason for stack_id, failure in failures.items()}
-
-
-def _reason(reason: Reason | None) -> StackResult:
-    if reason is None:
-        return {"reason": None}
-    return {
-        "reason": {
+def _make_reason_result(stack: Stack, reason: Reason | None) -> StackResult:
+    result: StackResult = {"stack": stack.id, "reason": None}
+    if reason is not None:
+        result["reason"] = {
             "kind": reason.kind,
             "detail": reason.detail,
             "names": dict(reason.names),
             "text": reason.text,
         }
-    }
+    return result
+
+
+def discover_stacks(root: Path, adapter_lookup: AdapterLookup = find_adapter) -> Discovered:
+    """Read the repo in ``root``. Raise ``InvalidConfigError`` if Sluiceway would reject it."""
+    discovered = discover(root, adapter_lookup)
+    if not isinstance(discovered, Discovered):
+        raise InvalidConfigError(discovered)
+    return discovered
+
+
+def select_stacks(step: ActionStep, stacks: tuple[Stack, ...]) -> tuple[Stack, ...]:
+    """Return the stacks that ``step`` acts on. Raise ``ScenarioError`` if there are none."""
+    if not stacks:
+        raise ScenarioError(
+            "there is no stack: list one under stacks, here or in the example's sluiceway.yaml"
+        )
+    if not step.stack:
+        return stacks
+
+    selected = tuple(stack for stack in stacks if stack.id == step.stack)
+    if not selected:
+        known_ids = ", ".join(stack.id for stack in stacks)
+        raise ScenarioError(f"there is no stack {step.stack!r}; known: {known_ids}")
+    return selected
+
+
+def describe_failure(result: StackResult) -> str | None:
+    """Return why the step failed for a stack, or None. A refused or moved deploy has failed."""
+    reason = result.get("reason") or result.get("driftReason")
+    if reason:
+        return str(reason["text"])
+
+    outcome = result.get("outcome")
+    if outcome in (None, "deployed", "in-sync"):
+        return None
+
+    # The last note explains the outcome.
+    description = f"it ended as {outcome}."
+    return f"{description} {result['notes'][-1]}" if result["notes"] else description

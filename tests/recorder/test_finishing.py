@@ -11,7 +11,8 @@ from recorder.record.finishing import ConcurrentWriteError, FinishedTake, Take, 
 from recorder.record.pace import Timeline
 from recorder.record.runner import Tape, TapedCommand
 from recorder.replay import ReplayResult
-from recorder.scenarios.model import ActionStep, Scenario
+from recorder.scenarios.model import Scenario
+from recorder.scenarios.steps import ActionStep
 from sluiceway.adapters.recording import AnyOrder, Fixed, Numbered, RecordingRules
 from sluiceway.processes import Outcome
 from sluiceway.recordings import Invocation, PathPlaceholders, RecordedCommand, RecordedStep, RecordingError

@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 
 from recorder.record.meanwhile import MeanwhileQueue
-from recorder.scenarios.model import Outside
+from recorder.scenarios.steps import Outside
 from sluiceway.processes import Command
 
 VERBS = ("get", "diff", "apply", "get", "delete", "get")

@@ -7,8 +7,9 @@ from pathlib import Path
 
 import pytest
 
-from recorder.scenarios.model import Action, ActionStep, ScenarioError
 from recorder.scenarios.player import Player, StackResult, describe_failure
+from recorder.scenarios.steps import Action, ActionStep
+from recorder.yaml_lines import ScenarioError
 from sluiceway.adapters.base import Adapter, Preview, Workplace
 from sluiceway.model.changes import Diff
 from sluiceway.model.reasons import Reason
@@ -51,7 +52,7 @@ class Stage:
 
     @property
     def player(self) -> Player:
-        return Player(self.root, "octo-org/shop", self.open_runner, self.root, find=self.find)
+        return Player(self.root, "octo-org/shop", self.open_runner, self.root, adapter_lookup=self.find)
 
     def play(self, does: Action, **terms: object) -> list[StackResult]:
         return self.player.play(ActionStep(does, does, recorded=True, **terms))  # type: ignore[arg-type]

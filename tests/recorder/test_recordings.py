@@ -56,7 +56,7 @@ def played(replays: ReplayCache, tool: str) -> list[tuple[Scenario, str, ReplayR
         for owner, name in ((subprocess, "Popen"), (os, "posix_spawn"), (os, "fork"), (socket, "socket")):
             patch.setattr(owner, name, refuse)
         return [
-            (replays.checked(file), version, replays.of(file, version))
+            (replays.get_scenario(file), version, replays.get_replay(file, version))
             for file, version in PLAYED
             if file.parent.name == tool
         ]
@@ -166,14 +166,14 @@ def test_nothing_in_a_recording_is_of_one_run_or_one_machine(played, tool: str) 
 
 def test_no_canary_reaches_a_row_a_report_or_what_is_seen(played) -> None:
     for _, _, replayed in played:
-        for name, text in [*surfaces(replayed.rows), ("seen", json.dumps(replayed.seen))]:
+        for name, text in [*surfaces(replayed.rows), ("seen", json.dumps(replayed.results))]:
             assert not CANARY.search(text), (replayed.recording.path, name)
 
 
 def test_no_canary_of_a_secret_reaches_the_job_log(played) -> None:
     for _, _, replayed in played:
         # The tool's own diff is for a person to see, and masks a Secret itself.
-        assert not IN_SECRETS.search("\n".join(replayed.relayed)), replayed.recording.path
+        assert not IN_SECRETS.search("\n".join(replayed.log_lines)), replayed.recording.path
 
 
 def test_no_canary_and_nothing_volatile_is_in_a_snapshot(tool: str) -> None:
@@ -218,6 +218,6 @@ def test_the_canaries_are_where_they_should_be_missed(played, tool: str) -> None
 
 
 def test_an_error_is_relayed_without_the_object_that_it_quotes(played, tool: str) -> None:
-    relayed = "".join(line for _, _, replayed in played for line in replayed.relayed)
+    relayed = "".join(line for _, _, replayed in played for line in replayed.log_lines)
     assert tool != "kubectl" or "field is immutable" in relayed
     assert "CANARY-migrate-target" not in relayed

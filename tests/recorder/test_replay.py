@@ -60,11 +60,11 @@ def test_a_replay_shows_what_was_seen_and_starts_nothing(repo: Repo, monkeypatch
     monkeypatch.setattr(subprocess, "Popen", refuse)
     monkeypatch.setenv("PATH", "")
     replayed = replay(load(repo), kept(repo))
-    assert [seen[0]["state"] for seen in replayed.seen.values()] == ["in-sync", "in-sync"]
-    assert list(replayed.seen) == ["preview", "after"]
+    assert [seen[0]["state"] for seen in replayed.results.values()] == ["in-sync", "in-sync"]
+    assert list(replayed.results) == ["preview", "after"]
     assert [row.stack for row in replayed.rows] == ["app", "app"]
-    assert replayed.relayed == ["a warning with CANARY", "a warning with CANARY"]
-    assert "seconds" not in replayed.seen["preview"][0]
+    assert replayed.log_lines == ["a warning with CANARY", "a warning with CANARY"]
+    assert "seconds" not in replayed.results["preview"][0]
 
 
 def test_a_recording_that_is_missing_says_how_to_record(repo: Repo) -> None:

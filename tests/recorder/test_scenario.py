@@ -5,7 +5,8 @@ from pathlib import Path
 import pytest
 
 from recorder.scenarios.check import check_scenario
-from recorder.scenarios.model import ActionStep, Edit, Outside, Remove, Scenario, ScenarioError, Write
+from recorder.scenarios.model import Scenario, ScenarioError
+from recorder.scenarios.steps import ActionStep, Edit, Outside, Remove, Write
 from tests.recorder.repo import Repo
 
 ALL = """\
@@ -82,7 +83,7 @@ def test_a_scenario_is_read_whole(repo: Repo) -> None:
 def test_a_scenario_knows_its_name_tool_home_and_what_is_recorded(repo: Repo) -> None:
     scenario = Scenario.load(repo.scenario("all", ALL))
     assert (scenario.name, scenario.tool, scenario.home) == ("all", "kubectl", repo.root)
-    assert [ask.name for ask in scenario.recorded] == ["preview", "found", "preview-2", "deploy"]
+    assert [action_step.name for action_step in scenario.recorded_steps] == ["preview", "found", "preview-2", "deploy"]
 
 
 def test_one_file_serves_two_tools(repo: Repo) -> None:
@@ -210,6 +211,6 @@ def test_a_step_says_how_the_job_runs_and_when_others_act(repo: Repo) -> None:
     step = (
         "{deploy: recorded, user: ann, parallel: true, wait: false, meanwhile: [{outside: [a], after: b, before: c}]}"
     )
-    (ask,) = Scenario.load(repo.scenario("a", written(steps=f"[{step}]"))).recorded
-    assert (ask.user, ask.parallel, ask.wait) == ("ann", True, False)
-    assert ask.meanwhile == (Outside(("a",), after="b", before="c"),)
+    (action_step,) = Scenario.load(repo.scenario("a", written(steps=f"[{step}]"))).recorded_steps
+    assert (action_step.user, action_step.parallel, action_step.wait) == ("ann", True, False)
+    assert action_step.meanwhile == (Outside(("a",), after="b", before="c"),)

@@ -8,7 +8,7 @@ import pytest
 from recorder import snapshots, store
 from recorder.replay import replay
 from recorder.scenarios.model import Scenario
-from recorder.stack_snapshot import PrintedOutput, StackSnapshot, shown
+from recorder.stack_snapshot import PrintedOutput, StackSnapshot, build_stack_snapshot
 from sluiceway.adapters.kubectl.adapter import KubectlAdapter
 from sluiceway.job_log import gaps
 from sluiceway.model.changes import Change
@@ -26,7 +26,7 @@ ADVICE = f"record:   sluiceway-recorder record kubectl/prune --version {VERSION}
 
 def first_stack(name, home=ROOT):
     scenario = Scenario.load(home / f"scenarios/kubectl/{name}.yaml")
-    return next(iter(replay(scenario, store.load(scenario, VERSION)).shown.values()))[0]
+    return next(iter(replay(scenario, store.load(scenario, VERSION)).snapshot.values()))[0]
 
 
 def test_values_are_shown_as_the_repo_says_unless_the_scenario_does(tmp_path):
@@ -49,12 +49,12 @@ def test_the_log_and_the_diff_are_locked_as_they_are_masked():
 def split(reason, *notes, log=""):
     change = Change("Service/shop/web", "Service", "shop/web", "delete")
     row = Row("app", "kubectl", "pending", changes=(change,), notes=notes, reason=reason)
-    return shown(row_document(row), row, PrintedOutput(log=[log], messages=list(notes)))
+    return build_stack_snapshot(row_document(row), row, PrintedOutput(log=[log], messages=list(notes)))
 
 
 def test_rewording_changes_no_data(monkeypatch):
     before = split(unreadable("line 1", "a list"), "Service/shop/web goes.", log=f"a{gaps.LINE_CUT_NOTE}")
-    monkeypatch.setattr("recorder.stack_snapshot._CUTS", {" (cut)": " <line cut>"})
+    monkeypatch.setattr("recorder.stack_snapshot._CUT_NOTE_TOKENS", {" (cut)": " <line cut>"})
     reworded = replace(unreadable("the first line", "items"), what="Unreadable", next_step="")
     after = split(reworded, "It deletes `Service/shop/web`, see --help.", log="a (cut)")
 

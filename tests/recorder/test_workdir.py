@@ -6,7 +6,8 @@ import pytest
 import yaml
 
 from recorder.scenarios import workdir
-from recorder.scenarios.model import Edit, Pack, Remove, Scenario, ScenarioError, Write
+from recorder.scenarios.model import Scenario, ScenarioError
+from recorder.scenarios.steps import Edit, Pack, Remove, Write
 from sluiceway.git_checkout import find_checkout_top
 from sluiceway.recordings.reading import read_files
 from tests.recorder.repo import CONFIG, MANIFEST, SCENARIO, Repo

@@ -77,7 +77,8 @@ def test_a_file_holds_each_text_once_and_as_it_was_printed():
 @for_all(contents, lambda dice: dice.choice([yaml.SafeLoader, yaml.CSafeLoader]), examples=100)
 def test_any_bytes_read_back_the_same(data, loader):
     text = as_text(data)
-    written = f"a: {format_block(data, 0)}\nb: {format_inline(text)}\nc: [{format_inline(text, in_braces=True)}]\nd: {format_block(data, 0)}\n"
+    block = format_block(data, 0)
+    written = f"a: {block}\nb: {format_inline(text)}\nc: [{format_inline(text, in_braces=True)}]\nd: {block}\n"
     a, b, [c], d = yaml.load(written, loader).values()  # noqa: S506
     assert {each if isinstance(each, bytes) else each.encode() for each in (a, b, c, d)} == {data}
 

@@ -140,10 +140,10 @@ def _to_tree(rows: list[StackSnapshot]) -> dict[str, Any]:
     for row in rows:
         tree = {key: _key_by_address(value) for key, value in row.data.items()}
         tree[_WORDING] = row.text
-        tree_by_stack[row.stack] = tree
+        tree_by_stack[row.stack_id] = tree
 
     if len(tree_by_stack) == 1:
-        return tree_by_stack[rows[0].stack]
+        return tree_by_stack[rows[0].stack_id]
     return tree_by_stack
 
 

@@ -112,7 +112,7 @@ class Review:
             snapshots.remove(path)
         elif pair.old_format:
             # The review compared snapshots of format 1, but a new one gets the current format.
-            snapshots.write(path, replay(pair.scenario, pair.new).shown)
+            snapshots.write(path, replay(pair.scenario, pair.new).snapshot)
         else:
             snapshots.write(path, pair.new_snapshot)
 

@@ -175,7 +175,7 @@ def _load_new(pair: Pair, home: Path) -> None:
         if pair.new:
             pair.scenario = Scenario.load(home / pair.name.scenario_file)
             check_recorded_version(pair.scenario, pair.name.version, pair.new)
-            pair.new_snapshot = replay(pair.scenario, pair.new, old_format=pair.old_format).shown
+            pair.new_snapshot = replay(pair.scenario, pair.new, old_format=pair.old_format).snapshot
     except (RecordingError, ScenarioError) as error:
         pair.problem = str(error).replace(f"{home}/", "")
     # An adapter's bug on one recording must not prevent the review of the others.
